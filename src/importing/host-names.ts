@@ -1,31 +1,46 @@
 /** Finds the hosts that configuration names. Callers only look them up among the known services, and never print them. */
 
-/** An environment variable, or an argument or a file with an empty key. */
+/** An environment variable, a line of a file with its key, or a command with an empty key. */
 export type Setting = readonly [key: string, value: string];
 
-const NAMES_A_HOST = /host|addr|server|endpoint|ur[il]|service|backend|upstream|broker|seed|nodes|target/i;
-/** These list callers or the service itself, or hold credentials. */
+const HOST_KEY =
+  /(hosts?|host_?names?|addr|address(es)?|servers?|endpoints?|ur[il]s?|dsn|conn(ection)?_?str(ing)?|service|backends?|upstreams?|brokers?|seeds?|nodes|peers|targets?|join|contact_?points)(_?list)?[_\d]*$|^(host|url|addr)_/i;
+/** These list callers or the service itself, or name no host. */
 const IS_NO_CALL =
-  /allowed|cors|origin|no_proxy|advertise|public|redirect|service_?name|pass|secret|token|user(name)?$/i;
+  /allow|trusted|cors|origin|no_proxy|advertise|public|redirect|callback|issuer|virtual_host|(^|_)(listen|bind)(_|$)|(service_?name|image|version)$/i;
+const CREDENTIAL = /(?<!proxy_)pass|secret|token|user(name)?$/i;
 const WORD = /[a-z0-9_][a-z0-9_.-]*/g;
-const AFTER_HOST_KEY = /(host|hostname|server|addr|address)["']?\s*[=: ]\s*["']?$/;
+const BEFORE_HOST =
+  /(\/\/|@|(host|hostname|server|addr|address|data source|replicaof|slaveof|join)["']?\s*[=: ]\s*["']?(tcp:)?|(^|\s)(-h|nslookup|nc( -\w+)+|monitor \S+) )$/;
+
+/** Whether the value of a variable with this name is expected to be an address. */
+export const isHostKey = (key: string): boolean => HOST_KEY.test(key.slice(-60)) && !IS_NO_CALL.test(key);
 
 /** In lower case. A bare word counts only where a host is expected: `POSTGRES_USER=postgres` names none. */
 export function hostsIn([key, value]: Setting): string[] {
-  if (IS_NO_CALL.test(key)) return [];
+  if (IS_NO_CALL.test(key) || (CREDENTIAL.test(key) && !isHostKey(key))) return [];
   const text = value.toLowerCase();
-  const isHostList = NAMES_A_HOST.test(key) && !text.includes('/');
+  const isHostList = isHostKey(key) && !/[/=]/.test(text);
   const hosts: string[] = [];
   for (const { 0: word, index } of text.matchAll(WORD)) {
-    const before = text.slice(Math.max(0, index - 20), index);
+    const before = text.slice(Math.max(0, index - 60), index);
     const after = text.slice(index + word.length, index + word.length + 200);
-    if (/^(:[^\s/@,]*)?@/.test(after) || after.startsWith('://')) continue;
-    const isHost =
-      /(\/\/|@)$/.test(before) || /^:(\d|\$)/.test(after) || word.includes('.svc') || AFTER_HOST_KEY.test(before);
+    if (/^(:[^\s/@,]*)?@|^(:[a-z]+)?:\/\//.test(after) || /\$[{(]?$/.test(before)) continue;
+    const isInList = /(\/\/|@)[\w.:,-]+,$/.test(before);
+    const isHost = isInList || BEFORE_HOST.test(before) || /^:(\d\d+(?!\.\d)|\$)/.test(after) || word.includes('.svc');
     if (isHost || isHostList) hosts.push(word.replace(/\.$/, ''));
   }
   return hosts;
 }
 
-/** A name with a top-level domain, as opposed to a port, an address or a stray word. */
-export const isDomainName = (host: string): boolean => /[a-z]\.[a-z]{2,}$/.test(host.slice(-100));
+/** The lines of a configuration file, without comments. A line with one key is read as a variable of that name. */
+export const settingsOf = (text: string): Setting[] =>
+  text.split('\n').flatMap((whole): Setting[] => {
+    const line = whole.replace(/(^|\s)(#|\/\/ ).*|^\s*(;|\/\/).*/, '').trim();
+    const [, key, value] = /^(?:- |export )?["']?([\w.-]{1,100})["']?\s*(?:=|:(?=[\s"']))\s*(.*)$/.exec(line) ?? [];
+    return line === '' ? [] : key === undefined || /"\s*:/.test(value) ? [['', line]] : [[key, value]];
+  });
+
+/** Whether a word from `hostsIn` can be another machine, as opposed to this one, a port or a switch. */
+export const isRemoteHost = (host: string): boolean =>
+  !/^(\d+|0\.0\.0\.0|127\..*|(.*\.)?localhost|true|false|none|null|on|off|yes|no)$/.test(host);

@@ -1,8 +1,10 @@
 /**
  * Drafts a scenario from Kubernetes manifests or a Compose file.
  *
- *     files ──readDocuments──▶ documents ──kubernetes/ or compose/──▶ ImportedSystem ──draft/──▶ commented YAML
+ *     files ──readDocuments──▶ documents ──kubernetes/ or compose/──▶ Deployment ──architecture/──▶ ImportedSystem ──draft/──▶ commented YAML
  */
+import { inferArchitecture } from './architecture/infer-architecture.ts';
+import type { ReadBeside } from './compose/merge-files.ts';
 import { isComposeFile, readCompose } from './compose/read-compose.ts';
 import { type Draft, writeDraft } from './draft/write-draft.ts';
 import { ImportError, printable } from './import-error.ts';
@@ -18,6 +20,8 @@ export interface ImportInput {
   readonly files: readonly InputFile[];
   /** Names of files that were found and not read. */
   readonly skipped: readonly string[];
+  /** Absent for standard input. */
+  readonly readBeside?: ReadBeside;
 }
 
 /** `jq` prints objects as an array. */
@@ -25,7 +29,7 @@ const objectsOf = (file: InputFile): InputField[] =>
   readDocuments(file).flatMap((document) => (document.items().length > 0 ? document.items() : [document]));
 
 /** Throws an ImportError. */
-export function importScenario({ source, files, skipped }: ImportInput): Draft {
+export function importScenario({ source, files, skipped, readBeside = () => [] }: ImportInput): Draft {
   const documents = files.flatMap(objectsOf);
   const objects = documents.filter(isResource);
   const composeFiles = documents.filter((document) => !isResource(document) && isComposeFile(document));
@@ -43,13 +47,14 @@ export function importScenario({ source, files, skipped }: ImportInput): Draft {
       `${name} has neither Kubernetes objects (apiVersion and kind) nor Compose services (a top-level services key)`,
     );
   }
-  const system =
+  const system = inferArchitecture(
     objects.length > 0
       ? readKubernetes(
           objects.flatMap((each) => resourcesOf(each)),
           source,
         )
-      : readCompose(composeFiles);
+      : readCompose(composeFiles, readBeside),
+  );
   const unknown = documents.length - objects.length - composeFiles.length;
   const ignored = [
     ...system.ignored,

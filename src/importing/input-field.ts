@@ -23,7 +23,7 @@ function withMerges(mapping: Mapping, depth = 0): Mapping {
 export class InputField {
   private readonly raw: unknown;
   /** The file and the object, for messages. */
-  private readonly where: string;
+  readonly where: string;
   /** Made of the keys that the code asked for, never of keys from the input. */
   readonly path: string;
 
@@ -75,13 +75,10 @@ export class InputField {
     return [this, ...this.items()].flatMap((each) => each.text() ?? []);
   }
 
-  /**
-   * Undefined if it is missing, or set by a variable without a default. `${NAME:-default}` is read as its default. Throws an
-   * ImportError if `parse` returns undefined.
-   */
+  /** Undefined if it is missing, or set by a variable without a value. Throws an ImportError if `parse` returns undefined. */
   read<T>(expected: string, parse: (text: string) => T | undefined): T | undefined {
     if (!this.exists) return undefined;
-    const text = withDefaults(this.text() ?? '').trim();
+    const text = (this.text() ?? '').trim();
     if (/^\$[{A-Za-z_]/.test(text)) return undefined;
     const value = parse(text);
     if (value === undefined) throw this.error(`must be ${expected}`);
@@ -98,6 +95,3 @@ export class InputField {
     return new ImportError(`${this.where}: ${this.path} ${problem}`);
   }
 }
-
-/** The environment of this process is never read. */
-export const withDefaults = (text: string): string => text.replace(/\$\{\w{1,200}:?-([^}]{0,1000})\}/g, '$1');

@@ -1,41 +1,85 @@
 /** What well-known container images run, and how a scenario models it. */
 
-export type Software =
-  /** `model`: the keys of a `replicated-store`. */
-  | { readonly name: string; readonly role: 'store'; readonly model: Readonly<Record<string, string>> }
-  /** A `tool` is not on the path of users' requests. */
-  | { readonly name: string; readonly role: 'proxy' | 'cache' | 'tool' };
+export interface Software {
+  readonly name: string;
+  /** A `tool` is not on the path of users' requests. `external`: it runs outside the system. */
+  readonly role: 'store' | 'broker' | 'cache' | 'proxy' | 'tool' | 'external';
+  /** The keys of a `replicated-store`. */
+  readonly model?: Readonly<Record<string, string>>;
+  /** The name in the registry of products. */
+  readonly product?: string;
+  /** Its instances usually form one cluster, which fails over by itself. */
+  readonly isClustered?: boolean;
+}
 
-const stores = (names: string, model: Readonly<Record<string, string>>): Software[] =>
-  names.split(' ').map((name) => ({ name, role: 'store', model }));
-const others = (role: 'proxy' | 'cache' | 'tool', names: string): Software[] =>
-  names.split(' ').map((name) => ({ name, role }));
+/** `names` has the usual name first, and then other names of its images. */
+const family = (names: string, traits: Omit<Software, 'name'>): [string, Software][] =>
+  names.split('|').map((name, _, [first]) => [name, { name: first, ...traits }]);
+const families = (list: string, traits: Omit<Software, 'name'>) =>
+  list.split(/\s+/).flatMap((names) => family(names, traits));
 
-const SOFTWARE = new Map(
-  [
-    ...stores(
-      'postgres postgresql postgis timescaledb pgvector spilo mysql mysql-server mariadb redis redis-stack valkey',
-      {
-        replication: 'primary-backup',
-        options: '{acknowledge: asynchronous}',
-      },
-    ),
-    ...stores('kafka cp-kafka elasticsearch opensearch', { replication: 'primary-backup' }),
-    ...stores('etcd consul zookeeper cp-zookeeper cockroach mongo mongodb rabbitmq', { consensus: 'raft' }),
-    ...stores('cassandra scylla', { replication: 'quorum' }),
-    ...others('cache', 'memcached'),
-    ...others('proxy', 'nginx nginx-unprivileged openresty haproxy traefik envoy caddy kong varnish pgbouncer'),
-    ...others(
-      'tool',
-      'prometheus grafana alertmanager loki promtail jaeger all-in-one zipkin kibana fluentd fluent-bit cadvisor adminer ' +
-        'pgadmin4 phpmyadmin mongo-express mailhog mailpit watchtower certbot opentelemetry-collector ' +
-        'opentelemetry-collector-contrib',
-    ),
-  ].map((software) => [software.name, software]),
-);
+const ASYNCHRONOUS = { replication: 'primary-backup', options: '{acknowledge: asynchronous}' };
 
-/** By the last part of the repository: `docker.io/bitnami/redis:7@sha256:…` is `redis`. */
+/** A database of which only the name is known. */
+export const SOME_DATABASE: Software = { name: 'a database', role: 'store', model: ASYNCHRONOUS };
+
+const SOFTWARE = new Map([
+  ...families(
+    `postgres|postgresql|postgis|timescaledb|pgvector|pgvecto-rs|pgautoupgrade|patroni|spilo|pg mysql|mariadb|percona|percona-xtradb
+    redis|valkey|keydb|dragonfly|redismod|sentinel mssql|sqlserver|azure-sql-edge clickhouse influxdb neo4j couchdb solr meilisearch qdrant weaviate`,
+    { role: 'store', model: ASYNCHRONOUS },
+  ),
+  ...families('elasticsearch opensearch', {
+    role: 'store',
+    isClustered: true,
+    model: { replication: 'primary-backup' },
+  }),
+  ...families('consul zookeeper cockroach|cockroachdb minio', {
+    role: 'store',
+    isClustered: true,
+    model: { consensus: 'raft' },
+  }),
+  ...family('mongo|mongodb', { role: 'store', model: { consensus: 'raft' } }),
+  ...family('etcd', { role: 'store', isClustered: true, product: 'etcd' }),
+  ...family('cassandra|scylla', { role: 'store', isClustered: true, model: { replication: 'quorum' } }),
+  ...families('kafka redpanda rabbitmq nats|nats-streaming activemq|artemis pulsar mosquitto emqx nsq beanstalkd', {
+    role: 'broker',
+    isClustered: true,
+  }),
+  ...family('memcached', { role: 'cache' }),
+  ...family('nginx|openresty|nginx-proxy', { role: 'proxy', product: 'nginx' }),
+  ...family('haproxy', { role: 'proxy', product: 'haproxy' }),
+  ...families('traefik envoy caddy|caddy-docker-proxy kong varnish apisix pgbouncer pgpool pgcat proxysql maxscale', {
+    role: 'proxy',
+  }),
+  ...families(
+    `prometheus pushgateway grafana alertmanager loki tempo promtail alloy jaeger|all-in-one zipkin kibana logstash filebeat metricbeat
+    fluentd fluent-bit vector telegraf statsd cadvisor opentelemetry-collector|otel-collector|otelcol|otel-lgtm seq kiali dozzle
+    adminer pgadmin|pgadmin4 phpmyadmin redisinsight kafdrop akhq flower portainer swagger-ui mailhog mailpit mailcatcher maildev
+    watchtower autoheal certbot acme-companion docker-socket-proxy flagd eureka nacos locust k6 jmeter gatling`,
+    { role: 'tool' },
+  ),
+]);
+
+/** Words around a product's name that leave it the same product. */
+const EDITION =
+  /^(cp|bitnami|docker|eclipse|apache|server|alpine|ubuntu|debian|ha|cluster|community|ce|oss|enterprise|stack|contrib|classic|unprivileged|repmgr|galera|sharded|sentinel|custom|local|image|v?\d+)$/;
+/** Words that make it a tool for that product. */
+const ACCESSORY = /^(ui|gui|admin|commander|express|insight|manager|console|dashboards?|backups?|operator|cli)$/;
+
+/** The last part of the repository: `docker.io/bitnami/redis:7@sha256:…` is `redis`. */
+export const repositoryOf = (image: string | undefined): string =>
+  image?.split('@')[0].split('/').at(-1)?.split(':')[0].toLowerCase() ?? '';
+
+/** Undefined for an application, and for one that only has a product in its name, such as `kafka-consumer`. */
 export function softwareOf(image: string | undefined): Software | undefined {
-  const name = image?.split('@')[0].split('/').at(-1)?.split(':')[0].toLowerCase() ?? '';
-  return name.endsWith('-exporter') ? { name: 'a metrics exporter', role: 'tool' } : SOFTWARE.get(name);
+  const name = repositoryOf(image);
+  const words = name.split(/[-_]/);
+  if (words.at(-1) === 'exporter' && words.length > 1) return { name: 'a metrics exporter', role: 'tool' };
+  if (/(^|\/)mssql\/server\b/.test(image ?? '')) return SOFTWARE.get('mssql');
+  if (/\b(jaegertracing|datadog|newrelic)\//.test(image ?? '')) return { name: 'telemetry', role: 'tool' };
+  const own = words.filter((word) => !EDITION.test(word));
+  const known = SOFTWARE.get(name) ?? SOFTWARE.get(own.join('-'));
+  if (known !== undefined || !SOFTWARE.has(own[0]) || !own.some((word) => ACCESSORY.test(word))) return known;
+  return { name: `a tool for ${SOFTWARE.get(own[0])?.name}`, role: 'tool' };
 }

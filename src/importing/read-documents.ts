@@ -1,5 +1,5 @@
 /** YAML or JSON text to documents. The parser's own messages and excerpts are not passed on, because they may quote a secret. */
-import { type Document, isCollection, LineCounter, parseAllDocuments, visit } from 'yaml';
+import { type Document, isCollection, isNode, isScalar, LineCounter, parseAllDocuments, visit } from 'yaml';
 import { HELM_ADVICE } from '../scenario/foreign-format.ts';
 import { ImportError, printable } from './import-error.ts';
 import { InputField } from './input-field.ts';
@@ -31,6 +31,27 @@ function hasTemplateAction(document: Document): boolean {
   return found;
 }
 
+/** Files that may name hosts. Manifests of packages name libraries instead. */
+export const CONFIGURATION_FILE =
+  /(?<!package|composer|tsconfig|lock|compose|pyproject|Cargo)\.(conf|cfg|template|tmpl|ya?ml|json|toml|properties|ini|vcl)$|Caddyfile$/;
+
+/** Before a key: its value replaces that of an earlier Compose file. */
+export const REPLACES = '!replace ';
+
+/** Tags are lost in plain data, so Compose's `!reset` and `!override` become keys beside theirs. A reset key is removed. */
+function markReplacements(document: Document): void {
+  visit(document, {
+    Map(_, map) {
+      map.items = map.items.flatMap((pair) => {
+        const tag = isNode(pair.value) ? pair.value.tag : undefined;
+        if ((tag !== '!reset' && tag !== '!override') || !isScalar(pair.key)) return [pair];
+        const mark = document.createPair(`${REPLACES}${pair.key.value}`, true);
+        return tag === '!reset' ? [mark] : [mark, pair];
+      });
+    },
+  });
+}
+
 export const unrenderedTemplate = (file: string): ImportError =>
   new ImportError(`${printable(file, 200)} is an unrendered Helm template. ${HELM_ADVICE}`);
 
@@ -55,6 +76,7 @@ export function readDocuments({ name, text }: InputFile): InputField[] {
       );
     }
     const { line } = lineCounter.linePos(document.contents?.range[0] ?? 0);
+    if (/!(reset|override)/.test(normal)) markReplacements(document);
     try {
       const root = new InputField(document.toJS({ mapAsMap: true, maxAliasCount: ALIASES_MAX }), `${file}:${line}`);
       return root.exists ? [root] : [];

@@ -1,7 +1,8 @@
 /**
- * What the readers of Kubernetes and Compose files hand to the writer of the draft. The only text from the input in it are the
- * names of objects. Everything else is a number or a word of this program, so that no secret can reach the draft.
+ * What the writer of the draft gets. The only text from the input in it are the names of objects and of variables. Everything else is a
+ * number, a word of this program or a setting that a product declares, so that no secret can reach the draft.
  */
+import { printable } from './import-error.ts';
 import type { Software } from './known-images.ts';
 
 export interface ImportedSystem {
@@ -21,8 +22,11 @@ export interface ImportedSystem {
 /** Lines of YAML. `nameOf` gives the name in the draft of the workload with an index. */
 export type RecordedLines = (nameOf: (workload: number) => string) => string[];
 
+/** Keys of a scenario, with their values as YAML. */
+export type Keys = Readonly<Record<string, string | undefined>>;
+
 /** What in the input shows a call. */
-export type Evidence = 'traces' | 'route' | 'host' | 'dependency' | 'owner';
+export type Evidence = 'traces' | 'route' | 'host' | 'dependency' | 'owner' | 'secret';
 
 export interface ImportedCall {
   /** The index of a workload. */
@@ -32,48 +36,70 @@ export interface ImportedCall {
   readonly optional?: string;
 }
 
-/** A workload that no deployment file describes. */
-export const bareWorkload = (name: string, kind: string): Workload => ({
-  ...{ name, kind, aliases: [], calls: [], exposure: 'internal', software: undefined, replicas: undefined },
-  ...{ placement: undefined, cpuRequest: undefined, cpuLimit: undefined, readiness: undefined, liveness: undefined },
-  ...{ startSeconds: undefined, drainSeconds: undefined, rollout: undefined, hasHiddenConfiguration: false },
-});
-
-export interface Workload {
-  readonly name: string;
-  readonly namespace?: string;
-  /** `Deployment`, `StatefulSet` or `service`. */
-  readonly kind: string;
+/** One service of the draft. */
+export interface Workload extends DeployedWorkload {
   /** Undefined for an application. */
   readonly software: Software | undefined;
-  /** Undefined if the input has no number. */
-  readonly replicas: number | undefined;
-  /** `public`: through an Ingress, a load balancer or a published port. `none`: no Service selects it. */
-  readonly exposure: 'public' | 'internal' | 'none';
   /** Its other names: those of its members, and of the Services in front of it. */
   readonly aliases: readonly string[];
+  /** If it consists of several objects of the input: a sentence that names them and says why. */
+  readonly merged?: string;
   readonly calls: readonly ImportedCall[];
+  /** Each request goes to one of the pools that it calls. */
+  readonly isRouter?: boolean;
+  /** The index of its broker. `why` completes "It consumes, as …". */
+  readonly consumes?: { readonly target: number; readonly why: string };
+  /** The index of the store that keeps the leader key of its replicas. */
+  readonly coordinator?: number;
+  /** The settings of its software's product. */
+  readonly settings?: Keys;
   /** What traces show of a pool: the lines that replace its assumed `serviceTime`, `concurrency` and `calls`. */
   readonly recorded?: RecordedLines;
-  /** Some of its configuration is in a Secret or in a file that was not read. */
-  readonly hasHiddenConfiguration: boolean;
+}
+
+/** What a deployment file says about one object. */
+export interface DeployedWorkload {
+  readonly name: string;
+  readonly namespace?: string;
+  /** Such as `Deployment` or `service`. */
+  readonly kind: string;
+  readonly aliases?: readonly string[];
+  /** Undefined if the input has no number. */
+  readonly replicas?: number;
+  /** `public`: through an Ingress, a load balancer or a published port. `none`: no Service selects it. */
+  readonly exposure: 'public' | 'internal' | 'none';
   /** `zones`: a rule spreads it over zones. `pinned`: a rule keeps it in one. Undefined without a rule. */
-  readonly placement: 'zones' | 'pinned' | undefined;
+  readonly placement?: 'zones' | 'pinned';
   /** Cores. */
-  readonly cpuRequest: number | undefined;
-  readonly cpuLimit: number | undefined;
-  readonly readiness: Check | undefined;
-  readonly liveness: Check | undefined;
+  readonly cpuRequest?: number;
+  readonly cpuLimit?: number;
+  readonly readiness?: Check;
+  readonly liveness?: Check;
   /** Seconds from the start of a container until it may be ready. */
-  readonly startSeconds: number | undefined;
+  readonly startSeconds?: number;
   /** Seconds that a stopping container gets to finish its requests. */
-  readonly drainSeconds: number | undefined;
-  /** Undefined if it is never updated by itself. */
-  readonly rollout: UpdateStrategy | undefined;
+  readonly drainSeconds?: number;
+  /** Keys of a release. Undefined if it is never updated by itself. */
+  readonly rollout?: Keys;
   readonly autoscaler?: ImportedAutoscaler;
   /** The instances that a disruption budget lets be down at a time. */
   readonly disruptionBudget?: number;
+  /** Keys of each call to it, from a service mesh. */
+  readonly callPolicy?: Keys;
+  /** The same for the requests that enter through the mesh's gateway. */
+  readonly gatewayPolicy?: Keys;
+  readonly outlierEjection?: Keys;
 }
+
+/** A workload that no deployment file describes. */
+export const bareWorkload = (name: string, kind: string): Workload => ({
+  name,
+  kind,
+  aliases: [],
+  calls: [],
+  exposure: 'internal',
+  software: undefined,
+});
 
 export interface Check {
   readonly everySeconds: number;
@@ -82,19 +108,19 @@ export interface Check {
   readonly successes: number;
 }
 
-/** Keys of a release in a scenario, with their values. */
-export type UpdateStrategy = {
-  readonly strategy?: string;
-  readonly batch?: string;
-  readonly pause?: string;
-  readonly minReady?: string;
-  readonly progressDeadline?: string;
-  readonly preStop?: string;
-};
-
 export interface ImportedAutoscaler {
+  /** The kind of its object. */
+  readonly source: string;
+  readonly algorithm: 'horizontal' | 'queue-length';
   readonly min: number;
   readonly max: number;
-  /** Options of the `horizontal` autoscaler, with their values. Without `cpu` or `cores`, it scales by an unsupported metric. */
-  readonly options: Readonly<Record<string, string>>;
+  /** Options of the algorithm. `horizontal` without `cpu` or `cores` scales by an unsupported metric. */
+  readonly options: Keys;
 }
+
+export const titleOf = ({
+  kind,
+  namespace = 'default',
+  name,
+}: Pick<DeployedWorkload, 'kind' | 'namespace' | 'name'>): string =>
+  printable(`${kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}`);

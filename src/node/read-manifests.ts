@@ -1,15 +1,19 @@
 /** Reads the input of `init --from`: a file, standard input, or the manifests in a folder and its subfolders. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { getOrCreate } from '../core/get-or-create.ts';
+import type { ReadBeside } from '../importing/compose/merge-files.ts';
 import { IMPORT_LIMITS, ImportError, printable } from '../importing/import-error.ts';
 import type { ImportInput } from '../importing/import-scenario.ts';
-import { type InputFile, unrenderedTemplate } from '../importing/read-documents.ts';
+import { CONFIGURATION_FILE, type InputFile, unrenderedTemplate } from '../importing/read-documents.ts';
 import { foreignFormatOf } from '../scenario/foreign-format.ts';
 import { decodeText, explain, NOT_TEXT, readAtMost, STANDARD_INPUT } from './input.ts';
 
 /** In the order in which Compose prefers them. */
 const COMPOSE_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
 const OVERRIDE_NAMES = COMPOSE_NAMES.map((name) => name.replace('.', '.override.'));
+/** For the files that a Compose file names: the size of one, and the entries of a folder. */
+const BESIDE = { bytes: 1 << 20, entries: 50 };
 const SMALLER = 'name a smaller file or folder';
 
 /** Sorted. Hidden entries, node_modules and links to folders are left out. */
@@ -41,6 +45,38 @@ function readFiles(names: readonly string[]): InputFile[] {
   });
 }
 
+/** The regular files at `path`: itself, or the configuration files of a folder and of its subfolders. */
+function configurationFiles(path: string, depth = 0): string[] {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats?.isFile())
+    return stats.size <= BESIDE.bytes && (depth === 0 || CONFIGURATION_FILE.test(path)) ? [path] : [];
+  if (!stats?.isDirectory() || depth > 1) return [];
+  const names = readdirSync(path)
+    .filter((name) => !name.startsWith('.'))
+    .sort()
+    .slice(0, BESIDE.entries);
+  return names.flatMap((name) => configurationFiles(join(path, name), depth + 1));
+}
+
+/** An absolute path names a file of the machine that runs the containers, so it is not read. An unreadable file counts as missing. */
+function readerBeside(folder: string): ReadBeside {
+  const known = new Map<string, InputFile[]>();
+  let left: number = IMPORT_LIMITS.bytes;
+  const read = (path: string): InputFile[] => {
+    try {
+      return configurationFiles(path).flatMap((name) => {
+        const bytes = readAtMost(name, Math.min(left, BESIDE.bytes));
+        left -= bytes?.length ?? 0;
+        const text = bytes && decodeText(bytes);
+        return text === undefined ? [] : [{ name, text }];
+      });
+    } catch {
+      return [];
+    }
+  };
+  return (path) => (path.startsWith('.') ? getOrCreate(known, join(folder, path), () => read(join(folder, path))) : []);
+}
+
 /** A folder with a Compose file is read as `docker compose` reads it: that file and its override. */
 function readFolder(folder: string): Omit<ImportInput, 'source'> {
   const own = (names: readonly string[]) =>
@@ -70,7 +106,9 @@ function readFolder(folder: string): Omit<ImportInput, 'source'> {
 export function readManifests(source: string): ImportInput {
   try {
     const isFolder = source !== STANDARD_INPUT && statSync(source).isDirectory();
-    return { source, ...(isFolder ? readFolder(source) : { files: readFiles([source]), skipped: [] }) };
+    const input = isFolder ? readFolder(source) : { files: readFiles([source]), skipped: [] };
+    const first = source === STANDARD_INPUT ? undefined : input.files[0];
+    return { source, ...input, readBeside: first && readerBeside(dirname(first.name)) };
   } catch (error) {
     const { syscall, path = source } = error as NodeJS.ErrnoException;
     throw syscall === undefined ? error : new ImportError(`${printable(path, 200)}: ${explain(error)}`);

@@ -103,7 +103,7 @@ function fromTemplate(wanted: string | undefined): Written {
 
 function fromManifests(path: string): Written {
   try {
-    const { text, services, unreached, assumptions, ignored, warnings } = importScenario(readManifests(path));
+    const { text, services, assumptions, ignored, notices } = importScenario(readManifests(path));
     const more = ignored.length - IGNORED_SHOWN;
     const lines = [
       ...ignored.slice(0, IGNORED_SHOWN),
@@ -112,10 +112,7 @@ function fromManifests(path: string): Written {
     const summary =
       `with ${services.length === 1 ? 'the service' : `${services.length} services:`} ${services.join(', ')}.\n` +
       `${assumptions} lines are marked "assumed". The result depends on them, above all on the calls and the fault rates.` +
-      (unreached.length === 0
-        ? ''
-        : `\nNo request reaches ${unreached.join(', ')}: add the missing calls, or their failures will not count.`) +
-      warnings.map((line) => `\nWarning: ${line}.`).join('') +
+      (notices.length === 0 ? '' : `\n\n${notices.join('\n')}`) +
       (lines.length === 0 ? '' : `\n\nIgnored:\n${lines.map((line) => `  ${line}`).join('\n')}`);
     return { text, summary };
   } catch (error) {

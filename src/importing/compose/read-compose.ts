@@ -1,33 +1,33 @@
-/** A Compose file to a system. Defaults are those of the Compose Specification and of Docker's HEALTHCHECK. */
+/** A Compose file to a deployment. Defaults are those of the Compose Specification and of Docker's HEALTHCHECK. */
 
-import { hostsIn, isDomainName, type Setting } from '../host-names.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { Deployment, Notes, SharedAddress, Unit } from '../deployment.ts';
 import { checkWorkloadCount, IMPORT_LIMITS, printable } from '../import-error.ts';
-import { type InputField, withDefaults } from '../input-field.ts';
+import type { InputField } from '../input-field.ts';
 import { softwareOf } from '../known-images.ts';
-import type { Check, ImportedSystem, UpdateStrategy, Workload } from '../system.ts';
-
-/** A field of one service, from the last file that has it. */
-interface Service {
-  readonly name: string;
-  at(path: string): InputField;
-  /** From every file, for the collections that Compose merges. */
-  all(path: string): InputField[];
-}
+import type { Check, DeployedWorkload, Keys } from '../system.ts';
+import { readContainerFiles } from './container-files.ts';
+import { type ComposeProject, type ComposeService, mergeFiles, type ReadBeside } from './merge-files.ts';
+import { routesTo } from './proxy-labels.ts';
 
 const SECONDS: Readonly<Record<string, number>> = { ns: 1e-9, us: 1e-6, ms: 1e-3, s: 1, m: 60, h: 3600 };
 const DURATION_PART = /(\d{1,6}(?:\.\d{1,6})?)(ns|us|ms|s|m|h)/g;
 const UNUSED_KEYS = [
-  ...['extends', 'env_file', 'volumes', 'secrets', 'configs', 'restart', 'mem_limit', 'network_mode'],
-  ...[
-    'deploy.restart_policy',
-    'deploy.rollback_config',
-    'deploy.placement.constraints',
-    'deploy.resources.limits.memory',
-  ],
+  ...['volumes', 'secrets', 'restart', 'mem_limit', 'network_mode'],
+  ...['restart_policy', 'rollback_config', 'placement.constraints', 'resources.limits.memory'].map(
+    (key) => `deploy.${key}`,
+  ),
   ...['deploy.update_config.failure_action', 'deploy.update_config.monitor'],
 ];
+/** Where a variable without a value leaves a default in the draft. */
+const NUMBER_KEYS = [
+  ...['scale', 'cpus', 'stop_grace_period', 'deploy.replicas', 'deploy.resources.limits.cpus'],
+  ...['deploy.update_config.parallelism', 'deploy.update_config.delay'],
+  ...['interval', 'timeout', 'retries', 'start_period'].map((key) => `healthcheck.${key}`),
+];
 
-export const isComposeFile = (document: InputField): boolean => document.at('services').isMapping;
+export const isComposeFile = (document: InputField): boolean =>
+  document.at('services').isMapping || document.at('include').items().length > 0;
 
 /** `1m30s`, to the millisecond. */
 const seconds = (field: InputField): number | undefined =>
@@ -46,22 +46,19 @@ const cpus = (field: InputField): number | undefined =>
     Number(text) >= 0 && Number(text) <= 1024 ? Number(text) : undefined,
   ) || undefined;
 
-/** The items of a list, or the keys of a mapping. */
-const namesIn = (field: InputField): string[] => [...field.texts(), ...field.entries().map(([key]) => key)];
-
-function checkOf(service: Service): Check | undefined {
-  const isOff =
-    service.at('healthcheck.disable').text() === 'true' || service.at('healthcheck.test').texts()[0] === 'NONE';
-  if (isOff || !service.at('healthcheck').exists) return undefined;
+function checkOf(service: InputField): Check | undefined {
+  const check = service.at('healthcheck');
+  if (!check.exists || check.at('disable').text() === 'true' || check.at('test').texts()[0] === 'NONE')
+    return undefined;
   return {
-    everySeconds: seconds(service.at('healthcheck.interval')) || 30,
-    timeoutSeconds: seconds(service.at('healthcheck.timeout')) || 30,
-    failures: service.at('healthcheck.retries').whole() || 3,
+    everySeconds: seconds(check.at('interval')) || 30,
+    timeoutSeconds: seconds(check.at('timeout')) || 30,
+    failures: check.at('retries').whole() || 3,
     successes: 1,
   };
 }
 
-function rolloutOf(service: Service, isSwarm: boolean): UpdateStrategy {
+function rolloutOf(service: InputField, isSwarm: boolean): Keys {
   if (!isSwarm) return { batch: '100%' };
   const batch = String((service.at('deploy.update_config.parallelism').whole() ?? 1) || '100%');
   const delay = seconds(service.at('deploy.update_config.delay'));
@@ -71,117 +68,183 @@ function rolloutOf(service: Service, isSwarm: boolean): UpdateStrategy {
     : { batch, pause: wait };
 }
 
-function namedHosts(service: Service): string[] {
-  const variables = service
-    .all('environment')
-    .flatMap((environment): Setting[] => [
-      ...environment.entries().map(([key, value]): Setting => [key, value.text() ?? '']),
-      ...environment.texts().map((text): Setting => [text.split('=')[0], text.slice(text.indexOf('=') + 1)]),
-    ]);
-  const command = ['entrypoint', 'command'].flatMap((key) => service.at(key).texts()).join(' ');
-  return [
-    ...service.all('depends_on').flatMap(namesIn),
-    ...service
-      .all('links')
-      .flatMap(namesIn)
-      .map((link) => link.split(':')[0]),
-    ...[...new Map(variables), ['', command]].flatMap(([key, value]) => hostsIn([key, withDefaults(value)])),
-  ].map((host) => host.toLowerCase());
-}
+const networkAliases = ({ root }: ComposeService): string[] =>
+  root
+    .at('networks')
+    .entries()
+    .flatMap(([, network]) => network.at('aliases').texts());
 
-const hostNamesOf = (service: Service): string[] =>
+const hostNamesOf = (service: ComposeService): string[] =>
   [
     service.name,
-    ...['container_name', 'hostname'].flatMap((key) => service.at(key).texts()),
-    ...service
+    `tasks.${service.name}`,
+    ...['container_name', 'hostname'].flatMap((key) => service.root.at(key).texts()),
+    ...service.root
       .at('networks')
       .entries()
-      .flatMap(([, network]) => network.at('aliases').texts()),
+      .flatMap(([, network]) => network.at('ipv4_address').texts()),
+    ...networkAliases(service),
   ].map((host) => host.toLowerCase());
 
-function servicesOf(files: readonly InputField[]): Service[] {
-  const definitions = new Map<string, InputField[]>();
-  for (const [name, field] of files.flatMap((file) => file.at('services').entries())) {
-    definitions.set(name, [...(definitions.get(name) ?? []), field.named(`service ${printable(name)}`)]);
-  }
-  return [...definitions].map(([name, fields]) => {
-    const all = (path: string): InputField[] => fields.map((field) => field.at(path));
-    return { name, all, at: (path) => all(path).findLast(({ exists }) => exists) ?? fields[0].at(path) };
-  });
+/** `docker compose config` prints an empty `placement` for every service with `deploy`. */
+const usesSwarm = ({ root }: ComposeService): boolean =>
+  root.at('deploy.mode').text() === 'global' ||
+  ['placement', 'update_config'].some((key) =>
+    root
+      .at(`deploy.${key}`)
+      .entries()
+      .some(([, value]) => value.texts().length + value.items().length > 0),
+  );
+
+/** `8080:80` can be reached at a known port. `80` alone gets a random one. */
+const hasFixedPort = ({ root }: ComposeService): boolean =>
+  root.at('network_mode').text() === 'host' ||
+  root
+    .at('ports')
+    .items()
+    .some((port) => /[^:]:[^:]*$/.test(port.text() ?? '') || port.at('published').exists);
+
+function whyInactive({ name, root }: ComposeService, { services, variables }: ComposeProject): string | undefined {
+  const isAwaited = services.some((other) =>
+    other.root
+      .at('depends_on')
+      .entries()
+      .some(([key, field]) => key === name && field.at('condition').text() === 'service_completed_successfully'),
+  );
+  if (isAwaited || root.at('deploy.mode').text()?.endsWith('-job')) return 'it runs once';
+  const [profiles, active] = [
+    root.at('profiles').texts(),
+    ['', ...(variables.get('COMPOSE_PROFILES')?.split(/\s*,\s*/) ?? [])],
+  ];
+  return profiles.length === 0 || active.includes('*') || profiles.some((each) => active.includes(each))
+    ? undefined
+    : 'it starts only with a profile';
 }
 
-/** Without services that do not run all the time. */
-function longRunning(services: readonly Service[], ignored: string[]): Service[] {
-  const awaited = services
-    .flatMap((service) => service.all('depends_on').flatMap((field) => field.entries()))
-    .flatMap(([name, field]) => (field.at('condition').text() === 'service_completed_successfully' ? [name] : []));
-  return services.filter(({ name, at }) => {
-    const isJob = awaited.includes(name) || at('deploy.mode').text()?.endsWith('-job');
-    const reason = isJob
-      ? 'it runs once'
-      : at('profiles').items().length > 0
-        ? 'it starts only with a profile'
-        : undefined;
-    if (reason !== undefined) ignored.push(`service ${printable(name)}: ${reason}`);
-    return reason === undefined;
-  });
+function workloadOf(
+  service: ComposeService,
+  isSwarm: boolean,
+  isPublic: boolean,
+  { ignored, warnings }: Notes,
+): DeployedWorkload {
+  const { name, root } = service;
+  const isGlobal = root.at('deploy.mode').text() === 'global';
+  const unused = UNUSED_KEYS.filter((key) => root.at(key).exists);
+  if (unused.length > 0) ignored.push(`service ${printable(name)}: ${unused.join(', ')}`);
+  const unset = NUMBER_KEYS.flatMap((key) => /\$\{(\w+)\}/.exec(root.at(key).text() ?? '')?.[1] ?? []);
+  for (const variable of unset)
+    warnings.push(
+      `the variable ${printable(variable)} has no value, so the draft has a default in its place. Set it in .env`,
+    );
+  if (isGlobal) warnings.push(`${printable(name)} runs on every node, and the draft assumes three`);
+  const isSpread = root
+    .at('deploy.placement.preferences')
+    .items()
+    .some((each) => /zone|datacenter|\b(az|dc)$/i.test(each.at('spread').text() ?? ''));
+  const check = checkOf(root);
+  const cpuLimit = cpus(root.at('deploy.resources.limits.cpus')) ?? cpus(root.at('cpus'));
+  return {
+    name,
+    kind: 'service',
+    aliases: hostNamesOf(service),
+    replicas: isGlobal
+      ? 3
+      : (root.at('deploy.replicas').whole(IMPORT_LIMITS.replicas) ?? root.at('scale').whole(IMPORT_LIMITS.replicas)),
+    exposure: isPublic ? 'public' : 'internal',
+    placement: !isSwarm ? 'pinned' : isSpread ? 'zones' : undefined,
+    cpuRequest: cpus(root.at('deploy.resources.reservations.cpus')) ?? cpuLimit,
+    cpuLimit,
+    readiness: check,
+    // Only Swarm replaces an unhealthy container.
+    liveness: isSwarm ? check : undefined,
+    startSeconds: (check && seconds(root.at('healthcheck.start_period'))) || undefined,
+    drainSeconds: seconds(root.at('stop_grace_period')) ?? 10,
+    rollout: rolloutOf(root, isSwarm),
+  };
 }
+
+const imageOf = ({ root }: ComposeService): string =>
+  root.at('image').text() ??
+  `built from ${['context', 'dockerfile', 'target']
+    .map((key) => root.at(`build.${key}`).text())
+    .join()
+    .replace(/[/:@$]/g, '.')}`;
+
+/** `links: [db:database]` also gives `db` another name for this service. */
+const linksOf = ({ root }: ComposeService): string[][] =>
+  root
+    .at('links')
+    .texts()
+    .map((link) => link.toLowerCase().split(':'));
 
 /** Later files override earlier ones. */
-export function readCompose(files: readonly InputField[]): ImportedSystem {
-  const ignored = ['include', 'volumes', 'networks', 'secrets', 'configs']
-    .filter((key) => files.some((file) => file.at(key).exists))
-    .map((key) => `the top-level key ${key}`);
-  const defined = servicesOf(files);
-  checkWorkloadCount(defined.length);
-  const services = longRunning(defined, ignored);
-  const isSwarm = services.some(
-    ({ at }) =>
-      ['placement', 'update_config'].some((key) => at(`deploy.${key}`).exists) || at('deploy.mode').text() === 'global',
+export function readCompose(files: readonly InputField[], readBeside: ReadBeside): Deployment {
+  const project = mergeFiles(files, readBeside);
+  const { services } = project;
+  checkWorkloadCount(services.length);
+  const notes: Notes = {
+    ignored: ['volumes', 'networks', 'secrets']
+      .filter((key) => files.some((file) => file.at(key).exists))
+      .map((key) => `the top-level key ${key}`),
+    warnings: project.unread.map(
+      (key) => `a file under ${key} could not be read, so services or their settings are missing`,
+    ),
+    gaps: [],
+  };
+  const running = services.filter((service) => whyInactive(service, project) === undefined);
+  const isSwarm = running.some(usesSwarm);
+  const contents = services.map((service) => readContainerFiles(service, project, readBeside));
+  const routes = services.map(({ root }, i) => routesTo(root, contents[i].variables));
+  const isProxyFor = (i: number, target: number): boolean => {
+    const software = contents[i].software ?? softwareOf(imageOf(services[i]));
+    return (
+      i !== target &&
+      software?.role === 'proxy' &&
+      routes[target].some(({ proxy }) => proxy.test(`${software.name} ${imageOf(services[i])}`))
+    );
+  };
+  const anyHasFixedPort = running.some(
+    (each) => hasFixedPort(each) && softwareOf(imageOf(each))?.role !== 'tool' && !softwareOf(imageOf(each))?.model,
   );
-  const hostNames = services.map(hostNamesOf);
-  const known = new Set(defined.flatMap(hostNamesOf));
-  const workloads = services.map((service): Workload => {
-    const { name, at } = service;
-    const unused = [
-      ...UNUSED_KEYS.filter((key) => at(key).exists),
-      ...(at('deploy.mode').text() === 'global' ? ['deploy.mode'] : []),
-    ];
-    if (unused.length > 0) ignored.push(`service ${printable(name)}: ${unused.join(', ')}`);
-    const hosts = new Set(namedHosts(service));
-    const needed = service
-      .all('depends_on')
-      .flatMap(namesIn)
-      .map((host) => host.toLowerCase());
-    if ([...hosts].some((host) => !known.has(host) && (isDomainName(host) || needed.includes(host)))) {
-      ignored.push(`service ${printable(name)}: calls to hosts that are not in the input`);
-    }
-    const isSpread = at('deploy.placement.preferences')
-      .items()
-      .some((each) => /zone|datacenter|\b(az|dc)$/i.test(each.at('spread').text() ?? ''));
-    const check = checkOf(service);
-    const cpuLimit = cpus(at('deploy.resources.limits.cpus')) ?? cpus(at('cpus'));
+  const units = services.map((service, i): Unit => {
+    const { root } = service;
+    const backends = services.filter((_, target) => isProxyFor(i, target)).map(({ name }) => name.toLowerCase());
+    const hasOutsideProxy =
+      routes[i].length > 0 && !services.some((other, proxy) => running.includes(other) && isProxyFor(proxy, i));
+    const isPublished = anyHasFixedPort ? hasFixedPort(service) : root.at('ports').items().length > 0;
     return {
-      name,
-      kind: 'service',
-      software: softwareOf(withDefaults(at('image').text() ?? '')),
-      replicas: at('deploy.replicas').whole(IMPORT_LIMITS.replicas) ?? at('scale').whole(IMPORT_LIMITS.replicas),
-      exposure: at('ports').items().length > 0 ? 'public' : 'internal',
-      aliases: [],
-      calls: hostNames.flatMap((names, target) =>
-        names.some((each) => hosts.has(each)) ? [{ target, evidence: 'host' }] : [],
-      ),
-      hasHiddenConfiguration: ['env_file', 'secrets', 'configs'].some((key) => at(key).exists),
-      placement: !isSwarm ? 'pinned' : isSpread ? 'zones' : undefined,
-      cpuRequest: cpus(at('deploy.resources.reservations.cpus')) ?? cpuLimit,
-      cpuLimit,
-      readiness: check,
-      // Only Swarm replaces an unhealthy container.
-      liveness: isSwarm ? check : undefined,
-      startSeconds: undefined,
-      drainSeconds: seconds(at('stop_grace_period')) ?? 10,
-      rollout: rolloutOf(service, isSwarm),
+      ...contents[i],
+      workload: workloadOf(service, isSwarm, isPublished || hasOutsideProxy || backends.length > 0, notes),
+      image: imageOf(service),
+      command: ['entrypoint', 'command'].flatMap((key) => root.at(key).texts()).join(' '),
+      inactive: whyInactive(service, project),
+      dependencies: [
+        ...root
+          .at('depends_on')
+          .entries()
+          .map(([name, field]) => ({ host: name.toLowerCase(), isRequired: field.at('required').text() !== 'false' })),
+        ...linksOf(service).map(([host]) => ({ host, isRequired: true })),
+      ],
+      routes: backends,
     };
   });
-  return { platform: isSwarm ? 'swarm' : 'compose', workloads, ignored, warnings: [], gaps: [] };
+  const [byHost, byBackend] = [new Map<string, Unit[]>(), new Map<string, Unit[]>()];
+  for (const [i, unit] of units.entries()) {
+    for (const host of new Set(hostNamesOf(services[i]))) getOrCreate(byHost, host, () => []).push(unit);
+    for (const backend of new Set(routes[i].flatMap(({ backends }) => backends)))
+      getOrCreate(byBackend, backend, () => []).push(unit);
+  }
+  const links = new Map(
+    units.map((unit, i) => [unit, new Map(linksOf(services[i]).map(([host, alias]) => [alias, host]))]),
+  );
+  const sharedAddresses = [
+    ...[...new Set(services.flatMap(networkAliases))].map(
+      (alias): SharedAddress => ({ units: byHost.get(alias.toLowerCase())!, why: 'they share a network alias' }),
+    ),
+    ...[...byBackend.values()].map(
+      (some): SharedAddress => ({ units: some, why: 'their labels make a proxy balance over them' }),
+    ),
+  ];
+  const resolve = (host: string, caller: Unit): Unit[] => byHost.get(links.get(caller)?.get(host) ?? host) ?? [];
+  return { platform: isSwarm ? 'swarm' : 'compose', units, resolve, sharedAddresses, notes };
 }

@@ -1,8 +1,8 @@
 /** Manifests say nothing about traffic. These assumptions keep every tier lightly loaded and every timeout far from the latency. */
-import { type DraftService, type InferredCalls, isProxy, isStore } from './call-graph.ts';
+import { alternativesOf, type DraftService, type InferredCalls, isPool } from './call-graph.ts';
 
 /** Calls that one user request may cause on a service. In a dense graph they would otherwise grow exponentially. */
-const VISITS_MAX = 3;
+export const VISITS_MAX = 10;
 const REQUESTS_PER_SECOND = 5;
 const UTILISATION_MAX = 0.2;
 /** A round trip between zones and a write to disk, generously. */
@@ -13,8 +13,8 @@ const TIMEOUT_FACTOR = 20;
 export interface AssumedLoad {
   /** For each entry. */
   readonly requestsPerSecond: number;
-  /** The share of the caller's requests that make the call. */
-  shareOf(caller: DraftService, target: DraftService): number;
+  /** Below 1 if one user request would otherwise call `target` more than VISITS_MAX times. */
+  shareOf(target: DraftService): number;
   /** At least 1. */
   timeoutSeconds(target: DraftService): number;
 }
@@ -28,18 +28,21 @@ export const speedOf = ({ workload: { cpuLimit } }: DraftService): number =>
 export function assumeLoad({ services, entries }: InferredCalls): AssumedLoad {
   const offered = new Map(services.map((service) => [service, entries.includes(service) ? 1 : 0]));
   const visitsOf = (service: DraftService): number => Math.min(VISITS_MAX, offered.get(service) ?? 0);
-  const routed = (caller: DraftService): number => (isProxy(caller) ? 1 / caller.calls.length : 1);
+  const shareOf = (target: DraftService): number => Math.min(1, VISITS_MAX / (offered.get(target) || 1));
+  const partsOf = (caller: DraftService): [DraftService, number][] => {
+    const alternatives = alternativesOf(caller);
+    return caller.calls.map((call) => [call.target, alternatives.includes(call) ? 1 / alternatives.length : 1]);
+  };
   for (const caller of services) {
-    for (const { target } of caller.calls)
-      offered.set(target, (offered.get(target) ?? 0) + visitsOf(caller) * routed(caller));
+    const messages = caller.consumers.map((each) => [each, 1 / caller.consumers.length] as const);
+    for (const [target, part] of [...partsOf(caller), ...messages])
+      offered.set(target, (offered.get(target) ?? 0) + visitsOf(caller) * part);
   }
-  const shareOf = (caller: DraftService, target: DraftService): number =>
-    routed(caller) * Math.min(1, VISITS_MAX / (offered.get(target) || 1));
   const workOf = (service: DraftService): number =>
-    isStore(service) ? 0 : serviceMilliseconds(service) / 1000 / speedOf(service);
+    isPool(service) ? serviceMilliseconds(service) / 1000 / speedOf(service) : 0;
   const latencies = new Map<DraftService, number>();
   for (const service of [...services].reverse()) {
-    const called = service.calls.map(({ target }) => shareOf(service, target) * (latencies.get(target) ?? 0));
+    const called = partsOf(service).map(([target, part]) => part * shareOf(target) * (latencies.get(target) ?? 0));
     latencies.set(
       service,
       called.reduce((sum, each) => sum + each, HOP_SECONDS + workOf(service)),

@@ -1,14 +1,22 @@
-/** Decides which workloads become services, what they are called, who calls whom, and where users' requests enter. */
+/** The workloads as a graph without cycles: what they are called in the draft, and where users' requests enter. */
 import { isName } from '../../scenario/decode/scalars.ts';
-import { ImportError, printable } from '../import-error.ts';
-import type { ImportedSystem, Workload } from '../system.ts';
+import { isFrontName, listed } from '../architecture/names.ts';
+import type { Notes } from '../deployment.ts';
+import type { ImportedCall, ImportedSystem, Workload } from '../system.ts';
+
+export interface DraftCall extends Omit<ImportedCall, 'target'> {
+  readonly target: DraftService;
+}
 
 export interface DraftService {
   /** Valid in a scenario without quotes, and unique. */
   readonly name: string;
   readonly workload: Workload;
-  /** Acyclic. `isAssumed`: the input does not show this call. */
-  calls: { readonly target: DraftService; readonly isAssumed: boolean }[];
+  /** Acyclic, also through `consumers`. */
+  calls: DraftCall[];
+  /** For a broker. */
+  readonly consumers: DraftService[];
+  coordinator?: DraftService;
 }
 
 export interface InferredCalls {
@@ -23,13 +31,24 @@ export interface InferredCalls {
 /** Words that YAML or the scenario format would read as something else. */
 const RESERVED = /^(\d.*|n\d+|null|true|false|none|all|rest|and|of|in|a|each|zone|rack|region|nodes?|control-plane)$/i;
 
-export const isStore = ({ workload }: DraftService): boolean => workload.software?.role === 'store';
-export const isProxy = ({ workload }: DraftService): boolean => workload.software?.role === 'proxy';
-const isApplication = ({ workload }: DraftService): boolean => workload.software === undefined;
-const holdsData = (service: DraftService): boolean => !isApplication(service) && !isProxy(service);
+const roleOf = ({ workload }: DraftService) => workload.software?.role;
 
-export const titleOf = ({ kind, namespace = 'default', name }: Workload): string =>
-  printable(`${kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}`);
+export const isQueue = ({ consumers }: DraftService): boolean => consumers.length > 0;
+/** A queue without consumers would only fill up, so such a broker is a store. */
+export const isStore = (service: DraftService): boolean =>
+  roleOf(service) === 'store' || (roleOf(service) === 'broker' && !isQueue(service));
+export const isReplicated = (service: DraftService): boolean => isStore(service) || isQueue(service);
+export const isExternal = (service: DraftService): boolean => roleOf(service) === 'external';
+export const isPool = (service: DraftService): boolean => !isReplicated(service) && !isExternal(service);
+export const isServer = (service: DraftService): boolean => isPool(service) && roleOf(service) !== 'cache';
+
+/** The calls of a router of which each request makes one. Empty if there is no choice. */
+export function alternativesOf({ workload, calls }: DraftService): DraftCall[] {
+  const routed = workload.isRouter
+    ? calls.filter(({ target, optional }) => isServer(target) && optional === undefined)
+    : [];
+  return routed.length > 1 ? routed : [];
+}
 
 /** The nodes of `web` are called `web-1` and so on, so no service's name may end in a dash and a number. */
 function serviceNames(workloads: readonly Workload[]): string[] {
@@ -46,23 +65,26 @@ function serviceNames(workloads: readonly Workload[]): string[] {
   });
 }
 
+const successorsOf = ({ calls, consumers, coordinator }: DraftService): DraftService[] => [
+  ...calls.map(({ target }) => target),
+  ...consumers,
+  ...(coordinator === undefined ? [] : [coordinator]),
+];
+
 export function reachableFrom(roots: readonly DraftService[]): Set<DraftService> {
   const reached = new Set(roots);
-  for (const service of reached) for (const { target } of service.calls) reached.add(target);
+  for (const service of reached) for (const next of successorsOf(service)) reached.add(next);
   return reached;
 }
 
 /** Removes the calls that close a cycle, searching from the services in their order. Returns callers first. */
-function breakCycles(services: readonly DraftService[], ignored: string[]): DraftService[] {
+function breakCycles(services: readonly DraftService[], dropped: string[]): DraftService[] {
   const [done, open] = [new Set<DraftService>(), new Set<DraftService>()];
   const visit = (service: DraftService): void => {
     if (done.has(service)) return;
     open.add(service);
-    for (const { target } of service.calls) {
-      if (open.has(target)) ignored.push(`the call from ${service.name} to ${target.name}: it closes a cycle`);
-      else visit(target);
-    }
-    service.calls = service.calls.filter(({ target }) => !open.has(target));
+    dropCalls(service, (target) => open.has(target), dropped);
+    for (const next of successorsOf(service)) if (!open.has(next)) visit(next);
     open.delete(service);
     done.add(service);
   };
@@ -70,62 +92,46 @@ function breakCycles(services: readonly DraftService[], ignored: string[]): Draf
   return [...done].reverse();
 }
 
-/** Proxies and applications often have their targets in files or Secrets. Without these calls, a failed database would cost nothing. */
-function assumeMissingCalls(services: readonly DraftService[]): void {
-  const isCalled = (service: DraftService): boolean =>
-    services.some(
-      ({ workload, calls }) => workload.exposure !== 'none' && calls.some(({ target }) => target === service),
-    );
-  const served = services.filter((each) => isApplication(each) && each.workload.exposure !== 'none');
-  const backends = served.filter((each) => each.workload.exposure === 'internal' && !isCalled(each));
-  for (const proxy of services.filter((each) => isProxy(each) && each.workload.exposure === 'public')) {
-    if (proxy.calls.length === 0) proxy.calls = backends.map((target) => ({ target, isAssumed: true }));
-  }
-  const reached = reachableFrom(entriesOf(services));
-  const applications = services.filter((each) => isApplication(each) && reached.has(each));
-  const hidden = applications.filter(({ workload }) => workload.hasHiddenConfiguration);
-  const innermost = applications.filter(({ calls }) => !calls.some(({ target }) => isApplication(target)));
-  for (const target of services.filter(holdsData)) {
-    if (services.some(({ calls }) => calls.some((call) => call.target === target))) continue;
-    for (const caller of hidden.length > 0 ? hidden : innermost) caller.calls.push({ target, isAssumed: true });
-  }
+/** The lines of a recorded workload have its calls, so dropping one here changes only the order of the services. */
+function dropCalls(service: DraftService, closesCycle: (target: DraftService) => boolean, dropped: string[]): void {
+  const closing = service.calls.filter(({ target }) => closesCycle(target));
+  if (service.workload.recorded === undefined)
+    dropped.push(...closing.map(({ target }) => `${service.name} to ${target.name}`));
+  service.calls = service.calls.filter((call) => !closing.includes(call));
 }
 
-/** The most exposed services that no other one of them calls. Stores count only if there is nothing else. */
+/** The most exposed servers that no other one of them calls. Consumers and stores count only if there is nothing else. */
 function entriesOf(services: readonly DraftService[]): DraftService[] {
-  const servers = services.filter((each) => !holdsData(each));
+  const servers = services.filter((each) => isServer(each) && each.workload.consumes === undefined);
   const exposed = ['public', 'internal', 'none'].map((exposure) =>
     servers.filter(({ workload }) => workload.exposure === exposure),
   );
-  const candidates = exposed.find((some) => some.length > 0) ?? services;
-  const behind = reachableFrom(candidates.flatMap(({ calls }) => calls.map(({ target }) => target)));
+  const candidates = [...exposed, services.filter(isQueue)].find((some) => some.length > 0) ?? services;
+  const behind = reachableFrom(candidates.flatMap(successorsOf));
   return candidates.filter((each) => !behind.has(each));
 }
 
-export function buildCallGraph({ workloads, recorded }: ImportedSystem, ignored: string[]): InferredCalls {
+export function buildCallGraph({ workloads, recorded }: ImportedSystem, { gaps }: Notes): InferredCalls {
   const names = serviceNames(workloads);
-  const all = workloads.map((workload, i): DraftService => ({ name: names[i], workload, calls: [] }));
-  const kept = all.filter(({ workload }) => {
-    const { software, replicas } = workload;
-    if (software?.role === 'tool') ignored.push(`${titleOf(workload)}: ${software.name} serves no user requests`);
-    else if (replicas === 0) ignored.push(`${titleOf(workload)}: it has 0 replicas`);
-    return software?.role !== 'tool' && replicas !== 0;
-  });
-  if (kept.length === 0) {
-    const found = ignored.slice(0, 10).map((line) => `\n  ignored: ${line}`);
-    throw new ImportError(`the input has no Deployment, StatefulSet or Compose service to simulate${found.join('')}`);
+  const all = workloads.map((workload, i): DraftService => ({ name: names[i], workload, calls: [], consumers: [] }));
+  for (const service of all) {
+    const { calls, coordinator } = service.workload;
+    service.calls = calls.map((call) => ({ ...call, target: all[call.target] }));
+    service.coordinator = coordinator === undefined ? undefined : all[coordinator];
   }
-  for (const service of kept.filter((each) => !holdsData(each))) {
-    const targets = service.workload.calls
-      .map(({ target }) => all[target])
-      .filter((each) => each !== service && kept.includes(each));
-    service.calls = targets.map((target) => ({ target, isAssumed: false }));
+  const outerFirst = ({ workload: { exposure, isRouter, name } }: DraftService): number =>
+    (exposure === 'public' ? 0 : 3) + (isRouter ? 0 : isFrontName(name) ? 1 : 2);
+  const ordered = [...all].sort((a, b) => outerFirst(a) - outerFirst(b));
+  const dropped: string[] = [];
+  breakCycles(ordered, dropped);
+  for (const service of all) {
+    const broker = all[service.workload.consumes?.target ?? -1];
+    if (broker === undefined) continue;
+    // Otherwise each message would cause another.
+    dropCalls(service, (target) => reachableFrom([target]).has(broker), dropped);
+    broker.consumers.push(service);
   }
-  const outerFirst = (each: DraftService): number =>
-    (each.workload.exposure === 'public' ? 0 : 2) + Number(!isProxy(each));
-  const ordered = [...kept].sort((a, b) => outerFirst(a) - outerFirst(b));
-  breakCycles(ordered, ignored);
-  if (recorded === undefined) assumeMissingCalls(kept);
-  const services = breakCycles(ordered, ignored);
-  return { services, entries: recorded?.entries.map((i) => all[i]) ?? entriesOf(kept), nameOf: (i) => names[i] };
+  const services = breakCycles(ordered, dropped);
+  if (dropped.length > 0) gaps.push(`these calls would close a cycle, and are left out: ${listed(dropped)}`);
+  return { services, entries: recorded?.entries.map((i) => all[i]) ?? entriesOf(all), nameOf: (i) => names[i] };
 }

@@ -1,6 +1,6 @@
 /** What happens to the services of a draft: faults, node drains, and restarts by liveness probes. */
-import type { Check, ImportedSystem } from '../system.ts';
-import { type DraftService, isStore, titleOf } from './call-graph.ts';
+import { type Check, type ImportedSystem, titleOf } from '../system.ts';
+import { type DraftService, isExternal, isPool, isReplicated } from './call-graph.ts';
 import { assumed, from, inBraces, section } from './lines.ts';
 import { instancesOf, rotationCheck } from './service-lines.ts';
 
@@ -15,7 +15,7 @@ export function faultLines({ platform }: ImportedSystem): string[] {
         'a container crashes and restarts',
       ),
       hang,
-      assumed('- {name: host, outage: zone a, mtbf: {exponential: 90d}, repair: 30min}', 'the one host fails'),
+      assumed('- {name: host, outage: each zone, mtbf: {exponential: 90d}, repair: 30min}', 'the host fails'),
     ]);
   }
   return section('faults', [
@@ -29,7 +29,7 @@ export function faultLines({ platform }: ImportedSystem): string[] {
 }
 
 /** A store with one replica cannot transfer its leadership, so a graceful drain would wait forever. Kubernetes evicts the pod. */
-export const isEvicted = (service: DraftService): boolean => isStore(service) && instancesOf(service) === 1;
+export const isEvicted = (service: DraftService): boolean => isReplicated(service) && instancesOf(service) === 1;
 
 /** A node upgrade drains one machine at a time, or as many as a disruption budget allows. */
 export function maintenanceLines(
@@ -38,26 +38,28 @@ export function maintenanceLines(
   ignored: string[],
 ): string[] {
   if (platform !== 'kubernetes') return [];
-  const lines = services.flatMap((service) => {
-    const { name, workload } = service;
-    const { disruptionBudget: budget } = workload;
-    if (budget === 0)
-      ignored.push(
-        `the disruption budget of ${titleOf(workload)}: it allows no eviction, so it would block every drain`,
-      );
-    const order = isEvicted(service) ? { order: 'as-listed' } : {};
-    const drain = `drain-${name}: ${inBraces({ nodes: `nodes of ${name}`, every: '4w', takes: '2min', unavailable: budget || 1, ...order })}`;
-    return [assumed(drain, budget ? 'the times; unavailable is from its PodDisruptionBudget' : undefined)];
-  });
+  const lines = services
+    .filter((each) => !isExternal(each))
+    .flatMap((service) => {
+      const { name, workload } = service;
+      const { disruptionBudget: budget } = workload;
+      if (budget === 0)
+        ignored.push(
+          `the disruption budget of ${titleOf(workload)}: it allows no eviction, so it would block every drain`,
+        );
+      const order = isEvicted(service) ? { order: 'as-listed' } : {};
+      const drain = `drain-${name}: ${inBraces({ nodes: `nodes of ${name}`, every: '4w', takes: '2min', unavailable: budget || 1, ...order })}`;
+      return [assumed(drain, budget ? 'the times; unavailable is from its PodDisruptionBudget' : undefined)];
+    });
   return section('maintenance', lines);
 }
 
 export function repairLines(services: readonly DraftService[]): string[] {
   const detection = (check: Check | undefined): number =>
-    check === undefined ? 0 : check.everySeconds * check.failures;
+    check === undefined ? 0 : Math.max(check.everySeconds, check.timeoutSeconds) * check.failures;
   const lines = services.flatMap((service) => {
     const { name, workload } = service;
-    if (workload.liveness === undefined || isStore(service)) return [];
+    if (workload.liveness === undefined || !isPool(service)) return [];
     const takes = Math.ceil(
       Math.max(0, detection(workload.liveness) - detection(rotationCheck(service))) + RESTART_SECONDS,
     );

@@ -1,13 +1,12 @@
 /** One workload as a service of the draft. */
-import type { Check, ImportedSystem } from '../system.ts';
+import { type Check, type ImportedSystem, titleOf } from '../system.ts';
 import { type AssumedLoad, serviceMilliseconds, speedOf } from './assumed-load.ts';
-import { type DraftService, isProxy, isStore, titleOf } from './call-graph.ts';
+import { type DraftService, isExternal, isPool, isQueue, isReplicated, isStore } from './call-graph.ts';
+import { callLines, EVIDENCE, originOf } from './call-lines.ts';
 import { assumed, from, inBraces, indent, pairs, section } from './lines.ts';
 
 /** A quarter of the default price of a machine, which has four cores. */
 const DOLLARS_PER_CORE_HOUR = 0.048;
-/** The default timeout of a call. */
-const CALL_TIMEOUT_SECONDS = 5;
 const IN_A_ROW_MAX = 1000;
 
 export interface DraftContext {
@@ -16,24 +15,27 @@ export interface DraftContext {
   nameOf(workload: number): string;
   /** The services that users' requests reach. */
   readonly reached: ReadonlySet<DraftService>;
+  /** See `productBackends`. */
+  readonly backends: ReadonlyMap<DraftService, DraftService>;
 }
 
-export const instancesOf = ({ workload }: DraftService): number => workload.autoscaler?.min ?? workload.replicas ?? 1;
+export const instancesOf = ({ workload }: DraftService): number =>
+  Math.max(1, workload.autoscaler?.min ?? workload.replicas ?? 1);
 
 /** The check that takes an instance out of rotation. A failed liveness probe does so by restarting it. */
 export const rotationCheck = ({ workload }: DraftService): Check | undefined => workload.readiness ?? workload.liveness;
 
 function placementLines(service: DraftService, { platform }: DraftContext): string[] {
-  const { replicas, autoscaler, placement, cpuLimit } = service.workload;
+  const { replicas, autoscaler, placement, cpuLimit, merged } = service.workload;
   const instances = `instances: ${instancesOf(service)}`;
   const speed = speedOf(service);
   const size = cpuLimit === undefined ? {} : { cores: Math.ceil(cpuLimit), speed: speed === 1 ? undefined : speed };
   return [
     autoscaler !== undefined
-      ? from(instances, 'minReplicas')
+      ? from(instances, `the minimum of its ${autoscaler.source}`)
       : replicas === undefined
         ? assumed(instances, 'the input has no number')
-        : from(instances, 'replicas'),
+        : from(instances, merged === undefined ? 'replicas' : 'of all its members'),
     placement === 'zones'
       ? from('zones: [a, b, c]', 'spread over zones')
       : placement === 'pinned'
@@ -41,7 +43,7 @@ function placementLines(service: DraftService, { platform }: DraftContext): stri
         : assumed('zones: [a]', 'the worst case, as no rule spreads it over zones'),
     ...section('node', [
       ...pairs(size).map((line) => from(line, 'CPU limit')),
-      ...(isStore(service) ? [priceLine(service)] : []),
+      ...(isReplicated(service) ? [priceLine(service)] : []),
     ]),
   ];
 }
@@ -54,45 +56,53 @@ function priceLine({ workload: { cpuRequest } }: DraftService): string {
   );
 }
 
-function scalingLines({ workload: { autoscaler, cpuRequest } }: DraftService): string[] {
+function scalingLines({ workload: { autoscaler, cpuRequest, consumes } }: DraftService): string[] {
   if (autoscaler === undefined) return [];
-  const { min, max, options } = autoscaler;
-  const hasTarget = 'cpu' in options || 'cores' in options;
-  const line = `autoscaler: {horizontal: ${inBraces(hasTarget ? options : { cpu: '80%', ...options })}}`;
+  const { source, algorithm, min, max, options } = autoscaler;
+  const hasTarget = algorithm !== 'horizontal' || 'cpu' in options || 'cores' in options;
+  const line = `autoscaler: {${algorithm}: ${inBraces(hasTarget ? options : { cpu: '80%', ...options })}}`;
   return [
-    hasTarget ? from(line, 'HorizontalPodAutoscaler') : assumed(line, 'a CPU target in place of its own metrics'),
-    from(`scaling: ${inBraces({ min, max, request: cpuRequest })}`, 'HorizontalPodAutoscaler'),
+    hasTarget ? from(line, source) : assumed(line, 'a CPU target in place of its own metrics'),
+    from(`scaling: ${inBraces({ min: consumes ? min : Math.max(1, min), max, request: cpuRequest })}`, source),
   ];
 }
 
-function lifecycleLines(service: DraftService, { platform }: DraftContext): string[] {
-  const { startSeconds, drainSeconds, readiness } = service.workload;
-  const check = rotationCheck(service);
-  const checks = check && {
-    every: `${check.everySeconds}s`,
-    timeout: `${Math.min(check.timeoutSeconds, check.everySeconds)}s`,
+/** Docker counts the interval from the end of a check. The kubelet starts no probe while the last one runs, so a long timeout stretches the period. */
+function checkLine({ workload }: DraftService, check: Check, { platform }: DraftContext): string {
+  const isDocker = platform !== 'kubernetes';
+  const isStretched = !isDocker && check.timeoutSeconds > check.everySeconds;
+  const keys = {
+    every: `${isStretched ? check.timeoutSeconds : check.everySeconds}s`,
+    timeout: `${check.timeoutSeconds}s`,
     unhealthyAfter: Math.min(IN_A_ROW_MAX, check.failures),
     healthyAfter: Math.min(IN_A_ROW_MAX, check.successes),
+    countFrom: isDocker ? 'end' : undefined,
   };
-  const probe =
-    platform !== 'kubernetes' ? 'healthcheck' : readiness === undefined ? 'livenessProbe' : 'readinessProbe';
-  return [
-    startSeconds === undefined
-      ? assumed('startUp: {readiness: 5s}', 'the time to start')
-      : from(`startUp: {readiness: ${startSeconds}s}`, 'initialDelaySeconds'),
-    ...(drainSeconds === undefined ? [] : [from(`drain: ${drainSeconds}s`, 'grace period')]),
-    ...(checks === undefined ? [] : [from(`healthChecks: ${inBraces(checks)}`, probe)]),
-  ];
+  const probe = isDocker ? 'healthcheck' : workload.readiness === undefined ? 'livenessProbe' : 'readinessProbe';
+  return from(
+    `healthChecks: ${inBraces(keys)}`,
+    `${probe}${isStretched ? '; its timeout is longer than its period, and probes do not overlap' : ''}`,
+  );
 }
 
-/** The store behind a cache: the only one that all its callers call. Undefined for other services, and if there is no such store. */
-function originOf(service: DraftService, { reached }: DraftContext): DraftService | undefined {
-  if (service.workload.software?.role !== 'cache' || service.calls.length > 0) return undefined;
-  const callees = [...reached]
-    .map(({ calls }) => calls.map(({ target }) => target))
-    .filter((all) => all.includes(service));
-  const common = callees[0]?.filter((target) => isStore(target) && callees.every((all) => all.includes(target)));
-  return common?.length === 1 ? common[0] : undefined;
+function lifecycleLines(service: DraftService, context: DraftContext): string[] {
+  const { startSeconds, drainSeconds, outlierEjection } = service.workload;
+  const { platform, backends } = context;
+  // A proxy on the same host does not know the results of Docker's checks.
+  const check = platform === 'compose' && [...backends.values()].includes(service) ? undefined : rotationCheck(service);
+  const start = `startUp: {readiness: ${startSeconds ?? 5}s}`;
+  return [
+    startSeconds === undefined
+      ? assumed(start, 'the time to start')
+      : platform === 'kubernetes'
+        ? from(start, 'initialDelaySeconds')
+        : assumed(start, 'it needs all of its start_period'),
+    ...(drainSeconds === undefined ? [] : [from(`drain: ${drainSeconds}s`, 'grace period')]),
+    ...(check === undefined ? [] : [checkLine(service, check, context)]),
+    ...(outlierEjection === undefined
+      ? []
+      : [from(`outlierEjection: ${inBraces(outlierEjection)}`, 'DestinationRule')]),
+  ];
 }
 
 const cacheLines = (origin: DraftService): string[] => [
@@ -102,27 +112,6 @@ const cacheLines = (origin: DraftService): string[] => [
   assumed('capacity: 64MiB', 'the default of memcached'),
   assumed('ttl: 5min'),
 ];
-
-function callLines(service: DraftService, context: DraftContext): string[] {
-  const { load } = context;
-  const cached = service.calls.map(({ target }) => originOf(target, context));
-  return service.calls.flatMap(({ target, isAssumed }, index) => {
-    // The calls to a cache stand for those to its origin.
-    if (cached.includes(target)) return [];
-    const seconds = load.timeoutSeconds(target);
-    const call = (part: number, write?: string): string => {
-      const percent = Math.max(0.01, Number((100 * part * load.shareOf(service, target)).toPrecision(3)));
-      const timeout = seconds > CALL_TIMEOUT_SECONDS ? `${seconds}s` : undefined;
-      return `- ${inBraces({ target: target.name, share: percent === 100 ? undefined : `${percent}%`, write, timeout })}`;
-    };
-    const how = isProxy(service) && service.calls.length > 1 ? 'an even share' : 'a required call';
-    const why = isAssumed ? 'nothing in the input calls it' : `${how}; the input only names the host`;
-    return [
-      assumed(call(1), why),
-      ...(isStore(cached[index] ?? target) ? [assumed(call(0.1, 'true'), 'the share of writes')] : []),
-    ];
-  });
-}
 
 /** Off-the-shelf software is not released every week. */
 export const isReleased = ({ workload }: DraftService): boolean =>
@@ -139,38 +128,108 @@ function releaseLines(service: DraftService): string[] {
   ];
 }
 
+const spareLines = ({ workload }: DraftService, { platform }: DraftContext): string[] =>
+  platform !== 'compose' && workload.autoscaler === undefined
+    ? [assumed('spares: 1', 'room to start an instance elsewhere')]
+    : [];
+
 function poolLines(service: DraftService, context: DraftContext): string[] {
-  const isMoved = context.platform !== 'compose' && service.workload.autoscaler === undefined;
+  const { consumes, recorded } = service.workload;
   const origin = originOf(service, context);
+  const work = recorded?.(context.nameOf) ?? [
+    assumed(`serviceTime: {exponential: ${serviceMilliseconds(service)}ms}`, 'CPU time of a request'),
+    assumed('concurrency: 100'),
+    ...section('calls', callLines(service, context)),
+  ];
   return [
     ...(origin === undefined ? ['kind: pool'] : cacheLines(origin)),
+    ...(consumes === undefined ? [] : [assumed(`consumes: ${context.nameOf(consumes.target)}`, consumes.why)]),
     ...placementLines(service, context),
-    ...(isMoved ? [assumed('spares: 1', 'room to start an instance elsewhere')] : []),
+    ...spareLines(service, context),
     priceLine(service),
-    ...(service.workload.recorded?.(context.nameOf) ?? [
-      assumed(`serviceTime: {exponential: ${serviceMilliseconds(service)}ms}`, 'CPU time of a request'),
-      assumed('concurrency: 100'),
-      ...section('calls', callLines(service, context)),
-    ]),
+    ...work,
     ...scalingLines(service),
     ...lifecycleLines(service, context),
     ...section('releases', releaseLines(service)),
   ];
 }
 
-export function serviceLines(service: DraftService, context: DraftContext): string[] {
-  const { software } = service.workload;
-  const title = `${titleOf(service.workload)}${software === undefined ? '' : `, which runs ${software.name}`}`;
-  const note = context.reached.has(service)
-    ? ''
-    : '. No request reaches it: add it to the calls of a service, or add a client';
-  const head = [`# ${title}${note}`, `${service.name}:`];
-  if (software?.role !== 'store') return [...head, ...indent(poolLines(service, context))];
+function productLines({ workload: { software, settings = {} } }: DraftService, isBehindVirtualIp = false): string[] {
+  const product = `product: ${software?.product}`;
+  if (pairs(settings).length === 0) return [assumed(product, 'with its default settings')];
+  return [
+    product,
+    from(
+      `settings: ${inBraces(settings)}`,
+      isBehindVirtualIp ? 'its configuration, for the one address of a Service' : 'its configuration',
+    ),
+  ];
+}
+
+/** The proxies that are a product in front of one pool, each with that pool. A pool has at most one, as the product sets its balancing. */
+export function productBackends(services: readonly DraftService[]): Map<DraftService, DraftService> {
+  const backends = new Map<DraftService, DraftService>();
+  for (const service of services) {
+    const { software, settings, autoscaler, recorded } = service.workload;
+    if (software?.role !== 'proxy' || settings === undefined || autoscaler || recorded || service.calls.length !== 1)
+      continue;
+    const [{ target, optional }] = service.calls;
+    const isPlain = target.workload.software === undefined && (optional ?? target.workload.callPolicy) === undefined;
+    if (isPlain && ![...backends.values()].includes(target)) backends.set(service, target);
+  }
+  return backends;
+}
+
+const balancerLines = (service: DraftService, context: DraftContext): string[] => [
+  'kind: load-balancer',
+  assumed(`target: ${service.calls[0].target.name}`, EVIDENCE[service.calls[0].evidence]),
+  ...productLines(service, context.platform !== 'compose'),
+  ...placementLines(service, context),
+  ...spareLines(service, context),
+  priceLine(service),
+];
+
+function replicationLines(service: DraftService): string[] {
+  const { software, settings } = service.workload;
+  if (isStore(service) && software?.product !== undefined && settings !== undefined) {
+    const keeper = service.coordinator;
+    return [
+      ...productLines(service),
+      ...(keeper === undefined ? [] : [from(`configuration: ${keeper.name}`, EVIDENCE.host)]),
+    ];
+  }
+  const isConsensus = software?.product === 'etcd' || (software?.name === 'rabbitmq' && instancesOf(service) > 2);
+  const standard = isConsensus
+    ? { [isQueue(service) ? 'replication' : 'consensus']: 'raft' }
+    : { replication: 'primary-backup' };
+  const model = software?.model ?? standard;
   const copies = Math.min(3, instancesOf(service));
-  const quorum = copies === 3 ? {} : { options: inBraces({ copies, readQuorum: 1, writeQuorum: 1 }) };
-  const model = { ...software.model, ...(software.model.replication === 'quorum' && quorum) };
-  const lines = pairs(model).map((line, i) =>
-    assumed(line, i === 0 ? 'the instances form one cluster that fails over by itself' : undefined),
+  const quorum = model.replication === 'quorum' &&
+    copies < 3 && { options: inBraces({ copies, readQuorum: 1, writeQuorum: 1 }) };
+  return pairs({ ...model, ...quorum }).map((line, i) =>
+    assumed(line, i === 0 ? 'how its instances keep their copies' : undefined),
   );
-  return [...head, ...indent(['kind: replicated-store', ...lines, ...placementLines(service, context)])];
+}
+
+function bodyLines(service: DraftService, context: DraftContext): string[] {
+  if (isExternal(service)) return ['kind: external', assumed('availability: 99.95%'), assumed('latency: 5ms')];
+  if (context.backends.has(service)) return balancerLines(service, context);
+  if (isPool(service)) return poolLines(service, context);
+  return [
+    `kind: ${isQueue(service) ? 'queue' : 'replicated-store'}`,
+    ...replicationLines(service),
+    ...placementLines(service, context),
+  ];
+}
+
+export function serviceLines(service: DraftService, context: DraftContext): string[] {
+  const { software, merged } = service.workload;
+  const sentences = [
+    `${merged ?? titleOf(service.workload)}${software === undefined ? '' : ` (${software.name})`}`,
+    software?.role === 'broker' &&
+      !isQueue(service) &&
+      'The input shows no consumer, so it only stores what is published',
+    !context.reached.has(service) && 'No request reaches it: add it to the calls of a service, or add a client',
+  ];
+  return [`# ${sentences.filter(Boolean).join('. ')}`, `${service.name}:`, ...indent(bodyLines(service, context))];
 }

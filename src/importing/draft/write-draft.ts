@@ -1,11 +1,20 @@
 /** A system as the text of a scenario, in which every assumed value is marked. */
 import { printText } from '../../scenario/print/print-text.ts';
-import type { ImportedSystem } from '../system.ts';
+import { listed } from '../architecture/names.ts';
+import type { Notes } from '../deployment.ts';
+import { type ImportedSystem, titleOf } from '../system.ts';
 import { type AssumedLoad, assumeLoad } from './assumed-load.ts';
-import { buildCallGraph, type DraftService, isStore, reachableFrom, titleOf } from './call-graph.ts';
+import {
+  buildCallGraph,
+  type DraftService,
+  type InferredCalls,
+  isPool,
+  isReplicated,
+  reachableFrom,
+} from './call-graph.ts';
 import { ASSUMED, assumed, inBraces, section } from './lines.ts';
 import { controlPlaneLines, faultLines, maintenanceLines, repairLines } from './operations-lines.ts';
-import { serviceLines } from './service-lines.ts';
+import { type DraftContext, instancesOf, productBackends, serviceLines } from './service-lines.ts';
 import { changeLines } from './suggested-changes.ts';
 
 export interface Draft {
@@ -18,6 +27,8 @@ export interface Draft {
   readonly ignored: readonly string[];
   /** Where the draft may differ from the system. */
   readonly warnings: readonly string[];
+  /** The same as lines of text, with headings and advice. */
+  readonly notices: readonly string[];
 }
 
 const IGNORED_MAX = 300;
@@ -33,44 +44,107 @@ const introduction = (source: string): string[] => [
 function clientLines(entries: readonly DraftService[], load: AssumedLoad): string[] {
   return entries.flatMap((entry) => {
     const { name: target, workload } = entry;
-    const timeout = `${Math.max(2, load.timeoutSeconds(entry))}s`;
+    const policy = isPool(entry) ? workload.gatewayPolicy : undefined;
+    const timeout = policy?.timeout ?? `${Math.max(2, load.timeoutSeconds(entry))}s`;
     const arrivals = `{poisson: ${load.requestsPerSecond}/s}`;
     const every = `${Math.max(10, Math.ceil(3 / load.requestsPerSecond))}s`;
     const why = workload.exposure === 'public' ? 'the traffic' : 'the traffic, and that it enters here';
     return [
-      assumed(`users-${target}: ${inBraces({ target, arrivals, timeout })}`, why),
-      assumed(`probes-${target}: ${inBraces({ kind: 'probe', target, every, timeout })}`, 'these measure the downtime'),
+      assumed(`users-${target}: ${inBraces({ target, arrivals, ...policy, timeout })}`, why),
+      assumed(
+        `probes-${target}: ${inBraces({ kind: 'probe', target, every, ...policy, timeout })}`,
+        'these measure the downtime',
+      ),
     ];
   });
 }
 
-/** A replicated store has no keys for these. */
+/** A replicated store and a queue have no keys for these. */
 function unusedByStores(services: readonly DraftService[]): string[] {
-  return services.filter(isStore).flatMap(({ workload }) => {
+  return services.filter(isReplicated).flatMap(({ workload }) => {
+    const { rollout, readiness, liveness, autoscaler, callPolicy, outlierEjection } = workload;
     const parts = [
-      (workload.readiness ?? workload.liveness) && 'health checks',
-      workload.autoscaler && 'autoscaling',
-      workload.calls.length > 0 && 'calls to other services',
-    ];
-    return [
-      `the ${['update strategy', ...parts].filter(Boolean).join(', ')} of ${titleOf(workload)}: it is modelled as a store`,
-    ];
+      rollout && 'update strategy',
+      (readiness ?? liveness) && 'health checks',
+      autoscaler && 'autoscaling',
+      (callPolicy ?? outlierEjection) && 'mesh policy',
+    ].filter(Boolean);
+    return parts.length === 0 ? [] : [`the ${parts.join(', ')} of ${titleOf(workload)}: it is modelled as a store`];
   });
 }
 
-/** `source` is printable. Throws an ImportError if there is nothing to simulate. */
+/** What the graph itself shows to be doubtful. */
+function review(
+  system: ImportedSystem,
+  { services, entries }: InferredCalls,
+  context: DraftContext,
+  notes: Notes,
+): void {
+  const { warnings, gaps } = notes;
+  const namesOf = (some: readonly DraftService[]): string => listed(some.map(({ name }) => name));
+  warnings.unshift(...services.flatMap(({ workload }) => workload.merged ?? []));
+  const unreached = services.filter((service) => !context.reached.has(service)).map(({ name }) => name);
+  if (unreached.length > 0) gaps.unshift(`no request reaches ${unreached.join(', ')}, so their failures do not count`);
+  const isShown =
+    entries.every(({ workload }) => workload.exposure === 'public') &&
+    (entries.length === 1 || system.platform === 'kubernetes');
+  if (system.recorded === undefined && !isShown) {
+    (entries.length > 1 ? gaps : warnings).push(
+      `users are assumed to enter at ${namesOf(entries)}, which nothing in the input calls`,
+    );
+  }
+  const votes = ({ workload: { software } }: DraftService): boolean =>
+    software?.product === 'etcd' || software?.model?.consensus !== undefined;
+  const pairs = services.filter((each) => votes(each) && instancesOf(each) === 2);
+  if (pairs.length > 0)
+    warnings.push(
+      `a majority of two replicas needs both, so these stores are less available than with one: ${namesOf(pairs)}`,
+    );
+  const proxies = services.filter(
+    (each) => isPool(each) && each.calls.length > 0 && each.workload.settings && !context.backends.has(each),
+  );
+  if (proxies.length > 0)
+    warnings.push(
+      `the timeouts, retries and checks of these proxies are not used, as a product needs one pool of its own: ${namesOf(proxies)}`,
+    );
+  const shared = services.filter(({ consumers }) => consumers.length > 1);
+  if (shared.length > 0)
+    warnings.push(`topics are not modelled, so the consumers of these brokers share all messages: ${namesOf(shared)}`);
+}
+
+/** For the terminal and the top of the draft. */
+function noticeLines({ warnings, gaps }: Notes, hasTraces: boolean): string[] {
+  const list = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : [title, ...lines.map((line) => `  - ${line}.`)];
+  const advice =
+    gaps.length > 0
+      ? 'Add the missing calls, or import traces, which show the real ones.'
+      : 'A call that only the source code names is missing. Import traces to get the real calls.';
+  return [
+    ...list('Check these decisions:', warnings),
+    ...list('The call graph is incomplete:', gaps),
+    ...(hasTraces ? [] : [advice]),
+  ];
+}
+
+/** `source` is printable. */
 export function writeDraft(system: ImportedSystem, source: string): Draft {
-  const ignored = [...system.ignored];
-  const graph = buildCallGraph(system, ignored);
-  const { services, entries } = graph;
+  const collected = { ignored: [...system.ignored], warnings: [...system.warnings], gaps: [...system.gaps] };
+  const { ignored } = collected;
+  const graph = buildCallGraph(system, collected);
+  const { services, entries, nameOf } = graph;
   ignored.push(...unusedByStores(services));
   const context = {
     platform: system.platform,
     load: assumeLoad(graph),
-    nameOf: graph.nameOf,
+    nameOf,
     reached: reachableFrom(entries),
+    backends: productBackends(services),
   };
   const reached = services.filter((service) => context.reached.has(service));
+  review(system, graph, context, collected);
+  const [warnings, gaps] = [collected.warnings, collected.gaps].map((lines) => [...new Set(lines)]);
+  const notices = noticeLines({ ignored, warnings, gaps }, system.recorded !== undefined);
   const body = [
     [
       `name: ${printText(`Draft from ${source}`)}`,
@@ -93,15 +167,17 @@ export function writeDraft(system: ImportedSystem, source: string): Draft {
     maintenanceLines(system, reached, ignored),
     repairLines(reached),
     section('expect', [assumed('- availability.time >= 99%', 'your objective')]),
-    ['# fivenines compare tries each change alone, and ranks them by downtime saved.', ...changeLines(system, reached)],
+    [
+      '# fivenines compare tries each change alone, and ranks them by downtime saved.',
+      ...changeLines(reached, context),
+    ],
   ];
-  const listed = [
+  const shown = [
     ...ignored.slice(0, IGNORED_MAX),
     ...(ignored.length > IGNORED_MAX ? [`and ${ignored.length - IGNORED_MAX} more`] : []),
   ];
-  const closing = ignored.length === 0 ? [] : ['# Ignored:', ...listed.map((line) => `# - ${line}`)];
-  const warnings = [...system.warnings, ...system.gaps];
-  const parts = [introduction(source), warnings.map((line) => `# Warning: ${line}.`), ...body, closing].filter(
+  const closing = ignored.length === 0 ? [] : ['# Ignored:', ...shown.map((line) => `# - ${line}`)];
+  const parts = [introduction(source), notices.map((line) => `# ${line}`), ...body, closing].filter(
     (lines) => lines.length > 0,
   );
   return {
@@ -110,6 +186,7 @@ export function writeDraft(system: ImportedSystem, source: string): Draft {
     unreached: services.filter((service) => !context.reached.has(service)).map(({ name }) => name),
     assumptions: body.flat().filter((line) => line.includes(ASSUMED)).length,
     ignored,
-    warnings,
+    warnings: [...warnings, ...gaps],
+    notices,
   };
 }

@@ -1,12 +1,12 @@
-/** What the pod template and the update strategy of a Deployment or StatefulSet say. Defaults are those of the Kubernetes API. */
+/** What the pod template of a workload says. Defaults are those of the Kubernetes API. */
 import type { InputField } from '../input-field.ts';
 import { softwareOf } from '../known-images.ts';
-import type { Check, UpdateStrategy, Workload } from '../system.ts';
+import type { Check, DeployedWorkload } from '../system.ts';
 import type { Resource } from './resources.ts';
 
 const ZONE_LABEL = /\/zone$/;
 /** In the name or the image of a container. */
-const SIDECAR = /istio|proxyv2|linkerd|sql-proxy|oauth2-proxy|vault-agent|sidecar/;
+const SIDECAR = /istio|proxyv2|linkerd|sql-proxy|cloudsql|daprd|sentinel|oauth2-proxy|vault-agent|sidecar/;
 
 export const cores = (field: InputField): number | undefined =>
   field.read('a number of cores such as 500m or 2', (text) => {
@@ -32,24 +32,26 @@ const checkOf = (probe: InputField): Check | undefined =>
       }
     : undefined;
 
-function placementOf(pod: InputField): Workload['placement'] {
-  const isZone = (key: InputField): boolean => ZONE_LABEL.test(key.text() ?? '');
-  const isOneZone = (term: InputField): boolean =>
-    term
-      .at('matchExpressions')
-      .items()
-      .some(
-        (each) =>
-          isZone(each.at('key')) && each.at('operator').text() === 'In' && each.at('values').items().length === 1,
-      );
+const isZone = (key: InputField): boolean => ZONE_LABEL.test(key.text() ?? '');
+
+/** The one zone in which its pods may run. */
+export function zoneOf(pod: InputField): string | undefined {
   const terms = pod
     .at('affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms')
     .items();
-  const isSelected = pod
+  const allowed = (terms.length === 1 ? terms[0].at('matchExpressions').items() : [])
+    .find((each) => isZone(each.at('key')) && each.at('operator').text() === 'In')
+    ?.at('values')
+    .texts();
+  const selected = pod
     .at('nodeSelector')
     .entries()
-    .some(([key]) => ZONE_LABEL.test(key));
-  if (isSelected || (terms.length === 1 && isOneZone(terms[0]))) return 'pinned';
+    .find(([key]) => ZONE_LABEL.test(key));
+  return selected?.[1].text() ?? (allowed?.length === 1 ? allowed[0] : undefined);
+}
+
+export function placementOf(pod: InputField): DeployedWorkload['placement'] {
+  if (zoneOf(pod) !== undefined) return 'pinned';
   const apart = pod.at('affinity.podAntiAffinity');
   const rules = [
     ...pod.at('topologySpreadConstraints').items(),
@@ -62,34 +64,9 @@ function placementOf(pod: InputField): Workload['placement'] {
   return rules.some((rule) => isZone(rule.at('topologyKey'))) ? 'zones' : undefined;
 }
 
-/** The delay of a preStop hook that is `sleep: {seconds: N}`, or a command that only sleeps. */
-function preStopSeconds(container: InputField): number | undefined {
-  const hook = container.at('lifecycle.preStop');
-  const [, slept] =
-    /^(?:\S*sh -c )?\S*sleep (\d{1,4})s?$/.exec(hook.at('exec.command').texts().join(' ').slice(0, 100)) ?? [];
-  return hook.at('sleep.seconds').whole() ?? (slept === undefined ? undefined : Number(slept));
-}
-
-function rolloutOf({ kind, root }: Resource, container: InputField): UpdateStrategy | undefined {
-  const spec = root.at('spec');
-  const inSeconds = (seconds: number | undefined) => (seconds ? `${seconds}s` : undefined);
-  const waits = {
-    minReady: inSeconds(spec.at('minReadySeconds').whole()),
-    preStop: inSeconds(preStopSeconds(container)),
-  };
-  if (kind === 'StatefulSet') {
-    return spec.at('updateStrategy.type').text() === 'OnDelete' ? undefined : { batch: '1', ...waits };
-  }
-  if (spec.at('strategy.type').text() === 'Recreate') return { batch: '100%', ...waits };
-  const [surge, unavailable] = ['maxSurge', 'maxUnavailable'].map(
-    (key) => amount(spec.at(`strategy.rollingUpdate.${key}`)) ?? '25%',
-  );
-  const progressDeadline = inSeconds(spec.at('progressDeadlineSeconds').whole(2 ** 31));
-  return { strategy: `{rolling: {surge: ${surge}, unavailable: ${unavailable}}}`, progressDeadline, ...waits };
-}
-
 /** The first container that is no sidecar, tool or proxy in front of another container. */
-function mainContainer(containers: readonly InputField[]): InputField {
+export function mainContainer({ template }: Resource): InputField {
+  const containers = template.at('spec.containers').items();
   const roleOf = (container: InputField) => softwareOf(container.at('image').text())?.role;
   const own = containers.filter(
     (each) => !SIDECAR.test(`${each.at('name').text()} ${each.at('image').text()}`) && roleOf(each) !== 'tool',
@@ -97,16 +74,11 @@ function mainContainer(containers: readonly InputField[]): InputField {
   return own.find((each) => roleOf(each) !== 'proxy') ?? own[0] ?? containers[0];
 }
 
-type PodFacts = Omit<
-  Workload,
-  'name' | 'kind' | 'replicas' | 'exposure' | 'aliases' | 'calls' | 'hasHiddenConfiguration'
->;
-
 /** The workload must have a container. Parts that the draft leaves out are added to `ignored`. */
-export function readPodTemplate(workload: Resource, ignored: string[]): PodFacts {
-  const pod = workload.root.at('spec.template.spec');
+export function readPodTemplate(workload: Resource, ignored: string[]): Partial<DeployedWorkload> {
+  const pod = workload.template.at('spec');
   const containers = pod.at('containers').items();
-  const main = mainContainer(containers);
+  const main = mainContainer(workload);
   const unused = [
     containers.length > 1 && 'sidecar containers',
     ...['initContainers', 'volumes', 'tolerations', 'priorityClassName', 'affinity.podAffinity'].map(
@@ -121,7 +93,6 @@ export function readPodTemplate(workload: Resource, ignored: string[]): PodFacts
     (probe) => main.at(`${probe}.initialDelaySeconds`).whole() ?? 0,
   );
   return {
-    software: softwareOf(main.at('image').text()),
     placement: placementOf(pod),
     cpuRequest: cores(main.at('resources.requests.cpu')) ?? cpuLimit,
     cpuLimit,
@@ -129,6 +100,5 @@ export function readPodTemplate(workload: Resource, ignored: string[]): PodFacts
     liveness: checkOf(main.at('livenessProbe')),
     startSeconds: Math.max(...delays) || undefined,
     drainSeconds: pod.at('terminationGracePeriodSeconds').whole(),
-    rollout: rolloutOf(workload, main),
   };
 }

@@ -1,7 +1,7 @@
 /** Kubernetes objects, and the label selectors that connect them. */
 
-import { printable } from '../import-error.ts';
 import type { InputField } from '../input-field.ts';
+import { titleOf } from '../system.ts';
 
 export interface Resource {
   readonly kind: string;
@@ -10,6 +10,8 @@ export interface Resource {
   /** `Deployment shop/web`, for comments and messages. */
   readonly title: string;
   readonly root: InputField;
+  /** The template of its pods, if it has one. */
+  readonly template: InputField;
 }
 
 export const isResource = (document: InputField): boolean =>
@@ -26,15 +28,30 @@ export function resourcesOf(document: InputField, itemKind = '', depth = 0): Res
   }
   const name = document.at('metadata.name').text() ?? document.at('metadata.generateName').text() ?? 'unnamed';
   const namespace = document.at('metadata.namespace').text() || 'default';
-  const title = printable(`${kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}`);
-  return [{ kind, name, namespace, title, root: document.named(title) }];
+  const title = titleOf({ kind, namespace, name });
+  const root = document.named(title);
+  return [{ kind, name, namespace, title, root, template: root.at('spec.template') }];
 }
 
+export const idOf = ({ name, namespace }: Resource): string => `${name}.${namespace}`;
+
+/** `1.5s` or `1m30s` as a duration of a scenario. A bare number is seconds. */
+export const durationOf = (field: InputField): string | undefined =>
+  field.read('a duration such as 30s', (text) => {
+    const parts = [...text.matchAll(/(\d{1,6}(?:\.\d{1,9})?)(ms|s|m|h|$)/g)];
+    const total = parts.reduce(
+      (sum, [, count, unit]) => sum + Number(count) * { ms: 1, s: 1e3, m: 6e4, h: 36e5 }[(unit || 's') as 's'],
+      0,
+    );
+    if (text === '' || parts.map(([part]) => part).join('') !== text) return undefined;
+    return total % 1000 === 0 ? `${total / 1000}s` : `${Math.ceil(total)}ms`;
+  });
+
 /** The labels of a workload's pods. */
-export const labelsOf = ({ root }: Resource): ReadonlyMap<string, string | undefined> =>
+export const labelsOf = ({ template }: Resource): ReadonlyMap<string, string | undefined> =>
   new Map(
-    root
-      .at('spec.template.metadata.labels')
+    template
+      .at('metadata.labels')
       .entries()
       .map(([key, value]) => [key, value.text()]),
   );

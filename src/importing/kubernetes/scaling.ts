@@ -1,5 +1,6 @@
-/** HorizontalPodAutoscalers (autoscaling/v1, v2 and its betas) and PodDisruptionBudgets. */
+/** HorizontalPodAutoscalers (autoscaling/v1, v2 and its betas), KEDA's ScaledObjects and PodDisruptionBudgets. */
 
+import type { Setting } from '../host-names.ts';
 import { IMPORT_LIMITS } from '../import-error.ts';
 import type { InputField } from '../input-field.ts';
 import type { ImportedAutoscaler } from '../system.ts';
@@ -33,7 +34,7 @@ function behaviourOf(direction: 'up' | 'down', rules: InputField): Record<string
   };
 }
 
-export function readAutoscaler({ root, title }: Resource, ignored: string[]): ImportedAutoscaler {
+function readHorizontal({ root, title }: Resource, ignored: string[]): ImportedAutoscaler {
   const spec = root.at('spec');
   const min = spec.at('minReplicas').whole(IMPORT_LIMITS.replicas) || 1;
   const max = spec.at('maxReplicas').whole(IMPORT_LIMITS.replicas);
@@ -45,8 +46,69 @@ export function readAutoscaler({ root, title }: Resource, ignored: string[]): Im
     behaviourOf('up', spec.at('behavior.scaleUp')),
     behaviourOf('down', spec.at('behavior.scaleDown')),
   ];
-  return { min, max, options: Object.assign({}, ...targets, ...behaviour) };
+  return {
+    source: 'HorizontalPodAutoscaler',
+    algorithm: 'horizontal',
+    min,
+    max,
+    options: Object.assign({}, ...targets, ...behaviour),
+  };
 }
+
+/** By the type of a KEDA trigger: the software of its broker, the key of its target backlog, and that key's default. */
+const BACKLOG_TRIGGERS: readonly (readonly [type: RegExp, software: string, key: string, standard: number])[] = [
+  [/^rabbitmq$/, 'rabbitmq', 'queueLength', 20],
+  [/kafka$/, 'kafka', 'lagThreshold', 10],
+  [/^redis.*streams$/, 'redis', 'pendingEntriesCount', 5],
+  [/^redis/, 'redis', 'listLength', 5],
+  [/^(nats-jetstream|stan)$/, 'nats', 'lagThreshold', 10],
+];
+
+export interface Scaler {
+  readonly autoscaler: ImportedAutoscaler;
+  /** See `Unit`. */
+  readonly scaledBy?: string;
+  /** The addresses in its trigger. */
+  readonly variables?: readonly Setting[];
+}
+
+function readScaledObject({ root, title }: Resource, ignored: string[]): Scaler {
+  const spec = root.at('spec');
+  const min = spec.at('minReplicaCount').whole(IMPORT_LIMITS.replicas) ?? 0;
+  const max = spec.at('maxReplicaCount').whole(IMPORT_LIMITS.replicas) ?? 100;
+  if (max < Math.max(1, min)) throw spec.at('maxReplicaCount').error('must be at least 1 and at least minReplicaCount');
+  const rules = spec.at('advanced.horizontalPodAutoscalerConfig.behavior');
+  const behaviour = { ...behaviourOf('up', rules.at('scaleUp')), ...behaviourOf('down', rules.at('scaleDown')) };
+  const triggers = spec.at('triggers').items();
+  const typeOf = (trigger: InputField): string => trigger.at('type').text() ?? '';
+  const [queue] = triggers.flatMap((trigger) =>
+    BACKLOG_TRIGGERS.filter(([type]) => type.test(typeOf(trigger))).map((known) => ({
+      known,
+      metadata: trigger.at('metadata'),
+    })),
+  );
+  const cpu = triggers.find((each) => typeOf(each) === 'cpu' && each.at('metricType').text() !== 'AverageValue');
+  if (triggers.length > ((queue ?? cpu) ? 1 : 0))
+    ignored.push(`${title}: triggers other than one for a backlog or for CPU`);
+  if (queue === undefined) {
+    const percent = Number(cpu?.at('metadata.value').text());
+    const options = { ...(percent >= 1 && percent <= 1e6 && { cpu: `${percent}%` }), ...behaviour };
+    return { autoscaler: { source: 'ScaledObject', algorithm: 'horizontal', min: Math.max(1, min), max, options } };
+  }
+  const [, scaledBy, key, standard] = queue.known;
+  const target =
+    [key, 'value'].map((each) => Number(queue.metadata.at(each).text())).find((each) => each > 0 && each < 1e9) ??
+    standard;
+  const cooldown = spec.at('cooldownPeriod').whole();
+  const options = { target: String(target), cooldown: cooldown ? `${cooldown}s` : undefined, ...behaviour };
+  const variables = queue.metadata.entries().map(([name, value]): Setting => [name, value.text() ?? '']);
+  return { autoscaler: { source: 'ScaledObject', algorithm: 'queue-length', min, max, options }, scaledBy, variables };
+}
+
+export const readScaler = (resource: Resource, ignored: string[]): Scaler =>
+  resource.kind === 'ScaledObject'
+    ? readScaledObject(resource, ignored)
+    : { autoscaler: readHorizontal(resource, ignored) };
 
 /** How many of `replicas` may be down at a time. Kubernetes rounds both percentages up. */
 export function readDisruptionBudget({ root }: Resource, replicas: number): number {

@@ -1,0 +1,243 @@
+/** Decides who calls whom, and who consumes from a broker. A call needs evidence; where that is ambiguous, the call is left out and reported. */
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { Notes, Unit } from '../deployment.ts';
+import { isHostKey, isRemoteHost } from '../host-names.ts';
+import { printable } from '../import-error.ts';
+import type { Evidence } from '../system.ts';
+import type { Mention } from './mentions.ts';
+import { isFrontName, listed, subjectOf } from './names.ts';
+import { holdsData, looksLikeWorker } from './roles.ts';
+import type { Service } from './services.ts';
+
+export interface Call {
+  readonly target: Service;
+  readonly evidence: Evidence;
+  readonly optional?: string;
+}
+
+export interface Links {
+  readonly calls: readonly Call[];
+  /** `why` completes "It consumes, as …". */
+  readonly consumes?: { readonly target: Service; readonly why: string };
+}
+
+export const TELEMETRY_KEY =
+  /otel|otlp|jaeger|zipkin|statsd|tracing|telemetry|apm|dd_agent|datadog|instana|logstash|fluent|sentry_dsn/i;
+const DISCOVERY_KEY = /eureka|consul|discovery|nacos|config_?server/i;
+
+const mentionsOf = ({ members }: Service): Mention[] => members.flatMap(({ mentions }) => mentions);
+const titles = (services: readonly Service[]): string => listed(services.map(({ name }) => printable(name)));
+const isApplication = ({ software }: Service): boolean => software === undefined;
+const isWorker = (service: Service): boolean =>
+  isApplication(service) && service.members.some(({ unit }) => looksLikeWorker(unit));
+
+class Graph {
+  private readonly byUnit: ReadonlyMap<Unit, Service>;
+  /** By the id of a setting: the services that have it, as one text. */
+  private readonly holders = new Map<string, string>();
+  readonly services: readonly Service[];
+  /** Services of which calls were left out because their configuration is shared. */
+  readonly ambiguous = new Set<Service>();
+
+  constructor(services: readonly Service[]) {
+    this.services = services;
+    this.byUnit = new Map(services.flatMap((service) => service.members.map(({ unit }) => [unit, service] as const)));
+    for (const [i, service] of services.entries()) {
+      const ids = new Set(mentionsOf(service).flatMap(({ id, evidence }) => (evidence === 'host' ? [id] : [])));
+      for (const id of ids) this.holders.set(id, `${this.holders.get(id) ?? ''}${i},`);
+    }
+  }
+
+  targetsOf({ targets }: Mention): Service[] {
+    return [...new Set(targets.flatMap((unit) => this.byUnit.get(unit) ?? []))];
+  }
+
+  /** The application that a store is named after: `orders` for `orders-db`. */
+  ownerOf(store: Service): Service | undefined {
+    const subject = subjectOf(store.name);
+    const owners = this.services.filter(
+      (each) => isApplication(each) && each.namespace === store.namespace && subjectOf(each.name) === subject,
+    );
+    return holdsData(store.software) && subject !== '' && owners.length === 1 ? owners[0] : undefined;
+  }
+
+  /**
+   * The settings of `caller` that the same several services have, as from one ConfigMap, env_file or anchor, by setting. Such a list of
+   * addresses says where services are, and not who calls them.
+   */
+  private sharedWith(caller: Service): (mention: Mention) => readonly Service[] {
+    const named = new Map<string | undefined, Service[]>();
+    for (const mention of mentionsOf(caller)) {
+      const holders = this.holders.get(mention.id);
+      if (/,./.test(holders ?? '')) getOrCreate(named, holders, () => []).push(...this.targetsOf(mention));
+    }
+    return ({ id }) => named.get(this.holders.get(id)) ?? [];
+  }
+
+  private isAmbiguous(caller: Service, target: Service, mention: Mention, named: readonly Service[]): boolean {
+    if (holdsData(target.software)) {
+      const owner = this.ownerOf(target);
+      return (
+        owner !== undefined &&
+        owner !== caller &&
+        named.some((other) => other !== target && this.ownerOf(other) !== undefined)
+      );
+    }
+    if (isWorker(caller) && mentionsOf(target).some(({ id }) => id === mention.id)) return true;
+    const published = new Set(named.filter(({ isPublic, software }) => isPublic && !holdsData(software)));
+    const isFront = isFrontName(caller.name) || (caller.isPublic && published.size === 1);
+    return isApplication(caller) && named.includes(caller) && !isFront;
+  }
+
+  /** A dependency often only orders the start. */
+  private isStartOrder(caller: Service, target: Service): boolean {
+    const routes = (proxy: Service) =>
+      mentionsOf(proxy)
+        .filter(({ evidence }) => evidence === 'route')
+        .flatMap((each) => this.targetsOf(each));
+    if (caller.software?.role === 'proxy')
+      return routes(caller).length > 0 || (holdsData(target.software) && !forwardsToStores(caller));
+    if (
+      routes(target).includes(caller) ||
+      (target.software?.role === 'proxy' &&
+        target.isPublic &&
+        !forwardsToStores(target) &&
+        !routes(target).some(({ software }) => holdsData(software)))
+    )
+      return true;
+    return isWorker(caller) && caller.members[0].unit.image === target.members[0].unit.image;
+  }
+
+  callsOf(caller: Service): Call[] {
+    if (holdsData(caller.software)) return [];
+    const shared = this.sharedWith(caller);
+    const calls = new Map<Service, Call>();
+    const add = (target: Service, evidence: Evidence): unknown =>
+      target === caller || calls.has(target) || calls.set(target, { target, evidence });
+    const optional = new Map<Service, string>();
+    const doubted: Service[] = [];
+    for (const mention of mentionsOf(caller)) {
+      const { evidence, key, isRequired } = mention;
+      for (const target of this.targetsOf(mention).filter((each) => each !== caller)) {
+        if (!isRequired) optional.set(target, 'required: false');
+        if (target.software?.name === 'consul' || (DISCOVERY_KEY.test(key) && holdsData(target.software)))
+          optional.set(target, 'service discovery');
+        if (TELEMETRY_KEY.test(key) && !calls.has(target)) optional.set(target, 'telemetry');
+        if (evidence === 'host' && this.isAmbiguous(caller, target, mention, shared(mention))) doubted.push(target);
+        else if (evidence !== 'dependency' || !this.isStartOrder(caller, target)) add(target, evidence);
+      }
+    }
+    const secrets = caller.members.flatMap(({ unit }) => unit.secretNames ?? []);
+    for (const store of this.services.filter(({ software }) => holdsData(software))) {
+      if (this.ownerOf(store) === caller) add(store, 'owner');
+      if (store.namespace === caller.namespace && secrets.some((secret) => this.storeOfSecret(secret) === store))
+        add(store, 'secret');
+    }
+    if (doubted.some((target) => !calls.has(target))) this.ambiguous.add(caller);
+    return [...calls.values()].map((call) => ({ ...call, optional: optional.get(call.target) }));
+  }
+
+  /** The store with the longest name that begins the Secret's: `pg-app` belongs to `pg`. */
+  private storeOfSecret(secret: string): Service | undefined {
+    const [longest] = this.services
+      .filter(({ name }) => `${secret}-`.startsWith(`${name}-`))
+      .sort((a, b) => b.name.length - a.name.length);
+    return longest;
+  }
+}
+
+const forwardsToStores = ({ software }: Service): boolean =>
+  /^(haproxy|pg|proxysql|maxscale|mongos)/.test(software?.name ?? '');
+
+/** The broker from which `service` consumes, if it is a worker. Redis counts only if there is no other broker. */
+function consumed(service: Service, graph: Graph, calls: ReadonlyMap<Service, readonly Call[]>): Links['consumes'] {
+  if (!isApplication(service)) return undefined;
+  const own = (calls.get(service) ?? []).map(({ target }) => target);
+  const { scaledBy } = service.members[0].unit;
+  if (scaledBy !== undefined) {
+    const all = graph.services.filter(({ software }) => software?.name === scaledBy);
+    const target = own.find((each) => all.includes(each)) ?? (all.length === 1 ? all[0] : undefined);
+    if (target !== undefined) return { target, why: 'KEDA scales it on that backlog' };
+  }
+  const isCalled = [...calls.values()].some((some) =>
+    some.some(({ target, evidence }) => target === service && evidence !== 'dependency'),
+  );
+  const isAwaited = [...calls.values()].some((some) => some.some(({ target }) => target === service));
+  const brokers = own.filter(({ software }) => software?.role === 'broker');
+  if (isWorker(service) && !isCalled) {
+    const lists = own.filter(({ software }) => software?.name === 'redis');
+    const byKey = mentionsOf(service)
+      .filter(({ key }) => /broker|queue|sidekiq/i.test(key))
+      .flatMap((each) => graph.targetsOf(each));
+    const candidates = brokers.length > 0 ? brokers : lists;
+    const target =
+      byKey.find((each) => candidates.includes(each)) ?? candidates.find(({ name }) => !/cache/.test(name));
+    return target && { target, why: 'its name or command is that of a worker' };
+  }
+  const hasOtherEntry =
+    service.members.every(({ unit }) => unit.workload.exposure === 'none') ||
+    graph.services.some((each) => each.isPublic && !holdsData(each.software));
+  return !isAwaited && !service.isPublic && hasOtherEntry && brokers.length > 0
+    ? { target: brokers[0], why: NOTHING_CALLS_IT }
+    : undefined;
+}
+
+const NOTHING_CALLS_IT = 'it uses the broker and nothing calls it';
+
+function reportGaps(graph: Graph, links: ReadonlyMap<Service, Links>, { gaps, warnings }: Notes): void {
+  const report = (list: string[], some: readonly Service[], sentence: (names: string) => string): unknown =>
+    some.length === 0 || list.push(sentence(titles(some)));
+  const servers = graph.services.filter(({ software }) => !holdsData(software));
+  const proxies = servers.filter((each) => each.software?.role === 'proxy' && links.get(each)?.calls.length === 0);
+  report(gaps, proxies, (names) => `the input shows no backend for the proxy ${names}`);
+  report(
+    gaps,
+    [...graph.ambiguous],
+    (names) => `a shared list of addresses does not show which of them these services call: ${names}`,
+  );
+  const hidden = servers.filter(({ members }) => members.some(({ unit }) => unit.hasHiddenAddresses));
+  report(gaps, hidden, (names) => `addresses may be in Secrets, or in files or variables that are missing: ${names}`);
+  const outside = servers.flatMap((service) => {
+    const keys = mentionsOf(service)
+      .filter(({ evidence, key, unknown }) =>
+        unknown.some((host) => isRemoteHost(host) && (evidence !== 'host' || isHostKey(key) || host.includes('.svc'))),
+      )
+      .filter(({ key }) => !TELEMETRY_KEY.test(key))
+      .map(({ key, evidence }) => (evidence === 'host' && /^[A-Z]+(_[A-Z0-9]*)+$/.test(key) ? printable(key, 50) : ''));
+    const named = [...new Set(keys)].filter((key) => key !== '').slice(0, 3);
+    return keys.length === 0 ? [] : [`${printable(service.name)}${named.length === 0 ? '' : ` (${named.join(', ')})`}`];
+  });
+  if (outside.length > 0) gaps.push(`calls to hosts that are not in the input are left out: ${listed(outside)}`);
+  const guessed = servers.filter((each) => links.get(each)?.consumes?.why === NOTHING_CALLS_IT);
+  report(
+    warnings,
+    guessed,
+    (names) => `these services are taken for consumers, as they use a broker and nothing calls them: ${names}`,
+  );
+  const publishers = servers.filter((each) =>
+    links.get(each)?.calls.some(({ target }) => target.software?.role === 'broker'),
+  );
+  if (publishers.length > 1)
+    report(
+      warnings,
+      publishers,
+      (names) => `these services are taken to publish to their broker, but may consume from it: ${names}`,
+    );
+}
+
+export function findLinks(services: readonly Service[], notes: Notes): Map<Service, Links> {
+  const graph = new Graph(services);
+  const calls = new Map(services.map((service) => [service, graph.callsOf(service)]));
+  const consumers = new Map(services.map((service) => [service, consumed(service, graph, calls)]));
+  const links = new Map(
+    services.map((service): [Service, Links] => {
+      const consumes = consumers.get(service);
+      const isCall = ({ target, evidence }: Call): boolean =>
+        target !== consumes?.target &&
+        !(evidence === 'dependency' && (consumers.get(target) !== undefined || isWorker(target)));
+      return [service, { calls: (calls.get(service) ?? []).filter(isCall), consumes }];
+    }),
+  );
+  reportGaps(graph, links, notes);
+  return links;
+}

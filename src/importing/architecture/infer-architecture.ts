@@ -1,0 +1,185 @@
+/** From what is deployed to how it works: the role of each unit, which units are one service, and who calls whom. */
+import type { Deployment, Notes, Unit } from '../deployment.ts';
+import { ImportError, printable } from '../import-error.ts';
+import { repositoryOf } from '../known-images.ts';
+import { type ImportedSystem, titleOf, type Workload } from '../system.ts';
+import { findLinks, type Links, TELEMETRY_KEY } from './calls.ts';
+import { mentionsOf } from './mentions.ts';
+import { isGatewayName, listed, stemOf } from './names.ts';
+import { productSettings } from './product-settings.ts';
+import { findGroups, type Member } from './redundancy.ts';
+import { holdsData, isDiscovery, isLoadGenerator, type Role, roleOf, TELEMETRY } from './roles.ts';
+import { type Service, serviceOf } from './services.ts';
+
+type Classified = Member & Role;
+
+const APPLICATION: Role = { software: undefined, isGuessed: false };
+
+/** Corrects the roles with what the other units show. */
+function classify(deployment: Deployment): Classified[] {
+  const all = deployment.units.map(
+    (unit): Classified => ({ unit, ...roleOf(unit), mentions: mentionsOf(unit, deployment) }),
+  );
+  const usesOtherStore = ({ unit, mentions }: Classified): boolean =>
+    all.some(
+      (other) =>
+        holdsData(other.software) &&
+        !other.software?.isClustered &&
+        stemOf(other.unit.workload.name) !== stemOf(unit.workload.name) &&
+        mentions.some(({ targets }) => targets.includes(other.unit)),
+    );
+  const hosts = all
+    .flatMap(({ mentions }) => mentions)
+    .filter(({ evidence, targets }) => evidence !== 'dependency' && targets.length > 0);
+  const onlyGetsTelemetry = (unit: Unit): boolean => {
+    const keys = hosts.filter(({ targets }) => targets.includes(unit)).map(({ key }) => key);
+    return keys.length > 0 && keys.every((key) => TELEMETRY_KEY.test(key));
+  };
+  const hasApplication = all.some(({ software }) => software === undefined);
+  return all.map((each) => {
+    const { unit, software, isGuessed } = each;
+    if (software === undefined)
+      return onlyGetsTelemetry(unit) ? { ...each, software: TELEMETRY, isGuessed: true } : each;
+    const isOnlyServer = software.role === 'tool' && !hasApplication && unit.workload.exposure === 'public';
+    const isWrong = isGuessed && (isOnlyServer || (software.name === 'a database' && usesOtherStore(each)));
+    return isWrong ? { ...each, ...APPLICATION } : each;
+  });
+}
+
+/** The units that serve users. Reports the others, and the roles that rest on a name. */
+function serving(all: readonly Classified[], { ignored, warnings, gaps }: Notes): Member[] {
+  const reasonOf = ({ unit: { inactive, workload }, software }: Classified): string | undefined => {
+    if (inactive !== undefined) return inactive;
+    if (software?.role === 'tool') return `${software.name} serves no user requests`;
+    return workload.replicas === 0 && workload.autoscaler === undefined ? 'it has 0 replicas' : undefined;
+  };
+  const nameOf = ({ unit }: Member): string => printable(unit.workload.name);
+  const kept = all.filter((each) => reasonOf(each) === undefined);
+  ignored.unshift(
+    ...all.flatMap((each) => (kept.includes(each) ? [] : [`${titleOf(each.unit.workload)}: ${reasonOf(each)}`])),
+  );
+  const active = all.filter(({ unit }) => unit.inactive === undefined);
+  const guesses = (some: readonly Classified[]): string =>
+    listed(some.filter(({ isGuessed }) => isGuessed).map((each) => `${nameOf(each)} (${each.software?.name})`));
+  const [modelled, leftOut] = [guesses(kept), guesses(active.filter((each) => !kept.includes(each)))];
+  if (modelled !== '')
+    warnings.push(`the image of these services is unknown, so their name decides what they run: ${modelled}`);
+  if (leftOut !== '') warnings.push(`these services are left out because of their name or their use: ${leftOut}`);
+  const unresolved = active.flatMap((each) => {
+    const variable = /\$\{(\w+)\}/.exec(repositoryOf(each.unit.image))?.[1];
+    return variable === undefined ? [] : [`${nameOf(each)} (${printable(variable.toUpperCase())})`];
+  });
+  if (unresolved.length > 0) {
+    warnings.push(
+      `these images depend on a variable without a value: ${listed(unresolved)}. Set it in .env, or import the output of docker compose config`,
+    );
+  }
+  const off = all.filter(
+    (each) => !kept.includes(each) && each.software?.role !== 'tool' && !/once/.test(each.unit.inactive ?? ''),
+  );
+  if (off.length > 0)
+    warnings.push(
+      `these services are left out, as they have 0 replicas or start only with a profile: ${listed(off.map(nameOf))}`,
+    );
+  const registries = active.filter(({ software }) => software !== undefined && isDiscovery(software));
+  if (registries.length > 0)
+    gaps.push(`services may find each other through ${listed(registries.map(nameOf))}, which hides who calls whom`);
+  if (kept.length === 0) {
+    const found = ignored.slice(0, 10).map((line) => `\n  ignored: ${line}`);
+    throw new ImportError(`the input has no Deployment, StatefulSet or Compose service to simulate${found.join('')}`);
+  }
+  return kept;
+}
+
+/** Where nothing is published, users enter where a load generator does. */
+function withEntries(services: readonly Service[], all: readonly Classified[]): readonly Service[] {
+  if (services.some(({ isPublic, software }) => isPublic && !holdsData(software))) return services;
+  const generators = all.filter(({ software }) => software !== undefined && isLoadGenerator(software));
+  const loaded = generators.flatMap(({ mentions }) => mentions.flatMap(({ targets }) => targets));
+  return services.map((each) =>
+    each.members.some(({ unit }) => loaded.includes(unit)) ? { ...each, isPublic: true, exposure: 'public' } : each,
+  );
+}
+
+/** The consensus store through which the replicas of a store or a broker elect their leader. */
+function coordinatorOf(service: Service, services: readonly Service[]): Service | undefined {
+  if (!holdsData(service.software)) return undefined;
+  const named = service.members.flatMap(({ mentions }) => mentions.flatMap(({ targets }) => targets));
+  return services.find(
+    (each) =>
+      each !== service &&
+      /^(etcd|zookeeper|consul)$/.test(each.software?.name ?? '') &&
+      each.members.some(({ unit }) => named.includes(unit)),
+  );
+}
+
+/** Throws an ImportError if there is nothing to simulate. */
+export function inferArchitecture(deployment: Deployment): ImportedSystem {
+  const { platform, notes } = deployment;
+  const all = classify(deployment);
+  const members = serving(all, notes);
+  const groups = findGroups(
+    members,
+    all.flatMap(({ mentions }) => mentions),
+    deployment,
+  );
+  const namesOutside = (inside: readonly Member[]) =>
+    new Set(members.filter((each) => !inside.includes(each)).map(({ unit }) => unit.workload.name));
+  const found = withEntries(
+    groups.map((group) => serviceOf(group, namesOutside(group.members), notes)),
+    all,
+  );
+  const links = findLinks(found, notes);
+  const coordinators = new Map(found.map((service) => [service, coordinatorOf(service, found)]));
+  // Only Patroni's use of its coordinator is modelled.
+  const services = found.filter((service) => {
+    const users = found.filter((each) => coordinators.get(each) === service);
+    const isCalled = [...links.values()].some(({ calls }) =>
+      calls.some(({ target, evidence }) => target === service && evidence !== 'dependency'),
+    );
+    if (
+      service.software?.role === 'external' &&
+      !isCalled &&
+      found.some(({ software }) => software?.role !== 'external')
+    )
+      return false;
+    if (users.length === 0 || isCalled || users.some(({ software }) => software?.product === 'patroni')) return true;
+    notes.warnings.push(
+      `${printable(service.name)} is left out: ${printable(users[0].name)} is modelled with an election of its own`,
+    );
+    return false;
+  });
+  const workloadOf = (service: Service, { calls, consumes }: Links): Workload => {
+    const { members: own, isPublic, ...deployed } = service;
+    const { name, software } = service;
+    const routes = own
+      .flatMap(({ mentions }) => mentions)
+      .filter(
+        ({ evidence, targets }) =>
+          evidence === 'route' && targets.some((unit) => members.some((each) => each.unit === unit)),
+      );
+    const coordinator = software?.product === 'patroni' ? services.indexOf(coordinators.get(service)!) : -1;
+    const isQueue = [...links.values()].some((each) => each.consumes?.target === service);
+    return {
+      ...deployed,
+      aliases: service.aliases ?? [],
+      // A list in Redis that workers pop is a queue.
+      software: isQueue && software !== undefined ? { ...software, role: 'broker' } : software,
+      calls: calls
+        .map((call) => ({ ...call, target: services.indexOf(call.target) }))
+        .filter(({ target }) => target >= 0),
+      isRouter:
+        software?.role === 'proxy' ||
+        (software === undefined && (routes.length > 0 || (isPublic && isGatewayName(name)))),
+      consumes: consumes && { ...consumes, target: services.indexOf(consumes.target) },
+      coordinator: coordinator < 0 ? undefined : coordinator,
+      settings: productSettings(
+        service,
+        routes.map(({ key }) => key),
+        platform,
+        notes,
+      ),
+    };
+  };
+  return { platform, workloads: services.map((service) => workloadOf(service, links.get(service)!)), ...notes };
+}

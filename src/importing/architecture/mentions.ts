@@ -1,0 +1,110 @@
+/** The places in which the configuration of a unit names other units. */
+import type { Deployment, Unit } from '../deployment.ts';
+import { hostsIn, type Setting, settingsOf } from '../host-names.ts';
+import type { Evidence } from '../system.ts';
+
+/** One variable, command, line, or group of servers in a proxy's rules. */
+export interface Mention {
+  readonly evidence: Evidence;
+  /** The name of the variable, or that of the group of servers. */
+  readonly key: string;
+  /** Equal for the same setting in several units. */
+  readonly id: string;
+  readonly targets: readonly Unit[];
+  /** The hosts at which no unit answers. */
+  readonly unknown: readonly string[];
+  readonly isRequired: boolean;
+}
+
+type ServerGroup = readonly [name: string, hosts: readonly string[]];
+
+const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, capture]) => capture);
+const hostOf = (address: string): string =>
+  address
+    .replace(/^["']?(\w+:\/\/)?/, '')
+    .replace(/[:/"'$].*/, '')
+    .toLowerCase();
+
+function nginxGroups(text: string): ServerGroup[] {
+  const upstreams = [...text.matchAll(/\bupstream\s+(\S{1,200})\s*\{((?:\$\{\w+\}|[^{}])*)\}/g)].map(
+    ([, name, block]): ServerGroup => [
+      name,
+      captures(block, /\bserver\s+([^\s;]+)(?![^;]{0,200}\bdown\b)/g).map(hostOf),
+    ],
+  );
+  const passes = captures(
+    text,
+    /\b(?:(?:proxy|fastcgi|uwsgi|scgi|grpc)_pass|set\s+\$\w*(?:upstream|backend|target|host)\w*)\s+([^\s;]+)/g,
+  );
+  const direct = passes.filter((address) => !upstreams.some(([name]) => name.toLowerCase() === hostOf(address)));
+  return [
+    ...upstreams,
+    ...direct.map((address): ServerGroup => [address.replace(/^\w+:\/\/|\/[^/].*|\/$/g, ''), [hostOf(address)]]),
+  ];
+}
+
+const haproxyGroups = (text: string): ServerGroup[] =>
+  text
+    .split(/^[ \t]*(?:backend|listen)[ \t]+/m)
+    .slice(1)
+    .map((block) => [
+      block.split(/\s/)[0],
+      captures(block, /^[ \t]*server(?:-template \S+)?[ \t]+\S+[ \t]+(\S+)/gm).map(hostOf),
+    ]);
+
+const caddyGroups = (text: string): ServerGroup[] =>
+  captures(text, /^[ \t]*(?:reverse_proxy|php_fastcgi|to)[ \t]+(.+)/gm).map((line) => [
+    'reverse_proxy',
+    line
+      .split(/\s+/)
+      .filter((word) => /^\w/.test(word))
+      .map(hostOf),
+  ]);
+
+const envoyGroups = (text: string): ServerGroup[] =>
+  text
+    .split(/\bload_assignment:/)
+    .slice(1)
+    .map((block) => ['cluster', captures(block, /[\s{]address:[ \t]*([\w"'][^\s,}]*)/g).map(hostOf)]);
+
+/** Each format with the directive by which its files are recognised. */
+const RULE_FORMATS: readonly (readonly [RegExp, (text: string) => ServerGroup[]])[] = [
+  [/\b(proxy|fastcgi|uwsgi|scgi|grpc)_pass\s|\bupstream\s+\S{1,200}\s*\{|\bserver_name\s.{0,500};/, nginxGroups],
+  [/^[ \t]*(backend|listen)[ \t]+[\w.-]+\s*$/m, haproxyGroups],
+  [/^[ \t]*(reverse_proxy|php_fastcgi)\s/m, caddyGroups],
+  [/\bload_assignment:/, envoyGroups],
+];
+
+export function mentionsOf(unit: Unit, deployment: Deployment): Mention[] {
+  const mention = (
+    evidence: Evidence,
+    [key, value]: Setting,
+    hosts: readonly string[],
+    isRequired = true,
+  ): Mention[] => {
+    const found = [...new Set(hosts)]
+      .filter((host) => host !== '')
+      .map((host) => ({ host, units: deployment.resolve(host, unit) }));
+    const targets = [...new Set(found.flatMap(({ units }) => units))];
+    const unknown = found.filter(({ units }) => units.length === 0).map(({ host }) => host);
+    return found.length === 0 ? [] : [{ evidence, key, id: `${key}=${value}`, targets, unknown, isRequired }];
+  };
+  const files = unit.files.map((text) => text.replace(/(^|\s)#.*/g, '$1'));
+  const isRules = (text: string): boolean => RULE_FORMATS.some(([pattern]) => pattern.test(text));
+  // The rules of one proxy may be spread over several files.
+  const rules = files.filter(isRules).join('\n');
+  const groups = RULE_FORMATS.find(([pattern]) => pattern.test(rules))?.[1](rules) ?? [];
+  const settings: Setting[] = [
+    ...unit.variables,
+    ['', unit.command],
+    ...files.filter((text) => !isRules(text)).flatMap(settingsOf),
+  ];
+  return [
+    ...groups.flatMap(([name, hosts]) => mention('route', [name, ''], hosts)),
+    ...(unit.routes ?? []).flatMap((host) => mention('route', ['', host], [host])),
+    ...settings.flatMap((setting) => mention('host', setting, hostsIn(setting))),
+    ...(unit.dependencies ?? []).flatMap(({ host, isRequired }) =>
+      mention('dependency', ['', host], [host], isRequired),
+    ),
+  ];
+}

@@ -1,0 +1,187 @@
+/** Finds the units that are instances of one service. If each became a service of its own, a second server would lower the availability. */
+import type { Deployment, Unit } from '../deployment.ts';
+import { printable } from '../import-error.ts';
+import { repositoryOf, type Software } from '../known-images.ts';
+import type { Mention } from './mentions.ts';
+import { hasReplicationRole, listed, stemOf } from './names.ts';
+import { holdsData, looksLikeWorker } from './roles.ts';
+
+/** A unit with what is known about it. */
+export interface Member {
+  readonly unit: Unit;
+  readonly software: Software | undefined;
+  readonly mentions: readonly Mention[];
+}
+
+export interface Group {
+  /** At least one, in the order of the input. */
+  readonly members: readonly Member[];
+  readonly name?: string;
+  /** For several members; completes "They are one service, as …". */
+  readonly why?: string;
+}
+
+const nameOf = ({ unit }: Member): string => unit.workload.name;
+
+/** All its configuration as one text. */
+export const configurationOf = ({ command, variables, files }: Unit): string =>
+  [command, ...variables.map(([key, value]) => `${key}=${value}`), ...files].join('\n').replace(/^[ \t]*#.*/gm, '');
+
+/** A Redis Sentinel watches the replicas, and is none itself. */
+export const isSentinel = ({ unit: { workload, image, command }, software }: Member): boolean =>
+  software?.name === 'redis' &&
+  (/sentinel/i.test(workload.name) || /redis-sentinel/.test(image) || /-sentinel\b/.test(command));
+
+const CLUSTER_NAME =
+  /(?:replSet(?:Name)?|REPLICA_SET_NAME|cluster[._]name|CLUSTER_(?:ID|TOKEN)|(?:PATRONI_|^)SCOPE)["']?[=: ]+["']?([\w.-]+)/im;
+
+/** `app-1` and `app-2` with the same image and command, apart from their numbers and versions. */
+function runSameProgram(a: Member, b: Member): boolean {
+  const program = ({ unit: { image, command, workload } }: Member): string =>
+    `${repositoryOf(image)} ${command}`.replaceAll(workload.name, '').replace(/\d+/g, '');
+  return (
+    program(a) === program(b) ||
+    (a.unit.command === b.unit.command && repositoryOf(a.unit.image) === repositoryOf(b.unit.image))
+  );
+}
+
+class Groups {
+  private readonly byMember: Map<Member, Group>;
+  private readonly byUnit: ReadonlyMap<Unit, Member>;
+  private readonly clusterNames: ReadonlyMap<Member, string | undefined>;
+  readonly members: readonly Member[];
+
+  constructor(members: readonly Member[]) {
+    this.members = members;
+    this.byMember = new Map(members.map((member) => [member, { members: [member] }]));
+    this.byUnit = new Map(members.map((member) => [member.unit, member]));
+    this.clusterNames = new Map(
+      members.map((each) => [
+        each,
+        holdsData(each.software) ? CLUSTER_NAME.exec(configurationOf(each.unit))?.[1] : undefined,
+      ]),
+    );
+  }
+
+  get all(): Group[] {
+    return [...new Set(this.byMember.values())];
+  }
+
+  membersOf(units: readonly Unit[]): Member[] {
+    return units.flatMap((unit) => this.byUnit.get(unit) ?? []);
+  }
+
+  clusterNameOf(member: Member): string | undefined {
+    return this.clusterNames.get(member);
+  }
+
+  /** Whether both name the same other services. */
+  haveSameTargets(a: Member, b: Member): boolean {
+    const targetsOf = ({ mentions }: Member): Set<Group | undefined> =>
+      new Set(
+        this.membersOf(mentions.flatMap(({ targets }) => targets))
+          .filter((target) => stemOf(nameOf(target)) !== stemOf(nameOf(a)))
+          .map((target) => this.byMember.get(target)),
+      );
+    const [first, second] = [targetsOf(a), targetsOf(b)];
+    return first.size === second.size && [...first].every((group) => second.has(group));
+  }
+
+  /** Joins each pair of `some` that runs the same software and passes `test`. */
+  join(some: readonly Member[], why: string, test: (a: Member, b: Member) => boolean, name?: string): void {
+    for (const [i, a] of some.entries()) {
+      for (const b of some.slice(0, i)) {
+        const [first, second] = [this.byMember.get(a)!, this.byMember.get(b)!];
+        if (first === second || a.software?.name !== b.software?.name || !test(a, b)) continue;
+        const members = this.members.filter((each) => first.members.includes(each) || second.members.includes(each));
+        if (new Set(members.flatMap((each) => this.clusterNameOf(each) ?? [])).size > 1) continue;
+        const joined = { members, name: first.name ?? second.name ?? name, why: first.why ?? second.why ?? why };
+        for (const member of members) this.byMember.set(member, joined);
+      }
+    }
+  }
+}
+
+const haveSameStem = (a: Member, b: Member): boolean =>
+  stemOf(nameOf(a)) === stemOf(nameOf(b)) && a.unit.workload.namespace === b.unit.workload.namespace;
+const names = (a: Member, b: Member, evidence?: Mention['evidence']): boolean =>
+  a.mentions.some((each) => each.targets.includes(b.unit) && each.evidence === (evidence ?? each.evidence));
+
+function joinClusters(groups: Groups, mentions: readonly Mention[]): void {
+  const data = groups.members.filter(({ software }) => holdsData(software) && software?.role !== 'external');
+  const why = 'they are members of one cluster';
+  groups.join(data, why, (a, b) => names(a, b, 'host') || names(b, a, 'host'));
+  groups.join(
+    data,
+    why,
+    (a, b) => groups.clusterNameOf(a) !== undefined && groups.clusterNameOf(a) === groups.clusterNameOf(b),
+  );
+  for (const { key, targets } of mentions) {
+    // A command may name two stores for different purposes.
+    const some = groups.membersOf(targets).filter((each) => data.includes(each));
+    groups.join(some, 'one setting lists them all', (a, b) => key !== '' || haveSameStem(a, b));
+  }
+  groups.join(
+    data,
+    'their names are those of members of one cluster',
+    (a, b) =>
+      haveSameStem(a, b) &&
+      (a.software?.isClustered === true || hasReplicationRole(nameOf(a)) || hasReplicationRole(nameOf(b))),
+  );
+  const redis = data.filter(({ software }) => software?.name === 'redis');
+  const monitored = groups.all.filter(({ members }) =>
+    members.some((each) => redis.includes(each) && !isSentinel(each)),
+  );
+  if (monitored.length === 1) groups.join(redis, why, () => true);
+}
+
+function joinServers(groups: Groups, mentions: readonly Mention[]): void {
+  const servers = groups.members.filter(({ software }) => !holdsData(software));
+  for (const { evidence, key, targets } of mentions) {
+    const some = groups.membersOf(targets).filter((each) => servers.includes(each));
+    if (evidence === 'route' && key !== '') groups.join(some, 'a proxy balances over them', () => true);
+    else if (key !== '')
+      groups.join(some, 'one setting lists them all', (a, b) => haveSameStem(a, b) && runSameProgram(a, b));
+  }
+  // If one calls the other and not the reverse, they are stages of a chain.
+  const arePeers = (a: Member, b: Member): boolean => names(a, b) === names(b, a);
+  const isChained = (member: Member): boolean =>
+    servers.some(
+      (other) => haveSameStem(member, other) && names(member, other, 'host') !== names(other, member, 'host'),
+    );
+  const isAlike = (a: Member, b: Member): boolean =>
+    haveSameStem(a, b) &&
+    runSameProgram(a, b) &&
+    arePeers(a, b) &&
+    !isChained(a) &&
+    !isChained(b) &&
+    groups.haveSameTargets(a, b);
+  groups.join(servers, 'they run the same program under numbered names', isAlike);
+}
+
+/** `mentions` are those of all units, as a task that runs once may be the one that forms a cluster. */
+export function findGroups(
+  members: readonly Member[],
+  mentions: readonly Mention[],
+  { sharedAddresses, notes }: Deployment,
+): Group[] {
+  const groups = new Groups(members);
+  for (const { units, why, name, isWeak } of sharedAddresses) {
+    const isAlike = (a: Member, b: Member): boolean =>
+      holdsData(a.software) ||
+      (isWeak ? runSameProgram(a, b) && haveSameStem(a, b) : looksLikeWorker(a.unit) === looksLikeWorker(b.unit));
+    groups.join(groups.membersOf(units), why, isAlike, name);
+  }
+  const lists = mentions.filter(({ targets }) => targets.length > 1);
+  joinClusters(groups, lists);
+  joinServers(groups, lists);
+  const firsts = groups.all.map(({ members: [first] }) => first);
+  for (const first of firsts) {
+    const alike = firsts.filter((other) => haveSameStem(first, other) && first.software?.name === other.software?.name);
+    if (alike.length < 2 || alike[0] !== first) continue;
+    notes.warnings.push(
+      `${listed(alike.map((each) => printable(nameOf(each))))} are separate services, as nothing shows that one can stand in for another. If it can, make them one`,
+    );
+  }
+  return groups.all;
+}

@@ -1,0 +1,91 @@
+/** What each unit runs, and whether it serves users. The image decides. A decision by the name alone is reported. */
+import type { Unit } from '../deployment.ts';
+import { repositoryOf, SOME_DATABASE, type Software, softwareOf } from '../known-images.ts';
+import { stemOf, wordsOf } from './names.ts';
+
+export interface Role {
+  /** Undefined for an application. */
+  readonly software: Software | undefined;
+  /** Only its name or its command says so. */
+  readonly isGuessed: boolean;
+}
+
+const tool = (name: string): Software => ({ name, role: 'tool' });
+
+export const LOAD_GENERATOR = tool('a load generator');
+export const TELEMETRY = tool('telemetry');
+const DISCOVERY = tool('service discovery or configuration');
+
+/** Each is tested on the words of a name, joined by dashes. */
+const TOOL_NAMES: readonly (readonly [RegExp, Software])[] = [
+  [
+    /(^|-)(load|traffic)-?(gen|generator|test|tester|driver)|(^|-)(load|locust|bot|simulator|virtual-(customer|user))$/,
+    LOAD_GENERATOR,
+  ],
+  [/(^|-)(otel|opentelemetry|telemetry|tracing|jaeger|zipkin|prometheus|grafana)|^collector$/, TELEMETRY],
+  [
+    /(^|-)(eureka|(discovery|config|registry|naming)-?server|service-(registry|discovery))|^(discovery|registry|config)(-service)?$/,
+    DISCOVERY,
+  ],
+  [/(^|-)(tests|e-2-e|playwright|cypress)$|^test(-runner)?$/, tool('a test')],
+  [
+    /(^|-)(init|setup|migrate|migrations?|migrator|seed|seeder|prestart|bootstrap)$|^(init|setup|migrate|create)-/,
+    tool('a task that runs once'),
+  ],
+  [/(^|-)(cron|beat|celerybeat|backups?|cleanup)$/, tool('a periodic task')],
+  [/(^|-)(operator|controller-manager|flower)$/, tool('a tool')],
+];
+/** A container with the image of a database that only runs its client. */
+const CLIENT_COMMAND =
+  /\b(psql|pg_dump|mysqldump|mongosh|mongoimport|mongo --|redis-cli|kafka-topics|etcdctl|cqlsh|cockroach init|mc alias)\b|^init /;
+const SERVER_COMMAND =
+  /\b(postgres( -|$)|mysqld|mongod|redis-server|redis-sentinel|entrypoint|kafka-server-start|patroni)/;
+
+export const isDiscovery = ({ name }: Software): boolean =>
+  /^(eureka|nacos|consul)$/.test(name) || name === DISCOVERY.name;
+export const isLoadGenerator = ({ name }: Software): boolean =>
+  /^(locust|k6|jmeter|gatling)$/.test(name) || name === LOAD_GENERATOR.name;
+export const holdsData = (software: Software | undefined): boolean =>
+  software !== undefined && software.role !== 'proxy' && software.role !== 'tool';
+
+/** `redis`, `orders-db` and `shop-mongo`, and `redis-cart` if its image is unknown or agrees. */
+function softwareByName({ workload: { name }, image }: Unit): Software | undefined {
+  const words = stemOf(name).split('-');
+  const last = words.at(-1) ?? '';
+  const variable = /^\$\{(\w+)\}$/.exec(repositoryOf(image))?.[1];
+  const known = (word: string) => (word.length > 2 && word !== 'sentinel' ? softwareOf(word) : undefined);
+  const byVariable = wordsOf(variable ?? '')
+    .map(known)
+    .find(Boolean);
+  const byImage = repositoryOf(image).endsWith(words[0]) ? known(words[0]) : undefined;
+  const isDatabase = /^(db|database)$|.{3}db$/.test(last);
+  return (
+    byVariable ?? softwareOf(words.join('-')) ?? known(last) ?? byImage ?? (isDatabase ? SOME_DATABASE : undefined)
+  );
+}
+
+export function roleOf(unit: Unit): Role {
+  const { workload, image, command } = unit;
+  const software = unit.software ?? softwareOf(image);
+  if (software?.role === 'tool') return { software, isGuessed: false };
+  if (/\bmongos\b/.test(command)) return { software: { name: 'mongos', role: 'proxy' }, isGuessed: false };
+  const named = TOOL_NAMES.find(([pattern]) => pattern.test(wordsOf(workload.name).join('-')))?.[1];
+  if (software === undefined) {
+    const guess = named ?? softwareByName(unit);
+    return { software: guess, isGuessed: guess !== undefined };
+  }
+  const isClient = CLIENT_COMMAND.test(command) || (command !== '' && /init|setup|backup/.test(workload.name));
+  return holdsData(software) && isClient && !SERVER_COMMAND.test(command)
+    ? { software: tool(`a client of ${software.name}`), isGuessed: true }
+    : { software, isGuessed: false };
+}
+
+/** Whether its name, its command or its autoscaler says that it processes messages. */
+export const looksLikeWorker = ({ workload, command, scaledBy }: Unit): boolean =>
+  scaledBy !== undefined ||
+  wordsOf(workload.name).some((word) =>
+    /(worker|consumer|subscriber)s?$|^(processor|sidekiq|celery|resque|horizon|queue)$/.test(word),
+  ) ||
+  /(^|[\s/])(\w*worker(\.\w+)?|[\w-]*consumer?|sidekiq|dramatiq|queue:work|horizon|messenger:consume|resque:work)(\s|$)/.test(
+    command,
+  );

@@ -1,0 +1,112 @@
+/** What a Compose service has in the files beside the Compose file: its variables, its configuration, and the image that it is built on. */
+import { isHostKey, type Setting } from '../host-names.ts';
+import { type Software, softwareOf } from '../known-images.ts';
+import { CONFIGURATION_FILE } from '../read-documents.ts';
+import { type ComposeProject, type ComposeService, pathIn, type ReadBeside } from './merge-files.ts';
+import { interpolate, readVariables } from './variables.ts';
+
+export interface ContainerFiles {
+  readonly variables: readonly Setting[];
+  readonly files: readonly string[];
+  /** From its Dockerfile. */
+  readonly software: Software | undefined;
+  readonly hasHiddenAddresses: boolean;
+}
+
+/** A file or folder on the host, and its place in the container. */
+type Mount = readonly [source: string, target: string];
+
+/** Other folders hold data or source code. */
+const isConfiguration = ([source, target]: Mount): boolean =>
+  !/(^|\/)\.*$/.test(source.replace(/\/$/, '')) &&
+  (CONFIGURATION_FILE.test(source) ||
+    CONFIGURATION_FILE.test(target) ||
+    /\/etc\/(?!ssl|localtime|timezone)./.test(target));
+
+function mountsOf({ root }: ComposeService): Mount[] {
+  const mounts = root
+    .at('volumes')
+    .items()
+    .map((volume): Mount => {
+      const [source = '', target = ''] = volume.text()?.split(':') ?? [
+        volume.at('source').text(),
+        volume.at('target').text(),
+      ];
+      return [source, target];
+    });
+  // A later mount replaces an earlier one at the same place. A source without a dot is a named volume.
+  return [...new Map(mounts.map((mount) => [mount[1], mount])).values()].filter(([source]) => source.startsWith('.'));
+}
+
+function readDockerfile(
+  { root, folder }: ComposeService,
+  readBeside: ReadBeside,
+): { software?: Software; copies: Mount[] } {
+  if (!root.at('build').exists) return { copies: [] };
+  const context = pathIn(folder, root.at('build.context').text() ?? '.');
+  const text =
+    root.at('build.dockerfile_inline').text() ??
+    readBeside(pathIn(context, root.at('build.dockerfile').text() ?? 'Dockerfile'))[0]?.text ??
+    '';
+  const given = root
+    .at('build.args')
+    .entries()
+    .flatMap(([name, value]) => value.texts().map((each) => [name, each] as const));
+  const defaults = readVariables([...text.matchAll(/^ARG[ \t]+(.*)/gim)].map(([, entry]) => entry).join('\n'));
+  const stages = [...text.matchAll(/^FROM[ \t]+(?:--\S+[ \t]+)?(\S+)/gim)].map(([, image]) =>
+    softwareOf(interpolate(image, new Map([...defaults, ...given]))),
+  );
+  const copies = [...text.matchAll(/^(?:COPY|ADD)[ \t]+(?:--ch\S+[ \t]+)*([^-\s]\S*)[ \t]+(\S+)\s*$/gim)].map(
+    ([, source, target]): Mount => [`${context}/${source}`, target],
+  );
+  const last = stages.at(-1);
+  // A web server to which an earlier stage adds a site is an application.
+  const isSite = last?.role === 'proxy' && stages.some((each) => each === undefined);
+  return { software: isSite ? undefined : last, copies };
+}
+
+export function readContainerFiles(
+  service: ComposeService,
+  project: ComposeProject,
+  readBeside: ReadBeside,
+): ContainerFiles {
+  const { root, folder } = service;
+  const lists = root
+    .at('env_file')
+    .items()
+    .map((entry) => ({
+      text: readBeside(pathIn(folder, entry.text() ?? entry.at('path').text() ?? ''))[0]?.text,
+      isRequired: entry.at('required').text() !== 'false',
+    }));
+  const variables = new Map([
+    ...lists.flatMap(({ text = '' }) => [...readVariables(text, service.variables)]),
+    ...root
+      .at('environment')
+      .entries()
+      .map(([key, value]): Setting => [key, value.text() ?? service.variables.get(key) ?? `\${${key}}`]),
+  ]);
+  const names = root
+    .at('configs')
+    .items()
+    .map((entry) => entry.text() ?? entry.at('source').text());
+  const configs = project.configs.entries().flatMap(([name, config]) => (names.includes(name) ? [config] : []));
+  const { software, copies } = readDockerfile(service, readBeside);
+  const mounts = [...copies, ...mountsOf(service).map(([source, target]): Mount => [pathIn(folder, source), target])];
+  const paths = [
+    ...mounts.filter(isConfiguration).map(([source]) => source),
+    ...configs.flatMap((each) => each.at('file').texts()).map((path) => pathIn(folder, path)),
+  ];
+  const texts = [...new Set(paths)].flatMap((path) => readBeside(path)).map(({ text }) => text.replace(/\r\n?/g, '\n'));
+  const hasUnsetHost = [...variables].some(
+    ([key, value]) => isHostKey(key) && /(^|\/\/|@)\$\{\w+\}(?![^/@]*@)/.test(value),
+  );
+  return {
+    variables: [...variables],
+    // Templates are filled in from the container's variables when it starts.
+    files: [...texts, ...configs.flatMap((each) => each.at('content').texts())].map((text) =>
+      text.replace(/\$\{(\w+)\}/g, (whole, name) => variables.get(name)?.slice(0, 200) ?? whole),
+    ),
+    software,
+    hasHiddenAddresses: hasUnsetHost || lists.some(({ text, isRequired }) => text === undefined && isRequired),
+  };
+}

@@ -1,0 +1,75 @@
+/** The calls of a pool, each with its evidence and the reason for its share. */
+import type { Evidence } from '../system.ts';
+import { VISITS_MAX } from './assumed-load.ts';
+import { alternativesOf, type DraftCall, type DraftService, isPool, isQueue, isStore } from './call-graph.ts';
+import { assumed, inBraces, indent } from './lines.ts';
+import type { DraftContext } from './service-lines.ts';
+
+/** The default timeout of a call. */
+const CALL_TIMEOUT_SECONDS = 5;
+const OPTIONAL_TIMEOUT = '200ms';
+const WRITE_SHARE = 0.1;
+
+export const EVIDENCE: Readonly<Record<Evidence, string>> = {
+  traces: 'traces show the call',
+  route: "the proxy's rules name it",
+  host: 'the configuration names its host',
+  dependency: 'it is a dependency',
+  owner: 'it is named after this service',
+  secret: 'this service uses a Secret that is named after it',
+};
+
+/** The store behind a cache: the only one that all its callers call. Undefined for other services, and if there is no such store. */
+export function originOf(service: DraftService, { reached }: DraftContext): DraftService | undefined {
+  if (service.workload.software?.role !== 'cache' || service.calls.length > 0) return undefined;
+  const callees = [...reached]
+    .map(({ calls }) => calls.map(({ target }) => target))
+    .filter((all) => all.includes(service));
+  const common = callees[0]?.filter(
+    (target) => target.workload.software?.role === 'store' && callees.every((all) => all.includes(target)),
+  );
+  return common?.length === 1 ? common[0] : undefined;
+}
+
+const percentOf = (share: number): string | undefined =>
+  share === 1 ? undefined : `${Math.max(0.01, Number((100 * share).toPrecision(3)))}%`;
+
+export function callLines(service: DraftService, context: DraftContext): string[] {
+  const { load } = context;
+  const keysOf = ({ target, optional }: DraftCall) => {
+    const seconds = load.timeoutSeconds(target);
+    const timeout = optional ? OPTIONAL_TIMEOUT : seconds > CALL_TIMEOUT_SECONDS ? `${seconds}s` : undefined;
+    const policy = isPool(target) ? target.workload.callPolicy : undefined;
+    return { required: optional && 'false', ...policy, timeout: policy?.timeout ?? timeout };
+  };
+  const whyOf = ({ target, evidence }: DraftCall): string =>
+    `${EVIDENCE[evidence]}${(target.workload.callPolicy?.timeout ?? target.workload.callPolicy?.retry) ? '; the policy is from a VirtualService' : ''}`;
+  const alternatives = alternativesOf(service);
+  const choice = [
+    assumed('- oneOf:', 'each request goes to one of these, in even shares'),
+    ...indent(
+      indent(
+        alternatives.map((call) => `- ${inBraces({ target: call.target.name, ...keysOf(call) })}  # ${whyOf(call)}`),
+      ),
+    ),
+  ];
+  const cached = service.calls.map(({ target }) => originOf(target, context));
+  const others = service.calls.flatMap((call, index) => {
+    const { target, optional } = call;
+    // The calls to a cache stand for those to its origin.
+    if (alternatives.includes(call) || cached.includes(target)) return [];
+    const share = load.shareOf(target);
+    const line = (part: number, write?: string): string =>
+      `- ${inBraces({ target: target.name, share: percentOf(part * share), write, ...keysOf(call) })}`;
+    const isBroker = target.workload.software?.role === 'broker';
+    const how = optional ? `optional (${optional})` : isBroker ? 'each request publishes' : 'required';
+    const capped = share < 1 ? `; the share limits it to ${VISITS_MAX} calls for one user request` : '';
+    return [
+      assumed(line(1, isBroker && !isQueue(target) ? 'true' : undefined), `${how}; ${whyOf(call)}${capped}`),
+      ...(isStore(cached[index] ?? target) && !isBroker
+        ? [assumed(line(WRITE_SHARE, 'true'), 'one write for ten reads')]
+        : []),
+    ];
+  });
+  return [...(alternatives.length > 0 ? choice : []), ...others];
+}
