@@ -23,9 +23,13 @@ const ASYNCHRONOUS = { replication: 'primary-backup', options: '{acknowledge: as
 /** A database of which only the name is known. */
 export const SOME_DATABASE: Software = { name: 'a database', role: 'store', model: ASYNCHRONOUS };
 
-const SOFTWARE = new Map([
+export const PATRONI: Software = { name: 'postgres', role: 'store', isClustered: true, product: 'patroni' };
+
+const SOFTWARE = new Map<string, Software>([
+  ['patroni', PATRONI],
+  ['spilo', PATRONI],
   ...families(
-    `postgres|postgresql|postgis|timescaledb|pgvector|pgvecto-rs|pgautoupgrade|patroni|spilo|pg mysql|mariadb|percona|percona-xtradb
+    `postgres|postgresql|postgis|timescaledb|pgvector|pgvecto-rs|pgautoupgrade|pg mysql|mariadb|percona|percona-xtradb
     redis|valkey|keydb|dragonfly|redismod|sentinel mssql|sqlserver|azure-sql-edge clickhouse influxdb neo4j couchdb solr meilisearch qdrant weaviate`,
     { role: 'store', model: ASYNCHRONOUS },
   ),

@@ -97,6 +97,7 @@ services:
   proxy:
     image: nginx:1.27
     ports: ["80:80"]
+    depends_on: [app]
   app:
     <<: *checked
     build: .

@@ -174,12 +174,13 @@ function consumed(service: Service, graph: Graph, calls: ReadonlyMap<Service, re
       byKey.find((each) => candidates.includes(each)) ?? candidates.find(({ name }) => !/cache/.test(name));
     return target && { target, why: 'its name or command is that of a worker' };
   }
-  const hasOtherEntry =
-    service.members.every(({ unit }) => unit.workload.exposure === 'none') ||
-    graph.services.some((each) => each.isPublic && !holdsData(each.software));
-  return !isAwaited && !service.isPublic && hasOtherEntry && brokers.length > 0
-    ? { target: brokers[0], why: NOTHING_CALLS_IT }
-    : undefined;
+  // In Kubernetes, a Service shows that something calls it.
+  const isServer =
+    service.kind === 'service'
+      ? service.isPublic || !graph.services.some((each) => each.isPublic && !holdsData(each.software))
+      : service.exposure !== 'none';
+  const isIdle = !isAwaited && !isServer && !/scheduler|producer|publisher/.test(service.name);
+  return isIdle && brokers.length > 0 ? { target: brokers[0], why: NOTHING_CALLS_IT } : undefined;
 }
 
 const NOTHING_CALLS_IT = 'it uses the broker and nothing calls it';
@@ -188,7 +189,12 @@ function reportGaps(graph: Graph, links: ReadonlyMap<Service, Links>, { gaps, wa
   const report = (list: string[], some: readonly Service[], sentence: (names: string) => string): unknown =>
     some.length === 0 || list.push(sentence(titles(some)));
   const servers = graph.services.filter(({ software }) => !holdsData(software));
-  const proxies = servers.filter((each) => each.software?.role === 'proxy' && links.get(each)?.calls.length === 0);
+  const proxies = servers.filter(
+    (each) =>
+      each.software?.role === 'proxy' &&
+      links.get(each)?.calls.length === 0 &&
+      (each.isPublic || each.members[0].unit.files.length === 0),
+  );
   report(gaps, proxies, (names) => `the input shows no backend for the proxy ${names}`);
   report(
     gaps,

@@ -1,5 +1,6 @@
 /** Finds the units that are instances of one service. If each became a service of its own, a second server would lower the availability. */
 import type { Deployment, Unit } from '../deployment.ts';
+import { isHostKey } from '../host-names.ts';
 import { printable } from '../import-error.ts';
 import { repositoryOf, type Software } from '../known-images.ts';
 import type { Mention } from './mentions.ts';
@@ -35,14 +36,16 @@ export const isSentinel = ({ unit: { workload, image, command }, software }: Mem
 const CLUSTER_NAME =
   /(?:replSet(?:Name)?|REPLICA_SET_NAME|cluster[._]name|CLUSTER_(?:ID|TOKEN)|(?:PATRONI_|^)SCOPE)["']?[=: ]+["']?([\w.-]+)/im;
 
-/** `app-1` and `app-2` with the same image and command, apart from their numbers and versions. */
+/** The same image in any version, with a command and variables that differ only in the words that tell members apart. */
 function runSameProgram(a: Member, b: Member): boolean {
-  const program = ({ unit: { image, command, workload } }: Member): string =>
-    `${repositoryOf(image)} ${command}`.replaceAll(workload.name, '').replace(/\d+/g, '');
-  return (
-    program(a) === program(b) ||
-    (a.unit.command === b.unit.command && repositoryOf(a.unit.image) === repositoryOf(b.unit.image))
-  );
+  const program = ({ unit: { image, command, variables, workload } }: Member): string => {
+    const settings = variables.map(([key, value]) => `${key} ${key === 'image' ? '' : value}`);
+    return [
+      repositoryOf(image),
+      ...[command, ...settings.sort()].map((text) => stemOf(text.replaceAll(workload.name, ''))),
+    ].join();
+  };
+  return program(a) === program(b);
 }
 
 class Groups {
@@ -141,7 +144,11 @@ function joinServers(groups: Groups, mentions: readonly Mention[]): void {
     const some = groups.membersOf(targets).filter((each) => servers.includes(each));
     if (evidence === 'route' && key !== '') groups.join(some, 'a proxy balances over them', () => true);
     else if (key !== '')
-      groups.join(some, 'one setting lists them all', (a, b) => haveSameStem(a, b) && runSameProgram(a, b));
+      groups.join(
+        some,
+        'one setting lists them all',
+        (a, b) => runSameProgram(a, b) || (haveSameStem(a, b) && stemOf(nameOf(a)) !== '' && isHostKey(key)),
+      );
   }
   // If one calls the other and not the reverse, they are stages of a chain.
   const arePeers = (a: Member, b: Member): boolean => names(a, b) === names(b, a);
@@ -151,6 +158,7 @@ function joinServers(groups: Groups, mentions: readonly Mention[]): void {
     );
   const isAlike = (a: Member, b: Member): boolean =>
     haveSameStem(a, b) &&
+    !/^(service|svc|microservice)?$/.test(stemOf(nameOf(a))) &&
     runSameProgram(a, b) &&
     arePeers(a, b) &&
     !isChained(a) &&
@@ -178,7 +186,7 @@ export function findGroups(
   const firsts = groups.all.map(({ members: [first] }) => first);
   for (const first of firsts) {
     const alike = firsts.filter((other) => haveSameStem(first, other) && first.software?.name === other.software?.name);
-    if (alike.length < 2 || alike[0] !== first) continue;
+    if (alike.length < 2 || stemOf(nameOf(first)) === '' || alike[0] !== first) continue;
     notes.warnings.push(
       `${listed(alike.map((each) => printable(nameOf(each))))} are separate services, as nothing shows that one can stand in for another. If it can, make them one`,
     );

@@ -1,6 +1,6 @@
 /** What each unit runs, and whether it serves users. The image decides. A decision by the name alone is reported. */
 import type { Unit } from '../deployment.ts';
-import { repositoryOf, SOME_DATABASE, type Software, softwareOf } from '../known-images.ts';
+import { PATRONI, repositoryOf, SOME_DATABASE, type Software, softwareOf } from '../known-images.ts';
 import { stemOf, wordsOf } from './names.ts';
 
 export interface Role {
@@ -19,7 +19,7 @@ const DISCOVERY = tool('service discovery or configuration');
 /** Each is tested on the words of a name, joined by dashes. */
 const TOOL_NAMES: readonly (readonly [RegExp, Software])[] = [
   [
-    /(^|-)(load|traffic)-?(gen|generator|test|tester|driver)|(^|-)(load|locust|bot|simulator|virtual-(customer|user))$/,
+    /(^|-)(load|traffic)-?(gen|generator|test|tester|driver)|(^|-)(load|locust|bot|simulator|user-sim|virtual-(customer|user|worker))$/,
     LOAD_GENERATOR,
   ],
   [/(^|-)(otel|opentelemetry|telemetry|tracing|jaeger|zipkin|prometheus|grafana)|^collector$/, TELEMETRY],
@@ -64,9 +64,23 @@ function softwareByName({ workload: { name }, image }: Unit): Software | undefin
   );
 }
 
+/** One image may hold several programs, as Patroni's does, so a command that starts a store or a proxy decides. */
+function softwareIn({ software, image, command, variables, files }: Unit): Software | undefined {
+  const ofImage = software ?? softwareOf(image);
+  const started = softwareOf(command.split(' ')[0].replace(/(mongo|mysql)d$/, '$1'));
+  if (started?.name !== ofImage?.name && (holdsData(started) || (started?.role === 'proxy' && holdsData(ofImage))))
+    return started;
+  const hasPatroni =
+    started === PATRONI ||
+    variables.some(([key]) => /^PATRONI_(NAME|SCOPE|POSTGRESQL_|RESTAPI_)/.test(key)) ||
+    (ofImage !== undefined && /patroni/.test(`${image} ${command}`)) ||
+    files.some((text) => /^scope:/m.test(text) && /^restapi:/m.test(text));
+  return hasPatroni && (ofImage?.name ?? 'postgres') === 'postgres' ? PATRONI : ofImage;
+}
+
 export function roleOf(unit: Unit): Role {
-  const { workload, image, command } = unit;
-  const software = unit.software ?? softwareOf(image);
+  const { workload, command } = unit;
+  const software = softwareIn(unit);
   if (software?.role === 'tool') return { software, isGuessed: false };
   if (/\bmongos\b/.test(command)) return { software: { name: 'mongos', role: 'proxy' }, isGuessed: false };
   const named = TOOL_NAMES.find(([pattern]) => pattern.test(wordsOf(workload.name).join('-')))?.[1];

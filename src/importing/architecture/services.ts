@@ -29,9 +29,10 @@ function withFailover(
     warnings.push(`${title} has a replication factor of 1, and the draft keeps a copy on every broker`);
   }
   if (software.isClustered || software.model?.options === undefined) return software;
-  const withProduct = (product: string): Software => ({ name: software.name, role: 'store', product });
-  if (software.name === 'redis' && /sentinel/i.test(text)) return withProduct('redis-sentinel');
-  if (software.name === 'postgres' && /patroni|spilo/i.test(text)) return withProduct('patroni');
+
+  if (software.name === 'redis' && /sentinel/i.test(text))
+    return { name: 'redis', role: 'store', product: 'redis-sentinel' };
+
   if (size < 2 || FAILOVER_MANAGER.test(text)) return software;
   if (/cluster-enabled["']?[ =]+["']?yes|redis-cluster|REDIS_NODES/i.test(text)) {
     warnings.push(`${title} is modelled as one primary with replicas: set shards for a Redis Cluster`);
@@ -76,7 +77,7 @@ export function serviceOf({ members, name: given, why }: Group, others: Readonly
   const names = members.map(({ unit }) => unit.workload.name);
   const stems = new Set(workloads.map(({ name }) => stemOf(name)));
   const [{ software }] = members;
-  const candidates = members.length === 1 ? [] : [given, stems.size === 1 ? [...stems][0] : undefined, software?.name];
+  const candidates = members.length === 1 ? [] : [stems.size === 1 ? [...stems][0] : undefined, given, software?.name];
   const name = candidates.find((each) => each && !others.has(each)) ?? workloads[0].name;
   const workload =
     members.length === 1 ? workloads[0] : together(workloads, new Set(replicas.flatMap(({ unit }) => unit.zone ?? [])));

@@ -101,7 +101,11 @@ export function readContainerFiles(
     ([key, value]) => isHostKey(key) && /(^|\/\/|@)\$\{\w+\}(?![^/@]*@)/.test(value),
   );
   return {
-    variables: [...variables],
+    // With a general image, the mounted code and the working directory say which program runs.
+    variables: [
+      ...variables,
+      ['code version', [...mountsOf(service).flat(), ...root.at('working_dir').texts()].join()],
+    ],
     // Templates are filled in from the container's variables when it starts.
     files: [...texts, ...configs.flatMap((each) => each.at('content').texts())].map((text) =>
       text.replace(/\$\{(\w+)\}/g, (whole, name) => variables.get(name)?.slice(0, 200) ?? whole),

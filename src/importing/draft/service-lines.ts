@@ -135,7 +135,7 @@ const spareLines = ({ workload }: DraftService, { platform }: DraftContext): str
 
 function poolLines(service: DraftService, context: DraftContext): string[] {
   const { consumes, recorded } = service.workload;
-  const origin = originOf(service, context);
+  const origin = recorded === undefined ? originOf(service, context) : undefined;
   const work = recorded?.(context.nameOf) ?? [
     assumed(`serviceTime: {exponential: ${serviceMilliseconds(service)}ms}`, 'CPU time of a request'),
     assumed('concurrency: 100'),
@@ -212,7 +212,13 @@ function replicationLines(service: DraftService): string[] {
 }
 
 function bodyLines(service: DraftService, context: DraftContext): string[] {
-  if (isExternal(service)) return ['kind: external', assumed('availability: 99.95%'), assumed('latency: 5ms')];
+  if (isExternal(service)) {
+    return [
+      'kind: external',
+      assumed('availability: 99.95%'),
+      ...(service.workload.recorded?.(context.nameOf) ?? [assumed('latency: 5ms')]),
+    ];
+  }
   if (context.backends.has(service)) return balancerLines(service, context);
   if (isPool(service)) return poolLines(service, context);
   return [

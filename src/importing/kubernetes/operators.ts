@@ -2,7 +2,7 @@
 import type { Setting } from '../host-names.ts';
 import { IMPORT_LIMITS } from '../import-error.ts';
 import type { InputField } from '../input-field.ts';
-import { type Software, softwareOf } from '../known-images.ts';
+import { PATRONI, type Software, softwareOf } from '../known-images.ts';
 import type { DeployedWorkload } from '../system.ts';
 import { placementOf } from './pod-template.ts';
 import type { Resource } from './resources.ts';
@@ -80,7 +80,7 @@ const READERS = new Map<string, Reader>([
   [
     'acid.zalan.do postgresql',
     (spec, { name }) => ({
-      software: { name: 'postgres', role: 'store', product: 'patroni' },
+      software: PATRONI,
       replicas: count(spec.at('numberOfInstances')),
       hosts: withSuffixes(name, ['', '-repl', '-pooler']),
       variables: spec

@@ -42,7 +42,9 @@ function withoutRepeats(resources: readonly Resource[], { warnings }: Notes): Re
   const [patches, repeated]: string[][] = [[], []];
   for (const resource of resources) {
     const { kind, title, root } = resource;
-    const id = `${kind} ${root.at('apiVersion').text()?.includes('knative')} ${idOf(resource)}`;
+    // Folders often keep a workload in an older kind as well.
+    const family = WORKLOAD_KINDS.includes(kind) && hasImage(resource) ? 'workload' : kind;
+    const id = `${family} ${root.at('apiVersion').text()?.includes('knative')} ${idOf(resource)}`;
     if (WORKLOAD_KINDS.includes(kind) && !hasImage(resource) && !root.at('spec.workloadRef').exists)
       patches.push(title);
     else {
