@@ -68,7 +68,7 @@ describe('a folder as the input of init', () => {
       'deep/b.yaml': rest.join('\n---\n'),
       'ci.yaml': '{not yaml',
     });
-    expect(services).toEqual(['web', 'api', 'db']);
+    expect(services).toEqual(['web', 'db', 'api']);
     expect(ignored).toContainEqual(expect.stringMatching(/ci.yaml$/));
   });
 

@@ -45,7 +45,7 @@ describe('a draft from Kubernetes manifests', () => {
 
   it('finds calls across namespaces and in ConfigMaps, and enters at the Ingress', () => {
     expect(serviceOf(MANIFESTS, 'web')).toMatchObject({
-      calls: [{ target: 'db' }, { target: 'db' }, { target: 'api' }],
+      calls: [{ target: 'api' }, { target: 'db' }, { target: 'db' }],
     });
     expect(serviceOf(MANIFESTS, 'api')).toMatchObject({ calls: [] });
     expect(targetsOf(MANIFESTS)).toEqual(['web']);
@@ -68,18 +68,18 @@ describe('a draft from Kubernetes manifests', () => {
     const workload = (kind: string, name: string, image: string): string =>
       `{apiVersion: apps/v1, kind: ${kind}, metadata: {name: ${name}}, spec: {template: {spec: {containers: [{image: ${image}}]}}}}`;
     const { text } = draftOf(
-      `${workload('Deployment', 'api', 'api')}\n---\n${workload('StatefulSet', 'db', 'postgres')}\n`,
+      `${workload('Deployment', 'api', 'api')}\n---\n${workload('StatefulSet', 'api-db', 'postgres')}\n`,
     );
     const short = text
       .replace(/^ {2}drain-api: .*\n/m, '')
-      .replace(/(drain-db: .*)every: 4w/, '$1at: 1min')
+      .replace(/(drain-api-db: .*)every: 4w/, '$1at: 1min')
       .replace('5/s', '1/s');
     const parsed = parseScenario({ name: 'draft.yaml', text: short, sha256: '' });
     if (!parsed.ok) throw new Error(JSON.stringify(parsed));
     const result = runScenario({ ...parsed.scenario, fastForward: 'never', duration: 600 * SECOND, faults: [] }, 1);
     // The machine is off for 2 of the 10 minutes.
     expect(result.availability.time).toBeCloseTo(0.8, 1);
-    expect(text).toContain('maintenance.drain-db.order: leader-last');
+    expect(text).toContain('maintenance.drain-api-db.order: leader-last');
   });
 
   it('lists what it ignored', () => {
@@ -119,9 +119,9 @@ describe('a draft from a Compose file', () => {
     expect(serviceOf(COMPOSE, 'app')).toMatchObject({
       initial: 3,
       routing: { healthChecks: { every: 90 * SECOND, unhealthyAfter: 4 } },
-      calls: [{ target: 'db' }, { target: 'db' }, { target: 'cache' }, { target: 'cache' }],
+      calls: [{ target: 'cache' }, { target: 'cache' }, { target: 'db' }, { target: 'db' }],
     });
-    expect(draftOf(COMPOSE).services).toEqual(['proxy', 'app', 'cache', 'db']);
+    expect(draftOf(COMPOSE).services).toEqual(['proxy', 'app', 'db', 'cache']);
     expect(serviceOf(COMPOSE, 'db')?.kind).toBe('replicated-store');
     expect(draftOf(COMPOSE).text).toContain('target: app  # assumed: it is a dependency');
   });
