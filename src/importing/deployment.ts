@@ -8,9 +8,9 @@ import type { DeployedWorkload, ImportedSystem } from './system.ts';
 
 export interface Deployment {
   readonly platform: ImportedSystem['platform'];
-  readonly units: readonly Unit[];
+  readonly units: readonly DeployedUnit[];
   /** The units that answer at a host name, as `caller` resolves it. */
-  resolve(host: string, caller: Unit): readonly Unit[];
+  resolve(host: string, caller: DeployedUnit): readonly DeployedUnit[];
   readonly sharedAddresses: readonly SharedAddress[];
   readonly notes: Notes;
 }
@@ -23,7 +23,7 @@ export interface Notes {
 }
 
 /** One Compose service, or one Kubernetes object that runs pods. */
-export interface Unit {
+export interface DeployedUnit {
   readonly workload: DeployedWorkload;
   /** Its image, or else what it is built from. Variables without a value remain as `${NAME}`. */
   readonly image: string;
@@ -55,7 +55,7 @@ export interface SharedAddress {
   readonly name?: string;
   /** Completes "They are one service, as …". */
   readonly why: string;
-  readonly units: readonly Unit[];
+  readonly units: readonly DeployedUnit[];
   /** It may only serve to find peers or to collect metrics, so the units may do different work. */
   readonly isWeak?: boolean;
 }

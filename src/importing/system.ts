@@ -26,12 +26,12 @@ export type RecordedLines = (nameOf: (workload: number) => string) => string[];
 export type Keys = Readonly<Record<string, string | undefined>>;
 
 /** What in the input shows a call. */
-export type Evidence = 'traces' | 'route' | 'host' | 'dependency' | 'owner' | 'secret';
+export type CallEvidence = 'traces' | 'route' | 'host' | 'dependency' | 'owner' | 'secret';
 
 export interface ImportedCall {
   /** The index of a workload. */
   readonly target: number;
-  readonly evidence: Evidence;
+  readonly evidence: CallEvidence;
   /** Why its failure does not fail the request. Undefined for a required call. */
   readonly optional?: string;
 }

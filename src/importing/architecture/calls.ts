@@ -1,45 +1,45 @@
 /** Decides who calls whom, and who consumes from a broker. A call needs evidence; where that is ambiguous, the call is left out and reported. */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import type { Notes, Unit } from '../deployment.ts';
+import type { DeployedUnit, Notes } from '../deployment.ts';
 import { isHostKey, isRemoteHost } from '../host-names.ts';
 import { printable } from '../import-error.ts';
-import type { Evidence } from '../system.ts';
+import type { CallEvidence } from '../system.ts';
 import type { Mention } from './mentions.ts';
 import { isFrontName, listed, subjectOf } from './names.ts';
 import { holdsData, looksLikeWorker } from './roles.ts';
-import type { Service } from './services.ts';
+import type { InferredService } from './services.ts';
 
-export interface Call {
-  readonly target: Service;
-  readonly evidence: Evidence;
+export interface ServiceCall {
+  readonly target: InferredService;
+  readonly evidence: CallEvidence;
   readonly optional?: string;
 }
 
 export interface Links {
-  readonly calls: readonly Call[];
+  readonly calls: readonly ServiceCall[];
   /** `why` completes "It consumes, as …". */
-  readonly consumes?: { readonly target: Service; readonly why: string };
+  readonly consumes?: { readonly target: InferredService; readonly why: string };
 }
 
 export const TELEMETRY_KEY =
   /otel|otlp|jaeger|zipkin|statsd|tracing|telemetry|apm|dd_agent|datadog|instana|logstash|fluent|sentry_dsn/i;
 const DISCOVERY_KEY = /eureka|consul|discovery|nacos|config_?server/i;
 
-const mentionsOf = ({ members }: Service): Mention[] => members.flatMap(({ mentions }) => mentions);
-const titles = (services: readonly Service[]): string => listed(services.map(({ name }) => printable(name)));
-const isApplication = ({ software }: Service): boolean => software === undefined;
-const isWorker = (service: Service): boolean =>
+const mentionsOf = ({ members }: InferredService): Mention[] => members.flatMap(({ mentions }) => mentions);
+const titles = (services: readonly InferredService[]): string => listed(services.map(({ name }) => printable(name)));
+const isApplication = ({ software }: InferredService): boolean => software === undefined;
+const isWorker = (service: InferredService): boolean =>
   isApplication(service) && service.members.some(({ unit }) => looksLikeWorker(unit));
 
 class Graph {
-  private readonly byUnit: ReadonlyMap<Unit, Service>;
+  private readonly byUnit: ReadonlyMap<DeployedUnit, InferredService>;
   /** By the id of a setting: the services that have it, as one text. */
   private readonly holders = new Map<string, string>();
-  readonly services: readonly Service[];
+  readonly services: readonly InferredService[];
   /** Services of which calls were left out because their configuration is shared. */
-  readonly ambiguous = new Set<Service>();
+  readonly ambiguous = new Set<InferredService>();
 
-  constructor(services: readonly Service[]) {
+  constructor(services: readonly InferredService[]) {
     this.services = services;
     this.byUnit = new Map(services.flatMap((service) => service.members.map(({ unit }) => [unit, service] as const)));
     for (const [i, service] of services.entries()) {
@@ -48,12 +48,12 @@ class Graph {
     }
   }
 
-  targetsOf({ targets }: Mention): Service[] {
+  targetsOf({ targets }: Mention): InferredService[] {
     return [...new Set(targets.flatMap((unit) => this.byUnit.get(unit) ?? []))];
   }
 
   /** The application that a store is named after: `orders` for `orders-db`. */
-  ownerOf(store: Service): Service | undefined {
+  ownerOf(store: InferredService): InferredService | undefined {
     const subject = subjectOf(store.name);
     const owners = this.services.filter(
       (each) => isApplication(each) && each.namespace === store.namespace && subjectOf(each.name) === subject,
@@ -65,8 +65,8 @@ class Graph {
    * The settings of `caller` that the same several services have, as from one ConfigMap, env_file or anchor, by setting. Such a list of
    * addresses says where services are, and not who calls them.
    */
-  private sharedWith(caller: Service): (mention: Mention) => readonly Service[] {
-    const named = new Map<string | undefined, Service[]>();
+  private sharedWith(caller: InferredService): (mention: Mention) => readonly InferredService[] {
+    const named = new Map<string | undefined, InferredService[]>();
     for (const mention of mentionsOf(caller)) {
       const holders = this.holders.get(mention.id);
       if (/,./.test(holders ?? '')) getOrCreate(named, holders, () => []).push(...this.targetsOf(mention));
@@ -74,7 +74,12 @@ class Graph {
     return ({ id }) => named.get(this.holders.get(id)) ?? [];
   }
 
-  private isAmbiguous(caller: Service, target: Service, mention: Mention, named: readonly Service[]): boolean {
+  private isAmbiguous(
+    caller: InferredService,
+    target: InferredService,
+    mention: Mention,
+    named: readonly InferredService[],
+  ): boolean {
     if (holdsData(target.software)) {
       const owner = this.ownerOf(target);
       return (
@@ -90,8 +95,8 @@ class Graph {
   }
 
   /** A dependency often only orders the start. */
-  private isStartOrder(caller: Service, target: Service): boolean {
-    const routes = (proxy: Service) =>
+  private isStartOrder(caller: InferredService, target: InferredService): boolean {
+    const routes = (proxy: InferredService) =>
       mentionsOf(proxy)
         .filter(({ evidence }) => evidence === 'route')
         .flatMap((each) => this.targetsOf(each));
@@ -108,14 +113,14 @@ class Graph {
     return isWorker(caller) && caller.members[0].unit.image === target.members[0].unit.image;
   }
 
-  callsOf(caller: Service): Call[] {
+  callsOf(caller: InferredService): ServiceCall[] {
     if (holdsData(caller.software)) return [];
     const shared = this.sharedWith(caller);
-    const calls = new Map<Service, Call>();
-    const add = (target: Service, evidence: Evidence): unknown =>
+    const calls = new Map<InferredService, ServiceCall>();
+    const add = (target: InferredService, evidence: CallEvidence): unknown =>
       target === caller || calls.has(target) || calls.set(target, { target, evidence });
-    const optional = new Map<Service, string>();
-    const doubted: Service[] = [];
+    const optional = new Map<InferredService, string>();
+    const doubted: InferredService[] = [];
     for (const mention of mentionsOf(caller)) {
       const { evidence, key, isRequired } = mention;
       for (const target of this.targetsOf(mention).filter((each) => each !== caller)) {
@@ -138,7 +143,7 @@ class Graph {
   }
 
   /** The store with the longest name that begins the Secret's: `pg-app` belongs to `pg`. */
-  private storeOfSecret(secret: string): Service | undefined {
+  private storeOfSecret(secret: string): InferredService | undefined {
     const [longest] = this.services
       .filter(({ name }) => `${secret}-`.startsWith(`${name}-`))
       .sort((a, b) => b.name.length - a.name.length);
@@ -146,11 +151,15 @@ class Graph {
   }
 }
 
-const forwardsToStores = ({ software }: Service): boolean =>
+const forwardsToStores = ({ software }: InferredService): boolean =>
   /^(haproxy|pg|proxysql|maxscale|mongos)/.test(software?.name ?? '');
 
 /** The broker from which `service` consumes, if it is a worker. Redis counts only if there is no other broker. */
-function consumed(service: Service, graph: Graph, calls: ReadonlyMap<Service, readonly Call[]>): Links['consumes'] {
+function consumed(
+  service: InferredService,
+  graph: Graph,
+  calls: ReadonlyMap<InferredService, readonly ServiceCall[]>,
+): Links['consumes'] {
   if (!isApplication(service)) return undefined;
   const own = (calls.get(service) ?? []).map(({ target }) => target);
   const { scaledBy } = service.members[0].unit;
@@ -185,8 +194,8 @@ function consumed(service: Service, graph: Graph, calls: ReadonlyMap<Service, re
 
 const NOTHING_CALLS_IT = 'it uses the broker and nothing calls it';
 
-function reportGaps(graph: Graph, links: ReadonlyMap<Service, Links>, { gaps, warnings }: Notes): void {
-  const report = (list: string[], some: readonly Service[], sentence: (names: string) => string): unknown =>
+function reportGaps(graph: Graph, links: ReadonlyMap<InferredService, Links>, { gaps, warnings }: Notes): void {
+  const report = (list: string[], some: readonly InferredService[], sentence: (names: string) => string): unknown =>
     some.length === 0 || list.push(sentence(titles(some)));
   const servers = graph.services.filter(({ software }) => !holdsData(software));
   const proxies = servers.filter(
@@ -231,14 +240,14 @@ function reportGaps(graph: Graph, links: ReadonlyMap<Service, Links>, { gaps, wa
     );
 }
 
-export function findLinks(services: readonly Service[], notes: Notes): Map<Service, Links> {
+export function findLinks(services: readonly InferredService[], notes: Notes): Map<InferredService, Links> {
   const graph = new Graph(services);
   const calls = new Map(services.map((service) => [service, graph.callsOf(service)]));
   const consumers = new Map(services.map((service) => [service, consumed(service, graph, calls)]));
   const links = new Map(
-    services.map((service): [Service, Links] => {
+    services.map((service): [InferredService, Links] => {
       const consumes = consumers.get(service);
-      const isCall = ({ target, evidence }: Call): boolean =>
+      const isCall = ({ target, evidence }: ServiceCall): boolean =>
         target !== consumes?.target &&
         !(evidence === 'dependency' && (consumers.get(target) !== undefined || isWorker(target)));
       return [service, { calls: (calls.get(service) ?? []).filter(isCall), consumes }];

@@ -1,5 +1,5 @@
 /** From what is deployed to how it works: the role of each unit, which units are one service, and who calls whom. */
-import type { Deployment, Notes, Unit } from '../deployment.ts';
+import type { DeployedUnit, Deployment, Notes } from '../deployment.ts';
 import { ImportError, printable } from '../import-error.ts';
 import { repositoryOf } from '../known-images.ts';
 import { type ImportedSystem, titleOf, type Workload } from '../system.ts';
@@ -7,13 +7,13 @@ import { findLinks, type Links, TELEMETRY_KEY } from './calls.ts';
 import { mentionsOf } from './mentions.ts';
 import { isGatewayName, listed, stemOf } from './names.ts';
 import { productSettings } from './product-settings.ts';
-import { findGroups, type Member } from './redundancy.ts';
-import { holdsData, isDiscovery, isLoadGenerator, type Role, roleOf, TELEMETRY } from './roles.ts';
-import { type Service, serviceOf } from './services.ts';
+import { findGroups, type KnownUnit } from './redundancy.ts';
+import { holdsData, isDiscovery, isLoadGenerator, roleOf, TELEMETRY, type UnitRole } from './roles.ts';
+import { type InferredService, serviceOf } from './services.ts';
 
-type Classified = Member & Role;
+type Classified = KnownUnit & UnitRole;
 
-const APPLICATION: Role = { software: undefined, isGuessed: false };
+const APPLICATION: UnitRole = { software: undefined, isGuessed: false };
 
 /** Corrects the roles with what the other units show. */
 function classify(deployment: Deployment): Classified[] {
@@ -31,7 +31,7 @@ function classify(deployment: Deployment): Classified[] {
   const hosts = all
     .flatMap(({ mentions }) => mentions)
     .filter(({ evidence, targets }) => evidence !== 'dependency' && targets.length > 0);
-  const onlyGetsTelemetry = (unit: Unit): boolean => {
+  const onlyGetsTelemetry = (unit: DeployedUnit): boolean => {
     const keys = hosts.filter(({ targets }) => targets.includes(unit)).map(({ key }) => key);
     return keys.length > 0 && keys.every((key) => TELEMETRY_KEY.test(key));
   };
@@ -47,13 +47,13 @@ function classify(deployment: Deployment): Classified[] {
 }
 
 /** The units that serve users. Reports the others, and the roles that rest on a name. */
-function serving(all: readonly Classified[], { ignored, warnings, gaps }: Notes): Member[] {
+function serving(all: readonly Classified[], { ignored, warnings, gaps }: Notes): KnownUnit[] {
   const reasonOf = ({ unit: { inactive, workload }, software }: Classified): string | undefined => {
     if (inactive !== undefined) return inactive;
     if (software?.role === 'tool') return `${software.name} serves no user requests`;
     return workload.replicas === 0 && workload.autoscaler === undefined ? 'it has 0 replicas' : undefined;
   };
-  const nameOf = ({ unit }: Member): string => printable(unit.workload.name);
+  const nameOf = ({ unit }: KnownUnit): string => printable(unit.workload.name);
   const kept = all.filter((each) => reasonOf(each) === undefined);
   ignored.unshift(
     ...all.flatMap((each) => (kept.includes(each) ? [] : [`${titleOf(each.unit.workload)}: ${reasonOf(each)}`])),
@@ -92,7 +92,7 @@ function serving(all: readonly Classified[], { ignored, warnings, gaps }: Notes)
 }
 
 /** Where nothing is published, users enter where a load generator does. */
-function withEntries(services: readonly Service[], all: readonly Classified[]): readonly Service[] {
+function withEntries(services: readonly InferredService[], all: readonly Classified[]): readonly InferredService[] {
   if (services.some(({ isPublic, software }) => isPublic && !holdsData(software))) return services;
   const generators = all.filter(({ software }) => software !== undefined && isLoadGenerator(software));
   const loaded = generators.flatMap(({ mentions }) => mentions.flatMap(({ targets }) => targets));
@@ -102,7 +102,7 @@ function withEntries(services: readonly Service[], all: readonly Classified[]): 
 }
 
 /** The consensus store through which the replicas of a store or a broker elect their leader. */
-function coordinatorOf(service: Service, services: readonly Service[]): Service | undefined {
+function coordinatorOf(service: InferredService, services: readonly InferredService[]): InferredService | undefined {
   if (!holdsData(service.software)) return undefined;
   const named = service.members.flatMap(({ mentions }) => mentions.flatMap(({ targets }) => targets));
   return services.find(
@@ -123,7 +123,7 @@ export function inferArchitecture(deployment: Deployment): ImportedSystem {
     all.flatMap(({ mentions }) => mentions),
     deployment,
   );
-  const namesOutside = (inside: readonly Member[]) =>
+  const namesOutside = (inside: readonly KnownUnit[]) =>
     new Set(members.filter((each) => !inside.includes(each)).map(({ unit }) => unit.workload.name));
   const found = withEntries(
     groups.map((group) => serviceOf(group, namesOutside(group.members), notes)),
@@ -149,7 +149,7 @@ export function inferArchitecture(deployment: Deployment): ImportedSystem {
     );
     return false;
   });
-  const workloadOf = (service: Service, { calls, consumes }: Links): Workload => {
+  const workloadOf = (service: InferredService, { calls, consumes }: Links): Workload => {
     const { members: own, isPublic, ...deployed } = service;
     const { name, software } = service;
     const routes = own

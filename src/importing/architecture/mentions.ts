@@ -1,16 +1,16 @@
 /** The places in which the configuration of a unit names other units. */
-import type { Deployment, Unit } from '../deployment.ts';
+import type { DeployedUnit, Deployment } from '../deployment.ts';
 import { hostsIn, type Setting, settingsOf } from '../host-names.ts';
-import type { Evidence } from '../system.ts';
+import type { CallEvidence } from '../system.ts';
 
 /** One variable, command, line, or group of servers in a proxy's rules. */
 export interface Mention {
-  readonly evidence: Evidence;
+  readonly evidence: CallEvidence;
   /** The name of the variable, or that of the group of servers. */
   readonly key: string;
   /** Equal for the same setting in several units. */
   readonly id: string;
-  readonly targets: readonly Unit[];
+  readonly targets: readonly DeployedUnit[];
   /** The hosts at which no unit answers. */
   readonly unknown: readonly string[];
   readonly isRequired: boolean;
@@ -75,9 +75,9 @@ const RULE_FORMATS: readonly (readonly [RegExp, (text: string) => ServerGroup[]]
   [/\bload_assignment:/, envoyGroups],
 ];
 
-export function mentionsOf(unit: Unit, deployment: Deployment): Mention[] {
+export function mentionsOf(unit: DeployedUnit, deployment: Deployment): Mention[] {
   const mention = (
-    evidence: Evidence,
+    evidence: CallEvidence,
     [key, value]: Setting,
     hosts: readonly string[],
     isRequired = true,

@@ -9,7 +9,7 @@ const MEMBER = /^(\d+|[a-cv]|one|two|three|node|instance|blue|green|stable|canar
 
 export const hasReplicationRole = (name: string): boolean => wordsOf(name).some((word) => REPLICATION_ROLE.test(word));
 
-/** The name without the words that tell members apart: `pg-replica2` is `pg`. The number of a shard stays. */
+/** The name without the words that distinguish members: `pg-replica2` is `pg`. The number of a shard stays. */
 export const stemOf = (name: string): string =>
   wordsOf(name)
     .filter(
@@ -18,14 +18,17 @@ export const stemOf = (name: string): string =>
     )
     .join('-');
 
-const GENERIC = /^(db|database|data|store|cache|queue|mq|service|svc|srv|server|api|app|deployment|primary|master)$/;
+const STORE = /^(db|database|data|store|cache|queue|mq|primary|master)$/;
+const SERVER = /^(service|svc|srv|server|api|app|deployment)$/;
 
 /** What a name is about: `cartservice`, `carts-db` and `redis-cart` all give `cart`. */
-export const subjectOf = (name: string): string =>
-  wordsOf(name)
-    .filter((word) => !GENERIC.test(word) && softwareOf(word) === undefined)
+export function subjectOf(name: string): string {
+  const words = wordsOf(name).filter((word) => !STORE.test(word) && softwareOf(word) === undefined);
+  const specific = words.filter((word) => !SERVER.test(word));
+  return (specific.length > 0 ? specific : words)
     .map((word) => word.replace(/(?<=...)(service|svc|db)$/, '').replace(/s$/, ''))
     .join('');
+}
 
 export const isFrontName = (name: string): boolean =>
   wordsOf(name).some((word) => /^(front|frontend|web|webapp|webui|ui|gateway|www|storefront)$/.test(word));

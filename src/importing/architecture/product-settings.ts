@@ -5,7 +5,7 @@ import type { Notes } from '../deployment.ts';
 import { printable } from '../import-error.ts';
 import type { ImportedSystem, Keys } from '../system.ts';
 import { configurationOf } from './redundancy.ts';
-import type { Service } from './services.ts';
+import type { InferredService } from './services.ts';
 
 /** A proxy that sends to a virtual IP sees one server. */
 const BEHIND_VIRTUAL_IP: Readonly<Record<string, Keys>> = {
@@ -53,7 +53,7 @@ function isAccepted(product: Product, values: ReadonlyMap<string, string>): bool
 
 /** `groups` are the names of the groups of servers to which a proxy forwards. Undefined without a product. */
 export function productSettings(
-  service: Service,
+  service: InferredService,
   groups: readonly string[],
   platform: ImportedSystem['platform'],
   notes: Notes,

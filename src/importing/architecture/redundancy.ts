@@ -1,5 +1,5 @@
 /** Finds the units that are instances of one service. If each became a service of its own, a second server would lower the availability. */
-import type { Deployment, Unit } from '../deployment.ts';
+import type { DeployedUnit, Deployment } from '../deployment.ts';
 import { isHostKey } from '../host-names.ts';
 import { printable } from '../import-error.ts';
 import { repositoryOf, type Software } from '../known-images.ts';
@@ -8,37 +8,37 @@ import { hasReplicationRole, listed, stemOf } from './names.ts';
 import { holdsData, looksLikeWorker } from './roles.ts';
 
 /** A unit with what is known about it. */
-export interface Member {
-  readonly unit: Unit;
+export interface KnownUnit {
+  readonly unit: DeployedUnit;
   readonly software: Software | undefined;
   readonly mentions: readonly Mention[];
 }
 
-export interface Group {
+export interface UnitGroup {
   /** At least one, in the order of the input. */
-  readonly members: readonly Member[];
+  readonly members: readonly KnownUnit[];
   readonly name?: string;
   /** For several members; completes "They are one service, as …". */
   readonly why?: string;
 }
 
-const nameOf = ({ unit }: Member): string => unit.workload.name;
+const nameOf = ({ unit }: KnownUnit): string => unit.workload.name;
 
 /** All its configuration as one text. */
-export const configurationOf = ({ command, variables, files }: Unit): string =>
+export const configurationOf = ({ command, variables, files }: DeployedUnit): string =>
   [command, ...variables.map(([key, value]) => `${key}=${value}`), ...files].join('\n').replace(/^[ \t]*#.*/gm, '');
 
 /** A Redis Sentinel watches the replicas, and is none itself. */
-export const isSentinel = ({ unit: { workload, image, command }, software }: Member): boolean =>
+export const isSentinel = ({ unit: { workload, image, command }, software }: KnownUnit): boolean =>
   software?.name === 'redis' &&
   (/sentinel/i.test(workload.name) || /redis-sentinel/.test(image) || /-sentinel\b/.test(command));
 
 const CLUSTER_NAME =
   /(?:replSet(?:Name)?|REPLICA_SET_NAME|cluster[._]name|CLUSTER_(?:ID|TOKEN)|(?:PATRONI_|^)SCOPE)["']?[=: ]+["']?([\w.-]+)/im;
 
-/** The same image in any version, with a command and variables that differ only in the words that tell members apart. */
-function runSameProgram(a: Member, b: Member): boolean {
-  const program = ({ unit: { image, command, variables, workload } }: Member): string => {
+/** The same image in any version, with a command and variables that differ only in the words that distinguish members. */
+function runSameProgram(a: KnownUnit, b: KnownUnit): boolean {
+  const program = ({ unit: { image, command, variables, workload } }: KnownUnit): string => {
     const settings = variables.map(([key, value]) => `${key} ${key === 'image' ? '' : value}`);
     return [
       repositoryOf(image),
@@ -49,12 +49,12 @@ function runSameProgram(a: Member, b: Member): boolean {
 }
 
 class Groups {
-  private readonly byMember: Map<Member, Group>;
-  private readonly byUnit: ReadonlyMap<Unit, Member>;
-  private readonly clusterNames: ReadonlyMap<Member, string | undefined>;
-  readonly members: readonly Member[];
+  private readonly byMember: Map<KnownUnit, UnitGroup>;
+  private readonly byUnit: ReadonlyMap<DeployedUnit, KnownUnit>;
+  private readonly clusterNames: ReadonlyMap<KnownUnit, string | undefined>;
+  readonly members: readonly KnownUnit[];
 
-  constructor(members: readonly Member[]) {
+  constructor(members: readonly KnownUnit[]) {
     this.members = members;
     this.byMember = new Map(members.map((member) => [member, { members: [member] }]));
     this.byUnit = new Map(members.map((member) => [member.unit, member]));
@@ -66,21 +66,21 @@ class Groups {
     );
   }
 
-  get all(): Group[] {
+  get all(): UnitGroup[] {
     return [...new Set(this.byMember.values())];
   }
 
-  membersOf(units: readonly Unit[]): Member[] {
+  membersOf(units: readonly DeployedUnit[]): KnownUnit[] {
     return units.flatMap((unit) => this.byUnit.get(unit) ?? []);
   }
 
-  clusterNameOf(member: Member): string | undefined {
+  clusterNameOf(member: KnownUnit): string | undefined {
     return this.clusterNames.get(member);
   }
 
   /** Whether both name the same other services. */
-  haveSameTargets(a: Member, b: Member): boolean {
-    const targetsOf = ({ mentions }: Member): Set<Group | undefined> =>
+  haveSameTargets(a: KnownUnit, b: KnownUnit): boolean {
+    const targetsOf = ({ mentions }: KnownUnit): Set<UnitGroup | undefined> =>
       new Set(
         this.membersOf(mentions.flatMap(({ targets }) => targets))
           .filter((target) => stemOf(nameOf(target)) !== stemOf(nameOf(a)))
@@ -91,7 +91,7 @@ class Groups {
   }
 
   /** Joins each pair of `some` that runs the same software and passes `test`. */
-  join(some: readonly Member[], why: string, test: (a: Member, b: Member) => boolean, name?: string): void {
+  join(some: readonly KnownUnit[], why: string, test: (a: KnownUnit, b: KnownUnit) => boolean, name?: string): void {
     for (const [i, a] of some.entries()) {
       for (const b of some.slice(0, i)) {
         const [first, second] = [this.byMember.get(a)!, this.byMember.get(b)!];
@@ -105,9 +105,9 @@ class Groups {
   }
 }
 
-const haveSameStem = (a: Member, b: Member): boolean =>
+const haveSameStem = (a: KnownUnit, b: KnownUnit): boolean =>
   stemOf(nameOf(a)) === stemOf(nameOf(b)) && a.unit.workload.namespace === b.unit.workload.namespace;
-const names = (a: Member, b: Member, evidence?: Mention['evidence']): boolean =>
+const names = (a: KnownUnit, b: KnownUnit, evidence?: Mention['evidence']): boolean =>
   a.mentions.some((each) => each.targets.includes(b.unit) && each.evidence === (evidence ?? each.evidence));
 
 function joinClusters(groups: Groups, mentions: readonly Mention[]): void {
@@ -151,12 +151,12 @@ function joinServers(groups: Groups, mentions: readonly Mention[]): void {
       );
   }
   // If one calls the other and not the reverse, they are stages of a chain.
-  const arePeers = (a: Member, b: Member): boolean => names(a, b) === names(b, a);
-  const isChained = (member: Member): boolean =>
+  const arePeers = (a: KnownUnit, b: KnownUnit): boolean => names(a, b) === names(b, a);
+  const isChained = (member: KnownUnit): boolean =>
     servers.some(
       (other) => haveSameStem(member, other) && names(member, other, 'host') !== names(other, member, 'host'),
     );
-  const isAlike = (a: Member, b: Member): boolean =>
+  const isAlike = (a: KnownUnit, b: KnownUnit): boolean =>
     haveSameStem(a, b) &&
     !/^(service|svc|microservice)?$/.test(stemOf(nameOf(a))) &&
     runSameProgram(a, b) &&
@@ -169,13 +169,13 @@ function joinServers(groups: Groups, mentions: readonly Mention[]): void {
 
 /** `mentions` are those of all units, as a task that runs once may be the one that forms a cluster. */
 export function findGroups(
-  members: readonly Member[],
+  members: readonly KnownUnit[],
   mentions: readonly Mention[],
   { sharedAddresses, notes }: Deployment,
-): Group[] {
+): UnitGroup[] {
   const groups = new Groups(members);
   for (const { units, why, name, isWeak } of sharedAddresses) {
-    const isAlike = (a: Member, b: Member): boolean =>
+    const isAlike = (a: KnownUnit, b: KnownUnit): boolean =>
       holdsData(a.software) ||
       (isWeak ? runSameProgram(a, b) && haveSameStem(a, b) : looksLikeWorker(a.unit) === looksLikeWorker(b.unit));
     groups.join(groups.membersOf(units), why, isAlike, name);

@@ -1,9 +1,9 @@
 /** What each unit runs, and whether it serves users. The image decides. A decision by the name alone is reported. */
-import type { Unit } from '../deployment.ts';
+import type { DeployedUnit } from '../deployment.ts';
 import { PATRONI, repositoryOf, SOME_DATABASE, type Software, softwareOf } from '../known-images.ts';
 import { stemOf, wordsOf } from './names.ts';
 
-export interface Role {
+export interface UnitRole {
   /** Undefined for an application. */
   readonly software: Software | undefined;
   /** Only its name or its command says so. */
@@ -49,7 +49,7 @@ export const holdsData = (software: Software | undefined): boolean =>
   software !== undefined && software.role !== 'proxy' && software.role !== 'tool';
 
 /** `redis`, `orders-db` and `shop-mongo`, and `redis-cart` if its image is unknown or agrees. */
-function softwareByName({ workload: { name }, image }: Unit): Software | undefined {
+function softwareByName({ workload: { name }, image }: DeployedUnit): Software | undefined {
   const words = stemOf(name).split('-');
   const last = words.at(-1) ?? '';
   const variable = /^\$\{(\w+)\}$/.exec(repositoryOf(image))?.[1];
@@ -65,7 +65,7 @@ function softwareByName({ workload: { name }, image }: Unit): Software | undefin
 }
 
 /** One image may hold several programs, as Patroni's does, so a command that starts a store or a proxy decides. */
-function softwareIn({ software, image, command, variables, files }: Unit): Software | undefined {
+function softwareIn({ software, image, command, variables, files }: DeployedUnit): Software | undefined {
   const ofImage = software ?? softwareOf(image);
   const started = softwareOf(command.split(' ')[0].replace(/(mongo|mysql)d$/, '$1'));
   if (started?.name !== ofImage?.name && (holdsData(started) || (started?.role === 'proxy' && holdsData(ofImage))))
@@ -78,7 +78,7 @@ function softwareIn({ software, image, command, variables, files }: Unit): Softw
   return hasPatroni && (ofImage?.name ?? 'postgres') === 'postgres' ? PATRONI : ofImage;
 }
 
-export function roleOf(unit: Unit): Role {
+export function roleOf(unit: DeployedUnit): UnitRole {
   const { workload, command } = unit;
   const software = softwareIn(unit);
   if (software?.role === 'tool') return { software, isGuessed: false };
@@ -95,7 +95,7 @@ export function roleOf(unit: Unit): Role {
 }
 
 /** Whether its name, its command or its autoscaler says that it processes messages. */
-export const looksLikeWorker = ({ workload, command, scaledBy }: Unit): boolean =>
+export const looksLikeWorker = ({ workload, command, scaledBy }: DeployedUnit): boolean =>
   scaledBy !== undefined ||
   wordsOf(workload.name).some((word) =>
     /(worker|consumer|subscriber)s?$|^(processor|sidekiq|celery|resque|horizon|queue)$/.test(word),

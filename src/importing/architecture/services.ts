@@ -4,10 +4,10 @@ import { IMPORT_LIMITS, printable } from '../import-error.ts';
 import type { Software } from '../known-images.ts';
 import type { DeployedWorkload } from '../system.ts';
 import { listed, stemOf } from './names.ts';
-import { configurationOf, type Group, isSentinel, type Member } from './redundancy.ts';
+import { configurationOf, isSentinel, type KnownUnit, type UnitGroup } from './redundancy.ts';
 
-export interface Service extends DeployedWorkload {
-  readonly members: readonly Member[];
+export interface InferredService extends DeployedWorkload {
+  readonly members: readonly KnownUnit[];
   readonly software: Software | undefined;
   readonly isPublic: boolean;
   readonly merged?: string;
@@ -19,7 +19,7 @@ const FAILOVER_MANAGER = /repmgr|galera|wsrep|xtradb|group.replication|pg_auto|s
 /** PostgreSQL, MySQL and Redis fail over only with the help of another program. */
 function withFailover(
   software: Software,
-  members: readonly Member[],
+  members: readonly KnownUnit[],
   title: string,
   size: number,
   { warnings }: Notes,
@@ -71,7 +71,11 @@ function together(all: readonly DeployedWorkload[], zones: ReadonlySet<string>):
 }
 
 /** `others` are the names of the units in other groups. */
-export function serviceOf({ members, name: given, why }: Group, others: ReadonlySet<string>, notes: Notes): Service {
+export function serviceOf(
+  { members, name: given, why }: UnitGroup,
+  others: ReadonlySet<string>,
+  notes: Notes,
+): InferredService {
   const replicas = members.some((each) => !isSentinel(each)) ? members.filter((each) => !isSentinel(each)) : members;
   const workloads = replicas.map(({ unit }) => unit.workload);
   const names = members.map(({ unit }) => unit.workload.name);

@@ -1,7 +1,7 @@
 /** A Compose file to a deployment. Defaults are those of the Compose Specification and of Docker's HEALTHCHECK. */
 
 import { getOrCreate } from '../../core/get-or-create.ts';
-import type { Deployment, Notes, SharedAddress, Unit } from '../deployment.ts';
+import type { DeployedUnit, Deployment, Notes, SharedAddress } from '../deployment.ts';
 import { checkWorkloadCount, IMPORT_LIMITS, printable } from '../import-error.ts';
 import type { InputField } from '../input-field.ts';
 import { softwareOf } from '../known-images.ts';
@@ -206,7 +206,7 @@ export function readCompose(files: readonly InputField[], readBeside: ReadBeside
   const anyHasFixedPort = running.some(
     (each) => hasFixedPort(each) && softwareOf(imageOf(each))?.role !== 'tool' && !softwareOf(imageOf(each))?.model,
   );
-  const units = services.map((service, i): Unit => {
+  const units = services.map((service, i): DeployedUnit => {
     const { root } = service;
     const backends = services.filter((_, target) => isProxyFor(i, target)).map(({ name }) => name.toLowerCase());
     const hasOutsideProxy =
@@ -228,7 +228,7 @@ export function readCompose(files: readonly InputField[], readBeside: ReadBeside
       routes: backends,
     };
   });
-  const [byHost, byBackend] = [new Map<string, Unit[]>(), new Map<string, Unit[]>()];
+  const [byHost, byBackend] = [new Map<string, DeployedUnit[]>(), new Map<string, DeployedUnit[]>()];
   for (const [i, unit] of units.entries()) {
     for (const host of new Set(hostNamesOf(services[i]))) getOrCreate(byHost, host, () => []).push(unit);
     for (const backend of new Set(routes[i].flatMap(({ backends }) => backends)))
@@ -245,6 +245,7 @@ export function readCompose(files: readonly InputField[], readBeside: ReadBeside
       (some): SharedAddress => ({ units: some, why: 'their labels make a proxy balance over them' }),
     ),
   ];
-  const resolve = (host: string, caller: Unit): Unit[] => byHost.get(links.get(caller)?.get(host) ?? host) ?? [];
+  const resolve = (host: string, caller: DeployedUnit): DeployedUnit[] =>
+    byHost.get(links.get(caller)?.get(host) ?? host) ?? [];
   return { platform: isSwarm ? 'swarm' : 'compose', units, resolve, sharedAddresses, notes };
 }

@@ -1,5 +1,5 @@
 /** The calls of a pool, each with its evidence and the reason for its share. */
-import type { Evidence } from '../system.ts';
+import type { CallEvidence } from '../system.ts';
 import { VISITS_MAX } from './assumed-load.ts';
 import { alternativesOf, type DraftCall, type DraftService, isPool, isQueue, isStore } from './call-graph.ts';
 import { assumed, inBraces, indent } from './lines.ts';
@@ -10,7 +10,7 @@ const CALL_TIMEOUT_SECONDS = 5;
 const OPTIONAL_TIMEOUT = '200ms';
 const WRITE_SHARE = 0.1;
 
-export const EVIDENCE: Readonly<Record<Evidence, string>> = {
+export const EVIDENCE: Readonly<Record<CallEvidence, string>> = {
   traces: 'traces show the call',
   route: "the proxy's rules name it",
   host: 'the configuration names its host',

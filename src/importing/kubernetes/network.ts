@@ -79,7 +79,7 @@ function selectedBy(service: Resource, workloads: readonly Resource[]): Resource
     : matching.filter((each) => listening.some((other) => other === each || programOf(other) === programOf(each)));
 }
 
-export class Network {
+export class ClusterNetwork {
   /** By `name.namespace`. */
   private readonly answering = new Map<string, readonly Resource[]>();
   private readonly facts = new Map<Resource, Networking>();

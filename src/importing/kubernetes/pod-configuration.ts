@@ -1,11 +1,14 @@
 /** The commands, variables and files of a workload's containers. Secrets are not read. */
-import type { Unit } from '../deployment.ts';
+import type { DeployedUnit } from '../deployment.ts';
 import { isHostKey, type Setting } from '../host-names.ts';
 import type { InputField } from '../input-field.ts';
 import { mainContainer } from './pod-template.ts';
 import type { Resource } from './resources.ts';
 
-type Configuration = Pick<Unit, 'image' | 'command' | 'variables' | 'files' | 'secretNames' | 'hasHiddenAddresses'>;
+type Configuration = Pick<
+  DeployedUnit,
+  'image' | 'command' | 'variables' | 'files' | 'secretNames' | 'hasHiddenAddresses'
+>;
 
 const commandOf = (container: InputField): string =>
   ['command', 'args'].flatMap((key) => container.at(key).texts()).join(' ');

@@ -1,9 +1,9 @@
 /** Kubernetes objects to a deployment. Its units are the objects that run pods, the clusters of operators, and Services for outside hosts. */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import type { Deployment, Notes, Unit } from '../deployment.ts';
+import type { DeployedUnit, Deployment, Notes } from '../deployment.ts';
 import { checkWorkloadCount, IMPORT_LIMITS, printable } from '../import-error.ts';
 import { unrenderedTemplate } from '../read-documents.ts';
-import { NETWORK_KINDS, Network } from './network.ts';
+import { ClusterNetwork, NETWORK_KINDS } from './network.ts';
 import { type ManagedCluster, managedCluster } from './operators.ts';
 import { configurationOf } from './pod-configuration.ts';
 import { readPodTemplate, zoneOf } from './pod-template.ts';
@@ -138,7 +138,7 @@ export function readKubernetes(all: readonly Resource[], source: string): Deploy
   );
   if (running.length > 0)
     notes.warnings.push(`these objects may run pods, and are left out: ${unreadKinds(running).join('; ')}`);
-  const network = new Network(
+  const network = new ClusterNetwork(
     workloads,
     new Map([...clusters].map(([each, { hosts }]) => [each, hosts])),
     resources,
@@ -149,7 +149,7 @@ export function readKubernetes(all: readonly Resource[], source: string): Deploy
   );
   const controllers = CONTROLLER_KINDS.flatMap((wanted) => resources.filter(({ kind }) => kind === wanted));
   const unused = new Set(controllers);
-  const unitOf = (resource: Resource): Unit => {
+  const unitOf = (resource: Resource): DeployedUnit => {
     const { kind, name, namespace, root, template } = resource;
     const { scaler, budget } = controllersOf(resource, controllers);
     for (const used of [scaler, budget]) if (used !== undefined) unused.delete(used);
@@ -182,7 +182,7 @@ export function readKubernetes(all: readonly Resource[], source: string): Deploy
     units.set(resource, { workload, software, variables, image: '', command: '', files: [] });
   }
   for (const { title } of unused) notes.ignored.push(`${title}: it applies to no workload of the input`);
-  const unitsOf = (some: readonly Resource[]): Unit[] => some.flatMap((each) => units.get(each) ?? []);
+  const unitsOf = (some: readonly Resource[]): DeployedUnit[] => some.flatMap((each) => units.get(each) ?? []);
   return {
     platform: 'kubernetes',
     units: [...units.values()],

@@ -66,7 +66,7 @@ const BACKLOG_TRIGGERS: readonly (readonly [type: RegExp, software: string, key:
 
 export interface Scaler {
   readonly autoscaler: ImportedAutoscaler;
-  /** See `Unit`. */
+  /** See `DeployedUnit`. */
   readonly scaledBy?: string;
   /** The addresses in its trigger. */
   readonly variables?: readonly Setting[];
