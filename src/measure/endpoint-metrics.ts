@@ -1,6 +1,5 @@
 /** The metrics `endpoints.<client>.<endpoint>.*`. The latencies of an endpoint are `latency.<client>.<endpoint>.*`. */
 
-import type { HistogramData } from '../core/statistics/histogram.ts';
 import { endpointIn } from '../kernel/call-name.ts';
 import { type MetricFamily, titled } from './metric-family.ts';
 
@@ -21,7 +20,7 @@ export const endpointFamily: MetricFamily<RunEndpoint> = {
 
 /** The arguments are by `client.operation`, and include skipped and extrapolated requests. */
 export function measureEndpoints(
-  latency: Readonly<Record<string, HistogramData>>,
+  latency: Readonly<Record<string, { readonly count: number }>>,
   unanswered: Readonly<Record<string, number>>,
 ): { readonly endpoints?: Readonly<Record<string, RunEndpoint>> } {
   const measured = [...new Set([...Object.keys(latency), ...Object.keys(unanswered)])].sort().flatMap((name) => {

@@ -72,7 +72,7 @@ export interface Sensitivity {
 }
 
 const ESTIMATED =
-  /^(availability\.(time|requests)\b|objective\.|downtime\.|lostRequests\.|errors\b|latency\.(?!.*\.max$)|failover\.(?!(.*\.)?max$)|services\..*\.availability$|cost\.|incidents$|violations$|virtualSeconds$)/;
+  /^(availability\.(time|requests)\b|objective\.|endpoints\.|downtime\.|lostRequests\.|errors\b|latency\.(?!.*\.max$)|failover\.(?!(.*\.)?max$)|services\..*\.availability$|cost\.|incidents$|violations$|virtualSeconds$)/;
 
 /** Whether an estimate by incidents has the metric. Its counts and sums are expected values. */
 export const isEstimated = (metric: string): boolean => ESTIMATED.test(metric);

@@ -5,6 +5,7 @@
 
 import { normalQuantile } from '../../core/maths/normal-quantile.ts';
 import type { Micros } from '../../core/time.ts';
+import { callName } from '../../kernel/call-name.ts';
 import { excessOf } from '../fast-forward/sampling-error.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
 
@@ -18,6 +19,11 @@ export interface ObjectiveSpec {
   /** Only their requests to these endpoints count. Absent: all. */
   readonly endpoints?: readonly string[];
 }
+
+/** Whether the objective is about the requests `client.operation`. */
+export const covers = ({ clients, endpoints }: ObjectiveSpec, name: string): boolean =>
+  clients.includes(name.slice(0, name.lastIndexOf('.'))) &&
+  (endpoints?.some((endpoint) => name.endsWith(`.${callName(endpoint)}`)) ?? true);
 
 export interface RunObjective {
   readonly share: number;

@@ -7,13 +7,12 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import { toSeconds } from '../../core/time.ts';
-import { callName } from '../../kernel/call-name.ts';
 import { ANSWERED } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ClientSampling } from '../fast-forward/fast-forward-result.ts';
 import { type RunSampling, weightOf } from '../fast-forward/sampling-error.ts';
 import { isMeasured, type Period } from '../measured-requests.ts';
-import type { ObjectiveSampling, ObjectiveSpec, RunObjective } from './objective.ts';
+import { covers, type ObjectiveSampling, type ObjectiveSpec, type RunObjective } from './objective.ts';
 
 /** The simulated latencies near the limit: how often each was seen, by microseconds. */
 type NearLimit = Map<number, number>;
@@ -33,9 +32,10 @@ export interface CountedRequests {
 
 export function watchObjective(
   trace: Trace,
-  { share, within, clients, endpoints }: ObjectiveSpec,
+  objective: ObjectiveSpec,
   period: Period,
 ): (requests: CountedRequests) => RunObjective {
+  const { share, within, clients } = objective;
   const near = new Map<string, NearLimit>();
   if (within !== undefined) {
     const nearOf = trace.operations.bySubject(({ client, f }) => getOrCreate(near, `${client}.${f}`, () => new Map()));
@@ -49,9 +49,7 @@ export function watchObjective(
       }
     });
   }
-  const counts = ([name]: readonly [string, unknown]): boolean =>
-    clients.includes(name.slice(0, name.lastIndexOf('.'))) &&
-    (endpoints?.some((endpoint) => name.endsWith(`.${callName(endpoint)}`)) ?? true);
+  const counts = ([name]: readonly [string, unknown]): boolean => covers(objective, name);
   return (requests) => {
     const { latency, unanswered: missing } = requests;
     trace.operations.flush();

@@ -4,6 +4,7 @@ import { DAY, type Micros } from '../../core/time.ts';
 import { type ChosenMethod, isEstimated } from '../../measure/estimate-result.ts';
 import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
 import { type Scenario, whyNeverIdle } from '../../scenario/scenario.ts';
+import { whyLimited } from '../../services/calls/service-limits.ts';
 import { listIncidents } from './list-incidents.ts';
 import { reasons } from './messages.ts';
 
@@ -28,5 +29,8 @@ export function chooseMethod(scenario: Scenario): ChosenMethod {
   if (obstacle !== undefined) return sequential(obstacle);
   if (whyNeverIdle(scenario) === undefined && scenario.fastForward !== 'always') return sequential(reasons.idle);
   const exact = whyNoFastForward(scenario);
-  return exact === undefined ? { name: 'incidents', reason: reasons.long } : sequential(reasons.noFastForward(exact));
+  // Limits need every request, and the incidents have far fewer than the whole run.
+  return exact === undefined || exact === whyLimited(scenario)
+    ? { name: 'incidents', reason: reasons.long }
+    : sequential(reasons.noFastForward(exact));
 }

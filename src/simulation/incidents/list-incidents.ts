@@ -1,6 +1,7 @@
 /** The classes of incidents of a scenario, or why it is not a steady state with incidents. */
 
 import type { Scenario } from '../../scenario/scenario.ts';
+import { limitsRemember } from '../../services/calls/service-limits.ts';
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import { obstacles } from './messages.ts';
 import { type SingleClass, singleClasses } from './single-classes.ts';
@@ -45,7 +46,7 @@ function historyDependence(scenario: Scenario): string | undefined {
   }
   for (const spec of services) {
     const { failures, holdsData, adminOperations } = kindOf(spec);
-    const own = failures?.historyDependence?.(spec);
+    const own = failures?.historyDependence?.(spec) ?? limitsRemember(spec, scenario);
     if (own !== undefined) return own;
     if (adminOperations?.(spec).length) return obstacles.setTimes(`an admin operation of ${spec.name}`);
     const fillsUp = nodesOf(spec).some((node) => Number.isFinite(topology.nodes[node].machine.disk.capacity));

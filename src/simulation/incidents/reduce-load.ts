@@ -5,6 +5,7 @@
  */
 
 import type { Scenario } from '../../scenario/scenario.ts';
+import { whyLimited } from '../../services/calls/service-limits.ts';
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { Estimation, FinishedSample, Stratum } from './estimation.ts';
 import { sumOf } from './sums.ts';
@@ -18,7 +19,8 @@ const UTILIZATION_MAX = 0.4;
 const AGREEMENT = { share: 0.2, deviations: 3 };
 
 /** The share of the load that the clients allow; 1 if the scenario has too little load, or load that cannot be thinned. */
-export function reducibleShare({ clients, repair, monitoring }: Scenario): number {
+export function reducibleShare({ services, clients, repair, monitoring }: Scenario): number {
+  if (whyLimited({ services, clients }) !== undefined) return 1;
   if (repair !== undefined && monitoring !== undefined) return 1;
   const rates = clients.map((client) => {
     if (client.kind === 'probe') return 0;

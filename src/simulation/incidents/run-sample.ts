@@ -2,8 +2,10 @@
 
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import { endpointIn } from '../../kernel/call-name.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { attributionKey, NO_SOURCE, type RunSystem } from '../../measure/causes/attribution.ts';
+import { covers } from '../../measure/objective/objective.ts';
 import type { Failover, Incident, RunResult, Violation } from '../../measure/result.ts';
 import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -177,12 +179,13 @@ function amountsOf(task: SampleTask, result: RunResult, window: TimeWindow, all:
     const scale = caller.probe ? 1 : 1 / task.loadShare;
     const lost = Math.max(0, made - answered) * scale;
     add(`unanswered\n${caller.client}.${caller.f}`, lost);
+    if (endpointIn(caller.f) !== undefined) add(`made\n${caller.client}.${caller.f}`, made * scale);
     if (countsProbes || !caller.probe) {
       add('requests', made * scale);
       add('lost', lost);
       add('failed', failed * scale);
     }
-    if (!objective?.clients.includes(caller.client)) continue;
+    if (objective === undefined || !covers(objective, `${caller.client}.${caller.f}`)) continue;
     add('objective', made * scale);
     add('unanswered', lost);
     if (objective.within !== undefined && latencies.count > 0)

@@ -8,9 +8,11 @@ import { pow } from '../../core/maths/pow.ts';
 import { createHistogram, type Histogram, type HistogramData } from '../../core/statistics/histogram.ts';
 import { downtimeSecondsPerYear, nines } from '../../core/statistics/nines.ts';
 import { toSeconds, YEAR } from '../../core/time.ts';
+import { endpointIn } from '../../kernel/call-name.ts';
 import { quantilesOf } from '../../measure/aggregate-runs.ts';
 import type { Attribution, CauseTable, ServiceSummary } from '../../measure/causes/attribution.ts';
 import { causeTable } from '../../measure/causes/summarize-causes.ts';
+import { measureEndpoints } from '../../measure/endpoint-metrics.ts';
 import type { ObjectiveSummary } from '../../measure/objective/objective.ts';
 import type { AvailabilityEstimate, Quantiles, Summary } from '../../measure/result.ts';
 import type { Estimation } from './estimation.ts';
@@ -92,6 +94,7 @@ export function summarizeEstimate(estimation: Estimation): Summary {
     incidents: sumOf([...incidents.values()], (each) => each),
     ...failoversOf(estimation),
     latency: latenciesOf(estimation, new Map(rows('unanswered'))),
+    ...endpointsOf(rows('made'), new Map(rows('unanswered'))),
     load: {},
     ...errorsOf(rows('errors', lost)),
     causes,
@@ -102,6 +105,14 @@ export function summarizeEstimate(estimation: Estimation): Summary {
     violations: sumOf(outcomes, ({ violations }) => sumOf(violations, ({ count = 1 }) => count)),
     ...(objective && { objective }),
   };
+}
+
+function endpointsOf(made: readonly (readonly [string, number])[], unanswered: ReadonlyMap<string, number>) {
+  const missing = Object.fromEntries(made.map(([name]) => [name, Math.round(unanswered.get(name) ?? 0)]));
+  const answered = made.map(
+    ([name, count]) => [name, { count: Math.max(0, Math.round(count) - missing[name]) }] as const,
+  );
+  return measureEndpoints(Object.fromEntries(answered), missing);
 }
 
 function tableOf(rows: readonly (readonly [string, number])[]): CauseTable {
@@ -180,7 +191,8 @@ function latenciesOf(estimation: Estimation, unanswered: ReadonlyMap<string, num
   for (const [name, { histogram, simulated }] of merged) {
     const dot = name.lastIndexOf('.');
     const missing = Math.round(unanswered.get(name) ?? 0);
-    getOrCreate(byClient, name.slice(0, dot), (): Record<string, Quantiles> => ({}))[name.slice(dot + 1)] = {
+    const operation = endpointIn(name.slice(dot + 1)) ?? name.slice(dot + 1);
+    getOrCreate(byClient, name.slice(0, dot), (): Record<string, Quantiles> => ({}))[operation] = {
       ...quantilesOf(histogram),
       ...(missing > 0 && { unanswered: missing }),
       simulated,
