@@ -80,12 +80,15 @@ export function explainUsage(message: string, parser: unknown, commands: readonl
   const option = nearestName(unknown, known);
   if (option !== undefined) return `unknown option --${unknown}: did you mean --${option}?`;
   // yargs reports a stray word and an unknown option in the same way. Only the command line distinguishes them.
-  if (process.argv.some((word) => word === `--${unknown}` || word.startsWith(`--${unknown}=`))) {
+  const written = process.argv
+    .map((word) => word.split('=')[0])
+    .find((word) => [`--${unknown}`, `--no-${unknown}`].includes(word));
+  if (written !== undefined) {
     const hint =
       known.includes('set') && SCENARIO_PATH.test(unknown)
         ? `to override a scenario value, use --set ${unknown}=…`
         : '--help lists the options of this command';
-    return `unknown option --${unknown}: ${hint}`;
+    return `unknown option ${written}: ${hint}`;
   }
   const command = nearestName(unknown, commands);
   return command !== undefined

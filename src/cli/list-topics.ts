@@ -52,6 +52,7 @@ import {
   RECORDING_PARAMETERS,
 } from '../workload/arrivals/recording-parameters.ts';
 import { KEY_KINDS } from '../workload/key-kinds.ts';
+import { foldKeys } from './fold-keys.ts';
 import { docWithChoices, type ListEntry } from './format-list.ts';
 
 const parametersOf = (parameters: Parameters) =>
@@ -85,7 +86,7 @@ const describeKeys = (section: FileSection, summary: string): Topic => ({
   entries() {
     const registries = Object.values(allTopics()).filter(({ flat }) => !flat);
     const registered = new Set(registries.flatMap(({ entries }) => entries().map(({ name }) => name)));
-    const keys = fileKeys(section, undefined, (name) => registered.has(name));
+    const keys = foldKeys(fileKeys(section, undefined, (name) => registered.has(name)));
     return keys.map(({ path, required, doc }) => ({ name: path, summary: required ? `${doc} (required)` : doc }));
   },
   flat: true,
