@@ -450,6 +450,19 @@ export function cases(quick) {
       alone: true,
     },
     {
+      title: 'Messages',
+      rows: [
+        ['a store and a pool', 'request', 60],
+        ['a queue and a pool', 'message', 60, '0.5 ×'],
+        ['the same, 4 times as long', 'message', 240, 'the same memory'],
+      ].map(([subject, of, duration, wanted]) => ({
+        ...{ group: '500 requests/s', subject, wanted },
+        ...{ case: 'messages', parameters: { subject: of, duration: duration * share } },
+      })),
+      rate: ({ events, seconds, mebibytes }) =>
+        `${Math.round((seconds / events) * 1e6)} µs a request, ${mebibytes} MiB`,
+    },
+    {
       title: 'Eviction policies',
       rows: ['lru-cache', 'lru', 'sieve', 's3-fifo', 'w-tinylfu'].map((subject) => ({
         ...{ group: '1,000,000 entries', subject, case: 'cache', parameters: { subject, lookups: 4e6 * share } },

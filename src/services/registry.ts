@@ -46,6 +46,12 @@ export const dependenciesOf = (spec: BaseSpec): readonly CallSpec[] => kindOf(sp
 export const consumersOf = <Spec extends BaseSpec>(source: BaseSpec, services: readonly Spec[]): Spec[] =>
   services.filter((spec) => kindOf(spec).consumes?.(spec).includes(source.name));
 
+/** The services to which a service passes work: the targets of its calls, and its consumers. */
+export const successorsOf = (spec: BaseSpec, services: readonly BaseSpec[]): string[] => [
+  ...dependenciesOf(spec).map(({ target }) => target),
+  ...consumersOf(spec, services).map(({ name }) => name),
+];
+
 export const auxiliaryMachineOf = (spec: BaseSpec): AuxiliaryMachine | undefined =>
   kindOf(spec).auxiliaryMachine?.(spec);
 export function callGraphOf(services: readonly BaseSpec[]): CallGraph {

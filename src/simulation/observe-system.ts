@@ -5,7 +5,7 @@ import type { ActingSource } from '../measure/causes/fault-sources.ts';
 import type { ObservedService } from '../measure/causes/watch-system.ts';
 import { degradedBy, type Health, sampleHealth } from '../measure/incidents/health.ts';
 import type { AccessSpec } from '../services/access/access-spec.ts';
-import { dependenciesOf, kindOf, nodesOf } from '../services/registry.ts';
+import { consumersOf, dependenciesOf, kindOf, nodesOf } from '../services/registry.ts';
 import { gatedHealth } from '../services/request-gate/gated-health.ts';
 import type { BaseSpec, Service } from '../services/service.ts';
 import type { Simulation } from './build-simulation.ts';
@@ -24,12 +24,15 @@ export const observedSystem = ({ scenario, services, cluster, gated, callCounter
         .filter((other) => kindOf(other).shields?.(other, scenario).includes(name))
         .map((other) => ({ service: other.name, nodes: new Set(nodesOf(other)) })),
       nodes: byNodes.nodes,
-      calls: dependenciesOf(spec).map(({ target, share, required }) => ({ target, share, required })),
-      reliesOn: [
-        ...(kindOf(spec).reliesOn?.(spec) ?? []),
-        ...(kindOf(spec).consumes?.(spec) ?? []),
-        ...(access?.authorizer ? [access.authorizer.via] : []),
+      calls: [
+        ...dependenciesOf(spec).map(({ target, share, required }) => ({ target, share, required })),
+        ...consumersOf(spec, scenario.services).map(({ name: target }, _, all) => ({
+          target,
+          share: 1 / all.length,
+          required: false,
+        })),
       ],
+      reliesOn: [...(kindOf(spec).reliesOn?.(spec) ?? []), ...(access?.authorizer ? [access.authorizer.via] : [])],
       operations: operationsOf(spec, access),
       health: (context) =>
         (service.health?.(context) ?? (kindOf(spec).callable ? [sampleHealth(context, byNodes)] : [])).map((log) =>

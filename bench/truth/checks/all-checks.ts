@@ -23,6 +23,7 @@ import { littlesLaw } from './littles-law.ts';
 import { lostWrites } from './lost-writes.ts';
 import { meaningfulAvailability } from './meaningful-availability.ts';
 import { memberlistSuspicion } from './memberlist-suspicion.ts';
+import { messageQueues } from './message-queues.ts';
 import { mm1 } from './mm1.ts';
 import { mmc } from './mmc.ts';
 import { ninesTable } from './nines-table.ts';
@@ -53,6 +54,7 @@ export const allChecks: readonly Check[] = [
   ...mm1,
   ...mmc,
   ...poolQueues,
+  ...messageQueues,
   ...powerOfD,
   littlesLaw,
   ...fanOuts,

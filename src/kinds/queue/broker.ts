@@ -13,7 +13,7 @@ import { Dispatcher, type DispatchPlan } from './dispatcher.ts';
 import { type QueueState, type Removal, type RemovalReason, removalCommand } from './queue-machine.ts';
 
 /** How often a broker looks at the role of its replica, at its consumers and at the retention. */
-export const TICK: Micros = 250 * MILLISECOND;
+const TICK: Micros = 250 * MILLISECOND;
 /** Removals are collected for this long. */
 const LINGER: Micros = 20 * MILLISECOND;
 /** A batch that is not applied within this time is written again. */
@@ -92,13 +92,19 @@ export class Broker implements Process {
 
   private tick(): void {
     this.start();
+    for (const watcher of this.plan.ledger.watchers) watcher.ticked?.();
     const [status, state] = [this.replica.status(), this.replica.state()];
-    if (status?.role !== 'leader' || state === undefined) this.leadership = undefined;
+    if (status?.role !== 'leader' || state === undefined) this.resign();
     else if (this.leadership?.term !== status.term || this.leadership.state !== state) this.lead(status.term, state);
     const { leadership } = this;
     if (leadership?.batch !== undefined && this.environment.now() - leadership.batch.sentAt >= REWRITE_AFTER)
       this.write(leadership);
     leadership?.dispatcher.tick();
+  }
+
+  resign(): void {
+    if (this.leadership !== undefined) this.plan.ledger.recheck();
+    this.leadership = undefined;
   }
 
   private lead(term: number, state: QueueState): void {

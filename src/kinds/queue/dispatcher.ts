@@ -11,6 +11,7 @@ import type { Environment, ProcessId, TimerId } from '../../algorithms/environme
 import { mix32 } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
+import type { NodeId } from '../../kernel/observation.ts';
 import type { TimerProcess } from '../../services/calls/policy/timer-process.ts';
 import type { PoolOutcome } from '../pool/caller/pool-call.ts';
 import type { Pool } from '../pool/install-pool.ts';
@@ -42,6 +43,8 @@ interface Entry {
   readonly id: number;
   readonly message: string;
   readonly partition: FifoList<Entry> | undefined;
+  /** In simulated time. */
+  readonly addedAt: Micros;
   /** `delayed`: it waits for `retryDelay`. A `gone` entry may still be in a list, which then skips it. */
   state: 'waiting' | 'delivered' | 'delayed' | 'gone';
   failures: number;
@@ -69,6 +72,10 @@ interface Receiver extends Consumer {
   /** It has refused a delivery, and gets no other until the next tick. */
   isOverloaded: boolean;
 }
+
+/** Failures explain a backlog from this share of the recent deliveries on. The newest delivery has this weight among them. */
+const FAILING_SHARE = 0.25;
+const NEWEST_WEIGHT = 0.1;
 
 const hasSlot = ({ isMember, isOverloaded, deliveries, pool }: Receiver): boolean =>
   isMember && !isOverloaded && deliveries.size < pool.spec.concurrency;
@@ -98,6 +105,9 @@ export class Dispatcher {
   private readonly line = new FifoList<Receiver>();
   /** The entries that have failed before, with their latest failure. */
   private readonly failing = new Map<Entry, Obstacle>();
+  /** A moving average of the share of the deliveries that fail, and the latest failure. */
+  private failedShare = 0;
+  private lastFailure: Obstacle = {};
 
   /** `finished`: the message is to be removed from the log. */
   constructor(
@@ -136,7 +146,15 @@ export class Dispatcher {
     const { partitions } = this;
     if (this.entries.has(id)) return;
     const partition = partitions?.[mix32(decodeMessage(message).key) % partitions.length];
-    const entry: Entry = { id, message, partition, state: 'waiting', failures: 0, work: undefined };
+    const entry: Entry = {
+      id,
+      message,
+      partition,
+      addedAt: this.plan.simulatedClock.now,
+      state: 'waiting',
+      failures: 0,
+      work: undefined,
+    };
     this.entries.set(id, entry);
     partition?.push(entry);
     if (partition === undefined || partition.first === entry) this.offer(entry, this.fresh);
@@ -215,6 +233,7 @@ export class Dispatcher {
     const { ackTimeout: patience, messageSize } = plan.spec;
     const { pool } = consumer;
     const { key, session, priority, isPoison } = decodeMessage(entry.message);
+    if (entry.work === undefined) plan.ledger.waited(plan.simulatedClock.now - entry.addedAt);
     if (entry.work?.pool !== pool) entry.work = plan.draw(pool);
     if (entry.failures > 0) plan.ledger.happened('redelivery');
     entry.state = 'delivered';
@@ -276,6 +295,7 @@ export class Dispatcher {
     if (status === 'overload') consumer.isOverloaded = true;
     if (status === 'ok' && !isPoison) {
       if (isInTime) delivery.counted(true);
+      this.failedShare *= 1 - NEWEST_WEIGHT;
       this.finish(entry, 'acknowledged');
     } else if (!isInTime) return;
     else if (isPoison && status === 'ok') this.fail(delivery, { cause: 'poison message' }, retryDelay);
@@ -301,6 +321,8 @@ export class Dispatcher {
 
   private fail({ entry, counted }: Delivery, obstacle: Obstacle, delay: Micros): void {
     counted(false);
+    this.failedShare += NEWEST_WEIGHT * (1 - this.failedShare);
+    this.lastFailure = obstacle;
     if (entry.state === 'gone') return;
     this.plan.ledger.failed(entry.id, obstacle);
     this.failing.set(entry, obstacle);
@@ -337,12 +359,20 @@ export class Dispatcher {
 
   // Evidence for observers
 
+  /** Whether there are consumers, and exactly the ready servers on the nodes that the broker `reaches` are members. */
+  isSettled(reaches: (node: NodeId) => boolean): boolean {
+    const isKnown = ({ pool, server, isMember }: Receiver): boolean =>
+      isMember === (pool.isListening(server) && reaches(pool.servers[server].node));
+    return this.slots > 0 && !this.isRebalancing && [...this.group.byProcess.values()].every(isKnown);
+  }
+
   /** What holds up the backlog now. `about` completes a failure of a pool. */
   obstacle(about: (pool: Pool, symptom: CallFailure['symptom']) => CallFailure): Obstacle {
     const [first] = this.plan.pools;
     if (first === undefined) return { cause: 'no consumer' };
     if (this.slots === 0) return { failure: about(first, 'no-instance') };
     if (this.isRebalancing) return { cause: 'rebalance', failure: about(first, 'not-ready') };
+    if (this.failedShare >= FAILING_SHARE) return this.lastFailure;
     let held = 0;
     for (const [{ partition }, obstacle] of this.failing) {
       held += partition?.length ?? 1;

@@ -5,6 +5,10 @@ import { queueKind } from './kind.ts';
 import type { QueueSummary, RunQueue } from './measure/queue-metrics.ts';
 import type { QueueServiceSpec } from './queue.ts';
 import { queueChecks } from './verify/checks.ts';
+import { messagesKept } from './verify/messages-kept.ts';
+
+// The published types need its observation.
+export type * from './verify/messages-kept.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -21,6 +25,12 @@ declare module '../../measure/result.ts' {
   }
 }
 
-export const queue: Kind = { ...queueKind, format: queueFormat, checks: queueChecks };
+export const queue: Kind = {
+  ...queueKind,
+  format: queueFormat,
+  checks: queueChecks,
+  invariants: [messagesKept],
+  hunt: {},
+};
 
 addServiceKind(queue);

@@ -43,6 +43,10 @@ export function installQueue(spec: QueueServiceSpec, context: InstallContext): Q
   const { cluster, kernel, trace, seed, system } = context;
   const { name, nodes } = spec;
   const ledger = new MessageLedger();
+  ledger.watchers.push({
+    closed: (_id, sentAt, fate) =>
+      fate === 'lost' && trace.publish({ kind: 'lost-message', time: kernel.now, service: name, sentAt }),
+  });
   const states = new Map<NodeId, QueueState>();
   const brokers = new Map<NodeId | undefined, Broker>();
   const machineOn = (node: NodeId): ReplicatedStateMachine => {
@@ -88,7 +92,10 @@ export function installQueue(spec: QueueServiceSpec, context: InstallContext): Q
           brokers.set(node, broker);
           return broker;
         },
-        ended: () => brokers.delete(node),
+        ended() {
+          brokers.get(node)?.resign();
+          brokers.delete(node);
+        },
       }),
     ),
   );

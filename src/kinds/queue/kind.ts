@@ -4,7 +4,9 @@ import type { FailureModel } from '../../services/failure-model.ts';
 import { groupOf } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import { replicaStatus, storeKind } from '../replicated-store/kind.ts';
+import { storeSteadyState } from '../replicated-store/steady-state.ts';
 import { storeAsDisrupted } from '../replicated-store/store-disruption.ts';
+import { storeExtrapolator } from '../replicated-store/store-extrapolator.ts';
 import { storeFailures } from '../replicated-store/store-failures.ts';
 import { watchStoreHealth } from '../replicated-store/store-health.ts';
 import { installQueue, type Queue } from './install-queue.ts';
@@ -12,11 +14,17 @@ import { observeQueues } from './measure/queue-log.ts';
 import { queueFamily } from './measure/queue-metrics.ts';
 import { logOf, type QueueServiceSpec } from './queue.ts';
 import { createQueueEgress, QUEUE_FULL } from './queue-egress.ts';
+import { queueExtrapolator } from './queue-extrapolator.ts';
+
+const poisonObstacle = ({ name, poison: { share, at } }: QueueServiceSpec): string | undefined =>
+  share > 0 || at.length > 0 ? `${name} has poison messages, which can block others for any length of time` : undefined;
 
 const failures: FailureModel<QueueServiceSpec> = {
   needs: (spec, ...rest) => storeFailures.needs?.(logOf(spec), ...rest),
   roles: (spec, system) => storeFailures.roles?.(logOf(spec), system),
-  historyDependence: ({ name }) => `the backlog of ${name} outlasts the incidents that cause it`,
+  historyDependence: (spec) =>
+    poisonObstacle(spec) ??
+    (spec.objective && `the objective of ${spec.name} depends on backlogs, which outlast their incidents`),
 };
 
 export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
@@ -31,6 +39,7 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
     connect: ({ name }, caller, context) =>
       createQueueEgress(() => groupOf(queueKind, context.service(name)), caller, context),
   },
+  fastForward: { obstacle: poisonObstacle },
   metrics: queueFamily,
   observe: observeQueues,
   failures,
@@ -45,7 +54,11 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
       spec,
       groups: [queue],
       view: log,
-      backlog: () => ledger.open.size,
+      backlog: () => ledger.open.size + ledger.extrapolatedWaiting,
+      extrapolator(parts) {
+        const ofLog = storeExtrapolator(log.spec, [log], storeSteadyState(context, [log]), context)(parts);
+        return queueExtrapolator(queue, ofLog, context, parts.duration);
+      },
       health: (parts) => [watchStoreHealth(log, cluster, kernel.now, parts)],
       maintenance: { stores: [log], disrupted: () => [storeAsDisrupted(cluster, log)] },
       statusOn: (node, observed) => [

@@ -3,9 +3,10 @@
  * read its backlog. A message is *open* from when the first replica stores it until it has a `Fate`.
  *
  * A replica that is the first to apply a command has the latest state, so it must hold every open message. That is checked whenever
- * its previous command is not the latest one, and whenever a broker has taken over.
+ * its previous command is not the latest one, and whenever a broker has begun or ceased to lead.
  */
 
+import type { WeightedHistogram } from '../../core/statistics/histogram-mixture.ts';
 import type { Micros } from '../../core/time.ts';
 import { IdSet } from './id-set.ts';
 import type { Obstacle } from './obstacle.ts';
@@ -16,24 +17,40 @@ export type Fate = 'processed' | 'dead' | 'expired' | 'lost';
 /** `redelivery`: a broker delivers a message again. `duplicate`: a consumer completes it again. `rejection`: the queue was full. */
 export type QueueEvent = 'redelivery' | 'duplicate' | 'rejection' | 'rebalance';
 
+/** The messages of a segment of the fast-forward, which ends now. `late`: those that were processed after the objective's limit. */
+export interface ExtrapolatedMessages {
+  readonly from: Micros;
+  readonly counts: Readonly<
+    Record<'enqueued' | 'dead' | 'expired' | 'late' | Exclude<QueueEvent, 'rebalance'>, number>
+  >;
+  readonly latency: readonly WeightedHistogram[];
+}
+
 export interface MessageWatcher {
   opened?(id: number): void;
   /** `inConsumer`: how long the delivery that completed it was at its consumer; 0 for other fates. */
   closed?(id: number, sentAt: Micros, fate: Fate, inConsumer: Micros): void;
   failed?(id: number, obstacle: Obstacle): void;
   happened?(event: QueueEvent): void;
+  /** A message has waited this long for its first delivery by the present leader. */
+  waited?(time: Micros): void;
+  /** A broker's timer has fired. It is a clock for sampling that stands still in a fast-forward. */
+  ticked?(): void;
+  extrapolated?(messages: ExtrapolatedMessages): void;
 }
 
 export class MessageLedger {
   /** When each was sent, by id, in the order of the log. */
   readonly open = new Map<number, Micros>();
   readonly watchers: MessageWatcher[] = [];
+  /** The mean number of waiting messages in extrapolated time; 0 once a message is simulated again. */
+  extrapolatedWaiting = 0;
   private serial = 0;
   /** The commands that no replica has applied, and that one still may. */
   private readonly unapplied = new IdSet();
   /** Poison messages, and those that have had another fate than `processed`. Completing one is not counted. */
   private readonly unprocessable = new IdSet();
-  /** The latest command, and the highest term in which a state was checked. NaN makes the next command check its state. */
+  /** The latest command, and the highest term in which a state was checked. */
   private last = 0;
   private term = 0;
 
@@ -63,7 +80,7 @@ export class MessageLedger {
     if (!this.unapplied.delete(id)) return;
     // An acknowledged message is closed already, unless the broker is wrong about its consumer.
     for (const [message, reason] of removal) this.close(message, reason === 'acknowledged' ? 'lost' : reason, 0);
-    if (removal.length === 0) this.last = Number.NaN;
+    if (removal.length === 0) this.recheck();
     this.follow(state, id, termOf);
   }
 
@@ -74,8 +91,17 @@ export class MessageLedger {
     else this.happened('duplicate');
   }
 
+  /** Has the next command check its state. */
+  recheck(): void {
+    this.last = Number.NaN;
+  }
+
   failed(id: number, obstacle: Obstacle): void {
     if (this.open.has(id)) for (const watcher of this.watchers) watcher.failed?.(id, obstacle);
+  }
+
+  waited(time: Micros): void {
+    for (const watcher of this.watchers) watcher.waited?.(time);
   }
 
   happened(event: QueueEvent): void {
@@ -85,6 +111,7 @@ export class MessageLedger {
   private store(id: number, message: string): void {
     const { sentAt, isPoison } = decodeMessage(message);
     this.open.set(id, sentAt);
+    this.extrapolatedWaiting = 0;
     if (isPoison) this.unprocessable.add(id);
     for (const watcher of this.watchers) watcher.opened?.(id);
   }
@@ -98,14 +125,13 @@ export class MessageLedger {
   }
 
   private follow({ last, messages }: QueueState, id: number, termOf: () => number): void {
-    const continues = last === this.last;
-    this.last = id;
-    if (continues) return;
-    // A deposed asynchronous primary can still apply commands. After the loss of all disks, terms begin again.
-    if (last !== 0 && termOf() < this.term) {
-      this.last = Number.NaN;
+    if (last === this.last) {
+      this.last = id;
       return;
     }
+    // A deposed asynchronous primary can still store messages, and deliver them. After the loss of all disks, terms begin again.
+    if (last !== 0 && termOf() < this.term) return;
+    this.last = id;
     this.term = termOf();
     for (const message of this.open.keys()) if (!messages.has(message)) this.close(message, 'lost', 0);
   }

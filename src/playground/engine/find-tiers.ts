@@ -5,7 +5,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { auxiliaryMachineOf, dependenciesOf, kindOf, nodesOf } from '../../services/registry.ts';
+import { auxiliaryMachineOf, kindOf, nodesOf, successorsOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { ShownTier } from './trace-segment.ts';
 
@@ -42,7 +42,7 @@ export function findTiers({ topology, services, clients }: Scenario): NodeTier[]
       services: names,
       title: names.join(' + '),
       kind: unique(specs.map((spec) => kindOf(spec).label?.(spec) ?? spec.kind)).join(', '),
-      calls: unique(specs.flatMap(dependenciesOf).map(({ target }) => target)).filter((name) => !names.includes(name)),
+      calls: unique(specs.flatMap((spec) => successorsOf(spec, services))).filter((name) => !names.includes(name)),
       depth: Math.min(...names.map((name) => depths.get(name) ?? 1)),
       nodes,
     };
@@ -66,7 +66,7 @@ function depthsOf(services: readonly ServiceSpec[]): Map<string, number> {
     isChanged = false;
     for (const spec of services) {
       const below = (depths.get(spec.name) ?? 1) + 1;
-      for (const { target } of dependenciesOf(spec)) {
+      for (const target of successorsOf(spec, services)) {
         if ((depths.get(target) ?? below) >= below) continue;
         depths.set(target, below);
         isChanged = true;

@@ -26,7 +26,7 @@ export interface TieredGraph {
 export function callGraph({ clients, services }: SystemSummary): TieredGraph {
   const entries = Object.entries(services);
   const tiers = new Map(entries.map(([name]) => [name, 1]));
-  // Calls form no cycle, so the longest chain has fewer steps than there are services.
+  // A chain of calls has fewer steps than there are services. The same bound ends a cycle through a queue.
   for (let round = 0, hasChanged = true; hasChanged && round < entries.length; round++) {
     hasChanged = false;
     for (const [name, { calls }] of entries) {

@@ -8,7 +8,7 @@ import { callsPerRequest } from '../../services/calls/call-entries.ts';
 import { callFlow, totalOf } from '../../services/calls/call-flow.ts';
 import type { CallSpec } from '../../services/egress.ts';
 import { probeShares } from '../../services/probe-path.ts';
-import { callGraphOf, dependenciesOf } from '../../services/registry.ts';
+import { callGraphOf, successorsOf } from '../../services/registry.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { constantRate, type RateCurve, rateCurveOf } from '../../workload/rate-curve.ts';
 
@@ -94,7 +94,7 @@ export class ClientLoad implements RateCurve {
       const reached = new Set([target]);
       for (const name of reached) {
         const spec = services.find((each) => each.name === name);
-        for (const call of spec === undefined ? [] : dependenciesOf(spec)) reached.add(call.target);
+        for (const next of spec === undefined ? [] : successorsOf(spec, services)) reached.add(next);
       }
       return reached.has(service) ? [client] : [];
     });

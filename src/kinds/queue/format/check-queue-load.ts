@@ -4,18 +4,50 @@ import { SECOND } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import { rounded } from '../../../scenario/compile/mean-rate.ts';
 import type { OfferedLoad } from '../../../scenario/service-format.ts';
+import { callsPerRequest } from '../../../services/calls/call-entries.ts';
+import { consumersOf, dependenciesOf } from '../../../services/registry.ts';
+import type { BaseSpec } from '../../../services/service.ts';
 import { holdingTime, poolCapacity } from '../../pool/format/check-pool-load.ts';
 import { consumingPools, type QueueServiceSpec } from '../queue.ts';
 import { queueMessages } from './messages.ts';
 
+/** How many further messages of the queue one of its messages causes directly. */
+function offspringOf(queue: QueueServiceSpec, services: readonly BaseSpec[]): number {
+  const known = new Map<string, number>([[queue.name, 1]]);
+  const visit = (spec: BaseSpec): number => {
+    const consumers = consumersOf(spec, services);
+    const ofCalls = dependenciesOf(spec).filter(
+      ({ isFallback, onEndpoint }) => !isFallback && onEndpoint === undefined,
+    );
+    return (
+      ofCalls.reduce((sum, call) => sum + callsPerRequest(call) * messagesAt(call.target), 0) +
+      consumers.reduce((sum, { name }) => sum + messagesAt(name) / consumers.length, 0)
+    );
+  };
+  const messagesAt = (name: string): number => {
+    const spec = services.find((each) => each.name === name);
+    // Any other cycle is followed once.
+    if (spec !== undefined && !known.has(name)) known.set(name, 0).set(name, visit(spec));
+    return known.get(name) ?? 0;
+  };
+  return visit(queue);
+}
+
 export function checkQueueLoad(queue: QueueServiceSpec, load: OfferedLoad): void {
   const { name, partitions = Infinity, ackTimeout } = queue;
-  const { meanRate, services, places, responseTimeOf, key, reporter } = load;
+  const { services, places, responseTimeOf, key, reporter } = load;
   const pools = consumingPools(queue, services);
   if (pools.length === 0) {
     reporter.warn(key, queueMessages.noConsumers(name));
     return;
   }
+  const offspring = offspringOf(queue, services);
+  if (offspring >= 1) {
+    reporter.warn(key, queueMessages.feedsItself(name));
+    return;
+  }
+  // The load has each cycle of calls once.
+  const meanRate = load.meanRate / (1 - offspring * offspring);
   const times = pools.map((pool) => holdingTime(pool, { places, responseTimeOf, endpoints: pool.endpoints }));
   const slow = times.findIndex((time) => time > ackTimeout);
   if (slow >= 0)

@@ -24,6 +24,10 @@ export const queueMessages = {
       `the consumers of ${queue} cannot keep up: ${arriving} messages/s arrive on average, and ${limit} allow ${capacity}/s`,
       { expected: 'more consumers, a higher concurrency or more partitions, or less work for each message' },
     ),
+  feedsItself: (queue: string) =>
+    say('questionable', `each message of ${queue} causes at least one more, so their number only grows`, {
+      expected: `a share below 100% at the calls that lead from its consumers back to ${queue}`,
+    }),
   slowerThanTimeout: (queue: string, pool: string, time: string) =>
     say('questionable', `${pool} needs ${time} for a message on average, so ${queue} delivers most messages again`, {
       expected: 'a longer ackTimeout',

@@ -10,13 +10,13 @@
  */
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
 import { type Attribution, attributionKey, NO_SOURCE } from '../../../measure/causes/attribution.ts';
 import { attributionOf } from '../../../measure/causes/watch-causes.ts';
 import { isMeasured } from '../../../measure/measured-requests.ts';
 import type { ObserveContext } from '../../../services/service-kind.ts';
 import type { Queue } from '../install-queue.ts';
-import type { Fate, MessageWatcher } from '../message-ledger.ts';
+import type { ExtrapolatedMessages, Fate, MessageWatcher } from '../message-ledger.ts';
 import type { Obstacle } from '../obstacle.ts';
 import type { QueueServiceSpec } from '../queue.ts';
 import { mergeMisses, type RunQueue } from './queue-metrics.ts';
@@ -29,7 +29,6 @@ const BUSY: ReadonlySet<string> = new Set(['all slots busy', 'overload', 'busy p
 const OUTAGES_KEPT = 8;
 
 export class ObjectiveLog implements MessageWatcher {
-  nextLook: Micros;
   private readonly queue: Queue;
   private readonly objective: Objective;
   private readonly context: ObserveContext;
@@ -44,7 +43,8 @@ export class ObjectiveLog implements MessageWatcher {
   /** How many messages of the backlog each cause has added, and the cause with the most. */
   private readonly parts = new Map<Attribution, number>();
   private main: Attribution | undefined = undefined;
-  /** At the previous look. */
+  private lastCause: Attribution | undefined = undefined;
+  /** At the previous sample. */
   private backlog = 0;
   private lookedAt: Micros;
 
@@ -52,9 +52,8 @@ export class ObjectiveLog implements MessageWatcher {
     this.queue = queue;
     this.objective = objective;
     this.context = context;
-    this.interval = Math.max(100 * MILLISECOND, Math.min(SECOND, Math.floor(objective.within / 4)));
+    this.interval = Math.min(SECOND, Math.floor(objective.within / 4));
     this.lookedAt = context.period.start;
-    this.nextLook = context.period.start;
   }
 
   failed(id: number, obstacle: Obstacle): void {
@@ -67,12 +66,22 @@ export class ObjectiveLog implements MessageWatcher {
     this.firstFailures.delete(id);
   }
 
-  /** At the end, the open messages that are too old have missed the objective. The younger ones are not counted. */
-  look(isLast: boolean): void {
+  /** Misses in extrapolated time have the cause of a simulated miss: the last one without a fault, or else the first. */
+  extrapolated({ counts: { enqueued, late, dead, expired } }: ExtrapolatedMessages): void {
+    this.messages += enqueued;
+    const missed = Math.min(enqueued, late + dead + expired);
+    if (missed > 0) this.miss(this.lastCause ?? this.causeOf(this.queue.obstacle()), missed);
+  }
+
+  ticked(): void {
     const { now } = this.queue.simulatedClock;
-    if (now >= this.nextLook || isLast) this.sample(now);
-    if (!isLast) return;
-    this.nextLook = Infinity;
+    if (now >= this.lookedAt + this.interval && now < this.context.period.end) this.sample(now);
+  }
+
+  /** At the end, the open messages that are too old have missed the objective. The younger ones are not counted. */
+  end(): void {
+    const { now } = this.queue.simulatedClock;
+    this.sample(now);
     for (const [id, sentAt] of this.queue.ledger.open)
       if (now - sentAt > this.objective.within) this.judge(id, sentAt, undefined, 0);
   }
@@ -87,7 +96,12 @@ export class ObjectiveLog implements MessageWatcher {
     this.messages++;
     if (fate === 'processed' && this.queue.simulatedClock.now - sentAt <= this.objective.within) return;
     const cause = this.explain(id, sentAt, fate, inConsumer);
-    this.misses.set(cause, (this.misses.get(cause) ?? 0) + 1);
+    if (this.lastCause === undefined || cause.sourceKind === NO_SOURCE.sourceKind) this.lastCause = cause;
+    this.miss(cause, 1);
+  }
+
+  private miss(cause: Attribution, count: number): void {
+    this.misses.set(cause, (this.misses.get(cause) ?? 0) + count);
   }
 
   private explain(id: number, sentAt: Micros, fate: Fate | undefined, inConsumer: Micros): Attribution {
@@ -108,7 +122,6 @@ export class ObjectiveLog implements MessageWatcher {
     const growth = open.size - this.backlog;
     this.backlog = open.size;
     this.lookedAt = now;
-    this.nextLook = now + this.interval;
     if (growth < 0) this.shrink(-growth);
     const [oldest = now] = open.values();
     if (growth <= 0 && oldest > lookedAt - this.interval) return;

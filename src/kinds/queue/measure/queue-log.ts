@@ -1,13 +1,21 @@
 /** Measures queues from their ledgers. */
 
 import { createHistogram } from '../../../core/statistics/histogram.ts';
+import { HistogramMixture } from '../../../core/statistics/histogram-mixture.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import { isMeasured } from '../../../measure/measured-requests.ts';
 import type { ServiceObserver } from '../../../measure/observe-options.ts';
-import { createWindowedSteps, type WindowedSteps, type Windows, windowsOf } from '../../../measure/windows.ts';
+import {
+  createWindowedSteps,
+  splitOver,
+  type WindowedSteps,
+  type Windows,
+  windowLength,
+  windowsOf,
+} from '../../../measure/windows.ts';
 import type { ObserveContext } from '../../../services/service-kind.ts';
 import type { Queue } from '../install-queue.ts';
-import type { Fate, MessageWatcher, QueueEvent } from '../message-ledger.ts';
+import type { ExtrapolatedMessages, Fate, MessageWatcher, QueueEvent } from '../message-ledger.ts';
 import { ObjectiveLog } from './objective-log.ts';
 import { queueFamily, type RunQueue } from './queue-metrics.ts';
 
@@ -15,7 +23,7 @@ import { queueFamily, type RunQueue } from './queue-metrics.ts';
 export const DRAINED_SHARE = 0.01;
 
 class QueueLog implements MessageWatcher {
-  readonly objective: ObjectiveLog | undefined;
+  private readonly objective: ObjectiveLog | undefined;
   private readonly queue: Queue;
   private readonly windows: Windows;
   private readonly counts: Record<Fate | QueueEvent | 'enqueued', number> = {
@@ -26,6 +34,10 @@ class QueueLog implements MessageWatcher {
   private readonly backlog: WindowedSteps;
   /** By window: the largest age. */
   private readonly ages: Float64Array;
+  /** By window: the integral of the backlog over extrapolated time. */
+  private readonly extrapolatedAreas: Float64Array;
+  private readonly mixture = new HistogramMixture();
+  private extrapolatedMessages = 0;
   private initialBacklog = 0;
   private peak = { backlog: 0, time: 0, drainedAt: 0 as Micros | undefined };
   private isOver = false;
@@ -36,6 +48,7 @@ class QueueLog implements MessageWatcher {
     this.windows = windowsOf(context.period);
     this.backlog = createWindowedSteps(this.windows, 0);
     this.ages = new Float64Array(this.windows.count);
+    this.extrapolatedAreas = new Float64Array(this.windows.count);
     this.objective = objective && new ObjectiveLog(queue, objective, context);
     queue.ledger.watchers.push(this, ...(this.objective ? [this.objective] : []));
   }
@@ -61,17 +74,37 @@ class QueueLog implements MessageWatcher {
     if (isMeasured(this.windows, this.now)) this.counts[event]++;
   }
 
+  /** The backlog of extrapolated time follows from Little's law. Peaks are those of simulated time. */
+  extrapolated({ from, counts: { late: _, ...added }, latency }: ExtrapolatedMessages): void {
+    const { counts, windows, now } = this;
+    const processed = Math.max(0, added.enqueued - added.dead - added.expired);
+    const all = { ...added, processed, enqueued: processed + added.dead + added.expired };
+    for (const [name, count] of Object.entries(all)) counts[name as keyof typeof all] += count;
+    this.extrapolatedMessages += all.enqueued;
+    this.mixture.add(latency, processed);
+    const mean = latency.reduce((sum, { histogram, weight }) => sum + weight * histogram.mean, 0);
+    windows.addOver(this.extrapolatedAreas, from, now, (processed * mean) / toSeconds(now - from));
+    splitOver(windows, from, now, (window) => {
+      this.ages[window] = Math.max(this.ages[window], ...latency.map(({ histogram }) => histogram.max));
+    });
+  }
+
   look(): void {
     if (this.isOver) return;
     this.isOver = this.now >= this.windows.end;
     const [oldest] = this.queue.ledger.open.values();
     if (oldest !== undefined && this.now >= this.windows.start) this.noteAge(oldest);
-    this.objective?.look(this.isOver);
+    if (this.isOver) this.objective?.end();
   }
 
   finish(hasTimeline: boolean): RunQueue {
     const { counts, peak, ages, windows, initialBacklog } = this;
-    const { means, mean } = this.backlog.finish();
+    const means = this.backlog
+      .finish()
+      .means.map((mean, i) => mean + this.extrapolatedAreas[i] / windowLength(windows, i));
+    const mean =
+      means.reduce((sum, each, i) => sum + each * windowLength(windows, i), 0) / (windows.end - windows.start);
+    this.mixture.moveTo(this.latency);
     const overTime = means.map((backlog, i) => ({ seconds: toSeconds(windows.bound(i)), backlog, age: ages[i] }));
     return {
       ...{ enqueued: counts.enqueued, processed: counts.processed, deadLetters: counts.dead, expired: counts.expired },
@@ -86,6 +119,7 @@ class QueueLog implements MessageWatcher {
       ...(peak.drainedAt !== undefined && { drainTime: toSeconds(peak.drainedAt - peak.time) }),
       ...(this.queue.spec.partitions !== undefined && { rebalances: counts.rebalance }),
       ...(this.objective && { objective: this.objective.finish() }),
+      ...(this.extrapolatedMessages > 0 && { extrapolated: this.extrapolatedMessages }),
       ...(hasTimeline && { overTime }),
     };
   }
@@ -113,9 +147,6 @@ class QueueLog implements MessageWatcher {
 export function observeQueues(queues: readonly Queue[], context: ObserveContext): ServiceObserver {
   const logs = new Map(queues.map((queue) => [queue.spec.name, new QueueLog(queue, context)]));
   return {
-    get nextLook() {
-      return Math.min(...[...logs.values()].map(({ objective }) => objective?.nextLook ?? Infinity));
-    },
     look() {
       for (const log of logs.values()) log.look();
     },

@@ -33,6 +33,8 @@ export interface RunQueue
   readonly rebalances?: number;
   /** `messages`: those that have met or missed the objective by the end. */
   readonly objective?: { readonly share: number; readonly messages: number; readonly misses: readonly MissCount[] };
+  /** The messages of the fast-forward. Absent: none. */
+  readonly extrapolated?: number;
   /** By window, in the run that the report draws. */
   readonly overTime?: readonly { readonly seconds: number; readonly backlog: number; readonly age: number }[];
 }
