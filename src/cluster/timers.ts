@@ -5,6 +5,7 @@
  */
 import type { ProcessId, TimerId } from '../algorithms/environment.ts';
 import { cacheAlignedArray, enlarged } from '../core/cache-aligned-array.ts';
+import { getOrCreate } from '../core/get-or-create.ts';
 import type { EventHandle } from '../kernel/event-queue.ts';
 
 const FIRST = 4;
@@ -12,19 +13,15 @@ const LOW_IDS = 1 << 16;
 /** It fired while the node was paused and waits for the process. No event has this handle. */
 export const HELD: EventHandle = -1;
 
-interface FurtherTimers {
-  /** By id less `FIRST`. */
-  readonly low: EventHandle[];
-  readonly high: Map<TimerId, EventHandle>;
-}
-
 export class Timers {
   private first = cacheAlignedArray(16 * FIRST);
-  private readonly further: (FurtherTimers | undefined)[] = [];
+  /** By process, then by id less `FIRST`. */
+  private readonly low: (EventHandle[] | undefined)[] = [];
+  private readonly high = new Map<ProcessId, Map<TimerId, EventHandle>>();
 
   /** Before any other call for it. Ids are handed out from 0, in order. */
   addProcess(process: ProcessId): void {
-    this.further.push(undefined);
+    this.low.push(undefined);
     if (process * FIRST < this.first.length) return;
     this.first = enlarged(this.first);
   }
@@ -46,37 +43,31 @@ export class Timers {
 
   /** Visits low ids in ascending order, then the others in the order in which they were armed. */
   forEach(process: ProcessId, visit: (handle: EventHandle) => void): void {
-    const further = this.further[process];
     for (let id = 0; id < FIRST; id++)
       if (this.first[process * FIRST + id] > 0) visit(this.first[process * FIRST + id]);
-    if (further === undefined) return;
-    for (const handle of [...further.low, ...further.high.values()]) if (handle > 0) visit(handle);
+    for (const handle of [...(this.low[process] ?? []), ...(this.high.get(process)?.values() ?? [])])
+      if (handle > 0) visit(handle);
   }
 
   clear(process: ProcessId): void {
     this.first.fill(0, process * FIRST, (process + 1) * FIRST);
-    this.further[process] = undefined;
+    this.low[process] = undefined;
+    this.high.delete(process);
   }
 
   private getFurther(process: ProcessId, id: TimerId): EventHandle {
     // An event could not carry it.
     if (id !== (id | 0)) throw new RangeError(`timer ids are whole numbers below 2^31, not ${id}`);
-    const further = this.further[process];
-    if (further === undefined) return 0;
-    return (id >= 0 && id < LOW_IDS ? further.low[id - FIRST] : further.high.get(id)) ?? 0;
+    return (id >= 0 && id < LOW_IDS ? this.low[process]?.[id - FIRST] : this.high.get(process)?.get(id)) ?? 0;
   }
 
   private setFurther(process: ProcessId, id: TimerId, handle: EventHandle): void {
-    let further = this.further[process];
-    if (further === undefined) {
-      further = { low: [], high: new Map() };
-      this.further[process] = further;
-    }
-    const { low, high } = further;
     if (id >= 0 && id < LOW_IDS) {
+      this.low[process] ??= [];
+      const low = this.low[process];
       while (low.length <= id - FIRST) low.push(0);
       low[id - FIRST] = handle;
-    } else if (handle === 0) high.delete(id);
-    else high.set(id, handle);
+    } else if (handle === 0) this.high.get(process)?.delete(id);
+    else getOrCreate(this.high, process, () => new Map()).set(id, handle);
   }
 }

@@ -17,6 +17,11 @@ export interface Trace {
   /** Publishes an observation. Takers of rows first receive the rows that precede it. */
   publish(observation: Observation): void;
   /**
+   * Like `publish`, but earlier rows stay in their batch. It is for an observation that comes with most requests, and that no
+   * taker of rows subscribes to.
+   */
+  publishUnordered(observation: Observation): void;
+  /**
    * The same observations as columns, for observers that only count them. Unless they are `recorded`, a publisher may
    * add rows instead of records.
    */
@@ -35,6 +40,10 @@ export function createTrace(): Trace {
   const [log, apply, protocol] = [listOf('log'), listOf('apply'), listOf('protocol')];
   const watchersOf = (kind: ObservationKind): Watcher[] =>
     kind === 'log' ? log : kind === 'apply' ? apply : kind === 'protocol' ? protocol : listOf(kind);
+  const publishUnordered = (observation: Observation): void => {
+    const list = watchersOf(observation.kind);
+    for (let i = 0; i < list.length; i++) list[i](observation);
+  };
   return {
     subscribe(kind, watcher) {
       listOf(kind).push(watcher as Watcher);
@@ -59,9 +68,9 @@ export function createTrace(): Trace {
         operations.flush();
         attempts.flush();
       }
-      const list = watchersOf(kind);
-      for (let i = 0; i < list.length; i++) list[i](observation);
+      publishUnordered(observation);
     },
+    publishUnordered,
     operations,
     attempts,
   };

@@ -171,7 +171,7 @@ export class PoolCache {
     const { trace, kernel } = this.context;
     if (!trace.wants('cache')) return;
     const { node } = this.pool.servers[server];
-    trace.publish({
+    trace.publishUnordered({
       kind: 'cache',
       time: kernel.now,
       service: this.name,

@@ -6,7 +6,7 @@ import { createDraw } from '../../core/distributions/create-draw.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { connectEach, processesOf } from '../../services/calls/connect-calls.ts';
-import { DownstreamCalls } from '../../services/calls/downstream-calls.ts';
+import { callSteps, DownstreamCalls } from '../../services/calls/downstream-calls.ts';
 import type { SessionPath } from '../../services/probe-path.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import { cachedServerCalls, callsOfServer } from '../cache/cache-server.ts';
@@ -78,6 +78,7 @@ function processFactory(
   const { name: service } = spec;
   const { jobs } = parts;
   const { cache, paths, passes } = services;
+  const steps = callSteps(spec.calls, service, seed);
   const readinessTime = createDistribution(spec.startUp.readiness);
   const waits = hasWaitTime(spec) ? waitTimes(spec, jobs, seed) : undefined;
   return (server, node, name) => {
@@ -92,8 +93,7 @@ function processFactory(
       jobs,
       calls: spec.calls,
       egresses,
-      seed,
-      service,
+      steps,
       node,
       simulatedClock: kernel,
       paths,

@@ -1,5 +1,6 @@
 /** Calls to a pool. Their work is drawn here, from the stream `service-time/<process>`, and their endpoint from `endpoint/<process>`. */
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import type { Distribution } from '../../core/distributions/distribution.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { pickEndpoint } from '../../services/calls/endpoints.ts';
 import type { CallerSite, Egress, FailedCallEnd, RequestContext } from '../../services/egress.ts';
@@ -9,8 +10,12 @@ import type { PoolOutcome } from './caller/pool-call.ts';
 import type { InstalledCaller } from './install-caller.ts';
 import type { PoolSpec } from './pool.ts';
 
+/** One for all callers of a pool, so that it stays in the CPU caches. */
+const serviceTimes = new WeakMap<PoolSpec, Distribution>();
+
 export function createPoolEgress(caller: InstalledCaller, target: PoolSpec, site: CallerSite, seed: number): Egress {
-  const standard = createDistribution(target.serviceTime);
+  const standard = serviceTimes.get(target) ?? createDistribution(target.serviceTime);
+  serviceTimes.set(target, standard);
   const times =
     target.endpoints && new Map(target.endpoints.map((each) => [each.name, createDistribution(each.serviceTime)]));
   const random = randomStream(seed, `service-time/${site.name}`);

@@ -5,6 +5,7 @@ import type { Micros } from '../../core/time.ts';
 import type { CallFailure, Symptom } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { PoolCache } from '../cache/pool-cache.ts';
+import type { CallRecords } from './caller/in-flight-calls.ts';
 import type { PoolOutcome } from './caller/pool-call.ts';
 import type { PoolSpec } from './pool.ts';
 import type { ServerFailure } from './pool-messages.ts';
@@ -55,6 +56,7 @@ export interface PoolView {
   readonly cache?: PoolCache;
   /** Absent: failed calls carry no evidence. */
   readonly diagnosis?: PoolDiagnosis;
+  readonly callRecords: CallRecords;
   /** The process of each server, which is all that a request needs. */
   readonly processes: readonly ProcessId[];
   /**

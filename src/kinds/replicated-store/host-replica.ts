@@ -87,7 +87,7 @@ export function hostReplicas(
   };
   const tellServed = (node: NodeId): void => {
     if (trace.wants('served')) {
-      trace.publish({ kind: 'served', time: kernel.now, service: shard?.store ?? service, node });
+      trace.publishUnordered({ kind: 'served', time: kernel.now, service: shard?.store ?? service, node });
     }
   };
 

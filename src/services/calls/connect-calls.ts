@@ -7,7 +7,7 @@ import type { CallerSite, CallSpec, Egress, EgressCall } from '../egress.ts';
 import { dependenciesOf } from '../registry.ts';
 import type { BaseSpec } from '../service.ts';
 import type { InstallContext, SystemSpec } from '../service-kind.ts';
-import { type CallsPlan, DownstreamCalls, type RequestFields } from './downstream-calls.ts';
+import { type CallsPlan, callSteps, DownstreamCalls, type RequestFields } from './downstream-calls.ts';
 import { fanOut } from './fan-out.ts';
 
 /** `name` is that of the server's process. */
@@ -87,7 +87,8 @@ export function connectCalls(
   const egresses = connectEach(calls, { ...server, service }, context.connect);
   const paths = context.probePaths(spec);
   const passes = passedContext(spec, context.system);
-  const plan = { passes, jobs: fieldsOn(node), calls, egresses, seed, service, node, simulatedClock: kernel, paths };
+  const steps = callSteps(calls, service, seed);
+  const plan = { passes, jobs: fieldsOn(node), calls, egresses, steps, node, simulatedClock: kernel, paths };
   let serial = 0;
   return {
     processes: processesOf(egresses),

@@ -51,9 +51,7 @@ export interface CallsPlan<Job> {
   readonly calls: readonly CallSpec[];
   /** In the order of `calls`. */
   readonly egresses: readonly Egress[];
-  /** Make the choice of calls the run's and the service's own. */
-  readonly seed: number;
-  readonly service: string;
+  readonly steps: CallSteps;
   readonly node: NodeId;
   readonly simulatedClock: { readonly now: Micros };
   readonly paths?: readonly SessionPath[];
@@ -72,6 +70,28 @@ interface Step {
   readonly parallel: boolean;
   readonly by: 'share' | 'key' | undefined;
   readonly salt: number;
+}
+
+/** The steps of every request, and those of each endpoint that has calls of its own. All servers of a pool share them. */
+export interface CallSteps {
+  readonly all: readonly Step[];
+  readonly byEndpoint: ReadonlyMap<string | undefined, readonly Step[]> | undefined;
+}
+
+/** `service` and `seed` make the choice of calls the service's and the run's own. */
+export function callSteps(calls: readonly CallSpec[], service: string, seed: number): CallSteps {
+  const steps = entriesOf(calls).map((entry): Step => {
+    const [{ call, index }] = entry;
+    const by = call.choice?.by;
+    const salt = by === 'key' ? keySaltOf(entry) : murmur3(`${service}/${index}`, mix32(seed));
+    return { entry, parallel: call.parallel, by, salt };
+  });
+  const stepsOn = (endpoint?: string): Step[] => steps.filter(({ entry }) => isMadeOn(endpoint, entry[0].call));
+  const endpoints = new Set(calls.flatMap(({ onEndpoint }) => onEndpoint ?? []));
+  return {
+    all: stepsOn(),
+    byEndpoint: endpoints.size === 0 ? undefined : new Map([...endpoints].map((name) => [name, stepsOn(name)])),
+  };
 }
 
 /** How far the calls of a request have got. */
@@ -111,7 +131,6 @@ export class DownstreamCalls<Job> {
   private readonly environment: Pick<Environment, 'now'>;
   private readonly plan: CallsPlan<Job>;
   private readonly finish: CallsEnd<Job>;
-  /** The steps of every request, and those of each endpoint that has calls of its own. */
   private readonly steps: readonly Step[];
   private readonly byEndpoint: ReadonlyMap<string | undefined, readonly Step[]> | undefined;
   private readonly failures: FailedRequest[] = [];
@@ -122,16 +141,8 @@ export class DownstreamCalls<Job> {
     this.environment = environment;
     this.plan = plan;
     this.finish = finish;
-    const steps = entriesOf(plan.calls).map((entry): Step => {
-      const [{ call, index }] = entry;
-      const by = call.choice?.by;
-      const salt = by === 'key' ? keySaltOf(entry) : murmur3(`${plan.service}/${index}`, mix32(plan.seed));
-      return { entry, parallel: call.parallel, by, salt };
-    });
-    const stepsOn = (endpoint?: string): Step[] => steps.filter(({ entry }) => isMadeOn(endpoint, entry[0].call));
-    const endpoints = new Set(plan.calls.flatMap(({ onEndpoint }) => onEndpoint ?? []));
-    this.steps = stepsOn();
-    this.byEndpoint = endpoints.size === 0 ? undefined : new Map([...endpoints].map((name) => [name, stepsOn(name)]));
+    this.steps = plan.steps.all;
+    this.byEndpoint = plan.steps.byEndpoint;
   }
 
   start(job: Job): void {
@@ -244,7 +255,10 @@ export class DownstreamCalls<Job> {
     });
   }
 
-  private unlink({ older, newer }: OpenCall<Job>): void {
+  private unlink(open: OpenCall<Job>): void {
+    const { older, newer } = open;
+    // An ended call in the old generation would keep all later ones alive until a full collection.
+    open.older = open.newer = undefined;
     if (older === undefined) this.oldest = newer;
     else older.newer = newer;
     if (newer === undefined) this.newest = older;

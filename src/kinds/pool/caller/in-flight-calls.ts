@@ -5,7 +5,9 @@
  * `phase[flight]` corresponds to `flight.phase`.
  */
 import type { BalancedRequest } from '../../../algorithms/balancing/balancer.ts';
+import type { ProcessId } from '../../../algorithms/environment.ts';
 import { cacheAlignedArray, enlarged, integersOf } from '../../../core/cache-aligned-array.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { PoolCall, PoolCallEnd } from './pool-call.ts';
 
 /** The offset of a call's record. */
@@ -15,8 +17,10 @@ export type Attempt = number;
 
 const SIZE = 16;
 
-export const callInSlot = (slot: number): CallHandle => slot << 4;
-export const slotOf = (flight: CallHandle): number => flight >> 4;
+export const NO_CALL: CallHandle = -1;
+
+export const recordOf = (flight: CallHandle): number => flight >> 4;
+export const isHedge = (attempt: Attempt): boolean => (attempt & (SIZE / 2)) !== 0;
 export const hedgeOf = (flight: CallHandle): Attempt => flight + SIZE / 2;
 
 /**
@@ -53,9 +57,10 @@ export class CallFields {
   readonly tries: Int32Array;
   /** 1 if an attempt had no answer. */
   readonly lost: Int32Array;
+  readonly slot: Int32Array;
   /** Why nothing was sent, in `POOL_OUTCOMES`. */
-  readonly refusal: Int32Array;
-  /** The server to which the last failed request was sent. */
+  readonly refusal: Float64Array;
+  /** The server to which the last failed request was sent. In a free record: the caller's next free one. */
   readonly failedServer: Int32Array;
   /** In simulated time. */
   readonly calledAt: Float64Array;
@@ -85,7 +90,7 @@ export class CallFields {
     this.tries = integers.subarray(7);
     // 8 to 11 are those of the hedge.
     this.lost = integers.subarray(12);
-    this.refusal = integers.subarray(13);
+    this.slot = integers.subarray(13);
     this.failedServer = integers.subarray(14);
     this.priority = integers.subarray(15);
     this.sentAt = doubles;
@@ -96,32 +101,77 @@ export class CallFields {
     this.session = doubles.subarray(5);
     this.work = doubles.subarray(6);
     this.tag = doubles.subarray(7);
-    // A second line, which only hedges and connections touch.
+    // A second line, which only hedges, connections and refusals touch.
     this.hedgeAt = doubles.subarray(9);
     this.connectBy = doubles.subarray(10);
+    this.refusal = doubles.subarray(11);
   }
 }
 
-export class InFlightCalls {
+/**
+ * The records of all callers of a pool. A tier has a caller on each machine for each service that it calls, and the views of so many
+ * callers would not stay in the CPU caches. A record belongs to one process for good.
+ */
+export class CallRecords {
   /** The memory of the integers, two in each. */
   private integers = cacheAlignedArray(SIZE / 2);
   private doubles = cacheAlignedArray(SIZE);
-  /** Others after `take`. */
-  fields = new CallFields(integersOf(this.integers), this.doubles);
-  /** By slot: the callback for the call's end. */
+  /** Others after `add`. */
+  fields: CallFields = new CallFields(integersOf(this.integers), this.doubles);
+  /** By `recordOf`: the callback for the call's end. */
   readonly done: PoolCallEnd[] = [];
-  private readonly free: CallHandle[] = [];
+  private readonly byProcess = new Map<ProcessId, CallHandle[]>();
 
-  get inFlight(): number {
-    return this.done.length - this.free.length;
+  /** By slot, also those of the process' earlier incarnations. */
+  of(process: ProcessId): CallHandle[] {
+    return getOrCreate(this.byProcess, process, (): CallHandle[] => []);
+  }
+
+  add(done: PoolCallEnd): CallHandle {
+    const flight = SIZE * (this.done.push(done) - 1);
+    if (flight === this.doubles.length) {
+      this.integers = enlarged(this.integers);
+      this.doubles = enlarged(this.doubles);
+      this.fields = new CallFields(integersOf(this.integers), this.doubles);
+    }
+    return flight;
+  }
+}
+
+/** The calls of one incarnation of a caller. Messages and timers identify a call by its *slot*, which each caller counts from 0. */
+export class InFlightCalls {
+  readonly records: CallRecords;
+  inFlight = 0;
+  /** The slots that this incarnation has used. */
+  private slots = 0;
+  /** The record that was given back last. */
+  private free: CallHandle = NO_CALL;
+  private readonly bySlot: CallHandle[];
+
+  constructor(records: CallRecords, process: ProcessId) {
+    this.records = records;
+    this.bySlot = records.of(process);
+  }
+
+  /** Others after any caller's `take`. */
+  get fields(): CallFields {
+    return this.records.fields;
+  }
+
+  /** `NO_CALL` for a slot that was never used. */
+  inSlot(slot: number): CallHandle {
+    return slot >= 0 && slot < this.slots ? this.bySlot[slot] : NO_CALL;
   }
 
   /** A new call. */
   take(request: PoolCall, done: PoolCallEnd): CallHandle {
-    const flight = this.free.pop() ?? this.add(done);
-    const { fields } = this;
+    let flight = this.free;
+    if (flight === NO_CALL) flight = this.addSlot(done);
+    else this.free = this.fields.failedServer[flight];
+    const { fields, done: ends } = this.records;
+    this.inFlight++;
     // Mostly it is the same, and to write an object costs more than to compare it.
-    if (this.done[slotOf(flight)] !== done) this.done[slotOf(flight)] = done;
+    if (ends[recordOf(flight)] !== done) ends[recordOf(flight)] = done;
     fields.number[hedgeOf(flight)] = NOT_HEDGED_YET;
     fields.sent[flight] = 0;
     fields.tries[flight] = 0;
@@ -143,27 +193,28 @@ export class InFlightCalls {
   /** The calls with requests in flight, oldest first. */
   attempting(): CallHandle[] {
     const { phase, call } = this.fields;
-    return this.done
-      .map((_, slot) => callInSlot(slot))
-      .filter((flight) => phase[flight] === ATTEMPTING)
+    return this.bySlot
+      .filter((flight, slot) => slot < this.slots && phase[flight] === ATTEMPTING)
       .sort((a, b) => (call[a] - call[b]) | 0);
   }
 
   /** Frees the record of a call that has ended and has no request in flight. */
   giveBack(flight: CallHandle): void {
-    this.fields.phase[flight] = FREE;
-    this.free.push(flight);
+    const { phase, failedServer } = this.fields;
+    phase[flight] = FREE;
+    failedServer[flight] = this.free;
+    this.free = flight;
+    this.inFlight--;
   }
 
-  private add(done: PoolCallEnd): CallHandle {
-    const flight = callInSlot(this.done.push(done) - 1);
-    if (flight === this.doubles.length) {
-      this.integers = enlarged(this.integers);
-      this.doubles = enlarged(this.doubles);
-      this.fields = new CallFields(integersOf(this.integers), this.doubles);
-    }
-    this.fields.server[flight] = -1;
-    this.fields.server[hedgeOf(flight)] = -1;
+  private addSlot(done: PoolCallEnd): CallHandle {
+    const slot = this.slots++;
+    if (slot === this.bySlot.length) this.bySlot.push(this.records.add(done));
+    const flight = this.bySlot[slot];
+    const { fields } = this;
+    fields.slot[flight] = slot;
+    fields.server[flight] = -1;
+    fields.server[hedgeOf(flight)] = -1;
     return flight;
   }
 }

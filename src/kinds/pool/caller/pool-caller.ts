@@ -58,13 +58,14 @@ import {
   type CallHandle,
   CONNECTED,
   CONNECTION_REFUSED,
-  callInSlot,
   FREE,
   hedgeOf,
   InFlightCalls,
+  isHedge,
+  NO_CALL,
   NOT_HEDGED_YET,
   REFUSED,
-  slotOf,
+  recordOf,
 } from './in-flight-calls.ts';
 import { POOL_OUTCOMES, type PoolCall, type PoolCallEnd, type PoolOutcome } from './pool-call.ts';
 
@@ -93,7 +94,7 @@ export class PoolCaller implements Process {
   private readonly latencies: LatencyWindow | undefined;
   private readonly hedgeTime: Micros;
   private readonly requestBytes: number;
-  readonly flights = new InFlightCalls();
+  readonly flights: InFlightCalls;
   /** The id of the last call; it wraps around at 32 bits. */
   private calls: number;
   private inFlight = 0;
@@ -112,6 +113,7 @@ export class PoolCaller implements Process {
     // A call's own breaker is a layer of its policy, and replaces that of the pool.
     const circuitBreaker = plan.policy.circuitBreaker ? undefined : plan.routing.circuitBreaker;
     this.environment = environment;
+    this.flights = new InFlightCalls(plan.pool.callRecords, environment.self);
     this.calls = firstId(environment) | 0;
     this.observer = observer;
     this.pool = plan.pool;
@@ -138,13 +140,13 @@ export class PoolCaller implements Process {
     const { policy, hedgeBudget } = this;
     const now = this.environment.now();
     const flight = this.flights.take(request, done);
-    const { call, calledAt, deadline, phase, refusal } = this.flights.fields;
+    const { call, slot, calledAt, deadline, phase, refusal } = this.flights.fields;
     this.calls = (this.calls + 1) | 0;
     call[flight] = this.calls;
     if (request.exchange !== undefined) this.exchanges ??= [];
-    if (this.exchanges !== undefined) this.exchanges[slotOf(flight)] = request.exchange;
+    if (this.exchanges !== undefined) this.exchanges[slot[flight]] = request.exchange;
     if (request.context !== undefined) this.contexts ??= [];
-    if (this.contexts !== undefined) this.contexts[slotOf(flight)] = request.context;
+    if (this.contexts !== undefined) this.contexts[slot[flight]] = request.context;
     calledAt[flight] = this.pool.called();
     const delay = request.exchange?.delay ?? 0;
     deadline[flight] = now + delay + Math.min(request.timeout, policy.timeout);
@@ -185,7 +187,7 @@ export class PoolCaller implements Process {
 
   timeout(timer: number): void {
     if (timer < this.instance.timers) this.instance.timeout(timer);
-    else this.callTimeout(callInSlot(timer - this.instance.timers));
+    else this.callTimeout(this.flights.inSlot(timer - this.instance.timers));
   }
 
   /** The requests in flight on the connection are lost. */
@@ -277,7 +279,7 @@ export class PoolCaller implements Process {
   private isConnecting(attempt: Attempt): boolean {
     return (
       this.connect !== undefined &&
-      isFirst(attempt) &&
+      !isHedge(attempt) &&
       this.isInFlight(attempt) &&
       this.flights.fields.connectBy[attempt] >= 0
     );
@@ -289,17 +291,18 @@ export class PoolCaller implements Process {
     if (failure === 'not-ready' || this.isConnecting(attempt)) return 'refused';
     if (failure === 'timeout') return failure;
     const wasRefused =
-      this.connect !== undefined && isFirst(attempt) && this.flights.fields.connectBy[attempt] !== CONNECTED;
+      this.connect !== undefined && !isHedge(attempt) && this.flights.fields.connectBy[attempt] !== CONNECTED;
     return wasRefused ? 'refused' : 'reset';
   }
 
   private send(flight: CallHandle, attempt: Attempt, now: Micros): void {
     const { fields } = this.flights;
-    const exchange = this.exchanges?.[slotOf(flight)];
+    const slot = fields.slot[flight];
+    const exchange = this.exchanges?.[slot];
     const message: PoolRequest = {
       kind: 'pool/request',
       call: fields.call[flight],
-      slot: slotOf(flight),
+      slot,
       attempt: fields.number[attempt],
       key: fields.key[flight],
       session: fields.session[flight],
@@ -307,7 +310,7 @@ export class PoolCaller implements Process {
       work: fields.work[flight],
       patience: fields.expiresAt[flight] - now,
       command: exchange?.command,
-      context: this.contexts?.[slotOf(flight)],
+      context: this.contexts?.[slot],
     };
     this.environment.send(
       this.pool.processes[fields.server[attempt]],
@@ -348,10 +351,9 @@ export class PoolCaller implements Process {
 
   /** Late answers to requests that are no longer in flight are ignored. */
   private receiveResponse({ call, slot, attempt, status, failure, reply }: PoolResponse): void {
-    const { fields, done } = this.flights;
-    if (slot >= done.length) return;
-    const flight = callInSlot(slot);
-    if (fields.call[flight] !== call || fields.phase[flight] === FREE) return;
+    const { fields } = this.flights;
+    const flight = this.flights.inSlot(slot);
+    if (flight === NO_CALL || fields.call[flight] !== call || fields.phase[flight] === FREE) return;
     const answered = fields.number[flight] === attempt ? flight : hedgeOf(flight);
     if (!this.isInFlight(answered) || fields.number[answered] !== attempt) return;
     const now = this.environment.now();
@@ -436,7 +438,7 @@ export class PoolCaller implements Process {
   }
 
   private finish(flight: CallHandle, outcome: PoolOutcome): void {
-    const { fields, done } = this.flights;
+    const { fields, done } = this.flights.records;
     const { sent, lost, calledAt, session, tag } = fields;
     this.environment.cancelTimer(this.timerOf(flight));
     this.flights.giveBack(flight);
@@ -446,7 +448,7 @@ export class PoolCaller implements Process {
       outcome === 'ok'
         ? undefined
         : this.failures.ofEnded(flight, outcome, this.environment.now(), this.breaker?.state === 'closed');
-    const end = done[slotOf(flight)];
+    const end = done[recordOf(flight)];
     end(outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight], why);
   }
 
@@ -472,8 +474,6 @@ export class PoolCaller implements Process {
   }
 
   private timerOf(flight: CallHandle): TimerId {
-    return this.instance.timers + slotOf(flight);
+    return this.instance.timers + this.flights.fields.slot[flight];
   }
 }
-
-const isFirst = (attempt: Attempt): boolean => attempt === callInSlot(slotOf(attempt));

@@ -10,6 +10,7 @@ import { constantSpec } from '../../../../src/core/distributions/distribution.ts
 import { defaultValues } from '../../../../src/core/parameters.ts';
 import { randomStream } from '../../../../src/core/random/random-stream.ts';
 import { MILLISECOND } from '../../../../src/core/time.ts';
+import { CallRecords } from '../../../../src/kinds/pool/caller/in-flight-calls.ts';
 import type { PoolCall } from '../../../../src/kinds/pool/caller/pool-call.ts';
 import { PoolCaller } from '../../../../src/kinds/pool/caller/pool-caller.ts';
 import type { PoolSpec, RoutingSpec } from '../../../../src/kinds/pool/pool.ts';
@@ -214,6 +215,7 @@ export function createCallerWorld(script: Script, options: WorldOptions = {}) {
     answered() {},
     balancerShare: () => 0.5,
     addCaller() {},
+    callRecords: new CallRecords(),
   };
   const caller = new PoolCaller(
     environment,
