@@ -486,6 +486,18 @@ export function cases(quick) {
       alone: true,
     },
     {
+      title: 'Importing traces',
+      rows: [1e5, 5e5].map((spans) => ({
+        group: 'OTLP, one export a line',
+        subject: `${(spans * share).toLocaleString('en')} spans`,
+        case: 'traces',
+        parameters: { spans: spans * share, warm: false, repeats: 1 },
+      })),
+      rate: ({ seconds, events, megabytes }) =>
+        `${seconds.toFixed(2)} s (${thousands(events, seconds)} spans/s), ${megabytes} MiB`,
+      alone: true,
+    },
+    {
       title: 'Exploration',
       rows: [
         {

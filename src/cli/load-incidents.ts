@@ -14,6 +14,7 @@ import {
 import { messages } from '../scenario/files/messages.ts';
 import { sentenceOf } from '../scenario/files/recording/ambiguous-reading.ts';
 import { type FileText, UnreadableRest } from '../scenario/files/scenario-source.ts';
+import { spanFormatOf } from '../scenario/files/spans/span-formats.ts';
 import { recordedFile } from '../scenario/files/table/recorded-file.ts';
 import { RecordingError } from '../scenario/files/table/table.ts';
 import { createReporter, type Reporter } from '../scenario/problems/reporter.ts';
@@ -42,7 +43,12 @@ export function loadIncidents(
   try {
     const file = recordedFile(reading.file, text);
     if (!isTold) {
-      if (!mayHoldIncidents(file) || RECORDING_FORMATS.some((format) => format.open(file, reading))) return undefined;
+      if (
+        !mayHoldIncidents(file) ||
+        spanFormatOf(file.head) ||
+        RECORDING_FORMATS.some((format) => format.open(file, reading))
+      )
+        return undefined;
       isMeant = namesIncidents(file);
       const table = readIncidentTable(file, reading, { at, reporter: trial });
       if (!looksLikeIncidents(file, table)) return undefined;

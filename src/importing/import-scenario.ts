@@ -12,6 +12,9 @@ import type { InputField } from './input-field.ts';
 import { readKubernetes } from './kubernetes/read-kubernetes.ts';
 import { isResource, resourcesOf } from './kubernetes/resources.ts';
 import { type InputFile, readDocuments } from './read-documents.ts';
+import type { ImportedSystem } from './system.ts';
+import { addTraces } from './traces/add-traces.ts';
+import { readTraces, type SpanFile } from './traces/read-traces.ts';
 
 export interface ImportInput {
   /** The file or folder that the user named. */
@@ -22,14 +25,16 @@ export interface ImportInput {
   readonly skipped: readonly string[];
   /** Absent for standard input. */
   readonly readBeside?: ReadBeside;
+  readonly traces?: readonly SpanFile[];
+  /** The share of the requests that were traced. Absent: what the spans say, or all. */
+  readonly sampling?: number;
 }
 
 /** `jq` prints objects as an array. */
 const objectsOf = (file: InputFile): InputField[] =>
   readDocuments(file).flatMap((document) => (document.items().length > 0 ? document.items() : [document]));
 
-/** Throws an ImportError. */
-export function importScenario({ source, files, skipped, readBeside = () => [] }: ImportInput): Draft {
+function readDeployment({ source, files, skipped, readBeside = () => [] }: ImportInput): ImportedSystem {
   const documents = files.flatMap(objectsOf);
   const objects = documents.filter(isResource);
   const composeFiles = documents.filter((document) => !isResource(document) && isComposeFile(document));
@@ -44,7 +49,7 @@ export function importScenario({ source, files, skipped, readBeside = () => [] }
   }
   if (objects.length + composeFiles.length === 0) {
     throw new ImportError(
-      `${name} has neither Kubernetes objects (apiVersion and kind) nor Compose services (a top-level services key)`,
+      `${name} has neither Kubernetes objects (apiVersion and kind) nor Compose services (a top-level services key), nor traces in OTLP, Jaeger or Zipkin v2 JSON`,
     );
   }
   const system = inferArchitecture(
@@ -61,5 +66,16 @@ export function importScenario({ source, files, skipped, readBeside = () => [] }
     ...(unknown > 0 ? [`documents in another format (${unknown})`] : []),
     ...skipped.map((file) => `the file ${printable(file, 200)}`),
   ];
-  return writeDraft({ ...system, ignored }, name);
+  return { ...system, ignored };
+}
+
+/** Throws an ImportError. */
+export function importScenario(input: ImportInput): Draft {
+  const { source, files, traces = [], sampling } = input;
+  const name = printable(source, 200);
+  if (traces.length === 0) return writeDraft(readDeployment(input), name);
+  const deployed = files.length === 0 ? undefined : readDeployment(input);
+  const more = traces.length > 1 ? ` and ${traces.length - 1} more files` : '';
+  const both = `${name}, with the traces in ${printable(traces[0].name, 200)}${more}`;
+  return writeDraft(addTraces(readTraces(traces), sampling, deployed), deployed === undefined ? name : both);
 }

@@ -16,7 +16,11 @@ export interface ImportedSystem {
   /** Why calls may be missing, in the same form. */
   readonly gaps: readonly string[];
   /** What traces show of users' requests. Without it, the entries and their traffic are assumed. */
-  readonly recorded?: { readonly entries: readonly number[]; readonly clientLines: RecordedLines };
+  readonly recorded?: {
+    readonly entries: readonly number[];
+    readonly clientLines: RecordedLines;
+    readonly topologyLines: readonly string[];
+  };
 }
 
 /** Lines of YAML. `nameOf` gives the name in the draft of the workload with an index. */

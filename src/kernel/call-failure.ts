@@ -26,6 +26,8 @@ export type Symptom =
   | 'cut-off'
   /** A service outside the simulated system sent an error reply while it was up. */
   | 'error'
+  /** A server sent one of the error replies that its endpoint always has. */
+  | 'own-error'
   /** The caller lacks the permission. */
   | 'denied'
   /** A bad version failed the request. */

@@ -17,12 +17,12 @@ const BESIDE = { bytes: 1 << 20, entries: 50 };
 const SMALLER = 'name a smaller file or folder';
 
 /** Sorted. Hidden entries, node_modules and links to folders are left out. */
-function findFiles(folder: string, found: string[] = []): string[] {
+function findFiles(folder: string, except: ReadonlySet<string>, found: string[] = []): string[] {
   if (existsSync(join(folder, 'Chart.yaml')) && existsSync(join(folder, 'templates'))) throw unrenderedTemplate(folder);
   for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const path = join(folder, entry.name);
-    if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
-    if (entry.isDirectory()) findFiles(path, found);
+    if (entry.name.startsWith('.') || entry.name === 'node_modules' || except.has(path)) continue;
+    if (entry.isDirectory()) findFiles(path, except, found);
     else if (/\.(ya?ml|json)$/i.test(entry.name) && statSync(path, { throwIfNoEntry: false })?.isFile())
       found.push(path);
     if (found.length > IMPORT_LIMITS.files) {
@@ -32,11 +32,11 @@ function findFiles(folder: string, found: string[] = []): string[] {
   return found;
 }
 
-function readFiles(names: readonly string[]): InputFile[] {
+function readFiles(names: readonly string[], piped?: Buffer): InputFile[] {
   let left: number = IMPORT_LIMITS.bytes;
   return names.map((name) => {
-    const bytes = readAtMost(name, left);
-    if (bytes === undefined)
+    const bytes = piped ?? readAtMost(name, left);
+    if (bytes === undefined || bytes.length > left)
       throw new ImportError(`the input is larger than ${IMPORT_LIMITS.bytes / 2 ** 20} MiB: ${SMALLER}`);
     left -= bytes.length;
     const text = decodeText(bytes);
@@ -78,7 +78,7 @@ function readerBeside(folder: string): ReadBeside {
 }
 
 /** A folder with a Compose file is read as `docker compose` reads it: that file and its override. */
-function readFolder(folder: string): Omit<ImportInput, 'source'> {
+function readFolder(folder: string, except: ReadonlySet<string>): Omit<ImportInput, 'source'> {
   const own = (names: readonly string[]) =>
     names
       .map((name) => join(folder, name))
@@ -92,7 +92,7 @@ function readFolder(folder: string): Omit<ImportInput, 'source'> {
       .map((name) => join(folder, name));
     return { files: readFiles(names), skipped: others.filter((name) => !names.includes(name)).sort() };
   }
-  const all = readFiles(findFiles(folder));
+  const all = readFiles(findFiles(folder, except));
   const files = all.filter(({ text }) => foreignFormatOf(text) !== undefined);
   const composeFiles = files.filter(({ text }) => foreignFormatOf(text) === 'compose');
   if (composeFiles.length > 1) {
@@ -102,11 +102,14 @@ function readFolder(folder: string): Omit<ImportInput, 'source'> {
   return { files, skipped: all.filter((file) => !files.includes(file)).map(({ name }) => name) };
 }
 
-/** Throws an ImportError. */
-export function readManifests(source: string): ImportInput {
+/** `except`: files that are read otherwise. `piped`: the bytes of a source that has been read already. Throws an ImportError. */
+export function readManifests(
+  source: string,
+  { except = new Set(), piped }: { except?: ReadonlySet<string>; piped?: Buffer } = {},
+): ImportInput {
   try {
     const isFolder = source !== STANDARD_INPUT && statSync(source).isDirectory();
-    const input = isFolder ? readFolder(source) : { files: readFiles([source]), skipped: [] };
+    const input = isFolder ? readFolder(source, except) : { files: readFiles([source], piped), skipped: [] };
     const first = source === STANDARD_INPUT ? undefined : input.files[0];
     return { source, ...input, readBeside: first && readerBeside(dirname(first.name)) };
   } catch (error) {

@@ -39,10 +39,10 @@ const BINARY_RESULTS: readonly (readonly [signature: RegExp, what: string])[] = 
 ];
 
 /** Throws errors of the file system. */
-export function readRecordingFile(path: string): ReturnType<ReadFile> {
+export function readRecordingFile(path: string, bytesMax = BYTES_MAX): ReturnType<ReadFile> {
   const { size } = statSync(path);
-  if (size > BYTES_MAX)
-    return { ok: false, message: `is ${formatBytes(size)}; the size limit is ${formatBytes(BYTES_MAX)}` };
+  if (size > bytesMax)
+    return { ok: false, message: `is ${formatBytes(size)}; the size limit is ${formatBytes(bytesMax)}` };
   const file = openSync(path, 'r');
   const head = new Uint8Array(HEAD_BYTES);
   const length = readSync(file, head, 0, HEAD_BYTES, 0);

@@ -32,6 +32,7 @@ const SERIAL_UNIT = 1_000_000;
 /** With these, a call that has ended before its timeout got an error reply or was never sent. */
 const REFUSALS: ReadonlySet<Symptom | undefined> = new Set<Symptom>([
   'defect',
+  'own-error',
   'not-ready',
   'no-instance',
   'breaker-open',

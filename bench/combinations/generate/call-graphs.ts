@@ -17,7 +17,7 @@ export function addCallGraphs(draw: Draw, system: System, { harsh, skippable }: 
     const calls = (entry.calls ?? []) as Mapping[];
     if (entry.kind === 'pool') {
       for (const call of calls) Object.assign(call, drawForm(draw, call), mayLimit && drawCallerLimits(draw, harsh));
-      if (draw.chance(0.3)) addEndpoints(draw, entry, clients);
+      if (draw.chance(0.3)) addEndpoints(draw, entry, clients, harsh);
       if (calls.length > 1 && draw.chance(0.4)) entry.calls = [drawOneOf(draw, calls), ...calls.slice(2)];
     }
     if (!mayLimit || !LIMITED_KINDS.includes(kind)) continue;
@@ -42,9 +42,10 @@ const drawCallerLimits = (draw: Draw, harsh: boolean): Mapping => ({
   circuitBreaker: draw.maybe(0.2, () => ({ minimum: 5 })),
 });
 
-function addEndpoints(draw: Draw, entry: Mapping, clients: readonly Mapping[]): void {
+function addEndpoints(draw: Draw, entry: Mapping, clients: readonly Mapping[], harsh: boolean): void {
   const calls = ((entry.calls ?? []) as Mapping[]).slice(0, 1).map((call) => ({ ...call }));
-  entry.endpoints = { browse: { share: '70%' }, write: { serviceTime: '10ms', calls } };
+  const errors = harsh ? draw.maybe(0.3, () => '5%') : undefined;
+  entry.endpoints = { browse: { share: '70%' }, write: { serviceTime: '10ms', errors, calls } };
   for (const client of clients) client.endpoint = draw.pick([undefined, 'write', { browse: '50%', write: '50%' }]);
 }
 

@@ -4,12 +4,13 @@ import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { dirname } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { nearestName } from '../../core/nearest-name.ts';
+import { parseShare } from '../../core/units/parse-quantity.ts';
 import { ImportError } from '../../importing/import-error.ts';
 import { importScenario } from '../../importing/import-scenario.ts';
 import { commandText } from '../../node/command-text.ts';
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { packagePlace } from '../../node/package-version.ts';
-import { readManifests } from '../../node/read-manifests.ts';
+import { readImport } from '../../node/read-import.ts';
 import { makeFolder } from '../../node/write-file.ts';
 import { explainFailure, UsageError } from '../exit.ts';
 import { last } from '../options.ts';
@@ -29,6 +30,7 @@ interface InitArguments {
   template?: string;
   file?: string;
   from?: string | string[];
+  sampling?: string | string[];
 }
 
 interface Written {
@@ -45,7 +47,7 @@ const templateList = (): string => [...TEMPLATES].map(([name, what]) => `  ${nam
 
 export const initCommand: CommandModule<object, InitArguments> = {
   command: 'init [template] [file]',
-  describe: 'Write a first scenario from a template, or draft one from Kubernetes or Compose files',
+  describe: 'Write a first scenario from a template, or draft one from Kubernetes or Compose files and traces',
   builder: (yargs) =>
     yargs
       .positional('template', { type: 'string', describe: `${[...TEMPLATES.keys()].join(', ')} [${DEFAULT_TEMPLATE}]` })
@@ -54,18 +56,24 @@ export const initCommand: CommandModule<object, InitArguments> = {
         type: 'string',
         nargs: 1,
         describe:
-          'Instead of a template: Kubernetes manifests or a Compose file (a file, a folder, or - for standard input)',
+          'Instead of a template: Kubernetes manifests, a Compose file or traces (a file, a folder, or - for standard input); repeatable for traces',
+      })
+      .option('sampling', {
+        type: 'string',
+        describe: 'The share of the requests that were traced, such as 10% [what the spans say, or all]',
       })
       .example('$0 init three-tiers shop.yaml', 'start from a template')
       .example('$0 init --from k8s/ shop.yaml', 'draft from manifests')
+      .example('$0 init --from k8s/ --from traces.json --sampling 1%', 'take calls, times and traffic from traces')
       .example('helm template chart | $0 init --from -', 'draft from a Helm chart')
       .epilogue(`Templates:\n${templateList()}`) as never,
   handler(args) {
-    const from = last(args.from);
-    if (from === '') throw new UsageError('--from takes a file, a folder, or - for standard input');
-    if (Array.isArray(args.from)) throw new UsageError('--from takes one path: name a folder to import several files');
+    const from = [args.from ?? []].flat();
+    if (from.includes('')) throw new UsageError('--from takes a file, a folder, or - for standard input');
+    const sampling = samplingOf(last(args.sampling));
+    if (sampling !== undefined && from.length === 0) throw new UsageError(NO_TRACES);
     const { template, file } = namesOf(args);
-    const { text, summary } = from === undefined ? fromTemplate(template) : fromManifests(from);
+    const { text, summary } = from.length === 0 ? fromTemplate(template) : fromManifests(from, sampling);
     if (file === STANDARD_INPUT) return void process.stdout.write(text);
     writeNewFile(file, text);
     const named = file.startsWith('-') ? `./${file}` : file;
@@ -101,9 +109,20 @@ function fromTemplate(wanted: string | undefined): Written {
   return { text, summary: `from the template ${name}.${others}` };
 }
 
-function fromManifests(path: string): Written {
+const NO_TRACES = '--sampling applies to traces: name them with --from';
+
+function samplingOf(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const share = parseShare(text);
+  if (share.ok && share.value >= 1e-6 && share.value <= 1) return share.value;
+  throw new UsageError(`--sampling takes a share from 0.0001% to 100%, such as 10%, not "${text}"`);
+}
+
+function fromManifests(paths: readonly string[], sampling: number | undefined): Written {
   try {
-    const { text, services, assumptions, ignored, notices } = importScenario(readManifests(path));
+    const input = readImport(paths);
+    if (sampling !== undefined && !input.traces?.length) throw new UsageError(NO_TRACES);
+    const { text, services, assumptions, ignored, notices } = importScenario({ ...input, sampling });
     const more = ignored.length - IGNORED_SHOWN;
     const lines = [
       ...ignored.slice(0, IGNORED_SHOWN),

@@ -22,6 +22,8 @@ export const EVIDENCE: Readonly<Record<CallEvidence, string>> = {
 /** The store behind a cache: the only one that all its callers call. Undefined for other services, and if there is no such store. */
 export function originOf(service: DraftService, { reached }: DraftContext): DraftService | undefined {
   if (service.workload.software?.role !== 'cache' || service.calls.length > 0) return undefined;
+  // Traces show the calls to the store themselves.
+  if ([...reached].some(({ workload }) => workload.recorded !== undefined)) return undefined;
   const callees = [...reached]
     .map(({ calls }) => calls.map(({ target }) => target))
     .filter((all) => all.includes(service));

@@ -33,10 +33,12 @@ export interface Draft {
 
 const IGNORED_MAX = 300;
 
-const introduction = (source: string): string[] => [
+const introduction = (source: string, hasTraces: boolean): string[] => [
   `# A draft from ${source}, written by fivenines init.`,
   '#',
-  '# The input says how the system is deployed. It says nothing about traffic, service times or how often things fail, and the',
+  hasTraces
+    ? '# Traces give the traffic, the calls and their times. They say nothing about capacity or how often machines fail, and the'
+    : '# The input says how the system is deployed. It says nothing about traffic, service times or how often things fail, and the',
   '# result depends on those. Every such value is marked "assumed": replace it with your own before you trust the result.',
   '# Each instance has a machine of its own. Keys that are not written have the defaults that `fivenines list pool` shows.',
 ];
@@ -153,9 +155,10 @@ export function writeDraft(system: ImportedSystem, source: string): Draft {
       'fastForward: always  # extrapolate steady periods from samples',
     ],
     [
-      system.platform === 'compose'
-        ? 'topology: {zones: [a]}  # the one host'
-        : assumed('topology: {zones: [a, b, c]}'),
+      ...section('topology', [
+        system.platform === 'compose' ? 'zones: [a]  # the one host' : assumed('zones: [a, b, c]'),
+        ...(system.recorded?.topologyLines ?? []),
+      ]),
       ...controlPlaneLines(system),
     ],
     section(
@@ -177,9 +180,12 @@ export function writeDraft(system: ImportedSystem, source: string): Draft {
     ...(ignored.length > IGNORED_MAX ? [`and ${ignored.length - IGNORED_MAX} more`] : []),
   ];
   const closing = ignored.length === 0 ? [] : ['# Ignored:', ...shown.map((line) => `# - ${line}`)];
-  const parts = [introduction(source), notices.map((line) => `# ${line}`), ...body, closing].filter(
-    (lines) => lines.length > 0,
-  );
+  const parts = [
+    introduction(source, system.recorded !== undefined),
+    notices.map((line) => `# ${line}`),
+    ...body,
+    closing,
+  ].filter((lines) => lines.length > 0);
   return {
     text: `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`,
     services: services.map(({ name }) => name),

@@ -85,6 +85,7 @@ function processFactory(
     const readiness = createDraw(readinessTime, seed, `readiness/${name}`);
     const waitTime = waits?.(name);
     const hiccup = createHiccups(spec, seed, name);
+    const errs = createErrors(spec, jobs, seed, name);
     const defectRandom = randomStream(seed, `defect/${name}`);
     const degraded = (): void =>
       trace.publish({ kind: 'routing', time: kernel.now, service, node, event: 'degraded', server: node });
@@ -114,7 +115,7 @@ function processFactory(
             ? new DownstreamCalls(environment, callsPlan, finish)
             : cachedServerCalls(cache, server, environment, callsPlan, finish);
         const calls = egresses.length === 0 && cache === undefined ? undefined : createCalls;
-        const plan = { server, readiness, hiccup, waitTime, calls, established };
+        const plan = { server, readiness, hiccup, waitTime, errs, calls, established };
         const { version: release } = slot;
         const defect = lifecycle.releases?.defectOf(release);
         const publishDefect = (session: number): ServerFailure => {
@@ -156,6 +157,19 @@ function waitTimes(
     const draws = new Map(own.map(({ name, time }) => [name, createDraw(time, seed, `wait/${process}/${name}`)]));
     return (job) => (draws.get(jobs.context(job)?.endpoint ?? '') ?? draw)();
   };
+}
+
+/** Uses the stream `errors/<process>`. Undefined if no endpoint has errors. */
+function createErrors(
+  { endpoints = [] }: PoolSpec,
+  jobs: ServerParts['jobs'],
+  seed: number,
+  process: string,
+): ((job: number) => boolean) | undefined {
+  if (!endpoints.some(({ errors }) => errors)) return undefined;
+  const shares = new Map(endpoints.map(({ name, errors }) => [name, errors]));
+  const random = randomStream(seed, `errors/${process}`);
+  return (job) => random() < (shares.get(jobs.context(job)?.endpoint ?? '') ?? 0);
 }
 
 const NO_HICCUP = (): number => 0;

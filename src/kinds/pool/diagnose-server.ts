@@ -65,8 +65,9 @@ export class ServerDiagnosis implements PoolDiagnosis {
       release,
       suspect,
     });
-    const explain = ({ release, downstream, delay, isRateLimited }: ServerFailure): CallFailure => {
+    const explain = ({ release, downstream, delay, isRateLimited, isError }: ServerFailure): CallFailure => {
       if (isRateLimited) return failure({ symptom: 'rate-limit' });
+      if (isError) return failure({ symptom: 'own-error' });
       if (release !== undefined) return failure({ symptom: 'defect', release });
       if (delay === undefined && downstream !== undefined) return downstream;
       const saturation = this.saturation(server, delay === 'queue');

@@ -49,6 +49,8 @@ export interface PoolResponse extends Message {
 export interface ServerFailure {
   /** The number of the release whose bad version failed it. */
   readonly release?: number;
+  /** One of the `errors` of its endpoint. */
+  readonly isError?: true;
   /** The pool's rate limit refused it. */
   readonly isRateLimited?: true;
   /** The call to another service that failed, or that the request is waiting for. For a request that a gate has failed, the call to this server. */

@@ -73,6 +73,8 @@ export interface EndpointSpec {
   /** These replace those of the pool. */
   readonly serviceTime: DistributionSpec;
   readonly waitTime?: DistributionSpec;
+  /** The share of its attempts that fail after their work, independently of each other. Absent: none. */
+  readonly errors?: number;
 }
 
 export interface QueueSpec {

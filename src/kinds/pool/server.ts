@@ -57,6 +57,8 @@ export interface ServerPlan {
   readonly hiccup: () => Micros;
   /** Draws the `waitTime` of a request. Absent: there is none. */
   readonly waitTime?: ((job: ServerJob) => Micros) | undefined;
+  /** Draws whether a request whose calls have succeeded fails all the same. Absent: none does. */
+  readonly errs?: ((job: ServerJob) => boolean) | undefined;
   /** It exists when the run starts, so it is ready and warm from the beginning. */
   readonly established?: boolean;
   /** Makes the calls to other services; `finish` is told when those of a request are over. Absent: there are none. */
@@ -101,6 +103,7 @@ export class PoolServer implements Process {
   private readonly shedding: Shedding;
   readonly calls: ServerCalls | undefined;
   readonly waits: WaitingJobs | undefined;
+  private readonly errs: ServerPlan['errs'];
   private readonly hiccup: () => Micros;
   private readonly server: number;
   private warmAt: Micros = Number.NEGATIVE_INFINITY;
@@ -114,6 +117,7 @@ export class PoolServer implements Process {
     this.readiness = plan.readiness;
     if (plan.established === true) this.state = 'ready';
     this.hiccup = plan.hiccup;
+    this.errs = plan.errs;
     this.waits = plan.waitTime && new WaitingJobs(environment, READY_TIMER + 1, plan.waitTime);
     this.queue = DISCIPLINES[queue.discipline].create(parts.jobs, queue, (job) => this.turnAway(job, 'dropped'));
     this.shedding = createShedding(shedding, concurrency);
@@ -298,7 +302,8 @@ export class PoolServer implements Process {
   }
 
   /** Computed, and all of its calls are over. */
-  protected finish(job: ServerJob, failure: ServerFailure | undefined): void {
+  protected finish(job: ServerJob, earlier: ServerFailure | undefined): void {
+    const failure: ServerFailure | undefined = earlier ?? (this.errs?.(job) ? { isError: true } : undefined);
     const { jobs } = this.parts;
     const now = this.environment.now();
     this.inProgress--;

@@ -87,6 +87,8 @@ export class FailureAttribution {
         return inquiry.blame('release', (this.find.ofRelease ?? releaseSource)(service, release, true));
       case 'error':
         return inquiry.blame('dependency', undefined);
+      case 'own-error':
+        return inquiry.blame('application error', undefined);
       case 'denied':
         return inquiry.blame('access denied', undefined);
       case 'cut-off':

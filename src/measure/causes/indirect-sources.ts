@@ -43,8 +43,8 @@ export const reachOf = (cause: Cause): Micros => (LOAD_CAUSES.has(cause) ? MINUT
 const EXPECTED_LOSSES_MIN = 5;
 
 const SECONDARY_KINDS: ReadonlySet<string> = new Set(['repair', 'backup']);
-/** An external service sends errors, and a server denies access, whatever happens to other services. */
-const NOT_PASSED_ON: ReadonlySet<Cause> = new Set<Cause>(['dependency', 'access denied']);
+/** A service sends its usual errors, and a server denies access, whatever happens to other services. */
+const NOT_PASSED_ON: ReadonlySet<Cause> = new Set<Cause>(['dependency', 'application error', 'access denied']);
 
 export const isPrimary = (source: FaultSource | undefined): source is FaultSource =>
   source !== undefined && !SECONDARY_KINDS.has(source.kind);

@@ -73,7 +73,7 @@ function neighbourhoodOf(
       (each) => actsWithin(each, query) && (each.kind === 'revocation') === (cause === 'access denied'),
     );
     if (cause === 'access denied') return operation?.service === name ? operation : undefined;
-    if (cause === 'dependency') return undefined;
+    if (cause === 'dependency' || cause === 'application error') return undefined;
     // Load changes by itself. A fault that began long ago explains an overload only if it has taken capacity from this service.
     const isTimely = (source: ActingSource): boolean =>
       !isOfLoad ||

@@ -34,6 +34,7 @@ export const CAUSES = {
   'authorization down': 'servers refused requests, because the authorization service did not answer',
   'access denied': 'the caller had no permission for the request',
   'message attack': 'messages were forged, replayed or altered',
+  'application error': 'a server failed the request by itself, as the `errors` of its endpoint say',
   dependency: 'a service outside the simulated system was down or returned errors',
   'configuration down':
     'the primary or the head of a chain could not renew its lease with the configuration store, and stopped serving',

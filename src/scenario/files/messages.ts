@@ -39,6 +39,22 @@ export const messages = {
   unreadableFile: (path: string, reason: string) => say('bad-file', `cannot read ${quote(path)}: ${reason}`),
   csvTooManyRows: (limit: number) =>
     say('bad-csv', `more than ${count(limit)} rows that count`, { expected: 'a filter, or a part of the file' }),
+  tooManySpans: (limit: number) => say('bad-file', `more than ${count(limit)} spans`, { expected: 'a shorter period' }),
+  /** Undefined if there is nothing to say. */
+  doubtfulTraces: (isSamplingUnknown: boolean, defects: readonly string[]) => {
+    const doubts = [
+      ...(isSamplingUnknown
+        ? ['the traces do not say how they were sampled, so each root span counts as one request']
+        : []),
+      ...(defects.length > 0 ? [`left out: ${defects.join(', ')}`] : []),
+    ];
+    const help = isSamplingUnknown
+      ? { expected: 'the share of the requests that were traced, as in --sampling 10% or sampling: 100%' }
+      : {};
+    return doubts.length === 0 ? undefined : say('questionable', doubts.join('; '), help);
+  },
+  notSampled: () =>
+    say('conflict', 'sampling applies to distributed traces, and this file holds none', { expected: 'no sampling' }),
   csvEmpty: (what: string) => say('bad-csv', 'the file has no rows', { expected: what }),
   /** `plain`: the file is read without any keys. */
   expectedColumns: (kind: RecordingKind, { needed, width }: { needed: number; width: number }, plain: boolean) => {

@@ -30,6 +30,7 @@ export interface RecordingOptions {
   readonly decimal?: DecimalMark;
   readonly start?: Micros;
   readonly share?: number;
+  readonly sampling?: number;
   readonly spread?: Micros;
   /** For `rates`. */
   readonly rate?: string;

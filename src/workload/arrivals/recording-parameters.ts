@@ -43,6 +43,13 @@ export const RECORDING_PARAMETERS = {
     min: 0,
     max: 1,
   },
+  sampling: {
+    type: 'share',
+    doc: 'for distributed traces: the share of the requests that were traced (default: what the spans say, or all)',
+    optional: true,
+    min: 0.000001,
+    max: 1,
+  },
   separator: {
     type: { oneOf: SEPARATORS },
     doc: 'the column separator (default: detected from the first rows)',

@@ -1,4 +1,6 @@
 /** A small file in each known format. All of them were written for these tests. */
+import { jaeger, otlp, span, zipkin } from './write-spans.ts';
+
 const minutes = Array.from({ length: 1440 }, (_, minute) => minute + 1);
 
 export const json = (value: unknown): string => `${JSON.stringify(value, null, 1)}\n`;
@@ -13,8 +15,17 @@ export const matrix = (...series: (readonly [labels: object, values: readonly (n
   return JSON.stringify({ status: 'success', data: { resultType: 'matrix', result } });
 };
 
+/** Three traces of two spans each. */
+const SPANS = [0, 2, 5].flatMap((second) => [
+  span(`a${second}`, 'b1', { start: 1000 * second, kind: 'server' }),
+  span(`a${second}`, 'b2', { start: 1000 * second + 1, parent: 'b1', kind: 'client' }),
+]);
+
 /** By format: a file, and its times in seconds or its pairs of a time and a rate per second. */
 export const SAMPLES: Readonly<Record<string, readonly [text: string, load: unknown]>> = {
+  otlp: [otlp(SPANS), [0, 2, 5]],
+  jaeger: [jaeger(SPANS), [0, 2, 5]],
+  zipkin: [zipkin(SPANS), [0, 2, 5]],
   'access-log': [
     `10.0.0.1 - - [02/Mar/2026:09:30:00 +0100] "GET /a?b=\\x22c HTTP/1.1" 200 612 "-" "curl/8"
 10.0.0.2 - ann b [02/Mar/2026:09:30:02 +0100] "GET /\\"odd HTTP/1.1" 404 0 "-" "x"

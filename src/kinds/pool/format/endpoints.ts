@@ -21,6 +21,10 @@ const endpoint = record('an endpoint such as {share: 10%, serviceTime: 20ms, cal
   ),
   serviceTime: optional(randomDuration, "CPU time of a request (default: the pool's)"),
   waitTime: optional(randomDuration, "time for which a request then holds its slot but no core (default: the pool's)"),
+  errors: optional(
+    quantity('share', { min: 0, max: 1 }),
+    'the share of the attempts that get an error reply after their work, independently of each other (default: none)',
+  ),
   calls: callsField,
 });
 
@@ -53,22 +57,24 @@ export const compileEndpoints = (
   endpoints === undefined
     ? {}
     : {
-        endpoints: endpoints.map(({ name, share, serviceTime = standard, waitTime }) => ({
+        endpoints: endpoints.map(({ name, share, serviceTime = standard, waitTime, errors }) => ({
           name,
           share,
           serviceTime,
           ...(waitTime && { waitTime }),
+          ...(errors ? { errors } : {}),
         })),
       };
 
 export const printEndpoints = (pool: PoolSpec, kinds: ServiceKinds): Mapping | undefined =>
   pool.endpoints &&
   mapping(
-    ...pool.endpoints.map(({ name, share, serviceTime, waitTime }) => {
+    ...pool.endpoints.map(({ name, share, serviceTime, waitTime, errors }) => {
       const own = mapping(
         ['share', printQuantity('share', share)],
         ['serviceTime', differing(serviceTime, pool.serviceTime, printDistribution)],
         ['waitTime', waitTime && printDistribution(waitTime)],
+        ['errors', errors === undefined ? undefined : printQuantity('share', errors)],
         ['calls', printCalls(pool.calls, kinds, name)],
       );
       return [name, own] as const;

@@ -21,6 +21,8 @@ export interface RecordingFormat {
   readonly jobs?: true;
   /** Several rows describe one request, so a reading without a filter counts too many. */
   readonly needsFilter?: true;
+  /** It applies the key `sampling`. */
+  readonly sampled?: true;
   /** Undefined if the file lacks the signature. Throws `RecordingError` if it has the signature and is unusable. */
   open(file: RecordedFile, given: RecordingOptions): OpenedFile | undefined;
 }

@@ -2,6 +2,7 @@
 import { accessLog } from './access-log.ts';
 import { alb } from './alb.ts';
 import { cloudWatchData, cloudWatchStatistics } from './cloudwatch.ts';
+import { DISTRIBUTED_TRACES } from './distributed-traces.ts';
 import { envoy } from './envoy.ts';
 import type { RecordingFormat } from './format.ts';
 import { gatling } from './gatling.ts';
@@ -17,6 +18,7 @@ import { w3c } from './w3c.ts';
 
 // Documents and tables come before logs, because their fields may quote log lines.
 export const RECORDING_FORMATS: readonly RecordingFormat[] = [
+  ...DISTRIBUTED_TRACES,
   har,
   prometheus,
   cloudWatchData,

@@ -213,11 +213,16 @@ const byInference = (table: Table, request: ReadingRequest, dashboard: boolean):
   };
 };
 
+const refuseSampling = (file: RecordedFile, { given }: ReadingRequest): void => {
+  if (given.sampling !== undefined) throw new RecordingError(file.start, messages.notSampled());
+};
+
 /** Throws `RecordingError` if the file cannot be read, and `AmbiguousReading` if it can be read in several ways. */
 export const resolveReading = (file: RecordedFile, request: ReadingRequest): ResolvedReading => {
   for (const format of RECORDING_FORMATS) {
     const opened = format.open(file, request.given);
     if (opened === undefined) continue;
+    if (!format.sampled) refuseSampling(file, request);
     if (opened.dashboard && request.kind !== 'timestamps')
       return { ...byInference(opened.table, request, true), format: format.name };
     return (
@@ -226,6 +231,7 @@ export const resolveReading = (file: RecordedFile, request: ReadingRequest): Res
   }
   if (/^\s*<[?!a-z]/i.test(file.head) && file.lines[0].text.includes('>') && /<\/|\/>|\?>/.test(file.head))
     throw new RecordingError(file.start, messages.unknownXml());
+  refuseSampling(file, request);
   const json = request.given.separator === undefined ? anyJsonTable(file) : undefined;
   return byInference(json ?? delimitedTable(file, layoutOf(file, request.given)), request, false);
 };
