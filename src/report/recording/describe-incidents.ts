@@ -1,13 +1,17 @@
 /** What `fivenines load` says about a table of incidents. */
-import { DAY, toSeconds } from '../../../core/time.ts';
-import { formatCount, formatDuration } from '../../../core/units/format-quantity.ts';
-import { formatClock } from '../../../report/recording/parse-summary.ts';
-import { plain } from '../../../report/text/typeset.ts';
-import { printRecord } from '../../decode/record.ts';
-import { printQuantity } from '../../print/print-quantity.ts';
-import { inBrackets } from '../../print/yaml-layout.ts';
-import { downtimeOf, fitOutages, meanUptime, replayOrigin } from './incident-history.ts';
-import { type IncidentReading, type IncidentTable, incidentTableShape } from './incident-table.ts';
+import { DAY, toSeconds } from '../../core/time.ts';
+import { formatCount, formatDuration } from '../../core/units/format-quantity.ts';
+import { printRecord } from '../../scenario/decode/record.ts';
+import { downtimeOf, fitOutages, meanUptime, replayOrigin } from '../../scenario/files/incidents/incident-history.ts';
+import {
+  type IncidentReading,
+  type IncidentTable,
+  incidentTableShape,
+} from '../../scenario/files/incidents/incident-table.ts';
+import { printQuantity } from '../../scenario/print/print-quantity.ts';
+import { inBrackets } from '../../scenario/print/yaml-layout.ts';
+import { plain } from '../text/typeset.ts';
+import { formatClock } from './parse-summary.ts';
 
 const outagesLine = (reading: IncidentReading): string =>
   `outages: ${inBrackets(printRecord(incidentTableShape, { ...reading }))}`;
