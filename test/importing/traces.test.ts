@@ -43,7 +43,12 @@ function record(count: number, write: (tracer: Tracer, index: number) => void): 
   return spans;
 }
 
-const SECRETS = { 'db.system': 'postgresql', 'server.address': 'hunter2.example', 'db.statement': 'hunter2' };
+const SECRETS = {
+  'db.system': 'postgresql',
+  'server.address': 'hunter2.example',
+  'db.statement': 'hunter2',
+  'peer.service': 'hunter2:5432',
+};
 
 /** Ten requests a second: three quarters browse, and a quarter check out. */
 function shop(): TestSpan[] {

@@ -40,7 +40,7 @@ const MEANINGS = {
   probability: 'sampler.param',
   state: 'w3c.tracestate',
 } as const;
-type Attributes = { [meaning in keyof typeof MEANINGS]?: unknown };
+type Attributes = { -readonly [meaning in keyof typeof MEANINGS]?: unknown };
 const MEANING_OF = new Map(
   Object.entries(MEANINGS).flatMap(([meaning, keys]) =>
     keys.split(' ').map((key) => [key as unknown, meaning as keyof Attributes]),
@@ -76,7 +76,10 @@ function described(
   attributes: Attributes,
   written: unknown,
 ): Pick<SpanRecord, 'kind' | 'hasFailed' | 'peer' | 'sampling'> {
-  const { error, outcome, peer, system, host } = attributes;
+  const { error, outcome, system } = attributes;
+  // Some exporters put an address where the name of a service belongs.
+  const isAddress = attributes.peer !== undefined && /[:/@]|^\d+\./.test(textOf(attributes.peer));
+  const [peer, host] = isAddress ? [undefined, attributes.peer] : [attributes.peer, attributes.host];
   const status = numberOf(attributes.status);
   const isMarked = (error !== undefined && error !== false && error !== 'false') || outcome === 'ERROR';
   const kind = KINDS.get(written) || (system === undefined ? SPAN_KIND.internal : SPAN_KIND.client);
