@@ -22,7 +22,7 @@ export interface AssumedLoad {
 export const serviceMilliseconds = ({ workload }: DraftService): number => (workload.software === undefined ? 5 : 0.5);
 
 /** The speed of a core. A CPU limit below a whole number of cores is modelled as slower cores. */
-export const speedOf = ({ workload: { cpuLimit } }: DraftService): number =>
+export const speedOf = ({ workload: { cpuLimit } }: Pick<DraftService, 'workload'>): number =>
   cpuLimit === undefined ? 1 : Math.max(0.001, Number((cpuLimit / Math.ceil(cpuLimit)).toFixed(3)));
 
 export function assumeLoad({ services, entries }: InferredCalls): AssumedLoad {

@@ -115,7 +115,7 @@ const HAS_DOCUMENT_LINES = /^\{.{20,}\}\r?\n\{|\n\{"resourceSpans"/m;
 /** Where each line is a document, a damaged line does not affect the next one. */
 export function scanJson(pieces: Iterable<string>, head: string, visitor: JsonVisitor): void {
   const scanner = new JsonScanner(visitor);
-  let isByLine = HAS_DOCUMENT_LINES.test(head) || undefined;
+  let isByLine: boolean | undefined = HAS_DOCUMENT_LINES.test(head) || undefined;
   for (const piece of pieces) {
     let from = 0;
     for (let end = piece.indexOf('\n'); end !== -1 && isByLine !== false; end = piece.indexOf('\n', from)) {
