@@ -78,9 +78,14 @@ tags: {nofailover: true}`,
   });
 
   it('restarts PostgreSQL in place, unless it is told to fail over', () => {
-    expect(store('patroni', '').restartInPlace).toBeDefined();
+    expect(store('patroni', '').restartInPlace).toMatchObject({ min: 4.4 * S, max: 14.4 * S });
     const eager = store('patroni', 'settings: {master_start_timeout: 0}');
-    expect([eager.restartInPlace, eager.options.closedTimeout]).toEqual([undefined, 10 * S]);
+    expect(eager.restartInPlace).toMatchObject({ min: 0.45 * S, max: 10.45 * S });
+    expect(eager.warnings).toContain('the same member returns');
+  });
+
+  it('warns of timeouts that allow two primaries', () => {
+    expect(store('patroni', 'settings: {ttl: 15}').warnings).toContain('two primaries');
   });
 });
 
@@ -109,6 +114,10 @@ describe('etcd', () => {
       electionTimeout,
       preVote: false,
     });
+  });
+
+  it('reports a file of variables that a unit includes', () => {
+    expect(fromFile('etcd', 'EnvironmentFile=-/etc/default/etcd\nExecStart=etcd').warnings).toContain('other files are not read');
   });
 
   it('lets written keys win', () => {

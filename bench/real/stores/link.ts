@@ -6,6 +6,8 @@ export interface Link {
   readonly port: number;
   /** Delays each direction by `ms`; Infinity cuts and 0 heals. `marker`: only connections whose first bytes contain this text. */
   impair(ms: number, marker?: string): void;
+  /** Refuses new connections, as the port of a server that has ended does. */
+  refuse(): void;
 }
 
 /** Forwards chunks in order, each `delay()` after its arrival. Returns the function that sends what is due. */
@@ -56,6 +58,7 @@ export async function openLink(sandbox: Sandbox, target: number): Promise<Link> 
   });
   return {
     port,
+    refuse: () => listener.close(),
     impair(ms, marker = '') {
       impairment = { ms, marker };
       for (const { flush } of connections.values()) flush();

@@ -25,6 +25,7 @@ export const redisSentinel: RealProduct = {
         i === 0 ? '' : `replicaof ${HOST} ${peers[0].port}`,
       ]),
     );
+    for (const [i, server] of servers.entries()) server.once('exit', () => peers[i].refuse());
     const ask = fronts.map(({ port }) => poolOf(sandbox, REDIS, port));
     await until(
       'the replicas',

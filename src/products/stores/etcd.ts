@@ -5,6 +5,7 @@ import { readYamlSettings } from './read-yaml-settings.ts';
 import { milliseconds, protocolKeys } from './store-keys.ts';
 
 const [HEARTBEAT, ELECTION] = ['heartbeat-interval', 'election-timeout'];
+const ENVIRONMENT = 'a file of variables';
 
 export const etcd: Product = {
   name: 'etcd',
@@ -27,6 +28,7 @@ export const etcd: Product = {
     'auto-compaction-retention': 'compaction takes no time',
     'max-request-bytes': 'requests have no size limit',
     'unsafe-no-fsync': 'every entry is synced',
+    [ENVIRONMENT]: 'other files are not read: list them under settings.file',
     'config-file': 'other files are not read, although etcd would use only that one: name it under settings',
   },
   read: readEtcd,
@@ -56,6 +58,8 @@ export const etcd: Product = {
 const COMMON_KEYS = ['data-dir', 'listen-client-urls', 'advertise-client-urls', 'listen-peer-urls', 'initial-cluster'];
 const VARIABLE = /\bETCD_([A-Z_]+)["']?\s*[=:]\s*["']?([^\s"']*)/g;
 const FLAG = /(?<![\w-])--([a-z][a-z-]*)(?:(?:=|["']?,?\s+)["']?([^\s"',\\\]-][^\s"',\\\]]*))?/g;
+/** In systemd, Compose and Kubernetes. */
+const INCLUDE = /\b(EnvironmentFile|env_file|envFrom)\b/;
 /** The value of a flag on the line before. */
 const NUMBER_ALONE = /^[\s"'-]*(\d+)[\s"',\\]*$/;
 
@@ -83,13 +87,13 @@ function readEtcd(text: string): SettingsSection[] {
     );
   // Debian's /etc/default/etcd has only comments.
   const isBlank = text.trim() !== '' && lines.every((line) => line.trim() === '');
-  if (isBlank || variables.length + flags.length > 0) {
-    return [{ name: '', settings: [...variables, ...flags].filter(({ value }) => value !== '') }];
-  }
+  const includes = lines.flatMap((line, index) => (INCLUDE.test(line) ? [{ name: ENVIRONMENT, value: '…', line: index + 1 }] : []));
+  const found = [...includes, ...variables, ...flags];
+  if (isBlank || found.length > 0) return [{ name: '', settings: found.filter(({ value }) => value !== '') }];
   const at = readYamlSettings(text);
   const settings = [...COMMON_KEYS, ...declared].flatMap((name) => {
-    const found = at(name);
-    return found === undefined ? [] : [{ name, ...found }];
+    const setting = at(name);
+    return setting === undefined ? [] : [{ name, ...setting }];
   });
   if (settings.length === 0) throw new SettingsError(`it has no setting such as ${HEARTBEAT} or data-dir`);
   return [{ name: '', settings }];

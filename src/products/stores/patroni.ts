@@ -75,12 +75,14 @@ export const patroni: Product = {
       ['handoverOnStop', true, [], 'it removes its leader key'],
       ['shutdownDelay', milliseconds(shutdown), [], MEASURED],
       ['promotionDelay', milliseconds(promotion), [], MEASURED],
-      ...(restarts || failsafe ? [] : [['closedTimeout', milliseconds(loop), [startTimeout, 'loop_wait']] as const]),
     ]);
-    if (!restarts && failsafe) settings.notModelled(startTimeout, 'with failsafe_mode, the failover waits for ttl');
-    if (!restarts || isPaused) return keys;
-    const value = `{uniform: ${milliseconds(start)}..${milliseconds(start + loop)}}`;
-    const note = `the next round, and then the start, which was ${MEASURED}`;
+    if (loop + retry > ttl)
+      settings.notModelled('retry_timeout', 'with loop_wait it outlasts ttl, so Patroni can have two primaries; here it cannot');
+    if (isPaused) return keys;
+    if (!restarts) settings.notModelled(startTimeout, 'after a kill the same member returns, as soon as a standby would be promoted');
+    const step = restarts ? start : promotion;
+    const value = `{uniform: ${milliseconds(step)}..${milliseconds(step + loop)}}`;
+    const note = `the next round, and then the ${restarts ? 'start' : 'promotion'}, which was ${MEASURED}`;
     return [...keys, { key: 'restartInPlace', value, from: ['loop_wait', startTimeout], note }];
   },
 };

@@ -9,6 +9,7 @@ import { milliseconds, protocolKeys, type StoreOption } from './store-keys.ts';
 const PING_PERIOD_MS = 1000;
 const DOWN_AFTER = 'down-after-milliseconds';
 const [MIN_REPLICAS, MAX_LAG] = ['min-replicas-to-write', 'min-replicas-max-lag'];
+const SHUTDOWN = 'shutdown-timeout';
 const ON_DISK = 'every replica keeps its acknowledged writes across a restart';
 
 export const redisSentinel: Product = {
@@ -22,6 +23,7 @@ export const redisSentinel: Product = {
     [DOWN_AFTER]: { doc: 'how long the primary may fail to answer before it counts as down', default: '30000' },
     [MIN_REPLICAS]: { doc: 'the primary refuses writes with fewer replicas than this', default: '0' },
     [MAX_LAG]: { doc: 'the seconds of silence after which a replica no longer counts', default: '10' },
+    [SHUTDOWN]: { doc: '0: on SIGTERM the primary does not wait for its replicas, as before Redis 7', default: '10' },
   },
   notModelled: {
     quorum: 'the Sentinels never fail and always agree',
@@ -42,6 +44,7 @@ export const redisSentinel: Product = {
   expand(settings, scenario) {
     const downAfter = wholeNumber(settings, DOWN_AFTER, 20);
     const [minReplicas, maxLag] = [wholeNumber(settings, MIN_REPLICAS, 0), wholeNumber(settings, MAX_LAG, 0)];
+    const waitsOnStop = wholeNumber(settings, SHUTDOWN, 0) > 0;
     // The failure timeout must cover three heartbeats.
     const ping = Math.min(PING_PERIOD_MS, Math.floor(downAfter / 2));
     const limits: StoreOption[] = [
@@ -53,9 +56,10 @@ export const redisSentinel: Product = {
       ['selfFencing', false],
       ['heartbeatInterval', milliseconds(ping), [DOWN_AFTER], 'a PING every second'],
       ['failureTimeout', milliseconds(downAfter + ping), [DOWN_AFTER], 'counted from the first PING without a reply'],
-      ['closedTimeout', milliseconds(downAfter), [DOWN_AFTER], 'counted from the last reply'],
+      ['closedTimeout', milliseconds(downAfter), [DOWN_AFTER], 'a Sentinel sends a PING as soon as it reconnects'],
       ['agreementDelay', '{uniform: 200ms..400ms}', [], 'four steps of a timer that runs at 10 to 20 Hz'],
-      ['promotionDelay', '{uniform: 0s..1s}', [], 'the next INFO shows the promotion'],
+      ['promotionDelay', '1s', [], 'the agreement triggers an INFO, and only the next one shows the promotion'],
+      ['shutdownDelay', waitsOnStop ? '{uniform: 0s..1s}' : '0s', [SHUTDOWN], 'replicas acknowledge once a second'],
       ['demotionDelay', '10s', [], 'the first INFO after a wait of 8 s'],
       ['forcedSwitchover', true, [], 'SENTINEL FAILOVER'],
       ...(minReplicas > 0 && maxLag > 0 ? limits : []),

@@ -53,6 +53,13 @@ describe('a primary that does not fence itself', () => {
     expect(run(store, '{pause: leader of db, at: 10s, for: 30s}').down).toBeCloseTo(4, 0);
   });
 
+  it('counts closedTimeout from the kill, or from the end of the shutdown', () => {
+    const options = `${UNFENCED}, heartbeatInterval: 1s, failureTimeout: 5s, closedTimeout: 2s, shutdownDelay: 1s`;
+    const store = `replication: primary-backup, options: {${options}}`;
+    for (const at of ['10.1s', '10.8s']) expect(run(store, `{kill: leader of db, at: ${at}}`).down).toBeCloseTo(2, 0.4);
+    expect(run(store, STOP).down).toBeCloseTo(3, 0.4);
+  });
+
   it('loses the writes of its demotion in a forced switchover', () => {
     const store = backups(`${UNFENCED}, forcedSwitchover: true, demotionDelay: 5s`, TRANSFER);
     expect(run(store, '').lost).toBeCloseTo(51, -0.7);
@@ -70,6 +77,10 @@ describe('the steps of a change of primary', () => {
 
   it('add shutdown and promotion to a switchover', () => {
     expect(run(backups(STEPS, TRANSFER), '').down).toBeCloseTo(6, 0);
+  });
+
+  it('add the shutdown to the timeout after a stop without a handover', () => {
+    expect(run(backups('shutdownDelay: 3s'), STOP).down).toBeCloseTo(run(backups(''), STOP).down + 3, 0);
   });
 
   it('take as long where idle time is skipped', () => {

@@ -7,7 +7,8 @@ services:
     kind: replicated-store
     product: etcd
     settings: configs/etcd-3s.yaml
-    operations: [{ at: 10s, transfer-leadership: n2 }]
+    # Between two writes, as in the trials.
+    operations: [{ at: 10025ms, transfer-leadership: n2 }]
 clients:
   writer:
     {

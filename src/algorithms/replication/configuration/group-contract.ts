@@ -24,6 +24,8 @@ export type GroupMessage =
   | { readonly kind: 'group/hand-over'; readonly epoch: number }
   /** The leader of that term is stopping in order, and will not act in it again. */
   | { readonly kind: 'group/resign'; readonly term: number }
+  /** The leader of that term is stopping in order. A simulated stop takes no time, so the followers add the time of its shutdown. */
+  | { readonly kind: 'group/shutdown'; readonly term: number; readonly takes: Micros }
   /** An operator wants the sender to leave. From the first member: it has lost its disk. */
   | { readonly kind: 'group/leave'; readonly epoch: number };
 
@@ -48,7 +50,7 @@ export interface GroupOptions {
   readonly demoteAfter?: Micros;
   /** False: the leader acts without a lease from its followers. Default: true. */
   readonly selfFencing?: boolean;
-  /** Replaces `failureTimeout` once the connection to the leader has been closed. Default, or 0: it does not. */
+  /** The longest wait after the connection to the leader has been closed. Default, or 0: no limit of its own. */
   readonly closedTimeout?: Micros;
   /** A transfer deposes the leader without asking it. Default: false. */
   readonly forcedSwitchover?: boolean;

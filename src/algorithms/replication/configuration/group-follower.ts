@@ -19,7 +19,6 @@ export function acknowledgeBeacon(group: GroupView, from: ProcessId, beacon: Gro
   const { configuration, sentAt, committed } = beacon;
   if (!group.obeys(from, configuration.term)) return;
   state.beaconAt = group.environment.now();
-  state.leaderClosed = false;
   state.grantedUntil = state.beaconAt + group.options.failureTimeout;
   state.positions = undefined;
   state.inquirers.clear();

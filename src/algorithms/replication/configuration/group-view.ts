@@ -56,8 +56,8 @@ export interface GroupState {
 
   /** On a follower: when the last beacon or configuration arrived, shifted where the timeout is longer or shorter than usual. */
   beaconAt: Micros;
-  /** The connection to the leader has been closed since then. */
-  leaderClosed: boolean;
+  /** When the latest shutdown that a leader has announced ends. */
+  leaderExitsAt: Micros;
   /** The latest term whose leader has resigned. */
   resignedTerm: number;
   /** Members that asked for this replica's log position while it still heard the leader. */
@@ -92,7 +92,7 @@ const initialState = (incarnation: number): GroupState => ({
   transferee: undefined,
   transferUntil: 0,
   beaconAt: 0,
-  leaderClosed: false,
+  leaderExitsAt: 0,
   resignedTerm: 0,
   inquirers: new Set(),
   abandonedEpoch: 0,

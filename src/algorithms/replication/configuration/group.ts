@@ -89,9 +89,9 @@ export class ReplicaGroup extends GroupView {
   disconnected(peer: ProcessId): void {
     const { state } = this;
     const { closedTimeout, failureTimeout } = this.options;
-    if (closedTimeout === 0 || peer !== this.first() || state.leaderClosed) return;
-    state.leaderClosed = true;
-    state.beaconAt -= failureTimeout - closedTimeout;
+    if (closedTimeout === 0 || peer !== this.first()) return;
+    const closedAt = Math.max(this.environment.now(), state.leaderExitsAt);
+    state.beaconAt = Math.min(state.beaconAt, closedAt + closedTimeout - failureTimeout);
     this.setTimer(Math.min(this.nextDelay(), failureTimeout - this.leaderSilence()));
   }
 
@@ -140,6 +140,9 @@ export class ReplicaGroup extends GroupView {
       case 'group/resign':
         if (this.obeys(from, message.term)) this.handleResignation();
         return true;
+      case 'group/shutdown':
+        if (this.obeys(from, message.term)) this.handleShutdown(message.takes);
+        return true;
       case 'group/leave':
         if (message.epoch !== this.epoch()) return true;
         if (this.isFirst()) this.state.leavers.add(from);
@@ -148,6 +151,11 @@ export class ReplicaGroup extends GroupView {
       default:
         return false;
     }
+  }
+
+  private handleShutdown(takes: Micros): void {
+    this.state.beaconAt += takes;
+    this.state.leaderExitsAt = this.environment.now() + takes;
   }
 
   private handleResignation(): void {
@@ -198,7 +206,6 @@ export class ReplicaGroup extends GroupView {
     state.configuration = configuration;
     this.forgetPreviousEpoch();
     state.beaconAt = now;
-    state.leaderClosed = false;
     if (before.epoch > 0 && this.isMember() && this.first() !== before.members[0]) {
       state.beaconAt += longestPromotion(this.options.delays);
     }

@@ -33,6 +33,14 @@ function delayOf(group: GroupView, { by }: StoreConfiguration, isPromoted: boole
   return before + draw(promotionDelay);
 }
 
+/** A leader that stops without a handover still answers heartbeats while it shuts down, so the failover begins that much later. */
+export function announceShutdown(group: GroupView): void {
+  if (!group.leads()) return;
+  const takes = quantileOf(group.options.delays.shutdownDelay, () => group.environment.random());
+  if (takes === 0) return;
+  for (const peer of group.others()) group.send(peer, { kind: 'group/shutdown', term: group.term(), takes });
+}
+
 /** How much longer than usual the followers wait for the first beacon of a new leader. */
 export const longestPromotion = ({ agreementDelay, shutdownDelay, promotionDelay }: RoleChangeDelays): Micros =>
   Math.max(longest(agreementDelay), longest(shutdownDelay)) + longest(promotionDelay);

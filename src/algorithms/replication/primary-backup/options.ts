@@ -86,16 +86,16 @@ export const primaryBackupOptions = {
   },
   closedTimeout: {
     type: 'duration',
-    doc: 'with selfFencing: false, the silence after which a primary is replaced if its connections have been closed, as after a kill; 0 for failureTimeout',
+    doc: 'with selfFencing: false, a primary is replaced at the latest this long after its connections were closed, as by a kill; 0: only failureTimeout applies',
     default: 0,
     source: 'PacificA §2.4 has one timeout',
     min: 0,
   },
   agreementDelay: step('a failover: the time from its detection until the monitors have agreed on a successor'),
   shutdownDelay: step(
-    'a switchover or a handover: the time that the old primary needs to shut down, in which no replica serves',
+    'a switchover or an orderly stop: the time that the old primary needs to shut down, in which no replica serves',
   ),
-  promotionDelay: step('both: the time until the successor has been promoted and clients can find it'),
+  promotionDelay: step('any change of primary: the time until the successor has been promoted and clients can find it'),
   demotionDelay: step('how long a replaced primary keeps acting after it is in contact again'),
   forcedSwitchover: {
     type: 'boolean',

@@ -15,6 +15,7 @@ import { ReplicaGroup } from '../configuration/group.ts';
 import type { Member } from '../configuration/group-contract.ts';
 import { groupGuarantees } from '../configuration/group-guarantees.ts';
 import { resign } from '../configuration/group-leader.ts';
+import { announceShutdown } from '../configuration/role-change.ts';
 import { statusOf } from '../configuration/role-reporter.ts';
 import { LocalStore } from '../local-store.ts';
 import type { Clients, ReplicationConfig, ReplicationScheme, SchemeReplica } from '../replication.ts';
@@ -89,6 +90,7 @@ function createPrimaryBackup(
     disconnected: (peer) => group.disconnected(peer),
     stopping() {
       if (readOptions(config.options).handoverOnStop) resign(group);
+      else announceShutdown(group);
     },
     pending: () => primary.pending(),
     takeOver: () => group.takeOver(),
