@@ -2,39 +2,33 @@
 import { describe, expect, it } from 'vitest';
 import { downSeconds, runText } from '../services/run-text.ts';
 
-const SETTINGS = {
-  'redis-sentinel': '{down-after-milliseconds: 4000}',
-  patroni: '{ttl: 20, loop_wait: 4, retry_timeout: 5}',
-  etcd: '{heartbeat-interval: 500, election-timeout: 4000}',
-};
-
-function run(product: keyof typeof SETTINGS, duration: string, rest: string, releases = '[]') {
-  const text = `duration: ${duration}
-services:
-  api: {kind: pool, instances: 2, serviceTime: 1ms, calls: [{target: db}], releases: ${releases}}
-  db: {kind: replicated-store, instances: 3, product: ${product}, settings: ${SETTINGS[product]}}
-clients: {writer: {kind: probe, target: api, every: 500ms}}
-${rest}`;
-  const result = runText(text);
-  expect(result.violations).toEqual([]);
-  return result;
-}
-
 describe.each([
-  ['redis-sentinel', 4, 7],
-  ['patroni', 15, 22],
-  ['etcd', 2.5, 8],
-] as const)('%s behind a pool', (product, least, most) => {
-  it('is down for its timeout after each crash, also where idle time is skipped', () => {
-    const down = downSeconds(run(product, '1d', 'faults: [{crash: leader of db, at: [1h, 9h, 17h], for: 10min}]'));
-    expect(down / 3).toBeGreaterThan(least);
-    expect(down / 3).toBeLessThan(most);
+  ['redis-sentinel', '{down-after-milliseconds: 4000}', 4, 7],
+  ['patroni', '{ttl: 20, loop_wait: 4, retry_timeout: 5}', 15, 22],
+  ['etcd', '{heartbeat-interval: 500, election-timeout: 4000}', 2.5, 8],
+])('%s', (product, settings, leastSeconds, mostSeconds) => {
+  const db = `db: {kind: replicated-store, instances: 3, product: ${product}, settings: ${settings}}`;
+
+  it('is down for its timeout after each crash where idle time is skipped', () => {
+    const result = runText(`duration: 1d
+services: {${db}}
+clients: {writer: {kind: probe, target: db, every: 500ms}}
+faults: [{crash: leader of db, at: [1h, 9h, 17h], for: 1min}]`);
+    expect(result.violations).toEqual([]);
+    expect(result.skippedSeconds).toBeGreaterThan(80_000);
+    expect(downSeconds(result) / 3).toBeGreaterThan(leastSeconds);
+    expect(downSeconds(result) / 3).toBeLessThan(mostSeconds);
   });
 
-  it('needs no timeout in a maintenance during a release of its caller', () => {
-    const changes = 'maintenance: {kernel: {at: 10s, nodes: nodes of db, takes: 15s}}';
-    const result = run(product, '4min', changes, '[{at: 10s}]');
-    expect(downSeconds(result)).toBeLessThan(least);
-    console.log(product, downSeconds(result), result.stores?.db.lostWrites, result.failovers.length);
+  it('changes its leader without a timeout in a maintenance, behind a pool that gets a release', () => {
+    const result = runText(`duration: 3min
+services:
+  api: {kind: pool, instances: 2, serviceTime: 1ms, calls: [{target: db}], releases: [{at: 10s}]}
+  ${db}
+clients: {writer: {kind: probe, target: api, every: 500ms}}
+maintenance: {kernel: {at: 10s, nodes: nodes of db, takes: 15s}}`);
+    expect(result.violations).toEqual([]);
+    expect(result.failovers).toHaveLength(1);
+    expect(downSeconds(result)).toBeLessThan(leastSeconds);
   });
 });

@@ -1,5 +1,6 @@
 /** The options with which a store fails over as real products do. Downtime is counted by a write every 100 ms without retries. */
 import { describe, expect, it } from 'vitest';
+import { runMetrics } from '../../../src/compare/run-metrics.ts';
 import { downSeconds, problemsOf, runText } from '../../services/run-text.ts';
 
 const scenario = (store: string, faults: string, duration = '60s'): string => `duration: ${duration}
@@ -114,6 +115,18 @@ describe('leaderWaitsForDisk', () => {
     const stall = '{slow-disk: leader of db, stall: 2s, at: 10s, for: 20s}';
     expect(run('consensus: raft', stall).down).toBe(0);
     expect(run('consensus: raft, options: {leaderWaitsForDisk: true}', stall).down).toBeGreaterThan(19);
+  });
+
+  it('writes in batches, so that a write waits for at most two of them', () => {
+    const result = runText(`duration: 30s
+services: {db: {kind: replicated-store, instances: 3, consensus: raft, options: {leaderWaitsForDisk: true}}}
+clients: {users: {target: db, arrivals: {poisson: 10/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}}
+faults: [{slow-disk: leader of db, stall: 1s, at: 1s}]
+verify: {logs: true}`);
+    const metrics = runMetrics(result);
+    expect(result.violations).toEqual([]);
+    expect(metrics['availability.requests']).toBe(1);
+    expect(metrics['latency.users.write.p50']).toBeGreaterThan(2);
   });
 });
 

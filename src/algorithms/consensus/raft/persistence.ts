@@ -46,15 +46,27 @@ const SNAPSHOT_HEADER_BYTES = 64;
 /** Writes term and vote, together. */
 export function saveHardState(raft: Raft): void {
   const { state, environment } = raft;
+  writeBatch(raft);
   environment.storage.append({ kind: 'hard-state', term: state.term, votedFor: state.votedFor }, HARD_STATE_BYTES);
   state.operations++;
 }
 
 /** Writes entries that the log already holds at its end. */
 export function saveEntries(raft: Raft, entries: readonly LogEntry[]): void {
-  raft.environment.storage.append({ kind: 'entries', entries }, sizeOf(entries));
+  if (raft.options.leaderWaitsForDisk && raft.state.leadership !== undefined) raft.state.batch.push(...entries);
+  else raft.environment.storage.append({ kind: 'entries', entries }, sizeOf(entries));
   raft.state.operations++;
   if (raft.observer !== undefined) tellAppended(raft.observer, entries);
+}
+
+/**
+ * A leader that waits for its disk writes all entries that came during one sync in one operation, as etcd does. It needs a new term
+ * before it can truncate its log, so the batch is written by then.
+ */
+function writeBatch({ state, environment }: Raft): void {
+  if (state.batch.length === 0) return;
+  const entries = state.batch.splice(0);
+  environment.storage.append({ kind: 'entries', entries }, sizeOf(entries));
 }
 
 export function tellAppended(observer: LogObserver, entries: readonly LogEntry[]): void {
@@ -99,6 +111,7 @@ export function requestSync(raft: Raft): boolean {
 
 function sync(raft: Raft, purpose: PendingSync['purpose']): void {
   const { state, environment } = raft;
+  writeBatch(raft);
   const token = ++state.lastToken;
   state.syncs.push({ token, purpose, operations: state.operations, stableIndex: lastIndex(state.log) });
   environment.storage.sync(token);

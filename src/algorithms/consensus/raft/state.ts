@@ -7,7 +7,7 @@ import type { Environment, ProcessId } from '../../environment.ts';
 import type { Membership, Role } from '../../protocol-event.ts';
 import type { Grounds, LogObserver, StateMachine } from '../consensus.ts';
 import type { BetterLeaders } from '../leader-preference.ts';
-import { createLog, type Log } from './log.ts';
+import { createLog, type Log, type LogEntry } from './log.ts';
 import type { RaftMessage } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import type { RaftRecord } from './persistence.ts';
@@ -99,6 +99,8 @@ export interface RaftState {
   /** Durability: what has been handed to storage and what it has confirmed. */
   operations: number;
   durableOperations: number;
+  /** With `leaderWaitsForDisk`: entries that count in `operations`, and that storage gets with the next sync. */
+  readonly batch: LogEntry[];
   /** The log, as it is now, is durable up to here. */
   stableIndex: number;
   lastToken: number;
@@ -158,6 +160,7 @@ export const createState = (membership: Membership): RaftState => ({
   configurations: [{ index: 0, membership }],
   operations: 0,
   durableOperations: 0,
+  batch: [],
   stableIndex: 0,
   lastToken: 0,
   syncs: [],
