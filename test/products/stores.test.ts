@@ -117,7 +117,9 @@ describe('etcd', () => {
   });
 
   it('reports a file of variables that a unit includes', () => {
-    expect(fromFile('etcd', 'EnvironmentFile=-/etc/default/etcd\nExecStart=etcd').warnings).toContain('other files are not read');
+    expect(fromFile('etcd', 'EnvironmentFile=-/etc/default/etcd\nExecStart=etcd').warnings).toContain(
+      'other files are not read',
+    );
   });
 
   it('lets written keys win', () => {

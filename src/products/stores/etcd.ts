@@ -87,7 +87,9 @@ function readEtcd(text: string): SettingsSection[] {
     );
   // Debian's /etc/default/etcd has only comments.
   const isBlank = text.trim() !== '' && lines.every((line) => line.trim() === '');
-  const includes = lines.flatMap((line, index) => (INCLUDE.test(line) ? [{ name: ENVIRONMENT, value: '…', line: index + 1 }] : []));
+  const includes = lines.flatMap((line, index) =>
+    INCLUDE.test(line) ? [{ name: ENVIRONMENT, value: '…', line: index + 1 }] : [],
+  );
   const found = [...includes, ...variables, ...flags];
   if (isBlank || found.length > 0) return [{ name: '', settings: found.filter(({ value }) => value !== '') }];
   const at = readYamlSettings(text);

@@ -77,9 +77,16 @@ export const patroni: Product = {
       ['promotionDelay', milliseconds(promotion), [], MEASURED],
     ]);
     if (loop + retry > ttl)
-      settings.notModelled('retry_timeout', 'with loop_wait it outlasts ttl, so Patroni can have two primaries; here it cannot');
+      settings.notModelled(
+        'retry_timeout',
+        'with loop_wait it outlasts ttl, so Patroni can have two primaries; here it cannot',
+      );
     if (isPaused) return keys;
-    if (!restarts) settings.notModelled(startTimeout, 'after a kill the same member returns, as soon as a standby would be promoted');
+    if (!restarts)
+      settings.notModelled(
+        startTimeout,
+        'after a kill the same member returns, as soon as a standby would be promoted',
+      );
     const step = restarts ? start : promotion;
     const value = `{uniform: ${milliseconds(step)}..${milliseconds(step + loop)}}`;
     const note = `the next round, and then the ${restarts ? 'start' : 'promotion'}, which was ${MEASURED}`;
