@@ -1,4 +1,5 @@
 /** Inputs for the tests of `init --from`. Every secret in them contains SECRET. */
+import { parse } from 'yaml';
 import { importScenario } from '../../src/importing/import-scenario.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
@@ -132,4 +133,26 @@ export function scenarioOf(input: string) {
   const parsed = parseScenario({ name: 'draft.yaml', text, sha256: '' });
   if (parsed.ok) return { ...parsed.scenario, warnings: parsed.warnings };
   throw new Error(parsed.problems.map(({ message, sourceLine }) => `${message}\n${sourceLine}`).join('\n'));
+}
+
+interface WrittenCall {
+  readonly target?: string;
+  readonly required?: boolean;
+  readonly oneOf?: readonly WrittenCall[];
+}
+
+const callText = ({ target, required, oneOf }: WrittenCall): string =>
+  oneOf?.map(callText).sort().join('|') ?? `${target}${required === false ? '?' : ''}`;
+
+/** The services of a valid draft, sorted: `worker ×2 ← jobs → cache? db`. A question mark follows an optional call. */
+export function graphOf(input: object): string[] {
+  const text = JSON.stringify(input);
+  scenarioOf(text);
+  type Written = WrittenCall & { instances: number; consumes?: string; calls?: WrittenCall[] };
+  const lines = Object.entries<Written>(parse(draftOf(text).text).services).map(([name, service]) => {
+    const { instances, consumes, target, calls = target === undefined ? [] : [{ target }] } = service;
+    const called = [...new Set(calls.map(callText))].sort().join(' ');
+    return [name, instances > 1 && `×${instances}`, consumes && `← ${consumes}`, called && `→ ${called}`].filter(Boolean).join(' ');
+  });
+  return lines.sort();
 }
