@@ -1,22 +1,13 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { importScenario } from '../../src/importing/import-scenario.ts';
 import { loadScenario } from '../../src/node/load-scenario.ts';
 import { readManifests } from '../../src/node/read-manifests.ts';
-import { COMPOSE, MANIFESTS, SECRET } from '../importing/inputs.ts';
+import { COMPOSE, folderOf, MANIFESTS, SECRET } from '../importing/inputs.ts';
 import { fivenines, PROJECT, temporaryFolder } from './fivenines.ts';
 
 const TEMPLATES = join(PROJECT, 'scenarios/templates');
-
-function folderOf(files: Readonly<Record<string, string>>): string {
-  const folder = temporaryFolder();
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
-  return folder;
-}
 
 describe('fivenines init', () => {
   it('writes a template, names the others and the next commands, and never overwrites', () => {

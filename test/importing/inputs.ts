@@ -1,4 +1,7 @@
 /** Inputs for the tests of `init --from`. Every secret in them contains SECRET. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { temporaryFolder } from '../cli/fivenines.ts';
 import { parse } from 'yaml';
 import { importScenario } from '../../src/importing/import-scenario.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -155,4 +158,13 @@ export function graphOf(input: object): string[] {
     return [name, instances > 1 && `×${instances}`, consumes && `← ${consumes}`, called && `→ ${called}`].filter(Boolean).join(' ');
   });
   return lines.sort();
+}
+
+export function folderOf(files: Readonly<Record<string, string>>): string {
+  const folder = temporaryFolder();
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  return folder;
 }
