@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -5,7 +6,7 @@ import { importScenario } from '../../src/importing/import-scenario.ts';
 import { loadScenario } from '../../src/node/load-scenario.ts';
 import { readManifests } from '../../src/node/read-manifests.ts';
 import { COMPOSE, folderOf, MANIFESTS, SECRET } from '../importing/inputs.ts';
-import { fivenines, PROJECT, temporaryFolder } from './fivenines.ts';
+import { fivenines, MAIN, PROJECT, temporaryFolder } from './fivenines.ts';
 
 const TEMPLATES = join(PROJECT, 'scenarios/templates');
 
@@ -21,6 +22,14 @@ describe('fivenines init', () => {
     expect(readFileSync(join(cwd, 'scenario.yaml'), 'utf8')).toBe(
       readFileSync(join(TEMPLATES, 'web-service.yaml'), 'utf8'),
     );
+  });
+
+  it('leaves no file behind if it cannot write', () => {
+    const cwd = temporaryFolder();
+    const { status } = spawnSync('sh', ['-c', `trap '' XFSZ; ulimit -f 0; exec "${process.execPath}" "${MAIN}" init`], {
+      cwd,
+    });
+    expect([status === 0, readdirSync(cwd)]).toEqual([false, []]);
   });
 
   it.each(readdirSync(TEMPLATES))('%s has an expectation and changes to compare', (name) => {

@@ -8,7 +8,12 @@ const draft = (input: object) => draftOf(JSON.stringify(input));
 const servicesOf = (input: object) => parse(draft(input).text).services;
 
 describe('the calls of a draft', () => {
-  const book = { CART_URL: 'http://cart', MAIL_URL: 'http://mail', CART_STORE_HOST: 'cart-db', MAIL_STORE_HOST: 'mail-db' };
+  const book = {
+    CART_URL: 'http://cart',
+    MAIL_URL: 'http://mail',
+    CART_STORE_HOST: 'cart-db',
+    MAIL_STORE_HOST: 'mail-db',
+  };
 
   it.each<[string, object, string[]]>([
     ['need evidence', { web: web(), pg: { image: 'postgres' } }, ['pg', 'web']],
@@ -20,7 +25,10 @@ describe('the calls of a draft', () => {
     [
       'leave out telemetry, discovery and load generators',
       {
-        web: web({ depends_on: ['sink', 'eureka', 'jaeger'], environment: { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://sink:4317' } }),
+        web: web({
+          depends_on: ['sink', 'eureka', 'jaeger'],
+          environment: { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://sink:4317' },
+        }),
         ...{ sink: { build: 'sink' }, eureka: { build: 'eureka' }, jaeger: { image: 'jaegertracing/all-in-one' } },
         loadgen: { build: 'load', ports: ['8089:8089'], depends_on: ['web'] },
       },
@@ -28,7 +36,10 @@ describe('the calls of a draft', () => {
     ],
     [
       'are optional where a dependency is not required',
-      { web: web({ environment: ['ADS_URL=http://ads'], depends_on: { ads: { required: false } } }), ads: { image: 'ads' } },
+      {
+        web: web({ environment: ['ADS_URL=http://ads'], depends_on: { ads: { required: false } } }),
+        ads: { image: 'ads' },
+      },
       ['ads', 'web → ads?'],
     ],
     [
@@ -54,7 +65,12 @@ describe('the calls of a draft', () => {
       'become messages for a worker, which never causes further ones',
       {
         web: web({ depends_on: ['redis'] }),
-        jobs: { image: 'shop', command: 'celery -A shop worker', environment: ['HOOK_URL=http://web'], depends_on: ['redis', 'pg'] },
+        jobs: {
+          image: 'shop',
+          command: 'celery -A shop worker',
+          environment: ['HOOK_URL=http://web'],
+          depends_on: ['redis', 'pg'],
+        },
         ...{ redis: { image: 'redis' }, pg: { image: 'postgres' } },
       },
       ['jobs ← redis → pg', 'pg', 'redis', 'web → redis'],
@@ -70,13 +86,17 @@ describe('the calls of a draft', () => {
   });
 
   it('do not fill a queue that has no consumer', () => {
-    expect(servicesOf({ services: { web: web({ depends_on: ['bus'] }), bus: { image: 'nats' } } }).bus.kind).toBe('replicated-store');
+    expect(servicesOf({ services: { web: web({ depends_on: ['bus'] }), bus: { image: 'nats' } } }).bus.kind).toBe(
+      'replicated-store',
+    );
   });
 
   it('explain every share', () => {
     const names = Array.from({ length: 12 }, (_, i) => `part${'x'.repeat(i)}`);
     const parts = Object.fromEntries(names.map((name) => [name, { image: name, depends_on: ['pg'] }]));
-    const lines = draft({ services: { web: web({ depends_on: names }), ...parts, pg: { image: 'postgres' } } }).text.match(/.*share: .*/g);
+    const lines = draft({
+      services: { web: web({ depends_on: names }), ...parts, pg: { image: 'postgres' } },
+    }).text.match(/.*share: .*/g);
     expect(lines).toHaveLength(24);
     for (const line of lines ?? []) expect(line).toMatch(/share limits it to 10 calls|one write for ten reads/);
   });
@@ -89,28 +109,50 @@ describe('the calls of a draft', () => {
 
 describe('products in a draft', () => {
   const behind = (image: string, content: string) => ({
-    services: { edge: { image, ports: ['80:80'], configs: ['rules'] }, red: { image: 'red' }, black: { image: 'black' } },
+    services: {
+      edge: { image, ports: ['80:80'], configs: ['rules'] },
+      red: { image: 'red' },
+      black: { image: 'black' },
+    },
     configs: { rules: { content } },
   });
 
   it('take the settings of a proxy, and nothing else from its file', () => {
-    const input = behind('haproxy', `backend b\n option httpchk GET /${SECRET}\n server x red:80 check inter 700\n server y black:80 check inter 700\n # server z old:80`);
+    const input = behind(
+      'haproxy',
+      `backend b\n option httpchk GET /${SECRET}\n server x red:80 check inter 700\n server y black:80 check inter 700\n # server z old:80`,
+    );
     expect(graphOf(input)).toEqual(['edge → red', 'red ×2']);
-    expect(servicesOf(input).edge).toMatchObject({ product: 'haproxy', settings: { inter: 700, 'option httpchk': true } });
+    expect(servicesOf(input).edge).toMatchObject({
+      product: 'haproxy',
+      settings: { inter: 700, 'option httpchk': true },
+    });
     expect(draft(input).text).not.toContain(SECRET);
   });
 
   it('fall back to their defaults, with a warning, if a value is wrong', () => {
-    const { text, warnings } = draft(behind('nginx', `server { proxy_read_timeout ${SECRET}; location / { proxy_pass http://red; } }`));
+    const { text, warnings } = draft(
+      behind('nginx', `server { proxy_read_timeout ${SECRET}; location / { proxy_pass http://red; } }`),
+    );
     expect(text).not.toContain(SECRET);
     expect(warnings).toContainEqual(expect.stringContaining('defaults of nginx'));
   });
 
   it('connect Patroni with its etcd', () => {
     const member = { image: 'own/ha', environment: { PATRONI_SCOPE: 'shop', PATRONI_ETCD3_HOSTS: 'kv:2379' } };
-    const input = { services: { web: web({ depends_on: ['pg1'] }), pg1: member, pg2: member, kv: { image: 'etcd', command: 'etcd --election-timeout 2500' } } };
+    const input = {
+      services: {
+        web: web({ depends_on: ['pg1'] }),
+        pg1: member,
+        pg2: member,
+        kv: { image: 'etcd', command: 'etcd --election-timeout 2500' },
+      },
+    };
     expect(graphOf(input)).toEqual(['kv', 'pg ×2', 'web → pg']);
-    expect(servicesOf(input)).toMatchObject({ pg: { product: 'patroni', configuration: 'kv' }, kv: { settings: { 'election-timeout': 2500 } } });
+    expect(servicesOf(input)).toMatchObject({
+      pg: { product: 'patroni', configuration: 'kv' },
+      kv: { settings: { 'election-timeout': 2500 } },
+    });
   });
 });
 
@@ -121,12 +163,22 @@ describe('Kubernetes extensions', () => {
   ];
 
   it('give the clusters of operators, and a consumer that KEDA scales', () => {
-    const pool = { ...object('KafkaNodePool', 'p', { replicas: 3, roles: ['broker'] }), metadata: { name: 'p', labels: { 'strimzi.io/cluster': 'bus' } } };
-    const trigger = { type: 'kafka', metadata: { bootstrapServers: 'bus-kafka-bootstrap.default:9092', lagThreshold: '40' } };
+    const pool = {
+      ...object('KafkaNodePool', 'p', { replicas: 3, roles: ['broker'] }),
+      metadata: { name: 'p', labels: { 'strimzi.io/cluster': 'bus' } },
+    };
+    const trigger = {
+      type: 'kafka',
+      metadata: { bootstrapServers: 'bus-kafka-bootstrap.default:9092', lagThreshold: '40' },
+    };
     const input = [
       ...front({ BROKERS: 'bus-kafka-bootstrap:9092' }, { envFrom: [{ secretRef: { name: 'main-app' } }] }),
       object('Cluster', 'main', { instances: 3, postgresql: { synchronous: { number: 1 } } }, 'postgresql.cnpg.io/v1'),
-      ...[object('Kafka', 'bus', {}, 'kafka.strimzi.io/v1'), pool, workload('mailer', env({ DB_HOST: 'main-rw' }), { replicas: 0 })],
+      ...[
+        object('Kafka', 'bus', {}, 'kafka.strimzi.io/v1'),
+        pool,
+        workload('mailer', env({ DB_HOST: 'main-rw' }), { replicas: 0 }),
+      ],
       object('ScaledObject', 's', { scaleTargetRef: { name: 'mailer' }, maxReplicaCount: 5, triggers: [trigger] }),
     ];
     expect(graphOf(input)).toEqual(['bus ×3', 'mailer ← bus → main', 'main ×3', 'web → bus main']);
@@ -141,10 +193,19 @@ describe('Kubernetes extensions', () => {
     const retries = { attempts: 2, perTryTimeout: '0.25s', retryOn: 'connect-failure,503' };
     const input = [
       ...front({ API_URL: 'http://api' }),
-      ...[workload('api', { readinessProbe: { periodSeconds: 2, timeoutSeconds: 7 } }, { replicas: 0 }), service('api')],
+      ...[
+        workload('api', { readinessProbe: { periodSeconds: 2, timeoutSeconds: 7 } }, { replicas: 0 }),
+        service('api'),
+      ],
       object('Rollout', 'api', { replicas: 4, workloadRef: { name: 'api' }, strategy: { canary: { steps } } }),
-      object('VirtualService', 'v', { hosts: ['api'], http: [{ route: [{ destination: { host: 'api' } }], timeout: '1s', retries }] }),
-      object('DestinationRule', 'd', { host: 'api.default.svc.cluster.local', trafficPolicy: { outlierDetection: { consecutive5xxErrors: 3, maxEjectionPercent: 50 } } }),
+      object('VirtualService', 'v', {
+        hosts: ['api'],
+        http: [{ route: [{ destination: { host: 'api' } }], timeout: '1s', retries }],
+      }),
+      object('DestinationRule', 'd', {
+        host: 'api.default.svc.cluster.local',
+        trafficPolicy: { outlierDetection: { consecutive5xxErrors: 3, maxEjectionPercent: 50 } },
+      }),
     ];
     expect(graphOf(input)).toEqual(['api ×4', 'web → api']);
     expect(servicesOf(input)).toMatchObject({
@@ -152,13 +213,27 @@ describe('Kubernetes extensions', () => {
       api: {
         healthChecks: { every: '7s', timeout: '7s' },
         outlierEjection: { consecutiveFailures: 3, maxShare: '50%' },
-        releases: [{ strategy: { canary: { steps: [{ share: '10%', for: '120s' }, { share: '50%', for: '30s' }] } } }],
+        releases: [
+          {
+            strategy: {
+              canary: {
+                steps: [
+                  { share: '10%', for: '120s' },
+                  { share: '50%', for: '30s' },
+                ],
+              },
+            },
+          },
+        ],
       },
     });
   });
 
   it('name what may run pods and is left out', () => {
     const input = [...front({ DB_HOST: 'mine' }), object('MyDatabase', 'mine', { replicas: 3 }, 'example.com/v1')];
-    expect(draft(input).warnings).toEqual([expect.stringContaining('MyDatabase (1): mine'), expect.stringContaining('web (DB_HOST)')]);
+    expect(draft(input).warnings).toEqual([
+      expect.stringContaining('MyDatabase (1): mine'),
+      expect.stringContaining('web (DB_HOST)'),
+    ]);
   });
 });

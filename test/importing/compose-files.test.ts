@@ -21,7 +21,8 @@ describe('Compose files', () => {
         pg: {image: postgres}
         kv: {image: redis}
         old: {image: old}`,
-      'compose.override.yaml': 'services: {web: {depends_on: !override [pg], environment: {A_HOST: !reset null}, scale: !reset 9}, old: !reset null}',
+      'compose.override.yaml':
+        'services: {web: {depends_on: !override [pg], environment: {A_HOST: !reset null}, scale: !reset 9}, old: !reset null}',
     });
     expect(Object.keys(written).sort()).toEqual(['kv', 'pg', 'web']);
     expect(written.web).toMatchObject({ instances: 1, calls: [{ target: 'pg' }, { target: 'pg' }] });
@@ -53,14 +54,19 @@ services: {web: {extends: {file: base.yaml, service: app}, scale: $COUNT, volume
   });
 
   it('are for one host if their placement is empty, and start within their start_period', () => {
-    const { text, written } = draftFrom({ 'compose.yaml': 'services: {web: {image: web, deploy: {placement: {}}, healthcheck: {start_period: 1m}}}' });
+    const { text, written } = draftFrom({
+      'compose.yaml': 'services: {web: {image: web, deploy: {placement: {}}, healthcheck: {start_period: 1m}}}',
+    });
     expect(text).toContain('topology: {zones: [a]}');
     expect(written.web.startUp).toEqual({ readiness: '60s' });
   });
 
-  it.each(['include: [compose.yaml]\nservices: {a: {image: a}}', 'services: {a: {image: a, extends: a}}'])('must not refer to themselves', (text) => {
-    expect(() => draftFrom({ 'compose.yaml': text })).toThrow('refer to themselves');
-  });
+  it.each(['include: [compose.yaml]\nservices: {a: {image: a}}', 'services: {a: {image: a, extends: a}}'])(
+    'must not refer to themselves',
+    (text) => {
+      expect(() => draftFrom({ 'compose.yaml': text })).toThrow('refer to themselves');
+    },
+  );
 });
 
 describe('interpolation', () => {

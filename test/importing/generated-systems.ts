@@ -13,7 +13,11 @@ export const systems = fc.record({
   counts: fc.record({ api: fc.integer({ min: 1, max: 2 }), store: fc.integer({ min: 1, max: 3 }) }),
   kind: fc.constantFrom('Deployment', 'StatefulSet', 'Rollout'),
   minReadySeconds: optional(10),
-  strategy: optional({ type: 'Recreate' }, { blueGreen: {} }, { canary: { steps: [{ setWeight: 20 }, { pause: {} }] } }),
+  strategy: optional(
+    { type: 'Recreate' },
+    { blueGreen: {} },
+    { canary: { steps: [{ setWeight: 20 }, { pause: {} }] } },
+  ),
   probe: optional({}, { periodSeconds: 2, timeoutSeconds: 5 }),
   mesh: optional({ timeout: '0.5s' }, { retries: { attempts: 2, perTryTimeout: '200ms', retryOn: '5xx' } }),
   trigger: optional('cpu', 'kafka', 'prometheus'),
@@ -24,7 +28,9 @@ export type GeneratedSystem = typeof systems extends fc.Arbitrary<infer T> ? T :
 const numbered = (name: string, count: number): string[] => Array.from({ length: count }, (_, i) => `${name}${i + 1}`);
 
 function compose({ isSplit, proxy, store, hasWorker, counts, probe }: GeneratedSystem): object {
-  const [apis, stores] = isSplit ? [numbered('api', counts.api), numbered('store', counts.store)] : [['api'], ['store']];
+  const [apis, stores] = isSplit
+    ? [numbered('api', counts.api), numbered('store', counts.store)]
+    : [['api'], ['store']];
   const environment = { STORE_HOSTS: stores.join() };
   const rules = {
     nginx: `upstream all {${apis.map((name) => `server ${name}:80;`).join(' ')}} server {location / {proxy_pass http://all;}}`,
@@ -46,30 +52,60 @@ function compose({ isSplit, proxy, store, hasWorker, counts, probe }: GeneratedS
   return { services, configs: { rules: { content: rules[proxy as 'nginx'] ?? '' } } };
 }
 
-export const object = (kind: string, name: string, spec: object, apiVersion = 'v1'): object => ({ apiVersion, kind, metadata: { name }, spec });
+export const object = (kind: string, name: string, spec: object, apiVersion = 'v1'): object => ({
+  apiVersion,
+  kind,
+  metadata: { name },
+  spec,
+});
 
-export const service = (name: string, spec: object = {}): object => object('Service', name, { selector: { app: name }, ...spec });
+export const service = (name: string, spec: object = {}): object =>
+  object('Service', name, { selector: { app: name }, ...spec });
 
 /** `app` is the label of its pods. */
-export const workload = (name: string, container: object = {}, spec: object = {}, { kind = 'Deployment', app = name } = {}): object =>
-  object(kind, name, { template: { metadata: { labels: { app } }, spec: { containers: [{ image: `example/${app}`, ...container }] } }, ...spec });
+export const workload = (
+  name: string,
+  container: object = {},
+  spec: object = {},
+  { kind = 'Deployment', app = name } = {},
+): object =>
+  object(kind, name, {
+    template: { metadata: { labels: { app } }, spec: { containers: [{ image: `example/${app}`, ...container }] } },
+    ...spec,
+  });
 
-export const env = (variables: Record<string, string>): object => ({ env: Object.entries(variables).map(([name, value]) => ({ name, value })) });
+export const env = (variables: Record<string, string>): object => ({
+  env: Object.entries(variables).map(([name, value]) => ({ name, value })),
+});
 
 function kubernetes(system: GeneratedSystem): object {
   const { isSplit, proxy, store, hasWorker, counts, kind, minReadySeconds, strategy, probe, mesh, trigger } = system;
   const tier = (app: 'api' | 'store', container: object, spec: object = {}): object[] =>
-    (isSplit ? numbered(app, counts[app]) : [app]).map((name) => workload(name, container, { replicas: isSplit ? 1 : counts[app], ...spec }, { kind, app }));
+    (isSplit ? numbered(app, counts[app]) : [app]).map((name) =>
+      workload(name, container, { replicas: isSplit ? 1 : counts[app], ...spec }, { kind, app }),
+    );
   const uses = env({ STORE_HOST: 'store' });
-  const scaler = { scaleTargetRef: { name: 'worker' }, maxReplicaCount: 3, triggers: [{ type: trigger, metadata: { value: '50' } }] };
+  const scaler = {
+    scaleTargetRef: { name: 'worker' },
+    maxReplicaCount: 3,
+    triggers: [{ type: trigger, metadata: { value: '50' } }],
+  };
   return [
     workload('front', { image: proxy ?? 'example/front', ...env({ API_URL: 'http://api' }) }),
     ...tier('api', { ...uses, readinessProbe: probe, livenessProbe: probe }, { minReadySeconds, strategy }),
     ...tier('store', { image: store }),
     ...[service('front', { type: 'LoadBalancer' }), service('api'), service('store')],
     ...(hasWorker ? [workload('worker', uses), ...(trigger ? [object('ScaledObject', 'worker', scaler)] : [])] : []),
-    ...(mesh ? [object('VirtualService', 'api', { hosts: ['api'], http: [{ route: [{ destination: { host: 'api' } }], ...mesh }] })] : []),
+    ...(mesh
+      ? [
+          object('VirtualService', 'api', {
+            hosts: ['api'],
+            http: [{ route: [{ destination: { host: 'api' } }], ...mesh }],
+          }),
+        ]
+      : []),
   ];
 }
 
-export const fileOf = (system: GeneratedSystem): string => JSON.stringify(system.platform === 'compose' ? compose(system) : kubernetes(system));
+export const fileOf = (system: GeneratedSystem): string =>
+  JSON.stringify(system.platform === 'compose' ? compose(system) : kubernetes(system));

@@ -1,10 +1,10 @@
 /** Inputs for the tests of `init --from`. Every secret in them contains SECRET. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { temporaryFolder } from '../cli/fivenines.ts';
 import { parse } from 'yaml';
 import { importScenario } from '../../src/importing/import-scenario.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { temporaryFolder } from '../cli/fivenines.ts';
 
 export const SECRET = 'hunter2';
 
@@ -155,7 +155,9 @@ export function graphOf(input: object): string[] {
   const lines = Object.entries<Written>(parse(draftOf(text).text).services).map(([name, service]) => {
     const { instances, consumes, target, calls = target === undefined ? [] : [{ target }] } = service;
     const called = [...new Set(calls.map(callText))].sort().join(' ');
-    return [name, instances > 1 && `×${instances}`, consumes && `← ${consumes}`, called && `→ ${called}`].filter(Boolean).join(' ');
+    return [name, instances > 1 && `×${instances}`, consumes && `← ${consumes}`, called && `→ ${called}`]
+      .filter(Boolean)
+      .join(' ');
   });
   return lines.sort();
 }
