@@ -4,7 +4,7 @@
 export type Setting = readonly [key: string, value: string];
 
 const HOST_KEY =
-  /(hosts?|host_?names?|addr|address(es)?|servers?|endpoints?|ur[il]s?|dsn|conn(ection)?_?str(ing)?|service|backends?|upstreams?|brokers?|seeds?|nodes|peers|targets?|join|contact_?points)(_?list)?[_\d]*$|^(host|url|addr)_/i;
+  /(hosts?|host_?names?|addr|address(es)?|servers?|endpoints?|ur[il]s?|dsn|conn(ection)?_?str(ing)?|connection|service|backends?|upstreams?|brokers?|seeds?|nodes|peers|targets?|join|contact_?points)(_?list)?[_\d]*$|^(host|url|addr)_/i;
 /** These list callers or the service itself, or name no host. */
 const IS_NO_CALL =
   /allow|trusted|cors|origin|no_proxy|advertise|public|redirect|callback|issuer|virtual_host|(^|_)(listen|bind)(_|$)|(service_?name|image|version)$/i;
@@ -16,8 +16,13 @@ const BEFORE_HOST =
 /** Whether the value of a variable with this name is expected to be an address. */
 export const isHostKey = (key: string): boolean => HOST_KEY.test(key.slice(-60)) && !IS_NO_CALL.test(key);
 
+/** The address at which another service is only watched. */
+export const isHealthCheck = ([, value]: Setting): boolean =>
+  /^https?:\/\/[^\s/]+\/(hc|health\w*|actuator\/health)\/?$/i.test(value);
+
 /** In lower case. A bare word counts only where a host is expected: `POSTGRES_USER=postgres` names none. */
 export function hostsIn([key, value]: Setting): string[] {
+  if (isHealthCheck([key, value])) return [];
   if (IS_NO_CALL.test(key) || (CREDENTIAL.test(key) && !isHostKey(key))) return [];
   const text = value.toLowerCase();
   const isHostList = isHostKey(key) && !/[/=]/.test(text);

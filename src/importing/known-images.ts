@@ -60,7 +60,7 @@ const SOFTWARE = new Map<string, Software>([
     `prometheus pushgateway grafana alertmanager loki tempo promtail alloy jaeger|all-in-one zipkin kibana logstash filebeat metricbeat
     fluentd fluent-bit vector telegraf statsd cadvisor opentelemetry-collector|otel-collector|otelcol|otel-lgtm seq kiali dozzle
     adminer pgadmin|pgadmin4 phpmyadmin redisinsight kafdrop akhq flower portainer swagger-ui mailhog mailpit mailcatcher maildev
-    watchtower autoheal certbot acme-companion docker-socket-proxy flagd eureka nacos locust k6 jmeter gatling`,
+    watchtower watchdog ofelia autoheal certbot acme-companion docker-socket-proxy flagd eureka nacos locust k6 jmeter gatling`,
     { role: 'tool' },
   ),
 ]);

@@ -35,6 +35,23 @@ describe('the calls of a draft', () => {
       ['web'],
     ],
     [
+      'do not follow from health checks, a registry, or a dependency on what a called service needs',
+      {
+        web: web({
+          environment: ['API_URL=http://api', 'MAIL_HOST=mail', 'ADS_URL=http://ads/health', 'REGISTRY_HOST=names'],
+          depends_on: ['api', 'pg'],
+        }),
+        api: { image: 'api', environment: ['DbConnection=pg', 'REGISTRY_HOST=names'] },
+        ...{ ads: { image: 'ads' }, mail: { image: 'mail' }, names: { image: 'names' }, pg: { image: 'postgres' } },
+      },
+      ['ads', 'api → pg', 'mail', 'pg', 'web → api mail'],
+    ],
+    [
+      'follow from the variables of a Dockerfile',
+      { web: web({ build: { dockerfile_inline: 'FROM node\nENV A=1 \\\n  API_HOST=api' } }), api: { image: 'api' } },
+      ['api', 'web → api'],
+    ],
+    [
       'are optional where a dependency is not required',
       {
         web: web({ environment: ['ADS_URL=http://ads'], depends_on: { ads: { required: false } } }),

@@ -23,7 +23,7 @@ export interface Links {
 
 export const TELEMETRY_KEY =
   /otel|otlp|jaeger|zipkin|statsd|tracing|telemetry|apm|dd_agent|datadog|instana|logstash|fluent|sentry_dsn/i;
-const DISCOVERY_KEY = /eureka|consul|discovery|nacos|config_?server/i;
+export const DISCOVERY_KEY = /eureka|consul|discovery|nacos|config_?server|^(service_)?registry/i;
 
 const mentionsOf = ({ members }: InferredService): Mention[] => members.flatMap(({ mentions }) => mentions);
 const titles = (services: readonly InferredService[]): string => listed(services.map(({ name }) => printable(name)));
@@ -240,18 +240,53 @@ function reportGaps(graph: Graph, links: ReadonlyMap<InferredService, Links>, { 
     );
 }
 
+/**
+ * A service whose configuration names several hosts may also wait for what those need. Such a dependency is no call. The other calls that rest
+ * on a dependency alone are reported, except to a store from a service that names no host.
+ */
+function withoutIndirect(
+  calls: ReadonlyMap<InferredService, readonly ServiceCall[]>,
+  { warnings }: Notes,
+): Map<InferredService, ServiceCall[]> {
+  const [dropped, doubtful]: string[][] = [[], []];
+  const kept = [...calls].map(([caller, own]): [InferredService, ServiceCall[]] => {
+    const named = own
+      .filter(({ evidence, optional }) => evidence === 'host' && optional === undefined)
+      .map(({ target }) => target);
+    const behind = new Set(named.length > 1 ? named : []);
+    for (const each of behind)
+      for (const { target } of calls.get(each) ?? []) if (target !== caller) behind.add(target);
+    const isCall = ({ target, evidence }: ServiceCall): boolean => {
+      if (evidence !== 'dependency' || (named.length === 0 && holdsData(target.software))) return true;
+      (behind.has(target) ? dropped : doubtful).push(`${printable(caller.name)} to ${printable(target.name)}`);
+      return !behind.has(target);
+    };
+    return [caller, own.filter(isCall)];
+  });
+  if (doubtful.length > 0)
+    warnings.push(`only depends_on or links show these calls, which may just order the start: ${listed(doubtful)}`);
+  if (dropped.length > 0)
+    warnings.push(
+      `these dependencies are not taken for calls, as other calls lead to their targets: ${listed(dropped)}`,
+    );
+  return new Map(kept);
+}
+
 export function findLinks(services: readonly InferredService[], notes: Notes): Map<InferredService, Links> {
   const graph = new Graph(services);
   const calls = new Map(services.map((service) => [service, graph.callsOf(service)]));
   const consumers = new Map(services.map((service) => [service, consumed(service, graph, calls)]));
+  const requests = services.map((service): [InferredService, ServiceCall[]] => {
+    const isCall = ({ target, evidence }: ServiceCall): boolean =>
+      target !== consumers.get(service)?.target &&
+      !(evidence === 'dependency' && (consumers.get(target) !== undefined || isWorker(target)));
+    return [service, (calls.get(service) ?? []).filter(isCall)];
+  });
   const links = new Map(
-    services.map((service): [InferredService, Links] => {
-      const consumes = consumers.get(service);
-      const isCall = ({ target, evidence }: ServiceCall): boolean =>
-        target !== consumes?.target &&
-        !(evidence === 'dependency' && (consumers.get(target) !== undefined || isWorker(target)));
-      return [service, { calls: (calls.get(service) ?? []).filter(isCall), consumes }];
-    }),
+    [...withoutIndirect(new Map(requests), notes)].map(([service, own]) => [
+      service,
+      { calls: own, consumes: consumers.get(service) },
+    ]),
   );
   reportGaps(graph, links, notes);
   return links;

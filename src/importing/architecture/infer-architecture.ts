@@ -1,14 +1,14 @@
 /** From what is deployed to how it works: the role of each unit, which units are one service, and who calls whom. */
 import type { DeployedUnit, Deployment, Notes } from '../deployment.ts';
 import { ImportError, printable } from '../import-error.ts';
-import { repositoryOf } from '../known-images.ts';
+import { repositoryOf, type Software } from '../known-images.ts';
 import { type ImportedSystem, titleOf, type Workload } from '../system.ts';
-import { findLinks, type Links, TELEMETRY_KEY } from './calls.ts';
+import { DISCOVERY_KEY, findLinks, type Links, TELEMETRY_KEY } from './calls.ts';
 import { mentionsOf } from './mentions.ts';
 import { isGatewayName, listed, stemOf } from './names.ts';
 import { productSettings } from './product-settings.ts';
 import { findGroups, type KnownUnit } from './redundancy.ts';
-import { holdsData, isDiscovery, isLoadGenerator, roleOf, TELEMETRY, type UnitRole } from './roles.ts';
+import { DISCOVERY, holdsData, isDiscovery, isLoadGenerator, roleOf, TELEMETRY, type UnitRole } from './roles.ts';
 import { type InferredService, serviceOf } from './services.ts';
 
 type Classified = KnownUnit & UnitRole;
@@ -31,15 +31,16 @@ function classify(deployment: Deployment): Classified[] {
   const hosts = all
     .flatMap(({ mentions }) => mentions)
     .filter(({ evidence, targets }) => evidence !== 'dependency' && targets.length > 0);
-  const onlyGetsTelemetry = (unit: DeployedUnit): boolean => {
+  const softwareByUse = (unit: DeployedUnit): Software | undefined => {
     const keys = hosts.filter(({ targets }) => targets.includes(unit)).map(({ key }) => key);
-    return keys.length > 0 && keys.every((key) => TELEMETRY_KEY.test(key));
+    if (keys.length > 0 && keys.every((key) => TELEMETRY_KEY.test(key))) return TELEMETRY;
+    return keys.length > 1 && keys.every((key) => DISCOVERY_KEY.test(key)) ? DISCOVERY : undefined;
   };
   const hasApplication = all.some(({ software }) => software === undefined);
   return all.map((each) => {
     const { unit, software, isGuessed } = each;
     if (software === undefined)
-      return onlyGetsTelemetry(unit) ? { ...each, software: TELEMETRY, isGuessed: true } : each;
+      return { ...each, software: softwareByUse(unit), isGuessed: softwareByUse(unit) !== undefined };
     const isOnlyServer = software.role === 'tool' && !hasApplication && unit.workload.exposure === 'public';
     const isWrong = isGuessed && (isOnlyServer || (software.name === 'a database' && usesOtherStore(each)));
     return isWrong ? { ...each, ...APPLICATION } : each;

@@ -26,7 +26,7 @@ export function subjectOf(name: string): string {
   const words = wordsOf(name).filter((word) => !STORE.test(word) && softwareOf(word) === undefined);
   const specific = words.filter((word) => !SERVER.test(word));
   return (specific.length > 0 ? specific : words)
-    .map((word) => word.replace(/(?<=...)(service|svc|db)$/, '').replace(/s$/, ''))
+    .map((word) => word.replace(/(?<=...)(service|svc|db)$/, '').replace(/(?<=...)(ation|e)?s?$/, ''))
     .join('');
 }
 

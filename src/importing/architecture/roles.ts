@@ -1,5 +1,6 @@
 /** What each unit runs, and whether it serves users. The image decides. A decision by the name alone is reported. */
 import type { DeployedUnit } from '../deployment.ts';
+import { isHealthCheck } from '../host-names.ts';
 import { PATRONI, repositoryOf, SOME_DATABASE, type Software, softwareOf } from '../known-images.ts';
 import { stemOf, wordsOf } from './names.ts';
 
@@ -14,7 +15,7 @@ const tool = (name: string): Software => ({ name, role: 'tool' });
 
 export const LOAD_GENERATOR = tool('a load generator');
 export const TELEMETRY = tool('telemetry');
-const DISCOVERY = tool('service discovery or configuration');
+export const DISCOVERY = tool('service discovery or configuration');
 
 /** Each is tested on the words of a name, joined by dashes. */
 const TOOL_NAMES: readonly (readonly [RegExp, Software])[] = [
@@ -32,7 +33,7 @@ const TOOL_NAMES: readonly (readonly [RegExp, Software])[] = [
     /(^|-)(init|setup|migrate|migrations?|migrator|seed|seeder|prestart|bootstrap)$|^(init|setup|migrate|create)-/,
     tool('a task that runs once'),
   ],
-  [/(^|-)(cron|beat|celerybeat|backups?|cleanup)$/, tool('a periodic task')],
+  [/(^|-)(cron|beat|celerybeat|backups?|cleanup|housekeeping)$/, tool('a periodic task')],
   [/(^|-)(operator|controller-manager|flower)$/, tool('a tool')],
 ];
 /** A container with the image of a database that only runs its client. */
@@ -85,7 +86,10 @@ export function roleOf(unit: DeployedUnit): UnitRole {
   if (/\bmongos\b/.test(command)) return { software: { name: 'mongos', role: 'proxy' }, isGuessed: false };
   const named = TOOL_NAMES.find(([pattern]) => pattern.test(wordsOf(workload.name).join('-')))?.[1];
   if (software === undefined) {
-    const guess = named ?? softwareByName(unit);
+    const isMonitor =
+      unit.variables.filter(isHealthCheck).length > 1 && /status|monitor|health|uptime/.test(workload.name);
+    const isEmpty = command === '' && /^(busybox|alpine)$/.test(repositoryOf(unit.image));
+    const guess = named ?? (isMonitor ? TELEMETRY : isEmpty ? tool('an empty container') : softwareByName(unit));
     return { software: guess, isGuessed: guess !== undefined };
   }
   const isClient = CLIENT_COMMAND.test(command) || (command !== '' && /init|setup|backup/.test(workload.name));

@@ -41,8 +41,8 @@ function mountsOf({ root }: ComposeService): Mount[] {
 function readDockerfile(
   { root, folder }: ComposeService,
   readBeside: ReadBeside,
-): { software?: Software; copies: Mount[] } {
-  if (!root.at('build').exists) return { copies: [] };
+): { software?: Software; copies: Mount[]; defaults: Setting[] } {
+  if (!root.at('build').exists) return { copies: [], defaults: [] };
   const context = pathIn(folder, root.at('build.context').text() ?? '.');
   const text =
     root.at('build.dockerfile_inline').text() ??
@@ -52,17 +52,22 @@ function readDockerfile(
     .at('build.args')
     .entries()
     .flatMap(([name, value]) => value.texts().map((each) => [name, each] as const));
-  const defaults = readVariables([...text.matchAll(/^ARG[ \t]+(.*)/gim)].map(([, entry]) => entry).join('\n'));
+  const standard = readVariables([...text.matchAll(/^ARG[ \t]+(.*)/gim)].map(([, entry]) => entry).join('\n'));
   const stages = [...text.matchAll(/^FROM[ \t]+(?:--\S+[ \t]+)?(\S+)/gim)].map(([, image]) =>
-    softwareOf(interpolate(image, new Map([...defaults, ...given]))),
+    softwareOf(interpolate(image, new Map([...standard, ...given]))),
   );
   const copies = [...text.matchAll(/^(?:COPY|ADD)[ \t]+(?:--ch\S+[ \t]+)*([^-\s]\S*)[ \t]+(\S+)\s*$/gim)].map(
     ([, source, target]): Mount => [`${context}/${source}`, target],
   );
+  const defaults = [...text.replace(/\\\r?\n/g, ' ').matchAll(/^ENV[ \t]+(.*)/gim)].flatMap(([, line]) =>
+    [...line.replace(/^(\w+)[ \t]+/, '$1=').matchAll(/(\w+)=["']?([^\s"']*)/g)].map(
+      ([, key, value]): Setting => [key, value],
+    ),
+  );
   const last = stages.at(-1);
   // A web server to which an earlier stage adds a site is an application.
   const isSite = last?.role === 'proxy' && stages.some((each) => each === undefined);
-  return { software: isSite ? undefined : last, copies };
+  return { software: isSite ? undefined : last, copies, defaults };
 }
 
 export function readContainerFiles(
@@ -78,7 +83,9 @@ export function readContainerFiles(
       text: readBeside(pathIn(folder, entry.text() ?? entry.at('path').text() ?? ''))[0]?.text,
       isRequired: entry.at('required').text() !== 'false',
     }));
+  const { software, copies, defaults } = readDockerfile(service, readBeside);
   const variables = new Map([
+    ...defaults,
     ...lists.flatMap(({ text = '' }) => [...readVariables(text, service.variables)]),
     ...root
       .at('environment')
@@ -90,7 +97,7 @@ export function readContainerFiles(
     .items()
     .map((entry) => entry.text() ?? entry.at('source').text());
   const configs = project.configs.entries().flatMap(([name, config]) => (names.includes(name) ? [config] : []));
-  const { software, copies } = readDockerfile(service, readBeside);
+
   const mounts = [...copies, ...mountsOf(service).map(([source, target]): Mount => [pathIn(folder, source), target])];
   const paths = [
     ...mounts.filter(isConfiguration).map(([source]) => source),

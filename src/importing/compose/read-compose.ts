@@ -214,7 +214,12 @@ export function readCompose(files: readonly InputField[], readBeside: ReadBeside
     const isPublished = anyHasFixedPort ? hasFixedPort(service) : root.at('ports').items().length > 0;
     return {
       ...contents[i],
-      workload: workloadOf(service, isSwarm, isPublished || hasOutsideProxy || backends.length > 0, notes),
+      workload: workloadOf(
+        service,
+        isSwarm,
+        isPublished || hasOutsideProxy || backends.length > 0,
+        running.includes(service) ? notes : { ignored: [], warnings: [], gaps: [] },
+      ),
       image: imageOf(service),
       command: ['entrypoint', 'command'].flatMap((key) => root.at(key).texts()).join(' '),
       inactive: whyInactive(service, project),

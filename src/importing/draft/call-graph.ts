@@ -108,7 +108,10 @@ function entriesOf(services: readonly DraftService[]): DraftService[] {
   );
   const candidates = [...exposed, services.filter(isQueue)].find((some) => some.length > 0) ?? services;
   const behind = reachableFrom(candidates.flatMap(successorsOf));
-  return candidates.filter((each) => !behind.has(each));
+  const uncalled = candidates.filter((each) => !behind.has(each));
+  // Where nothing is published, the others are more likely to have callers that the input does not show.
+  const fronts = uncalled.filter(({ workload }) => workload.exposure !== 'public' && isFrontName(workload.name));
+  return fronts.length > 0 ? fronts : uncalled;
 }
 
 export function buildCallGraph({ workloads, recorded }: ImportedSystem, { gaps }: Notes): InferredCalls {
