@@ -52,6 +52,16 @@ describe('instances that are separate objects', () => {
       ['cold', 'hot', 'web → cold hot'],
     ],
     [
+      'stores that share the variables of an application',
+      Object.fromEntries(
+        Object.entries({ web: front(), hot: { image: 'redis' }, cold: { image: 'redis' } }).map(([name, keys]) => [
+          name,
+          { ...keys, environment: ['HOT_HOST=hot', 'WAIT_HOSTS=hot:6379,cold:6379'] },
+        ]),
+      ),
+      ['cold', 'hot', 'web → cold hot'],
+    ],
+    [
       'numbered copies of one program',
       {
         web: front({ depends_on: ['app1', 'app2'] }),

@@ -35,12 +35,14 @@ class Graph {
   private readonly byUnit: ReadonlyMap<DeployedUnit, InferredService>;
   /** By the id of a setting: the services that have it, as one text. */
   private readonly holders = new Map<string, string>();
+  private readonly subjects: ReadonlyMap<InferredService, string>;
   readonly services: readonly InferredService[];
   /** Services of which calls were left out because their configuration is shared. */
   readonly ambiguous = new Set<InferredService>();
 
   constructor(services: readonly InferredService[]) {
     this.services = services;
+    this.subjects = new Map(services.map((service) => [service, subjectOf(service.name)]));
     this.byUnit = new Map(services.flatMap((service) => service.members.map(({ unit }) => [unit, service] as const)));
     for (const [i, service] of services.entries()) {
       const ids = new Set(mentionsOf(service).flatMap(({ id, evidence }) => (evidence === 'host' ? [id] : [])));
@@ -54,9 +56,9 @@ class Graph {
 
   /** The application that a store is named after: `orders` for `orders-db`. */
   ownerOf(store: InferredService): InferredService | undefined {
-    const subject = subjectOf(store.name);
+    const subject = this.subjects.get(store);
     const owners = this.services.filter(
-      (each) => isApplication(each) && each.namespace === store.namespace && subjectOf(each.name) === subject,
+      (each) => isApplication(each) && each.namespace === store.namespace && this.subjects.get(each) === subject,
     );
     return holdsData(store.software) && subject !== '' && owners.length === 1 ? owners[0] : undefined;
   }

@@ -113,7 +113,13 @@ const names = (a: KnownUnit, b: KnownUnit, evidence?: Mention['evidence']): bool
 function joinClusters(groups: Groups, mentions: readonly Mention[]): void {
   const data = groups.members.filter(({ software }) => holdsData(software) && software?.role !== 'external');
   const why = 'they are members of one cluster';
-  groups.join(data, why, (a, b) => names(a, b, 'host') || names(b, a, 'host'));
+  // An env_file that applications have too gives a store the addresses of unrelated ones.
+  const common = new Set(
+    groups.members.flatMap((each) => (each.software === undefined ? each.mentions.map(({ id }) => id) : [])),
+  );
+  const follows = (a: KnownUnit, b: KnownUnit): boolean =>
+    a.mentions.some(({ evidence, id, targets }) => evidence === 'host' && !common.has(id) && targets.includes(b.unit));
+  groups.join(data, why, (a, b) => follows(a, b) || follows(b, a));
   groups.join(
     data,
     why,
@@ -150,8 +156,10 @@ function joinServers(groups: Groups, mentions: readonly Mention[]): void {
         (a, b) => runSameProgram(a, b) || (haveSameStem(a, b) && stemOf(nameOf(a)) !== '' && isHostKey(key)),
       );
   }
-  // If one calls the other and not the reverse, they are stages of a chain.
-  const arePeers = (a: KnownUnit, b: KnownUnit): boolean => names(a, b) === names(b, a);
+  const hasAddress = ({ unit }: KnownUnit): boolean => unit.workload.exposure !== 'none';
+  // If one calls the other and not the reverse, they are stages of a chain. One without a Service is on standby.
+  const arePeers = (a: KnownUnit, b: KnownUnit): boolean =>
+    names(a, b) === names(b, a) && hasAddress(a) === hasAddress(b);
   const isChained = (member: KnownUnit): boolean =>
     servers.some(
       (other) => haveSameStem(member, other) && names(member, other, 'host') !== names(other, member, 'host'),
@@ -180,7 +188,7 @@ export function findGroups(
       (isWeak ? runSameProgram(a, b) && haveSameStem(a, b) : looksLikeWorker(a.unit) === looksLikeWorker(b.unit));
     groups.join(groups.membersOf(units), why, isAlike, name);
   }
-  const lists = mentions.filter(({ targets }) => targets.length > 1);
+  const lists = mentions.filter(({ key, targets }) => targets.length > 1 && !/wait|depend|shard/i.test(key));
   joinClusters(groups, lists);
   joinServers(groups, lists);
   const firsts = groups.all.map(({ members: [first] }) => first);

@@ -66,7 +66,7 @@ function softwareByName({ workload: { name }, image }: DeployedUnit): Software |
 }
 
 /** One image may hold several programs, as Patroni's does, so a command that starts a store or a proxy decides. */
-function softwareIn({ software, image, command, variables, files }: DeployedUnit): Software | undefined {
+function softwareIn({ software, image, command, variables, files, workload }: DeployedUnit): Software | undefined {
   const ofImage = software ?? softwareOf(image);
   const started = softwareOf(command.split(' ')[0].replace(/(mongo|mysql)d$/, '$1'));
   if (started?.name !== ofImage?.name && (holdsData(started) || (started?.role === 'proxy' && holdsData(ofImage))))
@@ -76,7 +76,11 @@ function softwareIn({ software, image, command, variables, files }: DeployedUnit
     variables.some(([key]) => /^PATRONI_(NAME|SCOPE|POSTGRESQL_|RESTAPI_)/.test(key)) ||
     (ofImage !== undefined && /patroni/.test(`${image} ${command}`)) ||
     files.some((text) => /^scope:/m.test(text) && /^restapi:/m.test(text));
-  return hasPatroni && (ofImage?.name ?? 'postgres') === 'postgres' ? PATRONI : ofImage;
+  const mayBePostgres =
+    ofImage === undefined
+      ? /pg|postgres|patroni|db|node/.test(`${workload.name} ${repositoryOf(image)}`)
+      : ofImage.name === 'postgres';
+  return hasPatroni && mayBePostgres ? PATRONI : ofImage;
 }
 
 export function roleOf(unit: DeployedUnit): UnitRole {

@@ -30,7 +30,7 @@ function withFailover(
   }
   if (software.isClustered || software.model?.options === undefined) return software;
 
-  if (software.name === 'redis' && /sentinel/i.test(text))
+  if (size > 1 && software.name === 'redis' && /sentinel/i.test(text))
     return { name: 'redis', role: 'store', product: 'redis-sentinel' };
 
   if (size < 2 || FAILOVER_MANAGER.test(text)) return software;
