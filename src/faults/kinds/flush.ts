@@ -4,11 +4,12 @@ import type { FaultKind } from '../fault-kind.ts';
 export const flush: FaultKind = {
   name: 'flush',
   summary: 'empties the caches on the nodes at once; their servers keep running and keep their connections',
-  example: '{flush: nodes of cache, at: 10min}',
+  example: '{flush: zone a, at: 10min}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: false,
   audible: true,
+  degradation: 'overload',
   needs: 'cache',
   parameters: {},
   inject({ flushCaches }) {

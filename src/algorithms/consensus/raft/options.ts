@@ -155,7 +155,7 @@ export const raftOptions = {
     type: 'boolean',
     doc: 'a leader that is stopped in order first tells its most advanced follower to start an election at once',
     default: false,
-    source: 'dissertation §3.10 leaves it to the operator; etcd does it on SIGTERM',
+    source: 'dissertation §3.10 leaves it to the operator; etcd 3.4 does it on SIGTERM',
   },
   leaderWaitsForDisk: {
     type: 'boolean',
