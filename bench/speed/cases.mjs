@@ -12,6 +12,8 @@ import { CHROMIUM } from './cases/playground.mjs';
 import { simpyVersion } from './cases/simpy.mjs';
 
 const MINUTE = 60e6;
+/** Calls between tiers are measured beside this commit. */
+const TIERS_BASELINE = '9fc92af';
 /** The hunter is measured beside this commit. */
 const HUNT_BASELINE = 'cda9214';
 const millions = ({ events, seconds }) => `${(events / seconds / 1e6).toFixed(2)} M events/s`;
@@ -162,13 +164,13 @@ export function cases(quick) {
     ...(jobs === 2 ? { wanted: '250 runs/s' } : {}),
   });
   const huntRows = ['raft', 'multi-paxos'].flatMap((protocol) => [1, 2].map((jobs) => huntRow(protocol, jobs)));
-  const besideBaseline = (group, name, parameters, wanted) => {
+  const besideBaseline = (group, name, parameters, wanted, earlier = HUNT_BASELINE) => {
     const row = (subject, commit) => ({
       ...{ group, subject, case: name, once: true },
       parameters: { ...parameters, commit, warm: false, repeats: 1 },
     });
-    const baseline = row(`commit ${HUNT_BASELINE}`, HUNT_BASELINE);
-    if (hasCommit(HUNT_BASELINE)) return [baseline, { ...row('this version'), wanted }];
+    const baseline = row(`commit ${earlier}`, earlier);
+    if (hasCommit(earlier)) return [baseline, { ...row('this version'), wanted }];
     return [{ ...baseline, skipped: 'the commit is not in the git history of this folder' }, row('this version')];
   };
   const bugs = quick ? SAMPLE.filter((_, i) => i % 4 === 0) : SAMPLE;
@@ -341,6 +343,13 @@ export function cases(quick) {
       rate: ({ requests, events, seconds, peakMebibytes }) =>
         `${thousands(requests ?? events, seconds)} requests/s${peakMebibytes === undefined ? '' : `, ${Math.round(peakMebibytes)} MiB`}`,
       speed: ({ requests, events, seconds }) => (requests ?? events) / seconds,
+    },
+    {
+      title: 'Tiers',
+      rows: besideBaseline('10 services, 100 machines', 'tiers', { duration: 200 * share }, '3 ×', TIERS_BASELINE),
+      rate: ({ requests, seconds }) => `${(requests / seconds / 1000).toFixed(1)} k requests a CPU-second`,
+      speed: ({ requests, seconds }) => requests / seconds,
+      alone: !hasCommit(TIERS_BASELINE),
     },
     {
       title: 'Recording',

@@ -43,6 +43,11 @@ describe('the costs of recording', () => {
   });
 });
 
+it('the ten services make about five calls for each request', () => {
+  const { events, requests = 0 } = measure('tiers', { duration: 1 });
+  expect(events / requests).toBeGreaterThan(12);
+});
+
 describe('a hunt', () => {
   it('finds its scenario', () => {
     expect(measure('hunt', { protocol: 'raft', jobs: 1, runs: 1 })).toMatchObject({ runs: 1 });
