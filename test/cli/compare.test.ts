@@ -112,9 +112,7 @@ describe('fivenines compare', () => {
       stderr += data.toString();
     });
     expect(await new Promise((done) => child.on('close', done))).toBe(130);
-    expect(stderr).toMatch(
-      /^these 40000 runs will take .*\nsmall: interrupted before the first of 40000 runs was finished\n$/,
-    );
+    expect(stderr).toMatch(/^small: interrupted before the first of 40000 runs was finished\n$/);
   });
 
   it('resumes whatever still fits when the file has changed, and says so when nothing does', () => {
