@@ -30,6 +30,8 @@ export interface SettingInfo {
   readonly doc: string;
   /** The product's own default, as a user would write it. Absent: it has none. */
   readonly default?: string;
+  /** Only its presence is translated. A mapping may give it arguments, such as the address of a check, which are dropped. */
+  readonly isSwitch?: true;
 }
 
 /** The settings of one backend, upstream or monitored primary, including those that it inherits. */

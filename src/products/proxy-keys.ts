@@ -36,7 +36,7 @@ const FLAGS = new Map([
 
 /** A setting that a file writes as a bare word, and a mapping as true or false. Absent: false. */
 export const isOn = (settings: ProductSettings, name: string): boolean =>
-  settings.parsed(name, 'true or false', (value) => FLAGS.get(value)) ?? false;
+  settings.parsed(name, 'true or false', (value) => FLAGS.get(value.toLowerCase())) ?? false;
 
 /** The setting must have a value or a default. */
 export const wholeNumber = (settings: ProductSettings, name: string, min: number): number =>
@@ -100,6 +100,12 @@ export function routingKeys(
   if (scenario.written('kind', target) === 'load-balancer') {
     settings.notModelled('the choice of a backend', `${target} is a load balancer, whose failover applies`);
     return [];
+  }
+  const hasFile = scenario.written('settings') || scenario.written('settings.file') !== undefined;
+  const isFixed = hasFile && !settings.has('resolvers') && !settings.has('resolve');
+  if (isFixed && scenario.written('releases', target) !== undefined && scenario.written('balancers.discovery', target) === undefined) {
+    const remedy = `If nothing tells the proxy, give ${target} a balancers.discovery that is longer than the release`;
+    settings.notModelled('a fixed list of servers', `a server leaves the list when a release stops it. ${remedy}`);
   }
   const isAtTarget = ({ key }: ExpandedKey): boolean => scenario.written(key.split('.')[0], target) !== undefined;
   return keys.map((key) => (isAtTarget(key) ? { ...key, service: target } : key));

@@ -77,9 +77,24 @@ describe('haproxy', () => {
     ['conn-failure 503', 'none', 'retry.attempts', '1'],
     ['option httpchk', '# option httpchk', 'healthChecks.connectOnly', 'true'],
     ['default-server check', 'default-server', 'healthChecks', 'none'],
+    ['listen stats', 'frontend in\n maxconn 50\n use_backend app if { path /a }\nlisten stats', 'maxConnections', '50'],
+    ['listen stats', 'frontend in\n maxconn 50\n default_backend other\nlisten stats', 'maxConnections', '4000'],
+    ['\tdefault-server fall', '\toption tcp-check\n\tdefault-server fall', 'healthChecks.connectOnly', 'true'],
     ['from base', '', 'connectTimeout', '500ms'],
   ])('with %j as %j has %s: %s', (before, after, key, value) => {
     expect(read(CONFIG.replace(before, after))[key]).toBe(value);
+  });
+
+  it('takes a check with its arguments from a mapping, and drops them', () => {
+    const parsed = valid('product: haproxy, settings: {option httpchk: GET /health?token=hunter2}');
+    expect(parsed.products![0].keys).toContainEqual(expect.objectContaining({ key: 'healthChecks.connectOnly', value: 'false' }));
+    expect(JSON.stringify(parsed)).not.toContain('hunter2');
+  });
+
+  it('warns that a release tells the proxy, although its file has a fixed list of servers', () => {
+    const warnings = (web: string) => shown(valid(LB, { files: { 'h.cfg': CONFIG }, web: `releases: [{at: 5s, batch: 1}], ${web}` }));
+    expect(warnings('')).toContain('a fixed list of servers is not modelled');
+    expect(warnings('balancers: {discovery: 1h}')).toBe('');
   });
 
   it('lists what is not modelled, each at its line', () => {
@@ -92,6 +107,8 @@ describe('haproxy', () => {
     ['server a a:80\n', 'h.cfg:1:1: cannot be read as a configuration of haproxy: expected a section'],
     ['backend a\n log "open\n', 'h.cfg:2:1: cannot be read as a configuration of haproxy: a quote is not closed'],
     ['backend a\n server a a:80 check inter\n', 'h.cfg:2:1: the value of inter cannot be read'],
+    ['backend a\n mode htpp\n', 'h.cfg:2:1: the value of mode cannot be read'],
+    ['backend a\n \u001b[1mretries\u001b[0m 0\n', 'h.cfg:2:1: cannot be read as a configuration of haproxy: remove the colour'],
     ['backend a\n balance fastest\n', 'h.cfg:2:1: the value of balance cannot be read'],
   ])('refuses %j', (text, message) => expect(messages(text)).toContain(message));
 });

@@ -18,7 +18,7 @@ http {
     proxy_read_timeout 9;
     proxy_connect_timeout 2; # seconds
   }
-  proxy_next_upstream error http_503;
+  proxy_next_upstream error timeout http_503;
 }
 `;
 
@@ -31,13 +31,13 @@ describe('nginx', () => {
         'outlierEjection.nginx.failTimeout': '90s',
         'outlierEjection.nginx.http503': 'true',
       },
-      ...{ 'retry.on': '[refused, reset, overload]', 'retry.attempts': '3', 'retry.server': 'untried' },
+      ...{ 'retry.on': '[refused, reset, timeout, overload]', 'retry.attempts': '3', 'retry.server': 'untried' },
     });
     expect(messages(CONFIG)).toBe('');
   });
 
   it.each([
-    ['error http_503', 'off', 'retry.attempts', '1'],
+    ['error timeout http_503', 'off', 'retry.attempts', '1'],
     ['max_fails=3', 'max_fails=0', 'outlierEjection', 'none'],
     ['proxy_pass http://app', 'grpc_pass grpc://app', 'attemptTimeout', '60s'],
     ['least_conn', 'random two least_conn', 'balancer', 'power-of-two'],
@@ -55,9 +55,19 @@ describe('nginx', () => {
     expect(keysOf(both, { files }).attemptTimeout).toBe('3s');
   });
 
+  it('does not take the only upstream block for a target that is named by its host', () => {
+    const text = CONFIG.replace('proxy_read_timeout 9;', 'proxy_read_timeout 9; location /w { proxy_pass http://web:3000; }');
+    expect(read(text).attemptTimeout).toBe('9s');
+    expect(messages(text.replace('web:3000', 'other:3000'))).toMatch(/more than one upstream[\s\S]*one of app, other/);
+  });
+
+  it('says that it cannot tell a connection that times out from one that is refused', () => {
+    expect(messages(CONFIG.replace('error timeout', 'error'))).toContain('proxy_next_upstream is not modelled');
+  });
+
   it('keeps the password of an address to itself', () => {
     const text =
-      'server { location /a { proxy_pass http://u:hunter2@a/; } location /b { proxy_pass http://b/?key=hunter2; } }';
+      'server { location /a { proxy_pass http://u:hunter2@a/; } location /b { proxy_pass http://b/?to=x@y&key=hunter2; } }';
     expect(messages(text)).toMatch(/one of a, b$/);
   });
 

@@ -54,7 +54,10 @@ const drawCall = (draw: Draw, { name, kind, entry }: Service, index: number): Ma
   hedge: draw.maybe(kind === 'pool' ? 0.15 : 0, () => ({ after: '20ms' })),
 });
 
-const OWN_SCHEDULES = { every: '2s', countFrom: 'end', failWhenRefused: true, everyInTransition: '1s' };
+const OWN_SCHEDULES = [
+  { every: '2s', countFrom: 'end', failWhenRefused: true, everyInTransition: '1s' },
+  { every: '2s', connectOnly: true, everyWhileUnhealthy: '5s' },
+];
 
 /** The keys of a caller that tells failed connections from failed requests. */
 const drawConnections = (draw: Draw): Mapping => ({
@@ -74,7 +77,7 @@ const drawConnections = (draw: Draw): Mapping => ({
 const drawRouting = (draw: Draw): Mapping => ({
   balancer: draw.maybe(0.7, () => drawAlgorithm(draw, balancingAlgorithms, { maglev: { tableSize: 1009 } })),
   balancers: draw.maybe(0.2, () => ({ instances: 2, poll: '1s', propagation: '100ms' })),
-  healthChecks: draw.maybe(0.3, () => draw.pick([{ every: '3s' }, { every: '3s' }, OWN_SCHEDULES])),
+  healthChecks: draw.maybe(0.3, () => draw.pick([{ every: '3s' }, { every: '3s' }, ...OWN_SCHEDULES])),
   outlierEjection: draw.maybe(0.25, () =>
     draw.pick([{ baseTime: '10s', maxShare: '50%' }, { nginx: { http500: draw.chance(0.5) } }]),
   ),

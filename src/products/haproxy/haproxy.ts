@@ -89,7 +89,8 @@ const CONDITIONS = new Map<string, readonly string[]>([
 ]);
 
 function conditions(settings: ProductSettings): ProxyRetries['on'] {
-  if (settings.get('mode') === 'tcp') return { value: ['refused'], from: ['mode'] };
+  const mode = settings.parsed('mode', 'http or tcp', (value) => /^(http|tcp)$/.exec(value)?.[0]);
+  if (mode === 'tcp') return { value: ['refused'], from: ['mode'] };
   const read = (value: string): string[] | undefined => {
     const words = value.split(/\s+/);
     return words.every((word) => CONDITIONS.has(word))

@@ -1,6 +1,6 @@
 /** Reads haproxy.cfg (configuration manual 2.6, sections 2.1 to 2.5 and 4): the settings of each `backend` and `listen`. */
 import { type FileSetting, SettingsError, type SettingsSection } from '../product.ts';
-import { HAPROXY_NOT_MODELLED, HAPROXY_SETTINGS } from './settings.ts';
+import { HAPROXY_NOT_MODELLED, HAPROXY_SETTINGS, REQUEST_CHECKS } from './settings.ts';
 
 interface Line {
   readonly words: readonly string[];
@@ -23,6 +23,7 @@ const OLD_NAMES = new Map([
   ['srvtimeout', 'timeout server'],
   ['redispatch', 'option redispatch'],
 ]);
+const CHECK_OPTIONS = REQUEST_CHECKS.filter((name) => name.startsWith('option '));
 const CHECK_TIMING = ['inter', 'fastinter', 'downinter', 'fall', 'rise'];
 const SERVER_NOT_MODELLED = [
   'maxqueue',
@@ -76,14 +77,14 @@ export function readHaproxy(text: string): SettingsSection[] {
       ...ofFile,
       { name: 'mode', value: 'tcp', line: block.line },
       ...block.lines.flatMap(proxySetting),
-      ...smallestLimit([global, block.lines]),
+      ...smallestLimit([global, entrance(block, blocks)]),
       ...serverSettings(block),
     ],
   }));
 }
 
 function inherited({ words, line }: Line, defaults: readonly Block[]): readonly Line[] {
-  if (words[0] !== 'defaults' && !PROXIES.includes(words[0])) return [];
+  if (!['defaults', 'frontend', ...PROXIES].includes(words[0])) return [];
   const from = words.indexOf('from', 1);
   if (from < 0) return words[0] === 'defaults' ? [] : (defaults.at(-1)?.lines ?? []);
   const named = defaults.findLast((block) => block.words[1] === words[from + 1]);
@@ -101,12 +102,21 @@ function proxySetting({ words: written, line }: Line): FileSetting[] {
   const length = ['option', 'timeout', 'tcp-check'].includes(words[0]) ? 2 : 1;
   const name = OLD_NAMES.get(words[0]) ?? words.slice(0, length).join(' ');
   const values = words.slice(length);
+  // A section has one kind of check, which replaces that of its defaults.
+  if (name === 'option tcp-check') return CHECK_OPTIONS.map((each) => ({ name: each, value: 'false', line }));
   if (name === 'retry-on') return [{ name, value: values.join(' '), line }];
   if (name === 'balance') return [{ name, value: (values[0] ?? 'roundrobin').replace(/\((?!\d+\)).*/, ''), line }];
   if (name === 'maxconn' || !(Object.hasOwn(HAPROXY_SETTINGS, name) || Object.hasOwn(HAPROXY_NOT_MODELLED, name)))
     return [];
   const hasValue = ['mode', 'retries', 'option redispatch'].includes(name) || name.startsWith('timeout ');
   return [{ name, value: isNegated ? 'false' : hasValue ? (values[0] ?? '') : '', line }];
+}
+
+/** The lines of the section through which a backend's clients come. None if there are several, because their limits add up. */
+function entrance(backend: Block, blocks: readonly Block[]): readonly Line[] {
+  const leadsHere = ({ words }: Line): boolean => /^(default|use)_backend$/.test(words[0]) && words[1] === backend.words[1];
+  const frontends = blocks.filter(({ words, lines }) => words[0] !== 'defaults' && lines.some(leadsHere));
+  return frontends.length > 1 ? [] : (frontends[0] ?? backend).lines;
 }
 
 function smallestLimit(sections: readonly (readonly Line[])[]): FileSetting[] {
@@ -126,6 +136,7 @@ function withOptions(before: ServerOptions, { words, line }: Line, first: number
   for (let at = first; at < words.length; at++) {
     const word = words[at];
     if (CHECK_TIMING.includes(word) || word === 'weight') set(word, words[++at]);
+    else if (word === 'cookie') at++;
     else if (word === 'maxconn') set('server maxconn');
     else if (word === 'check' || word === 'no-check') set('check', word === 'check' ? '' : 'false');
     else if (word === 'ssl' || word === 'check-ssl') set('check-ssl');

@@ -12,7 +12,7 @@ export const REQUEST_CHECKS = [
 export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
   mode: { doc: 'tcp ignores retry-on. It is the default of a file, and http is that of a mapping' },
   balance: { doc: 'the algorithm', default: 'roundrobin' },
-  maxconn: { doc: 'the smallest of the limits in global, defaults and listen' },
+  maxconn: { doc: 'the smaller of the limits of the process and of the frontend' },
   retries: { doc: 'further attempts after the first', default: '3' },
   'retry-on': { doc: 'the failures that are retried', default: 'conn-failure' },
   'option redispatch': { doc: 'a retry goes to another server, without the pause of up to 1s' },
@@ -26,7 +26,7 @@ export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
   rise: { doc: 'passed checks until it is up', default: '2' },
   'timeout check': { doc: 'for the answer to a check; without it, inter' },
   ...Object.fromEntries(
-    REQUEST_CHECKS.map((name) => [name, { doc: 'a check needs an answer, so a paused server fails it' }]),
+    REQUEST_CHECKS.map((name) => [name, { doc: 'a check needs an answer, so a paused server fails it', isSwitch: true }]),
   ),
 };
 

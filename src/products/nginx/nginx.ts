@@ -46,7 +46,10 @@ function conditions(settings: ProductSettings): readonly string[] {
     if (!words.every((word) => CONDITIONS.has(word))) return undefined;
     return words.includes('off') ? [] : [...new Set(words.flatMap((word) => CONDITIONS.get(word)!))];
   };
-  return settings.parsed(NEXT, `some of ${[...CONDITIONS.keys()].join(', ')}`, read)!;
+  const on = settings.parsed(NEXT, `some of ${[...CONDITIONS.keys()].join(', ')}`, read)!;
+  if (on.includes('reset') !== on.includes('timeout'))
+    settings.notModelled(NEXT, 'a connection that times out counts as an error, and not as a timeout');
+  return on;
 }
 
 /** A failure takes `weight / max_fails` from a server's effective weight. That is an integer division, and weights are 1 by default. */
@@ -64,7 +67,7 @@ function balancerKeys(settings: ProductSettings): ExpandedKey[] {
   const chosen = (value: string, name: string): ExpandedKey[] => [{ key: 'balancer', value, from: [name] }];
   if (isOn(settings, 'least_conn')) return chosen('least-connections', 'least_conn');
   if (isOn(settings, 'least_time')) return chosen('least-response-time', 'least_time');
-  if (settings.get('random') === 'two') return chosen('power-of-two', 'random');
+  if (settings.get('random')?.startsWith('two')) return chosen('power-of-two', 'random');
   if (isOn(settings, 'random')) return chosen('weighted-random', 'random');
   const hash = ['ip_hash', 'hash'].find((name) => isOn(settings, name));
   if (hash === undefined) return roundRobinKeys(settings);
@@ -130,9 +133,9 @@ export const nginx: Product = {
     max_fails: { doc: 'failures that take a server out; 0: none do', default: '1' },
     fail_timeout: { doc: 'how long it stays out', default: '10s' },
     least_conn: { doc: 'chooses the server with the fewest requests, instead of round robin' },
-    least_time: { doc: 'chooses by response time' },
+    least_time: { doc: 'chooses by response time', isSwitch: true },
     random: { doc: 'chooses at random; `two`: the better of two' },
-    hash: { doc: 'chooses by a hash' },
+    hash: { doc: 'chooses by a hash', isSwitch: true },
     ip_hash: { doc: 'the same' },
   },
   notModelled: {

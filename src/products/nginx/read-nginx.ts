@@ -30,12 +30,11 @@ const flag = (name: string, line: number): FileSetting => ({ name, value: '', li
 const everyDirective = (block: readonly NginxDirective[]): NginxDirective[] =>
   block.flatMap((directive) => [directive, ...everyDirective(directive.block ?? [])]);
 
-/** The host of an address such as `http://user:password@web/path`. */
+/** The host and port of an address such as `http://user:password@web:80/path?key`. Its other parts may be secrets. */
 const hostOf = (address: string): string =>
-  address
-    .replace(/^\w+:\/\//, '')
-    .replace(/^.*@/, '')
-    .replace(/[/?]\S*|(?<=.)\$\S*/, '');
+  /^(?:\w+:\/\/)?(?:[^/?]*@)?(\$?\{?[\w.-]*\}?(?::\d+\b)?)/.exec(address)![1];
+
+const withoutPort = (host: string): string => host.replace(/:\d+$/, '');
 
 function settingsIn(block: readonly NginxDirective[], module: string): FileSetting[] {
   return block.flatMap(({ name, values, line }) => {
@@ -113,8 +112,9 @@ export function readNginx(text: string): SettingsSection[] {
   const workers = top.filter(({ name, values }) => name === 'worker_processes' && values[0] !== '1');
   const upstreams = all.filter(({ name, block }) => name === 'upstream' && block !== undefined);
   const blocks = new Map(upstreams.map(({ values, block }) => [values[0] ?? '', block!]));
-  // Without upstream blocks, the addresses of a host name form a group.
-  const groups = [...new Set(blocks.size > 0 ? blocks.keys() : passes.map(({ group }) => group))];
+  // The addresses of a host name form a group too. A variable may stand for any upstream.
+  const hosts = passes.map(({ group }) => group).filter((host) => blocks.size === 0 || !host.includes('$'));
+  const groups = [...new Set([...blocks.keys(), ...hosts])];
   const outermost = [top, ...top.filter(({ name }) => name === 'http').map(({ block }) => block ?? [])];
   const general = outermost.flatMap((block) => settingsIn(block, 'proxy'));
   if (groups.length === 0)
@@ -123,8 +123,9 @@ export function readNginx(text: string): SettingsSection[] {
     const block = blocks.get(name) ?? [];
     const own = passes.filter(({ group }) => group === name);
     const isShared = block.some((directive) => directive.name === 'zone');
+    const needsPort = groups.some((other) => other !== name && withoutPort(other) === withoutPort(name));
     return {
-      name,
+      name: needsPort ? name : withoutPort(name),
       settings: [
         ...includes,
         ...(isShared ? [] : workers.map(({ line }) => flag('worker_processes', line))),

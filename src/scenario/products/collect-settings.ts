@@ -21,6 +21,7 @@ export interface SettingsContext {
 }
 
 const FILE = 'file';
+const OFF = ['false', 'off', 'no'];
 const A_PATH = 'the path of a configuration file';
 
 /** Later settings replace earlier ones. `target` chooses a section if the mapping does not. Undefined after reporting a problem. */
@@ -92,6 +93,10 @@ function fromMapping(product: Product, map: MapNode, prefix: string, context: Se
       return [];
     }
     if (!Object.hasOwn(product.settings, name)) return [{ name, value: '', at: key }];
+    if (product.settings[name].isSwitch && !(value.type === 'scalar' && OFF.includes(value.text.toLowerCase()))) {
+      hidden.push(value);
+      return [{ name, value: '', at: key }];
+    }
     const words = value.type === 'list' ? value.items : [value];
     if (words.every((word) => word.type === 'scalar')) {
       return [{ name, value: words.map(({ text }) => text).join(' '), at: value.end > value.start ? value : key }];

@@ -36,6 +36,7 @@ export class SettingsFiles {
     const text = this.textOf(file, reporter);
     if (text === undefined) return undefined;
     try {
+      refuseColourCodes(text);
       const sections = text.startsWith(EXTRACT)
         ? JSON.parse(text.slice(EXTRACT.length))[product.name]
         : product.read(text);
@@ -76,6 +77,12 @@ export class SettingsFiles {
     }
     return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   }
+}
+
+/** In text that was copied from a terminal they hide keywords, and the readers pass over keywords that they do not know. */
+function refuseColourCodes(text: string): void {
+  const at = text.indexOf('\u001b');
+  if (at >= 0) throw new SettingsError('remove the colour codes of a terminal', text.slice(0, at).split('\n').length);
 }
 
 const onlyDeclared = ({ settings, notModelled = {} }: Product, section: SettingsSection): SettingsSection => ({

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Mapping } from '../../../bench/combinations/generate/draw.ts';
 import { experiments } from '../../../bench/combinations/generate/experiments.ts';
 import { writeScenario } from '../../../bench/combinations/write-scenario.ts';
+import { products } from '../../../src/products/registry.ts';
 import { type FileSection, fileKeys } from '../../../src/scenario/json-schema.ts';
 import { builtInVocabulary } from '../../../src/scenario/vocabulary.ts';
 import { platforms } from '../../../src/services/control-plane/platforms.ts';
@@ -51,9 +52,9 @@ describe('the generator of whole scenarios', () => {
     expect([...new Set(missing)]).toEqual([]);
   });
 
-  it('draws every algorithm, fault, arrival process, platform and repair action', () => {
+  it('draws every algorithm, fault, arrival process, platform, product and repair action', () => {
     const words = new Set(sample.flatMap((experiment) => writeScenario(experiment).text.split(/[^\w-]+/)));
-    const registries = [...Object.values(builtInVocabulary), platforms, repairActions];
+    const registries = [...Object.values(builtInVocabulary), platforms, products, repairActions];
     const names = [...registries.flatMap((registry) => [...registry.keys()]), ...ARRIVAL_KINDS.map(({ name }) => name)];
     expect(names.filter((name) => !words.has(name))).toEqual([]);
   });
