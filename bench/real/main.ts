@@ -9,7 +9,8 @@ import type { ExperimentGroup, RealExperiment } from './experiment.ts';
 import { GROUPS } from './groups.ts';
 import { measurementsOf, runTrials, versionOf } from './measure.ts';
 import { predict } from './predict.ts';
-import { isHit } from './score.ts';
+import { writePages } from './pages.ts';
+import { isHit, readComparisons } from './score.ts';
 import { readStored, writeStored } from './stored.ts';
 
 const PARALLEL_MAX = 32;
@@ -17,7 +18,8 @@ const USAGE = `usage: npm run validate:real -- [--only PATTERN] [--parallel N] [
   --only PATTERN  the experiments whose id matches this regular expression
   --parallel N    trials at a time (default 2)
   --write         stores the trials in measured.json
-  --predict       starts no program: stores the predictions in simulated.json, and in predicted.json if not yet measured`;
+  --predict       starts no program: stores the predictions in simulated.json, and in predicted.json if not yet measured
+--write and --predict also update docs/real-systems.md`;
 
 function refuse(message: string): never {
   console.error(message);
@@ -73,11 +75,10 @@ async function measure(groups: readonly ExperimentGroup[], chosen: readonly Real
   if (results.size < chosen.length) process.exitCode = 1;
   const machine = `${availableParallelism()} cores with a load average of ${loadavg()[1].toFixed(0)}`;
   const conditions = `loopback; ${usage.parallel} trials at a time at nice ${getPriority()}, on ${machine}`;
-  for (const group of usage.write ? groups : [])
-    writeStored(group, 'measured', measurementsOf(group, results, conditions));
-  const simulated = Object.assign({}, ...groups.map((group) => readStored(group).simulated));
-  for (const [experiment, trials] of results)
-    show(experiment.id, (simulated[experiment.id] ?? predict(experiment)).mean, trials);
+  if (usage.write) {
+    for (const group of groups) writeStored(group, 'measured', measurementsOf(group, results, conditions));
+    for (const group of groups) storePredictions(group, [...results.keys()]);
+  } else for (const [experiment, trials] of results) show(experiment.id, predict(experiment).mean, trials);
 }
 
 const usage = readUsage();
@@ -86,3 +87,4 @@ if (chosen.length === 0) refuse(`no experiment matches ${usage.only}`);
 const groups = GROUPS.filter(({ experiments }) => experiments.some((each) => chosen.includes(each)));
 if (usage.predict) for (const group of groups) storePredictions(group, chosen);
 else await measure(groups, chosen);
+if (usage.predict || usage.write) await writePages(readComparisons());

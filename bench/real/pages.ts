@@ -1,0 +1,71 @@
+/** The generated parts of the manual: the scores, the tables, the chart and the README's headline. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { chartToSvg } from '../../src/report/chart-formats.ts';
+import { projectRoot } from '../truth/project-root.ts';
+import { replaceBlock } from '../truth/replace-block.ts';
+import { mean } from '../truth/statistics.ts';
+import { comparisonChart } from './chart.ts';
+import { type Comparison, isHit } from './score.ts';
+
+const table = (rows: readonly (readonly unknown[])[]): string =>
+  [rows[0], rows[0].map(() => '---'), ...rows.slice(1)].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+
+const short = (value: number): number => Number(value.toFixed(value < 1 ? 2 : value < 100 ? 1 : 0));
+const real = ({ trials }: Comparison): string => `${short(mean(trials))} (${short(Math.min(...trials))}–${short(Math.max(...trials))})`;
+const metricOf = ({ metric, unit }: Comparison): string => (unit === 's' ? `${metric} in s` : metric);
+const isHitNow = ({ current, trials }: Comparison): boolean => isHit(current.mean, trials);
+
+const score = (some: readonly Comparison[]): string => `${some.filter(isHitNow).length} of ${some.length}`;
+
+function blindScore(some: readonly Comparison[]): string {
+  const hits = some.flatMap(({ blind, trials }) => (blind === undefined ? [] : [isHit(blind, trials)]));
+  return `${hits.filter(Boolean).length} of ${hits.length}`;
+}
+
+function scores(all: readonly Comparison[]): string {
+  const products = [...new Set(all.map(({ product }) => product))].map((name) => all.filter(({ product }) => product === name));
+  return table([
+    ['Product', 'Hits', 'Hits of those predicted before measuring'],
+    ...products.map((some) => [`${some[0].product} ${some[0].version}`, score(some), blindScore(some)]),
+    ['**All**', `**${score(all)}**`, `**${blindScore(all)}**`],
+  ]);
+}
+
+const misses = (all: readonly Comparison[]): string =>
+  table([
+    ['Miss', 'Experiment', 'Metric', 'Real: mean (range)', 'Predicted'],
+    ...all.filter((each) => !isHitNow(each)).map((each, index) => [index + 1, each.id, metricOf(each), real(each), short(each.current.mean)]),
+  ]);
+
+function values(all: readonly Comparison[]): string {
+  const marked = (value: number | undefined, { trials }: Comparison): string =>
+    value === undefined ? '' : isHit(value, trials) ? `${short(value)}` : `**${short(value)}, a miss**`;
+  const conditions = new Set(all.map(({ product, conditions }) => `- ${product}: ${conditions}`));
+  const rows = all.map((each) => [each.id, metricOf(each), each.trials.length, real(each), marked(each.current.mean, each), marked(each.blind, each)]);
+  const head = ['Experiment', 'Metric', 'Trials', 'Real: mean (range)', 'Predicted', 'Predicted before measuring'];
+  return `${table([head, ...rows])}\n\n${[...conditions].join('\n')}`;
+}
+
+/** By path: the text that each page must have. */
+export function renderPages(all: readonly Comparison[]): Map<string, string> {
+  const headline = `${score(all)} predictions`;
+  const edits: Record<string, (text: string) => string> = {
+    'docs/real-systems.md': (text) => replaceBlock(replaceBlock(text, 'scores', scores(all)), 'misses', misses(all)),
+    'docs/validation/real.md': (text) => replaceBlock(text, 'values', values(all)),
+    'README.md': (text) =>
+      text.replace(/\d+ of \d+ predictions/, headline).replace(/\d+ of \d+(?= of those made before)/, blindScore(all)),
+  };
+  return new Map(
+    Object.entries(edits).map(([page, edit]) => {
+      const path = join(projectRoot(), page);
+      return [path, edit(readFileSync(path, 'utf8'))];
+    }),
+  );
+}
+
+export async function writePages(all: readonly Comparison[]): Promise<void> {
+  for (const [path, text] of renderPages(all)) writeFileSync(path, text);
+  const { svg } = await chartToSvg(comparisonChart(all));
+  writeFileSync(join(projectRoot(), 'docs/pictures/real-systems.svg'), svg);
+}
