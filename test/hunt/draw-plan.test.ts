@@ -48,6 +48,11 @@ describe('drawPlan', () => {
     expect(actions).not.toContain('duplicate');
   });
 
+  it('ends processes in every way', () => {
+    const kinds = Array.from({ length: 200 }, (_, seed) => drawPlan(RAFT, seed).faults.map(({ kind }) => kind));
+    expect([...new Set(kinds.flat())]).toEqual(expect.arrayContaining(['crash', 'kill', 'stop', 'pause']));
+  });
+
   it('draws mostly small clusters, and still large ones under heavy load', () => {
     const plans = Array.from({ length: 500 }, (_, seed) => drawPlan(RAFT, seed));
     expect(plans.filter(({ voters }) => voters <= 3).length).toBeGreaterThan(plans.length / 2);

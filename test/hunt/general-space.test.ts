@@ -106,7 +106,7 @@ it('injects only faults that all services on a node tolerate, into every service
   const kindsAt = (target: RegExp) =>
     new Set(faults.filter(({ groups }) => target.test(groups[0])).map(({ kind }) => kind));
   expect(kindsAt(/^n\d|echo|near/)).toEqual(new Set(['pause', 'clock-jump']));
-  expect([...kindsAt(/far/)]).toEqual(expect.arrayContaining(['crash', 'partition', 'torn-write']));
+  expect([...kindsAt(/far/)]).toEqual(expect.arrayContaining(['crash', 'kill', 'partition', 'torn-write']));
 });
 
 it('checks liveness only if the kind gives a bound', async () => {

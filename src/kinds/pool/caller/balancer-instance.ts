@@ -135,6 +135,13 @@ export class BalancerInstance {
     return this.list.departures[server];
   }
 
+  /** Like `sent`, for a request that only waits for the server. If that has left the list, `ended` ignores the answer. */
+  reserve(server: number): number {
+    if (!this.isListed(server)) return -1;
+    this.balancer.sent(this.list.positions[server]);
+    return this.list.departures[server];
+  }
+
   /** `departures`: as `sent` answered. */
   ended(server: number, departures: number, sentAt: Micros, verdict: Verdict, now: Micros): void {
     if (this.expectsNews) this.refresh(now);

@@ -433,8 +433,18 @@ export class PoolCaller implements Process {
   }
 
   private backOff(flight: CallHandle, delay: Micros): void {
-    this.flights.fields.phase[flight] = BACKING_OFF;
+    const { phase, departures, failedServer } = this.flights.fields;
+    phase[flight] = BACKING_OFF;
+    if (this.staysAtServer(flight)) departures[flight] = this.instance.reserve(failedServer[flight]);
     this.environment.setTimer(this.timerOf(flight), delay);
+  }
+
+  /**
+   * A call that waits to try the same server again still counts as one of that server's, as in HAProxy. Otherwise a server that refuses
+   * at once would seem idle, and attract every request of a balancer that counts them.
+   */
+  private staysAtServer(flight: CallHandle): boolean {
+    return this.policy.retry.server === 'same' && this.flights.fields.failedServer[flight] >= 0;
   }
 
   private finish(flight: CallHandle, outcome: PoolOutcome): void {
@@ -457,6 +467,9 @@ export class PoolCaller implements Process {
     const now = this.environment.now();
     if (phase[flight] === REFUSED) this.finish(flight, POOL_OUTCOMES[refusal[flight]]);
     else if (phase[flight] === BACKING_OFF) {
+      const { failedServer, departures, sentAt } = this.flights.fields;
+      if (this.staysAtServer(flight))
+        this.instance.ended(failedServer[flight], departures[flight], sentAt[flight], 'cancelled', now);
       const why = this.attempt(flight, this.flights.requestOf(flight), now);
       if (why !== undefined) this.finish(flight, why);
     } else if (expiresAt[flight] <= now) this.expire(flight, now);
