@@ -59,7 +59,7 @@ export const PROXY_GROUP: ExperimentGroup = {
     ...withFile(HAPROXY, 'haproxy-no-storm.cfg', ['pause'], ONE_SERVER),
     ...withFile(HAPROXY, 'haproxy-redispatch.cfg', ['kill', 'pause', 'isolate', 'restart']),
     ...withFile(HAPROXY, 'haproxy-same-server.cfg', ['kill', 'restart']),
-    ...withFile(HAPROXY, 'haproxy-fast-checks.cfg', ['kill', 'pause', 'slow', 'isolate']),
+    ...withFile(HAPROXY, 'haproxy-fast-checks.cfg', ['kill', 'pause', 'slow', 'isolate', 'restart']),
     ...withFile(HAPROXY, 'haproxy-tcp-checks.cfg', ['pause', 'slow']),
     ...withFile(NGINX, 'nginx-default.conf', ['kill', 'pause', 'slow', 'isolate', 'restart']),
     ...withFile(NGINX, 'nginx-no-retries.conf', ['kill', 'pause', 'slow', 'isolate', 'restart']),
