@@ -42,7 +42,11 @@ function panel(comparisons: readonly Comparison[], products: readonly string[]):
         mark: { type: 'point', filled: true, size: 55, opacity: 0.85 },
         encoding: { ...point, color, shape: byProduct(CATEGORY_SHAPES) },
       },
-      { transform: misses, mark: { type: 'point', filled: false, size: 260, color: INK, strokeWidth: 1 }, encoding: point },
+      {
+        transform: misses,
+        mark: { type: 'point', filled: false, size: 260, color: INK, strokeWidth: 1 },
+        encoding: point,
+      },
       {
         transform: misses,
         mark: { type: 'text', align: 'left', dx: 11, dy: 7, color: INK },
@@ -61,7 +65,12 @@ export function comparisonChart(comparisons: readonly Comparison[]): Chart {
     const real = { real: mean(trials), least: Math.min(...trials), most: Math.max(...trials) };
     return { product, metric, ...real, predicted: current.mean, hit, miss: hit ? null : ++misses };
   });
-  const hconcat = distinct('metric').map((metric) => panel(comparisons.filter((each) => each.metric === metric), distinct('product')));
+  const hconcat = distinct('metric').map((metric) =>
+    panel(
+      comparisons.filter((each) => each.metric === metric),
+      distinct('product'),
+    ),
+  );
   const spec = { data: { name: ROWS }, background: 'white', padding: 10, hconcat } as unknown as TopLevelSpec;
   return { name: 'real-systems', title: 'Predicted against real', caption: '', spec, rows, columns: [] };
 }

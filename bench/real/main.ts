@@ -8,8 +8,8 @@ import { parseArgs } from 'node:util';
 import type { ExperimentGroup, RealExperiment } from './experiment.ts';
 import { GROUPS } from './groups.ts';
 import { measurementsOf, runTrials, versionOf } from './measure.ts';
-import { predict } from './predict.ts';
 import { writePages } from './pages.ts';
+import { predict } from './predict.ts';
 import { isHit, readComparisons } from './score.ts';
 import { readStored, writeStored } from './stored.ts';
 

@@ -12,7 +12,8 @@ const table = (rows: readonly (readonly unknown[])[]): string =>
   [rows[0], rows[0].map(() => '---'), ...rows.slice(1)].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 
 const short = (value: number): number => Number(value.toFixed(value < 1 ? 2 : value < 100 ? 1 : 0));
-const real = ({ trials }: Comparison): string => `${short(mean(trials))} (${short(Math.min(...trials))}–${short(Math.max(...trials))})`;
+const real = ({ trials }: Comparison): string =>
+  `${short(mean(trials))} (${short(Math.min(...trials))}–${short(Math.max(...trials))})`;
 const metricOf = ({ metric, unit }: Comparison): string => (unit === 's' ? `${metric} in s` : metric);
 const isHitNow = ({ current, trials }: Comparison): boolean => isHit(current.mean, trials);
 
@@ -24,7 +25,9 @@ function blindScore(some: readonly Comparison[]): string {
 }
 
 function scores(all: readonly Comparison[]): string {
-  const products = [...new Set(all.map(({ product }) => product))].map((name) => all.filter(({ product }) => product === name));
+  const products = [...new Set(all.map(({ product }) => product))].map((name) =>
+    all.filter(({ product }) => product === name),
+  );
   return table([
     ['Product', 'Hits', 'Hits of those predicted before measuring'],
     ...products.map((some) => [`${some[0].product} ${some[0].version}`, score(some), blindScore(some)]),
@@ -35,14 +38,23 @@ function scores(all: readonly Comparison[]): string {
 const misses = (all: readonly Comparison[]): string =>
   table([
     ['Miss', 'Experiment', 'Metric', 'Real: mean (range)', 'Predicted'],
-    ...all.filter((each) => !isHitNow(each)).map((each, index) => [index + 1, each.id, metricOf(each), real(each), short(each.current.mean)]),
+    ...all
+      .filter((each) => !isHitNow(each))
+      .map((each, index) => [index + 1, each.id, metricOf(each), real(each), short(each.current.mean)]),
   ]);
 
 function values(all: readonly Comparison[]): string {
   const marked = (value: number | undefined, { trials }: Comparison): string =>
     value === undefined ? '' : isHit(value, trials) ? `${short(value)}` : `**${short(value)}, a miss**`;
   const conditions = new Set(all.map(({ product, conditions }) => `- ${product}: ${conditions}`));
-  const rows = all.map((each) => [each.id, metricOf(each), each.trials.length, real(each), marked(each.current.mean, each), marked(each.blind, each)]);
+  const rows = all.map((each) => [
+    each.id,
+    metricOf(each),
+    each.trials.length,
+    real(each),
+    marked(each.current.mean, each),
+    marked(each.blind, each),
+  ]);
   const head = ['Experiment', 'Metric', 'Trials', 'Real: mean (range)', 'Predicted', 'Predicted before measuring'];
   return `${table([head, ...rows])}\n\n${[...conditions].join('\n')}`;
 }

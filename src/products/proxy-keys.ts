@@ -103,7 +103,11 @@ export function routingKeys(
   }
   const hasFile = scenario.written('settings') || scenario.written('settings.file') !== undefined;
   const isFixed = hasFile && !settings.has('resolvers') && !settings.has('resolve');
-  if (isFixed && scenario.written('releases', target) !== undefined && scenario.written('balancers.discovery', target) === undefined) {
+  if (
+    isFixed &&
+    scenario.written('releases', target) !== undefined &&
+    scenario.written('balancers.discovery', target) === undefined
+  ) {
     const remedy = `If nothing tells the proxy, give ${target} a balancers.discovery that is longer than the release`;
     settings.notModelled('a fixed list of servers', `a server leaves the list when a release stops it. ${remedy}`);
   }

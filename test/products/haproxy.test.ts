@@ -87,12 +87,15 @@ describe('haproxy', () => {
 
   it('takes a check with its arguments from a mapping, and drops them', () => {
     const parsed = valid('product: haproxy, settings: {option httpchk: GET /health?token=hunter2}');
-    expect(parsed.products![0].keys).toContainEqual(expect.objectContaining({ key: 'healthChecks.connectOnly', value: 'false' }));
+    expect(parsed.products![0].keys).toContainEqual(
+      expect.objectContaining({ key: 'healthChecks.connectOnly', value: 'false' }),
+    );
     expect(JSON.stringify(parsed)).not.toContain('hunter2');
   });
 
   it('warns that a release tells the proxy, although its file has a fixed list of servers', () => {
-    const warnings = (web: string) => shown(valid(LB, { files: { 'h.cfg': CONFIG }, web: `releases: [{at: 5s, batch: 1}], ${web}` }));
+    const warnings = (web: string) =>
+      shown(valid(LB, { files: { 'h.cfg': CONFIG }, web: `releases: [{at: 5s, batch: 1}], ${web}` }));
     expect(warnings('')).toContain('a fixed list of servers is not modelled');
     expect(warnings('balancers: {discovery: 1h}')).toBe('');
   });
@@ -108,7 +111,10 @@ describe('haproxy', () => {
     ['backend a\n log "open\n', 'h.cfg:2:1: cannot be read as a configuration of haproxy: a quote is not closed'],
     ['backend a\n server a a:80 check inter\n', 'h.cfg:2:1: the value of inter cannot be read'],
     ['backend a\n mode htpp\n', 'h.cfg:2:1: the value of mode cannot be read'],
-    ['backend a\n \u001b[1mretries\u001b[0m 0\n', 'h.cfg:2:1: cannot be read as a configuration of haproxy: remove the colour'],
+    [
+      'backend a\n \u001b[1mretries\u001b[0m 0\n',
+      'h.cfg:2:1: cannot be read as a configuration of haproxy: remove the colour',
+    ],
     ['backend a\n balance fastest\n', 'h.cfg:2:1: the value of balance cannot be read'],
   ])('refuses %j', (text, message) => expect(messages(text)).toContain(message));
 });

@@ -56,7 +56,10 @@ describe('nginx', () => {
   });
 
   it('does not take the only upstream block for a target that is named by its host', () => {
-    const text = CONFIG.replace('proxy_read_timeout 9;', 'proxy_read_timeout 9; location /w { proxy_pass http://web:3000; }');
+    const text = CONFIG.replace(
+      'proxy_read_timeout 9;',
+      'proxy_read_timeout 9; location /w { proxy_pass http://web:3000; }',
+    );
     expect(read(text).attemptTimeout).toBe('9s');
     expect(messages(text.replace('web:3000', 'other:3000'))).toMatch(/more than one upstream[\s\S]*one of app, other/);
   });

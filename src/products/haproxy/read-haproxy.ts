@@ -114,7 +114,8 @@ function proxySetting({ words: written, line }: Line): FileSetting[] {
 
 /** The lines of the section through which a backend's clients come. None if there are several, because their limits add up. */
 function entrance(backend: Block, blocks: readonly Block[]): readonly Line[] {
-  const leadsHere = ({ words }: Line): boolean => /^(default|use)_backend$/.test(words[0]) && words[1] === backend.words[1];
+  const leadsHere = ({ words }: Line): boolean =>
+    /^(default|use)_backend$/.test(words[0]) && words[1] === backend.words[1];
   const frontends = blocks.filter(({ words, lines }) => words[0] !== 'defaults' && lines.some(leadsHere));
   return frontends.length > 1 ? [] : (frontends[0] ?? backend).lines;
 }

@@ -26,7 +26,10 @@ export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
   rise: { doc: 'passed checks until it is up', default: '2' },
   'timeout check': { doc: 'for the answer to a check; without it, inter' },
   ...Object.fromEntries(
-    REQUEST_CHECKS.map((name) => [name, { doc: 'a check needs an answer, so a paused server fails it', isSwitch: true }]),
+    REQUEST_CHECKS.map((name) => [
+      name,
+      { doc: 'a check needs an answer, so a paused server fails it', isSwitch: true },
+    ]),
   ),
 };
 

@@ -31,8 +31,7 @@ const everyDirective = (block: readonly NginxDirective[]): NginxDirective[] =>
   block.flatMap((directive) => [directive, ...everyDirective(directive.block ?? [])]);
 
 /** The host and port of an address such as `http://user:password@web:80/path?key`. Its other parts may be secrets. */
-const hostOf = (address: string): string =>
-  /^(?:\w+:\/\/)?(?:[^/?]*@)?(\$?\{?[\w.-]*\}?(?::\d+\b)?)/.exec(address)![1];
+const hostOf = (address: string): string => /^(?:\w+:\/\/)?(?:[^/?]*@)?(\$?\{?[\w.-]*\}?(?::\d+\b)?)/.exec(address)![1];
 
 const withoutPort = (host: string): string => host.replace(/:\d+$/, '');
 

@@ -76,7 +76,10 @@ describe('conditions of retries', () => {
 
   it('counts a call that waits for the same server as load of that server', () => {
     const text = (backoff: string): string =>
-      system(`retry: {attempts: 2, backoff: ${backoff}, jitter: false, budget: unlimited, server: same, on: [refused]}`, 'kill').replace('round-robin', 'least-connections');
+      system(
+        `retry: {attempts: 2, backoff: ${backoff}, jitter: false, budget: unlimited, server: same, on: [refused]}`,
+        'kill',
+      ).replace('round-robin', 'least-connections');
     const failed = (backoff: string): number => runText(text(backoff), 1, { skip: false }).availability.counts.failed;
     // Of 400 requests, nearly all go to a server that seems idle. With 1 s each, it holds at most three at a time.
     expect(failed('0s..0s')).toBeGreaterThan(250);
