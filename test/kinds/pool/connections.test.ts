@@ -80,7 +80,10 @@ describe('conditions of retries', () => {
         `retry: {attempts: 2, backoff: ${backoff}, jitter: false, budget: unlimited, server: same, on: [refused]}`,
         'kill',
       ).replace('round-robin', 'least-connections');
-    const failed = (backoff: string): number => runText(text(backoff), 1, { skip: false }).availability.counts.failed;
+    const failed = (backoff: string): number => {
+      const { attempted, ok } = runText(text(backoff), 1, { skip: false }).availability.counts;
+      return attempted - ok;
+    };
     // Of 400 requests, nearly all go to a server that seems idle. With 1 s each, it holds at most three at a time.
     expect(failed('0s..0s')).toBeGreaterThan(250);
     expect(failed('1s..1s')).toBeLessThanOrEqual(61);
