@@ -149,6 +149,13 @@ export function formatInterval({ mean, ci95, withheld }: AvailabilityEstimate): 
   return `${formatAvailability(low, decimals).replace(' %', '')} … ${formatAvailability(high, decimals)}`;
 }
 
+/** The 95 % interval of an availability in nines. Undefined without an interval. */
+export function formatNinesInterval({ ci95 }: AvailabilityEstimate): string | undefined {
+  if (ci95 === null || ci95[0] >= 1) return undefined;
+  const [low, high] = ci95.map((end) => (end >= 1 ? undefined : Math.max(0, -log10(1 - end)).toFixed(2)));
+  return high === undefined ? `at least ${low}` : `${low} … ${high}`;
+}
+
 /** The rounding noise, relative to the mean. */
 const NOISE = 1e-14;
 

@@ -4,17 +4,21 @@ import { formatShare } from '../core/units/format-quantity.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../measure/rare-events/rare-events-summary.ts';
 import type { RepairPhases, Result, Summary } from '../measure/result.ts';
+import { downtimeBasis } from './downtime-basis.ts';
 import { extrapolationClause } from './fast-forward-messages.ts';
 import { formatCount, formatSeconds } from './format.ts';
 
-/** One sentence on how much simulated time a result covers, and how much of it was skipped. */
-export function coverageSentence(result: Result): string {
+/** How much simulated time a result covers, and how much of it was skipped. `isBrief` leaves out how values are summed. */
+export function coverageSentence(result: Result, isBrief = false): string {
   const { virtualSeconds, skippedSeconds, fastForward, estimate } = result.summary;
   const because = result.method ? `, because ${result.method.reason}` : '';
   if (estimate !== undefined) {
     const { samples, classes, events } = estimate;
     const made = `${formatCount(samples)} short runs of ${classes.length} classes, ${formatCount(events)} events`;
-    return `Estimated by incidents${because}: ${made}. Counts and sums are those expected in ${formatSeconds(virtualSeconds)}.`;
+    const basis = isBrief
+      ? ''
+      : ` Counts and sums without a stated basis are those expected in ${formatSeconds(virtualSeconds)}.`;
+    return `Estimated by incidents${because}: ${made}.${basis}`;
   }
   const runs = result.runs.length;
   const events = result.runs.reduce((sum, run) => sum + run.events, 0);
@@ -32,9 +36,9 @@ export function coverageSentence(result: Result): string {
       : 'none of it skipped';
   const passed = fastForward === undefined ? skipped : extrapolationClause(fastForward, virtualSeconds);
   const totals =
-    runs === 1
+    runs === 1 || isBrief
       ? ''
-      : ' Requests, incidents, downtime and the samples behind percentiles are totals of all runs; other values are means per run.';
+      : ' Counts of requests and incidents are totals of all runs; values without a stated basis are means per run.';
   return `${covered}; ${passed}; ${formatCount(events)} events.${stopped}${totals}${because && ` The runs are sequential${because}.`}`;
 }
 
@@ -42,22 +46,24 @@ const MAX_ZONES = 3;
 
 /**
  * Explains what downtime means with several zones, and which zones were down. Undefined if no explanation is needed.
- * Like the table of causes, it covers all runs.
+ * It has the basis of the table of causes.
  */
-export function downtimeSentence({ availability, virtualSeconds, system }: Summary): string | undefined {
+export function downtimeSentence(result: Result): string | undefined {
+  const { availability, virtualSeconds, system } = result.summary;
+  const { format, per } = downtimeBasis(result);
   const zones = Object.entries(availability.time?.byZone ?? {});
   const down = zones
     .map(([zone, share]) => ({ zone, seconds: (1 - share) * virtualSeconds }))
     .filter(({ seconds }) => seconds > 0)
     .sort((a, b) => b.seconds - a.seconds);
   if (zones.length < 2 || down.length === 0) return undefined;
-  const named = down.slice(0, MAX_ZONES).map(({ zone, seconds }) => `${zone} for ${formatSeconds(seconds)}`);
+  const named = down.slice(0, MAX_ZONES).map(({ zone, seconds }) => `${zone} for ${format(seconds)}`);
   const others = zones.length - named.length;
   const rest = down.length > named.length ? 'less' : 'never';
   const end = others === 0 ? '' : `, ${others === 1 ? 'the other' : `the other ${others}`} ${rest}`;
   const hasSeveralProbes = (system?.clients ?? []).filter(({ probe }) => probe).length > 1;
   const [over, by] = hasSeveralProbes ? ['pairs of probe and zone', 'probe/zone'] : ['zones that send probes', 'zone'];
-  return `This is the mean over the ${zones.length} ${over}. Downtime by ${by}: ${named.join(', ')}${end}.`;
+  return `This is the mean over the ${zones.length} ${over}. Downtime ${per} by ${by}: ${named.join(', ')}${end}.`;
 }
 
 /** `9 min noticing, 4 min deciding and 1 min doing`, without what took no time. */
@@ -152,3 +158,16 @@ export function rareEventsSentences(rare: RareEventsSummary): string[] {
     ...warnings.map((warning) => WARNINGS[warning]),
   ];
 }
+
+/** Leads with the lost requests, since one of unknown outcome got no answer either. */
+export function lostRequestsSentence({ attempted, failed, unknown }: RequestCounts, separator?: string): string {
+  const count = (value: number): string => formatCount(value, separator);
+  if (failed + unknown === 0) return `None of ${count(attempted)} requests was lost.`;
+  const parts = [
+    failed > 0 && `${count(failed)} failed`,
+    unknown > 0 && `${count(unknown)} got no answer (outcome unknown)`,
+  ];
+  return `${count(failed + unknown)} of ${count(attempted)} requests were lost: ${parts.filter(Boolean).join(', ')}.`;
+}
+
+type RequestCounts = NonNullable<Summary['availability']['requests']>;

@@ -15,6 +15,7 @@ interface MergeArguments {
   folders: string[];
   out?: string | string[];
   jobs?: string | string[];
+  full?: boolean;
   json: boolean;
 }
 
@@ -32,17 +33,18 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
       .options({
         out: { string: true, describe: 'Output folder [the folder that the command uses without --shard]' },
         jobs: { string: true, describe: 'Number of worker threads for shrinking the findings of a hunt [all cores]' },
+        full: { boolean: true, describe: 'Print every table and note of the summary of a run' },
         json: { boolean: true, default: false, describe: 'Print the result as JSON to standard output' },
       })
       .example('$0 merge reports/five-nines-*-of-8', 'Merge into reports/five-nines')
       .example('$0 merge shards/* --out merged', 'Merge into another folder') as never,
-  async handler({ folders, out, jobs, json }) {
+  async handler({ folders, out, jobs, full, json }) {
     const shards = readShards([...new Set(folders)]);
     const { command, words, args } = shards[0].note;
     const to = last(out);
     const merging: Merging = { shards, command: commandText([...words, ...(to === undefined ? [] : ['--out', to])]) };
     const [call] = await loadCommands([command]);
-    await call.handler({ ...args, out: to, jobs, json, resume: true, merging } as never);
+    await call.handler({ ...args, out: to, jobs, full, json, resume: true, merging } as never);
   },
 };
 

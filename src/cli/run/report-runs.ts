@@ -83,7 +83,13 @@ export async function showResult(
 ): Promise<void> {
   const { args, folder, formats } = job;
   if (!args.json)
-    process.stdout.write(renderSummary(result, { color: colorWanted(process.stdout), width: widthOf(process.stdout) }));
+    process.stdout.write(
+      renderSummary(result, {
+        color: colorWanted(process.stdout),
+        width: widthOf(process.stdout),
+        isBrief: !args.full,
+      }),
+    );
   if (!args.report) return;
   const command = args.merging?.command ?? commandLine();
   const report = await writeReport(folder, result, runs, { command, formats, page: args.page, play });

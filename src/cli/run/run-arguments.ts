@@ -47,6 +47,7 @@ export interface RunArguments
   skip: boolean;
   fastForward?: boolean;
   verifyDeterminism: boolean;
+  full?: boolean;
   json: boolean;
   force: boolean;
 }
@@ -108,6 +109,7 @@ export const RUN_OPTIONS = {
     describe:
       'Run every seed twice and report the first difference in events, messages or results; exit code 70 if there is one',
   },
+  full: { boolean: true, describe: 'Print every table and note of the summary, instead of about 30 lines' },
   json: {
     boolean: true,
     default: false,

@@ -1,20 +1,21 @@
-/** Where the downtime came from, over all runs. */
+/** Where the downtime came from. */
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { type ChartMaker, ROWS } from '../chart.ts';
-import { formatSeconds } from '../format.ts';
+import { downtimeBasis } from '../downtime-basis.ts';
 import { INK } from '../theme.ts';
 import { causeScale, NAME_LIMIT, timeUnitFor, WIDTH } from './layout.ts';
 
 export const downtimeChart: ChartMaker = (result, runs) => {
   const entries = result.summary.downtime;
   if (entries.length === 0) return undefined;
-  const longest = Math.max(...entries.map((entry) => entry.seconds));
+  const { scale, format, per } = downtimeBasis(result);
+  const longest = scale(Math.max(...entries.map((entry) => entry.seconds)));
   const unit = timeUnitFor(longest);
   const causes = causeScale(result, runs);
   const x = {
     field: 'value',
     type: 'quantitative' as const,
-    title: `downtime in all runs, ${unit.name}`,
+    title: `downtime ${per}, ${unit.name}`,
     // Room for the label to the right of the longest bar.
     scale: { domain: [0, (longest / unit.seconds) * 1.3 || 1] },
     axis: { tickCount: 6, format: '~f' },
@@ -29,15 +30,15 @@ export const downtimeChart: ChartMaker = (result, runs) => {
   return {
     name: 'downtime',
     title: 'Where the downtime came from',
-    caption: 'Downtime by cause, summed over all runs. The shares add up to 100 %.',
+    caption: `Downtime ${per} by cause. The shares add up to 100 %.`,
     columns: ['cause', 'incidents', 'seconds', 'share', 'value', 'label'],
     rows: entries.map((entry) => ({
       cause: entry.cause,
       incidents: entry.incidents,
       seconds: entry.seconds,
       share: entry.share,
-      value: entry.seconds / unit.seconds,
-      label: `${formatSeconds(entry.seconds)}, ${formatShare(entry.share)}`,
+      value: scale(entry.seconds) / unit.seconds,
+      label: `${format(entry.seconds)}, ${formatShare(entry.share)}`,
     })),
     spec: {
       data: { name: ROWS },

@@ -1,8 +1,9 @@
 /** Downtime and lost requests by service, by cause and by fault source. */
 import { formatShare } from '../../core/units/format-quantity.ts';
 import type { CauseGroup, CauseTable } from '../../measure/causes/attribution.ts';
-import type { Summary } from '../../measure/result.ts';
-import { formatCount, formatSeconds } from '../format.ts';
+import type { Result, Summary } from '../../measure/result.ts';
+import { downtimeBasis } from '../downtime-basis.ts';
+import { formatCount } from '../format.ts';
 import { byServiceAndCause, describeAttribution, hasSeveralCalledServices } from '../system/messages.ts';
 import { type Html, html, numbers, renderTable } from './html.ts';
 
@@ -13,7 +14,6 @@ interface Amount {
   format(amount: number): string;
 }
 
-const DOWNTIME: Amount = { title: 'downtime', format: formatSeconds };
 const REQUESTS: Amount = { title: 'lost requests', format: (count) => formatCount(count) };
 
 /** What exceeds `ROWS_MAX` is one row, so the table still adds up. */
@@ -54,10 +54,12 @@ function groupings(summary: Summary, table: CauseTable, amount: Amount, byCause?
 }
 
 /** `byCause` alone for a result without attribution. */
-export const downtimeTables = (summary: Summary, byCause: Html | undefined): Html | undefined =>
-  summary.causes === undefined || summary.causes.downtime.total === 0
-    ? byCause
-    : groupings(summary, summary.causes.downtime, DOWNTIME, byCause);
+export function downtimeTables(result: Result, byCause: Html | undefined): Html | undefined {
+  const { summary } = result;
+  if (summary.causes === undefined || summary.causes.downtime.total === 0) return byCause;
+  const { format, per } = downtimeBasis(result);
+  return groupings(summary, summary.causes.downtime, { title: `downtime ${per}`, format }, byCause);
+}
 
 /** `byReason`: the table of what the callers were told. */
 export const lostRequestTables = (summary: Summary, byReason: Html | undefined): Html | undefined =>

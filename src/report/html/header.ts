@@ -1,17 +1,16 @@
-/** The top of the page: name, verdict, what was missed, what cost the most, the three availabilities, and what they stand on. */
-import { formatShare } from '../../core/units/format-quantity.ts';
-import type { AvailabilityEstimate, AvailabilityValue, Result } from '../../measure/result.ts';
+import type { AvailabilityEstimate, Result } from '../../measure/result.ts';
 import {
   formatAvailability,
   formatInterval,
   formatNines,
+  formatNinesInterval,
   formatOutcome,
   formatSeconds,
   holdNumbers,
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
-import { coverageSentence, repairSentence } from '../messages.ts';
-import { bottleneckSentences, byServiceAndCause, hasSeveralCalledServices } from '../system/messages.ts';
+import { repairSentence } from '../messages.ts';
+import { bottleneckSentences } from '../system/messages.ts';
 import { verdictOf } from '../verdict.ts';
 import { type Html, html } from './html.ts';
 
@@ -49,41 +48,25 @@ const missedExpectations = ({ expectations }: Result): Html[] =>
         html`<p class="missed"><code>${outcome.expression}</code> ${outcome.value === null ? '' : 'measured '}${formatOutcome(outcome)}</p>`,
     );
 
-/** What cost the most, of time or, where none was lost or probed, of requests; empty if all was well. */
-function mainCause({ summary }: Result): string {
-  const { causes } = summary;
-  if (causes !== undefined && hasSeveralCalledServices(summary)) {
-    const [what, table] =
-      causes.downtime.total > 0 ? ['downtime', causes.downtime] : ['lost requests', causes.lostRequests];
-    const [main] = byServiceAndCause(table);
-    return main === undefined ? '' : `Main cause of ${what}: ${main.name}, ${formatShare(main.share)}.`;
-  }
-  const [downtime] = summary.downtime;
-  if (downtime !== undefined && downtime.seconds > 0) {
-    return `Main cause of downtime: ${downtime.cause} (${formatShare(downtime.share)}).`;
-  }
-  const reasons = Object.entries(summary.errors).sort(([, a], [, b]) => b - a);
-  const all = reasons.reduce((sum, [, count]) => sum + count, 0);
-  return all === 0 ? '' : `Main reason for errors: ${reasons[0][0]} (${formatShare(reasons[0][1] / all)}).`;
-}
-
 /** `yearly`: whether the downtime can be extrapolated to a year. */
 function card(title: string, estimate: AvailabilityEstimate, yearly: boolean): Html {
   const { corrected } = estimate;
-  const withCorrected = (format: (value: AvailabilityValue) => string): string =>
-    `${format(estimate)}${corrected === undefined ? '' : ` → ${format(corrected)}`}`;
+  const { nines, downtimeSecondsPerYear } = corrected ?? estimate;
+  const interval = corrected === undefined ? formatNinesInterval(estimate) : 'corrected';
   return html`<div class="card"><h2>${title}</h2>
-<p class="value">${formatAvailability(estimate.mean)}</p>
-<dl>${corrected !== undefined && html`<dt>corrected</dt><dd class="open">${formatAvailability(corrected.mean)}</dd>`}<dt>nines</dt><dd>${withCorrected(({ nines }) => formatNines(nines))}</dd>
+<p class="value">${nines === null ? formatAvailability(estimate.mean) : `${formatNines(nines)} nines`} <small>${nines === null ? 'no loss seen' : interval}</small></p>
+<dl><dt>mean</dt><dd>${formatAvailability(estimate.mean)}</dd>${corrected !== undefined && html`<dt>corrected</dt><dd class="open">${formatAvailability(corrected.mean)}</dd>`}
 <dt>95 % interval</dt><dd>${formatInterval(estimate)}</dd>
-${yearly && html`<dt>downtime a year</dt><dd>${formatSeconds((corrected ?? estimate).downtimeSecondsPerYear)}${corrected !== undefined && ', corrected'}</dd>`}</dl></div>`;
+${yearly && html`<dt>downtime a year</dt><dd>${formatSeconds(downtimeSecondsPerYear)}${corrected !== undefined && ', corrected'}</dd>`}</dl></div>`;
 }
 
 export function renderHeader(result: Result, version: string): Html {
   const { time, requests, userUptime } = result.summary.availability;
   const yearly = result.scenario.scripted !== true;
-  const notes = intervalNotes(result);
-  const cause = mainCause(result);
+  const warnings = [
+    ...intervalNotes(result).flatMap(({ isWarning, text }) => (isWarning ? text : [])),
+    ...bottleneckSentences(result.summary).slice(0, MISSED_MAX),
+  ];
   const repairs = repairSentence(result.summary);
   const cards = [
     time && card('Availability by time', time, yearly),
@@ -93,14 +76,10 @@ export function renderHeader(result: Result, version: string): Html {
   return html`<header><p class="eyebrow">fivenines ${version}, a simulated cluster</p>
 <h1>${result.scenario.name}</h1>
 ${verdictSentence(result)}${missedExpectations(result)}
-${notes.filter(({ isWarning }) => isWarning).map(({ text }) => html`<p class="warning">${holdNumbers(text)}</p>`)}${repairs !== undefined && html`<p><strong>${holdNumbers(repairs)}</strong></p>`}
-${cause !== '' && html`<p>${holdNumbers(cause)}</p>`}${bottleneckSentences(result.summary)
-  .slice(0, MISSED_MAX)
-  .map((text) => html`<p class="warning">${holdNumbers(text)}</p>`)}
 ${
   cards.length > 0
     ? html`<div class="cards">${cards}</div>`
     : html`<p>Availability was not measured: the scenario has neither probes nor clients.</p>`
 }
-${notes.filter(({ isWarning }) => !isWarning).map(({ text }) => html`<p class="quiet coverage">${holdNumbers(text)}</p>`)}<p class="quiet coverage">${holdNumbers(coverageSentence(result))}</p></header>`;
+${warnings.map((text) => html`<p class="warning">${holdNumbers(text)}</p>`)}${repairs !== undefined && html`<p class="repairs">${holdNumbers(repairs)}</p>`}</header>`;
 }

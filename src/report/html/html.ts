@@ -94,3 +94,6 @@ export function renderItems<Item>(
     footer,
   );
 }
+
+/** The id of the section with this heading. */
+export const anchorOf = (heading: string): string => `section-${heading.toLowerCase().replace(/[^a-z0-9]+/g, '-')}`;

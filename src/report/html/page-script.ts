@@ -70,5 +70,13 @@ ${CHART_TOOLS}
   }, { rootMargin: '50% 0px' });
   for (const figure of byFigure.keys()) observer.observe(figure);
   if (charts.length === 0) ready();
+
+  // Paper cannot be unfolded. Long tables and the scenario file stay folded.
+  let unfolded = [];
+  addEventListener('beforeprint', () => {
+    unfolded = [...document.querySelectorAll('details:not([open]):not(:has(table, pre))')];
+    for (const each of unfolded) each.open = true;
+  });
+  addEventListener('afterprint', () => { for (const each of unfolded) each.open = false; });
 })();
 `;

@@ -113,3 +113,42 @@ footer { margin-top: 4.5rem; padding-top: 1.1rem; border-top: 1px solid var(--li
   .plot svg { max-width: 100%; height: auto; }
 }
 `;
+
+/** What the report of a run adds: a navigation bar, and a first screen that holds the answer. */
+export const REPORT_STYLE = `
+html { scroll-padding-top: 4rem; }
+main { padding-top: 0; }
+nav { position: sticky; top: 0; z-index: 1; display: flex; gap: 1.1rem; overflow-x: auto; scrollbar-width: thin; background: var(--paper); border-bottom: 1px solid var(--line); font-size: 0.875rem; }
+nav a { padding: 0.7rem 0.15rem; white-space: nowrap; text-decoration: none; }
+a { color: var(--accent); }
+a:focus-visible { outline: 2px solid var(--accent); outline-offset: -2px; border-radius: 3px; }
+header { padding-top: 0.8rem; }
+h1 { font-size: clamp(1.4rem, 1.2rem + 1vw, 1.75rem); margin-top: 0; }
+.verdict { margin: 0.3rem 0; font-size: 1rem; }
+.cards { margin: 0.6rem 0; }
+.card { padding: 0.6rem 1rem 0.7rem; }
+.card .value { font-size: 1.5rem; margin: 0 0 0.2rem; }
+.card small { font-size: 0.875rem; font-weight: 400; letter-spacing: 0; color: var(--quiet); }
+header .warning, header .repairs { max-width: none; font-size: 0.875rem; margin: 0 0 0.4rem; }
+.overview { display: grid; gap: 0.8rem 2rem; margin-top: 0.9rem; }
+.overview > * { min-width: 0; }
+.overview h2 { font-size: 1rem; }
+.overview details, .overview + details { margin-top: 0.3rem; }
+.causes ol { list-style: none; margin: 0 0 0.3rem; padding: 0; }
+.causes li { display: grid; grid-template-columns: 1fr auto; gap: 0 0.8rem; margin-bottom: 0.45rem; }
+.causes li, .causes a { font-size: 0.875rem; line-height: 1.35; }
+.causes progress { grid-column: 1 / -1; appearance: none; width: 100%; height: 5px; margin-top: 0.2rem; border: 0; background: var(--wash); }
+.causes progress::-webkit-progress-bar { background: var(--wash); }
+.causes progress::-webkit-progress-value { background: var(--bad); }
+.causes progress::-moz-progress-bar { background: var(--bad); }
+section { margin-top: 2.75rem; }
+@media (min-width: 72rem) {
+  main { max-width: 78rem; }
+  section > * { max-width: 57rem; }
+  section > p { max-width: 42rem; }
+  .overview:has(.causes) { grid-template-columns: 22rem 1fr; }
+  .overview .system svg { margin: 0.4rem 0; }
+}
+@media (max-width: 40rem) { .card { display: block; } }
+@media print { nav { display: none; } .causes progress { print-color-adjust: exact; } }
+`;

@@ -15,16 +15,17 @@ import { classesSection, outlookSection, sensitivitySection } from '../sections/
 import { objectiveSection } from '../sections/objective.ts';
 import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
-import { DIAGRAM_STYLE, systemDiagram } from '../system/system-diagram.ts';
+import { DIAGRAM_STYLE } from '../system/system-diagram.ts';
 import { LATENCY_POSITION, PAGE, type ReportSection } from '../table.ts';
 import { downtimeTables, lostRequestTables } from './cause-tables.ts';
-import { interpreterAsClassicScript, methodsSection, type PageAssets, playLink, renderDocument } from './document.ts';
+import { interpreterAsClassicScript, type PageAssets, renderDocument } from './document.ts';
 import { type Figure, renderFigure } from './figure.ts';
 import { renderHeader } from './header.ts';
-import { type Html, html, type Part, renderBlocks, trusted } from './html.ts';
+import { anchorOf, type Html, html, type Part, renderBlocks, trusted } from './html.ts';
 import { incidentClasses } from './incident-classes.ts';
+import { renderOverview } from './overview.ts';
 import { PAGE_SCRIPT } from './page-script.ts';
-import { PAGE_STYLE } from './page-style.ts';
+import { PAGE_STYLE, REPORT_STYLE } from './page-style.ts';
 import {
   downtimeTable,
   errorsTable,
@@ -50,10 +51,20 @@ export interface PageInput {
   readonly play?: string;
 }
 
-function section(title: string, ...parts: readonly Part[]): Html | undefined {
-  const present = parts.filter((part) => part !== undefined && !(Array.isArray(part) && part.length === 0));
-  return present.length === 0 ? undefined : html`<section><h2>${title}</h2>${present}</section>`;
+interface PageSection {
+  readonly title: string;
+  readonly content: readonly Part[];
 }
+
+/** Undefined if it has no content. */
+function section(title: string, ...parts: readonly Part[]): PageSection | undefined {
+  const content = parts.filter((part) => part !== undefined && !(Array.isArray(part) && part.length === 0));
+  return content.length === 0 ? undefined : { title, content };
+}
+
+/** The navigation bar stays in sight while the sections scroll. */
+const navigation = (sections: readonly PageSection[]): Html =>
+  html`<nav aria-label="Sections"><a href="#top">Overview</a>${sections.map(({ title }) => html`<a href="#${anchorOf(title)}">${title}</a>`)}</nav>`;
 
 function reproduction(result: Result, command: string | undefined): Html {
   const { estimate } = result.summary;
@@ -80,32 +91,32 @@ export async function renderPage(input: PageInput): Promise<string> {
     });
   const chartsUnder = (heading: string): Html[] =>
     chart(...charts.filter((each) => each.section === heading && !placed.has(each.name)).map(({ name }) => name));
-  const render = ({ heading, blocks }: ReportSection): Html | undefined =>
+  const render = ({ heading, blocks }: ReportSection): PageSection | undefined =>
     section(heading, renderBlocks(blocks(result, PAGE)), chartsUnder(heading));
   const ofServices = serviceSections();
   const noDowntime = result.summary.downtime.length === 0 && result.summary.availability.time !== undefined;
   const sections = [
-    section('Services and calls', systemDiagram(result.summary)),
-    section(repairSection.heading, chart('repair'), renderBlocks(repairSection.blocks(result, PAGE))),
     section('Violations', violationsTable(result)),
     section('Expectations', expectationsTable(result)),
+    section(classesSection.heading, incidentClasses(result, input.command !== undefined)),
+    section(
+      'Downtime',
+      noDowntime ? html`<p>None was seen.</p>` : undefined,
+      downtimeTables(result, downtimeTable(result)),
+      chart('downtime', 'incidents'),
+      incidentsTable(result),
+    ),
+    section('Lost requests', lostRequestTables(result.summary, errorsTable(result))),
+    render(outlookSection),
+    render(sensitivitySection),
+    render(objectiveSection),
     section(
       'Availability',
       requestsSentence(result),
       probeSentences(result).map((text) => html`<p>${text}</p>`),
       chart('availability', 'user-uptime'),
     ),
-    section(classesSection.heading, incidentClasses(result, input.command !== undefined)),
-    render(outlookSection),
-    render(sensitivitySection),
-    render(objectiveSection),
-    section(
-      'Downtime',
-      noDowntime ? html`<p>None was seen.</p>` : undefined,
-      downtimeTables(result.summary, downtimeTable(result)),
-      chart('downtime', 'incidents'),
-      incidentsTable(result),
-    ),
+    section(repairSection.heading, chart('repair'), renderBlocks(repairSection.blocks(result, PAGE))),
     render(alertsSection),
     render(changesSection),
     section('One run in detail', chart('timeline')),
@@ -118,21 +129,23 @@ export async function renderPage(input: PageInput): Promise<string> {
     ...ofServices.filter(({ position }) => position >= LATENCY_POSITION).map(render),
     ...declaredSections().map(render),
     section('Load', loadTables(result), chart('lorenz'), chartsUnder('Load'), chart('load')),
-    section('Lost requests', lostRequestTables(result.summary, errorsTable(result))),
     section(
       'More',
       figures.filter((figure) => !placed.has(figure.name)).map((figure) => figure.html),
     ),
-    methodsSection(resultMethods(result)),
+    section(
+      'Methods',
+      html`<details><summary>A paragraph to cite</summary><p class="methods">${resultMethods(result)}</p></details>`,
+    ),
     section('Reproduce', reproduction(result, input.command)),
-  ];
+  ].filter((each) => each !== undefined);
   const scripts = [assets.vega, interpreterAsClassicScript(assets.interpreter), PAGE_SCRIPT];
   return renderDocument({
     title: result.scenario.name,
-    style: PAGE_STYLE + DIAGRAM_STYLE,
-    content: html`${renderHeader(result, version)}
-${input.play !== undefined && playLink(input.play)}
-${sections}`,
+    style: PAGE_STYLE + DIAGRAM_STYLE + REPORT_STYLE,
+    content: html`${navigation(sections)}${renderHeader(result, version)}
+${renderOverview(result, input.play)}
+${sections.map(({ title, content }) => html`<section id="${anchorOf(title)}"><h2>${title}</h2>${content}</section>`)}`,
     footer: `Written by fivenines ${version}. Times are simulated unless stated otherwise; a year has 365 days.`,
     scripts,
     data: { id: 'charts', value: figures.map((figure) => figure.data) },

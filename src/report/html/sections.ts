@@ -3,8 +3,9 @@
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { AVAILABILITY_DEFINITIONS } from '../../measure/metric-info.ts';
 import type { Result, ScenarioText } from '../../measure/result.ts';
+import { downtimeBasis } from '../downtime-basis.ts';
 import { formatCount, formatOutcome, formatSeconds, holdNumbers } from '../format.ts';
-import { downtimeSentence } from '../messages.ts';
+import { downtimeSentence, lostRequestsSentence } from '../messages.ts';
 import { lostRequests, undecidedHistories } from '../verdict.ts';
 import { type Html, html, numbers, renderItems, renderTable } from './html.ts';
 
@@ -36,26 +37,26 @@ export function requestsSentence(result: Result): Html | undefined {
     `By request: ${AVAILABILITY_DEFINITIONS.requests}.`,
     userUptime && `By user: ${AVAILABILITY_DEFINITIONS.userUptime}.`,
   ];
-  return html`<p>${formatCount(counts.attempted)} requests: ${formatCount(counts.ok)} answered,
-${formatCount(counts.failed)} failed, ${formatCount(counts.unknown)} of unknown outcome.</p>
-<p class="quiet">${definitions.filter((text) => text !== undefined).join(' ')} A request counts if it was made in the
-measured period, with its final outcome, even if that came after the period.</p>`;
+  return html`<p>${lostRequestsSentence(counts)}</p>
+<details><summary>How availability is counted</summary><p class="quiet">${definitions.filter((text) => text !== undefined).join(' ')} A request counts if it was made in the
+measured period, with its final outcome, even if that came after the period.</p></details>`;
 }
 
 export function downtimeTable(result: Result): Html | undefined {
   const causes = result.summary.downtime;
   if (causes.length === 0) return undefined;
-  const sentence = downtimeSentence(result.summary);
+  const sentence = downtimeSentence(result);
+  const { format, per } = downtimeBasis(result);
   const seconds = causes.reduce((sum, entry) => sum + entry.seconds, 0);
   const table = renderItems(
     causes,
     [
       ['cause', ({ cause }) => cause, 'text'],
-      ['incidents', ({ incidents }) => formatCount(incidents)],
-      ['downtime', ({ seconds }) => formatSeconds(seconds)],
+      ['incidents seen', ({ incidents }) => formatCount(incidents)],
+      [`downtime ${per}`, ({ seconds }) => format(seconds)],
       ['share', ({ share }) => formatShare(share)],
     ],
-    ['all', formatCount(result.summary.incidents), formatSeconds(seconds), formatShare(1)],
+    ['all', formatCount(result.summary.incidents), format(seconds), formatShare(1)],
   );
   return html`${table}${sentence !== undefined && html`<p class="quiet">${holdNumbers(sentence)}</p>`}`;
 }

@@ -5,7 +5,7 @@ import { formatSeconds } from '../format.ts';
 import { named, quantileTable, type ServiceSection, type TableColumn, tableOf } from '../table.ts';
 
 const INTRODUCTION =
-  'Means over runs. A false alarm is a member that holds another for failed which is well; it counts once for each who believes it. Messages and bytes are those that a member sends in a second.';
+  'Means over runs. In a false alarm, a member marks a healthy member as failed; each member that does so counts once. Messages and bytes are per member and second.';
 
 const meanTime = (times: Quantiles): string => (times.count === 0 ? '' : formatSeconds(times.mean));
 

@@ -1,7 +1,7 @@
 /** The section on the copies of stores. A single store is not named, and a store with consensus has a row only if it has lost writes. */
 import { STORE_METRICS, type StoreFigure } from '../../measure/replication/store-metrics.ts';
 import { formatFigure } from '../format.ts';
-import { type ServiceSection, type TableColumn, tableOf } from '../table.ts';
+import { note, type ServiceSection, type TableColumn, tableOf } from '../table.ts';
 
 export const storesSection: ServiceSection = {
   heading: 'Copies',
@@ -27,10 +27,12 @@ export const storesSection: ServiceSection = {
     const columns: TableColumn<(typeof rows)[number]>[] = [
       ['Copies', null, ({ store, title }) => `${store} ${title}`.trim()],
       [null, 'store', ({ store }) => store],
-      [null, 'figure', ({ title }) => title, 'text'],
+      [null, 'metric', ({ title }) => title, 'text'],
       ['mean', 'mean over runs', ({ mean }) => mean],
       [interval, interval, (row) => row.interval],
     ];
-    return rows.length === 0 ? [] : [tableOf(medium, rows, columns, { nameWidth: 40 })];
+    const losing = stores.filter(([, metrics]) => (metrics.lostWrites?.mean ?? 0) > 0).map(([store]) => store);
+    const warning = losing.length > 0 && note(`Acknowledged writes were lost in ${losing.join(', ')}.`, 'warning');
+    return rows.length === 0 ? [] : [tableOf(medium, rows, columns, { nameWidth: 40 }), warning];
   },
 };

@@ -92,5 +92,5 @@ export function systemDiagram(summary: Summary): Html | undefined {
   const loss = lossOf(summary);
   const style = tiers > TIERS_MAX ? '' : tiers > 3 ? 'long' : 'short';
   return html`<div class="system ${style}">${tiers <= TIERS_MAX && draw('tiers', layOutInTiers(graph), loss)}
-${draw('list', layOutInList(graph), loss)}<p class="quiet">${SYSTEM_CAPTION}</p></div>`;
+${draw('list', layOutInList(graph), loss)}<details><summary>How to read the diagram</summary><p class="quiet">${SYSTEM_CAPTION}</p></details></div>`;
 }

@@ -4,7 +4,8 @@ import { formatShare } from '../../core/units/format-quantity.ts';
 import type { CauseGroup, CauseTable } from '../../measure/causes/attribution.ts';
 import { measurementsOf } from '../../measure/metric-families.ts';
 import type { Incident, Result, Summary } from '../../measure/result.ts';
-import { formatAvailability, formatCount, formatSeconds } from '../format.ts';
+import { downtimeBasis } from '../downtime-basis.ts';
+import { formatAvailability, formatCount } from '../format.ts';
 import { downtimeSentence } from '../messages.ts';
 import { bottleneckSentences, byServiceAndCause, hasSeveralCalledServices, roughShare } from '../system/messages.ts';
 import { lostRequests } from '../verdict.ts';
@@ -86,7 +87,7 @@ function downtimeRows({ runs }: Result, table: CauseTable): Row[] {
   }));
 }
 
-export function downtimeSection(result: Result, paint: Paint, width: number): Section {
+export function downtimeSection(result: Result, paint: Paint, width: number, isBrief = false): Section {
   const { summary } = result;
   const { availability, downtime, causes } = summary;
   if (availability.time === undefined && availability.requests === undefined) return [];
@@ -101,12 +102,13 @@ export function downtimeSection(result: Result, paint: Paint, width: number): Se
   const notes = isTiered ? groupings(table) : table === undefined ? [] : [grouping('source', sourcesOf(table))];
   // An estimate has its incidents in a table of their own.
   const counts = summary.estimate === undefined;
+  const { format, per } = downtimeBasis(result);
   return [
-    ...shareTable(paint, ['Downtime', counts ? 'incidents' : '', 'time', 'share'], rows, 'causes', (of) => [
+    ...shareTable(paint, ['Downtime', counts ? 'incidents seen' : '', per, 'share'], rows, 'causes', (of) => [
       counts ? formatCount(incidentCount(of), ' ') : '',
-      formatSeconds(amountOf(of)),
+      format(amountOf(of)),
     ]),
-    ...[...notes, downtimeSentence(summary)].flatMap((text) => note(text, paint, width)),
+    ...(isBrief ? [] : [...notes, downtimeSentence(result)]).flatMap((text) => note(text, paint, width)),
   ];
 }
 
@@ -114,7 +116,7 @@ export function downtimeSection(result: Result, paint: Paint, width: number): Se
 const WHILE_DOWN = new Set(['timeout', 'not-leader', 'leadership-lost', 'disconnected']);
 
 /** With several services the rows are services and causes. With one they are the errors that its clients saw. */
-export function lostRequestsSection({ summary }: Result, paint: Paint, width: number): Section {
+export function lostRequestsSection({ summary }: Result, paint: Paint, width: number, isBrief = false): Section {
   const table = summary.causes?.lostRequests;
   const isTiered = table !== undefined && hasSeveralCalledServices(summary);
   const hasServers = measurementsOf(summary).some(({ family }) => family.attempts !== undefined);
@@ -127,15 +129,18 @@ export function lostRequestsSection({ summary }: Result, paint: Paint, width: nu
   const [rows, rest] = isTiered ? [byServiceAndCause(table), 'causes'] : [errors, 'reasons'];
   return [
     ...shareTable(paint, ['Lost requests', 'requests', 'share'], rows, rest, (of) => [formatCount(amountOf(of), ' ')]),
-    ...notes.flatMap((text) => note(text, paint, width)),
+    ...(isBrief ? [] : notes).flatMap((text) => note(text, paint, width)),
   ];
 }
 
-/** A table of the services if there are several, and the bottlenecks. */
-export function servicesSection(summary: Summary, paint: Paint, width: number): Section {
-  const bottlenecks = bottleneckSentences(summary)
+export const bottleneckLines = (summary: Summary, paint: Paint, width: number): Section =>
+  bottleneckSentences(summary)
     .slice(0, GROUPS_MAX)
     .flatMap((text) => wrap(plain(text, 400), width).map((line) => paint('yellow', line)));
+
+/** A table of the services if there are several, and the bottlenecks. */
+export function servicesSection(summary: Summary, paint: Paint, width: number): Section {
+  const bottlenecks = bottleneckLines(summary, paint, width);
   if (!hasSeveralCalledServices(summary)) return bottlenecks;
   const share = (value: number | undefined): string => (value === undefined ? '' : roughShare(value));
   const isProbed = summary.availability.time !== undefined;

@@ -1,8 +1,4 @@
-/**
- * What a person takes in at a glance after a run: availability, where the downtime came from, failover, latency, load,
- * expectations, violations. At most some forty lines, ten more with pools and jobs;
- * whatever is longer says how much it left out.
- */
+/** The result of a run in a terminal. The brief form has the answer, the largest causes, the warnings and the expectations. */
 
 import { measurementsOf } from '../../measure/metric-families.ts';
 import type { RareDowntime } from '../../measure/rare-events/rare-events-summary.ts';
@@ -18,7 +14,7 @@ import {
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { serviceSections } from '../kind-report.ts';
-import { coverageSentence, rareEventsSentences, seenCauses } from '../messages.ts';
+import { coverageSentence, lostRequestsSentence, rareEventsSentences, seenCauses } from '../messages.ts';
 import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
@@ -29,7 +25,7 @@ import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
 import { note, type ReportBlock, type ReportSection, type TableColumn, TERMINAL, tableOf } from '../table.ts';
 import { undecidedHistories, verdictOf } from '../verdict.ts';
-import { downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
+import { bottleneckLines, downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
 import { align, createPaint, type Paint, plain, type Section, tableSection, typesetBlocks, wrap } from './typeset.ts';
 
 export interface SummaryOptions {
@@ -37,8 +33,13 @@ export interface SummaryOptions {
   readonly color: boolean;
   /** Columns of the terminal, to which sentences are wrapped; the tables need 80 at most. */
   readonly width: number;
+  /** Leaves out the sections that do not fit in about 30 lines, and names them. Default: false. */
+  readonly isBrief?: boolean;
 }
 
+/** A summary up to this length is shown whole. A brief one takes further sections while it stays within it. */
+const BRIEF_LINES = 34;
+const BRIEF_CLASSES = 5;
 const MAX_EXPECTATIONS = 6;
 const MAX_VIOLATIONS = 3;
 
@@ -48,7 +49,7 @@ const notes = (sentence: string | undefined, paint: Paint, width: number): strin
 
 const left = (shown: number, all: number): string[][] => (all > shown ? [[`… ${all - shown} more`]] : []);
 
-function availabilitySection(result: Result, paint: Paint, width: number): Section {
+function availabilitySection(result: Result, paint: Paint, width: number, isBrief: boolean): Section {
   const { time, requests, userUptime } = result.summary.availability;
   const columns = result.scenario.scripted ? 4 : 5;
   const cells = (name: string, value: AvailabilityValue, interval: string): string[] =>
@@ -71,9 +72,11 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
   if (rows.length === 0 && measurementsOf(result.summary).some(({ family }) => family.needsNoClients)) return [];
   if (rows.length === 0) return [paint('bold', 'Availability'), '  not measured: no client and no probe'];
   const titles = ['Availability', 'mean', '95 % interval', 'nines', 'downtime a year'].slice(0, columns);
-  const remarks = intervalNotes(result).flatMap(({ text, isWarning }) =>
-    wrap(plain(text, 800), width - 2).map((line) => paint(isWarning ? 'yellow' : 'dim', `  ${line}`)),
-  );
+  const remarks = intervalNotes(result)
+    .filter(({ isWarning }) => isWarning || !isBrief)
+    .flatMap(({ text, isWarning }) =>
+      wrap(plain(text, 800), width - 2).map((line) => paint(isWarning ? 'yellow' : 'dim', `  ${line}`)),
+    );
   const lines = [
     ...tableSection(paint, titles, rows),
     ...remarks,
@@ -82,9 +85,7 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
       .flatMap((text) => notes(text, paint, width)),
   ];
   if (requests === undefined) return lines;
-  const { attempted, failed, unknown } = requests;
-  const counts = `  ${formatCount(attempted, ' ')} requests, ${formatCount(failed, ' ')} failed, ${formatCount(unknown, ' ')} of unknown outcome`;
-  return [...lines, paint('dim', counts)];
+  return [...lines, ...wrap(lostRequestsSentence(requests, ' '), width - 2).map((line) => `  ${line}`)];
 }
 
 const MAX_RARE_CAUSES = 3;
@@ -148,35 +149,88 @@ function violationSection(result: Result, paint: Paint, width: number): Section 
   ];
 }
 
-/** Ends with a line feed. */
-export function renderSummary(result: Result, options: SummaryOptions): string {
-  const paint = createPaint(options.color);
+interface SummaryPart {
+  readonly heading: string;
+  readonly sections: readonly Section[];
+  /** The brief form adds the parts with the lowest ranks first. Absent: it always has this part. */
+  readonly rank?: number;
+  /** What the brief form shows of the part if it leaves it out. */
+  readonly warnings?: Section;
+}
+
+function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean): SummaryPart[] {
+  const { summary } = result;
   const verdict = verdictOf(result);
   const colour = verdict === 'failed' ? 'red' : verdict === 'undecided' ? 'yellow' : 'green';
-  const typeset = ({ blocks }: ReportSection): Section[] =>
-    typesetBlocks(blocks(result, TERMINAL), paint, options.width);
-  const sections: Section[] = [
-    [
-      `${paint('bold', plain(result.scenario.name, options.width - 12))}  ${paint(colour, verdict)}`,
-      ...wrap(coverageSentence(result).replaceAll('\u202f', ' '), options.width).map((line) => paint('dim', line)),
-    ],
-    ...typeset(repairSection),
-    availabilitySection(result, paint, options.width),
-    ...[classesSection, outlookSection, sensitivitySection].flatMap(typeset),
-    ...typeset(objectiveSection),
-    servicesSection(result.summary, paint, options.width),
-    downtimeSection(result, paint, options.width),
-    ...typeset(alertsSection),
-    ...typeset(changesSection),
-    lostRequestsSection(result, paint, options.width),
-    ...typesetBlocks(rareEventsBlocks(result), paint, options.width),
-    ...typeset(timesSection),
-    ...[...serviceSections(), ...declaredSections()].flatMap(typeset),
-    expectationSection(result, paint),
-    violationSection(result, paint, options.width),
+  const always = (...sections: Section[]): SummaryPart => ({ heading: '', sections });
+  const ranked = (rank: number, { heading, blocks: blocksOf }: ReportSection): SummaryPart => {
+    const blocks = blocksOf(result, TERMINAL);
+    const warnings = blocks
+      .flatMap((block) =>
+        block && 'text' in block && (block.tone === 'notice' || block.tone === 'warning') ? block : [],
+      )
+      .flatMap(({ text, subject = heading }) => wrap(plain(`${subject}: ${text}`, 800), width))
+      .map((line) => paint('yellow', line));
+    return { heading, rank, sections: typesetBlocks(blocks, paint, width), warnings };
+  };
+  const classes = classesSection
+    .blocks(result, TERMINAL)
+    .map((block) => (isBrief ? block && 'rows' in block && { ...block, rowsMax: BRIEF_CLASSES } : block));
+  // The largest causes are in the first of these tables that the result has.
+  const causes = summary.estimate?.classes.length ? 'classes' : summary.downtime.length > 0 ? 'downtime' : 'requests';
+  return [
+    always([
+      `${paint('bold', plain(result.scenario.name, width - 12))}  ${paint(colour, verdict)}`,
+      ...wrap(coverageSentence(result, isBrief).replaceAll('\u202f', ' '), width).map((line) => paint('dim', line)),
+    ]),
+    ranked(4, repairSection),
+    always(availabilitySection(result, paint, width, isBrief), ...typesetBlocks(classes, paint, width)),
+    ranked(1, outlookSection),
+    ranked(4, sensitivitySection),
+    ranked(0, objectiveSection),
+    {
+      ...{ heading: 'Services', rank: 5, sections: [servicesSection(summary, paint, width)] },
+      warnings: bottleneckLines(summary, paint, width),
+    },
+    {
+      ...{ heading: 'Downtime', rank: causes === 'classes' ? 6 : undefined },
+      sections: [downtimeSection(result, paint, width, isBrief)],
+    },
+    ranked(4, alertsSection),
+    ranked(4, changesSection),
+    {
+      ...{ heading: 'Lost requests', rank: causes === 'requests' ? undefined : 6 },
+      sections: [lostRequestsSection(result, paint, width, isBrief)],
+    },
+    always(...typesetBlocks(rareEventsBlocks(result), paint, width)),
+    ranked(2, timesSection),
+    ...[...serviceSections(), ...declaredSections()].map((section) => ranked(3, section)),
+    always(expectationSection(result, paint), violationSection(result, paint, width)),
   ];
-  return `${sections
-    .filter((section) => section.length > 0)
-    .map((section) => section.join('\n'))
-    .join('\n\n')}\n`;
+}
+
+const linesOf = (sections: readonly Section[]): string[] =>
+  sections.filter(({ length }) => length > 0).flatMap((section, i) => (i === 0 ? section : ['', ...section]));
+
+/** Ends with a line feed. */
+export function renderSummary(result: Result, { color, width, isBrief = false }: SummaryOptions): string {
+  const paint = createPaint(color);
+  const whole = linesOf(partsOf(result, paint, width, false).flatMap(({ sections }) => sections));
+  if (!isBrief || whole.length <= BRIEF_LINES) return `${whole.join('\n')}\n`;
+
+  const parts = partsOf(result, paint, width, true).filter(({ sections }) => sections.some(({ length }) => length > 0));
+  const without = (omitted: readonly SummaryPart[]): string[] => {
+    const names = omitted.map(({ heading }) => heading.toLowerCase()).join('; ');
+    const hint = wrap(`--full and the report also show ${names || 'the notes on these tables'}.`, width);
+    return linesOf([
+      ...parts.flatMap((part) => (omitted.includes(part) ? [part.warnings ?? []] : part.sections)),
+      hint.map((line) => paint('dim', line)),
+    ]);
+  };
+  let omitted = parts.filter(({ rank }) => rank !== undefined);
+  for (const part of omitted.toSorted((a, b) => Number(a.rank) - Number(b.rank))) {
+    const fewer = omitted.filter((other) => other !== part);
+    if (without(fewer).length <= BRIEF_LINES) omitted = fewer;
+  }
+  return `${without(omitted).join('\n')}\n`;
 }

@@ -94,7 +94,7 @@ describe('the tables of causes', () => {
   });
 
   it('have each grouping on the page', () => {
-    const { html } = downtimeTables(result.summary, undefined) ?? { html: '' };
+    const { html } = downtimeTables(result, undefined) ?? { html: '' };
     for (const title of ['By service', 'By cause', 'By fault source'])
       expect(html).toContain(`<summary>${title}</summary>`);
   });

@@ -1,0 +1,76 @@
+/** The first screen below the header: the largest causes beside the diagram of services. The method is folded away. */
+
+import { formatShare } from '../../core/units/format-quantity.ts';
+import type { Result } from '../../measure/result.ts';
+import { downtimeBasis } from '../downtime-basis.ts';
+import { formatCount, formatSeconds, holdNumbers } from '../format.ts';
+import { intervalNotes } from '../interval-messages.ts';
+import { coverageSentence } from '../messages.ts';
+import { classesSection } from '../sections/estimate.ts';
+import { byServiceAndCause, hasSeveralCalledServices } from '../system/messages.ts';
+import { systemDiagram } from '../system/system-diagram.ts';
+import { lostRequests } from '../verdict.ts';
+import { playLink } from './document.ts';
+import type { Html } from './html.ts';
+import { anchorOf, html, trusted } from './html.ts';
+
+const CAUSES_MAX = 5;
+
+interface LargestCauses {
+  readonly title: string;
+  /** The heading of the section that has all of them. */
+  readonly section: string;
+  readonly rows: readonly { readonly name: string; readonly share: number; readonly amount: string }[];
+}
+
+/** The classes of incidents say what to fix most directly. Without downtime, the causes are those of lost requests. */
+function causesOf(result: Result): LargestCauses {
+  const { summary } = result;
+  const { format, per } = downtimeBasis(result);
+  const title = `Largest causes of downtime ${per}`;
+  if (summary.estimate !== undefined) {
+    const { classes, steady } = summary.estimate;
+    const all = [...classes, { name: 'between incidents', ...steady }].filter(
+      (each) => each.downtimeSecondsPerYear > 0,
+    );
+    const total = all.reduce((sum, each) => sum + each.downtimeSecondsPerYear, 0);
+    const rows = all.map(({ name, downtimeSecondsPerYear: seconds }) => ({
+      name,
+      share: seconds / total,
+      amount: formatSeconds(seconds),
+    }));
+    return { title, section: classesSection.heading, rows: rows.sort((a, b) => b.share - a.share) };
+  }
+  const tables = hasSeveralCalledServices(summary) ? summary.causes : undefined;
+  const downtime = tables
+    ? byServiceAndCause(tables.downtime)
+    : summary.downtime.map(({ cause, seconds, share }) => ({ name: cause, amount: seconds, share }));
+  if (downtime.some(({ amount }) => amount > 0))
+    return { title, section: 'Downtime', rows: downtime.map((row) => ({ ...row, amount: format(row.amount) })) };
+  const lost = tables
+    ? byServiceAndCause(tables.lostRequests)
+    : lostRequests(summary).map(({ reason, requests, share }) => ({ name: reason, amount: requests, share }));
+  const rows = lost.map((row) => ({ ...row, amount: formatCount(row.amount) }));
+  return { title: 'Largest causes of lost requests', section: 'Lost requests', rows };
+}
+
+export function largestCauses(result: Result): Html | undefined {
+  const { title, section, rows } = causesOf(result);
+  if (rows.length === 0) return undefined;
+  const items = rows
+    .slice(0, CAUSES_MAX)
+    .map(
+      ({ name, share, amount }) =>
+        html`<li><span>${name}</span> <span class="number">${amount}, <b>${formatShare(share)}</b></span><progress value="${share.toFixed(3)}" aria-hidden="true"></progress></li>`,
+    );
+  const more = rows.length > CAUSES_MAX ? `All ${rows.length} causes` : 'Details';
+  return html`<div class="causes"><h2>${title}</h2><ol>${items}</ol><a href="#${anchorOf(section)}">${more}</a></div>`;
+}
+
+export function renderOverview(result: Result, play: string | undefined): Html {
+  const diagram = systemDiagram(result.summary);
+  const notes = intervalNotes(result).flatMap(({ isWarning, text }) => (isWarning ? [] : text));
+  const method = [coverageSentence(result), ...notes].map((text) => html`<p class="quiet">${holdNumbers(text)}</p>`);
+  return html`<div class="overview">${largestCauses(result)}${diagram && html`<div><h2>Services and calls</h2>${diagram}</div>`}</div>
+<details${result.interrupted && trusted(' open')}><summary>What was simulated</summary>${method}</details>${play !== undefined && playLink(play)}`;
+}
