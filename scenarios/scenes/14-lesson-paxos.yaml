@@ -30,7 +30,7 @@ lesson:
     highlight: [n2, terms]
     say: >-
       The countdown around n2 ran out first, so n2 is a candidate for *proposer*, the server that suggests values. It
-      numbers this attempt with a *ballot*: 10001 means round 1, and the last digit is n2's own, so no two servers use
+      numbers this attempt with a *ballot*: 1.1 means round 1, and the last digit is n2's own, so no two servers use
       the same ballot.
 
   - title: "Phase 1: prepare"

@@ -163,11 +163,10 @@ export function rareEventsSentences(rare: RareEventsSummary): string[] {
 export function lostRequestsSentence({ attempted, failed, unknown }: RequestCounts, separator?: string): string {
   const count = (value: number): string => formatCount(value, separator);
   if (failed + unknown === 0) return `None of ${count(attempted)} requests was lost.`;
-  const parts = [
-    failed > 0 && `${count(failed)} failed`,
-    unknown > 0 && `${count(unknown)} got no answer (outcome unknown)`,
-  ];
-  return `${count(failed + unknown)} of ${count(attempted)} requests were lost: ${parts.filter(Boolean).join(', ')}.`;
+  const lost = `${count(failed + unknown)} of ${count(attempted)} requests were lost`;
+  if (unknown === 0) return `${lost}; all of them failed.`;
+  if (failed === 0) return `${lost}; none got an answer.`;
+  return `${lost}: ${count(failed)} failed, ${count(unknown)} got no answer.`;
 }
 
 type RequestCounts = NonNullable<Summary['availability']['requests']>;

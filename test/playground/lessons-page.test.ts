@@ -101,7 +101,7 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
 
   const ENDS = [
     ['n1, follower in term 2', 'n2, follower in term 2', 'n3, leader in term 2'],
-    ['n1, follower in ballot 20002', 'n2, follower in ballot 20002', 'n3, leader in ballot 20002'],
+    ['n1, follower in ballot 2.2', 'n2, follower in ballot 2.2', 'n3, leader in ballot 2.2'],
     ['web-4, off', 'web-5, off', 'web-6, off'],
   ];
 

@@ -191,6 +191,19 @@ describe.skipIf(!hasBrowser)(`the page in a browser (${CHROMIUM})`, () => {
     await close();
   });
 
+  it('has the nines and the causes on the first screen, and reaches a section with the keyboard', async () => {
+    const { page, close } = await visit('ordinary', 1280);
+    for (const part of ['.verdict', '.cards', '.causes']) {
+      const box = await page.locator(part).boundingBox();
+      expect(box && box.y + box.height, part).toBeLessThan(720);
+    }
+    await page.focus('nav a:text-is("Downtime")');
+    await page.keyboard.press('Enter');
+    expect((await page.locator('#section-downtime').boundingBox())?.y).toBeLessThan(100);
+    expect((await page.locator('nav').boundingBox())?.y).toBe(0);
+    await close();
+  });
+
   it('prints', async () => {
     const { page, trouble, close } = await visit('ordinary', 1280);
     expect((await page.pdf({ format: 'A4' })).length).toBeGreaterThan(20_000);

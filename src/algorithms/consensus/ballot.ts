@@ -26,3 +26,7 @@ export const proposerOf = (ballot: Ballot): ProcessId => ballot % PROCESSES_MAX;
 
 /** The lowest ballot of `process` in a later round than `ballot`. */
 export const nextBallot = (ballot: Ballot, process: ProcessId): Ballot => ballotOf(roundOf(ballot) + 1, process);
+
+/** A term as it is, and a ballot as round and proposer: `3.2`. */
+export const formatTerm = (term: number, epoch?: string): string =>
+  epoch === 'ballot' && term >= PROCESSES_MAX ? `${roundOf(term)}.${proposerOf(term)}` : String(term);

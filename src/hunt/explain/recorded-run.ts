@@ -1,5 +1,6 @@
 /** A run with everything that was observed in it, up to its violation: what explanations are made from. */
 
+import { formatTerm } from '../../algorithms/consensus/ballot.ts';
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type {
@@ -55,3 +56,6 @@ export function processNames(run: RecordedRun): (process: ProcessId) => string {
 
 export const describeSuspicion = (run: RecordedRun, { by, node, change }: SuspicionObservation): string =>
   `${nameOf(run, by)} takes ${nameOf(run, node)} for ${change === 'cleared' ? 'well' : change}`;
+
+/** `term 3` or `ballot 3.2`. */
+export const termName = ({ epoch }: RecordedRun, term: number): string => `${epoch} ${formatTerm(term, epoch)}`;

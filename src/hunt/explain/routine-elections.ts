@@ -2,7 +2,9 @@
  * Leaves out the steps of elections that are irrelevant to a violation. Their outcome stays: who became leader, and by
  * whose votes. Failed candidacies that follow each other become one line.
  */
-import { nameOf, type RecordedRun } from './recorded-run.ts';
+
+import { formatTerm } from '../../algorithms/consensus/ballot.ts';
+import { nameOf, type RecordedRun, termName } from './recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from './trace-line.ts';
 
 /** Properties whose violations name the terms of the elections that went wrong. Others name terms of entries, or all terms. */
@@ -40,7 +42,10 @@ function summarize(run: RecordedRun, candidacies: readonly TraceLine[]): TraceLi
   const terms = candidacies.map(({ election }) => election?.term ?? 0);
   const [lowest, highest] = [Math.min(...terms), Math.max(...terms)];
   const until = formatInstant(candidacies[candidacies.length - 1].time);
-  const span = lowest === highest ? `${run.epoch} ${lowest}` : `${run.epoch}s ${lowest} to ${highest}, until ${until}`;
+  const span =
+    lowest === highest
+      ? `${termName(run, lowest)}`
+      : `${run.epoch}s ${formatTerm(lowest, run.epoch)} to ${formatTerm(highest, run.epoch)}, until ${until}`;
   const text = `${listed(names)} ${names.length === 1 ? 'stands' : 'stand'} for election without a winner in ${span}`;
   return [{ ...first, text, routine: true }];
 }

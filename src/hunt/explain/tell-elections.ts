@@ -4,7 +4,7 @@ import type { ProtocolEvent } from '../../algorithms/protocol-event.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import type { GroundsObservation, MessageObservation, NodeId, ProtocolObservation } from '../../kernel/observation.ts';
-import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
+import { nameOf, ofKind, processNames, type RecordedRun, termName } from './recorded-run.ts';
 import { describeMessage } from './tell-messages.ts';
 import { type ElectionStep, formatInstant, listed, type TraceLine } from './trace-line.ts';
 import {
@@ -66,7 +66,7 @@ function tellElectionsOf(run: RecordedRun, store: string): TraceLine[] {
 function tellReports({ run, who, records }: Known, about: GroundsObservation): TraceLine[] {
   const { time, node, grounds } = about;
   if (grounds.of !== 'leadership') return [];
-  const reports = grounds.reports.map(({ index, term }) => `entry ${index} of ${run.epoch} ${term}`);
+  const reports = grounds.reports.map(({ index, term }) => `entry ${index} of ${termName(run, term)}`);
   const known = reports.length === 0 ? 'no entry that it does not know to be chosen' : listed(reports);
   const text = `${nameOf(run, node)} leads by the promises of ${listed(grounds.by.map(who))}, which reported ${known}`;
   const line: TraceLine = { time, about, node, subject: 'election', text, routine: reports.length === 0 };
@@ -92,7 +92,7 @@ function tellEvent(known: Known, observation: ProtocolObservation): TraceLine[] 
         ];
   switch (event.type) {
     case 'vote': {
-      const refused = `refuses ${who(event.candidate)} its vote in ${run.epoch} ${event.term}`;
+      const refused = `refuses ${who(event.candidate)} its vote in ${termName(run, event.term)}`;
       return event.granted ? line(...grant(known, observation, event.term, event.candidate)) : line(refused, true);
     }
     case 'promise':
@@ -132,7 +132,7 @@ function grant(known: Known, { time, node }: ProtocolObservation, term: number, 
   const again = hasVotedFor(record, term, to);
   const history = broken(known, record, term, to);
   record.grants.push({ term, to, time });
-  const text = `grants its vote in ${known.run.epoch} ${term} to ${known.who(to)}${again ? ' once more' : ''}${history}`;
+  const text = `grants its vote in ${termName(known.run, term)} to ${known.who(to)}${again ? ' once more' : ''}${history}`;
   return [text, again && history === ''];
 }
 
@@ -157,7 +157,7 @@ function promise(
     promised !== undefined && promised.term > term
       ? `, after having promised ${promised.term} to ${known.who(promised.to)} ${sinceWhen(promised, record)}`
       : '';
-  return `promises ${known.run.epoch} ${term} to ${known.who(to)}${history}`;
+  return `promises ${termName(known.run, term)} to ${known.who(to)}${history}`;
 }
 
 function turn(known: Known, observation: ProtocolObservation, role: string, term: number): string | undefined {
@@ -168,13 +168,13 @@ function turn(known: Known, observation: ProtocolObservation, role: string, term
   if (role === 'leader') return lead(known, observation, term);
   if (role === 'candidate') {
     const record = recordOf(known, node);
-    if (hasVotedFor(record, term, process)) return `stands for election in ${run.epoch} ${term} again`;
+    if (hasVotedFor(record, term, process)) return `stands for election in ${termName(run, term)} again`;
     const history = broken(known, record, term, process);
     // A candidate's vote for itself is no event of its own.
     record.grants.push({ term, to: process, time });
-    return `stands for election in ${run.epoch} ${term} and votes for itself${history}`;
+    return `stands for election in ${termName(run, term)} and votes for itself${history}`;
   }
-  return was === 'leader' ? `no longer leads; it is in ${run.epoch} ${term} now` : undefined;
+  return was === 'leader' ? `no longer leads; it is in ${termName(run, term)} now` : undefined;
 }
 
 function lead(known: Known, { time, node, process }: ProtocolObservation, term: number): string {
@@ -188,9 +188,9 @@ function lead(known: Known, { time, node, process }: ProtocolObservation, term: 
   const last = arrivals.get(node);
   const arrival =
     last?.time === time && last.message.kind !== 'configuration/is' ? describeMessage(run, last) : undefined;
-  const surprising = arrival !== undefined && !arrival.includes(`of ${run.epoch} ${term} `);
+  const surprising = arrival !== undefined && !arrival.includes(`of ${termName(run, term)} `);
   const cause = surprising ? `, on ${arrival}` : '';
   const rival =
     other === undefined ? '' : `, though ${nameOf(run, other.node)} has led it since ${formatInstant(other.time)}`;
-  return `becomes leader of ${run.epoch} ${term}${votes}${cause}${rival}`;
+  return `becomes leader of ${termName(run, term)}${votes}${cause}${rival}`;
 }

@@ -2,7 +2,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { disputedEntries } from './disputed-entries.ts';
 import { type LogChange, logHistory, sameEntry } from './log-history.ts';
-import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
+import { nameOf, ofKind, processNames, type RecordedRun, termName } from './recorded-run.ts';
 import { describeCall } from './tell-operations.ts';
 import { listed, type TraceLine } from './trace-line.ts';
 
@@ -15,7 +15,7 @@ export function tellLogs(run: RecordedRun): TraceLine[] {
   const calls = contents(run);
   const entry = ({ index, entry: { term } }: Pick<LogChange, 'index' | 'entry'>): string => {
     const call = calls.get(`${index}/${term}`);
-    return `entry ${index} of ${run.epoch} ${term}${call === undefined ? '' : ` (${call})`}`;
+    return `entry ${index} of ${termName(run, term)}${call === undefined ? '' : ` (${call})`}`;
   };
   const line = ({ about }: LogChange, text: string, routine: boolean): TraceLine[] => {
     const { time, node } = about;
@@ -28,12 +28,12 @@ export function tellLogs(run: RecordedRun): TraceLine[] {
     if (type === 'removed') return line(change, `drops ${entry(change)}`, false);
     if (type === 'replaced') {
       const old = entry({ index, entry: before ?? change.entry });
-      return line(change, `replaces ${old} by one of ${run.epoch} ${change.entry.term}`, false);
+      return line(change, `replaces ${old} by one of ${termName(run, change.entry.term)}`, false);
     }
     const first = getOrCreate(agreed, index, () => change);
     const verb = type === 'applied' ? 'applies' : 'commits:';
     if (!sameEntry(first.entry, change.entry)) {
-      const other = `where ${nameOf(run, first.about.node)} has one of ${run.epoch} ${first.entry.term}`;
+      const other = `where ${nameOf(run, first.about.node)} has one of ${termName(run, first.entry.term)}`;
       return line(change, `${verb} ${entry(change)}, ${other}`, false);
     }
     // What is applied was committed: told once.
@@ -81,6 +81,6 @@ function tellMembership(run: RecordedRun): TraceLine[] {
     const { action, index, term, peer } = event;
     const verb = { taken: 'takes a snapshot', sent: 'sends its snapshot', installed: 'installs a snapshot' }[action];
     const to = peer === undefined || action !== 'sent' ? '' : ` to ${who(peer)}`;
-    return line(`${verb} of everything up to entry ${index} (${run.epoch} ${term})${to}`, action === 'taken');
+    return line(`${verb} of everything up to entry ${index} (${termName(run, term)})${to}`, action === 'taken');
   });
 }

@@ -2,7 +2,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { MessageObservation } from '../../kernel/observation.ts';
 import { effectsOf, placeOf } from './effects.ts';
-import { nameOf, ofKind, type RecordedRun } from './recorded-run.ts';
+import { nameOf, ofKind, type RecordedRun, termName } from './recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from './trace-line.ts';
 
 /** A message counts as delayed if it took this many times the 90th percentile of the latencies. */
@@ -78,7 +78,7 @@ export const describeMessage = (run: RecordedRun, about: MessageObservation): st
 function unaddressed(run: RecordedRun, { message, fromNode }: MessageObservation): string {
   const short = message.kind.slice(message.kind.indexOf('/') + 1);
   const kind = short === 'is' ? message.kind : short;
-  const epoch = 'term' in message && typeof message.term === 'number' ? ` of ${run.epoch} ${message.term}` : '';
+  const epoch = 'term' in message && typeof message.term === 'number' ? ` of ${termName(run, message.term)}` : '';
   const stamp = 'stamp' in message ? message.stamp : 'epoch' in message ? message.epoch : undefined;
   return `${nameOf(run, fromNode)}'s ${kind}${epoch}${typeof stamp === 'number' ? ` of epoch ${stamp}` : ''}`;
 }

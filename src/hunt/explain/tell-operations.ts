@@ -10,7 +10,7 @@ import type {
   Observation,
   OperationObservation,
 } from '../../kernel/observation.ts';
-import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
+import { nameOf, ofKind, processNames, type RecordedRun, termName } from './recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from './trace-line.ts';
 
 /** Up to this many calls are all traced. With more, only those on the keys that the violation names are. */
@@ -129,7 +129,7 @@ function outcomeOf(
     );
     return `${call}${at} answers ${shown(value)}${why}${missed(run, operation, all)}`;
   }
-  const place = position === undefined ? '' : ` (entry ${position.index} of ${run.epoch} ${position.term})`;
+  const place = position === undefined ? '' : ` (entry ${position.index} of ${termName(run, position.term)})`;
   if (type === 'ok') {
     const by = answerer === undefined ? '' : ` by ${nameOf(run, answerer)}`;
     return `${call} is acknowledged${by}${place}`;

@@ -11,6 +11,7 @@ import type { TraceLine } from '../../hunt/explain/trace-line.ts';
 import type { NodeObservation, Observation, ObservationKind } from '../../kernel/observation.ts';
 import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import type { Violation } from '../../measure/result.ts';
+import { READER } from '../../scenario/format/lesson.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
 import { checkScenario } from '../../simulation/check-scenario.ts';
@@ -114,7 +115,9 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
   let end: RunOverview['end'];
   const [store] = scenario.services.filter(isStore);
   const protocol = store && consensusProtocols.get(store.consensus);
-  const machines = scenario.topology.nodes.map(({ name }) => name.split('@')[0]);
+  const machines = scenario.topology.nodes
+    .map(({ name }) => name.split('@')[0])
+    .map((name) => (name === READER ? 'your client' : name));
 
   /** The last event that was told of by then. */
   const eventAt = (time: Micros): number => {

@@ -4,7 +4,7 @@
  */
 
 import { logHistory } from '../../hunt/explain/log-history.ts';
-import { describeSuspicion, nameOf, type RecordedRun } from '../../hunt/explain/recorded-run.ts';
+import { describeSuspicion, nameOf, type RecordedRun, termName } from '../../hunt/explain/recorded-run.ts';
 import type { TraceLine } from '../../hunt/explain/trace-line.ts';
 
 const ROUTING: Readonly<Record<string, string>> = {
@@ -22,11 +22,11 @@ export function tellLostEntries(run: RecordedRun): TraceLine[] {
   return logHistory(run).flatMap(({ about, index, type, entry, before }): TraceLine[] => {
     if (type !== 'removed' && type !== 'replaced') return [];
     const { time, node } = about;
-    const old = `entry ${index} of ${run.epoch} ${(before ?? entry).term}`;
+    const old = `entry ${index} of ${termName(run, (before ?? entry).term)}`;
     const text =
       type === 'removed'
         ? `drops ${old}`
-        : `replaces ${old}, which was never committed, by one of ${run.epoch} ${entry.term}`;
+        : `replaces ${old}, which was never committed, by one of ${termName(run, entry.term)}`;
     return [{ time, about, node, subject: 'log', text: `${nameOf(run, node)} ${text}`, routine: false }];
   });
 }

@@ -1,5 +1,6 @@
 /** Describes machines and client calls as text. */
 
+import { formatTerm } from '../../algorithms/consensus/ballot.ts';
 import type { Micros } from '../../core/time.ts';
 import type { ServiceStatus } from '../../services/service-status.ts';
 import type { MachineView, ShownCall } from '../engine/trace-segment.ts';
@@ -15,7 +16,7 @@ export function stateOf({ power, parts }: MachineView): string {
       const what =
         load !== undefined
           ? `${state}, ${load} in progress`
-          : `${state}${isSpare}${term === 0 ? '' : ` in ${epoch} ${term}`}`;
+          : `${state}${isSpare}${term === 0 ? '' : ` in ${epoch} ${formatTerm(term, epoch)}`}`;
       return parts.length === 1 ? what : `${service}: ${what}`;
     })
     .join('; ');

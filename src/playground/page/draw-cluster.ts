@@ -1,6 +1,8 @@
 /** The picture: machines on a circle with their clients below it, or in tiers, and the messages in flight between them. */
+
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
+import { formatTerm } from '../../algorithms/consensus/ballot.ts';
 import type { Micros } from '../../core/time.ts';
 import { FAULT_COLOUR, OUTCOME_COLOURS } from '../../report/theme.ts';
 import type { ServiceStatus } from '../../services/service-status.ts';
@@ -184,7 +186,7 @@ function figureOf({ power }: MachineView, part: ServiceStatus | undefined): stri
   if (power === 'off') return '';
   if (power === 'paused') return 'Ⅱ';
   if (part === undefined) return '';
-  return String(part.load ?? (part.term === 0 && part.votes === undefined ? '–' : part.term));
+  return String(part.load ?? (part.term === 0 && part.votes === undefined ? '–' : formatTerm(part.term, part.epoch)));
 }
 
 const saidBy = (calls: readonly ShownCall[]): string => {

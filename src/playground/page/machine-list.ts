@@ -1,5 +1,7 @@
 /** Each machine beside the picture: what it is, the end of its log, what it waits for. */
+
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { formatTerm } from '../../algorithms/consensus/ballot.ts';
 import type { LogCell, ServiceStatus } from '../../services/service-status.ts';
 import type { Frame } from '../frame-at.ts';
 import { termColour } from '../term-colour.ts';
@@ -28,20 +30,20 @@ export function machineList(show: Show, { views }: Frame): TemplateResult {
       part,
     }) => html`<li class=${show.selection?.of === 'machine' && show.selection.place === place ? 'selected' : ''}>
       <button @click=${() => show.select({ of: 'machine', place })}>${machines[place].name}</button>
-      <span class="is">${several && !machines[place].name.startsWith(`${part.service}-`) ? html`<span class="quiet">${part.service}</span> ` : nothing}${look.power === 'up' ? html`${part.term === 0 ? nothing : swatch(termColour(part.term))}${part.state}${part.term === 0 ? '' : ` ${part.term}`}${part.load === undefined ? '' : `, ${part.load}`}${part.entries === undefined ? '' : `, ${part.entries} cached`}` : look.power}</span>
+      <span class="is">${several && !machines[place].name.startsWith(`${part.service}-`) ? html`<span class="quiet">${part.service}</span> ` : nothing}${look.power === 'up' ? html`${part.term === 0 ? nothing : swatch(termColour(part.term))}${part.state}${part.term === 0 ? '' : ` ${formatTerm(part.term, part.epoch)}`}${part.load === undefined ? '' : `, ${part.load}`}${part.entries === undefined ? '' : `, ${part.entries} cached`}` : look.power}</span>
       ${log(part)}
       ${part.load === undefined ? html`<span class="waits">${look.power === 'up' && part.waits !== undefined ? `waits for ${part.waits}` : ''}</span>` : nothing}</li>`,
   )}</ul>`;
 }
 
 /** Committed entries are full, the others only outlined. */
-function log({ log: cells = [], committed = 0, keys }: ServiceStatus): TemplateResult {
+function log({ log: cells = [], committed = 0, keys, epoch = 'term' }: ServiceStatus): TemplateResult {
   if (keys !== undefined) return servedKeys(keys);
   return html`<span class="entries">${cells.slice(-8).map(({ index, term, text }: LogCell) => {
     const shown = text === '' ? '–' : text.slice(0, CELL_TEXT);
     const width = 12 + 6 * shown.length;
     const safe = index <= committed ? 'committed' : 'not known to be committed';
-    const label = `entry ${index} of term ${term}, ${safe}${text === '' ? '' : `: ${text}`}`;
+    const label = `entry ${index} of ${epoch} ${formatTerm(term, epoch)}, ${safe}${text === '' ? '' : `: ${text}`}`;
     return html`<svg class="cell ${index <= committed ? 'committed' : ''}" width=${width} height="20" role="img" aria-label=${label}>
       <title>${label}</title>
       <rect x="1" y="1" width=${width - 2} height="18" rx="3" fill=${termColour(term)} stroke=${termColour(term)}></rect>

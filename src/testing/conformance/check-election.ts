@@ -82,11 +82,11 @@ export function checkElection(recipe: ElectionRecipe, options: ConformanceOption
           demand(violation === undefined, `${violation?.property} is violated: ${violation?.detail}`);
         }),
         'one leader': fc.property(values, drawnFaults('crash', 'isolate'), (chosen, faults) => {
-          const together = run(chosen, faults).elections?.workers.twoLeadersSeconds;
+          const together = workersOf(run(chosen, faults))?.twoLeadersSeconds;
           demand(together === 0, `two led at once, for ${together} s`);
         }),
         progress: fc.property(values, any, (chosen, faults) => {
-          const spans = run(chosen, faults).elections?.workers.timeline?.spans ?? [];
+          const spans = workersOf(run(chosen, faults))?.timeline?.spans ?? [];
           const leading = spans.filter(({ state, endSeconds }) => state === 'leads' && endSeconds === SECONDS);
           demand(leading.length === 1, `${leading.length} lead, ${SECONDS - FAULT_PERIOD} s after the last fault`);
         }),
@@ -125,3 +125,12 @@ const scenarioWith = (
     }),
   ),
 });
+
+/** What the tests read of the metrics of a worker group. */
+interface MeasuredWorkers {
+  readonly twoLeadersSeconds: number;
+  readonly timeline?: { readonly spans: readonly { readonly state: string; readonly endSeconds: number }[] };
+}
+
+const workersOf = (result: RunResult): MeasuredWorkers | undefined =>
+  (result as { readonly elections?: Readonly<Record<string, MeasuredWorkers>> }).elections?.workers;

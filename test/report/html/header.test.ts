@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../../src/measure/result.ts';
 import { renderHeader } from '../../../src/report/html/header.ts';
+import { largestCauses } from '../../../src/report/html/overview.ts';
 import { edgeCase } from '../fixture.ts';
 
 const { result } = edgeCase('ordinary');
 const header = (changes: Partial<Result>): string => renderHeader({ ...result, ...changes }, '1').html;
 const withSummary = (changes: Partial<Result['summary']>): string =>
-  header({ summary: { ...result.summary, ...changes } });
+  largestCauses({ ...result, summary: { ...result.summary, ...changes } })?.html ?? '';
 
 describe('the top of the page', () => {
   it('names the expectations that are missed, with what was measured', () => {
@@ -23,12 +24,16 @@ describe('the top of the page', () => {
     expect(text).not.toContain('<code>violations');
   });
 
+  it('gives the nines with their interval', () => {
+    expect(header({})).toMatch(/4\.92 nines <small>4\.7\d … 5\.1\d</);
+  });
+
   it('says what cost the most: time, or else requests, or nothing', () => {
     const crash = { cause: 'leader crash', incidents: 3, seconds: 9, share: 0.9 } as const;
-    expect(withSummary({ downtime: [crash] })).toMatch(/Main cause of downtime: leader crash \(90\s%\)\./);
-    expect(withSummary({ downtime: [], errors: { overload: 1, timeout: 3 } })).toMatch(
-      /Main reason for errors: timeout \(75\s%\)\./,
+    expect(withSummary({ downtime: [crash] })).toMatch(/downtime a year.*leader crash.*36\.5\ss, <b>90\s%/);
+    expect(withSummary({ downtime: [], errors: { overload: 1, timeout: 3 }, errorsByService: undefined })).toMatch(
+      /lost requests.*timed out.*3, <b>75\s%/,
     );
-    expect(withSummary({ downtime: [], errors: {} })).not.toContain('Main ');
+    expect(withSummary({ downtime: [], errors: {}, errorsByService: undefined })).toBe('');
   });
 });

@@ -9,6 +9,7 @@ describe('the table of causes', () => {
     const time = availability.time && { ...availability.time, byZone };
     return downtimeTable({
       ...result,
+      scenario: { ...result.scenario, scripted: true },
       summary: { ...summary, virtualSeconds: 36_000, availability: { ...availability, time } },
     })
       ?.html.replaceAll('\u202f', ' ')
@@ -17,9 +18,9 @@ describe('the table of causes', () => {
 
   it('says what downtime is where there are several zones, and which of them were down', () => {
     expect(withZones({ a: 1, b: 0.4, c: 1 })).toContain(
-      'mean over the 3 zones that send probes. Downtime by zone: b for 6 h, the other 2 never.',
+      'mean over the 3 zones that send probes. Downtime in all runs by zone: b for 6 h, the other 2 never.',
     );
-    expect(withZones({ a: 0.9, b: 0.4 })).toContain('Downtime by zone: b for 6 h, a for 1 h.');
+    expect(withZones({ a: 0.9, b: 0.4 })).toContain('Downtime in all runs by zone: b for 6 h, a for 1 h.');
     expect(withZones({ a: 0.9 })).not.toContain('mean over');
   });
 });

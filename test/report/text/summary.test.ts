@@ -59,7 +59,7 @@ describe('renderSummary', () => {
     expect(shares.reduce((sum, each) => sum + each)).not.toBe(1);
     const downtime = shares.map((share, i) => ({ cause: `cause ${i}`, incidents: 1, seconds: seconds[i], share }));
     const text = renderSummary({ ...result, summary: { ...result.summary, downtime } }, { color: false, width: 80 });
-    expect(text).toMatch(/^ +all +4 +10 s +100 %$/m);
+    expect(text).toMatch(/^ +all +4 +40.6 s +100 %$/m);
   });
 
   it('says what downtime is where only some zones were down', () => {
@@ -68,7 +68,7 @@ describe('renderSummary', () => {
     const time = availability.time && { ...availability.time, byZone: { a: 1, b: 0.975, c: 1 } };
     const summary = { ...rest, virtualSeconds: 864_000, availability: { ...availability, time } };
     expect(renderSummary({ ...result, summary }, { color: false, width: 80 }).replace(/\s+/g, ' ')).toContain(
-      'This is the mean over the 3 zones that send probes. Downtime by zone: b for 6 h, the other 2 never.',
+      'This is the mean over the 3 zones that send probes. Downtime a year by zone: b for 9 d 3 h, the other 2 never.',
     );
   });
 
@@ -82,6 +82,17 @@ describe('renderSummary', () => {
     expect(withErrors({ timeout: 1, overload: 3 })).toMatch(
       /\nLost requests +requests +share\n +refused, too busy +3 +75 %\n +timed out +1 +25 %\n +all +4 +100 %\n/,
     );
+  });
+
+  it('keeps the answer, the warnings and the expectations in its brief form, and names what it leaves out', () => {
+    const { result } = edgeCase('pools and jobs');
+    const stores = { db: { lostWrites: { mean: 2, ci95: null } } };
+    const lossy = { ...result, summary: { ...result.summary, stores } } as typeof result;
+    const brief = renderSummary(lossy, { color: false, width: 80, isBrief: true });
+    expect(summary('pools and jobs').split('\n').length).toBeGreaterThan(36);
+    expect(brief.split('\n').length).toBeLessThanOrEqual(35);
+    for (const text of ['by request', 'writes were lost in db', 'Expectations', '--full'])
+      expect(brief).toContain(text);
   });
 
   it('shows missed expectations first', () => {
