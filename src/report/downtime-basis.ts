@@ -4,6 +4,7 @@ import type { Result } from '../measure/result.ts';
 import { formatSeconds } from './format.ts';
 
 export interface DowntimeBasis {
+  readonly isYearly: boolean;
   /** Follows an amount: `a year`. */
   readonly per: string;
   /** From the seconds of all runs together. */
@@ -17,5 +18,5 @@ export function downtimeBasis({ scenario, summary, runs }: Result): DowntimeBasi
   const scale = (seconds: number): number =>
     isYearly ? (seconds * toSeconds(YEAR)) / summary.virtualSeconds : seconds;
   const per = isYearly ? 'a year' : runs.length > 1 ? 'in all runs' : 'in the run';
-  return { per, scale, format: (seconds) => formatSeconds(scale(seconds)) };
+  return { isYearly, per, scale, format: (seconds) => formatSeconds(scale(seconds)) };
 }

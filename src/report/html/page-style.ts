@@ -144,6 +144,8 @@ header .warning, header .repairs { max-width: none; font-size: 0.875rem; margin:
 section { margin-top: 2.75rem; }
 @media (min-width: 72rem) {
   main { max-width: 78rem; }
+  nav { flex-wrap: wrap; gap: 0 0.8rem; padding: 0.4rem 0; font-size: 0.8125rem; }
+  nav a { padding: 0.1rem; }
   section > * { max-width: 57rem; }
   section > p { max-width: 42rem; }
   .overview:has(.causes) { grid-template-columns: 22rem 1fr; }

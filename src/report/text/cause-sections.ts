@@ -102,12 +102,15 @@ export function downtimeSection(result: Result, paint: Paint, width: number, isB
   const notes = isTiered ? groupings(table) : table === undefined ? [] : [grouping('source', sourcesOf(table))];
   // An estimate has its incidents in a table of their own.
   const counts = summary.estimate === undefined;
-  const { format, per } = downtimeBasis(result);
+  const { format, isYearly } = downtimeBasis(result);
   return [
-    ...shareTable(paint, ['Downtime', counts ? 'incidents seen' : '', per, 'share'], rows, 'causes', (of) => [
-      counts ? formatCount(incidentCount(of), ' ') : '',
-      format(amountOf(of)),
-    ]),
+    ...shareTable(
+      paint,
+      ['Downtime', counts ? 'incidents' : '', isYearly ? 'a year' : 'total', 'share'],
+      rows,
+      'causes',
+      (of) => [counts ? formatCount(incidentCount(of), ' ') : '', format(amountOf(of))],
+    ),
     ...(isBrief ? [] : [...notes, downtimeSentence(result)]).flatMap((text) => note(text, paint, width)),
   ];
 }
