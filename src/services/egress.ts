@@ -67,6 +67,8 @@ export interface CallSpec extends CallPolicy {
   readonly write: boolean;
   /** The call runs in parallel with the previous call instead of after it. */
   readonly parallel: boolean;
+  /** Its `share` is applied to the draw of the last call before it that only some requests make, or else to that of `waitTime`. */
+  readonly correlated?: true;
   /** A failure of this call fails the request. False for a call that has a fallback. */
   readonly required: boolean;
   /** Only requests to this endpoint of the caller make the call. */

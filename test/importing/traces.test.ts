@@ -201,6 +201,19 @@ describe('a draft from traces', () => {
     expect(calls((call, root) => call(root, 'audit', 45, 500))).toEqual([{ target: 'audit-queue' }]);
   });
 
+  it('keeps calls together that the same requests make', () => {
+    const misses = record(50, ({ add, call }, index) => {
+      const root = add({ kind: 'server', duration: index % 5 > 0 ? 5 : 55 });
+      if (index % 5 === 0) for (const [at, target] of ['x', 'y', 'z'].entries()) call(root, target, 1 + 11 * at, 10);
+    });
+    const { topology, services } = draft(zipkin(misses));
+    const clients = { users: { target: 'web', arrivals: { poisson: '100/s' } } };
+    const metrics = metricsOf(summarize([runText(stringify({ duration: '10s', topology, services, clients }), 1)]));
+    // The own time is 5 or 28 ms. If it or the calls were drawn independently, p90 would be below 40 ms.
+    expect(metrics.get('latency.users.GET.p50')).toBeLessThan(0.009);
+    expect(metrics.get('latency.users.GET.p90')).toBeGreaterThan(0.05);
+  });
+
   it('leaves out load generators, health checks and calls that close a cycle', () => {
     const { names, said } = draft(
       zipkin(

@@ -32,7 +32,8 @@ export function addCallGraphs(draw: Draw, system: System, { harsh, skippable }: 
   }
 }
 
-const drawForm = (draw: Draw, { target }: Mapping): Mapping => ({
+const drawForm = (draw: Draw, { target, share }: Mapping): Mapping => ({
+  correlated: share === undefined ? undefined : draw.maybe(0.5, () => true),
   ...draw.maybe(0.2, () => ({ count: 2, waitFor: draw.integer(1, 2) })),
   fallback: draw.maybe(0.2, () => target),
 });
@@ -50,7 +51,9 @@ function addEndpoints(draw: Draw, entry: Mapping, clients: readonly Mapping[], h
 }
 
 const drawOneOf = (draw: Draw, [first, second]: readonly Mapping[]): Mapping => ({
-  oneOf: [first, second].map(({ share: _share, parallel: _parallel, required: _required, ...call }) => call),
+  oneOf: [first, second].map(
+    ({ share: _share, correlated: _correlated, parallel: _parallel, required: _required, ...call }) => call,
+  ),
   by: draw.pick(['share', 'key']),
   required: first.required !== false && second.required !== false,
 });

@@ -31,6 +31,8 @@ export interface CallSlot extends Callee {
 export interface CallStep {
   readonly slots: CallSlot[];
   isParallel: boolean;
+  /** See `CallSpec.correlated`. */
+  isCorrelated?: boolean;
 }
 
 export interface EndpointProfile {
@@ -155,7 +157,7 @@ function arrange(slots: readonly CallSlot[], sample: readonly SampledCalls[]): C
   }
   const isComplete = (step: CallStep): boolean =>
     sample.filter((calls) => callIn(calls, step)).length >= COVERAGE_MIN * sample.length;
-  const steps = groups
+  const steps: CallStep[] = groups
     .flatMap((step) => (isComplete(step) ? step : step.slots.map((slot) => ({ slots: [slot], isParallel: false }))))
     .sort((a, b) => meanStage(a.slots[0]) - meanStage(b.slots[0]));
   let head = steps[0];
@@ -166,6 +168,27 @@ function arrange(slots: readonly CallSlot[], sample: readonly SampledCalls[]): C
     if (!step.isParallel) head = step;
   }
   return steps;
+}
+
+/**
+ * As on a cache miss, or in a loop of varying length: the rarer of two calls is made nearly only with the other. A call also takes some of the
+ * caller's own time, so the first such call is compared with the requests whose own times are longest.
+ */
+function markCorrelated(
+  steps: readonly CallStep[],
+  sample: readonly SampledCalls[],
+  ownTimes: readonly Micros[],
+): void {
+  const rowsOf = ({ slots: [slot] }: CallStep): SampledCalls[] => sample.filter((calls) => calls.has(slot));
+  const partial = steps.filter((step) => step.slots.length === 1 && rowsOf(step).length < sample.length);
+  const slowestFirst = [...sample.keys()].sort((a, b) => ownTimes[b] - ownTimes[a]).map((at) => sample[at]);
+  for (const [at, step] of partial.entries()) {
+    const own = rowsOf(step);
+    const before = at === 0 ? slowestFirst.slice(0, own.length) : rowsOf(partial[at - 1]);
+    const both = before.filter((calls) => calls.has(step.slots[0])).length;
+    const [rarer, commoner] = [Math.min(before.length, own.length), Math.max(before.length, own.length)];
+    step.isCorrelated = both / rarer > (1 + commoner / sample.length) / 2;
+  }
 }
 
 function timeInCalls(steps: readonly CallStep[], calls: SampledCalls): Micros {
@@ -209,6 +232,7 @@ export function profileEndpoint(
     sample,
   );
   const ownTimes = sample.map((calls, at) => Math.max(0, durations[at] - timeInCalls(steps, calls)));
+  markCorrelated(steps, sample, ownTimes);
   const ascending = (a: number, b: number): number => a - b;
   return {
     steps,

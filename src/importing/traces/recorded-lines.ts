@@ -85,7 +85,7 @@ function targetKeys(slot: CallSlot, context: LinesContext): Record<string, strin
 }
 
 function callLines(steps: readonly CallStep[], requests: number, context: LinesContext): string[] {
-  const calls = steps.map(({ slots, isParallel }) => {
+  const calls = steps.map(({ slots, isParallel, isCorrelated }) => {
     const made = slots.map((slot) => slot.made);
     const parts = shares(made);
     const alternatives = slots.map((slot, at) => inBraces({ ...targetKeys(slot, context), share: parts[at] }));
@@ -94,13 +94,13 @@ function callLines(steps: readonly CallStep[], requests: number, context: LinesC
       share: slots.length > 1 || made[0] >= requests ? undefined : percent(sum(made) / requests),
       required: isOptional(slots[0]) ? 'false' : undefined,
     };
-    return { keys, text: inBraces(keys), isParallel, count: 1 };
+    return { keys, text: inBraces(keys), isParallel, isCorrelated, count: 1 };
   });
   for (let at = calls.length - 1; at > 0; at--)
     if (calls[at].isParallel && calls[at].text === calls[at - 1].text)
       calls[at - 1].count += calls.splice(at, 1)[0].count;
-  return calls.map(({ keys, isParallel, count }) => {
-    const line = `- ${inBraces({ ...keys, count: count > 1 ? count : undefined, parallel: isParallel ? 'true' : undefined })}`;
+  return calls.map(({ keys, isParallel, isCorrelated, count }) => {
+    const line = `- ${inBraces({ ...keys, correlated: isCorrelated ? 'true' : undefined, count: count > 1 ? count : undefined, parallel: isParallel ? 'true' : undefined })}`;
     return keys.required === undefined ? line : from(line, 'most requests succeeded although it failed');
   });
 }

@@ -3,10 +3,17 @@
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { createDraw } from '../../core/distributions/create-draw.ts';
+import type { Distribution } from '../../core/distributions/distribution.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { connectEach, processesOf } from '../../services/calls/connect-calls.ts';
-import { callSteps, DownstreamCalls } from '../../services/calls/downstream-calls.ts';
+import {
+  type CallSteps,
+  callSteps,
+  DownstreamCalls,
+  drawOf,
+  leadingSalt,
+} from '../../services/calls/downstream-calls.ts';
 import type { SessionPath } from '../../services/probe-path.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import { cachedServerCalls, callsOfServer } from '../cache/cache-server.ts';
@@ -80,7 +87,7 @@ function processFactory(
   const { cache, paths, passes } = services;
   const steps = callSteps(spec.calls, service, seed);
   const readinessTime = createDistribution(spec.startUp.readiness);
-  const waits = hasWaitTime(spec) ? waitTimes(spec, jobs, seed) : undefined;
+  const waits = hasWaitTime(spec) ? waitTimes(spec, steps, jobs, seed) : undefined;
   return (server, node, name) => {
     const readiness = createDraw(readinessTime, seed, `readiness/${name}`);
     const waitTime = waits?.(name);
@@ -144,6 +151,7 @@ function processFactory(
 /** Returns the draw of a server, which uses the streams `wait/<process>` and `wait/<process>/<endpoint>`. */
 function waitTimes(
   spec: PoolSpec,
+  steps: CallSteps,
   jobs: ServerParts['jobs'],
   seed: number,
 ): (process: string) => (job: number) => number {
@@ -151,11 +159,17 @@ function waitTimes(
   const own = (spec.endpoints ?? []).flatMap(({ name, waitTime }) =>
     waitTime ? { name, time: createDistribution(waitTime) } : [],
   );
+  const drawFor = (time: Distribution, stream: string, endpoint?: string): ((job: number) => number) => {
+    const salt = leadingSalt(steps, endpoint);
+    if (salt === undefined) return createDraw(time, seed, stream);
+    // The requests that make the call wait longest. The quantile at 1 may be infinite.
+    return (job) => Math.max(0, Math.round(time.quantile(1 - Math.max(2e-10, drawOf(jobs, job, salt)))));
+  };
   return (process) => {
-    const draw = standard ? createDraw(standard, seed, `wait/${process}`) : () => 0;
+    const draw = standard ? drawFor(standard, `wait/${process}`) : () => 0;
     if (own.length === 0) return draw;
-    const draws = new Map(own.map(({ name, time }) => [name, createDraw(time, seed, `wait/${process}/${name}`)]));
-    return (job) => (draws.get(jobs.context(job)?.endpoint ?? '') ?? draw)();
+    const draws = new Map(own.map(({ name, time }) => [name, drawFor(time, `wait/${process}/${name}`, name)]));
+    return (job) => (draws.get(jobs.context(job)?.endpoint ?? '') ?? draw)(job);
   };
 }
 

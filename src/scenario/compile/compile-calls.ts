@@ -37,6 +37,7 @@ export function compileCalls(
       ...{ target, share, write: write.value && takesWrites, parallel, required, ...policy },
       ...(onEndpoint !== undefined && { onEndpoint }),
       ...(draft.endpoint && { endpoints: mixOf(draft.endpoint) }),
+      ...(draft.correlated && { correlated: true as const }),
       ...(choice && { choice }),
       ...(count > 1 && { fanOut: { count, waitFor: waitFor?.value ?? count } }),
       ...(isFallback && { isFallback }),

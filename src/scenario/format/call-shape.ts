@@ -26,7 +26,7 @@ import { completeShares } from './shares.ts';
 const messages = {
   besideOneOf: (key: string) =>
     say('conflict', `a call with oneOf goes to exactly one of its alternatives, so it has no ${key} of its own`, {
-      expected: `${key} in each alternative`,
+      expected: key === 'correlated' ? 'no such key' : `${key} in each alternative`,
     }),
   byWithoutOneOf: () =>
     say('conflict', '"by" chooses among the alternatives of oneOf, and this call has none', {
@@ -109,6 +109,10 @@ const entry = record('a call such as {target: store, timeout: 200ms}', {
     'how oneOf chooses. share: at random for each request. key: all requests with one key go to the same target',
   ),
   share: withDefault(share, DEFAULTS.share, 'the share of requests that make this call'),
+  correlated: optional(
+    truth,
+    'with share: the requests that make the rarer of this call and the last one with a share also make the other. The first such call of a list is made by the requests with the longest waitTime (default: all are independent)',
+  ),
   parallel: withDefault(truth, DEFAULTS.no, 'make this call in parallel with the previous one, instead of after it'),
   required: withDefault(
     truth,
@@ -124,7 +128,9 @@ type EntryDraft = Decoded<typeof entry>;
 export interface CallDraft
   extends Located<
     Decoded<typeof plainCall> &
-      Pick<CallSpec, 'share' | 'parallel' | 'required' | 'choice' | 'isFallback' | 'onEndpoint'>
+      Pick<CallSpec, 'share' | 'parallel' | 'required' | 'choice' | 'isFallback' | 'onEndpoint'> & {
+        readonly correlated?: boolean;
+      }
   > {
   /** The error for a call to the caller itself, if a preset has a better one than that for a cycle. */
   readonly selfCall?: (service: string) => Sentence;
@@ -157,7 +163,7 @@ function flatten(draft: EntryDraft, node: TreeNode, reporter: Reporter): CallDra
       );
     return target && withFallback({ ...draft, target }, node);
   }
-  for (const name of ['target', 'share']) {
+  for (const name of ['target', 'share', 'correlated']) {
     const key = keyIn(node, name);
     if (key !== undefined) reporter.report(key, messages.besideOneOf(name));
   }

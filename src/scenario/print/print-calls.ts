@@ -31,6 +31,7 @@ function printOption({ call, fallback }: CallOption, place: Fields, kinds: Servi
 function printEntry(entry: CallEntry, kinds: ServiceKinds): Mapping {
   const [{ call, fallback }] = entry;
   const order: Fields = [
+    ['correlated', call.correlated && 'true'],
     ['parallel', differing(call.parallel, false, String)],
     ['required', differing((fallback?.call ?? call).required, true, String)],
   ];

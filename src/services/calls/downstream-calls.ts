@@ -80,10 +80,13 @@ export interface CallSteps {
 
 /** `service` and `seed` make the choice of calls the service's and the run's own. */
 export function callSteps(calls: readonly CallSpec[], service: string, seed: number): CallSteps {
+  const lastSalts = new Map<string | undefined, number>();
   const steps = entriesOf(calls).map((entry): Step => {
     const [{ call, index }] = entry;
     const by = call.choice?.by;
-    const salt = by === 'key' ? keySaltOf(entry) : murmur3(`${service}/${index}`, mix32(seed));
+    const own = by === 'key' ? keySaltOf(entry) : murmur3(`${service}/${index}`, mix32(seed));
+    const salt = (call.correlated && lastSalts.get(call.onEndpoint)) ?? own;
+    if (by === undefined && call.share < 1) lastSalts.set(call.onEndpoint, salt);
     return { entry, parallel: call.parallel, by, salt };
   });
   const stepsOn = (endpoint?: string): Step[] => steps.filter(({ entry }) => isMadeOn(endpoint, entry[0].call));
@@ -92,6 +95,18 @@ export function callSteps(calls: readonly CallSpec[], service: string, seed: num
     all: stepsOn(),
     byEndpoint: endpoints.size === 0 ? undefined : new Map([...endpoints].map((name) => [name, stepsOn(name)])),
   };
+}
+
+/** The number in [0, 1) that decides whether a request makes a call: it does if the number is below the call's share. */
+export const drawOf = <Job>(jobs: CallsPlan<Job>['jobs'], job: Job, salt: number): number =>
+  placeOf(mix32(jobs.call(job) ^ salt), jobs.from(job));
+
+/** The salt of the first call with a share in the list of an endpoint or of the service, if that call is `correlated`. */
+export function leadingSalt({ all, byEndpoint }: CallSteps, endpoint?: string): number | undefined {
+  const first = (byEndpoint?.get(endpoint) ?? all).find(
+    ({ by, entry: [{ call }] }) => by === undefined && call.share < 1 && call.onEndpoint === endpoint,
+  );
+  return first?.entry[0].call.correlated && first.salt;
 }
 
 /** How far the calls of a request have got. */
@@ -174,7 +189,7 @@ export class DownstreamCalls<Job> {
       const session = jobs.session(job);
       if (session >= paths[i].first && session < paths[i].end) shares = paths[i].shares;
     }
-    if (by === undefined) return pickOption(entry, placeOf(mix32(jobs.call(job) ^ salt), jobs.from(job)), shares);
+    if (by === undefined) return pickOption(entry, drawOf(jobs, job, salt), shares);
     return pickOption(entry, placeOf(by === 'key' ? jobs.key(job) : this.idOf(job), salt), shares);
   }
 
