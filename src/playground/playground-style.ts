@@ -198,8 +198,8 @@ textarea:focus-visible, input:focus-visible { outline: 2px solid var(--accent); 
 .guided .time { color: var(--ink); font-weight: 560; font-variant-numeric: tabular-nums; }
 .guided .cluster .role, .guided .cluster .said, .guided .cluster .label { font-size: 13.5px; }
 .guided .cluster .name { font-size: 14px; }
-.guided .cluster.tiered .role { font-size: 10.5px; }
-.guided .cluster.tiered .name { font-size: 11px; }
+.guided .cluster.tiered .role, .guided .cluster .tier text { font-size: 12.5px; }
+.guided .cluster.tiered .name, .guided .cluster .tier .title { font-size: 13px; }
 .part { border: 2px solid transparent; border-radius: 8px; padding: 0 0.2rem; }
 .part.lit { border-color: var(--open); box-shadow: 0 0 0 3px var(--lit); }
 .part .machines { margin: 0; border: 0; grid-template-columns: minmax(2rem, max-content) 9rem minmax(0, 1fr); }

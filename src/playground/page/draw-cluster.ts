@@ -81,12 +81,13 @@ export function drawCluster({ layout, frame, label, hands, marked, highlighted =
     const view = views[place] ?? UNKNOWN;
     const own = shown.isServer ? [] : calls.filter(({ from }) => from === place);
     const name = shown.isServer ? `${shown.name}, ${stateOf(view)}` : `client ${shortName(shown.name)}${saidBy(own)}`;
+    const isSlow = faultState?.faults.some(({ kind, at }) => kind.startsWith('slow-') && at.includes(place));
     const isLit =
       highlighted.has(shortName(shown.name)) ||
       (!isTiered && view.parts.some(({ service }) => highlighted.has(service)));
     const classes = `${shown.isServer ? `machine ${view.power} ${view.parts[0]?.state ?? ''}` : 'caller'} ${isLit ? 'lit' : ''}`;
     const inside = shown.isServer
-      ? drawMachine(view, spots[place], nameOf(shown), marked?.has(place) === true, time)
+      ? svg`${drawMachine(view, spots[place], nameOf(shown), marked?.has(place) === true, time)}${isSlow ? drawSlow(spots[place]) : nothing}`
       : drawCaller(
           isTiered ? shortName(shown.name).replace(/^.*\//, '').slice(0, CALLER_NAME_MAX) : shortName(shown.name),
           isTiered ? [] : own,
@@ -175,6 +176,9 @@ function drawMachine(look: MachineView, { r }: Spot, name: string, isMarked: boo
     ${r < 12 ? nothing : svg`<text class="figure ${figure.length > 3 ? 'long' : ''}" y=${isSmall ? 4.5 : 6}>${figure}</text>`}
     ${name !== '' ? svg`<text class="name" y=${r + (isSmall ? 15 : 23)}>${name}</text><text class="role" y=${r + (isSmall ? 26 : 38)}>${isSmall && role.length > NAME_MAX + 1 ? `${role.slice(0, NAME_MAX)}…` : role}${left}</text>` : nothing}`;
 }
+
+const drawSlow = ({ r }: Spot): SVGTemplateResult =>
+  svg`<text class="slow" y=${-r - 4} text-anchor="middle" font-size="13" font-weight="700" fill=${FAULT_COLOUR}>slow</text>`;
 
 /** How full a server looks: half at ten requests. */
 const busy = (part: ServiceStatus | undefined): number =>

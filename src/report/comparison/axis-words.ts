@@ -12,6 +12,9 @@ const ACRONYMS = /\b(craq|ewma|swim|fifo|lifo|drf|lru|lfu|cpu)\b/g;
 const isArrivalRate = ({ path, label }: Axis): boolean =>
   /\.arrivals(\.(poisson|constant))?$/.test(path) && `.${path}`.endsWith(`.${label}`);
 
+/** What titles and tables call the axis. */
+export const axisName = (axis: Axis): string => (isArrivalRate(axis) ? 'offered load' : axis.label);
+
 const labelOf = (axis: Axis): string => {
   if (isArrivalRate(axis)) return 'offered load';
   return `.${axis.path}`.endsWith(`.${axis.label}`) ? inWords(axis.label) : axis.label;

@@ -7,7 +7,7 @@ import type { Row } from '../chart.ts';
 import { metricTitle } from '../metric-title.ts';
 import type { FigurePoint, PrintFigure, Quantity } from '../print/figure.ts';
 import { seriesStyle } from '../print/series-style.ts';
-import { axisTitle, quantityOfAxis, valueLabel } from './axis-words.ts';
+import { axisName, axisTitle, quantityOfAxis, valueLabel } from './axis-words.ts';
 import { axisColumns } from './comparison-files.ts';
 import { defaultRanking, defaultView, shownSeries } from './default-view.ts';
 import { type FigureLayout, figureLayout, variedAxes } from './figure-layout.ts';
@@ -112,7 +112,7 @@ export function metricFigure(comparison: Comparison, data: PageData, metric: num
         layout.places.map(({ variant }) => sweep.saturated[variant]),
       )
     : plain;
-  const title = `${y.title} by ${axis.label}`;
+  const title = `${y.title} by ${axisName(axis)}`;
   const base = { ...layout, name, title, caption: captionOf(comparison, points, sweep), y, points };
   if (x && !isHeat) return { ...base, kind: 'lines', x, ...highlight(data, metric, layout) };
   const categories = axis.values.map(({ text }, i) => (isHeat ? text : valueLabel(axis, i)));

@@ -249,7 +249,7 @@ ${CHART_TOOLS}
   on('trade-y', drawTradeOff);
 
   const means = () => {
-    const columns = [...axes.map((axis) => data.axes[axis].label), 'metric', 'mean', 'low', 'high'];
+    const columns = [...axes.map((axis) => data.axes[axis].column), 'metric', 'mean', 'low', 'high'];
     const rows = data.at.flatMap((at, variant) => data.metrics.flatMap(({ name }, metric) => {
       const figure = data.figures[metric][variant];
       return figure === null ? [] : [[...axes.map((axis) => data.axes[axis].texts[at[axis]]), name, ...figure]];

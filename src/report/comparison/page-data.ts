@@ -8,6 +8,7 @@ import { byPlace } from '../../compare/rank.ts';
 import { metricTitle } from '../metric-title.ts';
 import { SERIES_COLOURS } from '../print/series-style.ts';
 import { CATEGORY_DASHES, CATEGORY_SHAPES } from '../theme.ts';
+import { axisName } from './axis-words.ts';
 
 /** Mean and its 95 % interval; ends are null where one seed says nothing about the spread. */
 export type PageFigure = readonly [mean: number, low: number | null, high: number | null];
@@ -44,6 +45,8 @@ export interface PageData {
   readonly question: number;
   readonly axes: readonly {
     readonly label: string;
+    /** Its name in CSV files. */
+    readonly column: string;
     readonly texts: readonly string[];
     /** null: not quantities, or not all different. */
     readonly numbers: readonly number[] | null;
@@ -76,8 +79,9 @@ export function pageData(comparison: Comparison): PageData {
   const pairs = rankings.reduce((sum, ranking) => sum + ranking.pairs.length, 0);
   return {
     question: questionAxis(axes),
-    axes: axes.map(({ label, values }) => ({
-      label,
+    axes: axes.map(({ label, values }, i) => ({
+      label: axisName(axes[i]),
+      column: label,
       texts: values.map(({ text }) => text),
       numbers: quantities(values.map(({ number }) => number)),
     })),

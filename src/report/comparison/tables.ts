@@ -2,6 +2,7 @@
 import type { Comparison, Interval, MetricInfo } from '../../compare/comparison.ts';
 import { formatFigure, formatMargin } from '../format.ts';
 import { type Html, html, renderTable } from '../html/html.ts';
+import { axisName } from './axis-words.ts';
 import { DIRECTIONS, rankingRows } from './ranking-rows.ts';
 
 /**
@@ -12,9 +13,9 @@ export function rankingTable(comparison: Comparison, index: number, open: boolea
   const { axes, metrics, rankings } = comparison;
   const ranking = rankings[index];
   const { unit, better } = metrics.find(({ name }) => name === ranking.metric)!;
-  const { label } = axes[ranking.axis];
+  const label = axisName(axes[ranking.axis]);
   const where = ranking.at.flatMap((value, i) =>
-    value < 0 || axes[i].values.length < 2 ? [] : [`${axes[i].label} ${axes[i].values[value].text}`],
+    value < 0 || axes[i].values.length < 2 ? [] : [`${axisName(axes[i])} ${axes[i].values[value].text}`],
   );
   const title = `${ranking.metric} by ${label}${where.length === 0 ? '' : `, at ${where.join(', ')}`}`;
   const rows = rankingRows(comparison, ranking).map(({ place, name, figure, difference, margin, told }) => [

@@ -7,6 +7,7 @@ import { questionAxis } from '../../compare/axes.ts';
 import type { ChangeRanking, Comparison, Interval, MetricInfo, Ranking } from '../../compare/comparison.ts';
 import { COST_METRIC } from '../../compare/rank-changes.ts';
 import { baselineSentence, changeTable, gainName, methodNote } from '../changes/change-rows.ts';
+import { axisName } from '../comparison/axis-words.ts';
 import { answerSentence } from '../comparison/headline.ts';
 import {
   answeredSentence,
@@ -91,11 +92,18 @@ function metricSections(comparison: Comparison, info: MetricInfo, metric: number
   const alongMain = own.filter(({ axis }) => axis === question);
   const shown = spread(varyingOne(alongMain, axes), MAX_RANKINGS);
   const left = own.length - shown.length;
+  const unseen = axes.flatMap(({ label, values }, axis) => {
+    const missing = values.filter((_, value) => !shown.some(({ at }) => at[axis] < 0 || at[axis] === value));
+    return missing.length === 0 ? [] : [`${label}=${missing.map(({ text }) => text).join(', ')}`];
+  });
   return shown.map((ranking, i) => [
     ...(i === 0 ? [heading] : []),
     ...table(comparison, ranking, metric, paint),
     ...(i === shown.length - 1 && left > 0
       ? [paint('dim', `  … ${left} more ${left === 1 ? 'ranking' : 'rankings'} in comparison.json`)]
+      : []),
+    ...(i === shown.length - 1 && unseen.length > 0
+      ? [paint('dim', `  Not shown: ${plain(unseen.join('; '), 66)}`)]
       : []),
   ]);
 }
@@ -132,7 +140,7 @@ function table(comparison: Comparison, ranking: Ranking, metric: number, paint: 
       margin,
       told,
     ]);
-  const title = `by ${plain(axes[ranking.axis].label)}`;
+  const title = `by ${plain(axisName(axes[ranking.axis]))}`;
   const lines = align([['  ', title, 'mean', '95 %', 'to first', '95 %', 'significant'], ...rows], ALIGNMENTS);
   const hidden = all.length - rows.length;
   return [

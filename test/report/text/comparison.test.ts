@@ -65,7 +65,7 @@ real difference of this size. Pairing by seed gains little here.
       'at rate=3/s\n by balancer',
       'at rate=5/s\n by balancer',
     ]);
-    expect(text).toContain('… 6 more rankings in comparison.json');
+    expect(text).toContain('… 6 more rankings in comparison.json\n  Not shown: rate=2/s, 4/s\n');
   });
 
   it('changes one factor at a time', () => {
