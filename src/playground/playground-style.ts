@@ -40,6 +40,7 @@ h2 { font-size: 1.0625rem; }
 .cluster .figure.long { font-size: 12.5px; }
 .cluster .name { font-size: 12.5px; font-weight: 600; }
 .cluster .role { font-size: 11px; fill: var(--quiet); }
+.cluster text.role.slow { fill: var(--bad); font-weight: 700; }
 .cluster .said { font-size: 11px; }
 .cluster .body { stroke-width: 3; }
 .cluster .caller .body { fill: var(--card); stroke-width: 2; }

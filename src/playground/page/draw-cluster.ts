@@ -87,7 +87,7 @@ export function drawCluster({ layout, frame, label, hands, marked, highlighted =
       (!isTiered && view.parts.some(({ service }) => highlighted.has(service)));
     const classes = `${shown.isServer ? `machine ${view.power} ${view.parts[0]?.state ?? ''}` : 'caller'} ${isLit ? 'lit' : ''}`;
     const inside = shown.isServer
-      ? svg`${drawMachine(view, spots[place], nameOf(shown), marked?.has(place) === true, time)}${isSlow ? drawSlow(spots[place]) : nothing}`
+      ? drawMachine(view, spots[place], nameOf(shown), { isMarked: marked?.has(place), isSlow }, time)
       : drawCaller(
           isTiered ? shortName(shown.name).replace(/^.*\//, '').slice(0, CALLER_NAME_MAX) : shortName(shown.name),
           isTiered ? [] : own,
@@ -159,7 +159,12 @@ function drawZone({ from, to }: Arc, r: number): SVGTemplateResult {
   return svg`<path class="zone" d="M${at(from)}A${RING} ${RING} 0 ${end - from > Math.PI ? 1 : 0} 1 ${at(end)}" stroke-width=${2 * r + 20}></path>`;
 }
 
-function drawMachine(look: MachineView, { r }: Spot, name: string, isMarked: boolean, time: Micros) {
+interface MachineMarks {
+  readonly isMarked?: boolean;
+  readonly isSlow?: boolean;
+}
+
+function drawMachine(look: MachineView, { r }: Spot, name: string, { isMarked, isSlow }: MachineMarks, time: Micros) {
   const [part] = look.parts;
   const colour = look.power === 'down' ? FAULT_COLOUR : termColour(part?.term ?? 0);
   const figure = figureOf(look, part);
@@ -168,17 +173,15 @@ function drawMachine(look: MachineView, { r }: Spot, name: string, isMarked: boo
   const isSmall = r < 20;
   const timeout = look.power === 'up' ? drawTimeout(part, r, time) : nothing;
   const left = timeout === nothing || isSmall ? '' : ` · ${formatLeft(timeoutLeft(part, time) ?? 0)}`;
-  const role = look.power === 'up' ? (part?.state ?? '') : look.power;
+  const state = isSlow && part?.state === 'ready' ? 'slow' : (part?.state ?? '');
+  const role = look.power === 'up' ? state : look.power;
   return svg`<circle class="halo" r=${r + (isSmall ? 7 : 10)}></circle>${timeout}
     <circle r=${r} fill="var(--card)"></circle><circle r=${r} fill="var(--accent)" opacity=${busy(part)}></circle>
     <circle class="body ${part?.votes === false ? 'voteless' : ''}" r=${r} stroke=${colour} fill=${fill}></circle>
     ${isMarked ? svg`<circle class="differs" r=${r + (isSmall ? 7 : 10)}></circle>` : nothing}
     ${r < 12 ? nothing : svg`<text class="figure ${figure.length > 3 ? 'long' : ''}" y=${isSmall ? 4.5 : 6}>${figure}</text>`}
-    ${name !== '' ? svg`<text class="name" y=${r + (isSmall ? 15 : 23)}>${name}</text><text class="role" y=${r + (isSmall ? 26 : 38)}>${isSmall && role.length > NAME_MAX + 1 ? `${role.slice(0, NAME_MAX)}…` : role}${left}</text>` : nothing}`;
+    ${name !== '' ? svg`<text class="name" y=${r + (isSmall ? 15 : 23)}>${name}</text><text class="role ${isSlow ? 'slow' : ''}" y=${r + (isSmall ? 26 : 38)}>${isSmall && role.length > NAME_MAX + 1 ? `${role.slice(0, NAME_MAX)}…` : role}${left}</text>` : nothing}`;
 }
-
-const drawSlow = ({ r }: Spot): SVGTemplateResult =>
-  svg`<text class="slow" y=${-r - 4} text-anchor="middle" font-size="13" font-weight="700" fill=${FAULT_COLOUR}>slow</text>`;
 
 /** How full a server looks: half at ten requests. */
 const busy = (part: ServiceStatus | undefined): number =>
