@@ -1,14 +1,15 @@
 /** Which Markdown files are on the site, and their navigation. Both are derived from the files, so a new page needs no entry. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
+import { tablePages } from './tables.mjs';
 
 const markdownIn = (root, folder) =>
   readdirSync(join(root, folder), { recursive: folder !== '.' })
     .map((name) => posix.join(folder, name.split(sep).join('/')))
     .filter((path) => path.endsWith('.md') && !path.includes('node_modules/'));
 
-/** A README is the index of its folder. */
-export const sitePath = (path) => path.replace(/(^|\/)README\.md$/, '$1index.md');
+/** A README is the index of its folder, and a data file becomes a page. */
+export const sitePath = (path) => path.replace(/(^|\/)README\.md$/, '$1index.md').replace(/\.tsv$/, '.md');
 
 /** The pages of the project in `root`: `{ path, title, text }`, with paths relative to it. */
 export const readPages = (root) =>
@@ -19,7 +20,8 @@ export const readPages = (root) =>
       const text = readFileSync(join(root, path), 'utf8');
       const title = /^# (.+)$/m.exec(text)?.[1].replaceAll('`', '') ?? posix.basename(path, '.md');
       return { path, title, text };
-    });
+    })
+    .concat(tablePages(root));
 
 /** A page belongs to the first section that matches its path. `index`: the page whose links give the order. */
 const SECTIONS = [

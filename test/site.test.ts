@@ -8,6 +8,8 @@ import { deadLinks } from '../site/dead-links.mjs';
 import { readPages, sidebarOf } from '../site/pages.mjs';
 // @ts-expect-error: a plain module
 import { stagePages } from '../site/stage.mjs';
+// @ts-expect-error: a plain module
+import { markdownOf } from '../site/tables.mjs';
 import { folderWith, PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
 describe('the site', () => {
@@ -27,6 +29,19 @@ describe('the site', () => {
     expect(readFileSync(join(folder, 'index.md'), 'utf8')).toContain('(./docs/reference/index.md)');
     const broken = { path: 'docs/a.md', text: '[a](gone.md) `[b](code.md)`' };
     expect(() => stagePages(PROJECT, [broken], folder)).toThrow(/^dead links:\ndocs\/a\.md: gone\.md$/);
+  });
+
+  it('renders a data file as a page, with a section for each check', () => {
+    const data = 'Title\tSource\tMetric\nA\tpaper\t|x|\nA\tpaper\ty\nB\tbook\tz\n';
+    expect(markdownOf(data, 2)).toBe(
+      '## A\n\n- Source: paper\n\n| Metric |\n| --- |\n| \\|x\\| |\n| y |\n\n## B\n\n- Source: book\n\n| Metric |\n| --- |\n| z |\n',
+    );
+    const folder = temporaryFolder();
+    stagePages(PROJECT, pages, folder);
+    const staged = (path: string) => readFileSync(join(folder, path), 'utf8');
+    expect(staged('docs/zoo.md')).toContain('(./validation/mutants.md)');
+    expect(staged('docs/validation/mutants.md')).toContain('| E1 | counts vote messages');
+    expect(staged('docs/validation/values.md')).toContain('\n| Metric | Expected |');
   });
 
   it('reports missing files, missing anchors and absolute paths in built pages', () => {

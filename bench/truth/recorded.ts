@@ -36,13 +36,13 @@ export function dataOf(results: readonly CheckResult[]): string {
   return `${[HEAD, ...rows].join('\n')}\n`;
 }
 
-/** The data file and both pages, by their paths in the project. */
+/** The recorded values, the page and its table, by their paths in the project. */
 export function filesOf(results: readonly CheckResult[]): (readonly [path: string, text: string])[] {
   const page = (path: string, block: string) =>
     [path, replaceBlock(readProjectFile(path), 'truth', `\n${block}\n`)] as const;
   return [
     [DATA, dataOf(results)],
     page('docs/truth.md', summary(results, NOT_YET)),
-    page('docs/validation/values.md', allRows(results)),
+    ['docs/validation/values.tsv', allRows(results)],
   ];
 }

@@ -1,6 +1,7 @@
-/** The generated parts of the validation pages, as Markdown: the summary with the misses, and all rows. */
+/** What the manual shows of the validation: the summary with the misses as Markdown, and all rows as a data file. */
 import type { Check, Figure, Tolerance } from './check.ts';
 import { formatValue } from './format-value.ts';
+import { tabSeparated } from './tab-separated.ts';
 import type { Outcome, Verdict } from './verdict.ts';
 
 export interface CheckResult {
@@ -10,8 +11,8 @@ export interface CheckResult {
 
 const LABELS: Readonly<Record<Outcome, string>> = {
   pass: 'pass',
-  'known miss': '**miss**',
-  'new miss': '**miss**',
+  'known miss': 'miss',
+  'new miss': 'miss',
   uninformative: 'uninformative',
 };
 
@@ -67,27 +68,18 @@ export function summary(results: readonly CheckResult[], notYet: readonly string
   ].join('\n\n');
 }
 
-/** A section for each check, with a row for each value. */
+const CHECK_COLUMNS = ['Title', 'Check', 'Comparison', 'Source', 'Exercised', 'Null model'];
+const VALUE_COLUMNS = ['Metric', 'Expected', 'Simulated', 'Tolerance', 'Null value', 'Verdict'];
+
+/** The data file with a row for each value. The site shows the columns of a check once, above its values. */
 export function allRows(results: readonly CheckResult[]): string {
-  const sections = results.flatMap(({ check, verdicts }) => [
-    `## ${check.title}`,
-    [
-      `- Check: \`${check.name}\`${check.internal ? ', an internal comparison' : ''}`,
-      `- Source: ${check.source}`,
-      `- Exercised: ${check.exercised}`,
-      `- Null model: ${check.nullModel}`,
-    ].join('\n'),
-    table(
-      ['Metric', 'Expected', 'Simulated', 'Tolerance', 'Null value', 'Verdict'],
-      verdicts.map((each) => [
-        each.figure.quantity,
-        ...numbers(each),
-        formatValue(each.figure.nullValue),
-        LABELS[each.outcome],
-      ]),
-    ),
-  ]);
-  return sections.join('\n\n');
+  const rows = results.flatMap(({ check: { title, name, internal, source, exercised, nullModel }, verdicts }) =>
+    verdicts.map((each) => [
+      ...[title, name, internal ? 'internal' : 'external', source, exercised, nullModel],
+      ...[each.figure.quantity, ...numbers(each), formatValue(each.figure.nullValue), LABELS[each.outcome]],
+    ]),
+  );
+  return tabSeparated([[...CHECK_COLUMNS, ...VALUE_COLUMNS], ...rows]);
 }
 
 const formatExpected = ({ expected, tolerance }: Figure): string =>

@@ -1,6 +1,6 @@
 /**
  * `npm run bench:hunt [-- --only R1,Q3] [--seeds 5] [--time 60] [--runs N] [--jobs 2] [--no-shrink] [--write-docs]`: campaigns against every
- * mutant. Prints a line each, writes reports/zoo.json and, if asked, the table into docs/zoo.md. Exits with 1 if one was not
+ * mutant. Prints a line each, writes reports/zoo.json and, if asked, docs/zoo.md and its table. Exits with 1 if one was not
  * found, and named rightly, by most of its campaigns. `--only`: ids, protocols or themes, which are the files in `mutants/`;
  * the others stand in the table as they were last measured with the same limits on the same machine. `--runs`: a campaign
  * is given up after so many, however busy the machine is.
@@ -17,7 +17,7 @@ import { replaceBlock } from '../truth/replace-block.ts';
 import { huntMutant } from './hunt-mutant.ts';
 import { type Judged, judge } from './judge.ts';
 import { MUTANTS, THEMES } from './mutants.ts';
-import { markdownTable } from './table.ts';
+import { dataOf, missesOf } from './table.ts';
 import { withEarlier } from './with-earlier.ts';
 
 tuneEngine('hunt');
@@ -70,11 +70,13 @@ const outcome =
   `${within(5)} within 5 CPU seconds, ${within(20)} within 20`;
 writeFileWhole(file, `${JSON.stringify({ machine, limits, judged: all }, undefined, 1)}\n`);
 if (values['write-docs']) {
-  const page = join(root, 'docs/zoo.md');
+  const [page, table] = [join(root, 'docs/zoo.md'), join(root, 'docs/validation/mutants.tsv')];
+  const data = dataOf(all, readFileSync(table, 'utf8'));
+  writeFileWhole(table, data);
   const campaigns = limits.seeds.length === 1 ? 'One campaign each' : `Medians of ${limits.seeds.length} campaigns`;
   const text = readFileSync(page, 'utf8');
   const limit = limits.runs === undefined ? `${limits.seconds} s` : `${limits.runs.toLocaleString('en')} runs`;
-  const block = `${outcome}.\n\n${markdownTable(all, text)}\n\n${campaigns} of at most ${limit}; ${machine}.`;
+  const block = `${outcome}.\n\n${missesOf(data)}\n\n${campaigns} of at most ${limit}; ${machine}.`;
   writeFileWhole(page, replaceBlock(text, 'zoo', block));
 }
 process.stdout.write(`${outcome}\n`);

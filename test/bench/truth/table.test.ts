@@ -36,8 +36,10 @@ const resultOf = (values: readonly number[], of = check): CheckResult => ({
 
 describe('the pages', () => {
   it('have a row for each value', () => {
-    expect(allRows([resultOf([433.04, 0.3])])).toContain(`| mean, ms | 430 | 433 | −1…+6 % | 350 | pass |
-| \\|a − b\\| | < 0.21 | 0.3 | below | 0.95 | **miss** |`);
+    expect(allRows([resultOf([433.04, 0.3])])).toContain(`
+A thing\ta/b\texternal\ta paper\tcore\tnothing happens\tmean, ms\t430\t433\t−1…+6 %\t350\tpass
+A thing\ta/b\texternal\ta paper\tcore\tnothing happens\t|a − b|\t< 0.21\t0.3\tbelow\t0.95\tmiss
+`);
   });
 
   it('count a known miss as missed, and give its reason', () => {

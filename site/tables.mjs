@@ -1,0 +1,46 @@
+/** Renders the data files of the benchmarks as pages. Each is tab-separated, with the names of its columns in the first line. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** `sectionColumns`: this many leading columns describe a section of rows. The first of them is its heading. */
+const TABLES = [
+  {
+    path: 'docs/validation/values.tsv',
+    title: 'Validation: all values',
+    intro: '[Validation](../truth.md) has the summary, the method and the reasons for the misses.',
+    sectionColumns: 6,
+  },
+  {
+    path: 'docs/validation/mutants.tsv',
+    title: 'Mutation benchmark: all bugs',
+    intro: '[Mutation benchmark](../zoo.md) has the summary, the method and the meaning of the columns.',
+    sectionColumns: 0,
+  },
+];
+
+const line = (cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+
+export function markdownOf(data, sectionColumns) {
+  const [head, ...rows] = data
+    .split(/\r?\n/)
+    .filter((row) => row !== '')
+    .map((row) => row.split('\t'));
+  const columns = head.slice(sectionColumns);
+  const sections = new Map();
+  for (const row of rows) {
+    const [heading, ...facts] = row.slice(0, sectionColumns);
+    const list = facts.map((fact, i) => `- ${head[i + 1]}: ${fact}\n`).join('');
+    const start = heading === undefined ? '' : `## ${heading}\n\n${list}\n`;
+    if (!sections.has(start)) sections.set(start, [columns, columns.map(() => '---')]);
+    sections.get(start).push(row.slice(sectionColumns));
+  }
+  return [...sections].map(([start, table]) => `${start}${table.map(line).join('\n')}\n`).join('\n');
+}
+
+/** `{ path, title, text }` for each data file of the project in `root`. */
+export const tablePages = (root) =>
+  TABLES.map(({ path, title, intro, sectionColumns }) => ({
+    path,
+    title,
+    text: `# ${title}\n\n${intro}\n\n${markdownOf(readFileSync(join(root, path), 'utf8'), sectionColumns)}`,
+  }));
