@@ -11,7 +11,7 @@ import { YEAR } from '../core/time.ts';
 import { measureOfMetric } from '../simulation/expectation.ts';
 import type { Estimation } from '../simulation/incidents/estimation.ts';
 import { availabilityOf, outcomesOf } from '../simulation/incidents/summarize-estimate.ts';
-import { sumOf } from '../simulation/incidents/sums.ts';
+import { meanOf, sumOf } from '../simulation/incidents/sums.ts';
 import type { ComparedRun } from './assemble-comparison.ts';
 import type { EstimateOfMetric } from './availability-intervals.ts';
 import type { Comparison } from './comparison.ts';
@@ -25,18 +25,22 @@ const COMPARED =
 export const isComparedByIncidents = (metric: string): boolean => COMPARED.test(metric);
 
 function pseudoValues(estimation: Estimation, amount: string): number[] {
-  const values = new Array<number>(GROUPS).fill(estimation.total(amount));
+  const deviations = new Array<number>(GROUPS).fill(0);
   for (const stratum of estimation.strata) {
-    const n = stratum.samples.length;
-    const mean = estimation.mean(stratum, amount);
-    // A class with few samples is in only some groups, and its deviations lack the degree of freedom of its mean.
-    const correction = n < GROUPS ? Math.sqrt(((GROUPS - 1) / GROUPS) * (n / (n - 1))) : 1;
+    const own = estimation.values(stratum, amount);
+    // A single sample is compared with those of the class's peers.
+    const around = own.length > 1 ? own : estimation.peersOf(stratum).flatMap((peer) => estimation.values(peer, amount));
+    const mean = meanOf(around, (value) => value);
+    // A class with few samples is in only some groups, and its deviations lack the degree of freedom of their mean.
+    const lacking = around.length / Math.max(1, around.length - 1);
+    const correction = own.length < GROUPS ? Math.sqrt(((GROUPS - 1) / GROUPS) * lacking) : 1;
     const first = murmur3(stratum.key) >>> 0;
-    estimation.values(stratum, amount).forEach((value, i) => {
-      values[(first + i) % GROUPS] += (GROUPS * correction * stratum.count * (value - mean)) / n;
+    own.forEach((value, i) => {
+      deviations[(first + i) % GROUPS] += (GROUPS * correction * stratum.count * (value - mean)) / own.length;
     });
   }
-  return values;
+  const offset = estimation.total(amount) - meanOf(deviations, (each) => each);
+  return deviations.map((deviation) => offset + deviation);
 }
 
 /** The `seed` of each is the number of its group. */

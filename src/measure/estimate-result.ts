@@ -31,8 +31,10 @@ export interface IncidentEstimate {
 /** The loss while nothing is disturbed. */
 export interface SteadyLoss {
   readonly downtimeSecondsPerYear: number;
-  /** The simulated requests behind it. Without a failure among them, a share of up to 3 / requests may be missing. */
+  /** The simulated requests behind it. */
   readonly requests: number;
+  /** Without a failure among them: what the tail of their latencies could cost. It is part of the interval. */
+  readonly unseenSecondsPerYear: number;
 }
 
 export interface IncidentClassSummary {

@@ -32,10 +32,18 @@ export interface FailureModel<Spec> {
 
 /** How a service that is far from saturation stands for itself under a part of its load. */
 export interface LoadReduction<Spec> {
-  /** The smallest share of the load at which it fails as it does under all of it. `isDisturbed`: the incident hits this service. */
-  leastShare(spec: Spec, isDisturbed: boolean): number;
-  /** The service with that share of its slots and queues. Absent: it has none that can fill up. */
-  reduce?(spec: Spec, share: number): Spec;
+  /** The smallest share of the load at which it fails as it does under all of it; 1 if it needs all. */
+  leastShare(spec: Spec, involvement: Involvement, system: SystemSpec): number;
+  /** The service for that share of the load, with as large a part of its slots and queues. Absent: it has none that can fill up. */
+  reduce?(spec: Spec, share: number, involvement: Involvement, system: SystemSpec): Spec;
+}
+
+/** The part that a service has in an incident. */
+export interface Involvement {
+  /** The incident hits its own machines. */
+  readonly isDisturbed: boolean;
+  /** It calls a disturbed service, directly or through others, so its requests may pile up. */
+  readonly awaitsDisturbed: boolean;
 }
 
 export interface NodeRole {

@@ -16,7 +16,7 @@ import type { RunCheck } from '../verify/check-run.ts';
 import { buildSimulation, type Simulation } from './build-simulation.ts';
 import { checkScenario } from './check-scenario.ts';
 import { limitEvents } from './event-limit.ts';
-import { FastForward } from './fast-forward/fast-forward.ts';
+import { FastForward, type SampleOptions } from './fast-forward/fast-forward.ts';
 import { finishRequests } from './finish-requests.ts';
 import { observeSimulation } from './observe-simulation.ts';
 import { simulateCycles } from './rare-events/simulate-cycles.ts';
@@ -31,11 +31,8 @@ export interface RunOptions {
   readonly skip?: boolean;
   /** Overrides the scenario's `fastForward`. It has no effect without `skip`. */
   readonly fastForward?: Scenario['fastForward'];
-  /**
-   * The requests that a fast-forward samples of each regime and load. A few are enough where many runs are averaged. Default: as many
-   * as make this one run precise.
-   */
-  readonly sampleRequests?: number;
+  /** Present if the run is one of many samples of a longer one. */
+  readonly sample?: SampleOptions;
   /** Keep the timeline of this run for the charts. */
   readonly timeline?: boolean;
   /** Further observers; they cannot change the run. */
@@ -75,7 +72,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const steady = skips ? watchSteadyStateLatencies(simulation.trace) : undefined;
   if (steady && simulation.channels) simulation.channels.onFirstHandshake = steady.interrupt;
   const observed = observeSimulation(simulation, { timeline: options.timeline ?? false, steady });
-  const forward = extrapolates ? new FastForward(simulation, onSlowRun, options.sampleRequests) : undefined;
+  const forward = extrapolates ? new FastForward(simulation, onSlowRun, options.sample) : undefined;
 
   const limited = limitEvents(simulation);
   limited.run(start);

@@ -1,5 +1,6 @@
 /** Every check, in the order of the table. */
 
+import { incidentsClosedForms, incidentsReduced, incidentsSequential } from './incidents.ts';
 import type { Check } from '../check.ts';
 import { alerts } from './alerts.ts';
 import { backupRecovery } from './backups.ts';
@@ -84,6 +85,9 @@ export const allChecks: readonly Check[] = [
   fastForwardAgreement,
   fastForwardTiers,
   fastForwardStorm,
+  incidentsClosedForms,
+  incidentsSequential,
+  incidentsReduced,
 ];
 
 /** Reference values that no scenario can express yet. A value that is simulated and missed is a row with a `knownMiss`. */

@@ -1,5 +1,5 @@
 /**
- * Draws multi-tier systems with many incidents in a month. Their times between failures vary less than exponential ones, so that a
+ * Draws multi-tier systems with many incidents in four months. Their times between failures vary less than exponential ones, so that a
  * sequential run has about the expected number of each incident and makes a precise reference.
  */
 
@@ -15,7 +15,7 @@ export function drawSystem(number: number): object {
   const pick = <T>(...items: T[]): T => items[Math.floor(random() * items.length)];
   const common = {
     name: `system ${number}`,
-    duration: '30d',
+    seed: 1000 * number, duration: '120d',
     runs: 1,
     warmup: '10s',
     topology: { zones: ['a', 'b'], node: { cores: 1 } },
@@ -29,7 +29,7 @@ export function drawSystem(number: number): object {
         web: {
           kind: 'pool',
           instances: 3,
-          serviceTime: { exponential: '100ms' },
+          serviceTime: { uniform: '50ms..150ms' },
           concurrency: 1,
           queue: { limit: 25 },
           healthChecks,
@@ -37,8 +37,8 @@ export function drawSystem(number: number): object {
       },
       clients: {
         users: {
-          ...{ target: 'web', arrivals: { poisson: `${pick(14, 15)}/s` }, timeout: '6s', attemptTimeout: '1500ms' },
-          retry: { attempts: 2, budget: '40%' },
+          ...{ target: 'web', arrivals: { poisson: `${pick(18.5, 19)}/s` }, timeout: '6s', attemptTimeout: '1500ms' },
+          retry: { attempts: 2, budget: { share: '30%', minimum: '0/s' } },
         },
         probes,
       },

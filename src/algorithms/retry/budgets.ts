@@ -1,6 +1,6 @@
 /** What keeps further attempts from multiplying an overload: budgets for retries and for hedges. */
 import { type Micros, SECOND } from '../../core/time.ts';
-import type { RetryBudgetSpec, RetrySpec } from './call-policy.ts';
+import type { CallPolicy, RetryBudgetSpec, RetrySpec } from './call-policy.ts';
 
 /** Finagle's defaults, for a budget that is given as a share alone. */
 export const STANDARD_BUDGET = { minimum: 10, ttl: 10 * SECOND } as const satisfies Partial<RetryBudgetSpec>;
@@ -29,6 +29,13 @@ const inFull = (budget: RetrySpec['budget']): RetryBudgetSpec => {
   // A share of 0 means no retries at all, not even the minimum.
   return { share: budget, ...STANDARD_BUDGET, ...(budget === 0 ? { minimum: 0 } : {}) };
 };
+
+/** The policy of a caller with `factor` times the requests, which may retry the same share of them. */
+export function withScaledBudget<Policy extends CallPolicy>(policy: Policy, factor: number): Policy {
+  const budget = inFull(policy.retry.budget);
+  if (!Number.isFinite(budget.share)) return policy;
+  return { ...policy, retry: { ...policy.retry, budget: { ...budget, minimum: budget.minimum * factor } } };
+}
 
 /** For how long earlier requests add to the retries that are allowed; 0 if they do not. */
 export function budgetWindow({ attempts, budget }: RetrySpec): Micros {

@@ -12,12 +12,10 @@ import type {
 import type { SystemSpec } from '../../services/service-kind.ts';
 import { isCached } from '../cache/miss-share.ts';
 import type { PoolSpec } from './pool.ts';
+import { poolReduction } from './pool-reduction.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 import { isGuided } from './releases/release.ts';
 import { serviceTimeOf } from './service-time.ts';
-
-/** Fewer slots would fill up by chance. */
-const SLOTS_MIN = 8;
 
 export const poolFailures: FailureModel<PoolSpec> = {
   needs(spec, system, shareOf) {
@@ -35,14 +33,7 @@ export const poolFailures: FailureModel<PoolSpec> = {
       return release === undefined ? [] : [singleRelease(release, occurrence)];
     }),
   }),
-  reduction: {
-    leastShare: (spec, isDisturbed) => (countsRequests(spec, isDisturbed) ? 1 : SLOTS_MIN / spec.concurrency),
-    reduce: (spec, share) => ({
-      ...spec,
-      concurrency: Math.ceil(spec.concurrency * share),
-      queue: { ...spec.queue, limit: Math.ceil(spec.queue.limit * share) },
-    }),
-  },
+  reduction: poolReduction,
   historyDependence({ name, scaling }) {
     // Only a duration can be as large as an hour in microseconds.
     const remembers = Object.values(scaling?.options ?? {}).some((value) => typeof value === 'number' && value >= HOUR);
@@ -51,13 +42,6 @@ export const poolFailures: FailureModel<PoolSpec> = {
       : undefined;
   },
 };
-
-/** Whether its reaction to an incident depends on the number of requests. Callers also judge its servers by the failures behind them. */
-const countsRequests = ({ routing, scaling, releases }: PoolSpec, isDisturbed: boolean): boolean =>
-  routing.circuitBreaker !== undefined ||
-  routing.outlierEjection !== undefined ||
-  (isDisturbed &&
-    (scaling !== undefined || releases.some((each) => (each.bad?.load ?? 0) > 0 || (isGuided(each) && each.analysis))));
 
 function poolRoles({ name, nodes, initial }: PoolSpec): NodeRole[] | undefined {
   if (initial >= nodes.length) return undefined;

@@ -17,8 +17,9 @@ export const storeFailures: FailureModel<ReplicatedStoreSpec> = {
   redundancy: (spec, { topology }) => ({ nodes: spec.voters.length, isEnough: enoughRunning(spec, topology.nodes) }),
   roles: storeRoles,
   reduction: {
-    leastShare: ({ queueLimit }) => QUEUE_MIN / queueLimit,
-    reduce: (spec, share) => ({ ...spec, queueLimit: Math.ceil(spec.queueLimit * share) }),
+    leastShare: ({ queueLimit }, { isDisturbed }) => (isDisturbed ? QUEUE_MIN / queueLimit : 0),
+    reduce: (spec, share, { isDisturbed }) =>
+      isDisturbed ? { ...spec, queueLimit: Math.ceil(spec.queueLimit * share) } : spec,
   },
   historyDependence: ({ name, operations }) =>
     operations.length > 0 ? `${name} has admin operations at set times` : undefined,

@@ -17,6 +17,8 @@ export interface RunFastForward {
    * sample. Longest first; absent if there are none.
    */
   readonly alertsNearThreshold?: Readonly<Record<string, number>>;
+  /** Only in a steady sample of an estimate by incidents: a service that a burst could tip into a retry storm. */
+  readonly mayTip?: string;
   /** By batch cluster; absent without any. The values above are those of the clients' requests, unless there are no clients. */
   readonly jobs?: Readonly<Record<string, JobFastForward>>;
 }

@@ -29,14 +29,15 @@ export const classColumns = (medium: Medium): TableColumn<IncidentClassSummary>[
 export function classNotes(estimate: IncidentEstimate, medium: Medium): string[] {
   const { steady, unsimulatedSecondsPerYear, classes, measure, leftOut } = estimate;
   const requests = `${medium.count(steady.requests)} simulated requests`;
+  const unmeasured = unsimulatedSecondsPerYear + steady.unseenSecondsPerYear;
   const reduced = classes.filter(({ loadShare }) => loadShare !== undefined).length;
   return [
     steady.downtimeSecondsPerYear > 0
       ? `Between incidents, ${formatSeconds(steady.downtimeSecondsPerYear)} a year are lost, by ${requests}.`
-      : `Between incidents, no loss was seen in ${requests}, and none is counted.`,
-    unsimulatedSecondsPerYear >= 0.001 &&
-      `Rarer overlaps add at most ${formatSeconds(unsimulatedSecondsPerYear)} a year, which the interval includes.`,
-    reduced > 0 && `${reduced} classes were simulated with a part of the load, which samples with all of it confirmed.`,
+      : `Between incidents, no loss was seen in ${requests}.`,
+    unmeasured >= 0.001 &&
+      `Rarer overlaps and rare slow requests add at most ${formatSeconds(unmeasured)} a year, which the interval includes.`,
+    reduced > 0 && `${reduced} classes were simulated with a part of the load, since they stay far from saturation.`,
     measure === 'requests' && 'Without a probe, downtime is the time in which as many requests are made as were lost.',
     medium.isPage &&
       classes.some(({ order }) => order > 1) &&

@@ -27,6 +27,14 @@ import { SampleAllowance } from './sample-size.ts';
 import { SampleStore } from './sample-store.ts';
 import { WindowSampler } from './sampler.ts';
 
+/** For a run that is a sample of an estimate by incidents. */
+export interface SampleOptions {
+  /** The requests that are sampled of each regime and load. A few are enough, since many runs are averaged. */
+  readonly requests: number;
+  /** How many times as long the run is that it stands for. The result then has `mayTip`, if that applies. */
+  readonly standsFor?: number;
+}
+
 /** The state while time is extrapolated. */
 interface Hold extends SystemState {
   /** As of this version of the changes. */
@@ -47,6 +55,7 @@ export class FastForward {
   private readonly parts: SegmentParts;
   private readonly sampler: WindowSampler;
   private readonly onSlowRun: ((notice: UnskippedTime) => void) | undefined;
+  private readonly standsFor: number | undefined;
   private held: Hold | undefined;
   private extrapolated: Micros = 0;
   private readonly simulated = new Map<string, Micros>();
@@ -57,7 +66,7 @@ export class FastForward {
   private toldAt: Micros;
 
   /** Call before the warm-up is run. `onSlowRun` is called after every hour without extrapolation. */
-  constructor(simulation: Simulation, onSlowRun?: (notice: UnskippedTime) => void, sampleRequests?: number) {
+  constructor(simulation: Simulation, onSlowRun?: (notice: UnskippedTime) => void, sample?: SampleOptions) {
     const { kernel, trace, scenario, seed, start } = simulation;
     const random = randomStream(seed, 'fast-forward');
     const offered = new ClientLoad(scenario);
@@ -82,12 +91,13 @@ export class FastForward {
     const store = new SampleStore();
     const { estimates } = traffic;
     const extras = new Oversampler({ simulation, participants, offered, counter, changes, estimates });
-    const sizes = new SampleAllowance(scenario.clients, traffic, extras, offered, sampleRequests);
+    const sizes = new SampleAllowance(scenario.clients, traffic, extras, offered, sample?.requests);
     const shared = { participants, offered, store, changes, sizes, traffic, extras };
     this.simulation = simulation;
     this.parts = { ...shared, simulation, memory: callerMemory(scenario) };
     this.sampler = new WindowSampler({ ...shared, kernel, counter });
     this.onSlowRun = onSlowRun;
+    this.standsFor = sample?.standsFor;
     this.simulatedSince = this.toldAt = start;
   }
 
@@ -117,16 +127,19 @@ export class FastForward {
   result(): RunFastForward {
     this.simulation.trace.operations.flush();
     const clients = this.parts.traffic.samplings();
+    const { store, participants } = this.parts;
+    const mayTip = this.standsFor && participants.tippingIn(store.largest(), this.standsFor);
     const result: RunFastForward = {
+      ...(mayTip && { mayTip }),
       extrapolatedSeconds: toSeconds(this.extrapolated),
       sampledRequests: Object.values(clients).reduce((sum, { sampled }) => sum + sampled, 0),
       sampledFailures: Object.values(clients).reduce((sum, { sampledFailures }) => sum + sampledFailures, 0),
       clients,
-      regimes: this.parts.store.regimes,
+      regimes: store.regimes,
       simulatedBecause: longestFirst(this.simulated),
       ...(this.nearThreshold.size > 0 && { alertsNearThreshold: longestFirst(this.nearThreshold) }),
     };
-    const jobs = this.parts.participants.jobs();
+    const jobs = participants.jobs();
     if (jobs.length === 0) return result;
     const [, { extrapolatedSeconds, simulatedBecause }] = jobs.reduce((a, b) =>
       b[1].extrapolatedSeconds > a[1].extrapolatedSeconds ? b : a,

@@ -185,6 +185,16 @@ export class Participants {
     return this.extrapolators[this.names.indexOf(service)]?.stepVariant?.() ?? '';
   }
 
+  /** The first service that could tip over in the state of the sample, if the run were `factor` times as long. */
+  tippingIn(sample: Pick<SampledWindow, 'tallies' | 'seconds' | 'rate'> | undefined, factor: number): string | undefined {
+    if (sample === undefined || sample.seconds === 0) return undefined;
+    const { tallies, seconds, rate } = sample;
+    const load = { requests: factor * this.requests, rate };
+    return this.names.find((service, i) =>
+      mayTip(this.simulation.scenario, service, this.extrapolators[i].pressure(tallies[i], seconds), load),
+    );
+  }
+
   /** A caller's slots fill up while it waits for a saturated service, so the cores of one service go before the slots of another. */
   bottleneck({ tallies, seconds, rate }: Pick<SampledWindow, 'tallies' | 'seconds' | 'rate'>): PressedService {
     const all = this.extrapolators.map((each, i): PressedService => {

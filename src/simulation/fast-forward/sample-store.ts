@@ -24,6 +24,11 @@ export class SampleStore {
     return best;
   }
 
+  /** The sample with the most requests. */
+  largest(): RegimeSample | undefined {
+    return [...this.byRegime.values()].flat().sort((a, b) => b.clients.requests - a.clients.requests)[0];
+  }
+
   /** The sample that the window is to join, which may be new. */
   sampleFor(regime: string, window: SampledWindow): RegimeSample {
     const { byRegime } = this;

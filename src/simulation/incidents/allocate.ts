@@ -4,21 +4,17 @@ import { ln } from '../../core/maths/ln.ts';
 import { hasLoadCycle } from './draw-sample.ts';
 import type { Estimation, Stratum } from './estimation.ts';
 import { type OverlapClass, overlapClasses } from './overlap-classes.ts';
-import { reducibleShare } from './reduce-load.ts';
+import { steadyRequests } from './unseen-timeouts.ts';
+import { reducibleShare, strainsOf } from './reduce-load.ts';
 import type { SingleClass } from './single-classes.ts';
 import { meanOf, sumOf } from './sums.ts';
 
-/** The first samples of a class. Among `many` classes of one type, the others show how much a sample varies. */
-const PILOT = {
-  usual: 3,
-  amongMany: 1,
-  many: 6,
-  overlap: 2,
-  steady: 4,
-  steadyIfBusy: 2,
-  steadyInCycle: 8,
-  nearTimeout: 16,
-};
+/** The first samples of a class. Among `many` peers, the others show how much a sample varies. */
+const PILOT = { usual: 3, amongMany: 1, many: 5, overlap: 2, steady: 4, steadyIfBusy: 1, steadyInCycle: 8 };
+/** An incident that leaves servers this busy may start a retry storm only now and then, so its class gets more samples. */
+const STRAINED = { utilization: 0.7, samples: 16 };
+/** The steady state is sampled for timeouts that its latencies suggest, up to these sizes. */
+const UNSEEN = { samples: 32, requests: 250_000 };
 /** A class grows by at most this factor in a round, since its variance was itself estimated. */
 const GROWTH_MAX = 3;
 /** The allocation aims at this share of the allowed variance, so that few rounds end just short of it. */
@@ -32,20 +28,27 @@ const OVERLAPS = { inRound: 4, all: 48 };
 export const wantsPeak = ({ scenario }: Estimation, single: SingleClass | undefined): boolean =>
   hasLoadCycle(scenario) && single?.times === undefined;
 
-/** The start of a sample alone then has many thousands of requests. */
-const isBusy = ({ scenario }: Estimation): boolean => reducibleShare(scenario) < 1;
-
-export function pilotSize(estimation: Estimation, { single, overlap }: Stratum): number {
+export function pilotSize(estimation: Estimation, stratum: Stratum): number {
+  const { single, overlap } = stratum;
+  const { scenario } = estimation;
   if (overlap !== undefined) return PILOT.overlap;
-  if (single === undefined)
-    return hasLoadCycle(estimation.scenario)
-      ? PILOT.steadyInCycle
-      : isBusy(estimation)
-        ? PILOT.steadyIfBusy
-        : PILOT.steady;
-  const alike = [...estimation.classes.values()].filter((other) => other.single?.type === single.type);
-  if (alike.length >= PILOT.many) return PILOT.amongMany;
+  if (single === undefined) {
+    if (hasLoadCycle(scenario)) return PILOT.steadyInCycle;
+    // The start of a sample of a busy system alone has many thousands of requests.
+    const isClean = stratum.samples.every(({ runs }) => !runs[0].outcome.amounts.lost && !runs[0].outcome.amounts.down);
+    return reducibleShare(scenario) < 1 && isClean ? PILOT.steadyIfBusy : PILOT.steady;
+  }
+  const strains = strainsOf(estimation, [single]);
+  if (strains.some(({ lost, utilization }) => lost > 0 && utilization >= STRAINED.utilization)) return STRAINED.samples;
+  if (estimation.peersOf(stratum).length >= PILOT.many) return PILOT.amongMany;
   return wantsPeak(estimation, single) ? PILOT.usual - 1 : PILOT.usual;
+}
+
+/** The share of the time that may go unmeasured, by overlaps and by unseen timeouts each. */
+function toleratedShare(estimation: Estimation, precision: number): number {
+  const { headline } = estimation;
+  const ofEstimate = Math.min(UNSIMULATED.ofEstimate, UNSIMULATED.ofMargin * precision * ln(10));
+  return (ofEstimate * estimation.total(headline)) / estimation.whole(headline);
 }
 
 /** Updates the exposure that is not simulated, and returns all overlaps, and those of them that have to be simulated next. */
@@ -53,12 +56,11 @@ export function reviewOverlaps(
   estimation: Estimation,
   precision: number,
 ): { readonly all: readonly OverlapClass[]; readonly wanted: readonly OverlapClass[] } {
-  const { singles, scenario, classes, headline } = estimation;
+  const { singles, scenario, classes } = estimation;
   const all = overlapClasses(singles, scenario.duration, (single) => estimation.lengthOf(single));
   const open = all.filter(({ key }) => !classes.has(key));
   estimation.unsimulatedExposure = sumOf(open, ({ exposure }) => exposure);
-  const tolerated = Math.min(UNSIMULATED.ofEstimate, UNSIMULATED.ofMargin * precision * ln(10));
-  let excess = estimation.unsimulatedExposure - (tolerated * estimation.total(headline)) / estimation.whole(headline);
+  let excess = estimation.unsimulatedExposure - toleratedShare(estimation, precision);
   const room = Math.min(OVERLAPS.inRound, OVERLAPS.all - (all.length - open.length));
   const wanted: OverlapClass[] = [];
   for (const overlap of open) {
@@ -69,17 +71,6 @@ export function reviewOverlaps(
   return { all, wanted };
 }
 
-/** Requests that take half of their timeout suggest that some fail, however rarely. */
-function isNearTimeout({ steady, scenario }: Estimation): boolean {
-  return steady.samples.some(({ runs: [{ outcome }] }) =>
-    scenario.clients.some(({ name, timeout }) =>
-      Object.entries(outcome.latency).some(
-        ([key, { max }]) => key.slice(0, key.lastIndexOf('.')) === name && 2e6 * max > timeout,
-      ),
-    ),
-  );
-}
-
 /**
  * Neyman's allocation with costs: the samples of a class are in proportion to count × standard deviation / √cost, and as many as the
  * precision needs. The cost is in events, so that the result does not depend on the machine. Empty once the precision is reached.
@@ -87,10 +78,12 @@ function isNearTimeout({ steady, scenario }: Estimation): boolean {
 export function wantedSizes(estimation: Estimation, precision: number): Map<string, number> {
   const { headline, strata, steady } = estimation;
   const sizes = new Map<string, number>();
-  if (steady.samples.length < PILOT.nearTimeout && isNearTimeout(estimation)) sizes.set(steady.key, PILOT.nearTimeout);
+  const maySampleSteady = steady.samples.length < UNSEEN.samples && steadyRequests(estimation) < UNSEEN.requests;
+  if (maySampleSteady && estimation.unseenShare > toleratedShare(estimation, precision))
+    return sizes.set(steady.key, Math.min(UNSEEN.samples, 2 * steady.samples.length));
   const { mean, quantile } = estimation.interval(headline);
   if (mean === 0 || (estimation.precision() ?? Infinity) <= precision) return sizes;
-  const unsimulated = (estimation.unsimulatedExposure * estimation.whole(headline)) / mean;
+  const unsimulated = ((estimation.unsimulatedExposure + estimation.unseenShare) * estimation.whole(headline)) / mean;
   const margin = precision * ln(10);
   // More samples raise the degrees of freedom, which lowers the quantile.
   const error = (mean * Math.max(margin / 2, margin - unsimulated)) / Math.min(quantile, 2.4);

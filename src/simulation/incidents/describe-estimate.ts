@@ -13,6 +13,7 @@ import { drawPeriods, shareWithin } from './outlook.ts';
 import { sampleScenario } from './sample-scenario.ts';
 import { sensitivitiesOf } from './sensitivities.ts';
 import { BAD_REQUESTS, outcomesOf } from './summarize-estimate.ts';
+import { steadyRequests } from './unseen-timeouts.ts';
 import { sumOf } from './sums.ts';
 
 const MONTH: Micros = 30 * DAY;
@@ -42,7 +43,7 @@ export function typicalIncident(estimation: Estimation, stratum: Stratum): Scena
   const duration = Math.ceil((length + WATCHED.tail) / MINUTE) * MINUTE;
   const shift = Math.round((drawn.moment - WATCHED.lead) / MINUTE) * MINUTE;
   return {
-    ...sampleScenario(scenario, { disturbances, shift, duration, loadShare: 1 }),
+    ...sampleScenario(scenario, { disturbances, shift, duration }),
     ...{ name: stratum.name, description: names.typical(scenario.name), seed: drawn.seed },
     fastForward: scenario.fastForward ?? 'always',
   };
@@ -56,7 +57,8 @@ export function describeEstimate(estimation: Estimation, wanted: number): Incide
   /** Lost requests count as the time in which as many are made. */
   const seconds = steady.count / estimation.whole(headline);
   const rowOf = (stratum: Stratum): IncidentClassSummary => {
-    const { name, count, samples, single, overlap, loadShare } = stratum;
+    const { name, count, samples, single, overlap } = stratum;
+    const loadShare = Math.min(...samples.map(({ runs }) => runs[0].task.loadShare));
     const [perYear, mean] = [count * runsPerYear, estimation.mean(stratum, headline)];
     const length = single ? estimation.lengthOf(single) : ((overlap?.exposure ?? 0) * scenario.duration) / count;
     return {
@@ -77,7 +79,8 @@ export function describeEstimate(estimation: Estimation, wanted: number): Incide
     fingerprint: [0, 1].map((seed) => (murmur3(fingerprints, seed) >>> 0).toString(16).padStart(8, '0')).join(''),
     steady: {
       downtimeSecondsPerYear: estimation.mean(steady, headline) * seconds * toSeconds(YEAR),
-      requests: sumOf(steady.samples, ({ runs }) => sumOf(Object.values(runs[0].outcome.simulated), (each) => each)),
+      requests: steadyRequests(estimation),
+      unseenSecondsPerYear: estimation.unseenShare * toSeconds(YEAR),
     },
     classes: rankedClasses(estimation).map(rowOf),
     unsimulatedSecondsPerYear: estimation.unsimulatedExposure * toSeconds(YEAR),

@@ -6,15 +6,18 @@
 
 import { murmur3 } from '../../core/hash.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
-import { HOUR, MINUTE, type Micros } from '../../core/time.ts';
+import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { type OverlapClass, RECOVERY } from './overlap-classes.ts';
-import { reducibleShare } from './reduce-load.ts';
+import { involvementsIn, reducibleShare } from './reduce-load.ts';
+import { withSampleLoad } from './sample-load.ts';
+import { poissonCount } from '../../core/random/poisson-count.ts';
+import { sumOf } from './sums.ts';
 import type { SampleTask } from './run-sample.ts';
-import { sampleScenario, withDenseProbes } from './sample-scenario.ts';
+import { sampleScenario } from './sample-scenario.ts';
 import { plainLength, type SingleClass } from './single-classes.ts';
-import type { Disturbance } from './sources.ts';
+import { type Disturbance, haveLeaders } from './sources.ts';
 
 /** The index of the sample at the peak of the load. It warns of a collapse, and is in no mean. */
 export const AT_PEAK = -1;
@@ -25,6 +28,8 @@ export interface DrawnSample {
   /** The disturbances of each of its classes. The first of them begins at `start`. */
   readonly parts: readonly { readonly of: SingleClass; readonly disturbances: readonly Disturbance[] }[];
   readonly start: Micros;
+  /** Earlier faults, which are over by `start` and are not measured. */
+  readonly history?: readonly Disturbance[];
   /** The time in the long run that `start` stands for. */
   readonly moment: Micros;
 }
@@ -103,11 +108,41 @@ export function drawSteady(scenario: Scenario, index: number): DrawnSample {
   return { seed, start, moment: moment(undefined), weight: 1, parts: [] };
 }
 
-export function drawSingle(scenario: Scenario, single: SingleClass, index: number): DrawnSample {
-  const { seed, start, random, next, member, moment } = drawsOf(scenario, single.key, index);
+/** `all`: the single classes of the scenario. */
+export function drawSingle(
+  scenario: Scenario,
+  single: SingleClass,
+  index: number,
+  all: readonly SingleClass[],
+): DrawnSample {
+  const { seed, start: first, random, next, member, moment } = drawsOf(scenario, single.key, index);
   const { length, weight } = single.lengths.draw(next());
+  const step = 2 * MARGIN[paceOf(scenario)];
+  const earlier = single.reach.needsHistory ? drawHistory(scenario, single, all, random) : [];
+  const history = earlier.flatMap((each, i) =>
+    each.occur(Math.floor(random() * each.members), first + i * step, Math.min(step / 2, each.lengths.mean), random),
+  );
+  const start = first + earlier.length * step;
   const disturbances = single.occur(member(single.members), start, length, random);
-  return { seed, start, weight, moment: moment(single.times), parts: [{ of: single, disturbances }] };
+  return { seed, start, history, weight, moment: moment(single.times), parts: [{ of: single, disturbances }] };
+}
+
+const HISTORY_MAX = 4;
+
+/** The faults that may have moved a leader before a random moment of the run. Of many, a few are enough to forget the start. */
+function drawHistory(
+  scenario: Scenario,
+  { services }: SingleClass,
+  all: readonly SingleClass[],
+  random: RandomStream,
+): SingleClass[] {
+  const stores = haveLeaders(scenario).filter(({ name }) => services.includes(name));
+  const movers = all
+    .filter((each) => each.hasSetLength && stores.some(({ name }) => each.services.includes(name)))
+    .map((each) => each.roles?.[0] ?? each);
+  const count = poissonCount(random() * sumOf(movers, (each) => each.count), random);
+  const length = count === 0 ? 0 : 1 + ((count - 1) % HISTORY_MAX);
+  return Array.from({ length }, () => pick(movers, (each) => each.count, random()));
 }
 
 /** The last part begins while the others are active. Those have the lengths of active incidents, and uniform ages. */
@@ -152,21 +187,43 @@ function pick<T>(items: readonly T[], weightOf: (item: T) => number, u: number):
   return items[items.length - 1];
 }
 
-/** The run of a sample, with all of its parts or with some. */
-export function taskOf(scenario: Scenario, sample: DrawnSample, index: number, loadShare: number): SampleTask {
-  const { seed, start, moment, parts } = sample;
+/** The run of a sample. `involved`: the classes that decide how it is reduced, which a run with some of its parts shares. */
+export function taskOf(
+  scenario: Scenario,
+  { seed, start, moment, parts, history = [] }: DrawnSample,
+  index: number,
+  { loadShare, involved }: { readonly loadShare: number; readonly involved: readonly SingleClass[] },
+): SampleTask {
   const pace = paceOf(scenario);
-  const disturbances = parts.flatMap((part) => part.disturbances);
+  const own = parts.flatMap((part) => part.disturbances);
   const isSteady = parts.length === 0;
-  const end = isSteady ? start + STEADY_LENGTH[pace] : Math.max(...disturbances.map(({ at, length }) => at + length));
+  const end = isSteady ? start + STEADY_LENGTH[pace] : Math.max(...own.map(({ at, length }) => at + length));
   const duration = Math.ceil(end + (isSteady ? 0 : MARGIN[pace]));
-  const short = sampleScenario(scenario, { disturbances, shift: moment - start, duration, loadShare });
-  const steadyRequests =
-    index < FIRST_STEADY_SAMPLES && reducibleShare(scenario) === 1 ? REQUESTS.steady : REQUESTS.steadyLater;
+  const short = sampleScenario(scenario, { disturbances: [...history, ...own], shift: moment - start, duration });
+  const loaded = withSampleLoad(short, scenario, loadShare, involvementsIn(scenario, involved));
+  const isFirst = index < FIRST_STEADY_SAMPLES && reducibleShare(scenario) === 1;
   return {
     // Each task is identified by what it simulates.
-    scenario: { ...withDenseProbes(short), name: '', description: '', sha256: '', seed },
+    scenario: { ...loaded, name: '', description: '', sha256: '', seed },
     ...{ start, end, loadShare },
-    requests: isSteady ? steadyRequests : REQUESTS.incident,
+    requests: !isSteady ? REQUESTS.incident : isFirst ? REQUESTS.steady : REQUESTS.steadyLater,
+    ...(isSteady && { standsFor: scenario.duration / duration }),
+  };
+}
+
+/** An onset is simulated request by request, so it is short. */
+const ONSET = { warmup: 10 * SECOND, start: 3 * SECOND, length: 20 * SECOND };
+
+/** The first seconds of a fault at the peak of the load, with that share of it. */
+export function onsetOf(scenario: Scenario, single: SingleClass, loadShare: number): SampleTask {
+  const { seed, random, moment } = drawsOf(scenario, single.key, AT_PEAK);
+  const [start, end] = [ONSET.start, ONSET.start + ONSET.length];
+  const disturbances = single.occur(0, start, single.lengths.mean, random);
+  const short = sampleScenario(scenario, { disturbances, shift: moment(single.times) - start, duration: end });
+  const loaded = withSampleLoad(short, scenario, loadShare, involvementsIn(scenario, [single]));
+  const warmup = Math.min(scenario.warmup, ONSET.warmup);
+  return {
+    scenario: { ...loaded, name: '', description: '', sha256: '', seed, warmup, fastForward: 'never' },
+    ...{ start, end, loadShare, requests: 0 },
   };
 }

@@ -13,6 +13,9 @@ import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { type DrawnSample, probeInterval } from './draw-sample.ts';
 import type { OverlapClass } from './overlap-classes.ts';
+import { reducibleShare } from './reduce-load.ts';
+import { kindOf, nodesOf } from '../../services/registry.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
 import type { SingleClass } from './single-classes.ts';
 import { meanOf, sumOf } from './sums.ts';
@@ -37,10 +40,8 @@ export interface Stratum {
   readonly overlap?: OverlapClass;
   readonly samples: FinishedSample[];
   atPeak?: FinishedSample;
-  /** Its first sample with the whole load, if the others are reduced. */
-  whole?: FinishedSample;
-  /** The share of the load in its samples. */
-  loadShare: number;
+  /** If it was checked: the onset of an incident in a reduced sample and in the whole system. */
+  onsets?: readonly SampleOutcome[];
 }
 
 /** A total over a run, with its 95 % interval. */
@@ -63,16 +64,35 @@ export class Estimation {
   readonly classes = new Map<string, Stratum>();
   /** The share of the time in the overlaps that are not simulated. */
   unsimulatedExposure = 0;
+  /** The share of the requests that may time out in the steady state, although its samples have no failure. */
+  unseenShare = 0;
+  /** Whether samples may have a part of the load. */
+  isReducible: boolean;
+  private readonly peers = new Map<string, Stratum[]>();
   private readonly means = new Map<string, number>();
 
   constructor(scenario: Scenario, singles: readonly SingleClass[]) {
     this.scenario = scenario;
     this.singles = singles;
-    this.steady = { key: 'steady', name: 'steady', count: toSeconds(scenario.duration), samples: [], loadShare: 1 };
+    this.isReducible = reducibleShare(scenario) < 1;
+    this.steady = { key: 'steady', name: 'steady', count: toSeconds(scenario.duration), samples: [] };
+    const sorts = new Map(
+      scenario.services.map((spec) => [spec.name, `${kindOf(spec).label?.(spec) ?? spec.kind} ${nodesOf(spec).length}`]),
+    );
+    const bySort = new Map<string, Stratum[]>();
     for (const single of singles.flatMap((each) => each.roles ?? [each])) {
-      const { key, name, count } = single;
-      this.classes.set(key, { key, name, count, single, samples: [], loadShare: 1 });
+      const { key, name, count, type, services } = single;
+      const stratum = { key, name, count, single, samples: [] };
+      const peers = getOrCreate(bySort, [type, ...services.map((each) => sorts.get(each))].join(), (): Stratum[] => []);
+      peers.push(stratum);
+      this.peers.set(key, peers);
+      this.classes.set(key, stratum);
     }
+  }
+
+  /** The classes of its type in services of the same kind and size, with itself. */
+  peersOf(stratum: Stratum): readonly Stratum[] {
+    return this.peers.get(stratum.key) ?? [stratum];
   }
 
   /** The amount whose precision is wanted: downtime, or lost requests if there is no probe. */
@@ -137,10 +157,10 @@ export class Estimation {
 
   /**
    * The variance of one sample. A few equal values do not show that it is 0, so further terms count as one more sample: the sample at the
-   * peak of the load, and the resolution of the measurement. A class with one sample takes the variance among the classes of its type.
+   * peak of the load, and the resolution of the measurement. A class with one sample takes the variance among its peers.
    */
   variance(stratum: Stratum, amount: string): number {
-    const { samples, atPeak, single } = stratum;
+    const { samples, atPeak } = stratum;
     const values = this.values(stratum, amount);
     const mean = this.mean(stratum, amount);
     const further = [
@@ -150,8 +170,7 @@ export class Estimation {
     const own =
       (squaresAround(values, mean) + squaresAround(further, 0)) / Math.max(1, samples.length - (atPeak ? 0 : 1));
     if (samples.length > 1) return own;
-    const alike = [...this.classes.values()].filter((other) => other.single?.type === single?.type);
-    const all = alike.flatMap((other) => this.values(other, amount));
+    const all = this.peersOf(stratum).flatMap((peer) => this.values(peer, amount));
     const centre = meanOf(all, (value) => value);
     return Math.max(own, squaresAround(all, centre) / Math.max(1, all.length - 1));
   }
@@ -174,7 +193,7 @@ export class Estimation {
     return amount === 'down' ? this.steady.count : this.total('requests');
   }
 
-  /** The interval is symmetric in nines, with Satterthwaite's degrees of freedom. Its upper end includes the unsimulated overlaps. */
+  /** The interval is symmetric in nines, with Satterthwaite's degrees of freedom. Its upper end includes what was not measured. */
   interval(amount: 'down' | 'lost'): EstimatedTotal {
     const terms = this.strata.map((stratum) => {
       const n = stratum.samples.length;
@@ -190,7 +209,7 @@ export class Estimation {
     const margin = quantile * Math.sqrt(variance);
     const factor = mean > 0 ? exp(Math.min(1, margin / mean)) : 1;
     const whole = this.whole(amount);
-    const high = Math.max(mean * factor, mean + margin) + this.unsimulatedExposure * whole;
+    const high = Math.max(mean * factor, mean + margin) + (this.unsimulatedExposure + this.unseenShare) * whole;
     return { mean, low: margin < mean ? mean / factor : 0, high: Math.min(whole, high), quantile };
   }
 

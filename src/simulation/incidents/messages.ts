@@ -22,6 +22,7 @@ export const obstacles = {
   irregular: 'recurring changes meet each other in too many ways',
   crowded: (service: string) => `${service} is disturbed for too much of the time`,
   noReturn: (incident: string) => `the system did not return to its steady state after a sample of "${incident}"`,
+  mayTip: (service: string) => `a burst of requests can tip ${service} into a retry storm without a disturbance`,
   unsteady: 'the system collapsed without a disturbance',
 } as const;
 
@@ -46,6 +47,7 @@ export const names = {
   bad: (name: string, isAlone: boolean) => (isAlone ? `bad ${name}` : `${name}, some bad`),
   overlap: (parts: readonly string[]) =>
     new Set(parts).size === 1 ? `${parts.length} at once: ${parts[0]}` : `at once: ${parts.join(', ')}`,
+  inOnePool: (origins: readonly string[]) => `${origins.length} at once in a large pool: ${[...new Set(origins)].join(', ')}`,
   typical: (scenario: string) => `A typical incident of "${scenario}". It begins after about 20 seconds.`,
   apart: (a: string, b: string) => `at once in different services: ${a}, ${b}`,
 } as const;

@@ -1,7 +1,7 @@
 /**
  * The classes of incidents that are active at the same time. Independent classes with rates rᵢ and lengths lᵢ are all active for a share
- * Π rᵢ lᵢ of the time, and that state is entered at the rate Π rᵢ lᵢ × Σ 1 / lᵢ. Every combination that meets in one service is a class.
- * Pairs in different services are pooled by their types.
+ * Π rᵢ lᵢ of the time, and that state is entered at the rate Π rᵢ lᵢ × Σ 1 / lᵢ. Every combination that meets in one service is a class,
+ * unless it takes only a few of many stateless servers. Those, and pairs in different services, are pooled by their faults.
  */
 
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -27,6 +27,7 @@ export interface Combination {
 
 /** An incident counts as active for this long after its cause has ended, since the system has yet to recover. */
 export const RECOVERY: Micros = MINUTE;
+const FEW_SHARE = 1 / 4;
 const ORDER_MAX = 5;
 /** Less than a microsecond a year. */
 const EXPOSURE_MIN = 1e-14;
@@ -41,6 +42,7 @@ export function overlapClasses(
 ): OverlapClass[] {
   const spans = new Map(singles.map((single) => [single, lengthOf(single) + RECOVERY]));
   const spanOf = (single: SingleClass): Micros => spans.get(single) as Micros;
+  const seen = new Set<string>();
   const classes = new Map<string, OverlapClass & { count: number; exposure: number; combinations: Combination[] }>();
   const add = (key: string, name: () => string, parts: readonly SingleClass[], exposure: number): void => {
     const count = exposure * duration * parts.reduce((sum, part) => sum + 1 / spanOf(part), 0);
@@ -75,7 +77,12 @@ export function overlapClasses(
         .filter(({ exposure }) => exposure > EXPOSURE_MIN);
       for (const { parts, exposure } of level) {
         const key = parts.map((part) => part.key).join(' & ');
-        if (!classes.has(key)) add(key, () => names.overlap(parts.map(({ name }) => name)), parts, exposure);
+        if (seen.has(key)) continue;
+        seen.add(key);
+        if (parts.every(({ reach, members }) => reach.isOneOfPool && order <= FEW_SHARE * members)) {
+          const origins = parts.map(({ origin }) => origin);
+          add(origins.join(' + '), () => names.inOnePool(origins), parts, exposure);
+        } else add(key, () => names.overlap(parts.map(({ name }) => name)), parts, exposure);
       }
     }
   }

@@ -7,11 +7,14 @@
 
 import type { Scenario } from '../../scenario/scenario.ts';
 import { pilotSize, reviewOverlaps, wantedSizes, wantsPeak } from './allocate.ts';
-import { AT_PEAK, type DrawnSample, drawOverlap, drawSingle, drawSteady, taskOf } from './draw-sample.ts';
+import { AT_PEAK, type DrawnSample, drawOverlap, drawSingle, drawSteady, onsetOf, probeInterval, taskOf } from './draw-sample.ts';
 import { Estimation, type FinishedSample, type Stratum } from './estimation.ts';
 import { listIncidents } from './list-incidents.ts';
 import { obstacles } from './messages.ts';
-import { agreesWithWhole, classesToCheck, loadShareOf, reducibleShare } from './reduce-load.ts';
+import { agreeInOnset, classesToCheck, isReduced, loadShareOf } from './reduce-load.ts';
+import type { SingleClass } from './single-classes.ts';
+import { unseenTimeouts } from './unseen-timeouts.ts';
+import { toSeconds } from '../../core/time.ts';
 import { runSample, type SampleOutcome, type SampleTask } from './run-sample.ts';
 import { sumOf } from './sums.ts';
 
@@ -29,7 +32,7 @@ export type Estimations = readonly Estimation[] | string;
 
 export type EstimatePlan = Generator<readonly SampleTask[], Estimations, readonly SampleOutcome[]>;
 
-/** Several scenarios are variants of one. Classes with the same key get the same samples in all of them, and at least two. */
+/** Several scenarios are variants of one. Classes with the same key get the same samples in all of them. */
 export function* planEstimates(scenarios: readonly Scenario[], { precision, samplesMax }: EstimateGoal): EstimatePlan {
   const estimations: Estimation[] = [];
   for (const scenario of scenarios) {
@@ -41,25 +44,21 @@ export function* planEstimates(scenarios: readonly Scenario[], { precision, samp
   const want = (key: string, size: number): void => void sizes.set(key, Math.max(size, sizes.get(key) ?? 0));
   const grow = (pick: (estimation: Estimation) => readonly Stratum[]): PlannedSample[] => {
     for (const estimation of estimations)
-      for (const stratum of pick(estimation))
-        want(stratum.key, Math.max(scenarios.length > 1 ? 2 : 1, pilotSize(estimation, stratum)));
+      for (const stratum of pick(estimation)) want(stratum.key, pilotSize(estimation, stratum));
     return estimations.flatMap((each) => pick(each).flatMap((stratum) => missingSamples(each, stratum, sizes)));
   };
 
-  // The steady state shows which classes are far enough from saturation for reduced samples.
-  const reducing = new Set(estimations.filter(({ scenario }) => reducibleShare(scenario) < 1));
-  const unsteady = yield* makeSamples(grow((each) => (reducing.has(each) ? [each.steady] : [])));
+  // The steady state shows how near each incident comes to saturation.
+  const unsteady = (yield* makeSamples(grow(({ steady }) => [steady]))) ?? estimations.map(tippingOf).find(Boolean);
   if (unsteady !== undefined) return unsteady;
   for (;;) {
-    for (const estimation of reducing)
-      for (const stratum of estimation.classes.values())
-        if (stratum.samples.length === 0) stratum.loadShare = loadShareOf(estimation, stratum);
     const round = grow(({ strata }) => strata);
     if (round.length === 0) return estimations;
-    const obstacle = (yield* makeSamples(round)) ?? (yield* checkReductions(reducing));
+    const obstacle = yield* makeSamples(round);
     if (obstacle !== undefined) return obstacle;
-    if (estimations.some(({ strata }) => strata.some(({ samples }) => samples.length === 0))) continue;
+    if (!(yield* checkReductions(estimations))) continue;
 
+    for (const estimation of estimations) estimation.unseenShare = unseenTimeouts(estimation);
     const reviews = estimations.map((estimation) => reviewOverlaps(estimation, precision));
     if (estimations.some(({ strata }) => sumOf(strata, ({ samples }) => samples.length) >= samplesMax))
       return estimations;
@@ -69,7 +68,7 @@ export function* planEstimates(scenarios: readonly Scenario[], { precision, samp
       for (const overlap of reviews[i].all) {
         const { key, name, count } = overlap;
         if (added.has(key) && !estimation.classes.has(key))
-          estimation.classes.set(key, { key, name, count, overlap, samples: [], loadShare: 1 });
+          estimation.classes.set(key, { key, name, count, overlap, samples: [] });
       }
     });
   }
@@ -87,28 +86,46 @@ function* makeSamples(round: readonly PlannedSample[]): Round {
     if (!finished.runs.every(({ outcome }) => outcome.hasReturned))
       return sample.parts.length === 0 ? obstacles.unsteady : obstacles.noReturn(stratum.name);
     if (index === AT_PEAK) stratum.atPeak = finished;
-    else if (runs[0].task.loadShare > stratum.loadShare) stratum.whole = finished;
     else stratum.samples.push(finished);
     estimation.changed();
   }
   return undefined;
 }
 
-/** Checks each estimation once. One whose check fails loses its reduced samples, and leaves `reducing`. */
-function* checkReductions(reducing: Set<Estimation>): Round {
-  const open = [...reducing].filter(({ strata }) => strata.every(({ whole }) => whole === undefined));
-  const obstacle = yield* makeSamples(
-    open.flatMap((estimation) => classesToCheck(estimation).map((stratum) => planSample(estimation, stratum, 0, 1))),
-  );
-  for (const estimation of obstacle === undefined ? open : []) {
-    const { strata } = estimation;
-    if (strata.every((stratum) => !stratum.whole || agreesWithWhole(estimation, stratum, stratum.whole))) continue;
-    reducing.delete(estimation);
-    for (const stratum of strata.filter(({ loadShare }) => loadShare < 1))
-      Object.assign(stratum, { loadShare: 1, samples: [], atPeak: undefined, whole: undefined });
+/** The prediction from one small sample is rough, so a share of them must agree. */
+const TIPPING_SHARE = 1 / 4;
+
+function tippingOf({ steady: { samples } }: Estimation): string | undefined {
+  const services = samples.flatMap(({ runs }) => runs[0].outcome.mayTip ?? []);
+  return services.length >= TIPPING_SHARE * samples.length ? obstacles.mayTip(services[0]) : undefined;
+}
+
+/** Checks each estimation once, and returns whether all passed. One that fails loses its reduced samples, and gets no further ones. */
+function* checkReductions(
+  estimations: readonly Estimation[],
+): Generator<readonly SampleTask[], boolean, readonly SampleOutcome[]> {
+  const checks = estimations
+    .filter(({ strata }) => strata.every(({ onsets }) => onsets === undefined))
+    .flatMap((estimation) =>
+      classesToCheck(estimation).map((stratum) => {
+        const single = stratum.single as SingleClass;
+        const tasks = [loadShareOf(estimation, [single]), 1].map((share) => onsetOf(estimation.scenario, single, share));
+        return { estimation, stratum, single, tasks };
+      }),
+    );
+  if (checks.length === 0) return true;
+  const outcomes = yield checks.flatMap(({ tasks }) => tasks);
+  const failed = checks.filter(({ estimation, stratum, single, tasks: [reduced] }, i) => {
+    stratum.onsets = outcomes.slice(2 * i, 2 * i + 2);
+    const units = { down: toSeconds(probeInterval(reduced.scenario)), lost: 1 / reduced.loadShare };
+    return !agreeInOnset(estimation.scenario, single, stratum.onsets, units);
+  });
+  for (const { estimation } of failed) {
+    estimation.isReducible = false;
+    for (const stratum of estimation.strata.filter(isReduced)) Object.assign(stratum, { samples: [], atPeak: undefined });
     estimation.changed();
   }
-  return obstacle;
+  return failed.length === 0;
 }
 
 /** Makes the runs of a plan one by one, in this thread. */
@@ -126,24 +143,25 @@ interface PlannedSample extends Omit<FinishedSample, 'runs'> {
 }
 
 function missingSamples(estimation: Estimation, stratum: Stratum, sizes: ReadonlyMap<string, number>): PlannedSample[] {
-  const { key, samples, single, overlap, loadShare } = stratum;
+  const { key, samples, single, overlap } = stratum;
   const atPeak = samples.length === 0 && (overlap ?? single) && wantsPeak(estimation, single);
   const indices = Array.from({ length: (sizes.get(key) ?? 0) - samples.length }, (_, i) => samples.length + i);
-  return [...(atPeak ? [AT_PEAK] : []), ...indices].map((index) => planSample(estimation, stratum, index, loadShare));
+  return [...(atPeak ? [AT_PEAK] : []), ...indices].map((index) => planSample(estimation, stratum, index));
 }
 
 /** Up to this share of the time in its parts, the overlaps inside an overlap are too rare to need subtracting. */
 const NESTED_SHARE_MAX = 0.02;
 
-function planSample(estimation: Estimation, stratum: Stratum, index: number, loadShare: number): PlannedSample {
+function planSample(estimation: Estimation, stratum: Stratum, index: number): PlannedSample {
   const { scenario } = estimation;
   const { single, overlap } = stratum;
   const drawn = single
-    ? drawSingle(scenario, single, index)
+    ? drawSingle(scenario, single, index, estimation.singles)
     : overlap
       ? drawOverlap(scenario, overlap, index, (part) => estimation.lengthOf(part))
       : drawSteady(scenario, index);
   const parts = drawn.parts.map(({ of }) => of);
+  const load = { loadShare: loadShareOf(estimation, parts), involved: parts };
   const activeShare = (): number =>
     sumOf([...new Set(parts)], (part) => (part.count * estimation.lengthOf(part)) / scenario.duration);
   // Incidents in an overlap are longer than others, unless all have the same length. The means would then be too small.
@@ -152,7 +170,7 @@ function planSample(estimation: Estimation, stratum: Stratum, index: number, loa
     (parts.some(({ lengths }) => !lengths.isConstant) || (parts.length > 2 && activeShare() > NESTED_SHARE_MAX));
   const runs = (needsSubsets ? subsetsOf(drawn) : [drawn]).map((subset) => ({
     sign: (parts.length - subset.parts.length) % 2 === 0 ? 1 : -1,
-    task: taskOf(scenario, subset, index, loadShare),
+    task: taskOf(scenario, subset, index, load),
   }));
   return {
     estimation,

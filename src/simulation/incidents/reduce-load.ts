@@ -1,22 +1,26 @@
 /**
  * Reduced samples. Far from saturation, what an incident costs does not depend on the request rate: the same share of the requests fails
- * for the same time. Samples of a busy system then get a part of its load, and as large a part of its slots. A few of them are repeated
- * with the whole load, and if one disagrees, no sample is reduced.
+ * for the same time. Samples of a busy system then get a part of its load, and each kind shrinks its service to match. The onsets of a few
+ * incidents are repeated with the whole system, and if one disagrees, no sample is reduced.
  */
 
 import type { Scenario } from '../../scenario/scenario.ts';
 import { whyLimited } from '../../services/calls/service-limits.ts';
-import { kindOf, nodesOf } from '../../services/registry.ts';
-import type { Estimation, FinishedSample, Stratum } from './estimation.ts';
+import type { Involvement } from '../../services/failure-model.ts';
+import { dependenciesOf, kindOf } from '../../services/registry.ts';
+import type { Estimation, Stratum } from './estimation.ts';
+import type { SampleOutcome } from './run-sample.ts';
+import type { SingleClass } from './single-classes.ts';
 import { sumOf } from './sums.ts';
 
 /** A reduced sample has at least this many requests a second, and is worth it from this factor on. */
 const RATE_MIN = 50;
 const SHARE_MAX = 0.25;
-/** No node may be busier than this during the incident. Retries and bursts then still find free cores. */
-const UTILIZATION_MAX = 0.4;
-/** A whole sample may differ by this share, and by this many standard deviations of a sample. */
-const AGREEMENT = { share: 0.2, deviations: 3 };
+/** No server may be busier than this during the incident: if its service loses few machines, and if it loses more. */
+const UTILIZATION_MAX = { few: 0.1, afterFew: 0.7, afterMore: 0.4 };
+/** The whole system may differ by this share, and by chance. The keys of a cache are spread unevenly, and a reduced one has others. */
+const AGREEMENT = { share: 0.25, ofCaches: 0.5, deviations: 3 };
+const CHECKS_MAX = 3;
 
 /** The share of the load that the clients allow; 1 if the scenario has too little load, or load that cannot be thinned. */
 export function reducibleShare({ services, clients, repair, monitoring }: Scenario): number {
@@ -33,45 +37,86 @@ export function reducibleShare({ services, clients, repair, monitoring }: Scenar
   return share <= SHARE_MAX ? share : 1;
 }
 
-/** The share of the load for the samples of a class. The steady state must have been sampled. */
-export function loadShareOf({ scenario, steady }: Estimation, { single, overlap }: Stratum): number {
-  const combinations = single ? [[single]] : (overlap?.combinations ?? []).map(({ parts }) => parts);
-  let share = reducibleShare(scenario);
-  if (share === 1) return 1;
-  for (const spec of scenario.services) {
-    const { failures } = kindOf(spec);
-    const nodes = nodesOf(spec).length;
-    const touching = combinations.map((parts) => parts.filter(({ services }) => services.includes(spec.name)));
-    // What hits several nodes at once is taken to hit half of them.
-    const lost = Math.max(...touching.map((parts) => sumOf(parts, ({ hitsOneNode }) => (hitsOneNode ? 1 : nodes / 2))));
-    const busy = Math.max(...steady.samples.map(({ runs }) => runs[0].outcome.utilization[spec.name] ?? 0));
-    if ((busy * nodes) / Math.max(1, nodes - lost) > UTILIZATION_MAX) return 1;
-    const isTouched = touching.some((parts) => parts.length > 0);
-    share = Math.max(share, failures?.reduction?.leastShare(spec, isTouched) ?? 1);
+/** By service. */
+export function involvementsIn({ services }: Scenario, parts: readonly SingleClass[]): (name: string) => Involvement {
+  const disturbed = new Set(parts.flatMap((part) => part.services));
+  const awaiting = new Set<string>();
+  for (let known = -1; known < awaiting.size; ) {
+    known = awaiting.size;
+    for (const spec of services)
+      if (dependenciesOf(spec).some(({ target }) => disturbed.has(target) || awaiting.has(target)))
+        awaiting.add(spec.name);
   }
+  return (name) => ({ isDisturbed: disturbed.has(name), awaitsDisturbed: awaiting.has(name) });
+}
+
+export interface ServiceStrain {
+  /** The share of its servers that the incident takes. */
+  readonly lost: number;
+  /** That of the others at the highest load; as in the steady state if none is left. */
+  readonly utilization: number;
+}
+
+/** By service. The steady state must have been sampled. */
+export function strainsOf({ scenario, steady }: Estimation, parts: readonly SingleClass[]): ServiceStrain[] {
+  return scenario.services.map(({ name }) => {
+    const own = parts.filter(({ services }) => services.includes(name));
+    const strains = steady.samples.map(({ runs }): ServiceStrain => {
+      const { busy = 0, servers = 1 } = runs[0].outcome.utilization[name] ?? {};
+      const lost = sumOf(own, ({ reach: { machines = 'one' } }) => (machines === 'one' ? 1 / servers : machines));
+      return { lost, utilization: lost < 1 ? busy / Math.max(1 - lost, 1 / servers) : busy };
+    });
+    return strains.reduce((a, b) => (b.utilization > a.utilization ? b : a));
+  });
+}
+
+/** The share of the load for a sample of these incidents. */
+export function loadShareOf(estimation: Estimation, parts: readonly SingleClass[]): number {
+  const { scenario, isReducible } = estimation;
+  if (!isReducible || parts.length === 0 || parts.some(({ reach }) => reach.degrades)) return 1;
+  const { few, afterFew, afterMore } = UTILIZATION_MAX;
+  if (strainsOf(estimation, parts).some(({ lost, utilization }) => utilization > (lost <= few ? afterFew : afterMore)))
+    return 1;
+  const involvementOf = involvementsIn(scenario, parts);
+  const share = Math.max(
+    reducibleShare(scenario),
+    ...scenario.services.map(
+      (spec) => kindOf(spec).failures?.reduction?.leastShare(spec, involvementOf(spec.name), scenario) ?? 1,
+    ),
+  );
   return share <= SHARE_MAX ? share : 1;
 }
 
-/** The reduced classes that are to be checked: the costliest, and those that take a cache away from what it shields. */
+export const isReduced = ({ samples }: Stratum): boolean => samples.some(({ runs }) => runs[0].task.loadShare < 1);
+
+const hitsCache = (scenario: Scenario, { services }: SingleClass): boolean =>
+  scenario.services.some((spec) => services.includes(spec.name) && kindOf(spec).shields?.(spec, scenario).length);
+
+/** The reduced faults that are to be checked, one of each sort: those that take a cache away from what it shields, then the costliest. */
 export function classesToCheck(estimation: Estimation): Stratum[] {
   const { scenario, classes, headline } = estimation;
-  const reduced = [...classes.values()].filter(({ single, loadShare }) => single !== undefined && loadShare < 1);
-  const lossOf = (stratum: Stratum): number => stratum.count * estimation.mean(stratum, headline);
-  const [costliest] = reduced.toSorted((a, b) => lossOf(b) - lossOf(a));
-  const shields = scenario.services.filter((spec) => kindOf(spec).shields?.(spec, scenario).length);
-  return reduced.filter(
-    (stratum) => stratum === costliest || shields.some(({ name }) => stratum.single?.services.includes(name)),
-  );
+  const faults = [...classes.values()].filter((stratum) => stratum.single?.hasSetLength && isReduced(stratum));
+  const rankOf = (stratum: Stratum): number =>
+    hitsCache(scenario, stratum.single as SingleClass)
+      ? Number.MAX_VALUE
+      : sumOf(estimation.peersOf(stratum), (peer) => peer.count * estimation.mean(peer, headline));
+  return faults
+    .filter((stratum) => faults.find((other) => estimation.peersOf(stratum).includes(other)) === stratum)
+    .sort((a, b) => rankOf(b) - rankOf(a))
+    .slice(0, CHECKS_MAX);
 }
 
-/** `whole` repeats the first sample of the class. */
-export const agreesWithWhole = (estimation: Estimation, stratum: Stratum, whole: FinishedSample): boolean =>
-  ['down', 'lost'].every((amount) => {
-    const [reduced, exact] = [stratum.samples[0], whole].map((sample) => estimation.excess(sample, amount));
-    const larger = Math.max(reduced, exact, 0);
-    // Lost requests are counted, and each of a reduced sample stands for several.
-    const counting = amount === 'lost' ? larger / stratum.loadShare : 0;
-    const deviation = Math.sqrt(estimation.variance(stratum, amount) + counting);
-    const resolution = amount === 'down' ? estimation.resolution : 0;
-    return Math.abs(reduced - exact) <= AGREEMENT.share * larger + AGREEMENT.deviations * deviation + resolution;
+/** Compares the same onset in a reduced sample and in the whole system. `units`: what one failure of the reduced one stands for. */
+export function agreeInOnset(
+  scenario: Scenario,
+  single: SingleClass,
+  [reduced, whole]: readonly SampleOutcome[],
+  units: { readonly down: number; readonly lost: number },
+): boolean {
+  const share = hitsCache(scenario, single) ? AGREEMENT.ofCaches : AGREEMENT.share;
+  return (['down', 'lost'] as const).every((amount) => {
+    const [a, b] = [reduced.amounts[amount] ?? 0, whole.amounts[amount] ?? 0];
+    const larger = Math.max(a, b);
+    return Math.abs(a - b) <= share * larger + AGREEMENT.deviations * Math.sqrt(larger * units[amount]);
   });
+}

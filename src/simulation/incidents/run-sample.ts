@@ -1,7 +1,7 @@
 /** Runs one sample, which is an ordinary run, and measures what clients lose from the start of its incident until the system is steady again. */
 
 import type { HistogramData } from '../../core/statistics/histogram.ts';
-import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import { type Micros, MINUTE, SECOND, toSeconds } from '../../core/time.ts';
 import { endpointIn } from '../../kernel/call-name.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { attributionKey, NO_SOURCE, type RunSystem } from '../../measure/causes/attribution.ts';
@@ -19,8 +19,9 @@ export interface SampleTask {
   /** When the first disturbance begins, and about when the last one ends. A steady sample measures this time. */
   readonly start: Micros;
   readonly end: Micros;
-  /** See `RunOptions.sampleRequests`. */
+  /** See `SampleOptions`. */
   readonly requests: number;
+  readonly standsFor?: number;
   /** The share of the load that the scenario has. Counts of requests are scaled up to the whole load. */
   readonly loadShare: number;
 }
@@ -45,8 +46,10 @@ export interface SampleOutcome {
   readonly latency: Readonly<Record<string, HistogramData>>;
   /** By `client.operation`: the requests that were simulated in the run. */
   readonly simulated: Readonly<Record<string, number>>;
-  /** By service: the CPU utilization of its busiest node. */
-  readonly utilization: Readonly<Record<string, number>>;
+  /** By service: the utilization of its slots or of its busiest node's cores, and the mean number of its servers. */
+  readonly utilization: Readonly<Record<string, { readonly busy: number; readonly servers: number }>>;
+  /** A service that a burst could tip into a retry storm in the time that a steady sample stands for. */
+  readonly mayTip?: string;
   readonly failovers: readonly Failover[];
   readonly violations: readonly Violation[];
   readonly system: RunSystem | undefined;
@@ -61,6 +64,7 @@ export interface SampleOutcome {
 const LONGER_TAILS = [6, 36, 216];
 /** The end of a sample may lose this share of the requests, plus `factor` times the share before the incident. */
 const RETURNED = { share: 0.05, factor: 3 };
+const BEFORE: Micros = 15 * MINUTE;
 
 export function runSample(task: SampleTask): SampleOutcome {
   const tail = task.scenario.duration - task.end;
@@ -86,7 +90,7 @@ function attempt(task: SampleTask): Attempt {
   const reach = Math.max(...clients.map((client) => client.timeout + (client.kind === 'probe' ? client.every : 0)));
   const measured = { from: Math.max(start / 2, start - reach), to: duration };
   const lastQuarter = { from: end - (end - start) / 4, to: end };
-  const before = { from: start / 4, to: measured.from };
+  const before = { from: Math.max(start / 4, start - BEFORE), to: measured.from };
   const after = { from: duration - (duration > end ? duration - end : end - start) / 2, to: duration };
   const windows = [measured, lastQuarter, before, after, { from: 0, to: duration }];
   let counts!: ReturnType<typeof watchWindows>;
@@ -94,7 +98,7 @@ function attempt(task: SampleTask): Attempt {
   const result = runScenario(scenario, scenario.seed, {
     skip: whyNoFastForward(scenario) === undefined,
     fastForward: scenario.fastForward ?? 'always',
-    sampleRequests: task.requests,
+    sample: { requests: task.requests, standsFor: task.standsFor },
     watch(trace) {
       counts = watchWindows(trace, windows);
       activity = watchActivity(trace, duration);
@@ -121,17 +125,22 @@ function attempt(task: SampleTask): Attempt {
     hasReturned: !isActive && final.share <= RETURNED.share + RETURNED.factor * early.share,
     latency: byName(inMeasured, ({ latencies }) => latencies.toData()),
     simulated: byName(all[all.length - 1], ({ simulated }) => simulated),
-    utilization: Object.fromEntries(
-      Object.entries(result.load).map(([name, nodes]) => [
-        name,
-        Math.max(0, ...nodes.map(({ busyShare }) => busyShare)),
-      ]),
-    ),
+    utilization: utilizationOf(result),
+    mayTip: result.fastForward?.mayTip,
     failovers: result.failovers.filter(({ startSeconds }) => startSeconds * SECOND >= measured.from),
     ...{ violations: result.violations, system: result.system, events: result.events, fingerprint: result.fingerprint },
   };
   return { outcome, isActive };
 }
+
+const utilizationOf = ({ load, system }: RunResult): SampleOutcome['utilization'] =>
+  Object.fromEntries(
+    Object.entries(load).map(([name, nodes]) => {
+      const busy = Math.max(system?.services[name]?.slotUtilization ?? 0, ...nodes.map(({ busyShare }) => busyShare));
+      const servers = sumOf(nodes, ({ onShare = 1 }) => onShare);
+      return [name, { busy, servers: Math.max(1, servers) }];
+    }),
+  );
 
 const shareOfIncident = ({ startSeconds, endSeconds }: Incident, window: TimeWindow): number =>
   shareIn(window, startSeconds * SECOND, endSeconds * SECOND);
@@ -200,7 +209,8 @@ function amountsOf(task: SampleTask, result: RunResult, window: TimeWindow, all:
   const down = 1 - (result.availability.time ?? 1);
   for (const [zone, share] of Object.entries(result.availability.timeByZone))
     amounts.set(`zone\n${zone}`, down > 0 ? ((amounts.get('down') ?? 0) * (1 - share)) / down : 0);
+  const ofDown = down > 0 ? (amounts.get('down') ?? 0) / (down * toSeconds(duration)) : 1;
   for (const [name, { downShare }] of Object.entries(result.system?.services ?? {}))
-    add(`service\n${name}`, downShare * toSeconds(duration));
+    add(`service\n${name}`, ofDown * downShare * toSeconds(duration));
   return Object.fromEntries(amounts);
 }

@@ -9,7 +9,7 @@ import { type RandomStream, randomStream } from '../../core/random/random-stream
 import { MINUTE, type Micros } from '../../core/time.ts';
 import { constantLengths, type Lengths } from './lengths.ts';
 import { names, obstacles } from './messages.ts';
-import type { Disturbance, DisturbanceSource, SourcePart } from './sources.ts';
+import type { Disturbance, DisturbanceSource, FaultReach, SourcePart } from './sources.ts';
 
 export interface SingleClass {
   /** The same in all variants of a comparison. */
@@ -25,7 +25,7 @@ export interface SingleClass {
   readonly repeats: boolean;
   readonly lengths: Lengths;
   readonly hasSetLength: boolean;
-  readonly hitsOneNode?: boolean;
+  readonly reach: FaultReach;
   /** For a periodic class: the times at which it can happen. They decide its load. */
   readonly times?: readonly Micros[];
   /** Classes with the same source exclude each other, as a good and a bad release do. */
@@ -54,10 +54,10 @@ export function singleClasses(sources: readonly DisturbanceSource[], duration: M
 }
 
 function randomClasses(source: DisturbanceSource, duration: Micros): SingleClass[] {
-  const { id, origin, services, schedule, defect, hasSetLength, hitsOneNode } = source;
+  const { id, origin, services, schedule, defect, hasSetLength, reach } = source;
   const perMember = expectedOccurrences(source, duration) * schedule.share;
   const classOf = (part: SourcePart, isBad: boolean, key: string): SingleClass => ({
-    ...{ key, services, hasSetLength, hitsOneNode, source: id, members: part.members },
+    ...{ key, services, hasSetLength, reach, source: id, members: part.members },
     name: isBad ? names.bad(part.name, true) : part.name,
     type: isBad ? names.bad(part.type, true) : part.type,
     origin: isBad ? names.bad(origin, true) : origin,
@@ -153,6 +153,12 @@ function meetingClasses(key: string, { parts, times }: Meeting): SingleClass[] {
       members: isAlone ? first.members : 1,
       lengths: isAlone && !someAreBad ? first.lengths : constantLengths(span),
       hasSetLength: isAlone && first.hasSetLength,
+      reach: isAlone
+        ? first.reach
+        : {
+            degrades: sources.some(({ reach }) => reach.degrades),
+            needsHistory: sources.some(({ reach }) => reach.needsHistory),
+          },
       occur(member, at, length, random) {
         let needsBad = someAreBad;
         return parts.map(({ source, offset }, i) => {

@@ -16,7 +16,8 @@ import type { Target } from '../../faults/target.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ChangeSeries, NodeRole, PlannedOccurrence } from '../../services/failure-model.ts';
-import { kindOf, nodesOf } from '../../services/registry.ts';
+import { isMovable, kindOf, nodesOf } from '../../services/registry.ts';
+import type { ServiceSpec } from '../../services/service.ts';
 import { constantLengths, type Lengths, lengthsOf } from './lengths.ts';
 import { names, obstacles } from './messages.ts';
 
@@ -33,7 +34,7 @@ export interface InjectedFault {
 /** Targets that are interchangeable, or one of their roles. */
 export interface SourcePart {
   readonly name: string;
-  /** Parts of one type are expected to cost about the same. */
+  /** Parts of one type, in services of one kind and size, are expected to cost about the same. */
   readonly type: string;
   /** The targets, each of which has the source's schedule. */
   readonly members: number;
@@ -49,11 +50,23 @@ export interface DisturbanceSource extends SourcePart {
   /** Where `hasSetLength` is false, the length follows from the simulation, and this is a guess. */
   readonly lengths: Lengths;
   readonly hasSetLength: boolean;
-  readonly hitsOneNode?: boolean;
+  readonly reach: FaultReach;
   /** The chance that an occurrence is bad, and about how long it then lasts. */
   readonly defect?: { readonly chance: number; readonly length: Micros };
   /** A partition of the members. */
   readonly roles?: readonly SourcePart[];
+}
+
+/** What an occurrence does to the machines of its services. Planned changes and outages of whole services have none of these. */
+export interface FaultReach {
+  /** The share of each service's machines that it hits, or `one` of them. */
+  readonly machines?: number | 'one';
+  /** It hits one of the stateless servers of a service. */
+  readonly isOneOfPool?: boolean;
+  /** It leaves machines working, but slower or less reliably, so its cost depends on their load. */
+  readonly degrades?: boolean;
+  /** Its targets are fixed, and a store on them has a leader that need not stay where it starts. */
+  readonly needsHistory?: boolean;
 }
 
 export interface SourceSchedule {
@@ -70,6 +83,9 @@ export interface SourceSchedule {
 /** The guess for a fault that repair rules end. */
 const REPAIR_GUESS: Micros = 10 * MINUTE;
 
+/** The faults that take their targets away completely. */
+const CLEAN_FAULTS: ReadonlySet<string> = new Set(['crash', 'kill', 'stop', 'outage', 'pause', 'isolate', 'partition']);
+
 /** Returns the first obstacle instead, if a source cannot be sampled. */
 export function sourcesOf(scenario: Scenario): DisturbanceSource[] | string {
   const surroundings: Surroundings = {
@@ -84,7 +100,7 @@ export function sourcesOf(scenario: Scenario): DisturbanceSource[] | string {
       faultSources(prepareFault(spec, surroundings), scenario, surroundings),
     ),
     ...outageSources(scenario),
-    ...changesOf(scenario).map((change) => changeSource(change, scenario.duration)),
+    ...changesOf(scenario).map((change) => changeSource(change, scenario)),
   ];
   return all.find((each) => typeof each === 'string') ?? (all as DisturbanceSource[]);
 }
@@ -166,16 +182,40 @@ function faultSources(fault: PreparedFault, scenario: Scenario, around: Surround
       ...partOf(texts, 'node', targets),
       id: `${spec.name} ${key}`,
       origin: isNamed ? spec.name : kind.describe(spec.targets, parameters),
-      services,
+      // A burst spreads to neighbours of any service.
+      services: spec.burst === undefined ? services : scenario.services.map(({ name }) => name),
       schedule: {
         ...{ gap, alternates: schedule.type === 'mtbf', from: 0, startsAtOnce: false },
         share: drawn ? 1 / members.length : 1,
       },
       lengths,
       hasSetLength: length !== undefined,
-      hitsOneNode: areNodes && spec.burst === undefined,
+      reach: {
+        machines: spec.burst !== undefined ? 1 / 2 : areNodes ? 'one' : isPlace ? 1 / members.length : 1 / 2,
+        isOneOfPool: owner !== undefined && isMovable(owner) && spec.burst === undefined,
+        degrades: !CLEAN_FAULTS.has(kind.name),
+        needsHistory: favoursReplicas(group.members, scenario, around),
+      },
       roles: isWhole ? kindOf(owner).failures?.roles?.(owner, scenario)?.map(rolePart) : undefined,
     };
+  });
+}
+
+/** The services whose roles move from node to node. */
+export const haveLeaders = (scenario: Scenario): ServiceSpec[] =>
+  scenario.services.filter((spec) =>
+    kindOf(spec)
+      .failures?.roles?.(spec, scenario)
+      ?.some(({ members }) => typeof members === 'string'),
+  );
+
+/** Whether some replicas of a store with a leader are hit more often than others, or in larger groups. */
+function favoursReplicas(members: readonly (readonly Target[])[], scenario: Scenario, around: Surroundings): boolean {
+  if (!members.flat().every(({ type }) => type === 'node' || type === 'place' || type === 'rest')) return false;
+  const hit = members.map((targets) => resolveGroups(targets, around, () => 0)[0]);
+  return haveLeaders(scenario).some((spec) => {
+    const sizes = hit.map((nodes) => nodesOf(spec).filter((node) => nodes.includes(node)).length).filter(Boolean);
+    return sizes.length > 0 && (sizes.length * sizes[0] !== nodesOf(spec).length || new Set(sizes).size > 1);
   });
 }
 
@@ -195,6 +235,7 @@ function outageSources({ services }: Scenario): DisturbanceSource[] {
       schedule: { gap, alternates: true, from: 0, startsAtOnce: false, share: 1 },
       lengths: lengthsOf({ kind: 'exponential', mean: meanOutage }),
       hasSetLength: true,
+      reach: {},
     };
   });
 }
@@ -229,7 +270,8 @@ function changesOf({ services, configChanges = [], maintenance = [] }: Scenario)
   ];
 }
 
-function changeSource(change: ChangeOfServices, duration: Micros): DisturbanceSource | string {
+function changeSource(change: ChangeOfServices, scenario: Scenario): DisturbanceSource | string {
+  const { duration } = scenario;
   const { id, type, subject, at, recurrence, length, defect, services } = change;
   const name = names.change(type, subject);
   if (recurrence === undefined) return obstacles.setTimes(`the ${name}`);
@@ -242,6 +284,7 @@ function changeSource(change: ChangeOfServices, duration: Micros): DisturbanceSo
     schedule: { gap: recurrence.every, alternates: false, from: at, startsAtOnce: !recurrence.waitsFirst, share: 1 },
     lengths: constantLengths(length),
     hasSetLength: false,
+    reach: { needsHistory: haveLeaders(scenario).some(({ name }) => services.includes(name)) },
     defect: defect && { chance: defect.chance, length: length + defect.after + (defect.length ?? 0) },
   };
 }

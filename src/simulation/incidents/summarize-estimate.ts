@@ -22,9 +22,10 @@ import { sumOf } from './sums.ts';
 
 /** Every run of every sample. */
 export const outcomesOf = ({ strata }: Estimation): SampleOutcome[] =>
-  strata.flatMap(({ samples, atPeak, whole }) =>
-    [...samples, atPeak, whole].flatMap((sample) => sample?.runs.map(({ outcome }) => outcome) ?? []),
-  );
+  strata.flatMap(({ samples, atPeak, onsets = [] }) => [
+    ...[...samples, atPeak].flatMap((sample) => sample?.runs.map(({ outcome }) => outcome) ?? []),
+    ...onsets,
+  ]);
 
 export function availabilityOf(estimation: Estimation, amount: 'down' | 'lost'): AvailabilityEstimate {
   const { mean: loss, low, high } = estimation.interval(amount);

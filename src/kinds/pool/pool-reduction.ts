@@ -1,0 +1,72 @@
+/**
+ * A pool under a part of its load, in a reduced sample of an estimate by incidents. Unless the incident hits it, it also keeps only that
+ * part of its machines, which saves their health checks and leaves the load of each server about the same.
+ */
+
+import { withScaledBudget } from '../../algorithms/retry/budgets.ts';
+import type { Involvement, LoadReduction } from '../../services/failure-model.ts';
+import type { SystemSpec } from '../../services/service-kind.ts';
+import { createPlacement } from './placement.ts';
+import type { PoolSpec } from './pool.ts';
+import { isGuided } from './releases/release.ts';
+
+/** Fewer slots would fill up by chance. */
+const SLOTS_MIN = 8;
+/** With fewer keys or entries, the hit rate of a cache would change. */
+const KEYS_MIN = 50;
+const ENTRIES_MIN = 20;
+
+/** These send a failed server its share of the requests at any load. One that counts requests in flight avoids it sooner if it has more. */
+const BLIND_BALANCERS: ReadonlySet<unknown> = new Set([
+  ...['round-robin', 'smooth-weighted-round-robin', 'random', 'weighted-random'],
+  ...['ring-hash', 'maglev', 'rendezvous', 'jump-hash'],
+]);
+
+export const poolReduction: LoadReduction<PoolSpec> = {
+  leastShare(spec, involvement, system) {
+    if (countsRequests(spec, involvement)) return 1;
+    const { isDisturbed, awaitsDisturbed } = involvement;
+    const machineShare = keptMachines(spec, 0, involvement, system) / spec.initial;
+    const forSlots = awaitsDisturbed ? Math.min(1, SLOTS_MIN / spec.concurrency) * machineShare : 0;
+    if (spec.cache === undefined || !(isDisturbed || awaitsDisturbed)) return forSlots;
+    const keys = system.clients.filter(({ kind }) => kind !== 'probe').map((client) => client.keys.count);
+    return Math.max(forSlots, KEYS_MIN / Math.min(...keys), ENTRIES_MIN / spec.cache.capacity);
+  },
+  reduce(spec, share, involvement, system) {
+    const { nodes, weights, initial, concurrency, queue, calls, cache } = spec;
+    const kept = keptMachines(spec, share, involvement, system);
+    const perServer = (share * initial) / kept;
+    const scaled = (count: number): number => Math.max(Math.min(count, SLOTS_MIN), Math.ceil(count * perServer));
+    const placement = createPlacement(spec, system.topology.nodes);
+    const machines = kept < initial ? placement.toStart(placement.machines, [], kept) : undefined;
+    return {
+      ...spec,
+      ...(machines && { nodes: machines.map((i) => nodes[i]), weights: machines.map((i) => weights[i]), initial: kept }),
+      concurrency: scaled(concurrency),
+      queue: { ...queue, limit: scaled(queue.limit) },
+      calls: calls.map((call) => withScaledBudget(call, perServer)),
+      ...(cache && { cache: { ...cache, capacity: Math.ceil(cache.capacity * share) } }),
+    };
+  },
+};
+
+/** Whether its reaction to the incident depends on the number of requests. Callers also judge its servers by the failures behind them. */
+function countsRequests({ routing, scaling, releases, startUp }: PoolSpec, { isDisturbed }: Involvement): boolean {
+  if (routing.circuitBreaker !== undefined || routing.outlierEjection !== undefined) return true;
+  const isBlind = BLIND_BALANCERS.has(routing.balancer === 'nearest' ? routing.options.over : routing.balancer);
+  const isJudged = releases.some((each) => (each.bad?.load ?? 0) > 0 || (isGuided(each) && each.analysis !== undefined));
+  return isDisturbed && (!isBlind || isJudged || scaling !== undefined || startUp.slowdown > 0);
+}
+
+/** All of its servers, unless they are interchangeable, have their machines to themselves, and are not hit. Every zone keeps one. */
+function keptMachines(spec: PoolSpec, share: number, { isDisturbed }: Involvement, { topology }: SystemSpec): number {
+  const { name, initial, weights, scaling, cache } = spec;
+  const plans = spec.nodes.map((node) => topology.nodes[node]);
+  const [{ machine: first }] = plans;
+  const areAlike = plans.every(
+    ({ owner, machine }, i) =>
+      owner === name && weights[i] === weights[0] && machine.cores === first.cores && machine.speed === first.speed,
+  );
+  if (isDisturbed || !areAlike || scaling !== undefined || cache !== undefined) return initial;
+  return Math.min(initial, Math.max(2, new Set(plans.map(({ zone }) => zone)).size, Math.ceil(initial * share)));
+}

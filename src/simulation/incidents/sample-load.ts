@@ -1,0 +1,76 @@
+/** The load of a sample: a share of the users' requests, and more probes than the scenario has. */
+
+import { withScaledBudget } from '../../algorithms/retry/budgets.ts';
+import { type Micros, MILLISECOND, SECOND } from '../../core/time.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Involvement } from '../../services/failure-model.ts';
+import { kindOf } from '../../services/registry.ts';
+import type { ArrivalSpec, ClientSpec, KeySpec } from '../../workload/client.ts';
+import { sumOf } from './sums.ts';
+
+/** Further probes may add this share to the lowest load of their target, and this share to the reduced load. */
+const PROBE_LOAD_MAX = { ofWhole: 0.02, ofReduced: 0.5 };
+const PROBE_INTERVAL_MIN: Micros = 100 * MILLISECOND;
+
+/** `share`: of the open-loop load. `long`: the scenario that `short` is a sample of. */
+export function withSampleLoad(
+  short: Scenario,
+  long: Scenario,
+  share: number,
+  involvementOf: (service: string) => Involvement,
+): Scenario {
+  let extraShare = 0;
+  const hasCaches = long.services.some((spec) => kindOf(spec).shields?.(spec, long).length);
+  const clients = short.clients.map((client): ClientSpec => {
+    if (client.kind === 'open' && share < 1) {
+      const keys = hasCaches ? fewerKeys(client.keys, share) : client.keys;
+      return withScaledBudget({ ...client, arrivals: thinned(client.arrivals, share), keys }, share);
+    }
+    if (client.kind !== 'probe' || remembersProbes(long, client.target, involvementOf)) return client;
+    // More probes see a short outage in more samples. They are added only where the other clients' load hides them.
+    const load = sumOf(long.clients, (each) => (each.target === client.target ? lowestRate(each) : 0));
+    const own = (client.zones.length * SECOND) / client.every;
+    const room = load * Math.min(PROBE_LOAD_MAX.ofWhole, PROBE_LOAD_MAX.ofReduced * share);
+    const factor = Math.floor(Math.min(1 + room / own, client.every / PROBE_INTERVAL_MIN));
+    if (factor < 2) return client;
+    extraShare += ((factor - 1) * own) / load;
+    return withScaledBudget({ ...client, every: Math.round(client.every / factor) }, factor);
+  });
+  if (share === 1) return { ...short, clients };
+  const services = short.services.map((spec) => {
+    const reduce = kindOf(spec).failures?.reduction?.reduce;
+    return (reduce?.(spec, share + extraShare, involvementOf(spec.name), long) ?? spec) as typeof spec;
+  });
+  return { ...short, clients, services };
+}
+
+/** Whether a probe's outcome depends on earlier ones, which have found a leader, ejected a server or filled a cache. */
+function remembersProbes(scenario: Scenario, target: string, involvementOf: (service: string) => Involvement): boolean {
+  return scenario.services.some((spec) => {
+    const { shields, callable, failures } = kindOf(spec);
+    const involvement = involvementOf(spec.name);
+    if (shields?.(spec, scenario).length && (involvement.isDisturbed || involvement.awaitsDisturbed)) return true;
+    if (spec.name !== target) return false;
+    return callable?.keyed === true || (failures?.reduction?.leastShare(spec, involvement, scenario) ?? 1) >= 1;
+  });
+}
+
+function lowestRate(client: ClientSpec): number {
+  if (client.kind !== 'open') return 0;
+  const { arrivals } = client;
+  if (arrivals.kind === 'diurnal') return arrivals.low;
+  return arrivals.kind === 'poisson' || arrivals.kind === 'constant' ? arrivals.rate : 0;
+}
+
+function thinned(arrivals: ArrivalSpec, share: number): ArrivalSpec {
+  if (arrivals.kind === 'diurnal') return { ...arrivals, low: arrivals.low * share, high: arrivals.high * share };
+  return 'rate' in arrivals ? { ...arrivals, rate: arrivals.rate * share } : arrivals;
+}
+
+/** Each key then keeps its request rate, and a cache its hit rate. Zipf's law with an exponent near 1 nearly does. */
+function fewerKeys(keys: KeySpec, share: number): KeySpec {
+  const count = Math.ceil(keys.count * share);
+  if (keys.kind !== 'hot-set') return { ...keys, count };
+  const hot = Math.ceil(keys.hot * share);
+  return { ...keys, hot, count: Math.max(count, hot + 1) };
+}
