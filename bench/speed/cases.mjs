@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs';
 import { hasCommit } from './baseline.mjs';
 import { SAMPLE } from './cases/find-bugs.mjs';
 import { LOGS } from './cases/linearizability.mjs';
+import { LARGE } from './cases/long-scenario.mjs';
 import { CHROMIUM } from './cases/playground.mjs';
 import { simpyVersion } from './cases/simpy.mjs';
 
@@ -16,8 +17,46 @@ const MINUTE = 60e6;
 const TIERS_BASELINE = '9fc92af';
 /** The hunter is measured beside this commit. */
 const HUNT_BASELINE = 'cda9214';
+/** The estimate by incidents is measured beside the sequential runs of this commit. */
+const SEQUENTIAL_BASELINE = '9fc92af';
 const millions = ({ events, seconds }) => `${(events / seconds / 1e6).toFixed(2)} M events/s`;
 const thousands = (count, seconds) => `${Math.round(count / seconds / 1000)} k`;
+
+/** The wanted speeds are multiples of that of the first row, or of the row that they stand beside. */
+function longScenarioRows(quick) {
+  const row = (group, subject, wanted, parameters) => ({
+    ...{ group: 'long scenarios', subject: `${group}: ${subject}`, wanted, case: 'long-scenario', once: true },
+    parameters: { command: 'run', warm: false, repeats: 1, ...parameters },
+  });
+  const shop = (subject, wanted, more) => row('shop', subject, wanted, { file: 'scenarios/shop.yaml', ...more });
+  const precise = shop('± 0.05 nines', '6 ×', { words: ['--precision', '0.05'] });
+  if (quick) return [precise];
+  const large = (name, subject, wanted, more) => ({
+    ...row(`${name} services`, subject, wanted, { file: `${LARGE}${name}-services.yaml`, ...more }),
+    ...(!existsSync(LARGE) && { skipped: 'the large scenarios are not there' }),
+  });
+  const ten = large('ten', 'run', '2 ×');
+  const tenfold = (subject, wanted, values) => ({
+    ...large('ten', `10 × the ${subject}`, `${wanted} of its run`, { words: values.flatMap((value) => ['--set', value]) }),
+    beside: ten,
+  });
+  const backends = [0, 1, 2, 3, 4, 5].map((i) => `services.s${i}`);
+  const faster = (path) => `${path}.serviceTime={lognormal: {median: 2ms, p99: 10ms}}`;
+  return [
+    {
+      ...shop(`commit ${SEQUENTIAL_BASELINE}`, undefined, { commit: SEQUENTIAL_BASELINE }),
+      ...(!hasCommit(SEQUENTIAL_BASELINE) && { skipped: 'the commit is not in the git history of this folder' }),
+    },
+    precise,
+    large('twelve', 'run', '4 ×'),
+    large('twelve', 'compare', '1 ×', { command: 'compare' }),
+    ten,
+    large('thirty', 'run', '0.2 ×'),
+    tenfold('years', '1 ×', ['duration=10y']),
+    tenfold('machines', '0.2 ×', ['services.web.instances=260', ...backends.map((path) => `${path}.instances=110`)]),
+    tenfold('requests', '0.2 ×', ['clients.users.arrivals.poisson=10000/s', ...['services.web', ...backends].map(faster)]),
+  ];
+}
 
 /** `quick`: less work, for a look; too little to be quoted, since the compiler has hardly warmed up. */
 export function cases(quick) {
@@ -432,6 +471,13 @@ export function cases(quick) {
         `${seconds.toFixed(2)} s a year, ${Math.round(events / 1000)} k events, ${Math.round(peakMebibytes)} MiB`,
       speed: ({ seconds }) => 1 / seconds,
       alone: true,
+    },
+    {
+      title: 'Estimates by incidents',
+      rows: longScenarioRows(quick),
+      rate: ({ seconds, peakMebibytes, nines, margin }) =>
+        `${seconds.toFixed(0)} s, ${Math.round(peakMebibytes)} MiB${margin ? `: ${nines.toFixed(2)} ± ${margin.toFixed(2)} nines` : ''}`,
+      speed: ({ seconds }) => 1 / seconds,
     },
     {
       title: 'Large clusters',

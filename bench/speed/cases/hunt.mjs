@@ -30,7 +30,7 @@ export const run = ({ protocol, jobs, runs, commit, cpu = false }) =>
     try {
       if (status !== 0) throw new Error(`${output[1]}${output[2]}`);
       const { states } = JSON.parse(readFileSync(join(out, 'hunt.json'), 'utf8'));
-      return { seconds: cpu ? Number(output[3]) : wall, runs, states };
+      return { seconds: cpu ? Number.parseFloat(output[3]) : wall, runs, states };
     } finally {
       rmSync(out, { recursive: true });
     }

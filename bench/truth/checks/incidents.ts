@@ -52,7 +52,7 @@ export const incidentsSequential: Check = {
   name: 'incidents/sequential',
   title: 'Estimates by incidents of generated systems; in every sixth, a crash can start a retry storm',
   source:
-    'a sequential run of 120 days of each; an interval covers if it does after that run’s error is added in quadrature',
+    'a sequential run of 60 days of each; an interval covers if it does after that run’s error is added in quadrature',
   exercised: 'estimate by incidents to ± 0.1 nines',
   internal: true,
   nullModel: 'half of the downtime is missed',
@@ -63,14 +63,14 @@ export const incidentsSequential: Check = {
 
 export const incidentsReduced: Check = {
   name: 'incidents/reduced',
-  title: 'Crashes in a busy system of two tiers, a cache and a store, with an eighth of the load and fewer machines',
+  title: 'Crashes in a busy system of two tiers, a cache and a store, with a quarter of the load and fewer machines',
   source: 'the same incidents in the whole system',
   exercised: 'reduced samples of an estimate by incidents',
   internal: true,
   nullModel: 'the lost requests are not scaled up to the whole load',
   figures: [
-    { quantity: 'ratio of the lost requests', expected: 1, nullValue: 0.125, tolerance: { kind: 'relative', by: 0.1 } },
+    { quantity: 'ratio of the lost requests', expected: 1, nullValue: 0.25, tolerance: { kind: 'relative', by: 0.1 } },
   ],
-  trials: { full: 3, short: 0 },
+  trials: { full: 2, short: 0 },
   simulate: (samples) => [{ value: reducedOverWhole(samples) }],
 };

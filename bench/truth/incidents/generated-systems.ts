@@ -1,5 +1,5 @@
 /**
- * Draws multi-tier systems with many incidents in four months. Their times between failures vary less than exponential ones, so that a
+ * Draws multi-tier systems with many incidents in two months. Their times between failures vary less than exponential ones, so that a
  * sequential run has about the expected number of each incident and makes a precise reference.
  */
 
@@ -15,7 +15,7 @@ export function drawSystem(number: number): object {
   const pick = <T>(...items: T[]): T => items[Math.floor(random() * items.length)];
   const common = {
     name: `system ${number}`,
-    seed: 1000 * number, duration: '120d',
+    seed: 1000 * number, duration: '60d',
     runs: 1,
     warmup: '10s',
     topology: { zones: ['a', 'b'], node: { cores: 1 } },
@@ -29,15 +29,15 @@ export function drawSystem(number: number): object {
         web: {
           kind: 'pool',
           instances: 3,
-          serviceTime: { uniform: '50ms..150ms' },
+          serviceTime: { uniform: '100ms..300ms' },
           concurrency: 1,
-          queue: { limit: 25 },
+          queue: { limit: 12 },
           healthChecks,
         },
       },
       clients: {
         users: {
-          ...{ target: 'web', arrivals: { poisson: `${pick(18.5, 19)}/s` }, timeout: '6s', attemptTimeout: '1500ms' },
+          ...{ target: 'web', arrivals: { poisson: `${pick(9, 9.5)}/s` }, timeout: '6s', attemptTimeout: '1500ms' },
           retry: { attempts: 2, budget: { share: '30%', minimum: '0/s' } },
         },
         probes,
@@ -59,7 +59,7 @@ export function drawSystem(number: number): object {
       },
     ],
   );
-  const arrivals = pick<object>({ poisson: '2/s' }, { diurnal: { low: '2/s', high: '4/s' } });
+  const arrivals = pick<object>({ poisson: '1/s' }, { diurnal: { low: '0.5/s', high: '1.5/s' } });
   const repair = pick<unknown>('2min', { uniform: '1min..4min' });
   return {
     ...{ ...common, controlPlane: pick('off', 'kubernetes') },

@@ -1,5 +1,6 @@
 /** Single comparisons of the estimate by incidents with a reference. Downtimes are seconds in a run. */
 
+import type { RunResult } from '../../../src/measure/result.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { drawSingle, taskOf } from '../../../src/simulation/incidents/draw-sample.ts';
 import type { EstimatedTotal, Estimation } from '../../../src/simulation/incidents/estimation.ts';
@@ -17,8 +18,8 @@ export interface Trial {
   readonly covers: boolean;
 }
 
-function estimationOf(scenario: Scenario): Estimation {
-  const estimations = followPlan(planEstimates([scenario], USUAL_GOAL));
+function estimationOf(scenario: Scenario, goal = USUAL_GOAL): Estimation {
+  const estimations = followPlan(planEstimates([scenario], goal));
   if (typeof estimations === 'string') throw new Error(`${scenario.name} has no estimate, because ${estimations}`);
   return estimations[0];
 }
@@ -35,11 +36,14 @@ export const solvedTrial = ({ name, scenario, unavailability }: SolvedSystem, se
   trial(name, estimationOf(scenarioOf({ name, seed, ...scenario })).interval('down'), 8760 * 3600 * unavailability, 0);
 
 const BATCHES = 12;
-export const ESTIMATES_PER_SYSTEM = 2;
+const ESTIMATES_PER_SYSTEM = 2;
+/** The steady states of these systems lose nothing, or a plain share, so the reference needs no larger samples of them. */
+const SAMPLE = { requests: 3000 };
 
 export function generatedTrials(number: number): Trial[] {
   const scenario = scenarioOf(drawSystem(number));
-  const { incidents, virtualSeconds } = runScenario({ ...scenario, fastForward: 'always' }, scenario.seed);
+  const options = { fastForward: 'always', sample: SAMPLE } as const;
+  const { incidents, virtualSeconds } = runScenario(scenario, scenario.seed, options) as RunResult;
   const batches = new Array<number>(BATCHES).fill(0);
   for (const { startSeconds, downSeconds } of incidents)
     batches[Math.floor((startSeconds / virtualSeconds) * BATCHES)] += BATCHES * downSeconds;
@@ -60,13 +64,13 @@ const BUSY_SYSTEM = {
     cache: { kind: 'cache', instances: 3, origin: 'db', capacity: 1000, ttl: '10s', healthChecks: { every: '3s' } },
     db: { kind: 'replicated-store', replication: 'primary-backup', instances: 3 },
   },
-  clients: { users: { target: 'web', arrivals: { poisson: '400/s' }, timeout: '2s' } },
+  clients: { users: { target: 'web', arrivals: { poisson: '200/s' }, timeout: '2s' } },
   faults: [{ crash: 'each node', mtbf: { exponential: '180d' }, repair: '5min' }],
 };
 
 /** The lost requests of a year by the reduced samples of single incidents, over those by the same samples with the whole system. */
 export function reducedOverWhole(samples: number): number {
-  const estimation = estimationOf(scenarioOf(BUSY_SYSTEM));
+  const estimation = estimationOf(scenarioOf(BUSY_SYSTEM), { ...USUAL_GOAL, samplesMax: 1 });
   const { scenario, singles } = estimation;
   const lost = { reduced: 0, whole: 0 };
   for (const { name, count, single, samples: made } of estimation.classes.values()) {

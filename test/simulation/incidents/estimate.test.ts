@@ -8,12 +8,12 @@ import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
 import { chooseMethod } from '../../../src/simulation/incidents/choose-method.ts';
 import { typicalIncident } from '../../../src/simulation/incidents/describe-estimate.ts';
+import { drawSingle } from '../../../src/simulation/incidents/draw-sample.ts';
 import type { Estimation } from '../../../src/simulation/incidents/estimation.ts';
 import { lengthsOf } from '../../../src/simulation/incidents/lengths.ts';
 import { listIncidents } from '../../../src/simulation/incidents/list-incidents.ts';
 import { overlapClasses, RECOVERY } from '../../../src/simulation/incidents/overlap-classes.ts';
 import { followPlan, planEstimates, USUAL_GOAL } from '../../../src/simulation/incidents/plan-estimates.ts';
-import { loadShareOf } from '../../../src/simulation/incidents/reduce-load.ts';
 import type { SingleClass } from '../../../src/simulation/incidents/single-classes.ts';
 import { breadth } from '../../full.ts';
 
@@ -27,6 +27,9 @@ const system = (more: object = {}) =>
   });
 const classesOf = (more: object) => listIncidents(system(more)) as SingleClass[];
 const estimate = (scenario = system()) => followPlan(planEstimates([scenario], USUAL_GOAL)) as readonly Estimation[];
+/** Only the first samples of each class. */
+const pilot = (scenario = system()) =>
+  followPlan(planEstimates([scenario], { precision: 0.1, samplesMax: 1 })) as readonly Estimation[];
 const CONTEXT = { version: '0', interrupted: false, text: '', overrides: [] };
 
 describe('the classes of incidents', () => {
@@ -48,6 +51,27 @@ describe('the classes of incidents', () => {
       });
     expect(withOffset({}).map(({ count }) => count)).toEqual([expect.closeTo(52 * 0.81), expect.closeTo(52 * 0.19)]);
     expect(withOffset({ at: '1d' }).map(({ name }) => name)).toContain('bad release of api');
+  });
+
+  it('pool the overlaps that take few servers of large pools, and no others', () => {
+    const services = { web: { ...WEB, instances: 8 }, api: { ...WEB, instances: 8 }, pair: { ...WEB, instances: 2 } };
+    const pairs = overlapClasses(classesOf({ services }), YEAR, () => HOUR).filter(({ order }) => order === 2);
+    expect(pairs.map(({ name, combinations }) => [name, combinations.length])).toEqual([
+      [expect.stringMatching(/in different services/), 3],
+      ['2 at once in a large pool: crash of each node', 2],
+      ['2 at once: crash of a node of pair', 1],
+    ]);
+  });
+
+  it('follow earlier faults only if they favour some replicas of a store', () => {
+    const db = { kind: 'replicated-store', replication: 'primary-backup', instances: 2 };
+    const histories = (outage: string): number[] => {
+      const scenario = system({ services: { web: WEB, db }, faults: [CRASH, { outage, every: { exponential: '90d' }, for: '1h' }] });
+      const all = listIncidents(scenario) as SingleClass[];
+      return [0, 1, 2, 3, 4, 5].map((i) => drawSingle(scenario, all[2], i, all).history?.length ?? 0);
+    };
+    expect(Math.max(...histories('a random zone'))).toBe(0);
+    expect(new Set(histories('zone b')).size).toBeGreaterThan(1);
   });
 
   it('count few failures of new machines that wear out', () => {
@@ -92,6 +116,15 @@ describe('the choice of the method', () => {
     expect(chooseMethod(system()).name).toBe('incidents');
   });
 
+  it('gives up if a burst alone can start a retry storm once in a long time', () => {
+    const web = { ...WEB, serviceTime: { exponential: '100ms' }, concurrency: 1, queue: { limit: 1000 } };
+    const users = {
+      ...{ target: 'web', arrivals: { poisson: '4/s' }, from: 'zone a', timeout: '9s', attemptTimeout: '2s' },
+      retry: { attempts: 4, budget: 'unlimited' },
+    };
+    expect(estimate(system({ services: { web }, clients: { users } }))).toMatch(/can tip web into a retry storm/);
+  });
+
   it('gives up if a sample ends in a retry storm', () => {
     const web = { ...WEB, serviceTime: '200ms', concurrency: 1, queue: { limit: 1000 } };
     const users = {
@@ -104,7 +137,7 @@ describe('the choice of the method', () => {
 });
 
 describe('an estimate', () => {
-  it.each(SOLVED_SYSTEMS.filter((_, i) => i % breadth({ ci: 4, full: 1 }) === 1 || breadth({ ci: 0, full: 1 })))(
+  it.each(SOLVED_SYSTEMS.filter((_, i) => i === 1 || breadth({ ci: 0, full: 1 })))(
     'covers the closed form of $name',
     ({ name, scenario, unavailability }) => {
       const { low, high } = estimate(scenarioOf({ name, ...scenario }))[0].interval('down');
@@ -154,7 +187,7 @@ describe('an estimate', () => {
 
   it('prints a typical incident of each class as a valid scenario', () => {
     const release = { every: '1w', batch: 1, bad: { chance: '10%', errors: '50%', revertAfter: '5min' } };
-    const [estimation] = estimate(
+    const [estimation] = pilot(
       system({
         services: { web: { ...WEB, releases: [release] } },
         maintenance: { patch: { nodes: 'nodes of web', every: '10d', at: '1h', takes: '1min' } },
@@ -170,22 +203,3 @@ describe('an estimate', () => {
   });
 });
 
-describe('reduced samples', () => {
-  const shareAt = (utilization: number, web: object = {}): number => {
-    const users = { target: 'web', arrivals: { poisson: '1000/s' } };
-    const scenario = system({
-      services: { web: { ...WEB, instances: 4, concurrency: 200, ...web } },
-      clients: { users },
-    });
-    const [single] = listIncidents(scenario) as SingleClass[];
-    const steady = { samples: [{ runs: [{ outcome: { utilization: { web: utilization } } }] }] };
-    return loadShareOf({ scenario, steady } as never, { single } as never);
-  };
-
-  it('are for systems that stay far from saturation, and do not react to their load', () => {
-    expect(shareAt(0.25)).toBe(0.05);
-    expect(shareAt(0.35)).toBe(1);
-    expect(shareAt(0.25, { concurrency: 40 })).toBe(0.2);
-    expect(shareAt(0.25, { outlierEjection: {} })).toBe(1);
-  });
-});

@@ -1,0 +1,36 @@
+/**
+ * `fivenines run` or `compare` of a long scenario with the method that it chooses, from the shell to the report: the CPU time of all
+ * threads, and the peak memory. `commit`: measures that commit instead of the working tree.
+ */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { buildStep, TSC, withTree } from '../baseline.mjs';
+
+const CPU_REPORTER = new URL('../report-cpu.mjs', import.meta.url).href;
+
+/** Where the large scenarios would be. */
+export const LARGE = fileURLToPath(new URL('../../../../shared/cases/scale/', import.meta.url));
+
+export const run = ({ command, file, words = [], commit }) =>
+  withTree(commit, (root) => {
+    if (commit !== undefined) {
+      buildStep(root, TSC, '-p', 'src', '--noCheck');
+      buildStep(root, 'src/bundle.mjs');
+    }
+    const out = mkdtempSync(join(tmpdir(), 'fivenines-bench-'));
+    const call = [command, resolve(root, file), ...words, '--jobs', '1', '--json', '--out', out];
+    const { status, output } = spawnSync(
+      process.execPath,
+      ['--import', CPU_REPORTER, join(root, 'dist/program/main.js'), ...call],
+      { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe', 'pipe'], maxBuffer: 1 << 28 },
+    );
+    rmSync(out, { recursive: true });
+    if (status !== 0) throw new Error(`fivenines ${call.join(' ')} ended with ${status}: ${output[2]}`);
+    const [seconds, peakMebibytes] = output[3].split(' ').map(Number);
+    const { availability, estimate } = JSON.parse(output[1]).summary ?? {};
+    const { nines } = availability?.time ?? {};
+    return { seconds, peakMebibytes, nines, margin: estimate?.precision.achieved, events: estimate?.events };
+  });

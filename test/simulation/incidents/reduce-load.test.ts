@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import { scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
+import { createHistogram } from '../../../src/core/statistics/histogram.ts';
+import type { PoolSpec } from '../../../src/kinds/pool/pool.ts';
+import { onsetOf } from '../../../src/simulation/incidents/draw-sample.ts';
+import { Estimation } from '../../../src/simulation/incidents/estimation.ts';
+import { listIncidents } from '../../../src/simulation/incidents/list-incidents.ts';
+import { agreeInOnset, loadShareOf } from '../../../src/simulation/incidents/reduce-load.ts';
+import { runSample } from '../../../src/simulation/incidents/run-sample.ts';
+import type { SingleClass } from '../../../src/simulation/incidents/single-classes.ts';
+import { unseenTimeouts } from '../../../src/simulation/incidents/unseen-timeouts.ts';
+
+const POOL = { kind: 'pool', serviceTime: '2ms', concurrency: 200 };
+
+/** A crash of one of four servers behind twelve others, with a steady sample that has this outcome. */
+function busySystem({ api = {}, fault = { crash: 'each node of api' }, rate = 1000, outcome = {} }: Record<string, any>) {
+  const scenario = scenarioOf({
+    ...{ name: 'busy', duration: '1y', warmup: '2s', controlPlane: 'off', topology: { zones: ['a', 'b'] } },
+    services: {
+      web: { ...POOL, instances: 12, calls: [{ target: 'api', retry: 'none' }] },
+      api: { ...POOL, instances: 4, ...api },
+    },
+    clients: { users: { target: 'web', arrivals: { poisson: `${rate}/s` }, timeout: '1s', retry: 'none' } },
+    faults: [{ ...fault, mtbf: { exponential: '30d' }, repair: '1h' }],
+  });
+  const singles = listIncidents(scenario) as SingleClass[];
+  const estimation = new Estimation(scenario, singles);
+  const steady = { amounts: {}, seconds: 1, utilization: {}, ...outcome };
+  estimation.steady.samples.push({ runs: [{ outcome: steady }], parts: [], weight: 1 } as never);
+  return { scenario, singles, estimation };
+}
+
+describe('reduced samples', () => {
+  const at = (busy: number) => ({ outcome: { utilization: { api: { busy, servers: 4 } } } });
+
+  it.each<[string, object, number]>([
+    ['far from saturation', at(0.25), 0.05],
+    ['near it after the crash', at(0.35), 1],
+    ['with ejections', { api: { outlierEjection: {} } }, 1],
+    ['with a balancer that counts requests', { api: { balancer: 'least-connections' } }, 1],
+    ['with a fault that slows a server down', { fault: { 'slow-cpu': 'each node of api', factor: 5 } }, 1],
+    ['with little load', { rate: 150 }, 1],
+  ])('of a system %s have the right share of the load', (_, options, share) => {
+    const { estimation, singles } = busySystem(options);
+    expect(loadShareOf(estimation, singles)).toBe(share);
+  });
+
+  it('keep the machines of the service that is hit, and one in each zone of the others', () => {
+    const { scenario, singles } = busySystem({});
+    const [web, api] = onsetOf(scenario, singles[0], 0.05).scenario.services as PoolSpec[];
+    expect(web.nodes.map((node) => scenario.topology.nodes[node].zone).sort()).toEqual(['a', 'b']);
+    expect([web.concurrency, api.nodes.length, api.concurrency]).toEqual([expect.closeTo(60, -1), 4, 10]);
+  });
+
+  it('pass their check, unless the incident saturates the whole system', () => {
+    const agrees = (options: object): boolean => {
+      const { scenario, singles } = busySystem({ rate: 200, ...options });
+      const outcomes = [0.25, 1].map((share) => runSample(onsetOf(scenario, singles[0], share)));
+      expect(outcomes[0].amounts.lost).toBeGreaterThan(0);
+      return agreeInOnset(scenario, singles[0], outcomes, { down: 0, lost: 4 });
+    };
+    const healthChecks = { every: '1s', timeout: '500ms' };
+    expect(agrees({ api: { healthChecks } })).toBe(true);
+    expect(agrees({ api: { healthChecks, serviceTime: '18ms', node: { cores: 1 } } })).toBe(false);
+  });
+});
+
+describe('a steady state without a failure in its samples', () => {
+  /** For 20,000 exponential latencies and a timeout of a second. */
+  const boundFor = (mean: number): number => {
+    const latencies = createHistogram();
+    for (let i = 0; i < 20_000; i++) latencies.record(-mean * Math.log((i + 0.5) / 20_000));
+    const outcome = { latency: { 'users.call': latencies.toData() }, simulated: { 'users.call': 20_000 } };
+    return unseenTimeouts(busySystem({ outcome }).estimation);
+  };
+
+  it('is allowed the timeouts that the tail of its latencies has, and little more', () => {
+    expect(boundFor(0.08)).toBeGreaterThan(Math.exp(-1 / 0.08));
+    expect(boundFor(0.08)).toBeLessThanOrEqual(3 / 20_000);
+    expect(boundFor(0.005)).toBeLessThan(1e-10);
+  });
+});
