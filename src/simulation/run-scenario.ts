@@ -89,9 +89,11 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
       scale * Math.min(1, (kernel.now - start) / (end - start)),
       scale * (forecast?.update() ?? 0),
     ) !== false;
+  // Each slice ends a segment of extrapolated time, which would be most of the work of a short sample.
+  const sliceLength = (end - start) / (options.sample === undefined ? SLICES : 1);
   let [slice, reportedAt] = [0, kernel.events];
   while (kernel.now < end) {
-    const until = Math.min(skipper?.nextLook ?? kernel.now + (end - start) / SLICES, observed.nextLook, end);
+    const until = Math.min(skipper?.nextLook ?? kernel.now + sliceLength, observed.nextLook, end);
     while (!(forward?.run(Math.ceil(until), EVENTS_PER_REPORT) ?? limited.run(until, EVENTS_PER_REPORT)))
       if (!goesOn()) return undefined;
     if (forward !== undefined) limited.check();

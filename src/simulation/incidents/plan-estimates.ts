@@ -168,7 +168,9 @@ function planSample(estimation: Estimation, stratum: Stratum, index: number): Pl
   const needsSubsets =
     overlap !== undefined &&
     (parts.some(({ lengths }) => !lengths.isConstant) || (parts.length > 2 && activeShare() > NESTED_SHARE_MAX));
-  const runs = (needsSubsets ? subsetsOf(drawn) : [drawn]).map((subset) => ({
+  const isHarmless = ({ parts: [{ of }, other] }: DrawnSample): boolean =>
+    other === undefined && estimation.strataOf(of).every(({ samples }) => samples.every(losesNothing));
+  const runs = (needsSubsets ? subsetsOf(drawn).filter((subset) => !isHarmless(subset)) : [drawn]).map((subset) => ({
     sign: (parts.length - subset.parts.length) % 2 === 0 ? 1 : -1,
     task: taskOf(scenario, subset, index, load),
   }));
@@ -183,6 +185,9 @@ function planSample(estimation: Estimation, stratum: Stratum, index: number): Pl
     subtractsMeans: overlap !== undefined && !needsSubsets,
   };
 }
+
+const losesNothing = ({ runs: [{ outcome }] }: FinishedSample): boolean =>
+  ['down', 'lost', 'slow'].every((amount) => !outcome.amounts[amount]);
 
 /** The terms of inclusion and exclusion, with the whole sample first. */
 function subsetsOf(sample: DrawnSample): DrawnSample[] {

@@ -137,7 +137,7 @@ describe('the choice of the method', () => {
 });
 
 describe('an estimate', () => {
-  it.each(SOLVED_SYSTEMS.filter((_, i) => i === 1 || breadth({ ci: 0, full: 1 })))(
+  it.each(SOLVED_SYSTEMS.filter((_, i) => i === 5 || breadth({ ci: 0, full: 1 })))(
     'covers the closed form of $name',
     ({ name, scenario, unavailability }) => {
       const { low, high } = estimate(scenarioOf({ name, ...scenario }))[0].interval('down');
