@@ -37,7 +37,9 @@ function longScenarioRows(quick) {
   });
   const ten = large('ten', 'run', '2 ×');
   const tenfold = (subject, wanted, values) => ({
-    ...large('ten', `10 × the ${subject}`, `${wanted} of its run`, { words: values.flatMap((value) => ['--set', value]) }),
+    ...large('ten', `10 × the ${subject}`, `${wanted} of its run`, {
+      words: values.flatMap((value) => ['--set', value]),
+    }),
     beside: ten,
   });
   const backends = [0, 1, 2, 3, 4, 5].map((i) => `services.s${i}`);
@@ -54,7 +56,10 @@ function longScenarioRows(quick) {
     large('thirty', 'run', '0.2 ×'),
     tenfold('years', '1 ×', ['duration=10y']),
     tenfold('machines', '0.2 ×', ['services.web.instances=260', ...backends.map((path) => `${path}.instances=110`)]),
-    tenfold('requests', '0.2 ×', ['clients.users.arrivals.poisson=10000/s', ...['services.web', ...backends].map(faster)]),
+    tenfold('requests', '0.2 ×', [
+      'clients.users.arrivals.poisson=10000/s',
+      ...['services.web', ...backends].map(faster),
+    ]),
   ];
 }
 

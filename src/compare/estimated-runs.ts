@@ -29,7 +29,8 @@ function pseudoValues(estimation: Estimation, amount: string): number[] {
   for (const stratum of estimation.strata) {
     const own = estimation.values(stratum, amount);
     // A single sample is compared with those of the class's peers.
-    const around = own.length > 1 ? own : estimation.peersOf(stratum).flatMap((peer) => estimation.values(peer, amount));
+    const around =
+      own.length > 1 ? own : estimation.peersOf(stratum).flatMap((peer) => estimation.values(peer, amount));
     const mean = meanOf(around, (value) => value);
     // A class with few samples is in only some groups, and its deviations lack the degree of freedom of their mean.
     const lacking = around.length / Math.max(1, around.length - 1);

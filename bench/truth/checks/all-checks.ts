@@ -1,6 +1,5 @@
 /** Every check, in the order of the table. */
 
-import { incidentsClosedForms, incidentsReduced, incidentsSequential } from './incidents.ts';
 import type { Check } from '../check.ts';
 import { alerts } from './alerts.ts';
 import { backupRecovery } from './backups.ts';
@@ -18,6 +17,7 @@ import { fanOuts } from './fan-out.ts';
 import { fastForwardAgreement, fastForwardStorm, fastForwardTiers } from './fast-forward.ts';
 import { fileSystemChecks } from './file-systems.ts';
 import { horizontalAutoscaler } from './horizontal-autoscaler.ts';
+import { incidentsClosedForms, incidentsReduced, incidentsSequential } from './incidents.ts';
 import { leaderLeases } from './leader-leases.ts';
 import { lifeguardFalsePositives } from './lifeguard.ts';
 import { littlesLaw } from './littles-law.ts';

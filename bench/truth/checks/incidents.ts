@@ -42,7 +42,9 @@ export const incidentsClosedForms: Check = {
   ],
   trials: { full: 4, short: 0 },
   simulate(seeds) {
-    const bySystem = SOLVED_SYSTEMS.map((system) => Array.from({ length: seeds }, (_, i) => solvedTrial(system, i + 1)));
+    const bySystem = SOLVED_SYSTEMS.map((system) =>
+      Array.from({ length: seeds }, (_, i) => solvedTrial(system, i + 1)),
+    );
     const hours = bySystem.map((trials) => estimate(trials.map(({ downtime }) => downtime / 3600)));
     return [...hours, ...agreement(bySystem)];
   },

@@ -15,7 +15,8 @@ export function drawSystem(number: number): object {
   const pick = <T>(...items: T[]): T => items[Math.floor(random() * items.length)];
   const common = {
     name: `system ${number}`,
-    seed: 1000 * number, duration: '60d',
+    seed: 1000 * number,
+    duration: '60d',
     runs: 1,
     warmup: '10s',
     topology: { zones: ['a', 'b'], node: { cores: 1 } },

@@ -41,7 +41,11 @@ export const poolReduction: LoadReduction<PoolSpec> = {
     const machines = kept < initial ? placement.toStart(placement.machines, [], kept) : undefined;
     return {
       ...spec,
-      ...(machines && { nodes: machines.map((i) => nodes[i]), weights: machines.map((i) => weights[i]), initial: kept }),
+      ...(machines && {
+        nodes: machines.map((i) => nodes[i]),
+        weights: machines.map((i) => weights[i]),
+        initial: kept,
+      }),
       concurrency: scaled(concurrency),
       queue: { ...queue, limit: scaled(queue.limit) },
       calls: calls.map((call) => withScaledBudget(call, perServer)),
@@ -54,7 +58,9 @@ export const poolReduction: LoadReduction<PoolSpec> = {
 function countsRequests({ routing, scaling, releases, startUp }: PoolSpec, { isDisturbed }: Involvement): boolean {
   if (routing.circuitBreaker !== undefined || routing.outlierEjection !== undefined) return true;
   const isBlind = BLIND_BALANCERS.has(routing.balancer === 'nearest' ? routing.options.over : routing.balancer);
-  const isJudged = releases.some((each) => (each.bad?.load ?? 0) > 0 || (isGuided(each) && each.analysis !== undefined));
+  const isJudged = releases.some(
+    (each) => (each.bad?.load ?? 0) > 0 || (isGuided(each) && each.analysis !== undefined),
+  );
   return isDisturbed && (!isBlind || isJudged || scaling !== undefined || startUp.slowdown > 0);
 }
 

@@ -186,7 +186,10 @@ export class Participants {
   }
 
   /** The first service that could tip over in the state of the sample, if the run were `factor` times as long. */
-  tippingIn(sample: Pick<SampledWindow, 'tallies' | 'seconds' | 'rate'> | undefined, factor: number): string | undefined {
+  tippingIn(
+    sample: Pick<SampledWindow, 'tallies' | 'seconds' | 'rate'> | undefined,
+    factor: number,
+  ): string | undefined {
     if (sample === undefined || sample.seconds === 0) return undefined;
     const { tallies, seconds, rate } = sample;
     const load = { requests: factor * this.requests, rate };

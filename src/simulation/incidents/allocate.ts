@@ -4,10 +4,10 @@ import { ln } from '../../core/maths/ln.ts';
 import { hasLoadCycle } from './draw-sample.ts';
 import type { Estimation, Stratum } from './estimation.ts';
 import { type OverlapClass, overlapClasses } from './overlap-classes.ts';
-import { steadyRequests } from './unseen-timeouts.ts';
 import { reducibleShare, strainsOf } from './reduce-load.ts';
 import type { SingleClass } from './single-classes.ts';
 import { meanOf, sumOf } from './sums.ts';
+import { steadyRequests } from './unseen-timeouts.ts';
 
 /** The first samples of a class. Among `many` peers, the others show how much a sample varies. */
 const PILOT = { usual: 3, amongMany: 1, many: 5, overlap: 2, steady: 4, steadyIfBusy: 1, steadyInCycle: 8 };

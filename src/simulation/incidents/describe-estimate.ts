@@ -13,8 +13,8 @@ import { drawPeriods, shareWithin } from './outlook.ts';
 import { sampleScenario } from './sample-scenario.ts';
 import { sensitivitiesOf } from './sensitivities.ts';
 import { BAD_REQUESTS, outcomesOf } from './summarize-estimate.ts';
-import { steadyRequests } from './unseen-timeouts.ts';
 import { sumOf } from './sums.ts';
+import { steadyRequests } from './unseen-timeouts.ts';
 
 const MONTH: Micros = 30 * DAY;
 

@@ -5,19 +5,19 @@
  */
 
 import { murmur3 } from '../../core/hash.ts';
+import { poissonCount } from '../../core/random/poisson-count.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { type OverlapClass, RECOVERY } from './overlap-classes.ts';
 import { involvementsIn, reducibleShare } from './reduce-load.ts';
-import { withSampleLoad } from './sample-load.ts';
-import { poissonCount } from '../../core/random/poisson-count.ts';
-import { sumOf } from './sums.ts';
 import type { SampleTask } from './run-sample.ts';
+import { withSampleLoad } from './sample-load.ts';
 import { sampleScenario } from './sample-scenario.ts';
 import { plainLength, type SingleClass } from './single-classes.ts';
 import { type Disturbance, haveLeaders } from './sources.ts';
+import { sumOf } from './sums.ts';
 
 /** The index of the sample at the peak of the load. It warns of a collapse, and is in no mean. */
 export const AT_PEAK = -1;

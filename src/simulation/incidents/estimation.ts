@@ -6,16 +6,16 @@
  * The excess of a sample is its amount less what the steady state has in the same time. That of an overlap is what it adds to its parts.
  */
 
+import { getOrCreate } from '../../core/get-or-create.ts';
 import { exp } from '../../core/maths/exp.ts';
 import { log10 } from '../../core/maths/log10.ts';
 import { studentTQuantile } from '../../core/maths/student-t-quantile.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { kindOf, nodesOf } from '../../services/registry.ts';
 import { type DrawnSample, probeInterval } from './draw-sample.ts';
 import type { OverlapClass } from './overlap-classes.ts';
 import { reducibleShare } from './reduce-load.ts';
-import { kindOf, nodesOf } from '../../services/registry.ts';
-import { getOrCreate } from '../../core/get-or-create.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
 import type { SingleClass } from './single-classes.ts';
 import { meanOf, sumOf } from './sums.ts';
@@ -77,7 +77,10 @@ export class Estimation {
     this.isReducible = reducibleShare(scenario) < 1;
     this.steady = { key: 'steady', name: 'steady', count: toSeconds(scenario.duration), samples: [] };
     const sorts = new Map(
-      scenario.services.map((spec) => [spec.name, `${kindOf(spec).label?.(spec) ?? spec.kind} ${nodesOf(spec).length}`]),
+      scenario.services.map((spec) => [
+        spec.name,
+        `${kindOf(spec).label?.(spec) ?? spec.kind} ${nodesOf(spec).length}`,
+      ]),
     );
     const bySort = new Map<string, Stratum[]>();
     for (const single of singles.flatMap((each) => each.roles ?? [each])) {

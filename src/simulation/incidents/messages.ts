@@ -47,7 +47,8 @@ export const names = {
   bad: (name: string, isAlone: boolean) => (isAlone ? `bad ${name}` : `${name}, some bad`),
   overlap: (parts: readonly string[]) =>
     new Set(parts).size === 1 ? `${parts.length} at once: ${parts[0]}` : `at once: ${parts.join(', ')}`,
-  inOnePool: (origins: readonly string[]) => `${origins.length} at once in a large pool: ${[...new Set(origins)].join(', ')}`,
+  inOnePool: (origins: readonly string[]) =>
+    `${origins.length} at once in a large pool: ${[...new Set(origins)].join(', ')}`,
   typical: (scenario: string) => `A typical incident of "${scenario}". It begins after about 20 seconds.`,
   apart: (a: string, b: string) => `at once in different services: ${a}, ${b}`,
 } as const;

@@ -5,18 +5,27 @@
  *   list-incidents.ts ─▶ pilot ─▶ add the overlaps that can matter ─▶ allocate by variance and cost ─▶ until precise enough
  */
 
+import { toSeconds } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { pilotSize, reviewOverlaps, wantedSizes, wantsPeak } from './allocate.ts';
-import { AT_PEAK, type DrawnSample, drawOverlap, drawSingle, drawSteady, onsetOf, probeInterval, taskOf } from './draw-sample.ts';
+import {
+  AT_PEAK,
+  type DrawnSample,
+  drawOverlap,
+  drawSingle,
+  drawSteady,
+  onsetOf,
+  probeInterval,
+  taskOf,
+} from './draw-sample.ts';
 import { Estimation, type FinishedSample, type Stratum } from './estimation.ts';
 import { listIncidents } from './list-incidents.ts';
 import { obstacles } from './messages.ts';
 import { agreeInOnset, classesToCheck, isReduced, loadShareOf } from './reduce-load.ts';
-import type { SingleClass } from './single-classes.ts';
-import { unseenTimeouts } from './unseen-timeouts.ts';
-import { toSeconds } from '../../core/time.ts';
 import { runSample, type SampleOutcome, type SampleTask } from './run-sample.ts';
+import type { SingleClass } from './single-classes.ts';
 import { sumOf } from './sums.ts';
+import { unseenTimeouts } from './unseen-timeouts.ts';
 
 export interface EstimateGoal {
   /** The wanted margin in nines. */
@@ -109,7 +118,9 @@ function* checkReductions(
     .flatMap((estimation) =>
       classesToCheck(estimation).map((stratum) => {
         const single = stratum.single as SingleClass;
-        const tasks = [loadShareOf(estimation, [single]), 1].map((share) => onsetOf(estimation.scenario, single, share));
+        const tasks = [loadShareOf(estimation, [single]), 1].map((share) =>
+          onsetOf(estimation.scenario, single, share),
+        );
         return { estimation, stratum, single, tasks };
       }),
     );
@@ -122,7 +133,8 @@ function* checkReductions(
   });
   for (const { estimation } of failed) {
     estimation.isReducible = false;
-    for (const stratum of estimation.strata.filter(isReduced)) Object.assign(stratum, { samples: [], atPeak: undefined });
+    for (const stratum of estimation.strata.filter(isReduced))
+      Object.assign(stratum, { samples: [], atPeak: undefined });
     estimation.changed();
   }
   return failed.length === 0;

@@ -1,7 +1,7 @@
 /** Runs one sample, which is an ordinary run, and measures what clients lose from the start of its incident until the system is steady again. */
 
 import type { HistogramData } from '../../core/statistics/histogram.ts';
-import { type Micros, MINUTE, SECOND, toSeconds } from '../../core/time.ts';
+import { MINUTE, type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import { endpointIn } from '../../kernel/call-name.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { attributionKey, NO_SOURCE, type RunSystem } from '../../measure/causes/attribution.ts';

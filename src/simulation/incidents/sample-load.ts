@@ -1,8 +1,9 @@
 /** The load of a sample: a share of the users' requests, and more probes than the scenario has. */
 
 import { withScaledBudget } from '../../algorithms/retry/budgets.ts';
-import { type Micros, MILLISECOND, SECOND } from '../../core/time.ts';
+import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { whyLimited } from '../../services/calls/service-limits.ts';
 import type { Involvement } from '../../services/failure-model.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { ArrivalSpec, ClientSpec, KeySpec } from '../../workload/client.ts';
@@ -44,8 +45,9 @@ export function withSampleLoad(
   return { ...short, clients, services };
 }
 
-/** Whether a probe's outcome depends on earlier ones, which have found a leader, ejected a server or filled a cache. */
+/** Whether a probe's outcome depends on earlier ones, which have found a leader, ejected a server, filled a cache or met a limit. */
 function remembersProbes(scenario: Scenario, target: string, involvementOf: (service: string) => Involvement): boolean {
+  if (whyLimited(scenario) !== undefined) return true;
   return scenario.services.some((spec) => {
     const { shields, callable, failures } = kindOf(spec);
     const involvement = involvementOf(spec.name);

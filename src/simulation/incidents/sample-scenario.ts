@@ -16,10 +16,7 @@ export interface SampleDesign {
   readonly duration: Micros;
 }
 
-export function sampleScenario(
-  scenario: Scenario,
-  { disturbances, shift, duration }: SampleDesign,
-): Scenario {
+export function sampleScenario(scenario: Scenario, { disturbances, shift, duration }: SampleDesign): Scenario {
   const { configChanges = [], maintenance = [], compare, ...rest } = scenario;
   const planned = disturbances.filter((each): each is PlannedOccurrence => 'id' in each);
   const occurrenceOf = (id: string): PlannedOccurrence[] => planned.filter((each) => each.id === id);

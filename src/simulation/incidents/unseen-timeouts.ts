@@ -35,11 +35,18 @@ export function unseenTimeouts(estimation: Estimation): number {
   const requests = steadyRequests(estimation);
   const shares = [...merged].map(([name, { latencies, simulated }]) => {
     const { target } = scenario.clients.find((client) => name.startsWith(`${client.name}.`)) ?? {};
-    const judged = scenario.clients.filter((each) => each.target === target && (each.kind === 'probe') === (headline === 'down'));
+    const judged = scenario.clients.filter(
+      (each) => each.target === target && (each.kind === 'probe') === (headline === 'down'),
+    );
     const timeout = toSeconds(Math.min(...judged.map((each) => each.timeout)));
     return (simulated / requests) * tailBeyond(latencies, simulated, timeout);
   });
-  return Math.min(RULE_OF_THREE / requests, sumOf(shares, (share) => share)) || 0;
+  return (
+    Math.min(
+      RULE_OF_THREE / requests,
+      sumOf(shares, (share) => share),
+    ) || 0
+  );
 }
 
 function tailBeyond(latencies: Histogram, simulated: number, timeout: number): number {

@@ -66,7 +66,10 @@ describe('the classes of incidents', () => {
   it('follow earlier faults only if they favour some replicas of a store', () => {
     const db = { kind: 'replicated-store', replication: 'primary-backup', instances: 2 };
     const histories = (outage: string): number[] => {
-      const scenario = system({ services: { web: WEB, db }, faults: [CRASH, { outage, every: { exponential: '90d' }, for: '1h' }] });
+      const scenario = system({
+        services: { web: WEB, db },
+        faults: [CRASH, { outage, every: { exponential: '90d' }, for: '1h' }],
+      });
       const all = listIncidents(scenario) as SingleClass[];
       return [0, 1, 2, 3, 4, 5].map((i) => drawSingle(scenario, all[2], i, all).history?.length ?? 0);
     };
@@ -202,4 +205,3 @@ describe('an estimate', () => {
     }
   });
 });
-

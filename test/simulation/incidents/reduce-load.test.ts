@@ -13,7 +13,12 @@ import { unseenTimeouts } from '../../../src/simulation/incidents/unseen-timeout
 const POOL = { kind: 'pool', serviceTime: '2ms', concurrency: 200 };
 
 /** A crash of one of four servers behind twelve others, with a steady sample that has this outcome. */
-function busySystem({ api = {}, fault = { crash: 'each node of api' }, rate = 1000, outcome = {} }: Record<string, any>) {
+function busySystem({
+  api = {},
+  fault = { crash: 'each node of api' },
+  rate = 1000,
+  outcome = {},
+}: Record<string, any>) {
   const scenario = scenarioOf({
     ...{ name: 'busy', duration: '1y', warmup: '2s', controlPlane: 'off', topology: { zones: ['a', 'b'] } },
     services: {
