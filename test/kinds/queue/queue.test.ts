@@ -233,7 +233,7 @@ describe('the fast-forward', () => {
   };
 
   it('simulates a backlog and its drain', () => {
-    const queue = runQueue(system, { sampleRequests: 1000 });
+    const queue = runQueue(system, { sample: { requests: 1000 } });
     expect(queue.extrapolated).toBeGreaterThan(0.7 * queue.enqueued);
     expect(queue.enqueued / queue.run.availability.counts.ok).toBeCloseTo(1, 1.5);
     expect(queue.maxBacklog / 500).toBeCloseTo(1, 0.5);
@@ -245,7 +245,7 @@ describe('the fast-forward', () => {
   it('extrapolates the latency of M/M/2, which is 4/3 service times at half of its capacity', () => {
     const { latency, extrapolated } = runQueue(
       { ...system, duration: '1d', rest: 'fastForward: always' },
-      { sampleRequests: 3000 },
+      { sample: { requests: 3000 } },
     );
     expect(extrapolated).toBeGreaterThan(400_000);
     expect(latency.sum / latency.count / (0.2 * (4 / 3))).toBeCloseTo(1, 0.7);

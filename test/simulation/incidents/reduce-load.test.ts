@@ -18,7 +18,7 @@ function busySystem({
   fault = { crash: 'each node of api' },
   rate = 1000,
   outcome = {},
-}: Record<string, any>) {
+}: Partial<Record<'api' | 'fault' | 'outcome', object> & { rate: number }>) {
   const scenario = scenarioOf({
     ...{ name: 'busy', duration: '1y', warmup: '2s', controlPlane: 'off', topology: { zones: ['a', 'b'] } },
     services: {
