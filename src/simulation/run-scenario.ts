@@ -106,6 +106,10 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
     if (!goesOn()) return undefined;
   }
 
+  options.sample?.onBacklog?.(
+    [...simulation.services.values()].reduce((sum, each) => sum + (each.backlog?.() ?? 0), 0),
+  );
+
   // What is told of the run ends here; only the outcome of requests is still to come.
   const facts: RunFacts = {
     seed,

@@ -23,7 +23,7 @@ export const obstacles = {
   crowded: (service: string) => `${service} is disturbed for too much of the time`,
   noReturn: (incident: string) => `the system did not return to its steady state after a sample of "${incident}"`,
   mayTip: (service: string) => `a burst of requests can tip ${service} into a retry storm without a disturbance`,
-  unsteady: 'the system collapsed without a disturbance',
+  unsteady: 'the system collapses, or a backlog grows, without a disturbance',
 } as const;
 
 export const reasons = {

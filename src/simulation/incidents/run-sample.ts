@@ -41,7 +41,7 @@ export interface SampleOutcome {
   readonly lasting: { readonly down: number; readonly lost: number };
   /** From `start` until the last fault or change had ended. */
   readonly lengthSeconds: number;
-  /** False if a fault or a change was still active at the end, or if clients still lost much more than before. */
+  /** False if a fault or a change was still active at the end, if a queue had not drained, or if clients still lost much more than before. */
   readonly hasReturned: boolean;
   readonly latency: Readonly<Record<string, HistogramData>>;
   /** By `client.operation`: the requests that were simulated in the run. */
@@ -58,12 +58,14 @@ export interface SampleOutcome {
 }
 
 /**
- * A sample that has not returned is repeated with these multiples of its time after the incident. Only one that waits for an operator or
- * for a slow rollout gets more than the first.
+ * A sample that has not returned is repeated with these multiples of its time after the incident. Only one that waits for an operator, a
+ * slow rollout or a queue gets more than the first.
  */
 const LONGER_TAILS = [6, 36, 216];
 /** The end of a sample may lose this share of the requests, plus `factor` times the share before the incident. */
 const RETURNED = { share: 0.05, factor: 3 };
+/** Queues may end with this many messages, plus this share of the requests. */
+const DRAINED = { messages: 50, share: 0.002 };
 const BEFORE: Micros = 15 * MINUTE;
 
 export function runSample(task: SampleTask): SampleOutcome {
@@ -95,10 +97,11 @@ function attempt(task: SampleTask): Attempt {
   const windows = [measured, lastQuarter, before, after, { from: 0, to: duration }];
   let counts!: ReturnType<typeof watchWindows>;
   let activity!: Activity;
+  let backlog = 0;
   const result = runScenario(scenario, scenario.seed, {
     skip: whyNoFastForward(scenario) === undefined,
     fastForward: scenario.fastForward ?? 'always',
-    sample: { requests: task.requests, standsFor: task.standsFor },
+    sample: { requests: task.requests, standsFor: task.standsFor, onBacklog: (left) => (backlog = left) },
     watch(trace) {
       counts = watchWindows(trace, windows);
       activity = watchActivity(trace, duration);
@@ -114,7 +117,8 @@ function attempt(task: SampleTask): Attempt {
     const down = sumOf(result.incidents, (incident) => incident.downSeconds * shareOfIncident(incident, window));
     return { down, lost, share: Math.max(lost / made || 0, down / toSeconds(window.to - window.from) || 0) };
   });
-  const isActive = activity.open.size > 0 || activity.last > after.from;
+  const isDraining = backlog > DRAINED.messages + DRAINED.share * sumOf(inMeasured, ({ made }) => made);
+  const isActive = isDraining || activity.open.size > 0 || activity.last > after.from;
   const byName = <T>(counts: readonly WindowCounts[], of: (each: WindowCounts) => T): Record<string, T> =>
     Object.fromEntries(counts.map((each) => [`${each.caller.client}.${each.caller.f}`, of(each)]));
   const outcome: SampleOutcome = {

@@ -128,6 +128,20 @@ describe('the choice of the method', () => {
     expect(estimate(system({ services: { web }, clients: { users } }))).toMatch(/can tip web into a retry storm/);
   });
 
+  it('gives up if the consumers of a queue fall behind, although no request fails yet', () => {
+    const withWorker = (serviceTime: string) =>
+      system({
+        services: {
+          web: { ...WEB, calls: [{ target: 'orders' }] },
+          orders: { kind: 'queue', instances: 1 },
+          worker: { ...WEB, serviceTime, concurrency: 1, consumes: 'orders' },
+        },
+        faults: [{ ...CRASH, crash: 'each node of web', repair: '1min' }],
+      });
+    expect(pilot(withWorker('20s'))).toMatch(/a backlog grows/);
+    expect(pilot(withWorker('10ms'))[0].total('down') / (12.17 * 60)).toBeCloseTo(1, 0.5);
+  });
+
   it('gives up if a sample ends in a retry storm', () => {
     const web = { ...WEB, serviceTime: '200ms', concurrency: 1, queue: { limit: 1000 } };
     const users = {
