@@ -13,6 +13,8 @@ import { steadyRequests } from './unseen-timeouts.ts';
 const PILOT = { usual: 3, amongMany: 1, many: 5, overlap: 2, steady: 4, steadyIfBusy: 1, steadyInCycle: 8 };
 /** An incident that leaves servers this busy may start a retry storm only now and then, so its class gets more samples. */
 const STRAINED = { utilization: 0.7, samples: 16 };
+/** A class with this share of the loss gets that many samples, since fewer may all have the same of two outcomes. */
+const DOMINANT = { share: 0.25, samples: 6 };
 /** The steady state is sampled for timeouts that its latencies suggest, up to these sizes. */
 const UNSEEN = { samples: 32, requests: 250_000 };
 /** A class grows by at most this factor in a round, since its variance was itself estimated. */
@@ -73,7 +75,7 @@ export function reviewOverlaps(
 
 /**
  * Neyman's allocation with costs: the samples of a class are in proportion to count × standard deviation / √cost, and as many as the
- * precision needs. The cost is in events, so that the result does not depend on the machine. Empty once the precision is reached.
+ * precision needs. The cost is in events, so that the result does not depend on the machine. None grows once the precision is reached.
  */
 export function wantedSizes(estimation: Estimation, precision: number): Map<string, number> {
   const { headline, strata, steady } = estimation;
@@ -82,6 +84,8 @@ export function wantedSizes(estimation: Estimation, precision: number): Map<stri
   if (maySampleSteady && estimation.unseenShare > toleratedShare(estimation, precision))
     return sizes.set(steady.key, Math.min(UNSEEN.samples, 2 * steady.samples.length));
   const { mean, quantile } = estimation.interval(headline);
+  for (const stratum of estimation.classes.values())
+    if (stratum.count * estimation.mean(stratum, headline) > DOMINANT.share * mean) sizes.set(stratum.key, DOMINANT.samples);
   if (mean === 0 || (estimation.precision() ?? Infinity) <= precision) return sizes;
   const unsimulated = ((estimation.unsimulatedExposure + estimation.unseenShare) * estimation.whole(headline)) / mean;
   const margin = precision * ln(10);

@@ -160,7 +160,8 @@ export class Estimation {
 
   /**
    * The variance of one sample. A few equal values do not show that it is 0, so further terms count as one more sample: the sample at the
-   * peak of the load, and the resolution of the measurement. A class with one sample takes the variance among its peers.
+   * peak of the load, the resolution of the measurement, and the mean of an overlap, whose length varies
+   * as much as that. A class with one sample takes the variance among its peers.
    */
   variance(stratum: Stratum, amount: string): number {
     const { samples, atPeak } = stratum;
@@ -169,6 +170,7 @@ export class Estimation {
     const further = [
       ...(atPeak ? [this.excess(atPeak, amount) * atPeak.weight - mean] : []),
       ...this.unseenFailure(stratum, amount),
+      ...(stratum.overlap ? [mean] : []),
     ];
     const own =
       (squaresAround(values, mean) + squaresAround(further, 0)) / Math.max(1, samples.length - (atPeak ? 0 : 1));

@@ -195,6 +195,17 @@ describe('an estimate', () => {
     expect(latency.users.call.p99 / 0.04605).toBeCloseTo(1, 0.7);
   });
 
+  it('does not trust two samples of an overlap that agree by chance', () => {
+    const [estimation] = pilot(system({ services: { web: { ...WEB, instances: 2 } } }));
+    const [{ samples }] = estimation.classes.values();
+    const [{ drawn, parts, runs }] = samples;
+    const outcome = { ...runs[0].outcome, amounts: { down: 600 } };
+    const sample = { drawn, parts, weight: 1, subtractsMeans: false, runs: [{ ...runs[0], outcome }] };
+    const [overlap] = overlapClasses(estimation.singles, YEAR, () => HOUR);
+    const stratum = { ...overlap, overlap, samples: [sample, sample] };
+    expect(Math.sqrt(estimation.variance(stratum, 'down'))).toBeCloseTo(600, -1);
+  });
+
   it('costs no more samples for ten times the years', () => {
     const [one, ten] = ['1y', '10y'].map((duration) =>
       assembleEstimate(estimate(system({ duration }))[0], 0.1, CONTEXT),
