@@ -10,7 +10,16 @@ import { meanOf, sumOf } from './sums.ts';
 import { steadyRequests } from './unseen-timeouts.ts';
 
 /** The first samples of a class. Among `many` peers, the others show how much a sample varies. */
-const PILOT = { usual: 3, amongMany: 1, many: 5, overlap: 2, steady: 4, steadyIfBusy: 1, steadyInCycle: 8 };
+const PILOT = {
+  usual: 3,
+  amongMany: 1,
+  many: 5,
+  overlap: 2,
+  overlapOfPlaces: 12,
+  steady: 4,
+  steadyIfBusy: 1,
+  steadyInCycle: 8,
+};
 /** An incident that leaves servers this busy may start a retry storm only now and then, so its class gets more samples. */
 const STRAINED = { utilization: 0.7, samples: 16 };
 /** A class with this share of the loss gets that many samples, since fewer may all have the same of two outcomes. */
@@ -30,10 +39,23 @@ const OVERLAPS = { inRound: 4, all: 48 };
 export const wantsPeak = ({ scenario }: Estimation, single: SingleClass | undefined): boolean =>
   hasLoadCycle(scenario) && single?.times === undefined;
 
+/** Zones and racks are not interchangeable: only some of their combinations may be fatal, so the pilot goes through them. */
+function overlapPilot({ combinations }: OverlapClass): number {
+  const sizes = combinations.map(({ parts }) =>
+    parts.some(({ reach, members }) => members > 1 && reach.machines !== 'one')
+      ? parts.reduce((product, { members }) => product * members, 1)
+      : 0,
+  );
+  return Math.min(
+    PILOT.overlapOfPlaces,
+    sizes.reduce((a, b) => Math.max(a, b), PILOT.overlap),
+  );
+}
+
 export function pilotSize(estimation: Estimation, stratum: Stratum): number {
   const { single, overlap } = stratum;
   const { scenario } = estimation;
-  if (overlap !== undefined) return PILOT.overlap;
+  if (overlap !== undefined) return overlapPilot(overlap);
   if (single === undefined) {
     if (hasLoadCycle(scenario)) return PILOT.steadyInCycle;
     // The start of a sample of a busy system alone has many thousands of requests.
@@ -85,7 +107,8 @@ export function wantedSizes(estimation: Estimation, precision: number): Map<stri
     return sizes.set(steady.key, Math.min(UNSEEN.samples, 2 * steady.samples.length));
   const { mean, quantile } = estimation.interval(headline);
   for (const stratum of estimation.classes.values())
-    if (stratum.count * estimation.mean(stratum, headline) > DOMINANT.share * mean) sizes.set(stratum.key, DOMINANT.samples);
+    if (stratum.count * estimation.mean(stratum, headline) > DOMINANT.share * mean)
+      sizes.set(stratum.key, DOMINANT.samples);
   if (mean === 0 || (estimation.precision() ?? Infinity) <= precision) return sizes;
   const unsimulated = ((estimation.unsimulatedExposure + estimation.unseenShare) * estimation.whole(headline)) / mean;
   const margin = precision * ln(10);

@@ -161,21 +161,30 @@ export function drawOverlap(
     return { of, length, age: Math.round(next() * ((of.hasSetLength ? length : lengthOf(of)) + RECOVERY)) };
   });
   const oldest = Math.max(...timed.map(({ age }) => age));
-  const taken = new Map(parts.map((part) => [part, [] as number[]]));
-  const memberOf = (part: SingleClass): number => {
-    const others = taken.get(part) as number[];
-    const free = Array.from({ length: part.members }, (_, i) => i).filter((i) => part.repeats || !others.includes(i));
-    others.push(free[Math.floor(random() * free.length)]);
-    return others[others.length - 1];
-  };
+  const members = membersOf(parts, Math.max(0, index), randomStream(scenario.seed, `incidents/${overlap.key}/members`));
   const periodic = timed.find(({ of }) => of.times !== undefined);
   return {
     ...{ seed, start, weight: 1 },
     moment: moment(periodic?.of.times) - (periodic === undefined ? 0 : oldest - periodic.age),
-    parts: timed.map(({ of, length, age }) => {
-      return { of, disturbances: of.occur(memberOf(of), start + oldest - age, length, random) };
+    parts: timed.map(({ of, length, age }, i) => {
+      return { of, disturbances: of.occur(members[i], start + oldest - age, length, random) };
     }),
   };
+}
+
+/** Counts through the combinations of members, from a random one. The part with the fewest members changes fastest. */
+function membersOf(parts: readonly SingleClass[], index: number, shifts: RandomStream): number[] {
+  const members = new Array<number>(parts.length);
+  let rest = index;
+  for (const i of [...parts.keys()].sort((a, b) => parts[a].members - parts[b].members)) {
+    const part = parts[i];
+    const isFree = (member: number): boolean =>
+      part.repeats || !parts.some((other, j) => other === part && members[j] === member);
+    const free = Array.from({ length: part.members }, (_, member) => member).filter(isFree);
+    members[i] = free[(Math.floor(shifts() * free.length) + rest) % free.length];
+    rest = Math.floor(rest / free.length);
+  }
+  return members;
 }
 
 function pick<T>(items: readonly T[], weightOf: (item: T) => number, u: number): T {

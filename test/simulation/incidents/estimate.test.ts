@@ -8,7 +8,7 @@ import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
 import { chooseMethod } from '../../../src/simulation/incidents/choose-method.ts';
 import { typicalIncident } from '../../../src/simulation/incidents/describe-estimate.ts';
-import { drawSingle } from '../../../src/simulation/incidents/draw-sample.ts';
+import { drawOverlap, drawSingle } from '../../../src/simulation/incidents/draw-sample.ts';
 import type { Estimation } from '../../../src/simulation/incidents/estimation.ts';
 import { lengthsOf } from '../../../src/simulation/incidents/lengths.ts';
 import { listIncidents } from '../../../src/simulation/incidents/list-incidents.ts';
@@ -75,6 +75,22 @@ describe('the classes of incidents', () => {
     };
     expect(Math.max(...histories('a random zone'))).toBe(0);
     expect(new Set(histories('zone b')).size).toBeGreaterThan(1);
+  });
+
+  it('overlap in every pair of zones in the first samples', () => {
+    const faults = [{ outage: 'each zone', mtbf: { exponential: '90d' }, repair: '1h' }];
+    const scenario = system({
+      topology: { zones: ['a', 'b', 'c'] },
+      services: { web: { ...WEB, instances: 3 } },
+      faults,
+    });
+    const [overlap] = overlapClasses(listIncidents(scenario) as SingleClass[], YEAR, () => HOUR);
+    const pairs = [0, 1, 2, 3, 4, 5].map((i) =>
+      drawOverlap(scenario, overlap, i, () => HOUR)
+        .parts.map(({ disturbances: [each] }) => ('targets' in each ? each.targets : []))
+        .join(),
+    );
+    expect(new Set(pairs).size).toBe(6);
   });
 
   it('count few failures of new machines that wear out', () => {
