@@ -8,7 +8,7 @@ import { occurrencesOf } from '../scenario/simulated-seconds.ts';
 import { plannedChanges } from '../services/planned-changes.ts';
 import type { Simulation } from './build-simulation.ts';
 import { ClientLoad } from './fast-forward/client-load.ts';
-import { sampleBudget } from './fast-forward/sample-size.ts';
+import { SAMPLE_MIN, sampleRatio } from './fast-forward/sample-size.ts';
 
 /** How a run avoids simulating every second. */
 export interface Shortcut {
@@ -121,14 +121,22 @@ export class WorkForecast {
     const isBlocked = blocked.stretch > BLOCKED_AFTER;
     const underFault = isBlocked && !faults.inert() ? this.inFull(now, Math.min(kernel.nextPlanned, end)) : 0;
     const recurring = blocked.events > 0 ? (blocked.events * (end - now)) / now : 0;
-    const left = Math.max(steady, planned, recurring) + perFault * this.faultsLeft() + underFault;
+    const left = Math.max(steady, planned, recurring) + perFault * this.faultsLeft() + underFault + this.newRegimes();
     return this.full.share > 0 ? Math.min(left, this.inFull(now, end)) : left;
   }
 
   /** The events of the samples that a fast-forward takes at least. */
   private sampling(): number {
     if (this.shortcut?.isSampling === undefined || this.requests === 0) return 0;
-    return (this.inFull(0, this.simulation.end) * sampleBudget(this.requests)) / this.requests;
+    return this.inFull(0, this.simulation.end) / sampleRatio(this.requests);
+  }
+
+  /** The first faults each lead to a regime that has no sample yet. Later ones, beyond one for each node, find a sample. */
+  private newRegimes(): number {
+    if (this.shortcut?.isSampling === undefined || this.requests === 0) return 0;
+    const { scenario, end } = this.simulation;
+    const regimes = Math.min(this.faultsLeft(), Math.max(0, scenario.topology.nodes.length - this.faults));
+    return (this.inFull(0, end) * regimes * SAMPLE_MIN) / this.requests;
   }
 
   private faultsLeft(): number {

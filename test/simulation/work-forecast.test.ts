@@ -28,10 +28,13 @@ function expectWithinThree(scenario: Scenario, options: RunOptions = {}): RunRes
 describe('the predicted events of a run are within a factor of three', () => {
   const faults = [{ crash: 'each node', mtbf: { exponential: '2d' }, repair: '10min' }];
 
-  it.each(breadth({ ci: [2], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))('for generated system %i', (number) => {
-    const system = drawSystem(number, { minutes: 1440, rate: 5 });
-    expectWithinThree(scenarioOf({ ...system, jobs: undefined, faults }), { fastForward: 'always' });
-  });
+  it.each(breadth({ ci: [1, 7], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
+    'for generated system %i',
+    (number) => {
+      const system = drawSystem(number, { minutes: 360, rate: 1 });
+      expectWithinThree(scenarioOf({ ...system, jobs: undefined, faults }), { fastForward: 'always' });
+    },
+  );
 
   it('for a store whose idle time is skipped', () => {
     const services = { db: { kind: 'replicated-store', consensus: 'raft', instances: 3 } };

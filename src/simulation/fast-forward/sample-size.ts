@@ -33,7 +33,10 @@ const UNPROBED_RATIO = 10;
 const SMALL = { budget: 0.2, ratio: 0.5, effort: 3, check: 30 };
 
 /** The requests that a run samples apart from disturbances, if nothing queues or fails. */
-export const sampleBudget = (requests: number): number => Math.max(BUDGET.least, BUDGET.factor * pow(requests, 1 / 3));
+const sampleBudget = (requests: number): number => Math.max(BUDGET.least, BUDGET.factor * pow(requests, 1 / 3));
+
+/** How many requests a sampled one then stands for. Without the minimum, a short run would extrapolate next to nothing. */
+export const sampleRatio = (requests: number): number => Math.max(UNPROBED_RATIO, requests / sampleBudget(requests));
 
 export interface Allowance {
   /** How many more requests may be extrapolated. */
@@ -76,8 +79,7 @@ export class SampleAllowance {
     this.clients = clients;
     this.traffic = traffic;
     this.extras = extras;
-    // A short run that is fast-forwarded by force would otherwise extrapolate next to nothing.
-    this.ratio = Math.max(UNPROBED_RATIO, requests / sampleBudget(requests));
+    this.ratio = sampleRatio(requests);
     this.ownRatios = offered.curves.map((curve, client) =>
       Math.max(
         SMALL.ratio,
