@@ -247,6 +247,10 @@ export const messages = {
     say('conflict', `services call each other in a cycle: ${list(services)}`, {
       expected: 'calls without a cycle',
     }),
+  asyncWithoutQueue: (service: string) =>
+    say('conflict', `only a call to a queue is asynchronous, and ${service} is none`, {
+      expected: `a service of kind queue as the target, and consumes at ${service}`,
+    }),
   nothingToWrite: (service: string, kind: string) =>
     say('conflict', `${service} is a ${kind}: there is nothing to write`, {
       expected: 'no write, or a store, a cache or the origin of a cache',

@@ -26,10 +26,13 @@ export function compileCalls(
     const { share, write, parallel, required, hedge, count = 1, waitFor, onEndpoint, choice, isFallback } = draft;
     const takesWrites = format === undefined || format.kind.callable?.keyed === true || writable?.has(target) === true;
     const inheritsWrite = isFallback === true && (node.type !== 'map' || entryOf(node, 'write') === undefined);
+    const enqueues = format?.kind.isConsumed === true;
+    if (draft.async?.value && format !== undefined && !enqueues)
+      reporter.report(draft.async.node.key ?? draft.async.node, messages.asyncWithoutQueue(target));
     if (refusal !== undefined) reporter.report(draft.target[0], refusal);
-    else if (write.value && !takesWrites && !inheritsWrite && format !== undefined)
+    else if (write.value && !takesWrites && !enqueues && !inheritsWrite && format !== undefined)
       reporter.report(write.node.key ?? write.node, messages.nothingToWrite(target, format.kind.name));
-    if (write.value && hedge !== undefined && format?.kind.callable?.keyed)
+    if (hedge !== undefined && (enqueues || (write.value && format?.kind.callable?.keyed)))
       reporter.report(hedge.node.key ?? hedge.node, messages.hedgedWrite(target));
     if (waitFor !== undefined && waitFor.value > count)
       reporter.report(waitFor.node, messages.waitsForMore(waitFor.value, count));

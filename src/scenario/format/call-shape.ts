@@ -119,6 +119,10 @@ const entry = record('a call such as {target: store, timeout: 200ms}', {
     DEFAULTS.required,
     'its failure fails the request. false: the call is optional, and the response is only degraded; give it a short timeout',
   ),
+  async: optional(
+    located(truth),
+    'changes nothing, but requires a queue as the target: such a call returns once its message is stored',
+  ),
   ...settings,
   fallback,
 });
@@ -128,6 +132,7 @@ type EntryDraft = Decoded<typeof entry>;
 export interface CallDraft
   extends Located<
     Decoded<typeof plainCall> &
+      Partial<Pick<EntryDraft, 'async'>> &
       Pick<CallSpec, 'share' | 'parallel' | 'required' | 'choice' | 'isFallback' | 'onEndpoint'> & {
         readonly correlated?: boolean;
       }

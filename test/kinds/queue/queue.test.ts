@@ -12,6 +12,8 @@ import { whyNoFastForward } from '../../../src/scenario/fast-forward-eligibility
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { groupsOf } from '../../../src/services/service.ts';
 import { buildSimulation } from '../../../src/simulation/build-simulation.ts';
+import { whyNoEstimate } from '../../../src/simulation/incidents/choose-method.ts';
+import { runSample } from '../../../src/simulation/incidents/run-sample.ts';
 import { compiled } from '../../scenario/describe-system.ts';
 import { type QueueSystem, runQueue, textOf } from './run-queue.ts';
 
@@ -257,6 +259,24 @@ describe('the fast-forward', () => {
   });
 });
 
+describe('the estimate by incidents', () => {
+  const faults = 'faults: [{crash: each node of worker, mtbf: 30d, repair: 10min}]';
+  const year = (queue: string) => compiled(textOf({ queue, duration: '365d', rest: faults }));
+
+  it('is refused for an objective on messages', () => {
+    expect(whyNoEstimate(year(''))).toBeUndefined();
+    expect(whyNoEstimate(year(OBJECTIVE))).toMatch(/objective of jobs/);
+  });
+
+  it('takes a growing backlog for no steady state, although every call is answered', () => {
+    const hasReturned = (waitTime: string): boolean => {
+      const scenario = compiled(textOf({ worker: `instances: 1, concurrency: 1, waitTime: ${waitTime}` }));
+      return runSample({ scenario, start: 10e6, end: scenario.duration, requests: 1000, loadShare: 1 }).hasReturned;
+    };
+    expect([hasReturned('100ms'), hasReturned('500ms')]).toEqual([true, false]);
+  });
+});
+
 describe('messages-kept', () => {
   const losing: QueueSystem = {
     queue: 'instances: 2, replication: primary-backup, options: {acknowledge: asynchronous}',
@@ -323,6 +343,17 @@ describe('the format', () => {
       /^warning: each message of jobs causes/,
     ],
     [textOf({ worker: 'instances: 2, serviceTime: 10ms, calls: [{target: jobs, share: 50%}]' }), /^$/],
+    [
+      textOf({ services: 'api: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: worker, async: true}]}' }),
+      /^only a call to a queue/,
+    ],
+    [
+      textOf({
+        worker: 'instances: 2, serviceTime: 10ms, calls: [{target: jobs, share: 1%, async: true, write: true}]',
+      }),
+      /^$/,
+    ],
+    [textOf({ worker: 'instances: 2, serviceTime: 10ms, calls: [{target: jobs, share: 1%, hedge: {}}]' }), /hedge/],
   ])('judges file %#', (text, expected) => expect(problemsOf(text)).toMatch(expected));
 
   it('puts the consumers behind their queue in the playground', () => {

@@ -79,7 +79,7 @@ export function idleWithoutStores({ services }: Scenario): readonly Ineffective[
   };
   const hasInnerStore = services.some((service) => kindOf(service).innerStore !== undefined);
   const checks = [
-    ...(hasInnerStore ? [] : logs),
+    ...(hasInnerStore || services.some((service) => kindOf(service).protocol) ? [] : logs),
     ...(hasInnerStore ? [] : ['linearizability', 'steadyLeader']),
     ...(services.some((service) => kindOf(service).detectsFailures) ? [] : ['liveness']),
   ];
