@@ -61,8 +61,13 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
       },
       health: (parts) => [watchStoreHealth(log, cluster, kernel.now, parts)],
       maintenance: { stores: [log], disrupted: () => [storeAsDisrupted(cluster, log)] },
+      // The entries of its log are encoded messages, which tell a reader nothing.
       statusOn: (node, observed) => [
-        { ...replicaStatus(cluster, log, node, observed), load: node === log.leader() ? ledger.open.size : undefined },
+        {
+          ...replicaStatus(cluster, log, node, observed),
+          log: undefined,
+          load: node === log.leader() ? ledger.open.size : undefined,
+        },
       ],
     };
   },
