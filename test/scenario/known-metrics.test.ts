@@ -62,7 +62,8 @@ describe('known metrics', () => {
       money: 'number',
       number: 'number',
     };
-    const wrong = [...metrics].filter(([name, unit]) => expected[metricInfo(name).unit] !== unit);
+    const unitOf = (name: string): string => (metricInfo(name).unbounded ? 'ratio' : expected[metricInfo(name).unit]);
+    const wrong = [...metrics].filter(([name, unit]) => unitOf(name) !== unit);
     expect(wrong.map(([name, unit]) => `${name}: ${unit}, but ${metricInfo(name).unit}`)).toEqual([]);
   });
 });

@@ -260,7 +260,7 @@ describe('the fast-forward', () => {
 });
 
 describe('the estimate by incidents', () => {
-  const faults = 'faults: [{crash: each node of worker, mtbf: 30d, repair: 10min}]';
+  const faults = 'faults: [{crash: each node of worker, mtbf: {exponential: 30d}, repair: 10min}]';
   const year = (queue: string) => compiled(textOf({ queue, duration: '365d', rest: faults }));
 
   it('is refused for an objective on messages', () => {
