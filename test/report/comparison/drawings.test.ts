@@ -192,7 +192,7 @@ describe('the trade-off', () => {
       fc.property(better, better, fc.array(point, { minLength: 1, maxLength: 12 }), (inX, inY, points) => {
         const data: PageData = {
           question: 0,
-          axes: [{ label: 'variant', texts: points.map((_, i) => `v${i}`), numbers: null }],
+          axes: [{ label: 'variant', column: 'variant', texts: points.map((_, i) => `v${i}`), numbers: null }],
           at: points.map((_, i) => [i]),
           metrics: [
             { name: 'x', title: 'X', unit: 'number', better: inX, asked: true },
@@ -223,7 +223,7 @@ describe('the trade-off', () => {
     const figures = (x: number, low: number, high: number): [number, number, number] => [x, low, high];
     const data: PageData = {
       question: 0,
-      axes: [{ label: 'variant', texts: ['a', 'b', 'c'], numbers: null }],
+      axes: [{ label: 'variant', column: 'variant', texts: ['a', 'b', 'c'], numbers: null }],
       at: [[0], [1], [2]],
       metrics: ['x', 'y'].map((name) => ({ name, title: name, unit: 'number', better: 'lower', asked: true })),
       // b is worse than a in both, within what luck does; c is far behind.
