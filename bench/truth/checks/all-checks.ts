@@ -17,6 +17,7 @@ import { fanOuts } from './fan-out.ts';
 import { fastForwardAgreement, fastForwardStorm, fastForwardTiers } from './fast-forward.ts';
 import { fileSystemChecks } from './file-systems.ts';
 import { horizontalAutoscaler } from './horizontal-autoscaler.ts';
+import { incidentsClosedForms, incidentsReduced, incidentsSequential } from './incidents.ts';
 import { leaderLeases } from './leader-leases.ts';
 import { lifeguardFalsePositives } from './lifeguard.ts';
 import { littlesLaw } from './littles-law.ts';
@@ -84,6 +85,9 @@ export const allChecks: readonly Check[] = [
   fastForwardAgreement,
   fastForwardTiers,
   fastForwardStorm,
+  incidentsClosedForms,
+  incidentsSequential,
+  incidentsReduced,
 ];
 
 /** Reference values that no scenario can express yet. A value that is simulated and missed is a row with a `knownMiss`. */
