@@ -6,6 +6,8 @@ export function forceFastForward(draw: Draw, { file, services }: System): void {
   file.fastForward = 'always';
   // The linearizability check needs every operation.
   file.verify = { logs: true };
+  // Poison messages need every request too.
+  for (const { entry } of services) entry.poison = undefined;
   const clients = (file.clients ?? {}) as Record<string, Mapping>;
   for (const [name, client] of Object.entries(clients)) {
     if (client.operations !== undefined) delete clients[name];
