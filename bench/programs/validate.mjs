@@ -1,18 +1,20 @@
 /**
  * `npm run validate:programs [-- NAME…] [--jobs N] [--seed N] [--runs N]`: hunts three published packages and the Raft example with the
- * command line, replays each finding from its file, and prints a table. The exit code is 1 if a row misses what is expected of it.
+ * command line, replays each finding from its file, and prints a table. It also compares servers on four frameworks with the real Node,
+ * and hunts an application that retries its store. The exit code is 1 if a row misses what is expected of it.
  *
  * The time of a row is that of the whole command, with bundling and shrinking. It is the lower of wall-clock and CPU time, so that a
  * busy machine does not count.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const PACKAGES = 'bench/programs/packages';
+const FRAMEWORKS = 'bench/programs/frameworks';
 const RAFT = 'examples/programs/raft';
 
 const { values: flags, positionals: names } = parseArgs({
@@ -20,7 +22,7 @@ const { values: flags, positionals: names } = parseArgs({
   options: {
     jobs: { type: 'string' },
     seed: { type: 'string', default: '1' },
-    runs: { type: 'string', default: '5000' },
+    runs: { type: 'string' },
   },
 });
 
@@ -32,6 +34,15 @@ const published = (name, expected, seconds) => ({
   seconds,
 });
 const ROWS = [
+  ...['express', 'fastify', 'koa', 'hono'].map((name) => ({ name, folder: FRAMEWORKS, validate: compareWithNode })),
+  {
+    name: 'double-write',
+    folder: `${FRAMEWORKS}/retry`,
+    file: 'double-write.yaml',
+    expected: /retrying after[\s\S]*linearizability is violated/,
+    seconds: 60,
+  },
+  { name: 'idempotent', folder: `${FRAMEWORKS}/retry`, file: 'idempotent.yaml', runs: '100' },
   published('gaggle', /^state-machine-agreement is violated/, 60),
   // A read during a partition, and not the write that antietcd can lose in a power failure.
   published('antietcd', / s: partition: .*\n(?:(?!.*end of partition).*\n)*.*linearizability is violated/, 60),
@@ -65,9 +76,10 @@ function fivenines(...args) {
 }
 
 /** Hunts until the trace of a finding matches `expected`. A longer hunt repeats the runs of a shorter one. */
-function hunt({ folder, file, expected }, out) {
+function hunt({ folder, file, expected, runs = '5000' }, out) {
   for (let bugs = 1; ; bugs++) {
-    const length = expected === undefined ? ['--runs', flags.runs] : ['--runs', '1000', '--stop-after', `${bugs}`];
+    const length =
+      expected === undefined ? ['--runs', flags.runs ?? runs] : ['--runs', '1000', '--stop-after', `${bugs}`];
     rmSync(join(ROOT, out), { recursive: true, force: true });
     const hunted = fivenines(
       'hunt',
@@ -112,8 +124,24 @@ function validate(row) {
   return { ok: isAsExpected && findings.every(({ replays }) => replays), text: lines.join(`\n${' '.repeat(23)}`) };
 }
 
-function install() {
-  const folder = join(ROOT, PACKAGES);
+/** The server and its client print every status, header and body. */
+function compareWithNode({ name, folder }) {
+  const out = join(ROOT, 'reports', 'programs', name);
+  mkdirSync(out, { recursive: true });
+  Object.assign(process.env, { FRAMEWORK: name, OUTPUT: join(out, 'simulated.txt') });
+  rmSync(process.env.OUTPUT, { force: true });
+  const real = execFileSync(process.execPath, [join(ROOT, folder, `${name}.mjs`)], { encoding: 'utf8' }).split('\n');
+  const { result } = fivenines('run', `${folder}/once.yaml`, ...pluginOf(folder), '--no-report', '--out', out);
+  const simulated = readFileSync(process.env.OUTPUT, 'utf8').split('\n');
+  const differences = [
+    ...result.violations.map(({ property }) => property),
+    ...real.flatMap((line, i) => (line === simulated[i] ? [] : `real: ${line}\nsimulated: ${simulated[i]}`)),
+  ];
+  return { ok: differences.length === 0, text: differences[0] ?? `${real.length - 1} lines as on the real Node` };
+}
+
+function install(packages) {
+  const folder = join(ROOT, packages);
   const wanted = Object.entries(JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).dependencies);
   const isInstalled = ([name, version]) => {
     const manifest = join(folder, 'node_modules', name, 'package.json');
@@ -129,9 +157,10 @@ if (unknown !== undefined) {
   process.exit(2);
 }
 const rows = ROWS.filter(({ name }) => names.length === 0 || names.includes(name));
-if (rows.some(({ folder }) => folder.startsWith(PACKAGES))) install();
+for (const packages of [PACKAGES, FRAMEWORKS])
+  if (rows.some(({ folder }) => folder.startsWith(packages))) install(packages);
 for (const row of rows) {
-  const { ok, text } = validate(row);
+  const { ok, text } = (row.validate ?? validate)(row);
   console.log(`${ok ? 'ok    ' : 'MISSED'}  ${row.name.padEnd(14)} ${text}`);
   if (!ok) process.exitCode = 1;
 }

@@ -10,8 +10,10 @@ import { MILLISECOND, type Micros, SECOND } from '../core/time.ts';
 import type { ProgramCode, ProgramFactory } from './bundle/program-code.ts';
 import { guestScript } from './guest-script.ts';
 import { programMessages } from './messages.ts';
+import { membersOf } from './node-members.ts';
+import { installPromiseHooks, running } from './promise-hooks.ts';
 import { HOST_ERRORS, SHARED_GLOBALS } from './shared-globals.ts';
-import type { FileCalls, GuestControl, OutputStream, SocketCalls, SystemCalls } from './system-calls.ts';
+import type { FileCalls, GuestControl, OutputStream, PromiseHooks, SocketCalls, SystemCalls } from './system-calls.ts';
 import { takeRejections } from './take-rejections.ts';
 
 export interface ProcessLimits {
@@ -85,6 +87,14 @@ export class GuestProcess {
   private readonly control: GuestControl;
   private readonly program: ReturnType<ProgramFactory>;
   private readonly timers: ((() => void) | undefined)[] = [];
+  /** When each of the timers is due, on the process's clock. */
+  private readonly dueTimes: Micros[] = [];
+  private readonly startOrder: number[] = [];
+  private timersStarted = 0;
+  private promiseHooks: PromiseHooks | undefined;
+  /** During the event of a timer: when it was due. */
+  private timerPhase: Micros | undefined;
+  private isStarting = false;
   private readonly freeTimers: TimerId[] = [];
   private state: 'idle' | 'busy' | 'gone' = 'idle';
   private end: ProcessEnd | undefined;
@@ -97,6 +107,8 @@ export class GuestProcess {
     this.code = code;
     this.options = options;
     this.limits = { ...DEFAULT_LIMITS, ...options.limits };
+    // Before its first promise, so that a run does not depend on what the thread has run before.
+    if (code.mayFollowPromises) installPromiseHooks();
     // An ordinary global object: those with interceptors are some 30 times slower.
     this.context = createContext(constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate' });
     const install = guestScript().script.runInContext(this.context) as (host: SystemCalls) => GuestControl;
@@ -110,6 +122,7 @@ export class GuestProcess {
 
   /** Runs the entry file. */
   start(): void {
+    this.isStarting = true;
     this.enter(this.control.main, this.program.main, undefined);
   }
 
@@ -117,6 +130,7 @@ export class GuestProcess {
     const callback = this.timers[id];
     if (callback === undefined) return;
     this.releaseTimer(id);
+    this.timerPhase = this.dueTimes[id];
     this.enter(callback, undefined, undefined);
   }
 
@@ -150,6 +164,8 @@ export class GuestProcess {
     if (this.state === 'busy') throw new Error('an event was delivered to a program during another one');
     this.state = 'busy';
     this.writes = 0;
+    const outerHooks = running.hooks;
+    running.hooks = this.promiseHooks;
     this.program.allow(this.limits.steps);
     this.countEvent();
     if (this.end === undefined) this.turn(callback, a, b);
@@ -157,6 +173,7 @@ export class GuestProcess {
       this.turn(this.control.drained, false, undefined);
       if (this.end === undefined && !this.control.isAlive()) this.turn(this.control.drained, true, undefined);
     }
+    running.hooks = outerHooks;
     this.state = 'idle';
     this.options.idle?.();
     if (this.end !== undefined) this.abort(this.end);
@@ -170,9 +187,17 @@ export class GuestProcess {
   }
 
   private turn<A, B>(callback: (a: A, b: B) => void, a: A, b: B): void {
-    const { control } = this;
+    const { control, timerPhase, isStarting } = this;
+    this.timerPhase = undefined;
+    this.isStarting = false;
     control.run(callback, a, b);
     this.settle();
+    if (control.immediates() === 0) return;
+    if (timerPhase !== undefined) this.mayRunTimersDueAt(timerPhase);
+    else if (isStarting && this.startsSlowly()) {
+      this.yieldToClock();
+      return;
+    }
     for (let round = 0; this.end === undefined && control.immediates() > 0; round++) {
       if (round === IMMEDIATE_ROUNDS) {
         this.yieldToClock();
@@ -185,6 +210,38 @@ export class GuestProcess {
     }
   }
 
+  /** Node runs timers that are due together before any immediate, unless a millisecond began between their starts. */
+  private mayRunTimersDueAt(time: Micros): void {
+    const { timers, dueTimes, options } = this;
+    const due = this.timersDueAt(time).map((id) => [id, timers[id]] as const);
+    if (due.length === 0 || options.environment.random() < 0.5) return;
+    for (const [id, callback] of due) {
+      if (this.end !== undefined || callback === undefined || timers[id] !== callback || dueTimes[id] !== time)
+        continue;
+      options.environment.cancelTimer(id);
+      this.releaseTimer(id);
+      this.program.allow(this.limits.steps);
+      this.control.run(callback, undefined, undefined);
+      this.settle();
+    }
+  }
+
+  /** After a CommonJS entry file, a timer of one millisecond may already be due when the event loop starts. */
+  private startsSlowly(): boolean {
+    const { environment } = this.options;
+    if (!this.code.isCommonJs || this.timersDueAt(environment.now() + MILLISECOND).length === 0) return false;
+    return environment.random() < 0.5;
+  }
+
+  /** In the order of their starts. */
+  private timersDueAt(time: Micros): TimerId[] {
+    const { timers, dueTimes, startOrder } = this;
+    const ids: TimerId[] = [];
+    for (let id = dueTimes.indexOf(time); id >= 0; id = dueTimes.indexOf(time, id + 1))
+      if (timers[id] !== undefined) ids.push(id);
+    return ids.sort((a, b) => startOrder[a] - startOrder[b]);
+  }
+
   /** Runs microtasks and next ticks until there are none, and then reports unhandled rejections, in Node's order. */
   private settle(): void {
     const { control } = this;
@@ -193,8 +250,11 @@ export class GuestProcess {
       while (this.end === undefined && control.runTicks());
       const rejections = takeRejections();
       if (rejections.length === 0 || this.end !== undefined) return;
-      for (const { reason, promise } of rejections)
-        if (this.end === undefined) control.run(control.rejected, reason, promise);
+      for (const { reason, promise, isHandled } of rejections) {
+        if (this.end !== undefined) return;
+        if (isHandled) control.run(control.handledLate, promise, undefined);
+        else control.run(control.rejected, reason, promise);
+      }
     }
   }
 
@@ -221,6 +281,8 @@ export class GuestProcess {
   private setTimer(delay: Micros, callback: () => void): TimerId {
     const id = this.freeTimers.pop() ?? Math.max(this.timers.length, FIRST_GUEST_TIMER);
     this.timers[id] = callback;
+    this.dueTimes[id] = this.options.environment.now() + delay;
+    this.startOrder[id] = this.timersStarted++;
     this.options.environment.setTimer(id, delay);
     return id;
   }
@@ -263,6 +325,12 @@ export class GuestProcess {
     const { environment, hostname, args = [], env = {}, globals, sockets, files } = this.options;
     return {
       ...{ hostname, args, env, sockets, files, builtin, entry: this.code.entry, errors: HOST_ERRORS },
+      ...{ membersOf, realGlobals: globalThis, packageFile: (path) => this.code.files.read(path) },
+      followPromises: (hooks) => {
+        installPromiseHooks();
+        this.promiseHooks = hooks;
+        running.hooks = hooks;
+      },
       shared: globals === undefined ? SHARED_GLOBALS : { ...SHARED_GLOBALS, ...globals },
       pid: 100 + Math.floor(environment.random() * 30_000),
       now: () => environment.now(),
@@ -276,7 +344,16 @@ export class GuestProcess {
       write: (stream, text) => this.write(stream, text),
       exit: (code) => this.finish({ reason: 'exit', code, detail: programMessages.exit(code) + this.frames() }),
       fail: (reason, error) => {
-        if (this.end === undefined) this.finish({ reason, detail: this.code.mapStack(describeThrown(error)) });
+        if (this.end !== undefined) return;
+        const detail = this.code.mapStack(describeThrown(error));
+        // These globals cannot be refusals, because libraries test for them.
+        const [line, runtime] = /^ReferenceError: (Deno|Bun) is not defined/.exec(detail) ?? [];
+        if (line === undefined) this.finish({ reason, detail });
+        else
+          this.finish({
+            reason: 'unsupported-module',
+            detail: detail.replace(line, programMessages.otherRuntime(runtime)),
+          });
       },
       refuse: (what, importer) => {
         const frames = this.frames();

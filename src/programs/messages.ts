@@ -9,6 +9,8 @@ export const programMessages = {
   cannotBundle: (file: string, why: string) => `${file} cannot be bundled:\n${why}`,
   unsupported: (what: string, importer: string | undefined) =>
     `${what} is not simulated${importer === undefined ? '' : `; ${importer} imports it`} (${GUIDE})`,
+  otherRuntime: (name: string) =>
+    `the API of ${name} is not simulated: programs run as on Node.js, so use its modules, such as node:readline (${GUIDE})`,
   endlessLoop: (steps: number) =>
     `endless loop: more than ${steps.toLocaleString('en-US')} calls and loop iterations without waiting for a timer or for I/O ` +
     '(if the work is finite, raise limits.steps in the adapter)',

@@ -33,6 +33,13 @@ export interface SystemCalls {
   mapFrames(frames: readonly string[]): string;
   /** A module of the real Node. The guest uses only synchronous functions that do no I/O. */
   builtin(name: string): unknown;
+  /** The public members of an object of the real Node. */
+  membersOf(real: object): ReadonlyMap<string, NodeMember>;
+  /** The real Node's global object, for comparing members. */
+  readonly realGlobals: object;
+  /** A file of the program's packages, by its absolute path. The guest must not change it. */
+  packageFile(path: string): PackageFile | undefined;
+  followPromises(hooks: PromiseHooks): void;
   /** Globals that the guest shares with the host, such as `URL` and the typed arrays. */
   readonly shared: Readonly<Record<string, unknown>>;
   /** The host's error classes, by name. Shared functions throw them. */
@@ -41,6 +48,19 @@ export interface SystemCalls {
   readonly sockets: SocketCalls | undefined;
   /** Absent: the process has no disk. */
   readonly files: FileCalls | undefined;
+}
+
+/** `constant`: the same on every machine, so a guest may copy it. `value`: anything else that is not a function. */
+export type NodeMember = 'function' | 'constant' | 'value';
+
+/** The bytes of a file, or the names in a directory. */
+export type PackageFile = Uint8Array | readonly string[];
+
+/** `before` and `after` enclose the continuation that settles `promise`. */
+export interface PromiseHooks {
+  created(promise: object): void;
+  before(promise: object): void;
+  after(): void;
 }
 
 /** What the host calls in a guest. None of these functions throws. */
@@ -54,9 +74,11 @@ export interface GuestControl {
   runImmediate(): void;
   /** Whether a timer, socket or request keeps the process alive. */
   isAlive(): boolean;
-  /** The next five are callbacks for `run`. */
+  /** The next six are callbacks for `run`. */
   main(program: (require: unknown, modules: unknown) => Promise<void>): void;
   rejected(reason: unknown, promise: unknown): void;
+  /** A promise that `rejected` has reported has got a handler. */
+  handledLate(promise: unknown): void;
   /** The event loop is empty: emits `beforeExit`, and exits if it stays empty. */
   drained(isFinal: boolean): void;
   signal(name: string): void;

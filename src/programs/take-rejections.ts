@@ -9,6 +9,8 @@
 export interface GuestRejection {
   readonly reason: unknown;
   readonly promise: unknown;
+  /** The promise was returned earlier, and has got a handler since. */
+  readonly isHandled: boolean;
 }
 
 const NONE: readonly GuestRejection[] = [];
@@ -23,10 +25,11 @@ function interceptEvents(): void {
   const { emit } = host;
   const isForeign = (promise: unknown): boolean => isTaking && !(promise instanceof Promise);
   host.emit = function (event, ...args) {
-    if (event === 'rejectionHandled' && isForeign(args[0])) return true;
-    if (event !== 'unhandledRejection' || !isForeign(args[1])) return emit.call(this, event, ...args);
+    const isHandled = event === 'rejectionHandled';
+    const promise = args[isHandled ? 0 : 1];
+    if (!(isHandled || event === 'unhandledRejection') || !isForeign(promise)) return emit.call(this, event, ...args);
     taken ??= [];
-    taken.push({ reason: args[0], promise: args[1] });
+    taken.push({ reason: args[0], promise, isHandled });
     return true;
   };
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { bundleProgram } from '../../src/programs/bundle/bundle-program.ts';
 import { codeOf, inFolder, simulate, startProgram } from './simulate.ts';
 
 describe('bundling', () => {
@@ -92,6 +93,38 @@ describe('a simulated process', () => {
     expect(stdout).toBe('imported\n');
     expect(end.reason).toBe('unsupported-module');
     expect(end.detail).toContain(`${what} is not simulated; lib/use.mjs imports it`);
+  });
+
+  it.each([
+    ['main.mjs', "setTimeout(() => setImmediate(log, 'a'), 20); setTimeout(log, 20, 'b');", ['ab', 'ba']],
+    ['main.mjs', "setTimeout(() => setImmediate(log, 'a'), 20); setTimeout(log, 25, 'b');", ['ab']],
+    ['main.cjs', "setImmediate(log, 'a'); setTimeout(log, 0, 'b');", ['ab', 'ba']],
+    ['main.mjs', "setImmediate(log, 'a'); setTimeout(log, 0, 'b');", ['ab']],
+  ])('draws among the orders that Node allows in %s: %s', async (file, source, orders) => {
+    const code = await codeOf({ [file]: `const { log } = console; ${source}` });
+    const seen = Array.from({ length: 10 }, (_, seed) => {
+      const { instances, runFor } = startProgram(code, { seed });
+      runFor(1);
+      return instances[0].stdout.replaceAll('\n', '');
+    });
+    expect([...new Set(seen)].sort()).toEqual(orders);
+  });
+
+  it('reads the files of its packages and the assets that it names, but no other file beside its source', async () => {
+    const files = {
+      'src/main.cjs': `const fs = require('fs'); const { join } = require('path');
+        console.log(require('engine'), fs.readFileSync(join(__dirname, 'own.wasm'), 'utf8'), fs.existsSync(join(__dirname, 'data')));`,
+      'src/own.wasm': 'own',
+      'src/data': 'of a real run',
+      'node_modules/engine/index.js': `const fs = require('fs'); const [name] = fs.readdirSync(__dirname + '/lib');
+        module.exports = fs.readFileSync(__dirname + '/lib/' + name, 'utf8');`,
+      'node_modules/engine/lib/engine.bin': 'packaged',
+    };
+    await inFolder(files, async (folder) => {
+      const { instances, runFor } = startProgram(await bundleProgram(join(folder, 'src/main.cjs')));
+      runFor(1);
+      expect(instances[0].stdout).toBe('packaged own false\n');
+    });
   });
 
   it('cannot load a native add-on', async () => {

@@ -13,6 +13,7 @@ export interface AdaptedModule {
   readonly code: string;
   /** It is a CommonJS module without `'use strict'`. */
   readonly isSloppy: boolean;
+  readonly isModule: boolean;
 }
 
 /** `path`: where the file lies in the simulated file system. */
@@ -32,5 +33,6 @@ export function adaptModule(source: string, path: string, isEntry: boolean): Ada
   return {
     code: `${comments}${quote === undefined ? '' : STRICT_MARK}${declarations}${code.slice(prologue.length)}`,
     isSloppy: quote === undefined && !isModule,
+    isModule,
   };
 }

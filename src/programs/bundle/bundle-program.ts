@@ -10,10 +10,18 @@ import type { Plugin } from 'rolldown';
 import { programMessages } from '../messages.ts';
 import { adaptModule, STRICT_MARK } from './adapt-module.ts';
 import { countSteps } from './count-steps.ts';
+import { PackageFiles } from './package-files.ts';
 import { APP_FOLDER, ProgramCode } from './program-code.ts';
 
 /** The program cannot be bundled. The message says why. */
 export class ProgramError extends Error {}
+
+/** What the bundler's plug-in learns about the program. */
+interface Seen {
+  sloppyModules: number;
+  isCommonJs: boolean;
+  readonly files: PackageFiles;
+}
 
 const MAIN = '\0main';
 const CALL = '\0call:';
@@ -30,7 +38,7 @@ export async function bundleProgram(file: string, main?: string): Promise<Progra
     throw new ProgramError(programMessages.needsRolldown);
   });
   const entry = realpathSync(file);
-  const seen = { sloppyModules: 0 };
+  const seen: Seen = { sloppyModules: 0, isCommonJs: false, files: new PackageFiles(dirname(entry)) };
   const { output } = await build({
     input: MAIN,
     cwd: dirname(entry),
@@ -41,7 +49,7 @@ export async function bundleProgram(file: string, main?: string): Promise<Progra
     treeshake: false,
     optimization: { inlineConst: false },
     resolve: { conditionNames: ['node'], mainFields: ['main'] },
-    transform: { target: `node${process.versions.node}` },
+    transform: { target: `node${process.versions.node}`, define: { 'import.meta': '__modules.meta' } },
     plugins: [resolveLikeNode(entry, main, seen)],
     output: { format: 'esm', dir: '.', codeSplitting: false, sourcemap: 'hidden', keepNames: true, comments: false },
   }).catch((error: Error) => {
@@ -54,13 +62,18 @@ export async function bundleProgram(file: string, main?: string): Promise<Progra
   const { program } = parseSync('bundle.js', bundle, { sourceType: 'module' });
   try {
     const instrumented = countSteps(bundle, program, seen.sloppyModules === 0);
-    return new ProgramCode({ entry: posix.join(APP_FOLDER, basename(entry)), instrumented, map: { ...map, sources } });
+    return new ProgramCode({
+      ...seen,
+      entry: posix.join(APP_FOLDER, basename(entry)),
+      instrumented,
+      map: { ...map, sources },
+    });
   } catch (error) {
     throw new ProgramError(programMessages.cannotBundle(file, (error as Error).message));
   }
 }
 
-function resolveLikeNode(entry: string, main: string | undefined, seen: { sloppyModules: number }): Plugin {
+function resolveLikeNode(entry: string, main: string | undefined, seen: Seen): Plugin {
   const short = (file: string): string => relative(dirname(entry), file).replaceAll(sep, '/');
   /** A module whose exports come from a function of the guest's `ModuleLoader`. */
   const call = (method: string, name: string, importer: string): string =>
@@ -76,7 +89,11 @@ function resolveLikeNode(entry: string, main: string | undefined, seen: { sloppy
       const resolved = await this.resolve(id, importer, { ...options, skipSelf: true });
       if (resolved?.id.endsWith('.node')) return call('addon', id, importer);
       if (resolved !== null && !resolved.external) return resolved;
-      if (options.kind === 'import-statement') this.error(`${short(importer)} imports ${id}, which is not installed`);
+      if (options.kind === 'import-statement') {
+        const runtime = /^bun(?::|$)/.test(id) ? 'Bun' : /^(?:jsr:|npm:|https?:|@std\/)/.test(id) && 'Deno';
+        const hint = runtime ? `; ${programMessages.otherRuntime(runtime)}` : '';
+        this.error(`${short(importer)} imports ${id}, which is not installed${hint}`);
+      }
       return call('missing', id, importer);
     },
     load(id) {
@@ -88,7 +105,9 @@ function resolveLikeNode(entry: string, main: string | undefined, seen: { sloppy
     },
     transform(source, id) {
       if (id.startsWith('\0') || id.endsWith('.json')) return null;
-      const { code, isSloppy } = adaptModule(source, posix.resolve(APP_FOLDER, short(id)), id === entry);
+      const { code, isSloppy, isModule } = adaptModule(source, seen.files.pathOf(id), id === entry);
+      seen.files.addModule(id, source);
+      if (id === entry) seen.isCommonJs = !isModule;
       if (isSloppy) seen.sloppyModules++;
       return code === source ? null : { code, map: null };
     },

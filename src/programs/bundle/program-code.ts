@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { Script } from 'node:vm';
 import type { Instrumented } from './count-steps.ts';
+import type { PackageFiles } from './package-files.ts';
 
 /** The entry's folder, and the working directory, in the simulated file system. */
 export const APP_FOLDER = '/app';
@@ -21,6 +22,9 @@ export type ProgramFactory = (outOfSteps: () => never) => {
 export interface BundleParts {
   /** The entry file in the simulated file system. */
   readonly entry: string;
+  /** The entry file is not an ES module. */
+  readonly isCommonJs: boolean;
+  readonly files: PackageFiles;
   readonly instrumented: Instrumented;
   /** The source map of the code before it was instrumented. Sources are relative to the entry's folder. */
   readonly map: SourceMapPayload;
@@ -29,7 +33,11 @@ export interface BundleParts {
 export class ProgramCode {
   readonly entry: string;
   readonly script: Script;
-  /** SHA-256 of the code. It does not depend on where the project lies. */
+  readonly isCommonJs: boolean;
+  readonly files: PackageFiles;
+  /** The code names `AsyncLocalStorage`. */
+  readonly mayFollowPromises: boolean;
+  /** SHA-256 of the code and of its own assets. It does not depend on where the project lies. */
   readonly digest: string;
   private readonly parts: BundleParts;
   private sourceMap: SourceMap | undefined;
@@ -39,7 +47,13 @@ export class ProgramCode {
     this.parts = parts;
     this.entry = parts.entry;
     this.script = new Script(code, { filename: BUNDLE });
-    this.digest = createHash('sha256').update(code).digest('hex');
+    this.isCommonJs = parts.isCommonJs;
+    this.files = parts.files;
+    this.mayFollowPromises = code.includes('AsyncLocalStorage');
+    const hash = createHash('sha256').update(code);
+    for (const [path, content] of [...parts.files.assets].sort(([a], [b]) => (a < b ? -1 : 1)))
+      hash.update(path).update(content);
+    this.digest = hash.digest('hex');
   }
 
   /**

@@ -1,10 +1,15 @@
 /** `EventTarget` and `AbortController`. Node's own would report a listener's exception to the real process. */
 import { uptime } from './clocks.ts';
 import { nextTick } from './event-loop.ts';
+import { host } from './host.ts';
+import { completeClasses } from './refusals.ts';
 import { setTimeout } from './timers.ts';
 
 type Listener = ((event: Event) => void) | { handleEvent(event: Event): void };
 
+type EventOptions = Partial<Record<'bubbles' | 'cancelable' | 'composed', boolean>>;
+
+const STOPPED = Symbol('stopped');
 const LEGACY_CODES: Readonly<Record<string, number>> = { AbortError: 20, TimeoutError: 23, DataCloneError: 25 };
 
 export class DOMException extends Error {
@@ -21,24 +26,41 @@ export class Event {
   readonly type: string;
   readonly timeStamp = uptime() / 1000;
   target: EventTarget | null = null;
+  currentTarget: EventTarget | null = null;
   defaultPrevented = false;
+  cancelBubble = false;
+  readonly bubbles: boolean;
+  readonly cancelable: boolean;
+  readonly composed: boolean;
+  readonly isTrusted = false;
+  /** The remaining listeners are skipped. */
+  [STOPPED] = false;
 
-  constructor(type: string) {
+  constructor(type: string, options?: EventOptions) {
     this.type = type;
+    this.bubbles = Boolean(options?.bubbles);
+    this.cancelable = Boolean(options?.cancelable);
+    this.composed = Boolean(options?.composed);
   }
 
   preventDefault(): void {
-    this.defaultPrevented = true;
+    this.defaultPrevented = this.cancelable;
   }
 
-  stopPropagation(): void {}
+  stopPropagation(): void {
+    this.cancelBubble = true;
+  }
+
+  stopImmediatePropagation(): void {
+    this[STOPPED] = true;
+  }
 }
 
 export class CustomEvent extends Event {
   readonly detail: unknown;
 
-  constructor(type: string, options?: { detail?: unknown }) {
-    super(type);
+  constructor(type: string, options?: EventOptions & { detail?: unknown }) {
+    super(type, options);
     this.detail = options?.detail ?? null;
   }
 }
@@ -61,8 +83,9 @@ export class EventTarget {
   dispatchEvent(event: Event): boolean {
     const listeners = this.#listeners.get(event.type);
     event.target = this;
+    event.currentTarget = this;
     for (const [listener, once] of [...(listeners ?? [])]) {
-      if (!listeners?.has(listener)) continue;
+      if (event[STOPPED] || !listeners?.has(listener)) continue;
       if (once) listeners.delete(listener);
       try {
         if (typeof listener === 'function') listener.call(this, event);
@@ -73,6 +96,7 @@ export class EventTarget {
         });
       }
     }
+    event.currentTarget = null;
     return !event.defaultPrevented;
   }
 }
@@ -81,6 +105,10 @@ export class AbortSignal extends EventTarget {
   aborted = false;
   reason: unknown = undefined;
   onabort: ((event: Event) => void) | null = null;
+
+  get [Symbol.toStringTag](): string {
+    return 'AbortSignal';
+  }
 
   throwIfAborted(): void {
     if (this.aborted) throw this.reason;
@@ -123,3 +151,5 @@ export class AbortController {
     abort(this.signal, reason);
   }
 }
+
+completeClasses({ Event, DOMException }, host.realGlobals);

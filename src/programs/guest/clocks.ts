@@ -1,4 +1,4 @@
-/** `Date`, `performance` and `Intl` on the virtual clock. Time does not advance during an event. */
+/** `Date` and `Intl` on the virtual clock. Time does not advance during an event. */
 import { host } from './host.ts';
 
 const started = host.now();
@@ -8,7 +8,7 @@ export const uptime = (): number => host.now() - started;
 
 const now = (): number => Math.floor(host.wallClock());
 
-export const performance = { timeOrigin: host.wallClock(), now: (): number => uptime() / 1000 };
+export const timeOrigin = host.wallClock();
 
 export function virtualDate(): unknown {
   const RealDate = globalThis.Date;

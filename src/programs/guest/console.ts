@@ -36,7 +36,10 @@ function createConsole(writeOut: Write, writeError: Write) {
     count: (label = 'default') => log(`${label}: ${counts.set(label, (counts.get(label) ?? 0) + 1).get(label)}`),
     countReset: (label = 'default') => void counts.delete(label),
     time: (label = 'default') => void starts.set(label, uptime()),
-    ...{ timeLog, timeEnd: timeLog, clear() {} },
+    ...{ timeLog, timeEnd: timeLog, dirxml: log, clear() {} },
+    // These do nothing without an inspector.
+    ...{ profile() {}, profileEnd() {}, timeStamp() {} },
+    createTask: () => ({ run: (work: () => unknown) => work() }),
   };
 }
 

@@ -38,9 +38,12 @@ const randomBytes = optionalCallback((size: number) => randomFillSync(Buffer.all
 const pure = {
   ...pick('crypto', 'createHash createHmac hash getHashes timingSafeEqual createCipheriv createDecipheriv constants'),
   ...pick('crypto', 'pbkdf2Sync scryptSync hkdfSync createSecretKey createPublicKey createPrivateKey createVerify'),
+  ...pick('crypto', 'Hash Hmac KeyObject getCiphers getCipherInfo getCurves getFips'),
 };
 
-export const webcrypto = { getRandomValues, randomUUID };
+const subtle = { enumerable: true, configurable: true, get: () => require('./web/subtle.ts').subtle };
+
+export const webcrypto = Object.defineProperties({ getRandomValues, randomUUID }, { subtle });
 
 export const crypto = {
   ...pure,
@@ -50,3 +53,5 @@ export const crypto = {
   pbkdf2: withCallback(pure.pbkdf2Sync as Callback),
   scrypt: withCallback(pure.scryptSync as Callback),
 };
+
+Object.defineProperties(crypto, { subtle });

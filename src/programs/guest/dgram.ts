@@ -2,7 +2,7 @@
 import type { SocketAddress, UdpPort } from '../system-calls.ts';
 import { findAddress, sockets } from './dns.ts';
 import { codedError, codeOf, socketError, withFramesOf } from './errors.ts';
-import { Handle, nextTick, refuse } from './event-loop.ts';
+import { Handle, keepContext, nextTick, refuse } from './event-loop.ts';
 import { EventEmitter } from './events.ts';
 import type { Callback } from './host.ts';
 import { validPort } from './port.ts';
@@ -54,10 +54,13 @@ class Socket extends EventEmitter {
 
   #bindNow(at: SocketAddress): Error | undefined {
     try {
-      this.#port = sockets.bind(at, (data, { address, port }) => {
-        if (this.#remote !== undefined && (this.#remote.address !== address || this.#remote.port !== port)) return;
-        this.emit('message', data, { address, family: 'IPv4', port, size: data.length });
-      });
+      this.#port = sockets.bind(
+        at,
+        keepContext((data, { address, port }) => {
+          if (this.#remote !== undefined && (this.#remote.address !== address || this.#remote.port !== port)) return;
+          this.emit('message', data, { address, family: 'IPv4', port, size: data.length });
+        }),
+      );
     } catch (thrown) {
       return socketError(codeOf(thrown), 'bind', at);
     }

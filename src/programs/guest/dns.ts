@@ -2,7 +2,7 @@
 import type * as Net from 'node:net';
 import type { SocketCalls } from '../system-calls.ts';
 import { systemError } from './errors.ts';
-import { inThreadPool, nextTick, withCallback } from './event-loop.ts';
+import { inThreadPool, nextTick, refuse, withCallback } from './event-loop.ts';
 import { type Callback, host, hostModule } from './host.ts';
 
 export const sockets = host.sockets as SocketCalls;
@@ -36,17 +36,36 @@ function lookup(hostname: string, ...rest: unknown[]): void {
   });
 }
 
-const resolveNow = (hostname: string): string[] => addressesOf(hostname, 'queryA');
+function resolveNow(hostname: string, type: unknown = 'A'): string[] {
+  if (typeof type === 'string' && type !== 'A') refuse(`a query of node:dns for ${type} records`);
+  return addressesOf(hostname, 'queryA');
+}
 
 const promised =
   (work: Callback) =>
   (...args: unknown[]) =>
     new Promise<void>(inThreadPool).then(() => work(...args));
 
-const promises = { lookup: promised(lookupNow), resolve: promised(resolveNow), resolve4: promised(resolveNow) };
+/** There is only one name server, so a resolver has no settings. */
+function resolverOf(resolve: Callback): new () => object {
+  class Resolver {
+    setServers(): void {}
+  }
+  Object.assign(Resolver.prototype, { resolve, resolve4: resolve });
+  return Resolver;
+}
+
+export const promises = {
+  ...{ lookup: promised(lookupNow), resolve: promised(resolveNow), resolve4: promised(resolveNow) },
+  ...{ Resolver: resolverOf(promised(resolveNow)), setDefaultResultOrder() {} },
+};
 
 export const dns = {
-  ...{ promises, resolve: withCallback(resolveNow), resolve4: withCallback(resolveNow) },
+  ...{
+    Resolver: resolverOf(withCallback(resolveNow)),
+    resolve: withCallback(resolveNow),
+    resolve4: withCallback(resolveNow),
+  },
   lookup: Object.assign(lookup, { [Symbol.for('nodejs.util.promisify.custom')]: promises.lookup }),
   ...{ setDefaultResultOrder() {}, ADDRCONFIG: 32, V4MAPPED: 8, ALL: 16, NOTFOUND: 'ENOTFOUND' },
 };

@@ -9,18 +9,41 @@ export interface LoopHooks {
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): boolean;
 }
 
-export const loop: { hooks: LoopHooks | undefined; hasEnded: boolean; references: number } = {
+/** The stores of `AsyncLocalStorage`. */
+export type AsyncContext = ReadonlyMap<object, unknown> | undefined;
+
+export const loop: { hooks: LoopHooks | undefined; hasEnded: boolean; references: number; context: AsyncContext } = {
   hooks: undefined,
   hasEnded: false,
   references: 0,
+  context: undefined,
 };
+
+export function callIn(context: AsyncContext, callback: Callback, self: unknown, args: unknown[]): unknown {
+  const outer = loop.context;
+  loop.context = context;
+  try {
+    return callback.apply(self, args);
+  } finally {
+    loop.context = outer;
+  }
+}
+
+/** For a callback that the event loop will call: it then runs in the present context. */
+export function keepContext<Kept extends Callback>(callback: Kept): Kept {
+  const { context } = loop;
+  if (context === undefined) return callback;
+  return function (this: unknown, ...args: unknown[]) {
+    return callIn(context, callback, this, args);
+  } as Kept;
+}
 
 /** Pairs of a callback and its arguments. */
 let ticks: unknown[] = [];
 
 export function nextTick(callback: Callback, ...args: unknown[]): void {
   requireFunction(callback);
-  ticks.push(callback, args);
+  ticks.push(keepContext(callback), args);
 }
 
 export function runTicks(): boolean {
@@ -34,6 +57,7 @@ export function runTicks(): boolean {
       } catch (error) {
         uncaught(error, 'uncaughtException');
       }
+      loop.context = undefined;
     }
   }
   return !loop.hasEnded;
@@ -45,6 +69,7 @@ export function run<A, B>(callback: (a: A, b: B) => void, a: A, b: B): void {
   } catch (error) {
     uncaught(error, 'uncaughtException');
   }
+  loop.context = undefined;
   if (ticks.length > 0) runTicks();
 }
 
@@ -105,10 +130,11 @@ const POOL_MICROS = { min: 20, max: 200 };
 
 /** Calls back as an event of its own, like a job of the thread pool. */
 export function inThreadPool(callback: () => void): void {
+  const kept = keepContext(callback);
   loop.references++;
   host.setTimer(POOL_MICROS.min + Math.floor(host.random() * (POOL_MICROS.max - POOL_MICROS.min)), () => {
     loop.references--;
-    callback();
+    kept();
   });
 }
 

@@ -1,6 +1,7 @@
 /** `node:events`: the npm package `events`, and what Node has added since. */
 import NpmEmitter from 'events';
 import { abortError } from './errors.ts';
+import { refuse } from './event-loop.ts';
 
 export const EventEmitter = NpmEmitter;
 
@@ -74,9 +75,30 @@ export function on(source: Source, name: string, { signal, close = [] }: WaitOpt
   })();
 }
 
+/** Only a program that asks for `errorMonitor` pays for it. */
+let errorMonitor: symbol | undefined;
+
+function monitorErrors(): symbol {
+  const monitor = Symbol('events.errorMonitor');
+  const { emit } = NpmEmitter.prototype;
+  NpmEmitter.prototype.emit = function (name, ...args) {
+    if (name === 'error') emit.call(this, monitor, ...args);
+    return emit.call(this, name, ...args);
+  };
+  return monitor;
+}
+
+Object.defineProperty(NpmEmitter, 'errorMonitor', { get: () => (errorMonitor ??= monitorErrors()) });
 Object.assign(NpmEmitter, {
   ...{ once, on },
-  getEventListeners: (emitter: NpmEmitter, name: string) => emitter.listeners(name),
+  ...{ usingDomains: false, captureRejections: false },
+  getMaxListeners: (source: Source) => ('on' in source ? source.getMaxListeners() : NpmEmitter.defaultMaxListeners),
+  addAbortListener(signal: AbortSignal, listener: Listener): object {
+    if (signal.aborted) queueMicrotask(listener);
+    return { [Symbol.for('nodejs.dispose')]: listen(signal.aborted ? undefined : signal, 'abort', listener) };
+  },
+  getEventListeners: (source: Source, name: string) =>
+    'on' in source ? source.listeners(name) : refuse('getEventListeners of node:events for an EventTarget'),
   setMaxListeners(count: number, ...sources: Source[]): void {
     if (sources.length === 0) NpmEmitter.defaultMaxListeners = count;
     for (const source of sources) if ('on' in source) source.setMaxListeners(count);

@@ -1,6 +1,6 @@
 /** The entry of the guest runtime: installs Node's globals in a new context. */
 import type { GuestControl } from '../system-calls.ts';
-import { patchIntl, performance, virtualDate } from './clocks.ts';
+import { patchIntl, virtualDate } from './clocks.ts';
 import { console } from './console.ts';
 import { installErrors } from './errors.ts';
 import { loop, refuse, requireFunction, run, runTicks, uncaught } from './event-loop.ts';
@@ -8,10 +8,26 @@ import { host } from './host.ts';
 import { receiveInput } from './input.ts';
 import { dynamicRequire, moduleLoader } from './modules.ts';
 import { deliverSignal, process } from './process.ts';
+import { completeClasses, refusing } from './refusals.ts';
+import { shareInstanceOf } from './same-realm.ts';
 import { immediates, runImmediate, timers } from './timers.ts';
 
 const globals = globalThis as unknown as Record<string, unknown>;
 const resolved = Promise.resolve();
+
+const WEB_STREAMS = [
+  ...['ReadableStream', 'ReadableStreamDefaultReader', 'ReadableStreamBYOBReader', 'ReadableStreamBYOBRequest'],
+  ...['ReadableByteStreamController', 'ReadableStreamDefaultController', 'TransformStream', 'TextEncoderStream'],
+  ...['TransformStreamDefaultController', 'WritableStream', 'WritableStreamDefaultController', 'TextDecoderStream'],
+  ...['WritableStreamDefaultWriter', 'ByteLengthQueuingStrategy', 'CountQueuingStrategy'],
+];
+
+/** A list, because tools and plug-ins add globals to the host. Those that the host's version of Node lacks stay undefined. */
+const REFUSED = [
+  ...['BroadcastChannel', 'CompressionStream', 'DecompressionStream', 'Crypto', 'SubtleCrypto', 'Performance'],
+  ...['PerformanceEntry', 'PerformanceMark', 'PerformanceMeasure', 'PerformanceObserver', 'PerformanceResourceTiming'],
+  ...['PerformanceObserverEntryList', 'WebSocket', 'CloseEvent', 'Navigator', 'URLPattern'],
+].filter((name) => name in host.realGlobals);
 
 function queueMicrotask(callback: () => void): void {
   requireFunction(callback);
@@ -21,6 +37,15 @@ function queueMicrotask(callback: () => void): void {
     } catch (error) {
       uncaught(error, 'uncaughtException');
     }
+  });
+}
+
+/** Web classes, with refusals for the members that they lack. */
+function defineClasses(names: readonly string[], load: () => Record<string, { prototype: object }>): void {
+  defineLazily(names, (name) => {
+    const type = load()[name];
+    completeClasses({ [name]: type }, host.realGlobals);
+    return type;
   });
 }
 
@@ -61,6 +86,8 @@ interface Wasm {
 /** V8 would compile in the background, and answer after the simulation. */
 function compileWasmAtOnce(wasm: Wasm): Wasm {
   return Object.assign(wasm, {
+    compileStreaming: refusing('WebAssembly.compileStreaming'),
+    instantiateStreaming: refusing('WebAssembly.instantiateStreaming'),
     compile: async (bytes: unknown) => new wasm.Module(bytes),
     async instantiate(source: object, imports: unknown) {
       if (source instanceof wasm.Module) return new wasm.Instance(source, imports);
@@ -72,18 +99,28 @@ function compileWasmAtOnce(wasm: Wasm): Wasm {
 
 function installGlobals(): void {
   const { Intl: intl, WebAssembly: wasm } = globals;
-  Object.assign(globals, host.shared, timers, { process, console, performance, queueMicrotask });
+  Object.assign(globals, host.shared, timers, { process, console, queueMicrotask });
   Object.assign(globals, { global: globalThis, Date: virtualDate() });
   Math.random = () => host.random();
   Object.assign(Atomics, { wait: () => refuse('Atomics.wait'), waitAsync: () => refuse('Atomics.waitAsync') });
   installErrors();
+  shareInstanceOf();
   hideCollector();
   defineLazily(['Intl'], () => patchIntl(intl as typeof Intl));
   defineLazily(['WebAssembly'], () => compileWasmAtOnce(wasm as Wasm));
   defineLazily(['crypto'], () => require('./crypto.ts').webcrypto);
-  defineLazily(['fetch', 'Headers', 'Response'], (name) =>
-    host.sockets === undefined ? () => refuse(name) : require('./http/fetch.ts')[name],
-  );
+  defineLazily(['performance'], () => require('./performance.ts').performance);
+  defineLazily(['fetch'], (name) => (host.sockets === undefined ? refusing(name) : require('./web/fetch.ts').fetch));
+  defineLazily(['CryptoKey'], () => require('./web/subtle.ts').CryptoKey);
+  defineLazily(WEB_STREAMS, (name) => require('./web/streams.ts')[name]);
+  defineLazily(['Blob', 'File'], (name) => require('./web/blob.ts')[name]);
+  defineClasses(['Headers'], () => require('./web/headers.ts'));
+  defineClasses(['FormData'], () => require('./web/form-data.ts'));
+  defineClasses(['Request', 'Response'], () => require('./web/messages.ts'));
+  defineClasses(['MessageChannel', 'MessagePort', 'MessageEvent'], () => require('./web/message-channel.ts'));
+  defineLazily(REFUSED, refusing);
+  if ('navigator' in host.realGlobals)
+    globals.navigator = { userAgent: `Node.js/${Number.parseInt(process.versions.node, 10)}`, hardwareConcurrency: 1 };
   defineLazily(['structuredClone'], () => require('./structured-clone.ts').structuredClone);
   defineLazily(
     ['AbortController', 'AbortSignal', 'EventTarget', 'Event', 'CustomEvent', 'DOMException'],
@@ -103,6 +140,7 @@ export const control: GuestControl = {
   rejected(reason, promise) {
     if (!process.emit('unhandledRejection', reason, promise)) uncaught(reason, 'unhandledRejection');
   },
+  handledLate: (promise) => void process.emit('rejectionHandled', promise),
   drained(isFinal) {
     if (isFinal) process.exit();
     else process.emit('beforeExit', Number(process.exitCode ?? 0));

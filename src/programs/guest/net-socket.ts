@@ -1,9 +1,9 @@
 /** `net.Socket`. Its events come in the same order as Node's. */
 import { Duplex } from 'node:stream';
-import type { SocketAddress, TcpConnection } from '../system-calls.ts';
+import type { ConnectionEvents, SocketAddress, TcpConnection } from '../system-calls.ts';
 import { findAddress, sockets } from './dns.ts';
 import { codedError, socketError, withFramesOf } from './errors.ts';
-import { Handle, refuse } from './event-loop.ts';
+import { Handle, keepContext, refuse } from './event-loop.ts';
 import type { Callback } from './host.ts';
 import { validPort } from './port.ts';
 import { setImmediate, setTimeout, type Timeout } from './timers.ts';
@@ -79,7 +79,7 @@ export class Socket extends Duplex {
   #attach(connection: TcpConnection): void {
     this.#connection = connection;
     this.#handle.setActive(true);
-    connection.events = {
+    const events: ConnectionEvents = {
       connected: () => {
         this.connecting = false;
         this.#idle?.refresh();
@@ -105,6 +105,11 @@ export class Socket extends Duplex {
             : socketError(code, 'read');
         this.destroy(withFramesOf(this.#origin, error));
       },
+    };
+    const { connected, data, end, error } = events;
+    connection.events = {
+      ...{ connected: keepContext(connected), data: keepContext(data) },
+      ...{ end: keepContext(end), error: keepContext(error) },
     };
   }
 
@@ -228,6 +233,10 @@ export class Socket extends Duplex {
 
   get localPort(): number | undefined {
     return this.#connection?.local.port;
+  }
+
+  get localFamily(): string | undefined {
+    return this.#connection && 'IPv4';
   }
 
   get pending(): boolean {

@@ -2,7 +2,7 @@
 import type { BoundPort, SocketAddress, TcpConnection } from '../system-calls.ts';
 import { findAddress, sockets } from './dns.ts';
 import { codedError, codeOf, errorText, systemError, withFramesOf } from './errors.ts';
-import { Handle, nextTick } from './event-loop.ts';
+import { Handle, keepContext, nextTick } from './event-loop.ts';
 import { EventEmitter } from './events.ts';
 import type { Callback } from './host.ts';
 import { connect, readAddressArguments, Socket } from './net-socket.ts';
@@ -54,7 +54,10 @@ export class TcpServer extends EventEmitter {
 
   #bind(at: SocketAddress): void {
     try {
-      this.#port = sockets.listen(at, (connection) => this.#accept(connection));
+      this.#port = sockets.listen(
+        at,
+        keepContext((connection) => this.#accept(connection)),
+      );
     } catch (thrown) {
       const code = codeOf(thrown);
       const error = systemError(code, 'listen', `listen ${code}: ${errorText(code)} ${at.address}:${at.port}`, at);
@@ -126,4 +129,5 @@ export const net = {
   ...{ Server: callable(TcpServer), Socket: callable(Socket), Stream: Socket, connect, createConnection: connect },
   createServer: (options?: ServerOptions | Callback, listener?: Callback) => new TcpServer(options, listener),
   setDefaultAutoSelectFamily() {},
+  setDefaultAutoSelectFamilyAttemptTimeout() {},
 };

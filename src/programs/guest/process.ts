@@ -3,10 +3,14 @@ import { uptime } from './clocks.ts';
 import { exitNow, loop, nextTick, refuse } from './event-loop.ts';
 import { EventEmitter } from './events.ts';
 import { host, hostModule } from './host.ts';
+import { refuseValue, refusing } from './refusals.ts';
 import { setImmediate } from './timers.ts';
 
 const SIGNALS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGKILL: 9, SIGTERM: 15 };
 const MEMORY = { rss: 64e6, heapTotal: 32e6, heapUsed: 16e6, external: 1e6, arrayBuffers: 1e5 };
+const REFUSED_FUNCTIONS =
+  'assert availableMemory getActiveResourcesInfo initgroups loadEnvFile openStdin reallyExit resourceUsage ' +
+  'setegid seteuid setgid setgroups setuid setUncaughtExceptionCaptureCallback';
 const NODE = '/usr/bin/node';
 
 const real = hostModule<NodeJS.Process>('process');
@@ -54,7 +58,10 @@ export const process = Object.assign(new EventEmitter(), {
   ...{ version: real.version, versions: { node: real.versions.node, v8: real.versions.v8 }, release: { name: 'node' } },
   ...{ execArgv: [], features: {}, config: { variables: {} } },
   argv: [NODE, host.entry, ...host.args],
-  env: { HOSTNAME: host.hostname, HOME: folder, ...host.env } as Record<string, string | undefined>,
+  env: new Proxy<Record<string, string | undefined>>(
+    { HOSTNAME: host.hostname, HOME: folder, ...host.env },
+    { set: (env, name, value) => Reflect.set(env, name, `${value}`) },
+  ),
   exitCode: undefined as number | string | undefined,
   cwd: (): string => folder,
   chdir(path: string): void {
@@ -65,6 +72,14 @@ export const process = Object.assign(new EventEmitter(), {
   memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
   cpuUsage: () => ({ user: 0, system: 0 }),
   ...{ umask: () => 0o22, getuid: () => 1000, getgid: () => 1000, setSourceMapsEnabled() {} },
+  ...{ geteuid: () => 1000, getegid: () => 1000, getgroups: () => [1000], sourceMapsEnabled: false, debugPort: 9229 },
+  ...{
+    constrainedMemory: () => 0,
+    hasUncaughtExceptionCaptureCallback: () => false,
+    domain: null,
+    noProcessWarnings: false,
+  },
+  getBuiltinModule: (name: string): unknown => require('./modules.ts').builtinModule(name),
   abort: () => exitNow(134),
   // Libraries probe for it, and do without.
   binding(name: string): never {
@@ -80,6 +95,11 @@ for (const name of ['stdin', 'stdout', 'stderr'])
     configurable: true,
     get: () => require('./stdio.ts')[name],
   });
+
+// Lists, because the members of the real `process` depend on its thread and on how it was started.
+for (const name of REFUSED_FUNCTIONS.split(' ')) Reflect.set(process, name, refusing(`process.${name}`));
+for (const name of ['allowedNodeEnvironmentFlags', 'moduleLoadList', 'report'])
+  refuseValue(process, name, `process.${name}`);
 
 loop.hooks = {
   uncaught(error, origin) {

@@ -5,6 +5,7 @@ import { type Callback, host, hostModule } from './host.ts';
 import { path } from './path.ts';
 import { pick } from './pick.ts';
 import { process } from './process.ts';
+import { Blob, File } from './web/blob.ts';
 
 const GIB = 2 ** 30;
 const CODECS = 'gzip gunzip deflate inflate deflateRaw inflateRaw unzip brotliCompress brotliDecompress';
@@ -19,6 +20,8 @@ export const createOs = () => ({
   ...{ platform: () => 'linux', type: () => 'Linux', arch: () => 'x64', release: () => '6.1.0' },
   ...{ endianness: () => 'LE', totalmem: () => 8 * GIB, freemem: () => 4 * GIB, loadavg: () => [0, 0, 0] },
   ...{ homedir: () => process.env.HOME, uptime: () => host.now() / 1e6, availableParallelism: () => 1 },
+  ...{ machine: () => 'x86_64', version: () => '#1 SMP' },
+  userInfo: () => ({ uid: 1000, gid: 1000, username: 'node', homedir: process.env.HOME, shell: '/bin/sh' }),
   cpus: () => [{ model: 'simulated', speed: 1000, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
   networkInterfaces: () => ({
     lo: [ipv4('127.0.0.1', true)],
@@ -44,25 +47,6 @@ export function createUrl(): object {
 
 export const createBuffer = () => ({
   ...pick('buffer', 'constants kMaxLength kStringMaxLength INSPECT_MAX_BYTES isUtf8 isAscii transcode atob btoa'),
-  Buffer,
-  SlowBuffer: Buffer.allocUnsafeSlow,
+  ...{ Buffer, Blob, File },
+  SlowBuffer: Buffer,
 });
-
-/** Only what libraries use to keep a callback's context. `AsyncLocalStorage` is not simulated. */
-export class AsyncResource {
-  runInAsyncScope(callback: Callback, self: unknown, ...args: unknown[]): unknown {
-    return callback.apply(self, args);
-  }
-
-  bind(callback: Callback): Callback {
-    return callback;
-  }
-
-  emitDestroy(): this {
-    return this;
-  }
-
-  static bind(callback: Callback): Callback {
-    return callback;
-  }
-}

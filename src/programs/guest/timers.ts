@@ -1,5 +1,5 @@
 /** `setTimeout`, `setInterval` and `setImmediate` on the virtual clock. */
-import { Handle, requireFunction, run } from './event-loop.ts';
+import { Handle, keepContext, requireFunction, run } from './event-loop.ts';
 import { type Callback, host } from './host.ts';
 
 const DELAY_MAX = 2 ** 31 - 1;
@@ -22,7 +22,7 @@ export class Timeout extends Handle {
     requireFunction(callback);
     const ms = Number(delay);
     this.#micros = 1000 * (ms >= 1 && ms <= DELAY_MAX ? Math.trunc(ms) : 1);
-    this.#fire = () => {
+    this.#fire = keepContext(() => {
       this.#id = NOT_SET;
       this.setActive(false);
       if (!repeats) numbered.delete(this.#number);
@@ -31,7 +31,7 @@ export class Timeout extends Handle {
       } finally {
         if (repeats) this.refresh();
       }
-    };
+    });
     this.refresh();
   }
 
@@ -87,7 +87,7 @@ export function clearTimeout(timer: unknown): void {
 export function setImmediate(callback: Callback, ...args: unknown[]): Immediate {
   requireFunction(callback);
   const immediate = new Immediate();
-  immediate.callback = () => callback.apply(immediate, args);
+  immediate.callback = keepContext(() => callback.apply(immediate, args));
   immediate.setActive(true);
   immediates.push(immediate);
   return immediate;

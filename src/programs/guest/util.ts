@@ -5,6 +5,7 @@ import { nextTick, requireFunction } from './event-loop.ts';
 import { type Callback, hostModule } from './host.ts';
 import { pick } from './pick.ts';
 import { process } from './process.ts';
+import { inGuestRealm } from './same-realm.ts';
 
 const CUSTOM = Symbol.for('nodejs.util.promisify.custom');
 
@@ -32,11 +33,20 @@ const callbackify = (original: Callback) =>
 const parseArgs = (config: Util.ParseArgsConfig = {}) =>
   hostModule<typeof Util>('util').parseArgs({ args: process.argv.slice(2), ...config });
 
+const comparing =
+  (compare: Callback) =>
+  (a: unknown, b: unknown, ...rest: unknown[]): unknown => {
+    const seen = new Map();
+    return compare(inGuestRealm(a, seen), inGuestRealm(b, seen), ...rest);
+  };
+
 export const util = {
-  ...pick('util', 'format formatWithOptions inspect inherits types isDeepStrictEqual TextEncoder TextDecoder _extend'),
+  ...pick('util', 'format formatWithOptions inspect inherits types TextEncoder TextDecoder _extend'),
   ...pick('util', 'stripVTControlCharacters toUSVString getSystemErrorName isArray isBoolean isBuffer isDate isError'),
   ...pick('util', 'isFunction isNull isNullOrUndefined isNumber isObject isPrimitive isRegExp isString isUndefined'),
+  ...pick('util', 'isSymbol getSystemErrorMap MIMEType MIMEParams parseEnv'),
   ...{ promisify, callbackify, parseArgs },
+  isDeepStrictEqual: comparing(hostModule<typeof Util>('util').isDeepStrictEqual),
   deprecate: (original: Callback) => original,
   debuglog: () => Object.assign(() => {}, { enabled: false }),
   styleText: (_: unknown, text: string) => text,
@@ -61,5 +71,7 @@ export function createAssert(name: 'assert' | 'assert/strict'): object {
   };
   const own = { ok, rejects: awaiting(real.throws), doesNotReject: awaiting(real.doesNotThrow) };
   Object.assign(ok, real, own);
+  for (const deep of ['deepEqual', 'notDeepEqual', 'deepStrictEqual', 'notDeepStrictEqual'] as const)
+    Object.assign(ok, { [deep]: comparing(real[deep]) });
   return Object.defineProperty(ok, 'strict', { get: () => createAssert('assert/strict') });
 }

@@ -1,13 +1,13 @@
 /** What the three forms of `node:fs` share: paths, flags, errors, and the wait for the disk. */
 import type * as Fs from 'node:fs';
 import type * as Url from 'node:url';
-import type { FileCalls, OpenMode } from '../../system-calls.ts';
+import type { OpenMode } from '../../system-calls.ts';
 import { codedError, codeOf, errorText, systemError, withFramesOf } from '../errors.ts';
-import { inThreadPool, loop } from '../event-loop.ts';
-import { type Callback, host, hostModule } from '../host.ts';
+import { inThreadPool, keepContext, loop } from '../event-loop.ts';
+import { type Callback, hostModule } from '../host.ts';
 import { path } from '../path.ts';
+import { files } from './package-files.ts';
 
-export const files = host.files as FileCalls;
 export const constants = { ...hostModule<typeof Fs>('fs').constants };
 
 export type PathLike = string | Buffer | URL;
@@ -82,9 +82,11 @@ export function inBackground(work: () => unknown, done: Callback): void {
     if (failure !== undefined) return void done(failure);
     if (!own.needsCommit) return void done(null, result);
     loop.references++;
-    files.commit((code) => {
-      loop.references--;
-      done(code === undefined ? null : withFramesOf(origin, fileError(code, 'fsync')), result);
-    });
+    files.commit(
+      keepContext((code) => {
+        loop.references--;
+        done(code === undefined ? null : withFramesOf(origin, fileError(code, 'fsync')), result);
+      }),
+    );
   });
 }

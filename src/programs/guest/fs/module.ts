@@ -51,6 +51,8 @@ export const fs = {
   createWriteStream: (file: string, options?: object) => new (streams().WriteStream)(file, options),
 };
 
+Object.assign(fs.realpathSync, { native: sync.realpathSync });
+Object.assign(fs.realpath, { native: fs.realpath });
 for (const name of ['ReadStream', 'WriteStream'])
   Object.defineProperty(fs, name, { enumerable: true, configurable: true, get: () => streams()[name] });
 Object.defineProperty(fs, 'promises', { enumerable: true, get: () => moduleLoader.builtin('fs/promises') });

@@ -1,5 +1,8 @@
 /** `fs.ReadStream` and `fs.WriteStream`. */
+import type * as Fs from 'node:fs';
 import { Readable, Writable } from 'node:stream';
+import { hostModule } from '../host.ts';
+import { completeClasses } from '../refusals.ts';
 import { inBackground, type PathLike } from './calls.ts';
 import { closeSync, fsyncSync, openSync, readSync, writeSync } from './sync.ts';
 
@@ -77,6 +80,10 @@ export class ReadStream extends Readable {
     this.#options = options;
   }
 
+  get pending(): boolean {
+    return this.fd === null;
+  }
+
   override _read(size: number): void {
     const { start, end = Number.POSITIVE_INFINITY } = this.#options;
     const buffer = Buffer.alloc(Math.max(0, Math.min(size, end + 1 - (start ?? 0) - this.bytesRead)));
@@ -115,6 +122,14 @@ export class WriteStream extends Writable {
     this.#start = options.start;
   }
 
+  get pending(): boolean {
+    return this.fd === null;
+  }
+
+  destroySoon(): void {
+    this.end();
+  }
+
   override _write(chunk: Buffer, _encoding: string, done: Done): void {
     const position = this.#start === undefined ? null : this.#start + this.bytesWritten;
     const write = (): void => {
@@ -128,3 +143,5 @@ export class WriteStream extends Writable {
     this.end();
   }
 }
+
+completeClasses({ ReadStream, WriteStream }, hostModule<typeof Fs>('fs'));

@@ -2,7 +2,8 @@
 import { type CodedError, codedError } from '../errors.ts';
 import { host } from '../host.ts';
 import { path } from '../path.ts';
-import { call, constants, files, nameOf, type PathLike, readFlags, syncFile } from './calls.ts';
+import { call, constants, nameOf, type PathLike, readFlags, syncFile } from './calls.ts';
+import { files } from './package-files.ts';
 import { Dirent, Stats } from './stats.ts';
 
 type File = PathLike | number | { readonly fd: number };
@@ -79,8 +80,7 @@ export function writeSync(fd: number, data: Data, ...rest: unknown[]): number {
   const [bytes, position] = ArrayBuffer.isView(data)
     ? spanOf(data, rest)
     : [bytesOf(data, rest[1] as BufferEncoding), typeof rest[0] === 'number' ? rest[0] : -1];
-  if (fd === 1 || fd === 2) host.write(fd === 1 ? 'stdout' : 'stderr', bytes.toString());
-  else call('write', [], () => files.write(fd, bytes, position));
+  call('write', [], () => files.write(fd, bytes, position));
   if (synchronous.has(fd)) syncFile(fd);
   return bytes.length;
 }

@@ -29,6 +29,9 @@ export class Agent extends EventEmitter {
   readonly options: AgentOptions;
   keepAlive: boolean;
   maxSockets: number;
+  maxFreeSockets = 256;
+  maxTotalSockets = Number.POSITIVE_INFINITY;
+  keepAliveMsecs = 1000;
   readonly #pools = new Map<string, Pool>();
 
   constructor(options: AgentOptions = {}) {
@@ -36,6 +39,27 @@ export class Agent extends EventEmitter {
     this.options = options;
     this.keepAlive = options.keepAlive ?? false;
     this.maxSockets = options.maxSockets ?? Number.POSITIVE_INFINITY;
+  }
+
+  get freeSockets(): object {
+    return this.#byName(({ idle }) => [...idle.keys()]);
+  }
+
+  get sockets(): object {
+    return this.#byName(({ idle, all }) => [...all].filter((socket) => !idle.has(socket)));
+  }
+
+  get requests(): object {
+    return this.#byName(({ waiting }) => waiting);
+  }
+
+  getName({ host = 'localhost', port }: Partial<Destination> = {}): string {
+    return `${host}:${port ?? ''}:`;
+  }
+
+  #byName(list: (pool: Pool) => readonly unknown[]): object {
+    const lists = [...this.#pools].map(([name, pool]) => [name, list(pool)] as const);
+    return Object.fromEntries(lists.filter(([, each]) => each.length > 0));
   }
 
   createConnection(destination: Destination): Socket {
@@ -89,7 +113,7 @@ export class Agent extends EventEmitter {
   }
 
   #poolOf({ host, port }: Destination): Pool {
-    const key = `${host}:${port}`;
+    const key = `${host}:${port}:`;
     const pool = this.#pools.get(key) ?? { idle: new Map(), all: new Set(), waiting: [] };
     this.#pools.set(key, pool);
     return pool;

@@ -1,7 +1,7 @@
 /** `http.request` and `http.ClientRequest`. */
 import type * as Url from 'node:url';
 import { abortError, codedError, withFramesOf } from '../errors.ts';
-import { nextTick } from '../event-loop.ts';
+import { callIn, loop, nextTick } from '../event-loop.ts';
 import { type Callback, hostModule } from '../host.ts';
 import type { Socket } from '../net-socket.ts';
 import { validPort } from '../port.ts';
@@ -46,6 +46,7 @@ export class HttpRequest extends OutgoingMessage {
   reusedSocket = false;
   private readonly destination: Destination;
   private readonly origin = new Error();
+  private readonly context = loop.context;
   private error: Error | undefined;
   private hasFailed = false;
   private isClosed = false;
@@ -115,7 +116,11 @@ export class HttpRequest extends OutgoingMessage {
       },
       close: () => this.onSocketClose(),
     };
-    for (const [name, listener] of Object.entries(listeners)) socket.on(name, listener);
+    for (const [name, listener] of Object.entries(listeners)) {
+      // A pooled socket has the context of the request that opened it.
+      listeners[name] = (...args) => callIn(this.context, listener, socket, args);
+      socket.on(name, listeners[name]);
+    }
     this.detach = () => {
       for (const [name, listener] of Object.entries(listeners)) socket.off(name, listener);
     };

@@ -1,6 +1,7 @@
 /** `http.IncomingMessage`, and the parser that makes them from the bytes of a socket. */
 import { Readable } from 'node:stream';
 import { HTTPParser } from 'http-parser-js';
+import { codedError } from '../errors.ts';
 import type { Callback } from '../host.ts';
 import type { Socket } from '../net-socket.ts';
 
@@ -28,6 +29,7 @@ export class IncomingMessage extends Readable {
   headers: Record<string, string | string[] | undefined> = {};
   rawHeaders: string[] = [];
   trailers = {};
+  rawTrailers: string[] = [];
   httpVersion = '1.1';
   httpVersionMajor = 1;
   httpVersionMinor = 1;
@@ -51,6 +53,15 @@ export class IncomingMessage extends Readable {
       method: method === undefined ? null : HTTPParser.methods[method],
     });
     for (let i = 0; i < headers.length; i += 2) addHeader(this.headers, headers[i].toLowerCase(), headers[i + 1]);
+  }
+
+  get headersDistinct(): Record<string, string[]> {
+    const distinct: Record<string, string[]> = Object.create(null);
+    for (let i = 0; i < this.rawHeaders.length; i += 2) {
+      const name = this.rawHeaders[i].toLowerCase();
+      distinct[name] = [...(distinct[name] ?? []), this.rawHeaders[i + 1]];
+    }
+    return distinct;
   }
 
   setTimeout(delay: number, callback?: Callback): this {
@@ -88,6 +99,9 @@ export interface MessageParser {
   finish(): Error | undefined;
 }
 
+/** Node's default limit for the URL and the headers of a message together. */
+export const HEAD_BYTES_MAX = 16_384;
+
 const RULES = { read: 0, skip: 1, upgrade: 2 } as const;
 
 export function createParser(
@@ -95,18 +109,33 @@ export function createParser(
   socket: Socket,
   onHead: (message: IncomingMessage, head: ParsedHead) => BodyRule,
   onEnd: (message: IncomingMessage) => void,
+  headBytesMax = HEAD_BYTES_MAX,
 ): MessageParser {
   let message: IncomingMessage;
-  return Object.assign(new HTTPParser(type), {
+  let isOverflow = false;
+  const parser = Object.assign(new HTTPParser(type), {
+    maxHeaderSize: 2 * headBytesMax,
     [HTTPParser.kOnHeadersComplete](head: ParsedHead) {
+      isOverflow = head.headers.reduce((bytes, text) => bytes + text.length, head.url?.length ?? 0) >= headBytesMax;
+      // This rule stops the parser.
+      if (isOverflow) return RULES.upgrade;
       message = new IncomingMessage(socket, head);
       return RULES[onHead(message, head)];
     },
     [HTTPParser.kOnBody]: (chunk: Buffer) => void message.push(chunk),
     [HTTPParser.kOnMessageComplete]() {
+      if (isOverflow) return;
       message.complete = true;
       message.push(null);
       onEnd(message);
     },
   }) as unknown as MessageParser;
+  return {
+    finish: () => parser.finish(),
+    execute(chunk) {
+      const parsed = parser.execute(chunk);
+      isOverflow ||= typeof parsed !== 'number' && parsed.message === 'max header size exceeded';
+      return isOverflow ? codedError('HPE_HEADER_OVERFLOW', 'Parse Error: Header overflow') : parsed;
+    },
+  };
 }

@@ -32,6 +32,11 @@ export abstract class OutgoingMessage extends Stream {
   headersSent = false;
   shouldKeepAlive = true;
   chunkedEncoding = false;
+  errored = null;
+  writableCorked = 0;
+  writableNeedDrain = false;
+  writableObjectMode = false;
+  writableHighWaterMark = 16_384;
   protected hasBody = true;
   /** The size of the body, if `end` has all of it. */
   private bodyBytes: number | undefined;
@@ -50,6 +55,26 @@ export abstract class OutgoingMessage extends Stream {
 
   get writableEnded(): boolean {
     return this.finished;
+  }
+
+  /** Writes never wait, so nothing is buffered. */
+  get writableLength(): number {
+    return 0;
+  }
+
+  get closed(): boolean {
+    return this.destroyed;
+  }
+
+  setHeaders(headers: Iterable<readonly [string, HeaderValue]>): this {
+    const pairs = [...headers];
+    for (const [name] of pairs) this.removeHeader(name);
+    for (const [name, value] of pairs) this.appendHeader(name, value);
+    return this;
+  }
+
+  getRawHeaderNames(): string[] {
+    return [...this.fields.values()].map(([name]) => name);
   }
 
   setHeader(name: string, value: HeaderValue): this {

@@ -1,18 +1,25 @@
 /** `http.Server` and `http.ServerResponse` for HTTP/1.1, with keep-alive, pipelining and upgrades. */
-import { codedError } from '../errors.ts';
-import { nextTick } from '../event-loop.ts';
+import { uptime } from '../clocks.ts';
+import { type CodedError, codedError } from '../errors.ts';
+import { nextTick, refuse } from '../event-loop.ts';
 import type { Callback } from '../host.ts';
 import { TcpServer } from '../net.ts';
 import type { Socket } from '../net-socket.ts';
+import { setInterval, type Timeout } from '../timers.ts';
 import { type BodyRule, createParser, type IncomingMessage, type ParsedHead } from './incoming-message.ts';
 import { type HeaderList, nodeHttp, OutgoingMessage } from './outgoing-message.ts';
 
 /** Node keeps an idle connection this much longer than it announces. */
 const KEEP_ALIVE_MARGIN_MS = 1000;
 
+const STATUS_OF_ERROR: Readonly<Record<string, number>> = { HPE_HEADER_OVERFLOW: 431, ERR_HTTP_REQUEST_TIMEOUT: 408 };
+
+type Limit = 'keepAliveTimeout' | 'headersTimeout' | 'requestTimeout' | 'connectionsCheckingInterval' | 'maxHeaderSize';
+type ServerOptions = Partial<Record<Limit, number> & Record<'IncomingMessage' | 'ServerResponse', unknown>>;
+
 export class ServerResponse extends OutgoingMessage {
   statusCode = 200;
-  statusMessage: string | undefined;
+  statusMessage: string | undefined = undefined;
   sendDate = true;
   keepAliveSeconds = 0;
   readonly req: IncomingMessage;
@@ -67,6 +74,9 @@ class ServedConnection {
   private readonly listeners: Record<string, Callback>;
   private upgrade: IncomingMessage | undefined;
   private isIdleTimeout = false;
+  /** The request that is arriving: when it began, and whether its head is complete. A new connection counts as one. */
+  private arriving: { readonly since: number; hasHead: boolean } | undefined = { since: uptime(), hasHead: false };
+  private isNew = true;
 
   constructor(server: HttpServer, socket: Socket, forget: () => void) {
     this.server = server;
@@ -75,10 +85,15 @@ class ServedConnection {
       'REQUEST',
       socket,
       (request, head) => this.onRequest(request, head),
-      () => {},
+      () => {
+        this.arriving = undefined;
+      },
+      server.maxHeaderSize,
     );
     this.listeners = {
       data: (chunk: Buffer) => {
+        if (this.isNew || this.arriving === undefined) this.arriving = { since: uptime(), hasHead: false };
+        this.isNew = false;
         const parsed = parser.execute(chunk);
         if (typeof parsed !== 'number') this.onError(parsed);
         else if (this.upgrade !== undefined) {
@@ -101,8 +116,18 @@ class ServedConnection {
     if (server.timeout > 0) socket.setTimeout(server.timeout);
   }
 
+  checkTimeouts(): void {
+    const { arriving, server } = this;
+    if (arriving === undefined) return;
+    const isOver = (limit: number): boolean => limit > 0 && uptime() - arriving.since > 1000 * limit;
+    if (!isOver(server.requestTimeout) && (arriving.hasHead || !isOver(server.headersTimeout))) return;
+    this.arriving = undefined;
+    this.onError(codedError('ERR_HTTP_REQUEST_TIMEOUT', 'Request timeout'));
+  }
+
   private onRequest(request: IncomingMessage, head: ParsedHead): BodyRule {
     const { server, socket } = this;
+    this.arriving = { since: this.arriving?.since ?? uptime(), hasHead: true };
     if (this.isIdleTimeout) socket.setTimeout(server.timeout);
     this.isIdleTimeout = false;
     if (head.upgrade && (request.method === 'CONNECT' || server.listenerCount('upgrade') > 0)) {
@@ -145,8 +170,9 @@ class ServedConnection {
   private onError(error: Error): void {
     const { server, socket } = this;
     if (server.emit('clientError', error, socket)) return;
+    const status = STATUS_OF_ERROR[(error as CodedError).code] ?? 400;
     if (socket.writable && !this.responses[0]?.headersSent)
-      socket.write('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n');
+      socket.write(`HTTP/1.1 ${status} ${nodeHttp.STATUS_CODES[status]}\r\nConnection: close\r\n\r\n`);
     socket.destroy();
   }
 
@@ -159,13 +185,30 @@ class ServedConnection {
 
 export class HttpServer extends TcpServer {
   timeout = 0;
-  keepAliveTimeout = 5000;
+  keepAliveTimeout: number;
+  requestTimeout: number;
+  headersTimeout: number;
+  connectionsCheckingInterval: number;
+  maxHeaderSize: number | undefined;
   readonly #served = new Set<ServedConnection>();
+  #checks: Timeout | undefined;
 
-  constructor(options?: { keepAliveTimeout?: number } | Callback, listener?: Callback) {
+  constructor(first?: ServerOptions | Callback, listener?: Callback) {
     super({ allowHalfOpen: true });
-    const onRequest = typeof options === 'function' ? options : listener;
-    if (typeof options === 'object') this.keepAliveTimeout = options?.keepAliveTimeout ?? this.keepAliveTimeout;
+    const onRequest = typeof first === 'function' ? first : listener;
+    const options = (typeof first === 'object' && first) || {};
+    if (options.IncomingMessage || options.ServerResponse)
+      refuse('a server of node:http with message classes of its own');
+    this.keepAliveTimeout = options.keepAliveTimeout ?? 5000;
+    this.requestTimeout = options.requestTimeout ?? 300_000;
+    this.headersTimeout = options.headersTimeout ?? Math.min(60_000, this.requestTimeout);
+    this.connectionsCheckingInterval = options.connectionsCheckingInterval ?? 30_000;
+    this.maxHeaderSize = options.maxHeaderSize;
+    this.on('listening', () => {
+      this.#checks = setInterval(() => {
+        for (const served of this.#served) served.checkTimeouts();
+      }, this.connectionsCheckingInterval).unref();
+    });
     if (onRequest !== undefined) this.on('request', onRequest);
     this.on('connection', (socket: Socket) => {
       const served: ServedConnection = new ServedConnection(this, socket, () => this.#served.delete(served));
@@ -179,6 +222,7 @@ export class HttpServer extends TcpServer {
   }
 
   override close(callback?: Callback): this {
+    this.#checks?.close();
     this.closeIdleConnections();
     return super.close(callback);
   }

@@ -1,0 +1,6 @@
+name: double-write
+duration: 10s
+topology: { nodes: 2 }
+services:
+  app: { kind: program, program: { app: { idempotent: false } } }
+  db: { kind: program, program: store, instances: 1 }
