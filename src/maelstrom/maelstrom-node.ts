@@ -24,6 +24,8 @@ export interface NodeWorld {
 
 /** Beyond the usual limit, a node may handle this many events for each request and peer before that counts as a message storm. */
 const EVENTS_PER_REQUEST = 10;
+/** Errors that answer errors this often in a row will never stop. */
+const ERROR_CHAIN_MAX = 100;
 /** The runtime's hint about limits is for programs that have an adapter. */
 const ADAPTER_HINT = / \(if [^)]*in the adapter\)/;
 
@@ -35,6 +37,8 @@ export class MaelstromNode {
   private readonly timer: HandlerId;
   private readonly timers = new Map<TimerId, EventHandle>();
   private process: GuestProcess | undefined;
+  /** The message that the process is handling. */
+  private cause: NetworkMessage | undefined;
   private starting: { readonly lastSetUp: string; readonly held: NetworkMessage[] } | undefined;
   /** Present while the process is paused: the events that it has missed. */
   private missed: (() => void)[] | undefined;
@@ -98,7 +102,11 @@ export class MaelstromNode {
       starting.held.push(message);
       return this.process !== undefined;
     }
-    const isDelivered = this.deliver((guest) => guest.input(`${line}\n`));
+    const isDelivered = this.deliver((guest) => {
+      this.cause = message;
+      guest.input(`${line}\n`);
+      this.cause = undefined;
+    });
     if (starting !== undefined && type === starting.lastSetUp) {
       this.starting = undefined;
       for (const held of starting.held) this.receive(held);
@@ -135,8 +143,18 @@ export class MaelstromNode {
       return;
     }
     const unknown = [envelope.src, envelope.dest].find((name) => !network.has(name));
-    if (unknown === undefined) network.send(this.endpoint, envelope, line);
-    else fail('malformed-message', `${this.name} printed ${excerpt(line)}, but there is no node "${excerpt(unknown)}"`);
+    const { cause } = this;
+    const errorsBefore =
+      envelope.body.type === 'error' && cause?.envelope.body.type === 'error' ? cause.errorsBefore + 1 : 0;
+    if (unknown !== undefined)
+      fail('malformed-message', `${this.name} printed ${excerpt(line)}, but there is no node "${excerpt(unknown)}"`);
+    else if (errorsBefore < ERROR_CHAIN_MAX) network.send(this.endpoint, envelope, line, errorsBefore);
+    else
+      fail(
+        'message-storm',
+        `${this.name} and ${envelope.dest} have answered each other's errors ${ERROR_CHAIN_MAX} times in a row, last with ${excerpt(line)}. ` +
+          'A node must not answer a reply, which is a message with in_reply_to',
+      );
   }
 
   private crashed({ reason, detail }: ProcessEnd): void {

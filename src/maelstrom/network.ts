@@ -24,6 +24,8 @@ export interface NetworkMessage {
   readonly envelope: Envelope;
   /** The envelope as JSON. */
   readonly line: string;
+  /** For an error: the number of errors before it, each of which the next one answered at once. */
+  readonly errorsBefore: number;
   readonly sent: Micros;
   readonly arrives: Micros;
   fate: 'in flight' | 'delivered' | 'lost';
@@ -63,13 +65,22 @@ export class MaelstromNetwork {
   }
 
   /** The destination must exist. */
-  send(from: NetworkPort, envelope: Envelope, line: string = JSON.stringify(envelope)): void {
+  send(from: NetworkPort, envelope: Envelope, line: string = JSON.stringify(envelope), errorsBefore = 0): void {
     const { kernel } = this;
     const to = this.endpoints.get(envelope.dest) as NetworkPort;
     const isInternal = from.kind !== 'client' && to.kind !== 'client';
     this.counts[isInternal ? 'servers' : 'clients']++;
     const arrives = this.arrivalTime(from, to, isInternal);
-    const message: NetworkMessage = { from, to, envelope, line, sent: kernel.now, arrives, fate: 'in flight' };
+    const message: NetworkMessage = {
+      from,
+      to,
+      envelope,
+      line,
+      errorsBefore,
+      sent: kernel.now,
+      arrives,
+      fate: 'in flight',
+    };
     this.journal?.push(message);
     kernel.fingerprint.mix(hashText(line));
     kernel.post(arrives - kernel.now, this.arrival, from.index, to.index, message);

@@ -38,14 +38,28 @@ const RECOVERY: Micros = 10 * SECOND;
 /** How often the run looks whether the clients are done. */
 const POLL: Micros = 1000;
 
-export function runTest(code: ProgramCode, options: TestOptions, plan: TestPlan, isRecorded = false): TestRun {
-  return new TestRunner(code, options, plan, isRecorded).run();
+export interface RunWatch {
+  /** Called with the share of the time limit that has passed. */
+  report?(share: number): void;
+  /** The run ends within a virtual second after so many messages between servers, with the property `too-long`. */
+  readonly messagesMax?: number;
+}
+
+export function runTest(
+  code: ProgramCode,
+  options: TestOptions,
+  plan: TestPlan,
+  isRecorded = false,
+  watch: RunWatch = {},
+): TestRun {
+  return new TestRunner(code, options, plan, isRecorded, watch).run();
 }
 
 class TestRunner {
   private readonly kernel = new Kernel();
   private readonly options: TestOptions;
   private readonly plan: TestPlan;
+  private readonly watch: RunWatch;
   private readonly workload: MaelstromWorkload;
   private readonly network: MaelstromNetwork;
   private readonly nodes: readonly MaelstromNode[];
@@ -57,7 +71,7 @@ class TestRunner {
   private readonly log: LogLine[] = [];
   private failure: TestFailure | undefined;
 
-  constructor(code: ProgramCode, options: TestOptions, plan: TestPlan, isRecorded: boolean) {
+  constructor(code: ProgramCode, options: TestOptions, plan: TestPlan, isRecorded: boolean, watch: RunWatch) {
     const { kernel } = this;
     const { seed, nodeCount } = plan;
     const network = new MaelstromNetwork(kernel, options, seed);
@@ -66,6 +80,7 @@ class TestRunner {
     const world = { kernel, network, code, options, seed, log, fail: this.fail };
     this.options = options;
     this.plan = plan;
+    this.watch = watch;
     this.workload = WORKLOADS[options.workload];
     this.network = network;
     this.callback = kernel.register((_a, _b, act) => (act as () => void)());
@@ -116,7 +131,14 @@ class TestRunner {
   }
 
   private runUntil(time: Micros): void {
-    if (this.failure === undefined) this.kernel.run(time);
+    const { kernel, network, plan, watch } = this;
+    do {
+      if (this.failure !== undefined) return;
+      kernel.run(Math.min(time, kernel.now + SECOND));
+      watch.report?.(Math.min(1, kernel.now / plan.timeLimit));
+      if (network.counts.servers > (watch.messagesMax ?? Number.POSITIVE_INFINITY))
+        this.fail('too-long', 'the run was cut short');
+    } while (kernel.now < time);
   }
 
   private awaitClients(): void {

@@ -8,7 +8,7 @@ import { runTest } from './run-test.ts';
 import type { TestOptions, TestPlan } from './test-plan.ts';
 
 /** Counts, and not a time, so that the result is the same on every machine. */
-const BUDGET = { runs: 400, messages: 3_000_000 };
+const BUDGET = { runs: 400, messages: 3_000_000, stormMessages: 200_000 };
 
 export function shrinkTest(
   code: ProgramCode,
@@ -18,12 +18,14 @@ export function shrinkTest(
 ): TestPlan {
   // One request that fails for a good reason would show this property too, and say nothing about the bug.
   if (failed.property === 'never-succeeds') return failed.plan;
+  // A storm that a smaller plan keeps just below the limit goes on for the whole run.
+  const messagesMax = failed.property === 'message-storm' ? BUDGET.stormMessages : BUDGET.messages;
   let messages = 0;
   const search = createSearch(failed.plan, {
     budget: BUDGET.runs,
-    shouldStop: () => messages >= BUDGET.messages || isStopped(),
+    shouldStop: () => messages >= messagesMax || isStopped(),
     fails(plan) {
-      const run = runTest(code, options, plan);
+      const run = runTest(code, options, plan, false, { messagesMax: messagesMax - messages });
       messages += run.messageCounts.clients + run.messageCounts.servers;
       return judgeTest(run, options, plan.seed).failure?.property === failed.property;
     },

@@ -16,8 +16,10 @@ import type { ClientOperation, TestFailure } from './workloads/workload.ts';
 export interface TestTask {
   readonly options: TestOptions;
   readonly seed: number;
-  /** Present: shrink the test if it fails, and record it. `logsMessages`: every message is wanted. */
+  /** Present: record the test. `logsMessages`: every message is wanted. */
   readonly record?: { readonly logsMessages: boolean };
+  /** A test that fails is recorded only with this, and shrunk first. */
+  readonly shrinks?: boolean;
 }
 
 export interface LoggedMessage {
@@ -45,7 +47,7 @@ export type TestAnswer =
 
 const bundles = new Map<string, Promise<ProgramCode>>();
 
-export async function performTestTask(task: TestTask, { stopped }: Pick<TaskWatch, 'stopped'>): Promise<TestAnswer> {
+export async function performTestTask(task: TestTask, { stopped, report }: TaskWatch): Promise<TestAnswer> {
   const { options, seed, record } = task;
   const code = await getOrCreate(bundles, options.bin, () => bundleProgram(options.bin)).catch((error: unknown) => {
     if (error instanceof ProgramError) return error.message;
@@ -53,11 +55,11 @@ export async function performTestTask(task: TestTask, { stopped }: Pick<TaskWatc
   });
   if (typeof code === 'string') return { problem: code };
   let plan = drawPlan(options, seed);
-  let run = runTest(code, options, plan, record !== undefined);
+  let run = runTest(code, options, plan, record !== undefined, { report });
   const result = judgeTest(run, options, seed);
   let { failure } = result;
   if (failure?.property === 'unsupported-module') return { problem: failure.detail };
-  if (record === undefined) return { result };
+  if (record === undefined || (failure !== undefined && task.shrinks !== true)) return { result };
   if (failure !== undefined) {
     plan = shrinkTest(code, options, { plan, property: failure.property }, stopped);
     run = runTest(code, options, plan, true);

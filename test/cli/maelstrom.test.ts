@@ -64,6 +64,33 @@ describe('maelstrom test', () => {
     });
   });
 
+  it('reports nodes that answer errors with errors, before it shrinks the test', () => {
+    const cwd = temporaryFolder();
+    const script = `const { writeSync } = require('fs');
+      require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+        const { src, dest, body } = JSON.parse(line);
+        const send = (to, body) => writeSync(1, JSON.stringify({ src: dest, dest: to, body }) + '\\n');
+        if (body.type === 'echo') send(dest === 'n0' ? 'n1' : 'n0', { type: 'news' });
+        send(src, { type: src[0] === 'c' ? body.type + '_ok' : 'error', echo: body.echo, in_reply_to: body.msg_id });
+      });`;
+    writeFileSync(join(cwd, 'node.cjs'), script);
+    const { status, stdout, stderr } = maelstrom(['-w', 'echo', '--bin', 'node.cjs', '--node-count', '2'], cwd);
+    expect(status).toBe(1);
+    expect(stderr).toMatch(/^Seed 1 fails with message-storm: .*each other's errors.*\nShrinking/);
+    expect(stdout).toContain('Shrunk to 2 nodes, 1 request');
+  });
+
+  it.each([
+    ['node.ts', 'for await (const chunk of Deno.stdin.readable) console.log(chunk);', /API of Deno is not simulated/],
+    ['node.ts', "import { stdin } from 'bun'; stdin.stream();", /API of Bun is not simulated/],
+    ['node', '#!/usr/bin/env -S deno run\n', /starts deno, and only Node\.js is simulated/],
+    ['node', '\x7fELF\x02\x01', /not JavaScript or TypeScript for Node\.js\. Native binaries/],
+  ])('refuses another runtime in %s: %j', (file, text, message) => {
+    const cwd = temporaryFolder();
+    writeFileSync(join(cwd, file), text);
+    expect(maelstrom(['--bin', file], cwd)).toMatchObject({ status: 2, stderr: expect.stringMatching(message) });
+  });
+
   it('refuses an empty file', () => {
     const cwd = temporaryFolder();
     writeFileSync(join(cwd, 'empty.js'), '');

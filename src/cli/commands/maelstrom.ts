@@ -10,7 +10,14 @@ import type { RecordedTest, TestAnswer, TestTask } from '../../maelstrom/test-ta
 import { commandText, wordsWithout } from '../../node/command-text.ts';
 import { EXIT, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { MAELSTROM_FLAGS, type MaelstromArguments, testOptionsOf } from '../maelstrom/flags.ts';
-import { logText, resultsJson, summaryText, type TestReport, writeReport } from '../maelstrom/test-report.ts';
+import {
+  foundText,
+  logText,
+  resultsJson,
+  summaryText,
+  type TestReport,
+  writeReport,
+} from '../maelstrom/test-report.ts';
 import { last, wholeNumber } from '../options.ts';
 import { holdFolders } from '../output-folders.ts';
 import { createProgress } from '../terminal.ts';
@@ -18,9 +25,10 @@ import { createProgress } from '../terminal.ts';
 const JOBS_MAX = 512;
 /** After Ctrl-C, a test in flight has this long to end. */
 const GRACE_MS = 5000;
+const PROGRESS_MS = 200;
 
 type Answer = Exclude<TestAnswer, { problem: string }>;
-type Perform = (seed: number, isRecorded: boolean) => Promise<Answer>;
+type Perform = (seed: number, mode: 'judge' | 'record' | 'shrink') => { answer: Promise<Answer>; progress(): number };
 
 export const maelstromCommand: CommandModule<object, MaelstromArguments> = {
   command: 'maelstrom <action> [args..]',
@@ -55,11 +63,14 @@ export const maelstromCommand: CommandModule<object, MaelstromArguments> = {
       setTimeout(() => overdue.abort(), GRACE_MS).unref();
     });
     const record = { logsMessages: flags['log-net-send'] || flags['log-net-recv'] };
-    const perform: Perform = async (seed, isRecorded) => {
-      const task = { options, seed, record: isRecorded ? record : undefined };
-      const answer = await pool.run(task, `the test with seed ${seed}`, AbortSignal.any([overdue.signal])).answer;
-      if ('problem' in answer) throw new UsageError(answer.problem);
-      return answer;
+    const perform: Perform = (seed, mode) => {
+      const task = { options, seed, record: mode === 'judge' ? undefined : record, shrinks: mode === 'shrink' };
+      const running = pool.run(task, `the test with seed ${seed}`, AbortSignal.any([overdue.signal]));
+      const answer = running.answer.then((each) => {
+        if ('problem' in each) throw new UsageError(each.problem);
+        return each;
+      });
+      return { answer, progress: running.progress };
     };
     try {
       const tests = await runSeeds(perform, { first, count, threads }, signal);
@@ -93,22 +104,33 @@ async function runSeeds(
   const progress = createProgress('maelstrom test', count);
   const answers: Answer[] = [];
   let [next, done, hasFailed] = [0, 0, false];
+  const inFlight = new Set<ReturnType<Perform>>();
+  const show = (): void =>
+    progress.update([...inFlight].reduce((sum, each) => sum + each.progress(), done) / count, done);
+  const ticker = setInterval(show, PROGRESS_MS);
   try {
     await driveRuns<number>({
       ...{ lanes: threads, limit: count, handful: () => 1, next: () => next++ },
       async run([test]) {
-        answers[test] = await perform(first + test, test === 0);
+        const running = perform(first + test, test === 0 ? 'record' : 'judge');
+        inFlight.add(running);
+        answers[test] = await running.answer;
+        inFlight.delete(running);
         hasFailed ||= answers[test].result.valid === false;
-        progress.update(++done / count, done);
+        done++;
       },
       isOver: () => hasFailed || (signal.aborted && next > 0),
     });
     const failed = answers.findIndex(({ result }) => result.valid === false);
     const results = answers.slice(0, failed < 0 ? count : failed + 1).map(({ result }) => result);
-    if (failed > 0) progress.beside('shrinking');
-    const shown = failed > 0 ? await perform(first + failed, true) : answers[0];
+    clearInterval(ticker);
+    progress.end();
+    const failure = answers[failed]?.result.failure;
+    if (failure !== undefined) process.stderr.write(foundText(first + failed, failure));
+    const shown = failed < 0 ? answers[0] : await perform(first + failed, 'shrink').answer;
     return { results, shown: shown.result, recorded: shown.recorded as RecordedTest };
   } finally {
+    clearInterval(ticker);
     progress.end();
   }
 }

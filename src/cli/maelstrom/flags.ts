@@ -116,8 +116,13 @@ function entryFile(given: string | undefined): string {
   const file = resolve(given);
   const firstLine = firstLineOf(file, given);
   if (/^\.[cm]?[jt]s$/.test(extname(file)) || /^#!.*\b(node|nodejs|tsx|ts-node)\b/.test(firstLine)) return file;
+  const [, runtime] = /^#!.*\b(deno|bun)\b/.exec(firstLine) ?? [];
+  if (runtime !== undefined)
+    throw new UsageError(
+      `--bin ${given} starts ${runtime}, and only Node.js is simulated: pass a .js or .ts file that uses Node's modules, such as node:readline`,
+    );
   throw new UsageError(
-    `--bin ${given} is not JavaScript or TypeScript. Programs in other languages use real timers and threads, ` +
+    `--bin ${given} is not JavaScript or TypeScript for Node.js. Native binaries and other languages use real timers and threads, ` +
       'so they cannot run on a virtual clock: use Maelstrom itself. For a wrapper script, pass the file that it starts',
   );
 }

@@ -75,6 +75,10 @@ const shrunkSentence = ({ nodeCount, operations, steps }: RecordedTest): string 
   `Shrunk to ${counted(nodeCount, 'node')}, ${counted(operations.filter(({ isFinal }) => !isFinal).length, 'request')} and ` +
   counted(Math.ceil(steps.filter(({ tone }) => tone === 'fault').length / 2), 'fault');
 
+/** Printed before the test is shrunk, which can take long. */
+export const foundText = (seed: number, { property, detail }: NonNullable<TestResult['failure']>): string =>
+  visible(`Seed ${seed} fails with ${property}: ${detail.split('\n')[0]}\nShrinking it; Ctrl-C stops that.\n`);
+
 export function summaryText(report: TestReport, folder: string): string {
   const { options, shown, recorded, command } = report;
   const rows = tableRows(shown);

@@ -29,7 +29,9 @@ function setWorkload(add: string, element: string, list: string): MaelstromWorkl
     requestsMax: SET_REQUESTS_MAX,
     generator: (random) => (number) => (random() < 0.5 ? { type: add, [element]: number } : { type: 'read' }),
     finalRequest: { type: 'read' },
-    lacks: ({ type }, reply) => (type === 'read' && !Array.isArray(reply[list]) ? `the list ${list}` : undefined),
+    // An empty list may be null, as Go prints it.
+    lacks: ({ type }, reply) =>
+      type === 'read' && reply[list] !== null && !Array.isArray(reply[list]) ? `the list ${list}` : undefined,
     check(operations) {
       const elements = new Map<unknown, Element>();
       for (const each of operations) {
