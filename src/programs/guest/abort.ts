@@ -1,8 +1,6 @@
 /** `EventTarget` and `AbortController`. Node's own would report a listener's exception to the real process. */
 import { uptime } from './clocks.ts';
 import { nextTick } from './event-loop.ts';
-import { host } from './host.ts';
-import { completeClasses } from './refusals.ts';
 import { setTimeout } from './timers.ts';
 
 type Listener = ((event: Event) => void) | { handleEvent(event: Event): void };
@@ -151,5 +149,3 @@ export class AbortController {
     abort(this.signal, reason);
   }
 }
-
-completeClasses({ Event, DOMException }, host.realGlobals);

@@ -122,10 +122,8 @@ function installGlobals(): void {
   if ('navigator' in host.realGlobals)
     globals.navigator = { userAgent: `Node.js/${Number.parseInt(process.versions.node, 10)}`, hardwareConcurrency: 1 };
   defineLazily(['structuredClone'], () => require('./structured-clone.ts').structuredClone);
-  defineLazily(
-    ['AbortController', 'AbortSignal', 'EventTarget', 'Event', 'CustomEvent', 'DOMException'],
-    (name) => require('./abort.ts')[name],
-  );
+  defineLazily(['AbortController', 'AbortSignal', 'EventTarget'], (name) => require('./abort.ts')[name]);
+  defineClasses(['Event', 'CustomEvent', 'DOMException'], () => require('./abort.ts'));
 }
 
 installGlobals();

@@ -1,6 +1,8 @@
 /** `node:stream` and `node:stream/consumers`: the npm package readable-stream, and what it leaves out. */
-import Stream from 'node:stream';
 import { Blob, bytesOf } from './web/blob.ts';
+
+// An import would copy every member.
+const Stream = require('node:stream');
 
 for (const type of ['Readable', 'Writable', 'Duplex'] as const) {
   for (const method of ['toWeb', 'fromWeb']) {
