@@ -1,4 +1,4 @@
-// A correct key-value store. It applies each idempotency key once, and replaces its file before it answers.
+// A correct store of counters. It applies each idempotency key once, and replaces its file before it answers.
 import fs from 'node:fs';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -11,10 +11,10 @@ createServer(async (request, response) => {
   const id = request.headers['idempotency-key'];
   if (request.method === 'POST' && body !== undefined && !state.applied[id]) {
     state.applied[id] = true;
-    state.values[request.url] = JSON.parse(body);
+    state.values[request.url] = (state.values[request.url] ?? 0) + Number(body);
     fs.writeFileSync('next', JSON.stringify(state), { flush: true });
     fs.renameSync('next', 'state');
     fs.fsyncSync(folder);
   }
-  response.end(JSON.stringify(state.values[request.url] ?? null));
+  response.end(JSON.stringify(state.values[request.url] ?? 0));
 }).listen(80);
