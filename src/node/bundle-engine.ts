@@ -1,6 +1,5 @@
 /**
- * The playground's engine with plug-ins in it. A page loads no modules, so theirs are joined with the engine's by rolldown, which
- * is not installed with the program: only who plays plug-ins needs it.
+ * The playground's engine with plug-ins in it. A page loads no modules, so theirs are joined with the engine's by rolldown.
  */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -22,7 +21,7 @@ export class BundleError extends Error {}
 const ENTRY = 'playground-with-plugins';
 const engines = new Map<string, Promise<string>>();
 
-/** `plugins`: absolute paths. Rejects with `BundleError` without rolldown, or if they cannot run in a browser. */
+/** `plugins`: absolute paths. Rejects with `BundleError` if they cannot run in a browser. */
 export function engineWith(plugins: readonly string[]): Promise<string> {
   const key = plugins.join('\n');
   const known = engines.get(key) ?? bundle(plugins);
@@ -32,9 +31,7 @@ export function engineWith(plugins: readonly string[]): Promise<string> {
 
 async function bundle(plugins: readonly string[]): Promise<string> {
   if (programs.size > 0) throw new BundleError('programs need Node.js, and cannot run in the playground');
-  const rolldown = await import('rolldown').catch(() => {
-    throw new BundleError('a playground with plug-ins needs the bundler rolldown: npm install rolldown');
-  });
+  const rolldown = await import('rolldown');
   const entry = [
     `import { REGISTRIES } from ${JSON.stringify(builtModule('node/plugins/plugin.js'))};`,
     `import ${JSON.stringify(builtModule('playground/engine/worker.js'))};`,

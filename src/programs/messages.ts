@@ -3,7 +3,6 @@
 const GUIDE = 'see docs/guides/testing-your-own-code.md';
 
 export const programMessages = {
-  needsRolldown: 'running programs needs the bundler rolldown: npm install rolldown',
   missingEntry: (file: string) => `the entry file ${file} does not exist`,
   emptyEntry: (file: string) => `the entry file ${file} has no code to run`,
   cannotBundle: (file: string, why: string) => `${file} cannot be bundled:\n${why}`,

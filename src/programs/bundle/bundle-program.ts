@@ -34,9 +34,7 @@ const ADDON_LOADERS = /^(?:bindings|node-gyp-build(?:-optional-packages)?|(?:@ma
  */
 export async function bundleProgram(file: string, main?: string): Promise<ProgramCode> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new ProgramError(programMessages.missingEntry(file));
-  const [{ build }, { parseSync }] = await Promise.all([import('rolldown'), import('rolldown/utils')]).catch(() => {
-    throw new ProgramError(programMessages.needsRolldown);
-  });
+  const [{ build }, { parseSync }] = await Promise.all([import('rolldown'), import('rolldown/utils')]);
   const entry = realpathSync(file);
   const seen: Seen = { sloppyModules: 0, isCommonJs: false, files: new PackageFiles(dirname(entry)) };
   const { output } = await build({
