@@ -37,13 +37,13 @@ export function machineList(show: Show, { views }: Frame): TemplateResult {
 }
 
 /** Committed entries are full, the others only outlined. */
-function log({ log: cells = [], committed = 0, keys, epoch = 'term' }: ServiceStatus): TemplateResult {
+function log({ log: cells = [], committed = 0, keys, epoch }: ServiceStatus): TemplateResult {
   if (keys !== undefined) return servedKeys(keys);
   return html`<span class="entries">${cells.slice(-8).map(({ index, term, text }: LogCell) => {
     const shown = text === '' ? '–' : text.slice(0, CELL_TEXT);
     const width = 12 + 6 * shown.length;
     const safe = index <= committed ? 'committed' : 'not known to be committed';
-    const label = `entry ${index} of ${epoch} ${formatTerm(term, epoch)}, ${safe}${text === '' ? '' : `: ${text}`}`;
+    const label = `entry ${index} of ${epoch ?? 'term'} ${formatTerm(term, epoch)}, ${safe}${text === '' ? '' : `: ${text}`}`;
     return html`<svg class="cell ${index <= committed ? 'committed' : ''}" width=${width} height="20" role="img" aria-label=${label}>
       <title>${label}</title>
       <rect x="1" y="1" width=${width - 2} height="18" rx="3" fill=${termColour(term)} stroke=${termColour(term)}></rect>
