@@ -29,11 +29,11 @@ const notesOf = (family: MetricFamily, service: string, summary: unknown): strin
     : []),
 ];
 
-const sectionOfFamily = (family: MetricFamily, heading: string): ReportSection => ({
+const sectionOfFamily = (family: MetricFamily, heading: string, withZeros: boolean): ReportSection => ({
   heading,
   blocks({ summary }, medium) {
     const services = Object.entries(sectionOf(summary, family) ?? {});
-    const rows = services.flatMap((each) => rowsOf(family, ...each));
+    const rows = services.flatMap((each) => rowsOf(family, ...each)).filter(({ value }) => withZeros || value !== '0');
     const notes = services.flatMap((each) => notesOf(family, ...each)).map((text) => note(text, 'notice'));
     if (rows.length + notes.length === 0) return [];
     const first: TableColumn<Row> = [heading, null, ({ service, metric }) => `${service} ${metric}`];
@@ -41,7 +41,7 @@ const sectionOfFamily = (family: MetricFamily, heading: string): ReportSection =
   },
 });
 
-export const declaredSections = (): ReportSection[] =>
+export const declaredSections = ({ withZeros } = { withZeros: true }): ReportSection[] =>
   [...metricFamilies.values()].flatMap((family) =>
-    family.title === undefined ? [] : sectionOfFamily(family, family.title),
+    family.title === undefined ? [] : sectionOfFamily(family, family.title, withZeros),
   );

@@ -204,7 +204,8 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
     },
     always(...typesetBlocks(rareEventsBlocks(result), paint, width)),
     ranked(2, timesSection),
-    ...[...serviceSections(), ...declaredSections()].map((section) => ranked(3, section)),
+    ...serviceSections().map((section) => ranked(3, section)),
+    ...declaredSections({ withZeros: !isBrief }).map((section) => ranked(1, section)),
     always(expectationSection(result, paint), violationSection(result, paint, width)),
   ];
 }
