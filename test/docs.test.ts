@@ -102,7 +102,8 @@ describe.each(PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) 
     const finds = /^hunt .*--stop-after|^maelstrom .*--test-count/.test(command);
     // A weekly release does not happen in a shortened run.
     const expected = /^.*: --resume reuses them\n|^.*warning: 7 d is after the end of the run.*\n.*\n.*\n+/gm;
-    expect({ status, stderr: stderr.replace(expected, '') }).toEqual({
+    const rest = finds ? stderr.replace(/^Seed \d+ fails with .*\nShrinking it.*\n/, '') : stderr;
+    expect({ status, stderr: rest.replace(expected, '') }).toEqual({
       status: finds ? 1 : 0,
       stderr: '',
     });
