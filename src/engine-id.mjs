@@ -15,6 +15,7 @@ import { importsOf, reachable } from './import-graph.mjs';
 export const ENGINE_ROOTS = [
   'src/campaigns/run/simulate-worker.ts',
   'src/campaigns/compare/compare-worker.ts',
+  'src/campaigns/compare/tipping-worker.ts',
   'src/campaigns/hunt/hunt-worker.ts',
   'src/maelstrom/maelstrom-worker.ts',
   // The main thread of a hunt chooses the runs and the findings to shrink.

@@ -9,11 +9,13 @@ const lineOf = ({ path, doc }: FileKey, prefix: string): string => `${path.slice
 
 /** The group stays at its shortest path. Each other place gets one line that refers to it. */
 export function foldKeys(keys: readonly FileKey[]): readonly FileKey[] {
-  const prefixes = [...new Set(keys.map(parentOf))].sort((a, b) => a.length - b.length);
+  const prefixes = [...new Set(keys.map(parentOf))]
+    .filter((prefix) => prefix !== '')
+    .sort((a, b) => a.length - b.length);
   let left = keys;
   const below = (prefix: string): FileKey[] => left.filter(({ path }) => path.startsWith(prefix));
   for (const [index, prefix] of prefixes.entries()) {
-    for (const first of below(prefix).length < FOLDED_FROM ? [] : prefixes.slice(1, index)) {
+    for (const first of below(prefix).length < FOLDED_FROM ? [] : prefixes.slice(0, index)) {
       const known = new Set(keys.filter(({ path }) => path.startsWith(first)).map((key) => lineOf(key, first)));
       const repeated = below(prefix).filter((key) => known.has(lineOf(key, prefix)));
       if (repeated.length < FOLDED_FROM) continue;

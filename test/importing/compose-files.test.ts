@@ -57,7 +57,7 @@ services: {web: {extends: {file: base.yaml, service: app}, scale: $COUNT, volume
     const { text, written } = draftFrom({
       'compose.yaml': 'services: {web: {image: web, deploy: {placement: {}}, healthcheck: {start_period: 1m}}}',
     });
-    expect(text).toContain('topology: {zones: [a]}');
+    expect(text).toContain('topology:\n  zones: [a]  # the one host');
     expect(written.web.startUp).toEqual({ readiness: '60s' });
   });
 

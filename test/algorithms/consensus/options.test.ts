@@ -14,8 +14,12 @@ describe.each([...consensusProtocols.values()])('$name', ({ options }) => {
   });
 });
 
+/** They model how etcd behaves, and have no counterpart in Multi-Paxos. */
+const RAFT_ONLY = ['handoverOnStop', 'leaderWaitsForDisk'];
+
 it('what can be set on Raft can be set on Multi-Paxos, with the same default', () => {
   for (const [option, { type, default: standard }] of Object.entries(raft.options)) {
+    if (RAFT_ONLY.includes(option)) continue;
     expect(multiPaxos.options[option], option).toMatchObject({ type, default: standard });
   }
 });

@@ -135,6 +135,9 @@ describe.each(Object.entries(FILES))('a mutated sample of %s', (_, text) => {
         const left = ({ understood }: Recording) => understood.columns.filters.map((filter) => filter.left).join();
         if (recording === undefined || original.recording === undefined) return;
         if (warnings.length > original.warnings.length || left(recording) !== left(original.recording)) return;
+        // Traces have one warning for all their doubts, so damage changes its text.
+        if (warnings.some((warning) => /damaged or cut-off/.test(warning) && !original.warnings.includes(warning)))
+          return;
         expect(shapeOf(recording), JSON.stringify(mutated.slice(0, 400))).toEqual(shapeOf(original.recording));
       }),
       { seed: 32, includeErrorInReport: true, numRuns: RUNS / 2 },
