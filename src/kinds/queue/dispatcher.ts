@@ -230,7 +230,7 @@ export class Dispatcher {
 
   private deliver(entry: Entry, consumer: Receiver): void {
     const { plan } = this;
-    const { ackTimeout: patience, messageSize } = plan.spec;
+    const { ackTimeout, messageSize } = plan.spec;
     const { pool } = consumer;
     const { key, session, priority, isPoison } = decodeMessage(entry.message);
     if (entry.work === undefined) plan.ledger.waited(plan.simulatedClock.now - entry.addedAt);
@@ -239,7 +239,7 @@ export class Dispatcher {
     entry.state = 'delivered';
     const serial = plan.nextDelivery();
     const attempt = entry.failures + 1;
-    const timer = this.timers.after(patience, () => {
+    const timer = this.timers.after(ackTimeout, () => {
       delivery.timer = undefined;
       this.fail(delivery, { failure: this.diagnose(consumer, delivery, 'timeout') }, 0);
     });
@@ -256,7 +256,7 @@ export class Dispatcher {
       session,
       priority,
       work,
-      patience,
+      patience: ackTimeout,
       context,
     };
     this.environment.send(consumer.process, request, ENVELOPE_BYTES + messageSize);
