@@ -1,7 +1,7 @@
 /** The reference page of the command line, from the declarations that `--help` prints. */
 import { EXIT_MEANINGS } from '../../dist/cli/exit.js';
 import { loadCommands } from '../../dist/cli/load-commands.js';
-import { code, fence, page, sentence, table, text } from './markdown.mjs';
+import { code, detailSections, fence, page, sentence, table, text } from './markdown.mjs';
 
 /** Runs a command's builder on a stand-in for yargs that records what is declared. */
 function declarationsOf({ command, describe, builder }) {
@@ -61,6 +61,6 @@ export async function commandsPage() {
   return page(
     'Command line',
     [introduction],
-    [...(await describeCommands()).map(section), ['Exit codes', table(['Code', 'Meaning'], exitCodes)]],
+    [...(await describeCommands()).map(section), ['Exit codes', table(['Code', 'Meaning'], exitCodes)], ...detailSections('commands')],
   );
 }

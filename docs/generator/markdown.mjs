@@ -1,5 +1,7 @@
 /** Markdown for text from the registries, which may contain any character. */
 
+import { existsSync, readFileSync } from 'node:fs';
+
 /** Plain text on one line. Code spans are kept, and everything else that Markdown would interpret is escaped. */
 export const text = (plain) =>
   plain
@@ -10,7 +12,11 @@ export const text = (plain) =>
 
 export const code = (plain) => `\`${plain.replace(/\s+/g, ' ')}\``;
 
-export const sentence = (plain) => text(`${plain[0].toUpperCase()}${plain.slice(1)}${/[.…]$/.test(plain) ? '' : '.'}`);
+/** A first word that may be a name keeps its case: one with an inner capital, a digit, or a colon or other sign. */
+export function sentence(plain) {
+  const start = /^[a-z]+(-[a-z]+)*(['’]s)?(,? |$)/.test(plain) && !/^(etcd|nginx|tcp) /.test(plain) ? plain[0].toUpperCase() : plain[0];
+  return text(`${start}${plain.slice(1)}${/[.…]$/.test(plain) ? '' : '.'}`);
+}
 
 export const fence = (language, content) => `\`\`\`${language}\n${content.trimEnd()}\n\`\`\``;
 
@@ -25,6 +31,14 @@ export const slug = (heading) =>
     .toLowerCase()
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
+
+/** The exact rules and limits of a topic that belong to no single entry: the `## ` sections of details/TOPIC.txt, in Markdown. */
+export function detailSections(topic) {
+  const file = new URL(`details/${topic}.txt`, import.meta.url);
+  if (!existsSync(file)) return [];
+  const sections = readFileSync(file, 'utf8').split(/^## /m).slice(1);
+  return sections.map((section) => /^(.+)\n+([\s\S]+)/.exec(section.trim()).slice(1));
+}
 
 /** A page: its title, introduction, table of contents and `sections`, each a `[heading, ...blocks]`. Empty blocks are dropped. */
 export function page(title, introduction, sections) {

@@ -1,12 +1,12 @@
 /** The pages of docs/reference/: one per topic of `fivenines list`, one for the command line, and an index. */
 import '../../dist/kinds/registry.js';
-import { existsSync, readFileSync } from 'node:fs';
+
 import { describeValues } from '../../dist/cli/format-list.js';
 import { allTopics } from '../../dist/cli/list-topics.js';
 import { topicGroups } from '../../dist/cli/topic-index.js';
 import { commandsPage } from './commands-page.mjs';
 import { EXAMPLES } from './examples.mjs';
-import { code, fence, page, sentence, table, text } from './markdown.mjs';
+import { code, detailSections, fence, page, sentence, table, text } from './markdown.mjs';
 
 const link = (topic) => `[${code(topic)}](${topic}.md)`;
 
@@ -14,14 +14,33 @@ const link = (topic) => `[${code(topic)}](${topic}.md)`;
 const EMPTY_SOURCE =
   /[;,] source: (none|see its keys|the defaults of its keys|(off|no delay) unless the scenario \w+ \w+|sizes matter only if the scenario sets a limit|faults happen only if the scenario has them)(?=\)|$)/;
 
-/** A description or a default in a table, for a reader who has not seen the index. */
-const cell = (plain) =>
-  text(
-    plain
-      .replace(EMPTY_SOURCE, '')
-      .replace(/ \(default (\{\}|\[\])\)/, '')
-      .replace('source: a choice', "source: this project's choice"),
-  );
+/** The source of a default may be a document or a reason. */
+const basis = (source) => (source === undefined ? '' : ` Basis of the default: ${source.replace(/^a choice/, "this project's choice")}.`);
+
+/** A key's description as sentences. The schema ends it with "(required)" or "(default X; source: Y)". */
+function describeKey(summary) {
+  const plain = summary.replace(EMPTY_SOURCE, '').replace(/ \(default (\{\}|\[\])\)/, '');
+  const [, doc = plain, required, value, source] = /^(.*) \((?:(required)|default:? (.*?)(?:; source: (.*))?)\)$/s.exec(plain) ?? [];
+  return `${sentence(doc)}${text(required ? ' Required.' : value === undefined ? '' : ` Default: ${value}.${basis(source)}`).replace(/^(?=\S)/, ' ')}`;
+}
+
+const TYPES = { 'random-duration': 'duration or distribution', 'duration-range': 'range of durations', share: 'percentage' };
+
+/** A parameter's type, default and source as sentences. */
+function describeParameter(parameter) {
+  const [, type, rest, source] = /^(.*?), (default .*?|optional|required)(?:, source: (.*))?$/s.exec(describeValues(parameter).replace(EMPTY_SOURCE, ''));
+  const values = type.includes(' | ') ? `One of ${type.replaceAll(' | ', ', ')}` : (TYPES[type] ?? type);
+  return `${sentence(values)} ${sentence(rest.replace('default', 'default:'))}${text(basis(source))}`;
+}
+
+/** The summary of a metric begins with its unit and its better direction. */
+function describeMetric(summary) {
+  const [, unit, better, meaning] = /^(.*?), (lower|higher|neither).*?; (.*)$/s.exec(summary);
+  const measure = { share: 'a share from 0 to 1', count: 'a count', number: 'a number', money: 'in US dollars', seconds: 'in seconds', bytes: 'in bytes' }[unit] ?? unit;
+  return `${sentence(meaning)} ${sentence(better === 'neither' ? measure : `${measure}; ${better} is better`)}`;
+}
+
+const DESCRIBE = { metrics: describeMetric, targets: text, quantities: text };
 
 function exampleSection({ about, scenario, files = {}, command }) {
   return [
@@ -37,9 +56,9 @@ function entrySection({ name, summary, example, source, complexity, parameters =
   const facts = [
     example && `- Example: ${code(example)}`,
     source && `- Source: ${text(source.replace(/^a choice/, "this project's choice"))}`,
-    complexity && `- Cost per decision: ${text(complexity)}`,
+    complexity && `- Time complexity for n backends, to pick one for a request and to update the list of backends: ${text(complexity)}`,
   ];
-  const rows = parameters.map((each) => [code(each.name), text(each.doc), cell(describeValues(each))]);
+  const rows = parameters.map((each) => [code(each.name), sentence(each.doc), describeParameter(each)]);
   return [
     name,
     summary && sentence(summary),
@@ -52,7 +71,7 @@ function entrySection({ name, summary, example, source, complexity, parameters =
 const FAMILY_MIN = 4;
 
 /** Entries without details, as tables: first the single names, then each family such as `healthChecks.*`. */
-function tableSections(entries, noun) {
+function tableSections(entries, noun, describe) {
   const familyOf = ({ name }) => name.split('.')[0];
   const families = [...new Set(entries.map(familyOf))].filter(
     (family) => entries.filter((entry) => familyOf(entry) === family).length >= FAMILY_MIN,
@@ -61,7 +80,7 @@ function tableSections(entries, noun) {
     heading,
     table(
       [noun, 'Description'],
-      rows.map(({ name, summary }) => [code(name), cell(summary)]),
+      rows.map(({ name, summary }) => [code(name), describe(summary)]),
     ),
   ];
   const single = entries.filter((entry) => !families.includes(familyOf(entry)));
@@ -76,14 +95,6 @@ function tableSections(entries, noun) {
   ];
 }
 
-/** The exact rules and limits of a topic that belong to no single entry: the `## ` sections of details/TOPIC.txt, in Markdown. */
-function detailSections(topic) {
-  const file = new URL(`details/${topic}.txt`, import.meta.url);
-  if (!existsSync(file)) return [];
-  const sections = readFileSync(file, 'utf8').split(/^## /m).slice(1);
-  return sections.map((section) => /^(.+)\n+([\s\S]+)/.exec(section.trim()).slice(1));
-}
-
 function topicPage(topic, group) {
   const { summary, entries, flat, section } = allTopics()[topic];
   const related = group.topics.filter((other) => other !== topic).map(link);
@@ -95,7 +106,7 @@ function topicPage(topic, group) {
     ],
     [
       ...(topic in EXAMPLES ? [exampleSection(EXAMPLES[topic])] : []),
-      ...(flat ? tableSections(entries(), section === undefined ? 'Name' : 'Key') : entries().map(entrySection)),
+      ...(flat ? tableSections(entries(), section === undefined ? 'Name' : 'Key', DESCRIBE[topic] ?? describeKey) : entries().map(entrySection)),
       ...detailSections(topic),
     ],
   );
@@ -105,7 +116,7 @@ const INTRODUCTION = [
   'A scenario is a YAML file that describes a system, its workload and the faults to inject. These pages list every key, ' +
     'algorithm, fault and metric. [Scenarios](../scenarios.md) explains how to write and run one.',
   'In a key path, `<name>` stands for a name that you choose and `<index>` for a position in a list. `--set` takes the same ' +
-    'paths. A default is followed by its source.',
+    'paths. The *basis* of a default is the product or paper that it is taken from, or the reason for it.',
   'An unknown key or name is an error, reported with its position and the closest valid name. For completion and checks in ' +
     'an editor, save the JSON Schema with `fivenines schema > scenario.schema.json`.',
 ];

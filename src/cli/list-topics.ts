@@ -54,7 +54,7 @@ import {
 import { KEY_KINDS } from '../workload/key-kinds.ts';
 import { foldKeys } from './fold-keys.ts';
 import { docWithChoices, type ListEntry } from './format-list.ts';
-import { METRIC_DEFINITIONS } from './metric-definitions.ts';
+import { defineMetric } from './metric-definitions.ts';
 
 const parametersOf = (parameters: Parameters) =>
   Object.entries(parameters).map(([name, parameter]) => ({ name, ...parameter }));
@@ -95,13 +95,13 @@ const describeKeys = (section: FileSection, summary: string): Topic => ({
 
 /** Includes the kinds of services that plug-ins have registered. */
 export const allTopics = (): Readonly<Record<string, Topic>> => ({
-  file: describeKeys('file', 'the keys of a scenario file'),
-  topology: describeKeys('topology', 'the keys of the topology'),
+  file: describeKeys('file', 'the top-level keys of a scenario file'),
+  topology: describeKeys('topology', 'the keys under `topology`, which describe the machines, their zones and the network'),
   ...Object.fromEntries(
-    [...writtenKinds().keys()].map((kind) => [kind, describeKeys(kind, `the keys of a service of kind ${kind}`)]),
+    [...writtenKinds().keys()].map((kind) => [kind, describeKeys(kind, `the YAML keys that configure a service with \`kind: ${kind}\``)]),
   ),
-  clients: describeKeys('clients', 'the keys of each client'),
-  jobs: describeKeys('jobs', 'the keys of each job class'),
+  clients: describeKeys('clients', 'the keys of each entry under `clients`, which generate requests'),
+  jobs: describeKeys('jobs', 'the keys of each entry under `jobs`, which submit jobs to a batch cluster'),
   products: {
     summary: 'real products (product: haproxy), and the settings that are read from their configuration',
     entries: () => [...products.values()].map(describeProduct),
@@ -117,7 +117,7 @@ export const allTopics = (): Readonly<Record<string, Topic>> => ({
     entries: () => describeAlgorithms(consensusProtocols).map(withoutOptionsOfBefore),
   },
   replication: {
-    summary: 'replication schemes without consensus, and their options',
+    summary: 'ways to replicate a store other than Raft and Multi-Paxos, and their options',
     entries: () => describeAlgorithms(replicationSchemes),
   },
   'state-machines': {
@@ -287,8 +287,7 @@ export function metricEntries(): ListEntry[] {
     const { unit, better } = metricInfo(one);
     const alias = Object.entries(DETECTION_ALIASES).find(([, old]) => name.includes(old));
     const about = [
-      METRIC_DEFINITIONS.get(name.replace('.<quantile>', '')),
-      name.endsWith('<quantile>') ? QUANTILES.join(', ') : undefined,
+      defineMetric(name), name.endsWith('<quantile>') ? `<quantile> is one of ${QUANTILES.join(', ')}` : undefined,
     ];
     const more = alias === undefined ? about : [`an alias of ${alias[0]}`];
     return { name, summary: [`${unit}, ${WAYS[better]}`, ...more].filter(Boolean).join('; '), unit, better };

@@ -19,6 +19,8 @@ const HEADING = 'Shortest trigger without recovery';
 const HEAT = ['rgba(11,121,191,0.06)', 'rgba(11,121,191,0.75)'];
 /** Pixels beside the plot. */
 const AXIS = 50;
+/** Pixels that the label of a cell needs. */
+const LABEL = { width: 44, height: 12 };
 const COLUMNS = ['panel', 'load', 'trigger_seconds', 'recovery_seconds', 'never', 'simulated', 'never_runs'];
 
 function methodOf({ panels, seeds, durationSeconds }: TippingMap): string {
@@ -108,10 +110,12 @@ export const tippingToCsv = (map: TippingMap): string =>
 function specOf(map: TippingMap, longest: number, width: number): TopLevelSpec {
   const axis = { ticks: false, domain: false, labelAngle: 0, labelOverlap: true };
   const scale = { domain: [0, longest], range: HEAT, interpolate: 'rgb' };
+  const step = Math.max(2, Math.min(22, Math.floor(480 / map.triggerSeconds.length)));
+  const hasRoom = step >= LABEL.height && width / map.load.values.length >= LABEL.width;
   return {
     data: { name: ROWS },
     width,
-    height: { step: Math.max(2, Math.min(22, Math.floor(480 / map.triggerSeconds.length))) },
+    height: { step },
     encoding: {
       x: {
         field: 'load',
@@ -138,6 +142,14 @@ function specOf(map: TippingMap, longest: number, width: number): TopLevelSpec {
         mark: { type: 'text', fontSize: 10.5, color: INK, baseline: 'middle' },
         encoding: { text: { field: 'text' } },
       },
+      {
+        transform: [
+          { filter: '!datum.simulated' },
+          { calculate: hasRoom ? "'(' + datum.text + ')'" : "datum.never ? '×' : ''", as: 'inferred' },
+        ],
+        mark: { type: 'text', fontSize: Math.min(10.5, step + 2), color: INK, baseline: 'middle' },
+        encoding: { text: { field: 'inferred' } },
+      },
     ],
   } as unknown as TopLevelSpec;
 }
@@ -152,7 +164,7 @@ export function tippingCharts(map: TippingMap): Chart[] {
     const at = (width: number): Chart => ({
       name: `tipping-${index + 1}`,
       title: panel.name === '' ? 'Time to recover' : `Time to recover, ${panel.name}`,
-      caption: 'Orange: it never recovers. Cells with a label were simulated, and the others are inferred from those.',
+      caption: 'Values in parentheses are inferred from the simulated cells. Where cells are too small for them, × marks an inferred "never".',
       spec: specOf(map, longest, width),
       rows: rowsOf(map, panel),
       columns: COLUMNS,
