@@ -61,6 +61,10 @@ export async function commandsPage() {
   return page(
     'Command line',
     [introduction],
-    [...(await describeCommands()).map(section), ['Exit codes', table(['Code', 'Meaning'], exitCodes)], ...detailSections('commands')],
+    [
+      ...(await describeCommands()).map(section),
+      ['Exit codes', table(['Code', 'Meaning'], exitCodes)],
+      ...detailSections('commands'),
+    ],
   );
 }

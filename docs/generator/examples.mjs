@@ -136,7 +136,7 @@ export const EXAMPLES = {
     ),
   },
   'cache-policies': {
-    about: 'A cache that evicts by S3-FIFO, with a larger small queue than usual.',
+    about: 'A cache that evicts by S3-FIFO, and gives the first of its two queues more room than the default.',
     scenario: cached('S3-FIFO', 'policy: {s3-fifo: {small: 20%}}'),
   },
   program: {
@@ -199,7 +199,7 @@ export const EXAMPLES = {
     scenario: stored('File system', ['blocks: 20000'], faults('{wipe: files-5, at: 10min}')),
   },
   'block-placements': {
-    about: 'Each server shares its blocks with four others.',
+    about: 'With copysets, each data server shares its blocks with only four other servers.',
     scenario: stored('Copysets', ['blocks: 2000', 'placement: {copysets: {scatterWidth: 4}}']),
   },
   'block-repairs': {

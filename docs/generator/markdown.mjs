@@ -14,7 +14,10 @@ export const code = (plain) => `\`${plain.replace(/\s+/g, ' ')}\``;
 
 /** A first word that may be a name keeps its case: one with an inner capital, a digit, or a colon or other sign. */
 export function sentence(plain) {
-  const start = /^[a-z]+(-[a-z]+)*(['’]s)?(,? |$)/.test(plain) && !/^(etcd|nginx|tcp) /.test(plain) ? plain[0].toUpperCase() : plain[0];
+  const start =
+    /^[a-z]+(-[a-z]+)*(['’]s)?(,? |$)/.test(plain) && !/^(etcd|nginx|tcp) /.test(plain)
+      ? plain[0].toUpperCase()
+      : plain[0];
   return text(`${start}${plain.slice(1)}${/[.…]$/.test(plain) ? '' : '.'}`);
 }
 

@@ -14,33 +14,55 @@ const link = (topic) => `[${code(topic)}](${topic}.md)`;
 const EMPTY_SOURCE =
   /[;,] source: (none|see its keys|the defaults of its keys|(off|no delay) unless the scenario \w+ \w+|sizes matter only if the scenario sets a limit|faults happen only if the scenario has them)(?=\)|$)/;
 
-/** The source of a default may be a document or a reason. */
-const basis = (source) => (source === undefined ? '' : ` Basis of the default: ${source.replace(/^a choice/, "this project's choice")}.`);
+/** A default with its source, which is a document or a reason. */
+const withSource = (what, source) =>
+  text(`${what}${source === undefined ? '' : ` (${source.replace(/^a choice/, "this project's choice")})`}.`);
 
 /** A key's description as sentences. The schema ends it with "(required)" or "(default X; source: Y)". */
 function describeKey(summary) {
   const plain = summary.replace(EMPTY_SOURCE, '').replace(/ \(default (\{\}|\[\])\)/, '');
-  const [, doc = plain, required, value, source] = /^(.*) \((?:(required)|default:? (.*?)(?:; source: (.*))?)\)$/s.exec(plain) ?? [];
-  return `${sentence(doc)}${text(required ? ' Required.' : value === undefined ? '' : ` Default: ${value}.${basis(source)}`).replace(/^(?=\S)/, ' ')}`;
+  const [, doc, required, value, source] =
+    /^(.*) \((?:(required)|default:? (.*?)(?:; source: (.*))?)\)$/s.exec(plain) ?? [];
+  if (doc === undefined) return sentence(plain);
+  return `${sentence(doc)} ${required ? 'Required.' : withSource(`Default: ${value}`, source)}`;
 }
 
-const TYPES = { 'random-duration': 'duration or distribution', 'duration-range': 'range of durations', share: 'percentage' };
+const TYPES = {
+  'random-duration': 'duration or distribution',
+  'duration-range': 'range of durations',
+  share: 'percentage',
+};
 
 /** A parameter's type, default and source as sentences. */
 function describeParameter(parameter) {
-  const [, type, rest, source] = /^(.*?), (default .*?|optional|required)(?:, source: (.*))?$/s.exec(describeValues(parameter).replace(EMPTY_SOURCE, ''));
+  const described = describeValues(parameter).replace(EMPTY_SOURCE, '');
+  const [, type, value, need, source] = /^(.*?), (?:default (.*?)|(optional|required))(?:, source: (.*))?$/s.exec(
+    described,
+  );
   const values = type.includes(' | ') ? `One of ${type.replaceAll(' | ', ', ')}` : (TYPES[type] ?? type);
-  return `${sentence(values)} ${sentence(rest.replace('default', 'default:'))}${text(basis(source))}`;
+  return `${sentence(values)} ${withSource({ optional: 'Optional', required: 'Required' }[need] ?? `Default: ${value}`, source)}`;
 }
 
 /** The summary of a metric begins with its unit and its better direction. */
 function describeMetric(summary) {
   const [, unit, better, meaning] = /^(.*?), (lower|higher|neither).*?; (.*)$/s.exec(summary);
-  const measure = { share: 'a share from 0 to 1', count: 'a count', number: 'a number', money: 'in US dollars', seconds: 'in seconds', bytes: 'in bytes' }[unit] ?? unit;
+  const measure =
+    {
+      share: 'a share from 0 to 1',
+      count: 'a count',
+      number: 'a number',
+      money: 'in US dollars',
+      seconds: 'in seconds',
+      bytes: 'in bytes',
+    }[unit] ?? unit;
   return `${sentence(meaning)} ${sentence(better === 'neither' ? measure : `${measure}; ${better} is better`)}`;
 }
 
-const DESCRIBE = { metrics: describeMetric, targets: text, quantities: text };
+const DESCRIBE = {
+  metrics: describeMetric,
+  targets: sentence,
+  quantities: (summary) => sentence(`written like ${summary}`),
+};
 
 function exampleSection({ about, scenario, files = {}, command }) {
   return [
@@ -56,7 +78,8 @@ function entrySection({ name, summary, example, source, complexity, parameters =
   const facts = [
     example && `- Example: ${code(example)}`,
     source && `- Source: ${text(source.replace(/^a choice/, "this project's choice"))}`,
-    complexity && `- Time complexity for n backends, to pick one for a request and to update the list of backends: ${text(complexity)}`,
+    complexity &&
+      `- Time complexity for n backends, to pick one for a request and to update the list of backends: ${text(complexity)}`,
   ];
   const rows = parameters.map((each) => [code(each.name), sentence(each.doc), describeParameter(each)]);
   return [
@@ -106,7 +129,9 @@ function topicPage(topic, group) {
     ],
     [
       ...(topic in EXAMPLES ? [exampleSection(EXAMPLES[topic])] : []),
-      ...(flat ? tableSections(entries(), section === undefined ? 'Name' : 'Key', DESCRIBE[topic] ?? describeKey) : entries().map(entrySection)),
+      ...(flat
+        ? tableSections(entries(), section === undefined ? 'Name' : 'Key', DESCRIBE[topic] ?? describeKey)
+        : entries().map(entrySection)),
       ...detailSections(topic),
     ],
   );
@@ -116,7 +141,7 @@ const INTRODUCTION = [
   'A scenario is a YAML file that describes a system, its workload and the faults to inject. These pages list every key, ' +
     'algorithm, fault and metric. [Scenarios](../scenarios.md) explains how to write and run one.',
   'In a key path, `<name>` stands for a name that you choose and `<index>` for a position in a list. `--set` takes the same ' +
-    'paths. The *basis* of a default is the product or paper that it is taken from, or the reason for it.',
+    'paths. The parentheses after a default name the product or paper that it is taken from, or the reason for it.',
   'An unknown key or name is an error, reported with its position and the closest valid name. For completion and checks in ' +
     'an editor, save the JSON Schema with `fivenines schema > scenario.schema.json`.',
 ];

@@ -96,9 +96,15 @@ const describeKeys = (section: FileSection, summary: string): Topic => ({
 /** Includes the kinds of services that plug-ins have registered. */
 export const allTopics = (): Readonly<Record<string, Topic>> => ({
   file: describeKeys('file', 'the top-level keys of a scenario file'),
-  topology: describeKeys('topology', 'the keys under `topology`, which describe the machines, their zones and the network'),
+  topology: describeKeys(
+    'topology',
+    'the keys under `topology`, which describe the machines, their zones and the network',
+  ),
   ...Object.fromEntries(
-    [...writtenKinds().keys()].map((kind) => [kind, describeKeys(kind, `the YAML keys that configure a service with \`kind: ${kind}\``)]),
+    [...writtenKinds().keys()].map((kind) => [
+      kind,
+      describeKeys(kind, `the YAML keys that configure a service with \`kind: ${kind}\``),
+    ]),
   ),
   clients: describeKeys('clients', 'the keys of each entry under `clients`, which generate requests'),
   jobs: describeKeys('jobs', 'the keys of each entry under `jobs`, which submit jobs to a batch cluster'),
@@ -287,7 +293,8 @@ export function metricEntries(): ListEntry[] {
     const { unit, better } = metricInfo(one);
     const alias = Object.entries(DETECTION_ALIASES).find(([, old]) => name.includes(old));
     const about = [
-      defineMetric(name), name.endsWith('<quantile>') ? `<quantile> is one of ${QUANTILES.join(', ')}` : undefined,
+      defineMetric(name),
+      name.endsWith('<quantile>') ? `<quantile> is one of ${QUANTILES.join(', ')}` : undefined,
     ];
     const more = alias === undefined ? about : [`an alias of ${alias[0]}`];
     return { name, summary: [`${unit}, ${WAYS[better]}`, ...more].filter(Boolean).join('; '), unit, better };

@@ -1,12 +1,12 @@
 /** The forms of `target.ts`, for people: each with names that a scenario of its own would replace. */
 export const TARGET_FORMS: readonly { readonly name: string; readonly summary: string }[] = [
-  { name: 'n1', summary: 'that node' },
+  { name: 'n1', summary: 'the node with this name' },
   { name: 'n1 and n2', summary: 'the union of two targets; any forms can be joined, except `rest` and `each`' },
   { name: 'control-plane', summary: "the control plane's node, which monitors the nodes of pools and batch clusters" },
   {
     name: 'web@a',
     summary:
-      "the machine of client web in zone a, for network faults; a replicated store's scripted client can also crash",
+      'the machine of the client `web` in zone a. Only network faults can target it, except that a scripted client of a replicated store can also crash',
   },
   { name: 'all nodes', summary: 'every server' },
   { name: 'zone a', summary: 'all nodes of the zone, including client machines; likewise `rack r1` and `region eu`' },
@@ -18,7 +18,7 @@ export const TARGET_FORMS: readonly { readonly name: string; readonly summary: s
   },
   {
     name: 'a minority of store',
-    summary: 'the largest random set of replicas that leaves a quorum; `a majority of store` is one more',
+    summary: 'as many random replicas as can fail without losing the quorum; `a majority of store` is one replica more',
   },
   {
     name: 'a random node',
@@ -30,5 +30,8 @@ export const TARGET_FORMS: readonly { readonly name: string; readonly summary: s
     summary:
       'each node fails on its own independent schedule; also `each node of store`, `each rack in region eu`, `each zone`',
   },
-  { name: 'rest', summary: 'all nodes, including client machines, that are in no other group of the fault' },
+  {
+    name: 'rest',
+    summary: 'in a fault between groups, such as a partition: all nodes and client machines that no other group names',
+  },
 ];

@@ -56,8 +56,10 @@ const shapeOf = (section: FileSection, vocabulary: Vocabulary): Shape<unknown> =
 const ELSEWHERE = ['topology', 'services', 'clients', 'jobs', 'faults', 'alerts'];
 
 /** Where a key can have one value only, that comes first: `kind` of a service. */
-const docOf = ({ const: value, description = 'selects this alternative; its keys follow' }: JsonSchema): string =>
-  value === undefined ? String(description) : `${value}: ${description}`;
+const docOf = ({
+  const: value,
+  description = 'choose this alternative by writing this key; the rows below describe its settings',
+}: JsonSchema): string => (value === undefined ? String(description) : `${value}: ${description}`);
 
 /** Whether a registry describes the algorithm, distribution or other alternative with this name. */
 type IsInRegistry = (name: string) => boolean;

@@ -21,12 +21,12 @@ const kinds: Readonly<Record<ArrivalSpec['kind'], Omit<WorkloadKind<string>, 'na
     example: 'arrivals: {poisson: 200/s}',
   },
   constant: {
-    summary: 'evenly spaced, no randomness; machines take turns',
+    summary: 'requests arrive at even intervals, and the machines of the client take turns to send them',
     parameters: { rate: RATE },
     example: 'arrivals: {constant: 100/s}',
   },
   'on-off': {
-    summary: 'bursts: Poisson while on, nothing while off; all machines are on and off together',
+    summary: 'bursts of Poisson arrivals alternate with silence, at the same times on all machines of the client',
     source: 'interrupted Poisson process, Kuczura 1973',
     parameters: {
       rate: { ...RATE, doc: 'arrivals per second while on' },
@@ -47,11 +47,11 @@ const kinds: Readonly<Record<ArrivalSpec['kind'], Omit<WorkloadKind<string>, 'na
     example: 'arrivals: {diurnal: {low: 20/s, high: 200/s, period: 1d, peak: 14h}}',
   },
   timestamps: {
-    summary: 'replays recorded times; machines take them in turn',
+    summary: 'sends a request at each time in a recorded file; the machines of the client take turns',
     parameters: {
       file: {
         type: 'text',
-        doc: 'a table with one row per request, or an access log; `fivenines list recordings` says how others are read',
+        doc: 'a table with one row per request, or an access log; `fivenines list recordings` describes other formats',
       },
     },
     example: 'arrivals: {timestamps: arrivals.csv}',
@@ -61,7 +61,7 @@ const kinds: Readonly<Record<ArrivalSpec['kind'], Omit<WorkloadKind<string>, 'na
     parameters: {
       file: {
         type: 'text',
-        doc: 'a table with time and rate in each row, whose first rate also applies during the warm-up; `fivenines list recordings` says how others are read',
+        doc: 'a table with time and rate in each row, whose first rate also applies during the warm-up; `fivenines list recordings` describes other formats',
       },
     },
     example: 'arrivals: {rates: rates.csv}',

@@ -17,7 +17,7 @@ const kinds: Readonly<Record<KeyKind, Omit<WorkloadKind<string>, 'name'>>> = {
     summary: "Zipf's law: the k-th key with probability proportional to k^−exponent",
     source: 'rejection-inversion, Hörmann & Derflinger 1996; exponent 0.99 as in YCSB (Cooper et al., SoCC 2010)',
     parameters: {
-      zipf: { type: 'number', doc: 'exponent; 0 is uniform', min: 0 },
+      zipf: { type: 'number', doc: 'the exponent of the Zipf distribution; 0 is uniform', min: 0 },
       count: { ...COUNT, default: 10_000 },
     },
     example: 'keys: {zipf: 0.99, count: 10000}',
@@ -31,7 +31,7 @@ const kinds: Readonly<Record<KeyKind, Omit<WorkloadKind<string>, 'name'>>> = {
     summary: 'a share of the accesses goes to a few hot keys, the rest to the others',
     parameters: {
       count: COUNT,
-      hot: { type: 'integer', doc: 'how many of them are hot', min: 1 },
+      hot: { type: 'integer', doc: 'how many of the keys are hot', min: 1 },
       share: { type: 'share', doc: 'share of the accesses that goes to the hot keys', min: 0, max: 1 },
     },
     example: 'keys: {hot-set: {count: 10000, hot: 100, share: 90%}}',

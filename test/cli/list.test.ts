@@ -47,7 +47,9 @@ describe('fivenines list', () => {
 
   it('shows every metric with its unit and which way is better, on one line', () => {
     const { stdout } = fivenines(['list', 'metrics']);
-    expect(stdout).toMatch(/\n {2}latency\.<client>\.<operation>\.<quantile> +seconds, lower is better; the latency .* mean, p50/);
+    expect(stdout).toMatch(
+      /\n {2}latency\.<client>\.<operation>\.<quantile> +seconds, lower is better; the latency .* mean, p50/,
+    );
     expect(stdout).not.toMatch(/is better(; <quantile>.*)?\n/);
     expect(stdout).toMatch(/\n {2}availability\.time +share, higher is better; the share of simulated time in which/);
     for (const name of namesOf(batchFamily, '<batch>')) expect(stdout).toContain(`${name} `);

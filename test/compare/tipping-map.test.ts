@@ -52,6 +52,7 @@ describe('a tipping map', () => {
     expect(stdout).toMatch(/as written +> 16 s +8 s/);
     expect(stdout).toContain('At 40/s, a shorter trigger already takes much of the run');
     expect(read('index.html')).toMatch(/&lt;q&gt;[\s\S]*<svg[\s\S]*>never</);
+    expect(read('index.html'), 'an inferred cell has a label').toMatch(/>\((never|[\d.]+\ss)\)</);
   });
 
   it('of a retry storm has a smaller region without recovery if retries have a budget', () => {

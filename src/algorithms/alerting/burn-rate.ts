@@ -38,7 +38,7 @@ export const burnRate: AlertingRule = {
         'the long window, which shows that the errors are significant. Time before the run counts as normal load ' +
         'without errors',
       default: HOUR,
-      source: 'the workbook, table 5-8, first line',
+      source: 'The Site Reliability Workbook, table 5-8, first line',
       min: 1,
     },
     shortWindow: {

@@ -81,9 +81,9 @@ export const threshold: AlertingRule = {
     },
     window: {
       type: 'duration',
-      doc: 'the metric is taken over this time, ending at the newest sample. It must hold two samples, except for queue; ready and up use the newest sample. Unlike in Prometheus, counters are interpolated at its start, not extrapolated',
+      doc: 'the time window over which the metric is computed, ending at the newest scrape. It must contain two scrapes, except for the metrics queue, ready and up; the last two use only the newest scrape. Unlike in Prometheus, a counter is interpolated at the start of the window, and not extrapolated',
       default: 5 * MINUTE,
-      source: 'Prometheus 3, documentation: the [5m] of its examples',
+      source: 'Prometheus 3, documentation: its examples use a window of 5 min',
       min: 1,
     },
   },

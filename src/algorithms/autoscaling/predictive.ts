@@ -61,7 +61,7 @@ const weight = (doc: string, usual: number, swarm: readonly number[]) =>
 
 export const predictive: AutoscalingAlgorithm = {
   name: 'predictive',
-  summary: 'forecasts the load from earlier seasons, and starts instances in time to be ready for it',
+  summary: 'forecasts the load from earlier days or weeks, and starts instances in time to be ready for it',
   source: 'Holt–Winters (Hyndman & Athanasopoulos, §8.3); AWS predictive scaling',
   wakesOnCall: true,
   options: {
@@ -69,7 +69,7 @@ export const predictive: AutoscalingAlgorithm = {
       type: 'share',
       doc: 'target CPU utilisation of an instance; 60 % if no target is given',
       optional: true,
-      source: 'a choice: 40 % for errors of the forecast',
+      source: 'a choice: it leaves 40 % for errors of the forecast',
       min: 0.01,
       max: 1,
       swarm: [0.6, 0.8],
@@ -105,12 +105,12 @@ export const predictive: AutoscalingAlgorithm = {
       min: 0,
       swarm: [10 * MINUTE, 0],
     },
-    alpha: weight('weight of new values in the level', 0.2, [0.2, 1]),
-    beta: weight('weight of new values in the trend', 0.01, [0.01, 0]),
-    gamma: weight('weight of new values in the seasonal terms', 0.3, [0.3, 0]),
+    alpha: weight('Holt–Winters smoothing: the weight of new values in the level of the load', 0.2, [0.2, 1]),
+    beta: weight('Holt–Winters smoothing: the weight of new values in the trend', 0.01, [0.01, 0]),
+    gamma: weight('Holt–Winters smoothing: the weight of new values in the seasonal pattern', 0.3, [0.3, 0]),
     seasonality: {
       type: { oneOf: ['additive', 'multiplicative'] },
-      doc: 'whether seasons add to the level or multiply it',
+      doc: 'whether the seasonal pattern is added to the level of the load or multiplies it',
       default: 'additive',
       source: 'Hyndman & Athanasopoulos, §8.3',
       swarm: ['additive', 'multiplicative'],

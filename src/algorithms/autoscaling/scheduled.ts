@@ -14,7 +14,7 @@ export const scheduled: AutoscalingAlgorithm = {
   options: {
     plan: {
       type: 'text',
-      doc: 'times and numbers: "mon-fri 08:00 10; sat,sun 09:30 4; 20:00 2"',
+      doc: 'the number of instances from each time on, such as "mon-fri 08:00 10; sat,sun 09:30 4; 20:00 2"',
       swarm: ['08:00 6; 20:00 4'],
     },
     starts: {

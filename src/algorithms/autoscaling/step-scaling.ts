@@ -95,7 +95,7 @@ export const stepScaling: AutoscalingAlgorithm = {
     },
     warmup: {
       type: 'duration',
-      doc: 'an instance counts from this long after it became ready',
+      doc: 'a new instance counts towards the metric only this long after it became ready',
       default: 5 * MINUTE,
       source: 'AWS: DefaultInstanceWarmup, the default cooldown of 300 s',
       min: 0,

@@ -44,7 +44,7 @@ export const targetTracking: AutoscalingAlgorithm = {
   options: {
     cpu: {
       type: 'share',
-      doc: 'target for the cores in use over those requested; 50 % if no target is given',
+      doc: 'target for the cores in use, as a share of those requested; 50 % if no target is given',
       optional: true,
       source: 'AWS, examples of its documentation',
       min: 0.01,
@@ -61,7 +61,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     outAfter: {
       type: 'duration',
-      doc: 'how long the metric must have been above its target',
+      doc: 'how long the metric must have been above its target before instances are added',
       default: 3 * MINUTE,
       source: 'AWS: 3 data points of a minute',
       min: 0,
@@ -69,7 +69,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     inAfter: {
       type: 'duration',
-      doc: 'how long the metric must have been below its target by `gap`',
+      doc: 'how long the metric must have been below its target by `gap` before instances are removed',
       default: 15 * MINUTE,
       source: 'AWS: 15 data points of a minute',
       min: 0,
@@ -77,7 +77,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     gap: {
       type: 'share',
-      doc: 'nothing is removed while the metric is above (1 − gap) of its target',
+      doc: 'no instance is removed while the metric is above (1 − gap) of its target',
       default: 0.1,
       source: 'AWS: usually more than 10 % lower',
       min: 0,

@@ -121,7 +121,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     confidenceInterval: {
       type: 'duration',
-      doc: 'after this much history the upper bound is twice its percentile; with more history it approaches the percentile',
+      doc: 'how quickly the autoscaler trusts its measurements: after this much history the upper bound is twice the measured upperPercentile, and with more history it approaches that value',
       default: DAY,
       source: 'VPA 1.5: --confidence-interval-cpu',
       min: MINUTE,
@@ -144,7 +144,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     minChange: {
       type: 'share',
-      doc: 'changes smaller than this are not made while the request is within the bounds',
+      doc: 'an instance is not resized by less than this while its CPU request is between the lower and the upper bound',
       default: 0.1,
       source: 'VPA 1.5, updater: --pod-update-threshold',
       min: 0,
@@ -162,7 +162,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     minLifetime: {
       type: 'duration',
-      doc: 'instances younger than this are not resized while their request is within the bounds',
+      doc: 'instances younger than this are not resized while their CPU request is between the lower and the upper bound',
       default: 12 * HOUR,
       source: 'VPA 1.5, updater: --in-recommendation-bounds-eviction-lifetime-threshold',
       min: 0,

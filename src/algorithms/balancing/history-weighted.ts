@@ -18,13 +18,13 @@ export const historyWeighted: BalancingAlgorithm = {
   name: 'history-weighted',
   summary: 'picks a random backend, weighted by its recent latencies and failures',
   source: 'Netflix Ribbon, WeightedResponseTimeRule; gRPC gRFC A58',
-  complexity: 'pick O(1), O(n) ten times per window; update O(n)',
+  complexity: 'pick O(1), plus O(n) ten times per window to recompute the weights; update O(n)',
   options: {
     window: {
       type: 'duration',
       doc: 'the window of responses that the weights are computed from',
       default: 10 * SECOND,
-      source: 'a choice; gRFC A58 smooths over 10 s in its blackout period',
+      source: 'a choice; gRFC A58 has a blackout period of 10 s',
       min: 10,
       swarm: [10 * SECOND, SECOND],
     },

@@ -14,7 +14,7 @@ export const joinIdleQueue: BalancingAlgorithm = {
   name: 'join-idle-queue',
   summary: 'picks the backend that reported itself idle first, or a random one if none is idle',
   source: 'Lu et al., Performance Evaluation 68 (2011)',
-  complexity: 'pick O(1), O(n) past unavailable ones; update O(n)',
+  complexity: 'pick O(1), O(n) when it must skip unavailable backends; update O(n)',
   options: {},
   ignoresWeights: () => true,
   create(environment) {

@@ -10,7 +10,7 @@ import { createZoneView, type ZoneView } from './parts/zones.ts';
 /** `inner`: the algorithms that may choose within a site, by name. */
 export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
   name: 'nearest',
-  summary: 'the nearest region that has a healthy backend, as with GeoDNS or anycast',
+  summary: 'picks a backend in the nearest region that has a healthy one, as with GeoDNS or anycast',
   source: 'Amazon Route 53, latency-based routing',
   complexity: 'pick O(n) and the pick of the wrapped algorithm, update O(n log n) and its update',
   choosesSite: true,

@@ -14,7 +14,7 @@ export const roundRobin: BalancingAlgorithm = {
   name: 'round-robin',
   summary: 'picks the backends in turn, in proportion to their weights',
   source: 'nginx, Envoy ROUND_ROBIN, gRPC round_robin',
-  complexity: 'pick O(1), O(n) with unequal weights or past unavailable ones; update O(n)',
+  complexity: 'pick O(1), O(n) with unequal weights or when it must skip unavailable backends; update O(n)',
   options: {
     start: {
       type: { oneOf: ['random', 'first'] },

@@ -32,7 +32,7 @@ export const threshold: BalancingAlgorithm = {
       max: 1000,
       swarm: [3, 1, 10],
     },
-    load: loadOption('reported', 'the paper probes the length of the queue'),
+    load: loadOption('reported', 'the paper compares the queue lengths at the backends'),
   },
   ignoresWeights: () => true,
   create(environment, { threshold: bound, probes, load: option }) {

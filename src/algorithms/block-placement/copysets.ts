@@ -90,7 +90,7 @@ export const copysets: BlockPlacement = {
   options: {
     scatterWidth: {
       type: 'integer',
-      doc: 'how many servers share blocks with one server; more repair faster and lose data more often (default: one copyset)',
+      doc: 'how many other servers share blocks with one server. A larger number makes repair faster, and data loss more frequent (default: one copyset)',
       optional: true,
       min: 1,
       max: 200,

@@ -8,7 +8,7 @@ export const randomPlacement: BlockPlacement = {
   options: {
     scatterWidth: {
       type: 'integer',
-      doc: 'the other fragments go to this many servers that follow the first one (default: to all)',
+      doc: 'restricts the further replicas or fragments of a block to this many servers, which follow the server of the first one in a fixed order (default: to all)',
       optional: true,
       min: 1,
     },

@@ -8,7 +8,8 @@ import { EntryValues } from './parts/entry-values.ts';
 
 export const sieve: CachePolicy = {
   name: 'sieve',
-  summary: 'a hand evicts entries that were not hit since it last passed; the others keep their places',
+  summary:
+    'a pointer sweeps over the entries from old to new, and evicts the first that has had no hit since the last sweep; the others keep their places',
   source: 'Zhang et al., "SIEVE is simpler than LRU", NSDI 2024',
   options: {},
   create() {

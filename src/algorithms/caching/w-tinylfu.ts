@@ -15,12 +15,13 @@ const PROTECTED_SHARE = 0.8;
 
 export const wTinylfu: CachePolicy = {
   name: 'w-tinylfu',
-  summary: 'a small LRU window before a segmented LRU, which admits a key only if it is more popular than its victim',
+  summary:
+    'a small LRU window before a segmented LRU, which admits a key only if it is more popular than the key that would be evicted for it',
   source: 'Einziger, Friedman & Manes, "TinyLFU: a highly efficient cache admission policy", ACM ToS 2017',
   options: {
     window: {
       type: 'share',
-      doc: 'the share of the capacity for the window',
+      doc: 'the share of the capacity for the small LRU window that new keys enter',
       default: 0.01,
       source: 'Einziger et al.',
       min: 0,

@@ -53,7 +53,7 @@ export const leaderPreferenceOptions = {
       "with weight: each node's relative number of shard leaders, in the order of the initial voters, such as 3 " +
       '1 1. Omitted nodes have 1; a node with 0 leads only if no other can',
     default: '',
-    source: 'as leader-weight in TiKV; the priority of MongoDB where there is one shard',
+    source: 'leader-weight in TiKV; with one shard it acts like the member priority of MongoDB',
     swarm: ['', '1 3 2', '0 1'],
   },
 } satisfies Parameters;

@@ -110,7 +110,7 @@ function createCandidate(environment: CandidateEnvironment, { lease, grace, lock
 export const chubby: ElectionRecipe = {
   name: 'chubby',
   summary:
-    "a lock held by a session: free at once after an orderly stop, taken for the lock-delay after a crash. Simplified: a simulated stop takes no time, so the group's storage machine sends the release",
+    "the leader holds a lock through its session. The lock is free at once after a clean shutdown, but after a crash it stays unavailable for lockDelay. Simplified: a simulated shutdown takes no time, so another machine releases the lock on the worker's behalf",
   source: 'Burrows, Chubby (OSDI 2006), §2.4 and §2.8',
   options,
   sessions: true,

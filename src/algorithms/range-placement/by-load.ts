@@ -12,7 +12,7 @@ export const byLoad: RangePlacement = {
   options: {
     tolerance: {
       type: 'share',
-      doc: 'a leader moves only if its new node then has less load, by this share, than its old node had; with 0, random variation of the load moves leaders back and forth',
+      doc: 'a leadership moves only if the new node, after the move, has at least this much less load than the old node had before. With 0, random variation of the load moves leaders back and forth',
       default: 0.1,
       source: 'a choice: above the variation of 100 requests/s over 10 s',
       min: 0,

@@ -15,9 +15,7 @@ export const groupOptions = {
   },
   failureTimeout: {
     type: 'duration',
-    doc:
-      'the silence after which a replica is removed from the group. The primary or head stops serving a tenth ' +
-      'earlier, and drops silent replicas after half of this time',
+    doc: 'the silence after which a replica is removed from the group. A primary or head that hears from no replica stops serving after 90 % of this time, before it can be replaced. It removes a silent backup after half of this time',
     default: 10 * SECOND,
     source: 'MongoDB 8: electionTimeoutMillis',
     min: 1,

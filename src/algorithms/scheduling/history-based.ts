@@ -14,7 +14,7 @@ const options = {
     type: 'integer',
     doc: "the number of a class's latest runtimes that are averaged to predict the next",
     default: 20,
-    source: 'Tsafrir et al. take 2, of users whose jobs resemble each other more',
+    source: 'Tsafrir et al. average only 2, but of the jobs of one user, which are more alike than those of a class',
     min: 1,
     max: 10_000,
     swarm: [20, 2, 1],

@@ -53,7 +53,7 @@ export const linearizableCommand: CommandModule<object, LinearizableArguments> =
         initial: { string: true, describe: 'Initial value, such as 0; "unknown" allows any value [empty]' },
         nil: {
           string: true,
-          describe: `Meaning of a read that returns nil, ${NIL_READS.join(' or ')}: the object was empty, or the value is unknown, as in Knossos [knossos for Knossos models and Jepsen files]`,
+          describe: `Meaning of a read that returns nil. absent: the object was empty; knossos: the value is unknown, as in Knossos [knossos for Knossos models and Jepsen files]`,
         },
         'time-budget': {
           string: true,

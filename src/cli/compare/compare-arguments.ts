@@ -42,8 +42,7 @@ export const COMPARE_OPTIONS = {
     nargs: 1,
     default: [] as string[],
     describe:
-      'path=a,b,c or path=lo..hi:n; repeatable, and all combinations run. Replaces the values of the file for that ' +
-      'path, and adds to its other axes',
+      'path=a,b,c or path=lo..hi:n; repeatable, and all combinations run. It replaces the values that the file lists for that path; the other paths that the file varies are kept',
   },
   change: {
     array: true,
@@ -67,8 +66,12 @@ export const COMPARE_OPTIONS = {
     describe: "Add seeds until every variant's 95 % interval is this narrow: 'availability.time ± 0.01%'",
   },
   ...METHOD_OPTION,
-  precision: { string: true, describe: 'In a comparison by incidents: the margin of each variant in nines [0.1]' },
-  'max-runs': { string: true, describe: `Seeds at which --until gives up [${USUAL_MAX_RUNS}]` },
+  precision: {
+    string: true,
+    describe:
+      'If availability is estimated from short runs of incidents: the margin of error of each variant, in nines [0.1]',
+  },
+  'max-runs': { string: true, describe: `Maximum number of seeds for --until [${USUAL_MAX_RUNS}]` },
   jobs: { string: true, describe: 'Number of worker threads; does not affect the result [all cores]' },
   set: {
     array: true,

@@ -23,17 +23,27 @@ export interface ExploreArguments extends PluginArguments, Partial<Record<keyof 
 
 export const EXPLORE_OPTIONS = {
   replicas: { string: true, describe: 'Number of replicas [the voters of the scenario]' },
-  terms: { string: true, describe: 'Highest term, or round of ballots [as the timeouts allow]' },
-  timeouts: { string: true, describe: 'Timers that fire on replicas that do not lead [--terms, but at least 2]' },
-  heartbeats: { string: true, describe: 'Timers that fire on leaders [0]' },
-  writes: { string: true, describe: 'Commands that clients propose [1]' },
-  crashes: { string: true, describe: 'Crashes, each with a restart; they may interrupt syncs [0]' },
+  terms: {
+    string: true,
+    describe: 'Highest Raft term or Paxos round that the search may reach [as the timeouts allow]',
+  },
+  timeouts: {
+    string: true,
+    describe:
+      'How many timers, such as election timeouts, may fire on replicas that do not lead [--terms, but at least 2]',
+  },
+  heartbeats: { string: true, describe: 'How many timers, such as heartbeats, may fire on leaders [0]' },
+  writes: { string: true, describe: 'How many commands clients may propose [1]' },
+  crashes: {
+    string: true,
+    describe: 'How many crashes may happen. Each is followed by a restart, and may interrupt a disk sync [0]',
+  },
   'slow-syncs': {
     string: true,
-    describe: 'How often a disk stalls, so that its syncs are separate steps; or "all" [0]',
+    describe: 'How often a disk may stall, so that other events happen before its sync completes; or "all" [0]',
   },
-  disconnects: { string: true, describe: 'Stream connections that break without a crash [0]' },
-  duplicates: { string: true, describe: 'Datagrams that arrive twice [0]' },
+  disconnects: { string: true, describe: 'How many connections may break without a crash [0]' },
+  duplicates: { string: true, describe: 'How many datagrams may arrive twice [0]' },
   transport: { string: true, describe: 'stream (in order) or datagram (in any order) [as in the scenario]' },
   protocol: { string: true, describe: 'Explore this protocol instead of the one in the scenario' },
   ...PLUGIN_OPTION,

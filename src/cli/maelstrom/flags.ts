@@ -36,7 +36,10 @@ export const MAELSTROM_FLAGS = {
   topology: text(`Neighbours for broadcast: ${TOPOLOGY_NAMES.join(', ')}`, 'grid'),
   availability: text('The share of operations that must succeed, from 0 to 1, or total'),
   'key-count': text('Keys in use at a time [1 for lin-kv, 10 for kafka and transactions]'),
-  'max-writes-per-key': text('Writes to a key of kafka or of transactions before it is replaced', '16'),
+  'max-writes-per-key': text(
+    'In the kafka and transaction workloads: how often a key is written before clients move on to a new key',
+    '16',
+  ),
   'max-txn-length': text('The most reads and writes in a transaction', '4'),
   'consistency-models': text(
     'Models of `fivenines isolation` that transactions must satisfy, separated by commas',

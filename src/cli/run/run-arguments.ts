@@ -72,7 +72,7 @@ export const RUN_OPTIONS = {
     boolean: true,
     default: true,
     describe:
-      'Add a few rare-event cycles if the runs missed a dominant outage state (disable with --no-auto-rare-events)',
+      'If a rare overlap of faults would dominate the downtime but occurred in no run, also estimate it by importance sampling (disable with --no-auto-rare-events)',
   },
   jobs: { string: true, describe: 'Number of worker threads; does not affect the result [all cores]' },
   out: { string: true, describe: 'Output folder [reports/<file name>]' },

@@ -55,8 +55,8 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     summary: 'right-skewed, as latencies and repair times are; given by its median and p99',
     syntax: 'mapping',
     parameters: {
-      median: { type: 'duration', doc: 'half of all values are below', min: 1 },
-      p99: { type: 'duration', doc: '99 % of all values are below; at least the median', min: 1 },
+      median: { type: 'duration', doc: 'the median: half of all values are below it', min: 1 },
+      p99: { type: 'duration', doc: 'the 99th percentile, which must not be below the median', min: 1 },
     },
     example: '{lognormal: {median: 1ms, p99: 8ms}}',
   },
@@ -73,7 +73,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     summary: 'lifetimes: a shape below 1 gives early failures, 1 is exponential, and above 1 gives wear-out',
     syntax: 'mapping',
     parameters: {
-      scale: { type: 'duration', doc: '63.2 % of all values are below', min: 1 },
+      scale: { type: 'duration', doc: 'the scale: 63.2 % of all values are below it', min: 1 },
       shape: { type: 'number', doc: 'at least 0.01', min: 0.01 },
     },
     example: '{weibull: {scale: 30d, shape: 0.7}}',
@@ -94,7 +94,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
       p0: { type: 'duration', doc: 'smallest value' },
       p100: {
         type: 'duration',
-        doc: 'largest value; any percentiles between, such as p50 and p99.9, never descending',
+        doc: 'the largest value. Add any percentiles between p0 and p100, such as p50 and p99.9; their values must not decrease',
       },
     },
     example: '{empirical: {p0: 0.2ms, p50: 1ms, p99: 8ms, p100: 50ms}}',
@@ -103,7 +103,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     summary: 'one of several distributions, each with its probability',
     syntax: 'parts',
     parameters: {
-      weight: { type: 'share', doc: 'probability of this part; together 100%' },
+      weight: { type: 'share', doc: 'the probability of this part; the weights of all parts add up to 100%' },
       of: { type: 'random-duration', doc: 'the part: any distribution' },
     },
     example: '{mixture: [{weight: 90%, of: 1ms}, {weight: 10%, of: {exponential: 20ms}}]}',

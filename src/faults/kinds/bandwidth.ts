@@ -5,7 +5,8 @@ import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
 
 export const bandwidth: FaultKind = {
   name: 'bandwidth',
-  summary: 'the links carry at most `rate`; messages queue for it, and the queue drains at full speed when it ends',
+  summary:
+    'limits the bandwidth of the links to `rate`, so that messages queue. When the fault ends, the queue drains at full speed',
   example: '{bandwidth: leader of store, rate: 1MiB/s, at: 1h, for: 10min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },
@@ -13,7 +14,7 @@ export const bandwidth: FaultKind = {
   degradation: 'network degradation',
   simpler: 'partition',
   parameters: {
-    rate: { type: 'bandwidth', doc: 'bytes per second of every link touched', min: 1 },
+    rate: { type: 'bandwidth', doc: 'the bandwidth of each affected link', min: 1 },
     oneWay: ONE_WAY,
   },
   inject: (injection) =>

@@ -16,7 +16,11 @@ export const bitRot: FaultKind = {
   losesData: true,
   needs: 'disk',
   parameters: {
-    record: { type: { oneOf: ['any', 'tail'] }, doc: 'a random record, or the last one', default: 'any' },
+    record: {
+      type: { oneOf: ['any', 'tail'] },
+      doc: 'which record on the disk is damaged. any: a random one; tail: the last one',
+      default: 'any',
+    },
   },
   inject({ servers, cluster, parameters }) {
     const record = read.text(parameters, 'record') === 'tail' ? 'tail' : 'any';

@@ -10,7 +10,8 @@ import { shuffled } from '../shuffled.ts';
 
 export const bridge: FaultKind = {
   name: 'bridge',
-  summary: 'two halves (named, or the other servers at random) cannot reach each other, but both reach the first group',
+  summary:
+    'a partial partition: the second and third group of nodes cannot reach each other, but both reach the first. If only the first is given, the other servers are split in half at random',
   example: '{bridge: [n3, n1 and n2, n4 and n5], at: 1min, for: 30s}',
   targets: 'groups',
   groups: { min: 1, max: 3 },

@@ -17,7 +17,11 @@ export const crash: FaultKind = {
   inert: () => true,
   obscurity: 0,
   parameters: {
-    torn: { type: 'boolean', doc: 'half of the first lost write is left on the disk', default: false },
+    torn: {
+      type: 'boolean',
+      doc: 'a torn write: the first unsynced write is left half written on the disk',
+      default: false,
+    },
   },
   inject: ({ servers, holds, parameters }) =>
     applyToEach(servers, (node) => holds.down(node, read.boolean(parameters, 'torn') ? 'torn' : 'crash')),

@@ -6,7 +6,7 @@ import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
 export const delay: FaultKind = {
   name: 'delay',
   summary:
-    'extra latency, drawn per message; when the fault ends, streams resend the messages that are still over 5 s away',
+    'adds a random latency to each message. When the fault ends, stream connections resend the messages that would otherwise still take more than 5 s to arrive',
   example: '{delay: [zone a, rest], by: {normal: {mean: 50ms, sd: 10ms}}, at: 1h, for: 5min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },

@@ -48,7 +48,7 @@ export const forge: FaultKind = {
   parameters: {
     what: {
       type: { oneOf: ['vote', 'write'] },
-      doc: 'vote: a granted vote for each request of Raft or Multi-Paxos; write: a second write after each write to a store',
+      doc: 'what is forged. vote: a granted vote in reply to each vote request of Raft or Multi-Paxos; write: a second write after each write to a store',
       default: 'vote',
     },
     by: {

@@ -16,7 +16,12 @@ export const reorder: FaultKind = {
   byChance: true,
   needs: 'datagrams',
   parameters: {
-    share: { type: 'share', doc: 'share of the datagrams delayed by a second latency draw', min: 0, max: 1 },
+    share: {
+      type: 'share',
+      doc: "the share of the datagrams that get an extra delay, drawn from the link's latency distribution",
+      min: 0,
+      max: 1,
+    },
     oneWay: ONE_WAY,
   },
   inject: (injection) =>

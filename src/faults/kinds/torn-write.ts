@@ -5,7 +5,7 @@ import type { FaultKind } from '../fault-kind.ts';
 
 export const tornWrite: FaultKind = {
   name: 'torn-write',
-  summary: 'crash that leaves half of the first lost write on the disk; restarts when healed',
+  summary: 'a crash that leaves the first unsynced write half written on the disk; restarts when healed',
   example: '{torn-write: leader of store, at: 20s, for: 5s}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },

@@ -30,7 +30,8 @@ const MOMENTS = ['leader', 'send', 'receive'];
 
 export const trigger: FaultKind = {
   name: 'trigger',
-  summary: 'when a node of the first group leads, sends or receives, a fault hits that node (or the second group)',
+  summary:
+    'waits until a node of the target becomes leader, or sends or receives a message, and then injects a fault into that node. If the target lists two groups, the first is watched and the second gets the fault',
   example:
     '{trigger: all nodes, on: receive, messages: raft/request-vote, with: crash, after: 1ms, lasts: 2s, at: 1min}',
   targets: 'groups',
@@ -41,26 +42,35 @@ export const trigger: FaultKind = {
   parameters: {
     on: {
       type: { oneOf: MOMENTS },
-      doc: 'the moment: the node becomes a leader, sends a message, or receives one',
+      doc: 'the event that triggers the fault: the node becomes a leader, sends a message, or receives one',
       default: 'leader',
       swarm: MOMENTS,
     },
     messages: { type: 'text', doc: 'kind of message, as traces name it; absent: every kind', optional: true },
     with: {
       type: { oneOf: Object.keys(TRIGGERED) },
-      doc: 'the fault. partition cuts off the other servers only; mute loses the messages to them, and deafen those from them',
+      doc: 'the fault to inject. partition cuts the node off from the other servers, but not from clients; mute drops only its messages to those servers, and deafen only their messages to it',
       default: 'crash',
       swarm: Object.keys(TRIGGERED),
     },
-    peer: { type: 'boolean', doc: 'without a second group, hit the other end of the message instead', default: false },
-    after: { type: 'duration', doc: 'the time from the moment to the fault', default: 0, min: 0 },
+    peer: {
+      type: 'boolean',
+      doc: 'inject the fault into the node at the other end of the message, instead of the watched node; only if the target has one group',
+      default: false,
+    },
+    after: { type: 'duration', doc: 'the delay from the triggering event to the fault', default: 0, min: 0 },
     lasts: {
       type: 'duration',
-      doc: 'the length of the fault; absent: until the next, or the end of the trigger',
+      doc: 'how long the injected fault lasts; by default until the trigger fires again or ends',
       optional: true,
       min: 1,
     },
-    skip: { type: 'integer', doc: 'the number of moments that pass first', default: 0, min: 0 },
+    skip: {
+      type: 'integer',
+      doc: 'how many matching events are ignored before the trigger first fires',
+      default: 0,
+      min: 0,
+    },
     count: { type: 'integer', doc: 'the maximum number of faults', default: 1, min: 1, swarm: [1, 2, 3] },
   },
   inject(injection) {

@@ -57,12 +57,12 @@ const externalShape = () =>
     outages: withDefault(
       listOrTable,
       { text: '[]', source: 'none' },
-      'outages at set times, in addition: a list, or a table of incidents that `fivenines load` can read',
+      'outages at fixed times, in addition to the random ones: a list, or a table of incidents that `fivenines load` can read',
     ),
     duringOutage: withDefault(
       choice('behaviour during an outage', ['error', 'timeout']),
       { text: 'error', source: 'as with HTTP 503' },
-      'error: attempts get an error reply. timeout: they get no reply, so callers keep their slots occupied',
+      'what happens to requests during an outage. error: they get an error reply. timeout: they get no reply, so callers keep their slots occupied',
     ),
     errors: withDefault(
       share,
@@ -72,7 +72,7 @@ const externalShape = () =>
     latency: withDefault(
       randomDuration,
       { text: '50ms', source: 'an assumption for an HTTPS API on the same continent' },
-      'from an attempt to its reply, the network included',
+      'the time from a request to its reply, including the network',
     ),
     ...limitFields,
     ...breakerField,

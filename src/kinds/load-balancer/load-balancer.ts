@@ -31,11 +31,11 @@ const balancerRecord = (vocabulary: Vocabulary) =>
   longRecord(LOAD_BALANCER, 'a load balancer such as {kind: load-balancer, instances: 2, target: web}', {
     kind: serviceKindField(LOAD_BALANCER, 'proxies that forward requests to a pool. Its metrics are those of a pool'),
     target: required(references('the name of a pool'), 'the pool of its backends'),
-    nodes: optional(nodesShape, 'one instance on each; all nodes by default'),
+    nodes: optional(nodesShape, 'the nodes, with one load balancer on each; all nodes by default'),
     ...placementFields,
     spares: optional(
       located(quantity('integer', { min: 0, max: 1e6 })),
-      'further nodes of its own that stay free for replacements',
+      'with `instances`: the number of extra nodes that stay free for replacements',
     ),
     failover: withDefault(
       quantity('duration', { min: SECOND }),
@@ -47,24 +47,24 @@ const balancerRecord = (vocabulary: Vocabulary) =>
     ),
     balancer: optional(
       located(algorithmShape('balancer', vocabulary.balancing)),
-      'how it chooses a backend: sets `balancer` of the target',
+      'how the load balancer chooses a backend; this sets `balancer` of the target',
     ),
     healthChecks: optional(
       located(orNone(healthChecksShape)),
-      'how it checks its backends: sets `healthChecks` of the target (default: those of the target, or else {})',
+      'the health checks of the backends; this sets `healthChecks` of the target (default: those of the target, or else {})',
     ),
     outlierEjection: optional(
       located(orNone(located(outlierEjectionShape))),
-      'how it ejects backends whose requests fail: sets `outlierEjection` of the target',
+      'how the load balancer ejects backends whose requests fail; this sets `outlierEjection` of the target',
     ),
     timeout: withDefault(
       quantity('duration', { above: 0 }),
       { text: '1min', source: 'an assumption; the timeout of the client is usually shorter, and ends the call first' },
-      'how long it waits for a backend, over all attempts',
+      'how long the load balancer waits for a backend, over all attempts',
     ),
     attemptTimeout: attemptTimeoutField,
     connectTimeout: connectTimeoutField,
-    retry: optional(retryShape, 'what it does after a backend has failed a request (default: none)'),
+    retry: optional(retryShape, 'how the load balancer retries a request that a backend has failed (default: none)'),
     serviceTime: withDefault(
       randomDuration,
       { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
@@ -73,7 +73,7 @@ const balancerRecord = (vocabulary: Vocabulary) =>
     maxConnections: withDefault(
       quantity('integer', { min: 1, max: 1e6 }),
       { text: '100000', source: 'so many that a slow backend does not exhaust them' },
-      'requests in flight through one instance',
+      'the maximum number of requests in flight through one instance',
     ),
     rateLimit: limitFields.rateLimit,
     releases: withDefault(

@@ -34,7 +34,10 @@ const programChoice: Shape<AlgorithmChoice> = {
 const programShape = () =>
   record('a program such as {kind: program, program: my-raft}', {
     kind: serviceKindField('program', 'your own Node.js or Go program, run unchanged on the virtual clock'),
-    program: required(programChoice, 'the name that its adapter registers through --plugin, with its options'),
+    program: required(
+      programChoice,
+      'the name under which a plug-in (--plugin) has registered the program, optionally with its options',
+    ),
     nodes: optional(nodesShape, 'the nodes, with one process on each; all nodes by default'),
     ...placementFields,
     restartAfter: withDefault(

@@ -6,21 +6,20 @@ export const CAUSES = {
     "fewer than a majority of the service's voters were running and connected, or the service was still " +
     'recovering from that',
   'too few replicas':
-    'the service needs no majority, but fewer replicas or servers were running and connected than a write or a ' +
-    'failover needs, or it was still recovering from that',
+    'a service without majority quorums had too few running and connected replicas or servers for a write or a failover, or was still recovering from that',
   'disk full': 'a disk that the service writes to was full',
   'leader crash': 'the leader crashed or halted, and no other leader was working yet',
   'leader pause':
     'the leader was paused (garbage collection, a frozen machine), until it resumed or another leader took over',
-  'leader isolated': 'the leader ran, but could not reach a majority or, where it needs none, any other replica',
+  'leader isolated':
+    'the leader was running, but could not reach a majority. In a scheme without majorities, it could reach no other replica',
   'split vote':
     'an election had to be repeated; counted from the first round without a winner until a leader was elected',
   'leadership transfer': 'a planned leadership transfer was in progress',
   'orderly stop': 'the leader was shut down on purpose',
   'membership change': 'the set of voters was being changed',
   partition:
-    'a leader was working, but the caller could not reach it, or it could not reach all replicas that it had ' +
-    'to wait for; in a leaderless store, some replicas were cut off',
+    'a network partition separated a working leader from its caller, or from replicas that it had to wait for. In a leaderless store, it cut off some replicas',
   'replica down':
     'a replica or server was down, and callers still used it, or writes that need every replica waited for its removal',
   release: 'a bad version of a pool failed requests, or a release had taken its servers out of service',
@@ -34,7 +33,7 @@ export const CAUSES = {
   'authorization down': 'servers refused requests, because the authorization service did not answer',
   'access denied': 'the caller had no permission for the request',
   'message attack': 'messages were forged, replayed or altered',
-  'application error': 'a server failed the request by itself, as the `errors` of its endpoint say',
+  'application error': 'a server returned a random error, at the rate that `errors` of its endpoint sets',
   dependency: 'a service outside the simulated system was down or returned errors',
   'configuration down':
     'the primary or the head of a chain could not renew its lease with the configuration store, and stopped serving',

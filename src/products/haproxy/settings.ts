@@ -10,21 +10,25 @@ export const REQUEST_CHECKS = [
 ];
 
 export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
-  mode: { doc: 'tcp ignores retry-on. It is the default of a file, and http is that of a mapping' },
+  mode: {
+    doc: 'tcp or http. With tcp, retry-on is ignored. The default is tcp for a configuration file, and http for settings that are written in the scenario',
+  },
   balance: { doc: 'the algorithm', default: 'roundrobin' },
-  maxconn: { doc: 'the smaller of the limits of the process and of the frontend' },
+  maxconn: { doc: 'the connection limit; if both the process and the frontend have one, the smaller applies' },
   retries: { doc: 'further attempts after the first', default: '3' },
   'retry-on': { doc: 'the failures that are retried', default: 'conn-failure' },
   'option redispatch': { doc: 'a retry goes to another server, without the pause of up to 1s' },
-  'timeout connect': { doc: 'for a connection to a server' },
-  'timeout server': { doc: 'for its response' },
-  check: { doc: 'switches health checks on. In a mapping, any setting of checks does so too' },
+  'timeout connect': { doc: 'how long the proxy waits for a connection to a server' },
+  'timeout server': { doc: 'how long the proxy waits for the response of a server' },
+  check: {
+    doc: 'switches health checks on. In settings that are written in the scenario, any option of health checks does so too',
+  },
   inter: { doc: 'the time from the end of a check to the next', default: '2s' },
-  fastinter: { doc: 'the same while a server is going down or up' },
-  downinter: { doc: 'the same while it is down' },
-  fall: { doc: 'failed checks until a server is down', default: '3' },
-  rise: { doc: 'passed checks until it is up', default: '2' },
-  'timeout check': { doc: 'for the answer to a check; without it, inter' },
+  fastinter: { doc: 'the interval between checks while a server is going down or coming up' },
+  downinter: { doc: 'the interval between checks while a server is down' },
+  fall: { doc: 'the number of failed checks after which a server is down', default: '3' },
+  rise: { doc: 'the number of passed checks after which a server is up again', default: '2' },
+  'timeout check': { doc: 'how long a health check waits for its answer; by default as long as `inter`' },
   ...Object.fromEntries(
     REQUEST_CHECKS.map((name) => [
       name,

@@ -26,15 +26,24 @@ export const patroni: Product = {
     '{kind: replicated-store, instances: 3, product: patroni, settings: {ttl: 20, loop_wait: 5, retry_timeout: 5}}',
   kinds: ['replicated-store'],
   settings: {
-    ttl: { doc: 'the seconds for which the leader key lasts', default: '30' },
-    loop_wait: { doc: 'the seconds between two rounds, in which the leader key is renewed', default: '10' },
-    retry_timeout: { doc: 'the seconds for which the primary retries the DCS before it demotes itself', default: '10' },
-    primary_start_timeout: { doc: '0: fail over after a crash of PostgreSQL, and do not restart it', default: '300' },
+    ttl: { doc: "the seconds after which the primary's leader key expires unless it is renewed", default: '30' },
+    loop_wait: { doc: 'the seconds between two renewals of the leader key', default: '10' },
+    retry_timeout: {
+      doc: 'the seconds for which the primary retries its configuration store (DCS) before it demotes itself',
+      default: '10',
+    },
+    primary_start_timeout: {
+      doc: 'with 0, Patroni fails over after a crash of PostgreSQL instead of restarting it',
+      default: '300',
+    },
     master_start_timeout: { doc: 'the earlier name of primary_start_timeout' },
     synchronous_mode: { doc: 'commits wait for standbys', default: 'false' },
-    synchronous_mode_strict: { doc: 'they also wait when no standby is left', default: 'false' },
+    synchronous_mode_strict: { doc: 'commits wait for a standby even when none is left', default: 'false' },
     synchronous_node_count: { doc: 'the number of standbys that a commit waits for', default: '1' },
-    failsafe_mode: { doc: 'the primary goes on without the DCS while it reaches all members', default: 'false' },
+    failsafe_mode: {
+      doc: 'the primary keeps serving without its configuration store (DCS) while it reaches all members',
+      default: 'false',
+    },
     pause: { doc: 'Patroni neither fails over nor restarts PostgreSQL', default: 'false' },
   },
   notModelled: {

@@ -23,7 +23,10 @@ export const redisSentinel: Product = {
     [DOWN_AFTER]: { doc: 'how long the primary may fail to answer before it counts as down', default: '30000' },
     [MIN_REPLICAS]: { doc: 'the primary refuses writes with fewer replicas than this', default: '0' },
     [MAX_LAG]: { doc: 'the seconds of silence after which a replica no longer counts', default: '10' },
-    [SHUTDOWN]: { doc: '0: on SIGTERM the primary does not wait for its replicas, as before Redis 7', default: '10' },
+    [SHUTDOWN]: {
+      doc: 'whether the primary waits for its replicas on SIGTERM. With 0 it does not wait for its replicas, as before Redis 7',
+      default: '10',
+    },
   },
   notModelled: {
     quorum: 'the Sentinels never fail and always agree',

@@ -164,7 +164,8 @@ export function tippingCharts(map: TippingMap): Chart[] {
     const at = (width: number): Chart => ({
       name: `tipping-${index + 1}`,
       title: panel.name === '' ? 'Time to recover' : `Time to recover, ${panel.name}`,
-      caption: 'Values in parentheses are inferred from the simulated cells. Where cells are too small for them, × marks an inferred "never".',
+      caption:
+        'Values in parentheses are inferred from the simulated cells. Where cells are too small for them, × marks an inferred "never".',
       spec: specOf(map, longest, width),
       rows: rowsOf(map, panel),
       columns: COLUMNS,

@@ -78,9 +78,16 @@ const bandwidth = quantity('bandwidth', { min: 1000 });
 
 const restoreShape = record('a restore such as {decide: 30min, bandwidth: 200MB/s}', {
   decide: withDefault(quantity('duration'), DEFAULT.decide, 'the time from detecting damage to starting the restore'),
-  bandwidth: optional(bandwidth, 'the limit of the transfer from the repository (default: that of the backups)'),
+  bandwidth: optional(
+    bandwidth,
+    'the bandwidth limit of the transfer from the repository (default: that of the backups)',
+  ),
   replay: withDefault(bandwidth, DEFAULT.replay, 'the rate at which incremental backups are applied'),
-  online: withDefault(truth, DEFAULT.online, 'only requests for the damaged data fail during a restore, and not all'),
+  online: withDefault(
+    truth,
+    DEFAULT.online,
+    'whether the store keeps serving during a restore. With true, only requests for the damaged data fail; with false, all do',
+  ),
 });
 
 const backupRecord = record('backups such as {size: 500GB, full: 1w, incremental: 1h}', {
@@ -97,7 +104,11 @@ const backupRecord = record('backups such as {size: 500GB, full: 1w, incremental
     located(text('a place such as region us')),
     'the region or zone of the repository (default: the first region without a node of the store, or else the zone of its first node)',
   ),
-  bandwidth: withDefault(bandwidth, DEFAULT.bandwidth, 'the limit of a backup; slower links and disks lower it'),
+  bandwidth: withDefault(
+    bandwidth,
+    DEFAULT.bandwidth,
+    'the bandwidth limit of a backup; slower links and disks lower it',
+  ),
   compression: optionalPart(
     codecShape,
     'the codec of the backups; none by default. Bandwidths then count compressed bytes',

@@ -13,7 +13,11 @@ import { DEFAULTS } from '../defaults.ts';
 const share = quantity('share', { min: 0, max: 1 });
 
 const budgetInFull = record('a budget such as {share: 20%, minimum: 10/s, ttl: 10s}', {
-  share: withDefault(share, DEFAULTS.budget, 'retries may be this share of the requests of the last ttl'),
+  share: withDefault(
+    share,
+    DEFAULTS.budget,
+    'retries are limited to this share of the requests that were made within the last `ttl`',
+  ),
   minimum: withDefault(
     quantity('rate', { min: 0, max: 1e9 }),
     DEFAULTS.budgetMinimum,
@@ -40,7 +44,7 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
     DEFAULTS.backoff,
     'the initial and the maximum backoff; it doubles with each retry, with full jitter',
   ),
-  jitter: optional(truth, 'false: each backoff is its full length (default: true)'),
+  jitter: optional(truth, 'whether backoffs are randomised; with false, each has its full length (default: true)'),
   budget: inherited(budget, DEFAULTS.budget, 'limits the retries of each client machine to a share of its requests'),
   on: optional(
     listOf('a list of conditions such as [refused, reset]', choice('condition', RETRY_CONDITIONS)),
@@ -49,13 +53,15 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
   ),
   server: optional(
     choice('choice of a server', ['other', 'same', 'untried']),
-    'for a pool: where a retry goes. other: not to the last server, if there is another; same; untried: to each server at most ' +
-      'once (default: other)',
+    'for calls to a pool: which server gets a retry. other: any but the one that just failed, if there is another; same: the one that just failed; untried: one that this call has not tried yet (default: other)',
   ),
-  limitLast: optional(truth, 'for a pool: attemptTimeout also ends the last attempt (default: false)'),
+  limitLast: optional(
+    truth,
+    'for calls to a pool: attemptTimeout also limits the last attempt, which otherwise gets all the time that is left (default: false)',
+  ),
   backoffAfter: optional(
     choice('kind of failure', ['any', 'refusal']),
-    'for a pool: refusal applies the backoff only after a connection that was refused at once (default: any)',
+    'for calls to a pool: which failures are followed by a backoff. any: all of them; refusal: only a refused connection, and other failures are retried at once (default: any)',
   ),
 });
 
@@ -70,14 +76,12 @@ export const retryShape: Shape<RetryDraft> = refine(
 /** The last attempt is not cut short: nothing would come after it. */
 export const attemptTimeoutField = optional(
   located(quantity('duration', { above: 0 })),
-  'the timeout of each attempt but the last, which gets the rest of timeout. By default every attempt gets ' +
-    'the rest of timeout, and a client of a store also asks the next replica after a third of timeout',
+  'the timeout of a single attempt. The last attempt instead gets all the time that is left of `timeout`, as every attempt does by default. By default, a client of a store also tries the next replica after a third of `timeout`',
 );
 
 export const connectTimeoutField = optional(
   quantity('duration', { above: 0 }),
-  'for a pool: how long an attempt waits for a connection to a machine that is silent, as after a crash. It then counts as refused. ' +
-    'attemptTimeout counts from the connection (default: no limit of its own)',
+  'for calls to a pool: how long an attempt waits to connect to a machine that does not respond, as after a crash. The attempt then counts as refused. With this key, attemptTimeout starts only once the connection is made (default: no limit of its own)',
 );
 
 const after = refine(
@@ -118,7 +122,7 @@ export const circuitBreakerShape = record('a circuit breaker such as {window: 10
   probes: withDefault(
     inARow,
     DEFAULTS.breakerProbes,
-    'the number of trial requests after that; all must succeed to close the breaker',
+    'the number of trial requests after the breaker has been open; all must succeed to close the breaker',
   ),
   maxInFlight: withDefault(
     unlimitedOr('integer', { min: 1, max: 1e9 }),
@@ -140,6 +144,6 @@ export const callerLimitFields = {
   ),
   connectionTimeout: optional(
     located(quantity('duration')),
-    "the longest wait for a connection of that pool (default: until the call's timeout)",
+    "the longest time that a call waits for a free connection when maxConnections are in use (default: until the call's timeout)",
   ),
 };

@@ -54,7 +54,7 @@ const settings = {
   ),
   waitFor: optional(
     located(count),
-    'how many of these calls must succeed; the others are not waited for (default: all)',
+    'with count: how many of the calls must succeed; the others are not waited for (default: all)',
   ),
   timeout: inherited(
     quantity('duration', { above: 0 }),
@@ -87,12 +87,15 @@ const fallback = optionalPart(
       plainCall,
     ),
   ),
-  'the call that is made if this one fails. It needs time that is left, so give this one a short timeout',
+  'the call that is made if this one fails. The fallback gets only the time that is left of the request, so give this call a short timeout',
 );
 
 const alternative = record('an alternative such as {target: cell1, share: 10%}', {
   target,
-  share: optional(share, 'its share of the requests or keys (default: an even part of what the others leave)'),
+  share: optional(
+    share,
+    'the share of the requests or keys that go to this alternative (default: the entries without a share split the rest evenly)',
+  ),
   ...settings,
   fallback,
 });
@@ -101,7 +104,7 @@ const entry = record('a call such as {target: store, timeout: 200ms}', {
   target: optional(serviceName, 'the service to call; required without oneOf'),
   oneOf: optional(
     located(listOf('a list of alternatives such as {target: cell1, share: 10%}', located(alternative))),
-    'each request calls exactly one of these, and so do its retries. The other keys of the call are their defaults',
+    'alternative targets: each request calls exactly one of them, and its retries call the same one. Keys that are written beside oneOf apply to all alternatives',
   ),
   by: withDefault(
     choice('way to choose', ['share', 'key']),
@@ -111,17 +114,17 @@ const entry = record('a call such as {target: store, timeout: 200ms}', {
   share: withDefault(share, DEFAULTS.share, 'the share of requests that make this call'),
   correlated: optional(
     truth,
-    'with share: ties this call to the previous call that has a share: every request that makes the rarer of the two also makes the other. The first such call of a list is made by the requests with the longest waitTime (default: all are independent)',
+    'makes this call go together with the previous call that has a `share`: every request that makes the rarer of the two also makes the other. If there is no such previous call, this one is made by the requests with the longest waitTime (default: all are independent)',
   ),
   parallel: withDefault(truth, DEFAULTS.no, 'make this call in parallel with the previous one, instead of after it'),
   required: withDefault(
     truth,
     DEFAULTS.required,
-    'its failure fails the request. false: the call is optional, and the response is only degraded; give it a short timeout',
+    'whether a failure of this call fails the request. false: the call is optional, and the response is only degraded; give it a short timeout',
   ),
   async: optional(
     located(truth),
-    'changes nothing, but requires a queue as the target: such a call returns once its message is stored',
+    'documents that the call is asynchronous, and checks that its target is a queue. It has no other effect, because every call to a queue returns once its message is stored',
   ),
   ...settings,
   fallback,

@@ -121,22 +121,25 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
     "the zones of the client's machines (default: each zone); a scripted client has one machine (default: the " +
       'first zone)',
   ),
-  every: inherited(located(positive), DEFAULTS.probeEvery, 'probe: the time between two requests from a zone'),
+  every: inherited(located(positive), DEFAULTS.probeEvery, 'for a probe: the time between two requests from a zone'),
   path: optional(
     located(references('write, read, all, a service, write to db, read from db, or a list of them')),
-    'probe of a pool: the calls between services that it always makes, in every tier. Of the other calls it makes only those with a share of 100% (default: each call by its share, like any request)',
+    'for a probe of a pool: the downstream calls that every probe request is forced to make, in whichever tier they are, such as `write`. Of the other calls it makes only those with a share of 100% (default: each call by its share, like any request)',
   ),
-  arrivals: optional(located(arrivalsShape), 'open: the arrival process, summed over all zones'),
+  arrivals: optional(
+    located(arrivalsShape),
+    'for an open-loop client: the arrival process of its requests, summed over all zones',
+  ),
   concurrency: optional(
     located(quantity('integer', { min: 1, max: 1e6 })),
-    'closed: the number of callers, summed over all zones',
+    'for a closed-loop client: the number of concurrent callers, summed over all zones',
   ),
   think: inherited(
     located(randomDuration),
     DEFAULTS.think,
-    "closed: the think time between a response and the caller's next request",
+    "for a closed-loop client: the think time between a response and the caller's next request",
   ),
-  operations: optional(located(scriptShape), 'scripted: the calls and their times; calls may overlap'),
+  operations: optional(located(scriptShape), 'for a scripted client: the calls and their times; calls may overlap'),
   timeout: inherited(positive, DEFAULTS.clientTimeout, 'the timeout of a request over all attempts; 1 s for a probe'),
   attemptTimeout: attemptTimeoutField,
   connectTimeout: connectTimeoutField,
@@ -146,14 +149,13 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
   ),
   hedge: optionalPart(
     located(hedgeShape),
-    'send a second attempt while the first is in flight; not for a store. At a pool both need the same work, so hedging ' +
-      'helps against slow servers, not against long requests',
+    'send a second attempt while the first is in flight; not for a store. Both attempts need the same service time, so hedging helps against slow servers, but not against expensive requests',
   ),
   ...callerLimitFields,
   mix: inherited(
     mixShape,
     DEFAULTS.mix,
-    'shares of the operations; a probe writes. Without it, a client of a cache only reads',
+    'the shares of reads, writes and other operations among the requests. Without this key, a probe only writes, and a client of a cache only reads',
   ),
   keys: inherited(keysShape, DEFAULTS.keys, 'the distribution of the keys'),
   valueSize: inherited(quantity('size', { min: 0, max: 1e9 }), DEFAULTS.valueSize, 'the size of a written value'),

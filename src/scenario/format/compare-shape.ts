@@ -151,7 +151,7 @@ const tippingShape = record('a map with the keys load and trigger', {
   ),
   trigger: required(
     oneAxis('{faults.0.for: 1s..16s:16}'),
-    'the `for` of a fault or an outage that has an `at`, with ascending lengths. Bisection simulates only a few of them',
+    'the path of the duration (`for`) of the fault or outage that triggers the overload, with the lengths to try in ascending order. The fault needs a fixed start (`at`). Bisection simulates only a few of the lengths',
   ),
 });
 
@@ -167,7 +167,7 @@ export const compareShape = record('a comparison such as {vary: {services.web.ba
   ),
   tipping: optional(
     tippingShape,
-    'draws the time to recover by load and by the length of a trigger, with one panel for each variant of vary',
+    'draws a heat map of how long the system takes to recover from a fault, by load and by the length of that fault, with one panel for each variant of vary',
   ),
   metrics: optional(
     listOf('a list of metrics such as latency.web.call.p99', located(text('a metric such as latency.web.call.p99'))),

@@ -17,10 +17,16 @@ const codecFields = {
   codec: required(codecName, 'the codec. Its ratio and speeds are those of the Silesia corpus in the README of zstd'),
   ratio: optional(
     quantity('number', { min: 1, max: 1e6 }),
-    "uncompressed over compressed size, in place of the codec's",
+    "the uncompressed size divided by the compressed size; overrides the codec's published value",
   ),
-  compress: optional(speed, "the uncompressed bytes that one core compresses per second, in place of the codec's"),
-  decompress: optional(speed, "the uncompressed bytes that one core restores per second, in place of the codec's"),
+  compress: optional(
+    speed,
+    "the uncompressed bytes that one core compresses per second; overrides the codec's published value",
+  ),
+  decompress: optional(
+    speed,
+    "the uncompressed bytes that one core restores per second; overrides the codec's published value",
+  ),
 };
 
 function codecOf({ codec, ratio, compress, decompress }: RecordOf<typeof codecFields>): CodecSpec {
@@ -50,7 +56,7 @@ const compressionRecord = refine(
     messages: withDefault(
       choice('choice of messages', ['all', 'snapshots']),
       { text: 'all', source: 'all traffic of the service' },
-      'snapshots: only the snapshots that replicas send to each other',
+      'which messages are compressed: all, or only the snapshots that replicas send to each other',
     ),
   }),
   (draft) => ({ ...codecOf(draft), minSize: draft.minSize, messages: draft.messages }),

@@ -47,7 +47,10 @@ const stagesShape = refine(
         quantity('share', { above: 0, max: 1 }),
         'the share of the nodes that have the change, rounded up',
       ),
-      for: required(duration, 'the time from their getting it to the push of the next stage'),
+      for: required(
+        duration,
+        'the time from when the nodes of this stage have the change until the next stage is pushed',
+      ),
     }),
   ),
   (stages, node, reporter) => {
@@ -60,7 +63,11 @@ const stagesShape = refine(
 const defectShape = record('a defect such as {errors: 50%}', {
   errors: withDefault(share, DEFAULT.errors, 'the share of the attempts that fail at a node with the change'),
   after: withDefault(duration, DEFAULT.after, 'the defect shows this long after the first node has the change'),
-  chance: withDefault(share, DEFAULT.chance, 'the chance that a change is bad; the same ones are in all variants'),
+  chance: withDefault(
+    share,
+    DEFAULT.chance,
+    'the chance that a change is bad; the same changes are bad in all variants of a comparison',
+  ),
   revertAfter: withDefault(
     duration,
     REVERT_AFTER,

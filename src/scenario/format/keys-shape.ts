@@ -18,17 +18,23 @@ const written = record('keys such as {zipf: 0.99, count: 10000}', {
     either(count, record('{count: 10000}', { count: required(count, 'how many keys') })),
     'this many keys, all equally likely',
   ),
-  zipf: optional(quantity('number', { min: 0, max: 10 }), 'exponent; 0 is uniform, 0.99 is what YCSB uses'),
+  zipf: optional(
+    quantity('number', { min: 0, max: 10 }),
+    'the exponent of the Zipf distribution; 0 is uniform, 0.99 is what YCSB uses',
+  ),
   sequential: optional(count, 'this many keys in ascending order, as timestamps are'),
   'hot-set': optional(
     record('{count: 10000, hot: 100, share: 90%}', {
       count: required(count, 'how many keys'),
-      hot: required(count, 'how many of them are hot'),
+      hot: required(count, 'how many of the keys are hot'),
       share: required(quantity('share', { min: 0, max: 1 }), 'share of the accesses that go to the hot ones'),
     }),
     'a few keys take most of the accesses',
   ),
-  count: optional(count, `the number of keys, as a sibling of zipf (default ${DEFAULTS.keyCount.text})`),
+  count: optional(
+    count,
+    `the number of keys of a Zipf distribution, written beside zipf (default ${DEFAULTS.keyCount.text})`,
+  ),
 });
 
 export const keysShape: Shape<KeySpec> = refine(written, (value, node, reporter): KeySpec | undefined => {

@@ -71,21 +71,24 @@ const untilShape = withOneOf(
   [...COUNTED, 'answered', 'time'],
   { node: COUNTED, count: COUNTED, service: OF_NODES, term: ['state'] },
   record('an event such as {state: leader, node: n2}', {
-    state: optional(text('a state such as leader'), 'a node is in this state: candidate, leader, ready, down, …'),
-    logged: optional(text('an entry such as x=1'), 'a replica has this entry in its log'),
-    committed: optional(text('an entry such as x=1'), 'a replica knows that this entry is committed'),
-    load: optional(quantity('integer', { min: 1 }), 'a server has at least this many requests'),
-    sent: optional(text('a kind of message such as append'), 'a node sends a message of this kind'),
-    arrived: optional(text('a kind of message such as append'), 'a message of this kind reaches a node'),
+    state: optional(
+      text('a state such as leader'),
+      'pause when a node is in this state: candidate, leader, ready, down, …',
+    ),
+    logged: optional(text('an entry such as x=1'), 'pause when a replica has this entry in its log'),
+    committed: optional(text('an entry such as x=1'), 'pause when a replica knows that this entry is committed'),
+    load: optional(quantity('integer', { min: 1 }), 'pause when a server has at least this many requests'),
+    sent: optional(text('a kind of message such as append'), 'pause when a node sends a message of this kind'),
+    arrived: optional(text('a kind of message such as append'), 'pause when a message of this kind reaches a node'),
     answered: optional(
       located(text('the name of a client')),
-      'a call of this client ends; the reader is the client `you`',
+      "pause when a call of this client ends; the reader's own calls come from the client `you`",
     ),
-    time: optional(quantity('duration'), 'this simulated time is reached'),
-    node: optional(nodeName, 'only this node counts'),
-    service: optional(located(text('the name of a service')), 'only the nodes of this service count'),
+    time: optional(quantity('duration'), 'pause at this simulated time'),
+    node: optional(nodeName, 'only events at this node pause the run'),
+    service: optional(located(text('the name of a service')), 'only events at the nodes of this service pause the run'),
     term: optional(quantity('integer', { min: 0 }), 'with `state`: only in this term or ballot'),
-    count: optional(quantity('integer', { min: 1 }), 'how many nodes or messages it takes (default: 1)'),
+    count: optional(quantity('integer', { min: 1 }), 'how many nodes or messages must meet the condition (default: 1)'),
   }),
 );
 
@@ -130,13 +133,19 @@ const doShape = withOneOf(
     read: optional(text('a key'), 'read this key of the first store, as the client `you`'),
     value: optional(quantity('integer', { min: 0 }), 'the value to write (default: a new number)'),
     via: optional(nodeName, 'the replica that gets the call first'),
-    set: optional(settingsShape, 'replace values that the file has, by path, and repeat the run up to this moment'),
+    set: optional(
+      settingsShape,
+      'change these values of the scenario, given by path as in --set, and repeat the run up to this moment',
+    ),
   }),
 );
 
 const stepShape = refine(
   record('a step such as {until: {state: leader}, say: A leader is elected.}', {
-    until: optional(located(untilShape), 'the event at which the run pauses (default: it stays where it is)'),
+    until: optional(
+      located(untilShape),
+      'the event at which the run pauses for this step (default: the run does not advance)',
+    ),
     wait: optional(quantity('duration'), 'how much longer the run goes on before it pauses'),
     title: optional(text('a few words'), 'the heading of the step'),
     say: required(text('a sentence or two'), 'the explanation; *asterisks* mark a new term'),

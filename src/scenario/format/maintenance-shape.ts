@@ -18,9 +18,9 @@ const ORDERS = Object.keys(MAINTENANCE_ORDERS) as (keyof typeof MAINTENANCE_ORDE
 const overrun = record('an overrun such as {chance: 5%, takes: 2h}', {
   chance: required(
     quantity('share', { min: 0, max: 1 }),
-    'the chance that an occurrence goes wrong; the same ones do in all variants',
+    'the chance that an occurrence goes wrong; the same occurrences go wrong in all variants of a comparison',
   ),
-  takes: required(randomDuration, 'how long each machine is off then'),
+  takes: required(randomDuration, 'how long each machine is off when the maintenance goes wrong'),
 });
 
 export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 5min}', {

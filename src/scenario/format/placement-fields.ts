@@ -13,9 +13,12 @@ export const placementFields = {
   ),
   zones: optional(
     located(references('a list of zones, region eu, or a number of zones')),
-    'the zones over which its own nodes are spread evenly (default: all)',
+    'the zones over which the nodes that `instances` creates are spread evenly (default: all)',
   ),
-  node: optional(located(machineShape), 'the hardware of its dedicated nodes, where it differs from topology.node'),
+  node: optional(
+    located(machineShape),
+    'the hardware of the nodes that `instances` creates, where it differs from topology.node',
+  ),
 };
 
 export type PlacementDraft = RecordOf<typeof placementFields>;

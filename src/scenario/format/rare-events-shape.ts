@@ -13,12 +13,12 @@ export const rareEventsShape = located(
     cycles: withDefault(
       quantity('integer', { min: 1, max: CYCLES_MAX }),
       DEFAULTS.rareEventCycles,
-      'the number of cycles per run; a cycle lasts from a state with all nodes up until all are up again',
+      'the number of failure cycles that each run simulates. A cycle lasts from a first failure until all nodes are up again',
     ),
     bias: withDefault(
       quantity('share', { min: 0.01, max: 0.99 }),
       DEFAULTS.rareEventBias,
-      'the biased probability of a further failure before a repair of mean length has finished',
+      'how strongly failures are made more likely: the probability that a further node fails during a repair of average length. The estimate corrects for this',
     ),
   }),
 );

@@ -41,7 +41,7 @@ const budget = record('a budget such as {actions: 5, per: 1h}', {
   per: withDefault(
     quantity('duration', { above: 0 }),
     DEFAULTS.repairPeriod,
-    'the sliding window in which they are counted',
+    'the sliding window in which the actions are counted',
   ),
 });
 
@@ -53,12 +53,14 @@ const rule = record('a rule such as {when: gone, do: [restart, replace, page]}',
       "node's callers), the name of an alert, or the name of a membership service in which half of the members " +
       'mark the node failed',
   ),
-  service: optional(located(text('a service')), 'machines of this service only (default: of all services)'),
+  service: optional(
+    located(text('a service')),
+    'the rule applies only to the machines of this service (default: of all services)',
+  ),
   do: withDefault(
     actions,
     DEFAULTS.repairDo,
-    'the actions, each tried if the previous one has not helped; a page in the list also takes over when ' +
-      'automation may not act',
+    'the repair actions in order; each is tried if the previous one has not helped. If the list has `page`, an operator is also paged whenever budget or maxBroken stops the automatic actions',
   ),
   budget: withDefault(budget, DEFAULTS.repairBudget, 'limits how many actions automation may take'),
   coolDown: withDefault(

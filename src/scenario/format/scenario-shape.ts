@@ -58,7 +58,7 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     skipIdle: withDefault(
       truth,
       DEFAULTS.skipIdle,
-      'whether time in which the cluster is idle is skipped; findings of `hunt` turn this off, to repeat their run exactly',
+      'whether time in which the cluster is idle is skipped; the scenario files that `hunt` writes turn this off, so that they repeat the failing run exactly',
     ),
     topology: optional(
       located(topologyShape),
@@ -84,7 +84,7 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     ),
     repair: optionalPart(
       repairShape,
-      'how faults without a duration are repaired: people, automatic, or rules by name. Without it, such faults ' +
+      'how faults without a duration are repaired: the preset `people` or `automatic`, or your own named rules. Without it, such faults ' +
         'last for ever. A fault with a duration ends at that time, or earlier only if its node is replaced',
     ),
     maintenance: optionalPart(

@@ -19,10 +19,10 @@ const rateLimitShape = refine(
   either(
     refine(rate, (perSecond) => ({ rate: perSecond, burst: undefined })),
     record('a rate limit such as {rate: 100/s, burst: 20}', {
-      rate: required(rate, 'the requests that it admits in the long run'),
+      rate: required(rate, 'the sustained rate of requests that the rate limit admits'),
       burst: optional(
         quantity('integer', { min: 1, max: 1e9 }),
-        'the requests that it admits at once after a quiet time (default: those of one second)',
+        'the size of the token bucket: how many requests are admitted at once after a quiet time (default: those of one second)',
       ),
     }),
   ),
@@ -36,7 +36,7 @@ export const limitFields = {
   ),
   maxConnections: optional(
     unlimitedOr('integer', { min: 1, max: 1e9 }),
-    "the connections of all callers together; a call that needs a further one is refused. A caller's connection pool keeps its " +
+    "the limit on the connections of all callers together; a call that needs a further one is refused. A caller's connection pool keeps its " +
       'connections open (default: unlimited)',
   ),
 };

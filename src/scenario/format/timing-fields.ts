@@ -33,15 +33,15 @@ const period = refine(randomDuration, (spec, node, reporter) => {
 export const timingFields = {
   at: optional(
     located(quantity('duration')),
-    'the start time, counted from the end of the warm-up. With `every`: that of the first occurrence (default: after one period)',
+    'the start time, counted from the end of the warm-up. With `every`, it is the start of the first occurrence (default: after one period)',
   ),
   every: optional(
     located(period),
-    'it recurs with this period, such as 1w or {exponential: 2d}. An occurrence that is due while another is in progress is skipped',
+    'repeats the change with this period, such as 1w or {exponential: 2d}. An occurrence that is due while another is in progress is skipped',
   ),
   until: optional(
     located(quantity('duration')),
-    'with `every`: no occurrence begins later (default: the end of the run)',
+    'with `every`: no occurrence begins after this time (default: the end of the run)',
   ),
 };
 

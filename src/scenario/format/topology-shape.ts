@@ -9,7 +9,7 @@ import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS, LATENCY_DEFAULTS } from '../defaults.ts';
 
 const disk = record('a disk: write, fsync, bandwidth, capacity, groupCommit', {
-  write: inherited(randomDuration, DEFAULTS.write, 'time of a buffered append'),
+  write: inherited(randomDuration, DEFAULTS.write, 'the time that a write to the page cache takes, without a sync'),
   fsync: inherited(randomDuration, DEFAULTS.fsync, 'time of an fsync'),
   bandwidth: inherited(unlimitedOr('bandwidth', { above: 0 }), DEFAULTS.unlimited, 'bytes a second'),
   capacity: inherited(
@@ -71,7 +71,10 @@ const roundTrip = quantity('duration', { above: 0 });
 
 const linksShape = record('links: same-zone, cross-zone, …', {
   'same-node': optional(linkShape('same-node'), 'between processes of one node'),
-  'same-rack': optional(linkShape('same-rack'), 'within a rack; taken from same-zone where only that is given'),
+  'same-rack': optional(
+    linkShape('same-rack'),
+    'links within a rack; if the scenario sets only same-zone, those values are used here too',
+  ),
   'same-zone': optional(linkShape('same-zone'), 'between racks of a zone'),
   'cross-zone': optional(linkShape('cross-zone'), 'between zones of a region'),
   'cross-region': optional(linkShape('cross-region'), 'between regions'),
@@ -85,7 +88,7 @@ const linksShape = record('links: same-zone, cross-zone, …', {
   'round-trip-jitter': withDefault(
     quantity('share', { min: 0, max: 100 }),
     DEFAULTS.jitter,
-    'how far the 99th percentile lies above the times in round-trips; 0 makes them constant',
+    'how far the 99th percentile of the latency between regions lies above the times in round-trips; 0 makes them constant',
   ),
 });
 
@@ -112,7 +115,7 @@ const region = record('a region such as {zones: {a: {nodes: 2}}}', {
 export const topologyShape = record('a topology: nodes, zones or regions, and links and node', {
   nodes: optional(
     either(count, mapOf('overrides by node such as {n3: {cores: 1}}', machineShape)),
-    'a number: that many nodes in one zone. A mapping: nodes that differ from `node`, by name (n1, n2, …)',
+    'either the number of nodes, all in one zone, or a mapping that overrides the hardware of single nodes by name (n1, n2, …)',
   ),
   zones: optional(zones, 'shorthand for one region with these zones; a list of names if the services have `instances`'),
   regions: optional(mapOrNames('regions such as {eu: {zones: {a: {nodes: 2}}}}', region), 'regions by name'),

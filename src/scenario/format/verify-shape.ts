@@ -13,7 +13,7 @@ const liveness = record('{after: 5s, within: 3s}', {
   ),
   within: required(
     quantity('duration', { above: 0 }),
-    'the time after that within which a leader must be elected, a write acknowledged, and all replicas caught up',
+    'the time after `after` within which a leader must be elected, a write acknowledged, and all replicas caught up',
   ),
 });
 
@@ -40,8 +40,7 @@ export const verifyShape = record('checks such as {logs: true, linearizability: 
   ),
   oneLeader: optional(
     truth,
-    'for worker groups: check that no write of a former leader takes effect even without fencing, and with ' +
-      'liveness that exactly one worker leads in the end',
+    'for worker groups: check that no write of a former leader takes effect even without fencing, and, if verify.liveness is set too, that exactly one worker leads in the end',
   ),
   maxEvents: optional(
     quantity('integer', { min: 1 }),

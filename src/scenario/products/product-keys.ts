@@ -4,8 +4,7 @@ import type { JsonSchema, Shape } from '../decode/shape.ts';
 
 const SETTINGS: JsonSchema = {
   description:
-    "the path of the product's configuration file, or a mapping in the product's own words. In a mapping, `file` names one or " +
-    "more files, and the other keys replace their settings (default: the product's own defaults)",
+    "the path of the product's configuration file, or a mapping of settings under the product's own names. In a mapping, `file` names one or more configuration files, and the other keys override settings from them (default: the product's own defaults)",
   type: ['string', 'object'],
 };
 
@@ -14,7 +13,7 @@ export const withProductKeys = <T>(kind: string, shape: Shape<T>): Shape<T> => (
   ...shape,
   schema(definitions) {
     const names = [...products.values()].filter(({ kinds }) => kinds.includes(kind)).map(({ name }) => name);
-    const description = `a real product, whose settings expand into the other keys: ${names.join(', ')}. Written keys win`;
+    const description = `a real product, whose settings are translated into the other keys of this service: ${names.join(', ')}. A key that you write overrides the translated one`;
     const extend = (schema: JsonSchema): JsonSchema =>
       'anyOf' in schema
         ? { ...schema, anyOf: (schema.anyOf as readonly JsonSchema[]).map(extend) }

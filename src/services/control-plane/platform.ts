@@ -79,12 +79,12 @@ export const platformOptions = (defaults: PlatformDefaults): Parameters => ({
   },
   silentSince: {
     type: { oneOf: ['look', 'heartbeat'] },
-    doc: 'what the silence is counted from: the last heartbeat, or the check that saw that heartbeat',
+    doc: 'when the silence of a node starts to count. heartbeat: at its last heartbeat; look: at the periodic check that first saw that heartbeat',
     ...known(defaults.silentSince),
   },
   evictAfter: {
     type: 'duration',
-    doc: "the further delay until the node's work is rescheduled",
+    doc: "the delay from the end of `grace` until the node's work is rescheduled",
     min: 0,
     ...known(defaults.evictAfter),
   },
@@ -96,7 +96,7 @@ export const platformOptions = (defaults: PlatformDefaults): Parameters => ({
   },
   secondaryEvictionRate: {
     type: 'rate',
-    doc: 'that rate while a large zone is unhealthy; an unhealthy small zone evicts nothing',
+    doc: 'replaces evictionRate while a large zone is unhealthy (see largeZone and unhealthyZone). In an unhealthy small zone, no work is rescheduled',
     min: 0,
     ...known(defaults.secondaryEvictionRate),
   },
@@ -109,7 +109,7 @@ export const platformOptions = (defaults: PlatformDefaults): Parameters => ({
   },
   largeZone: {
     type: 'integer',
-    doc: 'a zone with more nodes than this is large',
+    doc: 'a zone with more nodes than this counts as large for secondaryEvictionRate',
     min: 0,
     ...known(defaults.largeZone),
   },

@@ -26,7 +26,7 @@ const nomad: Platform = {
   summary: 'work is rescheduled as soon as a heartbeat is 10 s late',
   source: 'Nomad, nomad/heartbeat.go',
   options: platformOptions({
-    heartbeat: [15 * SECOND, 'Nomad: min_heartbeat_ttl of 10 s, drawn out to 10 to 20 s; here their mean'],
+    heartbeat: [15 * SECOND, 'Nomad: min_heartbeat_ttl of 10 s, randomised to between 10 and 20 s; this is the mean'],
     look: [SECOND, 'Nomad has a timer for each machine'],
     grace: [25 * SECOND, 'Nomad: heartbeat_grace of 10 s after the next heartbeat is due'],
     silentSince: ['heartbeat', 'Nomad: resetHeartbeatTimer'],

@@ -54,7 +54,8 @@ const takes = (standard: DistributionSpec, source: string): Parameters => ({
 
 const restart: RepairAction = {
   name: 'restart',
-  summary: 'power-cycles the node: ends any pause, and a crash that has no end of its own; does not cure slowness',
+  summary:
+    'power-cycles the node: this ends any pause, and a crash for which the scenario sets no duration. It does not cure slowness',
   options: takes(constantSpec(MINUTE), 'a choice: firmware, kernel and services are up within about a minute'),
   run({ nodes: [node], world: { machines }, after, done }) {
     const turnOn = machines.turnOff(node);

@@ -8,7 +8,7 @@ import type { Invariant } from '../invariant.ts';
 
 export const dependencyAgreement: Invariant = {
   name: 'dependency-agreement',
-  statement: 'All replicas that commit an instance commit the same command with the same dependencies.',
+  statement: 'All EPaxos replicas that commit an instance commit the same command with the same dependencies.',
   source: 'Ryabinin, Gotsman & Sutra, Making Democracy Work (OPODIS 2025), the invariant Agreement',
   cost: 'logs',
   of: 'schemes',

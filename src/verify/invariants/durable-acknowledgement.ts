@@ -30,7 +30,8 @@ interface Positions {
 
 export const durableAcknowledgement: Invariant = {
   name: 'durable-acknowledgement',
-  statement: 'The log entry of an acknowledged write stays where it was acknowledged, in every replica, for ever.',
+  statement:
+    'Once a write has been acknowledged at a log index, no replica ever has another entry applied at that index.',
   source: 'Ongaro & Ousterhout (extended), §5.4 and Figure 3 (leader completeness); §8',
   cost: 'always',
   of: 'logs',

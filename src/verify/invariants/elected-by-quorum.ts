@@ -14,7 +14,7 @@ interface Candidacy {
 
 export const electedByQuorum: Invariant = {
   name: 'election-safety',
-  statement: 'A leader was given the votes of a quorum of the configuration in force, in its term.',
+  statement: 'A replica becomes leader only with the votes, in that term, of a quorum of the current configuration.',
   source: 'Ongaro & Ousterhout (extended), §5.2 and §6',
   cost: 'logs',
   of: 'contiguous',

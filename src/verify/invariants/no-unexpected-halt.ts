@@ -7,8 +7,8 @@ import type { Invariant } from '../invariant.ts';
 
 export const halted: Invariant = {
   name: 'halted',
-  statement: 'No process halts unless its disk has failed.',
-  source: 'a choice: a replica that finds a contradiction stops, so that it does no harm; see halt in the environment',
+  statement: 'No replica stops itself on an internal error, unless its disk has failed.',
+  source: 'a choice: a replica that finds its state inconsistent calls `halt`, so that it does no harm',
   cost: 'always',
   watch(trace, { nodeName, report }) {
     const excused = new Set<NodeId>();

@@ -11,7 +11,7 @@ import { watchLeaderTerms } from '../watch-leader-terms.ts';
 export const promisedQuorum: Invariant = {
   name: 'election-safety',
   statement:
-    'The acceptors that durably promised a leader its ballot intersect every quorum that decides on its proposals.',
+    "The acceptors whose promises made a Paxos leader have them on disk, and include a member of every quorum that can accept that leader's proposals.",
   source: 'Lamport, Paxos Made Simple (2001), §2.2, P2c; Howard, Malkhi & Spiegelman, Flexible Paxos (2016), §5',
   cost: 'logs',
   of: 'slots',

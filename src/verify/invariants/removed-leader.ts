@@ -8,7 +8,8 @@ import type { Replica } from '../replicas.ts';
 
 export const removedLeader: Invariant = {
   name: 'removed-leader',
-  statement: 'After the faults have healed, no replica leads whose committed configuration gives it no vote.',
+  statement:
+    'After the faults have healed, no replica is still the leader although a committed membership change has removed it from the voters.',
   source: 'Ongaro, Consensus: Bridging Theory and Practice (2014), §4.2.2',
   cost: 'logs',
   of: 'logs',

@@ -40,7 +40,7 @@ const createMemory = (): Memory => ({ accepted: createAcceptedBallots(), committ
 export const slotQuorum: Invariant = {
   name: 'commit-quorum',
   statement:
-    'A slot that a leader commits was accepted by a quorum of the configuration that decides on it, and stays accepted.',
+    'A Paxos leader commits a slot only if a quorum of the acceptors that are responsible for that slot has accepted its value, and they keep it.',
   source: 'Lamport, Paxos Made Simple (2001), §2.2; Lamport, Malkhi & Zhou, Reconfiguring a State Machine (2010), §2',
   cost: 'logs',
   of: 'slots',

@@ -11,7 +11,7 @@ import { describeWrite } from '../key-history.ts';
 export const writeQuorum: Invariant = {
   name: 'write-quorum',
   statement:
-    'Within the grace period, W replicas hold each acknowledged write or delete, or a version that replaces it.',
+    'Until tombstoneGrace has passed, W replicas of a quorum store hold each acknowledged write or delete, or a version that replaces it.',
   source: 'DeCandia et al., Dynamo, SOSP 2007, §4.5',
   cost: 'logs',
   appliesTo: ({ services }) => services.some(({ keys }) => keys !== undefined),

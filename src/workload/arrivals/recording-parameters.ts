@@ -32,7 +32,7 @@ export const RECORDING_PARAMETERS = {
   },
   spread: {
     type: 'duration',
-    doc: 'resolution of the clock of the file: the requests of each such interval are spread over it (default 1s if the clock counts whole seconds and several requests share one; 0s turns it off)',
+    doc: 'the resolution of the timestamps in the file. Requests with the same timestamp are spread over an interval of this length (default 1s if the clock counts whole seconds and several requests share one; 0s turns it off)',
     optional: true,
     min: 0,
   },
@@ -71,7 +71,7 @@ export const RATE_PARAMETERS = {
   },
   values: {
     type: { oneOf: VALUE_MEANINGS },
-    doc: 'what the numbers are: a rate holds until the next row; a count is the requests of one interval, and a missing row had none; a counter grows by the requests between two rows; cumulative is a counter that began at 0 with the recording (default: found from the format and the header)',
+    doc: 'what the numbers in the file mean: a rate holds until the next row; a count is the requests of one interval, and a missing row had none; a counter grows by the requests between two rows; cumulative is a counter that began at 0 with the recording (default: found from the format and the header)',
     optional: true,
   },
   per: {
@@ -100,7 +100,7 @@ export const RATE_PARAMETERS = {
 export const KEY_PARAMETERS = {
   key: {
     type: 'text',
-    doc: 'for clients of pools and caches: the column with the key of each request, instead of keys',
+    doc: 'for clients of pools and caches: the column with the key of each request; it replaces the `keys` of the client',
     optional: true,
   },
   size: {
@@ -110,7 +110,7 @@ export const KEY_PARAMETERS = {
   },
   operation: {
     type: 'text',
-    doc: 'with key, for clients of caches: the column with the operation, such as get, set, delete or an HTTP method, instead of mix',
+    doc: 'with key, for clients of caches: the column with the operation, such as get, set, delete or an HTTP method; it replaces the `mix` of the client',
     optional: true,
   },
   ttl: {

@@ -37,7 +37,8 @@ const FILLED_IN = {
 /** Without `behavior`: --horizontal-pod-autoscaler-downscale-stabilization, scaleUpLimitFactor and scaleUpLimitMinimum. */
 const USUAL = { window: 5 * MINUTE, factor: 2, least: 4 };
 
-const filledIn = (value: string): string => `Kubernetes 1.37: ${value} if any other up… or down… is given`;
+const filledIn = (value: string): string =>
+  `Kubernetes 1.37: ${value} once the scenario sets any other option that starts with up or down`;
 
 export const behaviourOptions: Parameters = {
   upWindow: {
@@ -51,9 +52,7 @@ export const behaviourOptions: Parameters = {
   },
   upPolicies: {
     type: 'text',
-    doc:
-      'how many instances may be added per period. If no up… or down… option is set, each evaluation may double ' +
-      'the number or raise it to 4',
+    doc: 'how many instances may be added per period. If no option that starts with up or down is set, each evaluation may double the number of instances, or raise it to 4',
     optional: true,
     source: filledIn('100 % or 4 in 15 s'),
     swarm: ['100% per 15s, 4 per 15s', '1 per 1min'],
@@ -69,7 +68,7 @@ export const behaviourOptions: Parameters = {
   },
   downWindow: {
     type: 'duration',
-    doc: 'scale-down goes no lower than the highest recommendation in this window; 5 min if no up… or down… option is set',
+    doc: 'scale-down goes no lower than the highest recommendation in this window; 5 min if no option that starts with up or down is set',
     optional: true,
     source: filledIn('5 min'),
     min: 0,

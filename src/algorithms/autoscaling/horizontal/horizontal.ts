@@ -124,7 +124,7 @@ export const horizontal: AutoscalingAlgorithm = {
     },
     latency: {
       type: 'duration',
-      doc: 'target for the 99th percentile of the sojourn time of the service',
+      doc: 'target for the 99th percentile of the time that a request spends at a server',
       optional: true,
       min: 1,
     },

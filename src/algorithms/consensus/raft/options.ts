@@ -27,12 +27,12 @@ export const raftOptions = {
       'how long a follower waits without hearing from the leader before it starts an election; drawn uniformly ' +
       'for each attempt, ends included',
     default: { min: SECOND, max: 2 * SECOND },
-    source: 'etcd 3.6: 1000 ms, randomised in [1, 2) of it',
+    source: 'etcd 3.6: 1000 ms, randomised to between one and two times that',
     swarm: [range(1000, 2000), range(150, 300), range(100, 200), range(300, 600)],
   },
   electionTick: {
     type: 'duration',
-    doc: 'granularity of the clock that timeouts are counted in; 0 for a continuous one. With 100ms and an electionTimeout of 1s..1.9s the timeout is 10..19 whole ticks, as in etcd',
+    doc: 'election timeouts are counted in whole ticks of this length; 0 for no ticks. With 100ms and an electionTimeout of 1s..1.9s the timeout is 10..19 whole ticks, as in etcd',
     default: 0,
     source: 'Raft paper §5.2 (continuous)',
     min: 0,
@@ -71,7 +71,7 @@ export const raftOptions = {
   },
   leaseDriftBound: {
     type: 'ppm',
-    doc: 'how far any clock may run fast or slow; shortens the lease',
+    doc: 'with readMode lease: how much any clock may run fast or slow. The leader shortens its lease accordingly',
     default: 500,
     source: 'RFC 5905: the largest frequency correction of NTP',
     min: 0,
@@ -138,7 +138,7 @@ export const raftOptions = {
     type: 'size',
     doc: 'bytes of proposals that may wait for their commit before the leader answers busy',
     default: 64 * MEBIBYTE,
-    source: 'a choice: 64 maximal messages; etcd 3.6 has no limit',
+    source: 'a choice: 64 messages of the largest size; etcd 3.6 has no limit',
     min: 1,
     swarm: [64 * MEBIBYTE, 500, 50],
   },

@@ -52,21 +52,21 @@ const options = {
   },
   minDeviation: {
     type: 'duration',
-    doc: 'normal: the minimum standard deviation of the intervals',
+    doc: 'with the normal estimate: the minimum standard deviation that is assumed for the heartbeat intervals',
     default: 100 * MILLISECOND,
     source: 'Akka: min-std-deviation',
     min: 1000,
   },
   acceptablePause: {
     type: 'duration',
-    doc: 'normal: a heartbeat may be this late before φ starts to rise',
+    doc: 'with the normal estimate: a heartbeat may be this late before φ starts to rise',
     default: 3 * SECOND,
     source: 'Akka: acceptable-heartbeat-pause',
     min: 0,
   },
   monitoredBy: {
     type: 'integer',
-    doc: 'with the normal estimate: each member sends heartbeats to this many others, which reply, and gossip tells the rest. Simplified: where that covers the whole group, or with 0, all send heartbeats to all without replies; members gossip only while one is unreachable',
+    doc: 'with the normal estimate: each member monitors this many others by heartbeats with replies, and the rest learn of failures by gossip. If the group is no larger than that, or with 0, all members send heartbeats to all, without replies. Unlike in Akka, members gossip only while one is unreachable',
     default: 9,
     source: 'Akka: monitored-by-nr-of-members',
     swarm: [9, 1, 2],
@@ -75,7 +75,7 @@ const options = {
   },
   maxLocalPause: {
     type: 'duration',
-    doc: 'with the exponential estimate: a member that was paused for longer convicts no peer for this long; 0 turns that off. Simplified: heartbeats go from all to all, where Cassandra gossips them',
+    doc: 'with the exponential estimate: a member that was itself paused for longer than this marks no peer as failed for the same time afterwards; 0 turns that off. Simplified: heartbeats go from all to all, where Cassandra gossips them',
     default: 5 * SECOND,
     source: 'Cassandra: FailureDetector.java, cassandra.max_local_pause_in_ms',
     min: 0,

@@ -12,7 +12,7 @@ import { MILLISECOND, SECOND } from '../../../core/time.ts';
 import type { DetectionAlgorithm } from '../detector.ts';
 import { createMember } from './member.ts';
 
-const OFF = { default: false, source: 'not in Das et al. 2002' } as const;
+const OFF = { default: false, source: 'off, because the original SWIM (Das et al. 2002) does not have it' } as const;
 
 export const swimOptions = {
   probeInterval: {
@@ -107,7 +107,7 @@ export const swimOptions = {
     type: 'size',
     doc: 'the size of the metadata in each alive message; with more metadata, fewer updates fit into a packet',
     default: 0,
-    source: 'memberlist: NodeMeta, 512 B at most; 115 B of an agent of Consul 1.7',
+    source: 'memberlist: NodeMeta, 512 B at most; an agent of Consul 1.7 has 115 B',
     swarm: [0, 512],
     min: 0,
     max: 512,

@@ -25,7 +25,7 @@ const options = {
     type: { oneOf: ['strong', 'bounded', 'eventual'] },
     doc:
       'the consistency of reads. strong: the committed version; eventual: the newest version at the replica; ' +
-      'bounded: the same, if it is only a few versions ahead of the committed one',
+      'bounded: the newest version, if it is at most versionsAhead versions ahead of the committed one',
     default: 'strong',
     source: 'ATC ’09, §2.4',
     swarm: ['strong', 'strong', 'bounded', 'eventual'],

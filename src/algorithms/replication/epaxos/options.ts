@@ -10,7 +10,7 @@ export const epaxosOptions = {
     type: 'duration-range',
     doc:
       'how long a command may stay uncommitted before a replica recovers it; drawn uniformly, and longer after a failed attempt. ' +
-      'A replica that hears from no majority for the minimum refuses requests',
+      'A replica refuses requests once it has not heard from a majority for the lower end of this range',
     default: { min: SECOND, max: 2 * SECOND },
     source: 'a choice: the election timeout of raft, so that the two are comparable',
     swarm: [milliseconds(1000, 2000), milliseconds(150, 300), milliseconds(300, 600)],
@@ -25,9 +25,7 @@ export const epaxosOptions = {
   },
   blockedLimit: {
     type: 'integer',
-    doc:
-      'a replica delays new commands of a key while this many of its own are committed and wait for their dependencies. ' +
-      'Without a limit, the commands of a hot key can form a cycle that never closes',
+    doc: 'a replica delays new commands for a key while this many of its own commands for that key are committed but cannot execute yet. Without a limit, the dependencies of a hot key can keep growing, so that no command ever executes',
     default: 4,
     source: 'a choice; efficient/epaxos#14 describes the livelock',
     min: 1,
@@ -35,7 +33,7 @@ export const epaxosOptions = {
   },
   snapshotEvery: {
     ...logOptions.snapshotEvery,
-    doc: 'the number of commands after which the log on disk is replaced by a snapshot, or the number of keys if that is larger',
+    doc: 'the number of commands after which the log on disk is replaced by a snapshot. If the store has more keys than this, the number of keys is used instead',
   },
   logKept: {
     ...logOptions.logKept,

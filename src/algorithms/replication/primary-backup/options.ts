@@ -12,7 +12,7 @@ const step = (doc: string) =>
     type: 'random-duration',
     doc,
     default: { kind: 'constant', value: 0 },
-    source: 'PacificA has no such step',
+    source: 'the modelled protocol, PacificA, has no such delay',
   }) as const;
 
 export const primaryBackupOptions = {
@@ -22,7 +22,7 @@ export const primaryBackupOptions = {
       'when a write is acknowledged. synchronous: when every member has it on disk; semi-synchronous: when ' +
       '`replicas` backups have it; asynchronous: when the primary has it',
     default: 'synchronous',
-    source: 'PacificA §2.2; Kafka: acks=all. MySQL and PostgreSQL are asynchronous unless told otherwise',
+    source: 'PacificA §2.2; Kafka: acks=all. MySQL and PostgreSQL are asynchronous by default',
     swarm: ACKNOWLEDGEMENTS,
   },
   replicas: {
@@ -86,17 +86,21 @@ export const primaryBackupOptions = {
   },
   closedTimeout: {
     type: 'duration',
-    doc: 'with selfFencing: false, a primary is replaced at the latest this long after its connections were closed, as by a kill; 0: only failureTimeout applies',
+    doc: 'a shorter failure timeout for a primary whose connections were closed, as when its process is killed. It applies only with selfFencing: false; with 0, only failureTimeout applies',
     default: 0,
-    source: 'PacificA §2.4 has one timeout',
+    source: 'the modelled protocol, PacificA, has only one timeout (§2.4)',
     min: 0,
   },
-  agreementDelay: step('a failover: the time from its detection until the monitors have agreed on a successor'),
-  shutdownDelay: step(
-    'a switchover or an orderly stop: the time that the old primary needs to shut down, in which no replica serves',
+  agreementDelay: step(
+    'the time from the detection of a failed primary until the monitors, such as Redis Sentinels, have agreed on a successor',
   ),
-  promotionDelay: step('any change of primary: the time until the successor has been promoted and clients can find it'),
-  demotionDelay: step('how long a replaced primary keeps acting after it is in contact again'),
+  shutdownDelay: step(
+    'in a planned switchover or a clean shutdown: the time that the old primary needs to shut down, in which no replica serves',
+  ),
+  promotionDelay: step(
+    'in every change of primary: the time until the successor has been promoted and clients can find it',
+  ),
+  demotionDelay: step('how long a replaced primary keeps acting as the primary after it can be reached again'),
   forcedSwitchover: {
     type: 'boolean',
     doc: 'transfer-leadership promotes its target without stopping the primary first, as SENTINEL FAILOVER does; acknowledged writes can be lost',

@@ -30,7 +30,7 @@ const TIMER = { group: 1, acknowledgement: 2 } as const;
 export const primaryBackup: ReplicationScheme = {
   name: 'primary-backup',
   summary:
-    'a primary orders all updates and ships its log to the others. Simplified: failover is built in, and a returning primary truncates its own diverged writes, where MySQL needs external tools for both',
+    'a primary orders all updates and ships its log to the others. Failover is built in, and a former primary discards its unreplicated writes when it returns; MySQL needs external tools for both',
   source: 'Lin et al., PacificA, Microsoft Research 2008; acknowledgements as in MySQL, PostgreSQL and Kafka',
   options: primaryBackupOptions,
   check: checkOptions,

@@ -50,7 +50,7 @@ export const quorumOptions = {
   },
   hintWindow: {
     type: 'duration',
-    doc: 'no more hints are stored for a replica that has been away for this long, so only repair brings it the later writes; 0 for no limit. Simplified: each coordinator counts from its first unanswered message, and again after a restart; a hint names a key and delivers its latest version',
+    doc: 'no more hints are stored for a replica that has been away for this long, so only repair brings it the later writes; 0 for no limit. Each coordinator measures the absence from its own first unanswered message, and starts again if it restarts. A hint holds only a key, and delivers the latest version of that key',
     default: 0,
     source: 'Dynamo §4.6 has no limit. Cassandra 5: max_hint_window, 3 h',
     min: 0,
@@ -65,7 +65,7 @@ export const quorumOptions = {
   },
   blockingReadRepair: {
     type: 'boolean',
-    doc: 'a read whose R answers differ is answered only once R replicas have its result, so that a later quorum read returns nothing older. Simplified: all N replicas are asked for the value, where Cassandra asks R, and all but one for a digest',
+    doc: 'a read whose R answers differ is answered only once R replicas have its result, so that a later quorum read returns nothing older. Simplified: all N replicas are asked for the value, whereas Cassandra asks one for the value and R − 1 for a digest',
     default: false,
     source: 'Dynamo §5 repairs after answering. Cassandra 5 blocks: read_repair = BLOCKING',
     swarm: [false, true],
@@ -90,7 +90,7 @@ export const quorumOptions = {
     type: 'duration',
     doc: 'the silence after which a replica is considered unreachable, until it is heard from again',
     default: 300 * MILLISECOND,
-    source: 'a choice: what Dynamo §2.2 promises for 99.9 % of its requests',
+    source: 'a choice: the latency that Dynamo (§2.2) promises for 99.9 % of its requests',
     min: 1,
     swarm: [300 * MILLISECOND, 50 * MILLISECOND],
   },

@@ -38,8 +38,8 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
   capacity: required(capacityShape, 'what one server holds: a number of entries, or a size'),
   entrySize: withDefault(
     randomSize,
-    { text: '1kB', source: 'a record of YCSB' },
-    'the size of a value, drawn once for each key, unless a recording has it. It counts on the wire, also to and from the origin, and against a capacity in bytes',
+    { text: '1kB', source: 'the size of a record in YCSB' },
+    'the size of a value, drawn once for each key, unless a recording has it. It uses network bandwidth, also between the cache and its origin, and counts towards a capacity that is given in bytes',
   ),
   policy: withDefault(
     algorithmShape('cache policy', vocabulary.cachePolicies),
@@ -49,7 +49,7 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
   ttl: withDefault(
     unlimitedOr('duration', { above: 0 }),
     { text: 'unlimited', source: 'as in memcached and Redis' },
-    'an entry expires this long after its fill',
+    'an entry expires this long after it was stored',
   ),
   jitter: withDefault(
     quantity('share', { min: 0, max: 1 }),
@@ -59,7 +59,7 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
   staleWhileRevalidate: withDefault(
     duration,
     { text: '0s', source: 'off unless asked for, as in RFC 5861' },
-    'for this long after its expiry an entry is still served, while one fill refreshes it in the background',
+    'for this long after its expiry an entry is still served, while one call to the origin refreshes it in the background',
   ),
   staleIfError: withDefault(
     duration,
@@ -69,27 +69,27 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
   coalesce: withDefault(
     truth,
     { text: 'false', source: 'as proxy_cache_lock of nginx' },
-    'misses of one key wait for one fill: at each server, or with look-aside at each caller',
+    'concurrent misses of one key share one call to the origin. This applies within each cache server, or with look-aside within each caller',
   ),
   writes: withDefault(
     choice('handling of writes', WRITE_MODES),
     { text: 'invalidate', source: 'Nishtala et al., NSDI 2013' },
-    'after the origin has taken a write. invalidate: the key is deleted. through: the new value is stored. around: the entry stays',
+    'what happens to the cached entry after the origin has accepted a write. invalidate: it is deleted. through: it gets the new value. around: it stays unchanged',
   ),
   leases: withDefault(
     truth,
     { text: 'true', source: 'Nishtala et al., NSDI 2013' },
-    'refuses a fill that began before an invalidation of its key. Without leases, a slow fill can store an old value',
+    'the cache refuses to store a value that was requested from the origin before its key was invalidated. Without leases, a slow response can put an old value into the cache',
   ),
   rejoin: withDefault(
     choice('behaviour on rejoining', ['keep', 'flush']),
     { text: 'keep', source: 'a memcached server does not know that it was away' },
-    'when a caller takes a server back after failed health checks or an ejection. keep: its entries may be stale. flush: it is emptied',
+    'what happens when a caller starts to use a cache server again, after failed health checks or an ejection. keep: the server keeps its entries, which may be stale. flush: the server is emptied',
   ),
   start: withDefault(
     choice('state at the start', ['warm', 'empty']),
     { text: 'warm', source: 'a run begins in the steady state' },
-    "warm: the first servers hold what the clients' past traffic would have left. empty: they hold nothing. A restarted server is always empty",
+    "the contents of the cache when the run starts. warm: the servers hold what the clients' past traffic would have left. empty: they hold nothing. A restarted server is always empty",
   ),
 });
 

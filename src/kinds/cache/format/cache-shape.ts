@@ -57,7 +57,7 @@ function cacheRecord(vocabulary: Vocabulary) {
     leaseInterval: withDefault(
       quantity('duration'),
       { text: '0s', source: "off, as in memcached; Facebook's memcache uses 10s" },
-      'look-aside: for this long, only the miss that got the lease of a key reads the origin, and other misses wait for its fill',
+      'with mode look-aside: after a miss, only that caller may read the key from the origin for this long, and other callers wait until it has filled the cache',
     ),
     ...ofPools,
     serviceTime: withDefault(
@@ -73,7 +73,7 @@ function cacheRecord(vocabulary: Vocabulary) {
     balancer: withDefault(
       algorithmShape('balancer', vocabulary.balancing),
       { text: 'ring-hash', source: 'ketama, as in memcached clients' },
-      'how callers choose a server. One that hashes keys gives each server its own share of them',
+      'how callers choose a server. A balancer that hashes keys gives each server its own part of the keys',
     ),
   });
 }

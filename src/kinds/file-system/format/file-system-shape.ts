@@ -24,9 +24,9 @@ const period = quantity('duration', { min: SECOND / 100 });
 const code = record('an erasure code such as {data: 6, parity: 3}', {
   data: required(
     quantity('integer', { min: 2, max: 100 }),
-    'the fragments that a block is cut into; a read needs so many',
+    'the number of data fragments that a block is cut into; a read needs this many fragments',
   ),
-  parity: required(count(100), 'the further fragments; a block survives the loss of so many'),
+  parity: required(count(100), 'the number of parity fragments; a block survives the loss of this many fragments'),
 });
 
 const server = record('a data server such as {capacity: 16TB, diskBandwidth: 200MB/s}', {
@@ -45,7 +45,7 @@ const heartbeat = record('heartbeats such as {every: 3s, deadAfter: 10min30s}', 
     unlimitedOr('duration', { min: SECOND / 100 }),
     of(
       '30s',
-      'HDFS with dfs.namenode.avoid.read.stale.datanode and its twin for writes turned on; they are off by default',
+      'HDFS, if it is told to avoid stale datanodes for reads and writes (dfs.namenode.avoid.read.stale.datanode)',
     ),
     'clients avoid a server that has been silent for this long. unlimited: they try it until it is dead, as in HDFS by default',
   ),
@@ -66,7 +66,7 @@ const repair = ({ blockRepairs }: Vocabulary) =>
     bandwidth: withDefault(
       bandwidth,
       of('1GB/s', 'an assumption'),
-      'the budget of repair and rebalancing in the whole cluster',
+      'the total bandwidth that repair and rebalancing may use in the whole cluster',
     ),
     copyRate: withDefault(
       bandwidth,
@@ -96,7 +96,7 @@ const metadata = ({ consensus }: Vocabulary) =>
 
 const join = record('servers that join, such as {at: 1h, nodes: n10..n12}', {
   at: required(located(quantity('duration')), 'the time, counted from the end of the warm-up'),
-  nodes: required(located(nodesShape), 'data servers that hold nothing until then'),
+  nodes: required(located(nodesShape), 'the data servers that join at that time, and hold no blocks before'),
 });
 
 export const fileSystemShape = (vocabulary: Vocabulary) =>
@@ -116,7 +116,7 @@ export const fileSystemShape = (vocabulary: Vocabulary) =>
     ),
     nodes: optional(
       nodesShape,
-      'the data servers; all nodes by default, or six more than a block needs if there are none',
+      'the data servers; by default all nodes of the topology. If that has none, the service gets as many nodes as a block has replicas or fragments, plus six',
     ),
     ...placementFields,
     ...limitFields,

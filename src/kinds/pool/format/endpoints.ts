@@ -17,10 +17,13 @@ import type { PoolSpec } from '../pool.ts';
 const endpoint = record('an endpoint such as {share: 10%, serviceTime: 20ms, calls: [{target: db}]}', {
   share: optional(
     quantity('share', { min: 0, max: 1 }),
-    'its share of the requests that name no endpoint (default: an even part of what the others leave)',
+    'the share of the requests that go to this endpoint if the caller names none (default: the entries without a share split the rest evenly)',
   ),
   serviceTime: optional(randomDuration, "CPU time of a request (default: the pool's)"),
-  waitTime: optional(randomDuration, "time for which a request then holds its slot but no core (default: the pool's)"),
+  waitTime: optional(
+    randomDuration,
+    "the time after its CPU time for which a request still occupies a concurrency slot, but no core (default: the pool's)",
+  ),
   errors: optional(
     quantity('share', { min: 0, max: 1 }),
     'the share of the attempts that get an error reply after their work, independently of each other (default: none)',

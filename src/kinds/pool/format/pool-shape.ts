@@ -95,7 +95,11 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
     DEFAULTS.readiness,
     'the time from the start of a server until it accepts requests',
   ),
-  length: withDefault(duration, DEFAULTS.now, 'the length of the warm-up after that, in which the server is slower'),
+  length: withDefault(
+    duration,
+    DEFAULTS.now,
+    'the length of the warm-up that follows once a server is ready, and in which it is slower',
+  ),
   slowdown: withDefault(
     quantity('number', { min: 0, max: 1000 }),
     DEFAULTS.none,
@@ -107,17 +111,17 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   kind: serviceKindField('pool', 'a group of interchangeable servers that queue and serve requests'),
   role: optional(
     choice('role', ['load-balancer']),
-    'what reports call the pool; it changes nothing in a run. `kind: load-balancer` sets it (default: none)',
+    'a label for the pool in reports, which has no effect on the simulation. `kind: load-balancer` sets it (default: none)',
   ),
   nodes: optional(nodesShape, 'machines that may run a server, one each; all nodes by default'),
   ...placementFields,
   spares: optional(
     located(quantity('integer', { min: 0, max: 1e6 })),
-    'with nodes of its own: further nodes that stay free for replacements and drains (default: none)',
+    'with `instances`: the number of extra nodes that stay free, to take over the servers of failed or drained nodes (default: none)',
   ),
   initial: optional(
     located(quantity('integer', { min: 0, max: 1e6 })),
-    'servers that are on at the start, ready and warm, spread over regions, zones and racks (default: all, or scaling.min with an autoscaler)',
+    'the number of servers that run at the start. They are ready and warm, and spread over regions, zones and racks (default: all, or scaling.min with an autoscaler)',
   ),
   weights: optional(
     located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),
@@ -125,17 +129,16 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   ),
   serviceTime: optional(
     randomDuration,
-    'CPU time of a request on one core of nominal speed; the same in every attempt. A pool needs serviceTime, waitTime or both',
+    'the CPU time of a request on one core of speed 1. A retry of the request needs the same time. A pool needs serviceTime, waitTime or both',
   ),
   waitTime: optional(
     randomDuration,
-    'time for which a request then holds its slot but no core, as when it waits for I/O; drawn for each attempt (default: none)',
+    'the time after its CPU time for which a request still occupies a concurrency slot, but no core, as when it waits for I/O; drawn for each attempt (default: none)',
   ),
   hiccup: optionalPart(hiccup, 'occasional extra CPU time, as from pauses or cache misses'),
   concurrency: optional(
     count(),
-    'the slots of a server: how many requests it has in progress at once, including those that wait; ' +
-      'further ones queue (default: the cores of its largest machine)',
+    'the request slots of a server: how many requests it has in progress at once, including those that wait for I/O or for calls. Further requests queue (default: the cores of its largest machine)',
   ),
   queue: withDefault(
     queueShape,
@@ -149,7 +152,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   calls: callsField,
   consumes: optional(
     references('the name of a queue, or a list of them'),
-    'the queues whose messages it processes, each like a request; pools that consume the same queue share its messages',
+    'the queues whose messages this service processes, each like a request; pools that consume the same queue share its messages',
   ),
   endpoints: optional(
     endpointsShape,
@@ -162,8 +165,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   ),
   edge: optionalPart(
     edgeShape,
-    'makes each region with servers a site: callers use the nearest healthy one, and `balancer` chooses within it. The value is ' +
-      'the mean time for which they keep sending to a server that has failed: dns (1min), anycast (10s) or a duration',
+    'routes as a CDN does: callers use the nearest region that has a healthy server, and `balancer` chooses within it. The value is the mean time for which callers keep sending to a server that has failed: dns (1min), anycast (10s) or a duration',
   ),
   balancer: withDefault(
     algorithmShape('balancer', vocabulary.balancing),

@@ -34,7 +34,7 @@ const limits = {
   unavailable: withDefault(
     amount,
     DEFAULTS.releaseBatch,
-    'the maximum number of unavailable servers: a number, or a share that is rounded down; 1 if both limits are zero',
+    'the maximum number of unavailable servers: a number, or a share that is rounded down. If this and surge are both zero, 1 is used',
   ),
 };
 
@@ -44,8 +44,7 @@ const steps: Shape<readonly CanaryStep[]> = refine(
     record('a step such as {share: 5%, for: 5min}', {
       share: required(
         quantity('share', { above: 0, max: 1 }),
-        'the share of servers that run the new version, rounded as in Argo Rollouts: each version keeps a server, ' +
-          'with one extra if surge allows it. With trafficRouting, the share of requests',
+        'the share of the servers that run the new version in this step. It is rounded as in Argo Rollouts: both versions keep at least one server, and one extra server is started if surge allows it. With trafficRouting, it is the share of the requests instead',
       ),
       for: required(duration, 'the time until the next step, unless the analysis fails'),
     }),
@@ -97,7 +96,7 @@ const defect = record('a fault such as {errors: 5%}', {
   load: withDefault(
     quantity('integer', { min: 0, max: 1e6 }),
     DEFAULTS.none,
-    'the defect appears only while the server has at least this many requests',
+    'the defect appears only while the server has at least this many concurrent requests',
   ),
   after: withDefault(duration, DEFAULTS.defectAfter, 'the defect appears only after the server has run for this long'),
   keys: withDefault(share, DEFAULTS.defectKeys, 'the share of the keys that are affected'),
@@ -107,7 +106,7 @@ const defect = record('a fault such as {errors: 5%}', {
   ),
   revertAfter: optional(
     unlimitedOr('duration', {}),
-    `unless an analysis has caught it, an operator rolls the release back this long after its start plus \`after\`; unlimited: it stays until the next release (default unlimited, and with \`every\` ${REVERT_AFTER.text}: ${REVERT_AFTER.source})`,
+    `how long an operator takes to roll a bad release back, if no alert of its analysis does so first. The time counts from the start of the release plus bad.after. With unlimited, the defect stays until the next release (default unlimited, and with \`every\` ${REVERT_AFTER.text}: ${REVERT_AFTER.source})`,
   ),
 });
 

@@ -32,7 +32,7 @@ export const balancersShape = record('{instances: 10, poll: 1s, propagation: 50m
   ),
   panicThreshold: optional(
     share,
-    `if a smaller share of the servers is healthy, balancers ignore health and use all; 0%: never (default: 0%, and for Envoy's own balancers ${DEFAULTS.panicThreshold.text}: ${DEFAULTS.panicThreshold.source})`,
+    `if less than this share of the servers is healthy, balancers ignore health and use all; 0%: never (default: 0%, and for Envoy's own balancers ${DEFAULTS.panicThreshold.text}: ${DEFAULTS.panicThreshold.source})`,
   ),
 });
 
@@ -68,7 +68,7 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
   healthyAfter: withDefault(
     inARow,
     DEFAULTS.healthyAfter,
-    'the number of consecutive successful checks after which it is healthy again',
+    'the number of consecutive successful checks after which an unhealthy server is healthy again',
   ),
   countFrom: optional(
     choice('moment', ['start', 'end']),
@@ -82,7 +82,7 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
   connectOnly: withDefault(truth, DEFAULTS.no, 'a check only opens a TCP connection, so a paused server passes it'),
   everyInTransition: optional(
     positive,
-    "the interval after a check that has contradicted the server's state (default: `every`)",
+    'the interval between checks while a healthy server is failing them, or an unhealthy one is passing them (default: `every`)',
   ),
   everyWhileUnhealthy: optional(positive, 'the interval for an unhealthy server (default: `every`)'),
   queued: withDefault(
@@ -155,7 +155,7 @@ const maxFailsShape: Shape<MaxFailsSpec> = refine(
     http500: withDefault(
       truth,
       DEFAULTS.no,
-      'error replies count as failures (proxy_next_upstream http_500). Simplified: retries follow the retry policy of the caller alone',
+      'error replies count as failures (proxy_next_upstream http_500). Unlike in nginx, this does not also make them retried: only the retry policy of the caller decides that',
     ),
     http503: withDefault(
       truth,
@@ -165,7 +165,7 @@ const maxFailsShape: Shape<MaxFailsSpec> = refine(
     ignoreAborts: withDefault(
       truth,
       DEFAULTS.no,
-      "an attempt that ends before its own timeout, because the request's deadline has passed, is no failure (status 499)",
+      "an attempt does not count as a failure of the server if the client gave up before the attempt's own timeout (status 499)",
     ),
   }),
   ({ http500, http503, ignoreAborts, ...rules }) => ({

@@ -18,11 +18,11 @@ import { replicaFields } from '../../replicated-store/format/store-shape.ts';
 const duration = quantity('duration');
 
 const poison = record('poison messages such as {share: 0.01%} or {at: [5min]}', {
-  share: withDefault(quantity('share'), { text: '0%', source: 'none' }, 'the share of all messages'),
+  share: withDefault(quantity('share'), { text: '0%', source: 'none' }, 'the share of all messages that are poison'),
   at: withDefault(
     listOf('a list of times such as [5min]', located(duration)),
     { text: '[]', source: 'none' },
-    'the first message that is sent after each of these times',
+    'the first message that is sent after each of these times is poison',
   ),
 });
 
@@ -37,7 +37,7 @@ export const queueShape = (vocabulary: Vocabulary) =>
     replication: withDefault(
       located(algorithmName('replication method', [...vocabulary.consensus.keys(), ...vocabulary.replication.keys()])),
       { text: 'raft', source: 'a choice: it loses no acknowledged message' },
-      'the consensus protocol or replication scheme that keeps its copies; it needs a leader that takes all requests',
+      'the consensus protocol or replication scheme that replicates the messages; it must be one with a leader that handles all requests',
     ),
     ...replicaFields,
     ...limitFields,
@@ -45,12 +45,12 @@ export const queueShape = (vocabulary: Vocabulary) =>
     capacity: withDefault(
       quantity('integer', { min: 1, max: 1e7 }),
       { text: '1000000', source: 'a limit of the simulator: a message takes about 500 bytes of its memory' },
-      'the most messages that it holds; calls fail while it is full',
+      'the maximum number of messages in the queue; calls fail while it is full',
     ),
     retention: withDefault(
       unlimitedOr('duration', { min: SECOND }),
       { text: 'unlimited', source: 'no message is dropped' },
-      'older messages are dropped',
+      'messages that are older than this are dropped',
     ),
     messageSize: withDefault(
       quantity('size', { max: 1e9 }),
@@ -65,7 +65,7 @@ export const queueShape = (vocabulary: Vocabulary) =>
     retryDelay: withDefault(
       quantity('duration', { min: MILLISECOND }),
       { text: '5s', source: 'an assumption' },
-      'from the error of a consumer to the next delivery of the message',
+      'the time from the error of a consumer to the next delivery of the message',
     ),
     maxDeliveries: withDefault(
       unlimitedOr('integer', { min: 1, max: 1e9 }),
@@ -90,7 +90,7 @@ export const queueShape = (vocabulary: Vocabulary) =>
     poison: withDefault(
       poison,
       { text: '{}', source: 'none' },
-      'the messages that consumers reject at every delivery, after their work',
+      'poison messages: a consumer spends its usual time on one and then fails, at every delivery',
     ),
     objective: optional(
       located(shortObjective),

@@ -51,7 +51,7 @@ const operation = record('an operation such as {at: 40s, add-voter: n6}', {
   order: withDefault(
     choice('order', ORDERS),
     DEFAULTS.reconfigurationOrder,
-    `of run-on. ${ORDERS.map((order) => `${order}: ${RECONFIGURATION_ORDERS[order]}`).join('. ')}`,
+    `how run-on replaces the replicas. ${ORDERS.map((order) => `${order}: ${RECONFIGURATION_ORDERS[order]}`).join('. ')}`,
   ),
   restart: optional(oneNode, 'restarts this node cleanly; a node that is down still gets the new version'),
   version: optional(
@@ -67,7 +67,11 @@ const operation = record('an operation such as {at: 40s, add-voter: n6}', {
 
 const cpu = record('CPU costs: request, message', {
   request: withDefault(randomDuration, DEFAULTS.requestCost, 'CPU time for a client request, on any core'),
-  message: withDefault(randomDuration, DEFAULTS.messageCost, 'CPU time for a message between replicas, one at a time'),
+  message: withDefault(
+    randomDuration,
+    DEFAULTS.messageCost,
+    'the CPU time for a message between replicas; a replica handles one message at a time',
+  ),
 });
 
 /** Any value: decoded once the protocol is known. */
@@ -99,7 +103,7 @@ export const storeRecord = (vocabulary: Vocabulary) =>
     ),
     replication: optional(
       algorithmName('replication method', [...vocabulary.replication.keys(), ...vocabulary.consensus.keys()]),
-      'the replication scheme or consensus protocol that keeps its copies',
+      'the replication scheme or consensus protocol that replicates the store',
     ),
     options: replicaFields.options,
     configuration: optional(

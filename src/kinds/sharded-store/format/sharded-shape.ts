@@ -28,12 +28,12 @@ const split = record('thresholds such as {size: 144MiB, load: 2500/s}', {
   size: withDefault(
     located(quantity('size', { min: 1 })),
     { text: '144MiB', source: 'region-max-size of TiKV with its regions of 96 MiB' },
-    'a larger range is split in the middle of its data',
+    'a range that is larger than this is split in the middle of its data',
   ),
   load: withDefault(
     quantity('rate', { above: 0 }),
     { text: '2500/s', source: 'a choice: a third of what one core serves with the default CPU costs' },
-    'a busier range is split in the middle of its recent requests',
+    'a range that gets more requests than this is split so that each half gets half of them',
   ),
 });
 
@@ -41,12 +41,12 @@ const merge = record('thresholds such as {size: 20MiB, after: 1h}', {
   size: withDefault(
     quantity('size'),
     { text: '20MiB', source: `max-merge-region-size of ${PD}, for regions of 96 MiB` },
-    'a smaller range merges with a neighbour, if together they have at most 75 % of split.size and 50 % of split.load; 0B: never',
+    'a range that is smaller than this merges with a neighbour, if together they have at most 75 % of split.size and 50 % of split.load; 0B: never',
   ),
   after: withDefault(
     quantity('duration'),
     { text: '1h', source: 'a choice: longer than a burst of load' },
-    'the least time since either range was split or merged',
+    'two ranges merge only if neither was split or merged within this time',
   ),
 });
 
@@ -54,12 +54,12 @@ const driver = record('settings such as {interval: 10s, lostAfter: 30min}', {
   heartbeat: withDefault(
     located(quantity('duration', { min: SECOND / 100 })),
     { text: '1s', source: 'a choice: the shortest default election timeout' },
-    'between two heartbeats of a node; after three missed ones the followers of its ranges are woken',
+    "the interval between the heartbeats that each node sends to the driver. After three missed ones, the driver wakes the hibernating followers of that node's ranges, so that they can elect new leaders",
   ),
   interval: withDefault(
     located(quantity('duration', { min: SECOND / 100 })),
     { text: '10s', source: 'a choice: long enough to average the load of a range' },
-    'between two reports of sizes and loads, and between two scheduling rounds; a multiple of heartbeat',
+    'the interval at which nodes report the sizes and loads of their ranges, and at which the driver decides; a multiple of heartbeat',
   ),
   lostAfter: withDefault(
     quantity('duration'),
@@ -80,7 +80,7 @@ const driver = record('settings such as {interval: 10s, lostAfter: 30min}', {
   storeLimit: withDefault(
     unlimitedOr('rate', { above: 0 }),
     { text: 'unlimited', source: `a choice: only disks and links limit moves; ${PD} has 15/min` },
-    'how many replicas a node may gain in a period, and how many balancing may take from it',
+    'the maximum rate at which a node gains replicas, and at which rebalancing removes replicas from it',
   ),
 });
 
@@ -90,7 +90,7 @@ const scaling = record('scaling such as {min: 3, max: 12}', {
   startup: withDefault(
     quantity('duration'),
     { text: '1min', source: 'a choice: the boot of a cloud machine' },
-    'from the request for a node until it runs',
+    "the time from the autoscaler's request for a node until that node runs",
   ),
 });
 
@@ -118,7 +118,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     ),
     ranges: withDefault(
       located(quantity('integer', { min: 1, max: RANGES_MAX })),
-      { text: '1', source: 'as a new table' },
+      { text: '1', source: 'a new table starts with one range' },
       'the initial number of ranges, which divide the keys evenly',
     ),
     partitioning: withDefault(
@@ -128,11 +128,11 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     ),
     keyCount: optional(
       quantity('integer', { min: 1, max: 1e9 }),
-      'how many keys k0, k1, … the ranges divide (default: the most that one of its clients has)',
+      'the size of the key space k0, k1, … that is divided into ranges (default: the largest number of keys that any of its clients uses)',
     ),
     data: optional(
       located(quantity('size')),
-      'the data that it holds at the start, without copies (default: 64MiB for each range)',
+      'the amount of data in the store at the start, not counting replication (default: 64MiB for each range)',
     ),
     replicas: withDefault(
       located(quantity('integer', { min: 1, max: 9 })),
@@ -141,7 +141,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     ),
     spreadOver: optional(
       located(choice('failure domain', ['region', 'zone', 'rack', 'node'])),
-      'no two replicas of a range share such a domain (default: the widest level at which its nodes differ, as evenly as possible)',
+      'the level of failure domain, such as zone, in which a range may have at most one replica (default: replicas are spread as evenly as possible over the widest level at which the nodes differ)',
     ),
     consensus: withDefault(
       algorithmName('consensus protocol', [...vocabulary.consensus.keys()]),
@@ -164,7 +164,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     driver: withDefault(driver, OF_KEYS, 'the placement driver'),
     autoscaler: optional(
       located(algorithmShape('autoscaler', vocabulary.autoscaling)),
-      'adds and drains nodes; it decides once in each driver.interval',
+      'the autoscaler that adds and drains nodes; it decides once in each driver.interval',
     ),
     scaling: optional(located(scaling), 'the bounds of the autoscaler'),
     nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),
@@ -182,7 +182,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
         message: withDefault(
           randomDuration,
           DEFAULTS.messageCost,
-          'CPU time for a message to a replica, one at a time for each replica',
+          'the CPU time for a message to a replica; each replica handles one message at a time',
         ),
       }),
       OF_KEYS,

@@ -11,7 +11,7 @@ import type { Invariant, InvariantContext } from '../../../verify/invariant.ts';
 export const leaseGap: Invariant = {
   name: 'lease-gap',
   statement:
-    'A new leader has a greater token than the last one, and starts no sooner after its end than the recipe guarantees.',
+    'In a worker group, a new leader has a greater fencing token than the previous one. It starts to lead only after the previous one has stopped, with at least the gap that the election recipe guarantees.',
   source: 'Gray & Cheriton, Leases (SOSP 1989); Burrows, Chubby (OSDI 2006), §2.4: sequencers and lock-delay',
   cost: 'always',
   appliesTo: ({ elections, verify }) => verify.oneLeader === true && elections.length > 0,

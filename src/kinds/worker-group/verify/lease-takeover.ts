@@ -15,7 +15,7 @@ const SLACK = 6 * SECOND;
 export const leaseTakeover: Invariant = {
   name: 'lease-takeover',
   statement:
-    'While only workers fail, the leader keeps its lock, and a failed leader is replaced within the takeover time.',
+    'As long as the store and the network work, a healthy leader of a worker group keeps its lock, and a failed one is replaced within the time that the election recipe guarantees.',
   source: 'Gray & Cheriton, Leases (SOSP 1989); Burrows, Chubby (OSDI 2006), §2.8',
   cost: 'always',
   appliesTo: ({ elections, verify }) =>

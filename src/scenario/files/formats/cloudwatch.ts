@@ -98,7 +98,7 @@ const statisticsKeys = (label: string, unit: string, table: Table): RecordingOpt
 
 export const cloudWatchStatistics: RecordingFormat = {
   name: 'cloudwatch-statistics',
-  summary: 'the same from aws cloudwatch get-metric-statistics --statistics Sum',
+  summary: 'request counts in each period, from aws cloudwatch get-metric-statistics --statistics Sum',
   source: 'aws/aws-cli, examples/cloudwatch/get-metric-statistics.rst',
   kind: 'rates',
   reading: { time: 'Timestamp' },

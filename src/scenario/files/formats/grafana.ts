@@ -41,8 +41,9 @@ const keysOfRows = (table: Table, given: RecordingOptions): RecordingOptions => 
 
 export const grafana: RecordingFormat = {
   name: 'grafana',
-  summary: 'the series of a panel, which add up: Inspect, Data, Download CSV',
-  source: 'grafana/grafana, csv.ts and valueFormats/categories.ts; Series,Time,Value was not checked against a source',
+  summary: 'the CSV export of a Grafana panel (Inspect, Data, Download CSV); its series are added up',
+  source:
+    'grafana/grafana, csv.ts and valueFormats/categories.ts; the layout with the columns Series,Time,Value was not checked against a source',
   kind: 'rates',
   reading: {},
   open(file, given) {

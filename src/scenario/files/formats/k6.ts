@@ -18,7 +18,7 @@ const isK6Line = (line: string): boolean =>
 
 export const k6Json: RecordingFormat = {
   name: 'k6-json',
-  summary: 'the same as JSON Lines, to the nanosecond: k6 run --out json=FILE',
+  summary: 'requests of a k6 load test as JSON Lines, to the nanosecond: k6 run --out json=FILE',
   source: 'Grafana k6 documentation, Results output, JSON',
   kind: 'timestamps',
   reading: { time: 'data.time', where: { type: ['Point'], metric: ['http_reqs'] } },

@@ -69,7 +69,7 @@ export const PUBLIC_TRACES: readonly RecordingFormat[] = [
   },
   {
     name: 'alibaba-microservices-2021',
-    summary: 'calls a second that microservices answer: MSRTQps of cluster-trace-microservices-v2021',
+    summary: "the request rates of Alibaba's microservices: the table MSRTQps of cluster-trace-microservices-v2021",
     source: 'alibaba/clusterdata, cluster-trace-microservices-v2021/README.md',
     kind: 'rates',
     reading: { time: 'timestamp', unit: 'ms', rate: 'value', sum: true },
@@ -82,7 +82,7 @@ export const PUBLIC_TRACES: readonly RecordingFormat[] = [
   },
   {
     name: 'wikipedia-2007',
-    summary: 'a tenth of the requests to Wikipedia, separated by spaces',
+    summary: 'a public trace of a tenth of the requests to Wikipedia, with columns separated by spaces',
     source: "the WikiBench trace, as Caffeine's WikipediaTraceReader.java describes it",
     kind: 'timestamps',
     reading: { time: '2', separator: 'space' },

@@ -22,7 +22,7 @@ export const vegetaCsv: RecordingFormat = {
 
 export const vegetaJson: RecordingFormat = {
   name: 'vegeta-json',
-  summary: 'the same as JSON Lines: vegeta encode --to json',
+  summary: 'requests of a vegeta load test as JSON Lines: vegeta encode --to json',
   source: SOURCE,
   kind: 'timestamps',
   reading: { time: 'timestamp' },

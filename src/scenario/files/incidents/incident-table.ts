@@ -79,7 +79,7 @@ export const incidentTableShape = record('a table of incidents such as {file: in
   ...parameterFields({
     use: {
       type: { oneOf: ['replay', 'fit'] },
-      doc: 'replay (default): the outages happen at their recorded times. fit: the table gives availability and meanOutage',
+      doc: 'replay (default): the outages happen at their recorded times. fit: availability and meanOutage are estimated from the table, and each run draws its own outages',
       optional: true,
     },
     time: { type: 'text', doc: 'the column with the starts (default: found from the header)', optional: true },

@@ -61,12 +61,12 @@ const accessRecord = record('access control such as {permissions: {web: all, rep
   cache: withDefault(
     quantity('duration'),
     { text: '0s', source: 'every request is checked' },
-    'how long a server keeps the answer for one client or service',
+    "how long a server caches the authorization service's answer about a caller",
   ),
   onOutage: withDefault(
     choice('behaviour in an outage', ['fail-closed', 'fail-open']),
     { text: 'fail-closed', source: 'the safe choice' },
-    'without an answer, fail-closed refuses the request and fail-open lets it in',
+    'what a server does if the authorization service does not answer: fail-closed refuses the request, and fail-open admits it',
   ),
 });
 const defaults = decodeDefault(accessRecord, '{permissions: {}}');

@@ -26,7 +26,7 @@ const rotationShape = record('a rotation such as {at: 1h, order: safe}', {
   rollout: withDefault(
     duration,
     { text: '30min', source: 'an assumption' },
-    'the time that one phase takes to reach all nodes',
+    'the time that each step of the rotation takes to reach all nodes',
   ),
 });
 
@@ -44,7 +44,7 @@ export const certificatesShape = located(
     spread: withDefault(
       duration,
       { text: '0s', source: 'all certificates were issued together' },
-      'each certificate is older still by a random time of up to this',
+      'a random time of up to this is added to the age of each certificate, so that they do not all expire together',
     ),
     backdate: withDefault(
       duration,

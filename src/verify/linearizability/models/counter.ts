@@ -9,7 +9,7 @@ import { operationLabels } from '../operation-labels.ts';
 export const counter: Model = {
   name: 'counter',
   summary: 'counters with add and read',
-  source: 'the counter of Jepsen’s tests, read exactly, where jepsen.checker/counter knows bounds only',
+  source: 'the counter of Jepsen’s tests, but reads must be exact, whereas jepsen.checker/counter only checks bounds',
   example: '{"process":0,"type":"invoke","f":"add","value":2}',
   operations: ['add', 'read'],
   fault({ f, value, result, outcome }) {

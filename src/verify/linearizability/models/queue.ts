@@ -44,7 +44,8 @@ export const queue: Model = {
 
 export const fifoQueue: Model = {
   name: 'fifo-queue',
-  summary: 'first-in-first-out queues as in Knossos: a dequeue of unknown outcome took nothing',
+  summary:
+    'first-in-first-out queues as in Knossos: a dequeue whose outcome is unknown is assumed to have removed nothing',
   source: 'Jepsen (knossos.model/fifo-queue)',
   example: '{"process":0,"type":"invoke","f":"enqueue","value":7}',
   operations: ['enqueue', 'dequeue'],

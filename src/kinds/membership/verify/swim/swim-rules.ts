@@ -19,7 +19,7 @@ import { checkVerdict, receiveUpdates, sendUpdates } from './verdict-rules.ts';
 export const swimRules: Invariant = {
   name: 'swim-rules',
   statement:
-    'A SWIM member probes at most once per period, answers and relays probes, and each verdict follows from a missed probe, a timeout or a newer update.',
+    'A SWIM member probes at most once per period, answers and relays probes, and changes its view of a peer only after a missed probe, a timeout or newer gossip.',
   source: 'Das, Gupta & Motivala, SWIM, DSN 2002, §3.1 and §4; Dadgar, Phillips & Currey, Lifeguard, DSN 2018',
   cost: 'always',
   appliesTo: ({ detectors, verify }) =>
