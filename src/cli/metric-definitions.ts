@@ -368,7 +368,7 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
   'rareEvents.<cause>': rareOutages('outages with this cause'),
 };
 
-const DEFINITIONS: ReadonlyMap<string, string> = new Map(
+export const METRIC_DEFINITIONS: ReadonlyMap<string, string> = new Map(
   Object.entries(BY_PREFIX).flatMap(([prefix, definitions]) =>
     Object.entries(definitions).map(([name, text]): [string, string] => [prefix ? `${prefix}.${name}` : name, text]),
   ),
@@ -376,8 +376,8 @@ const DEFINITIONS: ReadonlyMap<string, string> = new Map(
 
 /** `name`: as `fivenines list metrics` shows it. Undefined for the metric of a plug-in. */
 export function defineMetric(name: string): string | undefined {
-  const definition = DEFINITIONS.get(name.replace('.<quantile>', ''));
+  const definition = METRIC_DEFINITIONS.get(name.replace('.<quantile>', ''));
   if (definition !== undefined) return definition;
-  const measured = DEFINITIONS.get(name.replace(/\.count$/, ''));
+  const measured = METRIC_DEFINITIONS.get(name.replace(/\.count$/, ''));
   return measured && `the number of measurements of ${measured}`;
 }

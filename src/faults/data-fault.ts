@@ -26,7 +26,7 @@ export const DATA_FAULT = {
 } as const satisfies Partial<FaultKind>;
 
 export const damageParameters = (detect: Micros): Parameters => ({
-  share: { type: 'share', doc: 'the share of the data that is affected', default: 1, min: 0, max: 1 },
+  share: { type: 'share', doc: 'the share of the store’s data that is damaged', default: 1, min: 0, max: 1 },
   detect: {
     type: 'random-duration',
     doc: 'the time until an operator knows of the damage; the default is an assumption',

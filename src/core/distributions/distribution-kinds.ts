@@ -74,7 +74,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     syntax: 'mapping',
     parameters: {
       scale: { type: 'duration', doc: 'the scale: 63.2 % of all values are below it', min: 1 },
-      shape: { type: 'number', doc: 'at least 0.01', min: 0.01 },
+      shape: { type: 'number', doc: 'the shape parameter, at least 0.01', min: 0.01 },
     },
     example: '{weibull: {scale: 30d, shape: 0.7}}',
   },
@@ -104,7 +104,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     syntax: 'parts',
     parameters: {
       weight: { type: 'share', doc: 'the probability of this part; the weights of all parts add up to 100%' },
-      of: { type: 'random-duration', doc: 'the part: any distribution' },
+      of: { type: 'random-duration', doc: 'the distribution of this part of the mixture' },
     },
     example: '{mixture: [{weight: 90%, of: 1ms}, {weight: 10%, of: {exponential: 20ms}}]}',
   },

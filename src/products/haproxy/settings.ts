@@ -13,7 +13,7 @@ export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
   mode: {
     doc: 'tcp or http. With tcp, retry-on is ignored. The default is tcp for a configuration file, and http for settings that are written in the scenario',
   },
-  balance: { doc: 'the algorithm', default: 'roundrobin' },
+  balance: { doc: 'the balancing algorithm', default: 'roundrobin' },
   maxconn: { doc: 'the connection limit; if both the process and the frontend have one, the smaller applies' },
   retries: { doc: 'further attempts after the first', default: '3' },
   'retry-on': { doc: 'the failures that are retried', default: 'conn-failure' },

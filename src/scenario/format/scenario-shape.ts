@@ -100,7 +100,7 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     security: optionalPart(securityShape, 'TLS and message authentication, certificates, and access control'),
     faults: optional(
       listOfParts('a list of faults such as {crash: n1, at: 10s}', located(faultShape(vocabulary.faults))),
-      'what breaks',
+      'the faults to inject, each with its target and timing; see fivenines list faults',
     ),
     alerts: optionalPart(alertsShape, 'alert rules by name, or the name of a preset; see fivenines list alerts'),
     monitoring: optional(

@@ -11,7 +11,7 @@ import { DEFAULTS, LATENCY_DEFAULTS } from '../defaults.ts';
 const disk = record('a disk: write, fsync, bandwidth, capacity, groupCommit', {
   write: inherited(randomDuration, DEFAULTS.write, 'the time that a write to the page cache takes, without a sync'),
   fsync: inherited(randomDuration, DEFAULTS.fsync, 'time of an fsync'),
-  bandwidth: inherited(unlimitedOr('bandwidth', { above: 0 }), DEFAULTS.unlimited, 'bytes a second'),
+  bandwidth: inherited(unlimitedOr('bandwidth', { above: 0 }), DEFAULTS.unlimited, 'the bandwidth of the disk in bytes a second'),
   capacity: inherited(
     unlimitedOr('size', { above: 0 }),
     DEFAULTS.unlimited,
@@ -38,8 +38,8 @@ export const machineShape = record('a machine: cores, speed, disk, clock', {
     DEFAULTS.speed,
     'the relative speed of the cores; at 0.5, work takes twice as long',
   ),
-  disk: optional(disk, 'the disk'),
-  clock: optional(clock, 'the clock'),
+  disk: optional(disk, 'the speed and size of the node’s disk'),
+  clock: optional(clock, 'the accuracy of the node’s clock'),
   price: inherited(
     quantity('number', { min: 0, max: 1e9 }),
     DEFAULTS.price,
@@ -70,14 +70,14 @@ export type LinkDraft = Decoded<ReturnType<typeof linkShape>>;
 const roundTrip = quantity('duration', { above: 0 });
 
 const linksShape = record('links: same-zone, cross-zone, …', {
-  'same-node': optional(linkShape('same-node'), 'between processes of one node'),
+  'same-node': optional(linkShape('same-node'), 'links between processes on the same node'),
   'same-rack': optional(
     linkShape('same-rack'),
     'links within a rack; if the scenario sets only same-zone, those values are used here too',
   ),
-  'same-zone': optional(linkShape('same-zone'), 'between racks of a zone'),
-  'cross-zone': optional(linkShape('cross-zone'), 'between zones of a region'),
-  'cross-region': optional(linkShape('cross-region'), 'between regions'),
+  'same-zone': optional(linkShape('same-zone'), 'links between the racks of a zone'),
+  'cross-zone': optional(linkShape('cross-zone'), 'links between the zones of a region'),
+  'cross-region': optional(linkShape('cross-region'), 'links between regions'),
   'round-trips': optional(
     mapOf(
       'a table of round trips such as {eu: {us: 68ms}}',

@@ -49,7 +49,7 @@ export interface RepairAction {
 }
 
 const takes = (standard: DistributionSpec, source: string): Parameters => ({
-  takes: { type: 'random-duration', doc: 'how long it takes', default: standard, source },
+  takes: { type: 'random-duration', doc: 'how long the repair action takes', default: standard, source },
 });
 
 const restart: RepairAction = {

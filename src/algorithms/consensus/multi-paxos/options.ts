@@ -136,7 +136,7 @@ export const multiPaxosOptions = {
   },
   snapshotEvery: {
     type: 'integer',
-    doc: 'applied slots between two snapshots',
+    doc: 'a replica takes a snapshot after applying this many slots',
     default: 10_000,
     source: 'the same as for raft (etcd 3.6: --snapshot-count)',
     min: 1,

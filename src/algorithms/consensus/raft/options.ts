@@ -112,7 +112,7 @@ export const raftOptions = {
   },
   snapshotEvery: {
     type: 'integer',
-    doc: 'applied entries between two snapshots',
+    doc: 'a replica takes a snapshot after applying this many entries',
     default: 10_000,
     source: 'etcd 3.6: --snapshot-count (100,000 until 3.5)',
     min: 1,
