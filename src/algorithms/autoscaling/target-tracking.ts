@@ -51,7 +51,13 @@ export const targetTracking: AutoscalingAlgorithm = {
       max: 1,
       swarm: [0.5, 0.8],
     },
-    requests: { type: 'rate', doc: 'target for the request rate of each instance', optional: true, min: 0.001, max: 1e9 },
+    requests: {
+      type: 'rate',
+      doc: 'target for the request rate of each instance',
+      optional: true,
+      min: 0.001,
+      max: 1e9,
+    },
     queue: {
       type: 'number',
       doc: 'target for the requests that wait or are in progress, per instance',

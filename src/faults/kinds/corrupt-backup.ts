@@ -11,7 +11,9 @@ export const corruptBackup: FaultKind = {
   name: 'corrupt-backup',
   summary: 'a backup of a store becomes unusable, which is found only during a restore',
   example: '{corrupt-backup: nodes of store, which: latest-full, at: 1d}',
-  parameters: { which: { type: { oneOf: WHICH }, doc: 'which of the finished backups become unusable', default: 'latest' } },
+  parameters: {
+    which: { type: { oneOf: WHICH }, doc: 'which of the finished backups become unusable', default: 'latest' },
+  },
   inject({ parameters, affectData }) {
     affectData?.({ type: 'unusable-backup', which: read.text(parameters, 'which') as (typeof WHICH)[number] });
     return undefined;

@@ -14,7 +14,12 @@ export const flap: FaultKind = {
   degradation: 'network degradation',
   simpler: 'partition',
   parameters: {
-    period: { type: 'duration', doc: 'the length of one cycle of going down and coming up again', default: 2_000_000, min: 2 },
+    period: {
+      type: 'duration',
+      doc: 'the length of one cycle of going down and coming up again',
+      default: 2_000_000,
+      min: 2,
+    },
     down: { type: 'share', doc: 'the share of each period in which the links are down', default: 0.5, min: 0, max: 1 },
     oneWay: ONE_WAY,
   },

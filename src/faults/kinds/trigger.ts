@@ -71,7 +71,13 @@ export const trigger: FaultKind = {
       default: 0,
       min: 0,
     },
-    count: { type: 'integer', doc: 'the maximum number of faults that the trigger injects', default: 1, min: 1, swarm: [1, 2, 3] },
+    count: {
+      type: 'integer',
+      doc: 'the maximum number of faults that the trigger injects',
+      default: 1,
+      min: 1,
+      swarm: [1, 2, 3],
+    },
   },
   inject(injection) {
     const { cluster, groups, parameters, after } = injection;

@@ -24,7 +24,7 @@ const share = quantity('share', { min: 0, max: 1 });
 
 const outage = record('an outage such as {at: 1h, for: 10min}', {
   at: required(located(quantity('duration')), 'when it begins, counted from the end of the warm-up'),
-  for: required(quantity('duration', { above: 0 }), 'how long it lasts'),
+  for: required(quantity('duration', { above: 0 }), 'how long the outage lasts'),
 });
 
 const outageList = listOf('a list of outages such as {at: 1h, for: 10min}', outage);

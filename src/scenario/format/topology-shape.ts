@@ -11,7 +11,11 @@ import { DEFAULTS, LATENCY_DEFAULTS } from '../defaults.ts';
 const disk = record('a disk: write, fsync, bandwidth, capacity, groupCommit', {
   write: inherited(randomDuration, DEFAULTS.write, 'the time that a write to the page cache takes, without a sync'),
   fsync: inherited(randomDuration, DEFAULTS.fsync, 'time of an fsync'),
-  bandwidth: inherited(unlimitedOr('bandwidth', { above: 0 }), DEFAULTS.unlimited, 'the bandwidth of the disk in bytes a second'),
+  bandwidth: inherited(
+    unlimitedOr('bandwidth', { above: 0 }),
+    DEFAULTS.unlimited,
+    'the bandwidth of the disk in bytes a second',
+  ),
   capacity: inherited(
     unlimitedOr('size', { above: 0 }),
     DEFAULTS.unlimited,

@@ -114,7 +114,13 @@ export const horizontal: AutoscalingAlgorithm = {
       swarm: [0.5, 0.8],
     },
     cores: { type: 'number', doc: 'target for the cores in use by an instance', optional: true, min: 0.001, max: 1e6 },
-    requests: { type: 'rate', doc: 'target for the request rate of each instance', optional: true, min: 0.001, max: 1e9 },
+    requests: {
+      type: 'rate',
+      doc: 'target for the request rate of each instance',
+      optional: true,
+      min: 0.001,
+      max: 1e9,
+    },
     queue: {
       type: 'number',
       doc: 'target for the requests that wait or are in progress, per instance',

@@ -127,7 +127,11 @@ export const fileSystemShape = (vocabulary: Vocabulary) =>
       'data servers that are added during the run',
     ),
     rebalance: withDefault(truth, of('true', 'GFS'), 'whether blocks are moved to servers that join or return empty'),
-    metadata: withDefault(metadata(vocabulary), SEE_KEYS, 'the metadata servers'),
+    metadata: withDefault(
+      metadata(vocabulary),
+      SEE_KEYS,
+      'the servers that keep the namespace and the locations of blocks, like the NameNode of HDFS',
+    ),
     server: withDefault(server, SEE_KEYS, 'the disk and the link of each data server'),
     heartbeat: withDefault(heartbeat, SEE_KEYS, 'how the metadata leader detects failed data servers'),
     repair: withDefault(repair(vocabulary), SEE_KEYS, 'how missing fragments are copied'),

@@ -202,7 +202,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   releases: withDefault(
     listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),
     { text: '[]', source: 'none' },
-    'rolling releases',
+    'deployments of new versions to the servers, which may be bad',
   ),
   transport: withDefault(
     choice('transport', ['stream', 'datagram']),

@@ -190,7 +190,12 @@ export const outlierEjectionShape: Shape<OutlierEjectionSpec | MaxFailsSpec> = {
         type: 'object',
         additionalProperties: false,
         required: [NGINX],
-        properties: { [NGINX]: { ...maxFailsShape.schema(definitions), description: 'as in nginx' } },
+        properties: {
+          [NGINX]: {
+            ...maxFailsShape.schema(definitions),
+            description: 'ejects servers by the rules of nginx instead of those of Envoy',
+          },
+        },
       },
     ],
   }),

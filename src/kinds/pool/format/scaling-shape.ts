@@ -18,7 +18,7 @@ const metrics = record('metrics such as {every: 15s, window: 30s, delay: 10s}', 
 });
 
 const nodePool = record('a node pool such as {name: on-demand, nodes: n1..n20, price: 0.1}', {
-  name: required(located(text('a name')), 'for reports'),
+  name: required(located(text('a name')), 'the name of this group of machines in reports'),
   nodes: required(located(nodesShape), 'its machines, all of them nodes of the pool'),
   price: optional(
     quantity('number', { min: 0, max: 1e9 }),

@@ -34,7 +34,7 @@ const operation = record('an operation such as {at: 40s, add-voter: n6}', {
   for: optional(quantity('duration'), 'how long the operator keeps retrying (default: until the operation succeeds)'),
   'add-voter': optional(oneNode, 'adds this replica as a voter, or promotes it'),
   'add-learner': optional(oneNode, 'adds this replica as a learner, which follows the log without a vote'),
-  remove: optional(oneNode, 'a replica leaves'),
+  remove: optional(oneNode, 'removes this replica from the membership'),
   'transfer-leadership': optional(oneNode, 'transfers leadership to this replica'),
   replace: optional(
     record('a membership such as {voters: [n1, n2, n3]}', {

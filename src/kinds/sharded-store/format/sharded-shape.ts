@@ -161,7 +161,11 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     ),
     split: withDefault(split, OF_KEYS, 'when a range is split'),
     merge: withDefault(merge, OF_KEYS, 'when two ranges are merged'),
-    driver: withDefault(driver, OF_KEYS, 'the placement driver'),
+    driver: withDefault(
+      driver,
+      OF_KEYS,
+      'the settings of the placement driver, which splits, merges and moves the ranges',
+    ),
     autoscaler: optional(
       located(algorithmShape('autoscaler', vocabulary.autoscaling)),
       'the autoscaler that adds and drains nodes; it decides once in each driver.interval',
