@@ -2,6 +2,7 @@
 
 import { type EstimatedAll, type EstimateOptions, estimateAll } from '../campaigns/run/estimate-all.ts';
 import type { ChosenMethod } from '../measure/result.ts';
+import { tuneEngine } from '../node/tune-engine.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { chooseMethod, LONG_RUN, whyNoEstimate } from '../simulation/incidents/choose-method.ts';
 import { reasons } from '../simulation/incidents/messages.ts';
@@ -64,6 +65,7 @@ export async function estimateWithProgress(
   scenarios: readonly Scenario[],
   options: EstimateOptions,
 ): Promise<EstimatedAll['estimations']> {
+  tuneEngine('samples');
   let [progress, shown] = [createProgress(label, 0), 0];
   const { estimations, finished, resumed } = await estimateAll(scenarios, {
     ...options,

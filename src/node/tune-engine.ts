@@ -33,7 +33,12 @@ const PROGRAM_FLAGS: readonly string[] = isNode20
   ? ['--interrupt-budget=5000000', '--ticks-before-optimization=3', '--always-sparkplug']
   : [];
 
-const FLAGS = { simulation: ENGINE_FLAGS, hunt: HUNT_FLAGS, programs: PROGRAM_FLAGS };
+/** An estimate by incidents ends in under a minute, and each of its samples is a run of less than a second. */
+const SAMPLE_FLAGS: readonly string[] = isNode20
+  ? ['--interrupt-budget=300000', '--always-sparkplug', '--no-allocation-site-pretenuring']
+  : [];
+
+const FLAGS = { simulation: ENGINE_FLAGS, samples: SAMPLE_FLAGS, hunt: HUNT_FLAGS, programs: PROGRAM_FLAGS };
 
 /** For all threads of the process. */
 export function tuneEngine(work: keyof typeof FLAGS = 'simulation'): void {

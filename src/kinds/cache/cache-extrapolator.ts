@@ -35,7 +35,7 @@ export function withCache(
   inner: Extrapolator,
   cache: PoolCache,
   context: InstallContext,
-  { actingFaults }: ExtrapolatorContext,
+  { actingFaults, isLossFree }: ExtrapolatorContext,
 ): Extrapolator {
   const { trace, kernel, system, gates = [] } = context;
   const { meter, steadiness, world, name } = cache;
@@ -63,6 +63,9 @@ export function withCache(
   const start = kernel.now;
   let window = { start, totals: meter.totals.slice() };
   let readRate = 0;
+  const isWatched =
+    (system.monitoring?.alerts.length ?? 0) > 0 ||
+    system.services.some((spec) => 'scaling' in spec && spec.scaling !== undefined);
   return {
     ...inner,
     ...(newServers && {
@@ -74,7 +77,8 @@ export function withCache(
         revocations = revocations.filter((time) => time > kernel.now);
         steadiness.disturb();
       }
-      return inner.needsRequests() ?? steadiness.obstacle();
+      // If a cold cache loses no request, neither does a warmer one. Autoscalers and alerts would follow the misses, though.
+      return inner.needsRequests() ?? steadiness.obstacle(!isWatched && isLossFree());
     },
     sampleSize: () => Math.max(inner.sampleSize?.() ?? 0, steadiness.sampleSize(readRate)),
     pressure: (tally, seconds) => inner.pressure({ ...tally, counts: ofPool(tally.counts) }, seconds),

@@ -46,15 +46,15 @@ export class CacheSteadiness {
     this.hasLastingStaleness ||= age > RACE_MAX && this.cache.spec.ttl === Number.POSITIVE_INFINITY;
   }
 
-  /** See `Extrapolator.needsRequests`. */
-  obstacle(): string | undefined {
+  /** See `Extrapolator.needsRequests`. `mayStayCold`: the hit rate is of no interest. */
+  obstacle(mayStayCold: boolean): string | undefined {
     const { name, world } = this.cache;
     if (this.hasLastingStaleness) return fastForwardMessages.staleForEver(name);
     if (this.failures > 0) return fastForwardMessages.failingFills(name);
     const { test, since } = this.watch();
     this.verdict ??= test.verdict(world.now());
     const isUnused = test.lookups === 0 && world.now() - since >= UNUSED_AFTER;
-    return this.verdict !== undefined || isUnused ? undefined : fastForwardMessages.warmingCache(name);
+    return this.verdict !== undefined || isUnused || mayStayCold ? undefined : fastForwardMessages.warmingCache(name);
   }
 
   /** See `Extrapolator.sampleSize`. `rate`: the lookups per second. */

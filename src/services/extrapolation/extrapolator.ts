@@ -26,6 +26,8 @@ export interface ExtrapolatorContext {
   disturbedAt(): Micros;
   /** Whether a repair rule acts on this signal at one of the nodes. */
   repairsOn(signal: string, nodes: readonly NodeId[]): boolean;
+  /** Whether only the losses of this run are of interest, and the present state is known to have none. */
+  isLossFree(): boolean;
   /** Ends the present segment, because the answer of `isIdle` or `needsRequests` has changed without an observation. */
   wake(): void;
   /** Names the active faults that do more than take nodes down, and a control plane that is down. */
@@ -65,6 +67,8 @@ export interface Extrapolator extends Meter {
   pressure(tally: Tally, seconds: number): Pressure;
   /** How long it takes at most to react to a fault, and to a planned step such as the start of a server. */
   readonly reactionTimes: { readonly fault: Micros; readonly step: Micros };
+  /** Whether it runs nothing on this node of its own, and callers send nothing there. Absent: no node is unused. */
+  isUnused?(node: NodeId): boolean;
   /** A request's key decides which server gets it, so clients with different keys can see different latencies. */
   readonly routesByKey?: boolean;
   /** The load that it could take beyond that of a tally without making requests slower. Absent: it follows from `pressure`. */

@@ -3,7 +3,7 @@
  *
  * A *disturbance* is always simulated: a fault, an election, a failed health check, maintenance. A *step* is a routine change of
  * a pool, such as a server that starts or drains. Steps of one type are simulated until they have been seen to be harmless, and after
- * that only the 4th, 8th, 16th and so on.
+ * that only the 4th, 8th, 16th and so on. In a sample of one incident, a change on unused nodes is not simulated while nothing fails.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
@@ -14,6 +14,7 @@ import type { Simulation } from '../build-simulation.ts';
 import type { ClientCounter } from './client-tally.ts';
 import type { SampleFocus } from './fast-forward.ts';
 import type { Participants } from './participants.ts';
+import { FIXED_WINDOWS } from './sample-size.ts';
 
 /** A type of step is harmless after this many trials without a failure, with this many requests in all. */
 const HARMLESS = { trials: 3, requests: 1000 };
@@ -61,6 +62,8 @@ export class ChangeWatch {
   private disturbedUntil: Micros;
   private failedAttempts = 0;
   private background = 0;
+  /** With a focus: the counts at the last change that could cause failures, or when a failure was last noticed. */
+  private lossFreeSince: Counts = { requests: Number.NEGATIVE_INFINITY, failures: 0 };
 
   constructor(
     simulation: Simulation,
@@ -87,7 +90,9 @@ export class ChangeWatch {
     trace.operations.flush();
     trace.attempts.flush();
     const failures = this.counter.failed.reduce((sum, failed) => sum + failed, this.failedAttempts);
-    return { requests: this.counter.simulated, failures };
+    const counts = { requests: this.counter.simulated, failures };
+    if (failures > this.lossFreeSince.failures) this.lossFreeSince = counts;
+    return counts;
   }
 
   /** To be told of every steady window, with the counts at its start. */
@@ -99,6 +104,17 @@ export class ChangeWatch {
   /** Whether attempts have failed or been retried in recent steady windows. */
   hasBackgroundFailures(): boolean {
     return this.background * BACKGROUND_REQUESTS >= 0.01;
+  }
+
+  /** Whether the steady state loses nothing, and this share of a sample's requests has shown the same for the present state. */
+  isLossFree(share = 1): boolean {
+    if (this.focus?.isClean !== true) return false;
+    return this.counts().requests - this.lossFreeSince.requests >= share * this.focus.requests;
+  }
+
+  /** Whether a change on these nodes cannot affect any request. Callers in panic mode do use them, which one window shows. */
+  isMoot(nodes: readonly NodeId[] | undefined): boolean {
+    return this.focus !== undefined && this.participants.areUnused(nodes) && this.isLossFree(1 / FIXED_WINDOWS);
   }
 
   /** Judges the steps that have been simulated to their end. */
@@ -129,12 +145,13 @@ export class ChangeWatch {
     const inert = new Set<number>();
     trace.subscribe('fault', ({ id, phase, nodes }) => {
       if (phase === 'start' && faults.inert()) inert.add(id);
-      this.disturb(inert.has(id) ? nodes : undefined);
+      this.disturb(inert.has(id) || (nodes.length === 1 && this.isMoot(nodes)) ? nodes : undefined);
       if (phase === 'end') inert.delete(id);
     });
     faults.onStep(({ nodes }) => {
       epochs.faultSteps++;
-      this.disturb(this.focus !== undefined && faults.inert() ? nodes : undefined);
+      const isLocal = this.focus !== undefined && (faults.inert() || (nodes.length === 1 && this.isMoot(nodes)));
+      this.disturb(isLocal ? nodes : undefined);
     });
     trace.subscribe('upgrade', ({ service }) => {
       epochs.upgrades++;
@@ -150,9 +167,12 @@ export class ChangeWatch {
       change === 'start' || change === 'stop' ? this.change() : this.disturb([node]),
     );
     trace.subscribe('protocol', (observation) => isUpkeep(observation) || this.disturb([observation.node]));
-    trace.subscribe('routing', ({ service, event }) => {
+    trace.subscribe('routing', ({ service, event, server }) => {
       if (event === 'retry' || event === 'no-backend') this.failedAttempts++;
-      else if (event === 'unhealthy') this.settle(nodesOf(service), 'step');
+      else if (event !== 'unhealthy') return;
+      // The reaction to the fault that has taken the server down covers the verdicts of all callers.
+      else if (this.focus !== undefined && server !== undefined && this.participants.areUnused([server])) this.change();
+      else this.settle(nodesOf(service), 'step');
     });
     trace.subscribe('scaling', ({ service, from, to }) => {
       this.step(service, to > from ? 'out' : to < from ? 'in' : 'resize', nodesOf(service));
@@ -182,7 +202,7 @@ export class ChangeWatch {
   }
 
   private settle(nodes: readonly NodeId[] | undefined, reaction: 'fault' | 'step'): void {
-    if (this.isBoot()) return;
+    if (this.passesOver(nodes)) return;
     const { now } = this.simulation.kernel;
     const time = reaction === 'step' ? this.stepTime(nodes, false) : this.participants.reactionTime(reaction, nodes);
     this.trial = undefined;
@@ -191,9 +211,18 @@ export class ChangeWatch {
     this.settleAt(this.disturbedUntil, true);
   }
 
-  /** Callers know the servers that they boot with, so there is nothing to react to. */
-  private isBoot(): boolean {
-    return this.focus !== undefined && this.simulation.kernel.now === this.bootedAt;
+  /** Whether a sample of one incident needs no reaction to a change. Callers know the servers that they boot with. */
+  private passesOver(nodes: readonly NodeId[] | undefined): boolean {
+    const { now } = this.simulation.kernel;
+    if (this.focus === undefined) return false;
+    if (now === this.bootedAt) return true;
+    if (!this.isMoot(nodes)) {
+      if (now >= this.focus.from) this.lossFreeSince = this.counts();
+      return false;
+    }
+    this.idleFrom = Math.max(this.idleFrom, now + this.participants.reactionTime('fault', nodes));
+    this.change();
+    return true;
   }
 
   /** The reaction to a step includes the time for which a server drains. That to a fault covers all but this. */
@@ -203,7 +232,7 @@ export class ChangeWatch {
   }
 
   private step(service: string, change: string, nodes: readonly NodeId[] | undefined): void {
-    if (this.isBoot()) return;
+    if (this.passesOver(nodes)) return;
     const { kernel, faults, controlPlane, cluster } = this.simulation;
     const settledAt = kernel.now + this.stepTime(nodes, change === 'draining');
     if (settledAt + this.timeout < (this.focus?.from ?? -Infinity)) {

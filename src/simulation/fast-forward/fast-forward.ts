@@ -34,7 +34,7 @@ export interface SampleOptions {
   /** How many times as long the run is that it stands for. The result then has `mayTip`, if that applies. */
   readonly standsFor?: number;
   /** Absent: the run is measured as a whole, and simulates as much around its changes as any other. */
-  readonly focus?: SampleFocus;
+  readonly focus?: Omit<SampleFocus, 'requests'>;
   /** Called at the end of the run with the work that services still hold for their consumers. */
   readonly onBacklog?: (backlog: number) => void;
 }
@@ -45,6 +45,8 @@ export interface SampleFocus {
   readonly from: Micros;
   /** Other runs have shown that this steady state loses nothing. */
   readonly isClean: boolean;
+  /** As in `SampleOptions`. */
+  readonly requests: number;
 }
 
 /** The state while time is extrapolated. */
@@ -91,6 +93,7 @@ export class FastForward {
       disturbedAt: () => changes.disturbedAt,
       repairsOn: (signal, nodes) =>
         (scenario.repair ?? []).some((rule) => rule.when === signal && rule.nodes.some((node) => nodes.includes(node))),
+      isLossFree: () => changes.isLossFree(),
       wake: () => changes.change(),
     });
     const counter = new ClientCounter(trace, scenario.clients, userRegions(scenario));
@@ -100,13 +103,15 @@ export class FastForward {
     const onChange = (): void => {
       if (this.held !== undefined) kernel.stop();
     };
-    const changes: ChangeWatch = new ChangeWatch(simulation, participants, counter, onChange, sample?.focus);
+    const focus = sample?.focus && { ...sample.focus, requests: sample.requests };
+    const changes: ChangeWatch = new ChangeWatch(simulation, participants, counter, onChange, focus);
     const store = new SampleStore();
     const { estimates } = traffic;
     const extras = new Oversampler({ simulation, participants, offered, counter, changes, estimates });
     // Autoscalers and other followers of the load read the sample, even if it has no failures to show.
     const isRead = participants.names.some((_, service) => participants.followsLoad(service));
-    const isKnown = (): boolean => !isRead && sample?.focus?.isClean === true && kernel.now < sample.focus.from;
+    const isKnown = (): boolean =>
+      !isRead && focus?.isClean === true && (kernel.now < focus.from || changes.isLossFree());
     const fixed = sample && { requests: sample.requests, isKnown };
     const sizes = new SampleAllowance(scenario.clients, traffic, extras, offered, fixed);
     const shared = { participants, offered, store, changes, sizes, traffic, extras };

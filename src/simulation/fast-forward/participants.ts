@@ -98,6 +98,15 @@ export class Participants {
     return cached + Math.max(...affected.map(({ reactionTimes }) => reactionTimes[to]));
   }
 
+  /** See `Extrapolator.isUnused`. */
+  areUnused(nodes: readonly NodeId[] = []): boolean {
+    const isUnused = (node: NodeId): boolean => {
+      const hosted = this.extrapolators.filter((_, i) => this.nodes[i].has(node));
+      return hosted.length > 0 && hosted.every((each) => each.isUnused?.(node) === true);
+    };
+    return nodes.length > 0 && nodes.every(isUnused);
+  }
+
   /** The regime of the whole system, apart from the load. A fault that only takes nodes down shows in the regimes of the services. */
   regime(): string {
     const acting = this.actingFaults();

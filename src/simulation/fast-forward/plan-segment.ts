@@ -111,7 +111,9 @@ function planUntil(
   const filling = isCollapse
     ? Math.max(LEAD_MIN, changes.timeout)
     : Math.max(settling, refilling, ...parts.map(({ sample }) => leadOf(sample, changes.timeout)));
-  const lead = isCollapse ? filling : Math.max(planner.memory, filling);
+  const endsUnnoticed = (): boolean =>
+    simulation.faults.active().some((fault) => fault.until === next && changes.isMoot(fault.nodes));
+  const lead = isCollapse || (changes.focus && endsUnnoticed()) ? filling : Math.max(planner.memory, filling);
   if (next - lead - now < (isStart ? lead : 1)) return reasons.disturbance;
   const allowed = Math.min(...parts.map(({ sample, weight }) => (weight > 0 ? left(sample) / weight : Infinity)));
   return {

@@ -13,6 +13,8 @@ import type { Oversampler } from './oversampler.ts';
 import { burstOf, correlationOf, isTotalOutage, type RegimeSample } from './sample.ts';
 
 export const SAMPLE_MIN = 2000;
+/** A sample of a fixed size has this many windows. */
+export const FIXED_WINDOWS = 4;
 /** A sample spans at least this many cycles of routine activity. */
 const CYCLES_MIN = 20;
 /** The requests that a run samples in all: at least `least`, and `factor` times the cube root of all its requests. */
@@ -98,6 +100,11 @@ export class SampleAllowance {
     );
   }
 
+  /** To be called before a sample gets its first counted window, whose failures must not decide its size. */
+  begin(sample: RegimeSample): void {
+    if (this.fixed?.isKnown() === true) this.known.add(sample);
+  }
+
   /** `least`: the fewest requests that the services want in a sample. */
   allowance(sample: RegimeSample, least: number): Allowance {
     if (this.clients.length === 0) return only(Number.POSITIVE_INFINITY);
@@ -135,8 +142,7 @@ export class SampleAllowance {
    * large samples, small clients make extra requests until they have half as many as the sample. One window is enough where all requests
    * fail, or none does.
    */
-  private fixedAllowance(sample: RegimeSample, { requests: size, isKnown }: FixedSize): Allowance {
-    if (isKnown()) this.known.add(sample);
+  private fixedAllowance(sample: RegimeSample, { requests: size }: FixedSize): Allowance {
     if (sample.clients.requests === 0 || !this.traffic.covers(sample)) return only(0);
     if (isTotalOutage(sample) || (this.known.has(sample) && sample.pilot.failures === 0))
       return only(Number.POSITIVE_INFINITY);

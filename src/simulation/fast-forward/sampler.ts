@@ -11,7 +11,7 @@ import { reasons } from './messages.ts';
 import type { Oversampler } from './oversampler.ts';
 import type { Participants } from './participants.ts';
 import type { PressedService, RegimeSample, SampledWindow } from './sample.ts';
-import type { SampleAllowance } from './sample-size.ts';
+import { FIXED_WINDOWS, type SampleAllowance } from './sample-size.ts';
 import type { SampleStore } from './sample-store.ts';
 
 /** From this utilization on, a steady state can tip over by itself. */
@@ -107,7 +107,7 @@ export class WindowSampler {
     for (const { meter } of participants.meters) meter.beginWindow();
     const { fixed } = this.parts.sizes;
     const requests =
-      fixed === undefined ? Math.max(WINDOW.requests, participants.sampleSize() / 4) : fixed.requests / 4;
+      fixed === undefined ? Math.max(WINDOW.requests, participants.sampleSize() / 4) : fixed.requests / FIXED_WINDOWS;
     const wanted = (requests * SECOND) / offered.at(start);
     const length = Math.ceil(Math.max(WINDOW.shortest, Math.min(WINDOW.longest, wanted)));
     const end = Math.min(start + length, Math.max(start + WINDOW.shortest, offered.levelEnd(start)));
@@ -172,13 +172,14 @@ export class WindowSampler {
   }
 
   private accept(regime: string, window: SampledWindow, isTested: boolean): void {
-    const { store, participants, traffic } = this.parts;
+    const { store, participants, traffic, sizes } = this.parts;
     const sample = store.sampleFor(regime, window);
     if (sample.wantsPilot(isTested)) sample.addPilot(window);
     else {
       sample.add(window);
       traffic.estimates.addWindow(window.clients);
     }
+    if (sample.seconds === 0) sizes.begin(sample);
     sample.bottleneck = participants.bottleneck(sample.seconds > 0 ? sample : window);
     traffic.compareProbes(window.clients);
   }

@@ -204,6 +204,56 @@ describe('a sample', () => {
     expect(short.amounts.lost / full.amounts.lost).toBeCloseTo(1, 1);
     expect(short.simulated['users.call']).toBeLessThan(full.amounts.lost);
   });
+
+  /** The first sample of a class: with and without the knowledge that the steady state loses nothing, and simulated in full. */
+  function samplesOf(name: RegExp, services: object, fault: object = { crash: 'each node of web' }) {
+    const keys = { uniform: 200 };
+    const scenario = system({
+      ...{ controlPlane: 'kubernetes', services },
+      clients: { users: { target: 'web', arrivals: { constant: '12/s' }, keys, timeout: '1s', retry: 'none' } },
+      faults: [{ ...fault, mtbf: { exponential: '30d' }, repair: '7min' }],
+    });
+    const all = sampledClasses(listIncidents(scenario) as SingleClass[]);
+    const single = all.find((each) => name.test(each.name)) as SingleClass;
+    const drawn = drawSingle(scenario, single, 0, all);
+    const task = taskOf(scenario, drawn, 0, { loadShare: 1, involved: [single], isClean: true });
+    return {
+      short: runSample(task),
+      careful: runSample({ ...task, isClean: false }),
+      full: () => runSample({ ...task, scenario: { ...task.scenario, fastForward: 'never' } }),
+    };
+  }
+  const healthChecks = { every: '5s' };
+  const FOUR = { ...WEB, instances: 4, balancer: 'round-robin' };
+
+  it.each<[string, object]>([
+    ['that fails its health checks', { ...FOUR, healthChecks }],
+    ['that only the control plane finds', FOUR],
+    [
+      'that callers in panic mode still use',
+      { ...FOUR, instances: 2, healthChecks, balancers: { panicThreshold: '80%' } },
+    ],
+  ])('loses as much as a full simulation with a dead server %s', (_, web) => {
+    const { short, careful, full } = samplesOf(/a node of web/, { web });
+    const { lost } = full().amounts;
+    expect(lost).toBeGreaterThan(20);
+    expect(Math.abs(short.amounts.lost - lost)).toBeLessThan(0.1 * lost);
+    expect(short.simulated['users.call']).toBeLessThan(careful.simulated['users.call']);
+  });
+
+  it('does not wait for a reaction to the fault of a spare', () => {
+    const web = { ...FOUR, healthChecks, spares: 1 };
+    const { short, careful } = samplesOf(/spare/, { web }, { isolate: 'each node of web' });
+    expect([short.isClean, careful.isClean]).toEqual([true, true]);
+    expect(short.simulated['users.call']).toBeLessThan(careful.simulated['users.call'] / 2);
+  });
+
+  it('does not wait for a cold cache that loses nothing', () => {
+    const web = { kind: 'cache', instances: 3, origin: 'api', capacity: 100, ttl: '1min', healthChecks };
+    const { short, careful } = samplesOf(/a node of web/, { web, api: WEB });
+    expect(short.amounts.lost).toBe(careful.amounts.lost);
+    expect(short.simulated['users.call']).toBeLessThan(0.6 * careful.simulated['users.call']);
+  });
 });
 
 describe('an estimate', () => {

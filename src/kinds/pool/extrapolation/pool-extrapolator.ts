@@ -3,6 +3,7 @@
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { AttemptCount } from '../../../kernel/extrapolation.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
 import { OK } from '../../../kernel/observation-columns.ts';
 import { burstFactor, dispersionOf } from '../../../services/extrapolation/burstiness.ts';
 import type { Extrapolation, Extrapolator, ExtrapolatorContext } from '../../../services/extrapolation/extrapolator.ts';
@@ -78,12 +79,24 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
         ? ''
         : `${how}${lifecycle.releases?.defectOf(version) ? ' bad' : ''}`;
   });
+  /** The nodes whose server has failed its health checks, until another starts there. */
+  const avoided = new Set<NodeId | undefined>();
+  trace.subscribe(
+    'routing',
+    ({ service, event, server }) => event === 'unhealthy' && service === spec.name && avoided.add(server),
+  );
+  trace.subscribe('instance', ({ change, node }) => change === 'started' && avoided.delete(node));
   const isSettled = (): boolean =>
     regime.nextChange === Number.POSITIVE_INFINITY &&
     table.slots.every(({ end, living }) => end === 0 && (living === undefined || living.state === 'ready'));
 
   return {
     reactionTimes: { fault: Math.max(step - pool.preStop, checking ?? 0), step },
+    isUnused: (node) =>
+      table.serversOf(spec.nodes.indexOf(node)).every((server) => {
+        const { living, listed, intent } = table.slots[server];
+        return listed ? living === undefined && avoided.has(node) : living === undefined || intent === 'abandoned';
+      }),
     routesByKey: regime.hashesKeys || spec.calls.some(({ choice }) => choice?.by === 'key'),
     regime: (exact) => regime.update(exact).name,
     nextChange: () => regime.nextChange,
