@@ -13,7 +13,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { type OverlapClass, RECOVERY } from './overlap-classes.ts';
 import { involvementsIn, reducibleShare } from './reduce-load.ts';
 import type { SampleTask } from './run-sample.ts';
-import { withSampleLoad } from './sample-load.ts';
+import { withReducedServices, withSampleLoad } from './sample-load.ts';
 import { sampleScenario } from './sample-scenario.ts';
 import { plainLength, type SingleClass } from './single-classes.ts';
 import { type Disturbance, haveLeaders } from './sources.ts';
@@ -217,8 +217,12 @@ export function taskOf(
   const end = isSteady ? start + STEADY_LENGTH[pace] : Math.max(...own.map(({ at, length }) => at + length));
   const duration = Math.ceil(end + (isSteady ? 0 : MARGIN[pace]));
   const short = sampleScenario(scenario, { disturbances: [...history, ...own], shift: moment - start, duration });
-  const loaded = withSampleLoad(short, scenario, loadShare, involvementsIn(scenario, involved));
-  const isFirst = index < FIRST_STEADY_SAMPLES && reducibleShare(scenario) === 1;
+  const involvementOf = involvementsIn(scenario, involved);
+  const isBusy = reducibleShare(scenario) < 1;
+  // Further samples of a clean steady state look for rare timeouts.
+  const lean = isSteady && isClean && isBusy ? withReducedServices(short, scenario, 1, involvementOf) : short;
+  const loaded = withSampleLoad(lean, scenario, loadShare, involvementOf);
+  const isFirst = index < FIRST_STEADY_SAMPLES && !isBusy;
   const [lasting] = own.flatMap((each) => {
     const { after, length } = ('defect' in each && each.defect) || {};
     return after === undefined || !length ? [] : { from: each.at + after, to: each.at + after + length };

@@ -120,7 +120,8 @@ export class Estimation {
 
   /** Whether the first steady samples lose nothing, from the boot on. Later ones must not change how a class is sampled. */
   get isClean(): boolean {
-    return this.steady.samples.slice(0, CLEAN_SAMPLES).every(({ runs }) => runs[0].outcome.isClean);
+    const first = this.steady.samples.slice(0, CLEAN_SAMPLES);
+    return first.length > 0 && first.every(({ runs }) => runs[0].outcome.isClean);
   }
 
   /** The headline comes first. */

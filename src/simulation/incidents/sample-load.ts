@@ -37,13 +37,23 @@ export function withSampleLoad(
     extraShare += ((factor - 1) * own) / load;
     return withScaledBudget({ ...client, every: Math.round(client.every / factor) }, factor);
   });
-  if (share === 1) return { ...short, clients };
-  const services = short.services.map((spec) => {
-    const reduce = kindOf(spec).failures?.reduction?.reduce;
-    return (reduce?.(spec, share + extraShare, involvementOf(spec.name), long) ?? spec) as typeof spec;
-  });
-  return { ...short, clients, services };
+  const loaded = { ...short, clients };
+  return share === 1 ? loaded : withReducedServices(loaded, long, share + extraShare, involvementOf);
 }
+
+/** For the whole load, this only leaves out routine work that cannot fail, such as the health checks of healthy servers. */
+export const withReducedServices = (
+  short: Scenario,
+  long: Scenario,
+  share: number,
+  involvementOf: (service: string) => Involvement,
+): Scenario => ({
+  ...short,
+  services: short.services.map((spec) => {
+    const reduce = kindOf(spec).failures?.reduction?.reduce;
+    return (reduce?.(spec, share, involvementOf(spec.name), long) ?? spec) as typeof spec;
+  }),
+});
 
 /** Whether a probe's outcome depends on earlier ones, which have found a leader, ejected a server, filled a cache or met a limit. */
 function remembersProbes(scenario: Scenario, target: string, involvementOf: (service: string) => Involvement): boolean {
