@@ -78,7 +78,9 @@ export function reducedOverWhole(samples: number): number {
     const [reduced, whole] = [made[0].runs[0].task.loadShare, 1].map((loadShare) => {
       let sum = 0;
       for (let i = 0; i < samples; i++) {
-        const task = taskOf(scenario, drawSingle(scenario, single, i, singles), i, { loadShare, involved: [single] });
+        // The whole system also gets none of the shortcuts that rest on a clean steady state.
+        const load = { loadShare, involved: [single], isClean: loadShare < 1 && estimation.isClean };
+        const task = taskOf(scenario, drawSingle(scenario, single, i, singles), i, load);
         sum += runSample(task).amounts.lost ?? 0;
       }
       return sum / samples;

@@ -18,8 +18,9 @@ const rowsOf = (family: MetricFamily, service: string, summary: unknown): Row[] 
   [...valuesOf(family, summary)].flatMap(([path, value]) => {
     if (!SHOWN_QUANTILES.includes(findMetric(`${family.section}.service.${path}`)?.quantile)) return [];
     const [name, ...rest] = path.split('.');
-    const { title = name, unit } = family.metrics[name];
-    return [{ service, metric: [title, ...rest].join(', '), value: formatFigure(unit, value) }];
+    const { title = name, unit, over = 'mean' } = family.metrics[name];
+    const basis = unit === 'count' && over === 'mean' ? ['per run'] : [];
+    return [{ service, metric: [title, ...rest, ...basis].join(', '), value: formatFigure(unit, value) }];
   });
 
 const notesOf = (family: MetricFamily, service: string, summary: unknown): string[] => [

@@ -79,9 +79,10 @@ function thinned(arrivals: ArrivalSpec, share: number): ArrivalSpec {
   return 'rate' in arrivals ? { ...arrivals, rate: arrivals.rate * share } : arrivals;
 }
 
-/** Each key then keeps its request rate, and a cache its hit rate. Zipf's law with an exponent near 1 nearly does. */
+/** Each key then keeps its request rate, and a cache its hit rate. Zipf's law over fewer ranks would miss more often. */
 function fewerKeys(keys: KeySpec, share: number): KeySpec {
   const count = Math.ceil(keys.count * share);
+  if (keys.kind === 'zipf') return { ...keys, count, ranks: keys.count };
   if (keys.kind !== 'hot-set') return { ...keys, count };
   const hot = Math.ceil(keys.hot * share);
   return { ...keys, hot, count: Math.max(count, hot + 1) };

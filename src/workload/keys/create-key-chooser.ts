@@ -16,8 +16,11 @@ export function createKeyChooser(spec: KeySpec, random: RandomStream, machine = 
       return sequentialKeys(spec.count, machine);
     case 'recorded':
       return recordedKeys(spec.sequence, machine);
-    case 'zipf':
-      return zipfKeys(spec.exponent, spec.count, random);
+    case 'zipf': {
+      const { exponent, count, ranks = count } = spec;
+      const nextRank = zipfKeys(exponent, ranks, random);
+      return ranks === count ? nextRank : () => Math.floor((nextRank() * count) / ranks);
+    }
     case 'hot-set':
       return hotSetKeys(spec.count, spec.hot, spec.share, random);
   }

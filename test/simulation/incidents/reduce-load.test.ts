@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
+import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { createHistogram } from '../../../src/core/statistics/histogram.ts';
 import type { PoolSpec } from '../../../src/kinds/pool/pool.ts';
 import { onsetOf } from '../../../src/simulation/incidents/draw-sample.ts';
@@ -9,6 +10,7 @@ import { agreeInOnset, loadShareOf } from '../../../src/simulation/incidents/red
 import { runSample } from '../../../src/simulation/incidents/run-sample.ts';
 import type { SingleClass } from '../../../src/simulation/incidents/single-classes.ts';
 import { unseenTimeouts } from '../../../src/simulation/incidents/unseen-timeouts.ts';
+import { createKeyChooser } from '../../../src/workload/keys/create-key-chooser.ts';
 
 const POOL = { kind: 'pool', serviceTime: '2ms', concurrency: 200 };
 
@@ -55,6 +57,26 @@ describe('reduced samples', () => {
     const [web, api] = onsetOf(scenario, singles[0], 0.05).scenario.services as PoolSpec[];
     expect(web.nodes.map((node) => scenario.topology.nodes[node].zone).sort()).toEqual(['a', 'b']);
     expect([web.concurrency, api.nodes.length, api.concurrency]).toEqual([expect.closeTo(60, -1), 4, 10]);
+  });
+
+  it('miss a cache as often as the whole system, if few keys are popular', () => {
+    const scenario = scenarioOf({
+      ...{ name: 'cached', duration: '1y', warmup: '1s', controlPlane: 'off' },
+      services: {
+        cache: { kind: 'cache', instances: 1, origin: 'api', capacity: 2000 },
+        api: { ...POOL, instances: 1 },
+      },
+      clients: { users: { target: 'cache', arrivals: { poisson: '1000/s' }, keys: { zipf: 1, count: 20_000 } } },
+      faults: [{ crash: 'each node of api', mtbf: { exponential: '30d' }, repair: '1h' }],
+    });
+    const [single] = listIncidents(scenario) as SingleClass[];
+    const [reduced, whole] = [0.05, 1].map((share) => {
+      const { clients, services } = onsetOf(scenario, single, share).scenario;
+      const nextKey = createKeyChooser(clients[0].keys, randomStream(1, 'keys'));
+      const capacity = (services.find(({ name }) => name === 'cache') as PoolSpec).cache?.capacity ?? 0;
+      return Array.from({ length: 20_000 }, nextKey).filter((key) => key >= capacity).length;
+    });
+    expect(Math.abs(reduced / whole - 1)).toBeLessThan(0.03);
   });
 
   it('have health checks only where one can fail', () => {
