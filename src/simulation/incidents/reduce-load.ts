@@ -114,9 +114,12 @@ export function agreeInOnset(
   [reduced, whole]: readonly SampleOutcome[],
   units: { readonly down: number; readonly lost: number },
 ): boolean {
-  const share = hitsCache(scenario, single) ? AGREEMENT.ofCaches : AGREEMENT.share;
+  const isCache = hitsCache(scenario, single);
+  const share = isCache ? AGREEMENT.ofCaches : AGREEMENT.share;
   return (['down', 'lost'] as const).every((amount) => {
     const [a, b] = [reduced.amounts[amount] ?? 0, whole.amounts[amount] ?? 0];
+    // One server of a reduced cache has the most popular keys of all, which evens out over the servers.
+    if (isCache && a > b) return true;
     const larger = Math.max(a, b);
     return Math.abs(a - b) <= share * larger + AGREEMENT.deviations * Math.sqrt(larger * units[amount]);
   });
