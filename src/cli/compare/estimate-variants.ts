@@ -14,7 +14,7 @@ export async function estimateVariants(call: CompareCall): Promise<RanVariants |
   const { scenarios, context, jobs, plugins, precision = USUAL_GOAL.precision } = plan;
   const estimations = await estimateWithProgress(label, args, scenarios, {
     ...{ ...currentBuild(), jobs, plugins, signal, skip: true },
-    goal: { ...USUAL_GOAL, precision },
+    goal: { ...USUAL_GOAL, precision, hasBaseline: context.changes !== undefined },
     journal: { folder, resume: args.resume },
   });
   if (estimations === undefined) return undefined;

@@ -71,9 +71,13 @@ export function pilotSize(estimation: Estimation, stratum: Stratum): number {
   return wantsPeak(estimation, single) ? PILOT.usual - 1 : PILOT.usual;
 }
 
-/** The loss that errors are relative to. One that is far below its budget need not be known precisely. */
-const scaleOf = (estimation: Estimation, { amount, budget }: WatchedLoss): number =>
-  Math.max(estimation.total(amount), BUDGET_SHARE * budget);
+/** The loss that errors are relative to. One that is far below its budget, or below that of the baseline, need not be known precisely. */
+function scaleOf(estimation: Estimation, { amount, budget, whole }: WatchedLoss): number {
+  const { baseline } = estimation;
+  const before = baseline?.losses.find((loss) => loss.amount === amount);
+  const ofBaseline = baseline && before ? (baseline.total(amount) / before.whole) * whole : 0;
+  return Math.max(estimation.total(amount), BUDGET_SHARE * budget, ofBaseline);
+}
 
 /** The share of the time that may go unmeasured, by overlaps and by unseen timeouts each. */
 function toleratedShare(estimation: Estimation, loss: WatchedLoss, precision: number): number {
@@ -120,15 +124,18 @@ export function wantedSizes(estimation: Estimation, loss: WatchedLoss, precision
   const isMoot = amount === headline && estimation.losses.length > 1 && estimation.total(amount) === 0;
   if (maySampleSteady && !isMoot && unseenShare > mayBeUnseen)
     return sizes.set(steady.key, Math.min(UNSEEN.samples, 2 * steady.samples.length));
-  const { mean, quantile, margin: reached } = estimation.interval(amount);
+  const { mean, high, quantile, margin: reached } = estimation.interval(amount);
   const scale = scaleOf(estimation, loss);
   for (const stratum of estimation.classes.values())
     if (stratum.count * estimation.mean(stratum, amount) > DOMINANT.share * scale)
       sizes.set(stratum.key, DOMINANT.samples);
   const margin = precision * ln(10);
-  const isPrecise = amount === headline ? (estimation.precision() ?? Infinity) <= precision : reached <= margin * scale;
+  const isPrecise =
+    amount === headline && scale === mean
+      ? (estimation.precision() ?? Infinity) <= precision
+      : (amount === headline ? high - mean : reached) <= margin * scale;
   if (mean === 0 || isPrecise) return sizes;
-  const unsimulated = amount === headline ? ((estimation.unsimulatedExposure + unseenShare) * whole) / mean : 0;
+  const unsimulated = amount === headline ? ((estimation.unsimulatedExposure + unseenShare) * whole) / scale : 0;
   // More samples raise the degrees of freedom, which lowers the quantile.
   const error = (scale * Math.max(margin / 2, margin - unsimulated)) / Math.min(quantile, 2.4);
   const terms = strata.map((stratum) => ({

@@ -74,6 +74,8 @@ const squaresAround = (values: readonly number[], centre: number): number =>
 export class Estimation {
   readonly scenario: Scenario;
   readonly singles: readonly SingleClass[];
+  /** The estimation that this one is compared with, if only their difference is of interest. */
+  readonly baseline: Estimation | undefined;
   readonly steady: Stratum;
   /** By key: the single classes by role, and the overlaps that are simulated. */
   readonly classes = new Map<string, Stratum>();
@@ -86,7 +88,8 @@ export class Estimation {
   private readonly peers = new Map<string, Stratum[]>();
   private readonly means = new Map<string, number>();
 
-  constructor(scenario: Scenario, singles: readonly SingleClass[]) {
+  constructor(scenario: Scenario, singles: readonly SingleClass[], baseline?: Estimation) {
+    this.baseline = baseline;
     this.scenario = scenario;
     this.singles = singles;
     this.isReducible = reducibleShare(scenario) < 1;

@@ -32,6 +32,8 @@ export interface EstimateGoal {
   readonly precision: number;
   /** No round begins after this many samples of a scenario. */
   readonly samplesMax: number;
+  /** The first scenario is a baseline. The others need not be known more closely than it is, in seconds of downtime. */
+  readonly hasBaseline?: boolean;
 }
 
 export const USUAL_GOAL: EstimateGoal = { precision: 0.1, samplesMax: 400 };
@@ -42,12 +44,13 @@ export type Estimations = readonly Estimation[] | string;
 export type EstimatePlan = Generator<readonly SampleTask[], Estimations, readonly SampleOutcome[]>;
 
 /** Several scenarios are variants of one. Classes with the same key get the same samples in all of them. */
-export function* planEstimates(scenarios: readonly Scenario[], { precision, samplesMax }: EstimateGoal): EstimatePlan {
+export function* planEstimates(scenarios: readonly Scenario[], goal: EstimateGoal): EstimatePlan {
+  const { precision, samplesMax, hasBaseline } = goal;
   const estimations: Estimation[] = [];
   for (const scenario of scenarios) {
     const singles = listIncidents(scenario);
     if (typeof singles === 'string') return singles;
-    estimations.push(new Estimation(scenario, singles));
+    estimations.push(new Estimation(scenario, singles, hasBaseline ? estimations[0] : undefined));
   }
   const sizes = new Map<string, number>();
   const want = (key: string, size: number): void => void sizes.set(key, Math.max(size, sizes.get(key) ?? 0));

@@ -318,6 +318,19 @@ describe('an estimate', () => {
     });
   });
 
+  it('knows a much better variant only as closely as its baseline', () => {
+    const parallel = system({ services: { web: { ...WEB, instances: 2, healthChecks: { every: '5s' } } } });
+    const [alone, [baseline, compared]] = [
+      estimate(parallel)[0],
+      followPlan(planEstimates([system(), parallel], { ...USUAL_GOAL, hasBaseline: true })) as readonly Estimation[],
+    ];
+    const samples = ({ strata }: Estimation) => strata.flatMap((stratum) => stratum.samples).length;
+    const { low, high } = compared.interval('down');
+    expect(samples(compared)).toBeLessThan(samples(alone) / 2);
+    expect(high - low).toBeLessThan(0.1 * baseline.total('down'));
+    expect([low < alone.total('down'), high > alone.total('down')]).toEqual([true, true]);
+  });
+
   it('costs no more samples for ten times the years', () => {
     const [one, ten] = ['1y', '10y'].map((duration) =>
       assembleEstimate(estimate(system({ duration }))[0], 0.1, CONTEXT),
