@@ -1,6 +1,6 @@
 /** Builds an earlier commit of this project from git history, so that a benchmark can measure it beside the working tree. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -12,27 +12,37 @@ const FILES = ['package.json', 'package-lock.json', 'tsconfig.json', 'src', 'sce
 export const hasCommit = (commit) =>
   spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT, stdio: 'ignore' }).status === 0;
 
+/** Lets this process and its children share their extracted commits, which are removed when it exits. */
+export function shareTrees() {
+  const folder = mkdtempSync(join(tmpdir(), 'fivenines-commits-'));
+  process.env.FIVENINES_BENCH_TREES = folder;
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+}
+
 /**
- * Calls `work` with the root folder of `commit`, or of the working tree if it is undefined. The commit is extracted into a
- * temporary folder, shares the working tree's node_modules, and is removed afterwards.
+ * Calls `work` with the root folder of `commit`, or of the working tree if it is undefined. The commit is extracted once into a
+ * temporary folder, and uses the working tree's node_modules.
  */
 export async function withTree(commit, work) {
   if (commit === undefined) return work(ROOT);
-  const root = mkdtempSync(join(tmpdir(), `fivenines-${commit}-`));
-  try {
+  if (process.env.FIVENINES_BENCH_TREES === undefined) shareTrees();
+  const root = join(process.env.FIVENINES_BENCH_TREES, commit);
+  if (!existsSync(join(root, 'node_modules'))) {
+    mkdirSync(root, { recursive: true });
     const archive = join(root, 'tree.tar');
     execFileSync('git', ['archive', '--output', archive, commit, ...FILES], { cwd: ROOT });
     execFileSync('tar', ['-xf', archive], { cwd: root });
     symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
-    return await work(root);
-  } finally {
-    rmSync(root, { recursive: true, force: true });
   }
+  return work(root);
 }
 
-/** Runs a Node program of a tree's build. Its output goes to standard error, because a case prints JSON. */
+/** Runs a Node program of a tree's build, for an earlier commit only once. Its output goes to standard error, because a case prints JSON. */
 export function buildStep(root, program, ...words) {
+  const done = join(root, `${encodeURIComponent([program, ...words].join(' '))}.done`);
+  if (existsSync(done)) return;
   execFileSync(process.execPath, [join(root, program), ...words], { cwd: root, stdio: ['ignore', 2, 2] });
+  if (root !== ROOT) writeFileSync(done, '');
 }
 
 export const TSC = 'node_modules/typescript/bin/tsc';

@@ -65,7 +65,7 @@ function longScenarioRows(quick) {
 
 /** `quick`: less work, for a look; too little to be quoted, since the compiler has hardly warmed up. */
 export function cases(quick) {
-  const share = quick ? 0.25 : 1;
+  const share = quick ? 0.1 : 1;
   const simpy = simpyVersion();
   const python = (group, script, values, events) =>
     simpy === undefined
@@ -73,7 +73,7 @@ export function cases(quick) {
       : { group, subject: simpy, case: 'simpy', parameters: { script, values: values.map(String), events } };
 
   // So many that compiling the queue anew for each measurement counts for little.
-  const holds = Math.round(8e6 * share);
+  const holds = Math.round(3e6 * share);
   const wantedRatio = { 1e3: '0.9 ×', 1e5: '1.2 ×', 1e6: '1.8 ×' };
   const holdRows = [1e3, 1e5, 1e6].flatMap((pending) => {
     const group = `${pending.toLocaleString('en')} pending`;
@@ -120,9 +120,9 @@ export function cases(quick) {
 
   const poolRows = [
     [1, 0.8, 1e6],
-    [100, 0.9, 1e7],
+    [100, 0.9, 4e6],
   ].flatMap(([servers, load, full]) => {
-    const requests = Math.round(quick ? Math.min(full, 2.5e5) : full);
+    const requests = Math.round(quick ? full / 20 : full);
     const group = servers === 1 ? 'M/M/1, λ = 0.8' : `${servers} servers, λ = ${load}`;
     const row = (subject, share = 1) => ({
       group,
@@ -133,7 +133,7 @@ export function cases(quick) {
         servers,
         load,
         requests: Math.round(requests / share),
-        // Ten million requests warm the compiler up by themselves.
+        // Millions of requests warm the compiler up by themselves.
         ...(requests > 1e6 && share === 1 ? { warm: false, repeats: 1 } : {}),
       },
     });
@@ -166,26 +166,27 @@ export function cases(quick) {
     ...more,
   });
   const recordingRows = [
-    recordingRow('event', 'an event of M/M/1 as a pool', 1e6),
+    recordingRow('event', 'an event of M/M/1 as a pool', 3e5),
     recordingRow('record', 'recording it', 2e7, { wanted: '1 ×' }),
   ];
-  // Minutes each, since every thread compiles for itself: of a short comparison that is a good part.
+  // Every thread compiles for itself, so the ratio of a longer comparison is higher.
   const compareRow = (jobs, more) => ({
     group: '4 balancers, 10 seeds',
     subject: jobs === 1 ? 'one core' : `${jobs} cores`,
     case: 'compare',
-    parameters: { jobs, duration: Math.round(180 * share), warm: false, repeats: 1 },
+    parameters: { jobs, duration: Math.round(90 * share), warm: false, repeats: 1 },
     once: true,
     ...more,
   });
 
   const lacking = ['redis-server', 'taskset'].find((program) => spawnSync(program, ['--version']).status !== 0);
-  // As much work as ten chunks of ten seconds for each of two workers: what is shorter needs no queue.
+  // The start and the last chunk do not divide among workers, so the ratio of a longer campaign is higher.
+  const seeds = Math.ceil(10 * share);
   const workersRow = (workers, more) => ({
-    group: '4 balancers, 80 seeds',
+    group: `4 balancers, ${seeds} seeds`,
     subject: workers === 1 ? 'one worker' : `${workers} workers`,
     case: 'queue',
-    parameters: { workers, seeds: Math.ceil(80 * share), warm: false, repeats: 1 },
+    parameters: { workers, seeds, warm: false, repeats: 1 },
     once: true,
     skipped: lacking && `${lacking} is not installed`,
     ...more,
@@ -200,14 +201,10 @@ export function cases(quick) {
     ...more,
   });
 
-  const huntRow = (protocol, jobs) => ({
-    group: protocol,
-    subject: jobs === 1 ? 'one core' : `${jobs} cores`,
-    case: 'hunt',
-    parameters: { protocol, jobs, runs: Math.round(12_000 * share), warm: false, repeats: 1 },
-    ...(jobs === 2 ? { wanted: '250 runs/s' } : {}),
-  });
-  const huntRows = ['raft', 'multi-paxos'].flatMap((protocol) => [1, 2].map((jobs) => huntRow(protocol, jobs)));
+  const huntRow = {
+    ...{ group: 'raft', subject: '2 cores', case: 'hunt', wanted: '250 runs/s' },
+    parameters: { protocol: 'raft', jobs: 2, runs: 3000 * share, warm: false, repeats: 1 },
+  };
   const besideBaseline = (group, name, parameters, wanted, earlier = HUNT_BASELINE) => {
     const row = (subject, commit) => ({
       ...{ group, subject, case: name, once: true },
@@ -217,7 +214,7 @@ export function cases(quick) {
     if (hasCommit(earlier)) return [baseline, { ...row('this version'), wanted }];
     return [{ ...baseline, skipped: 'the commit is not in the git history of this folder' }, row('this version')];
   };
-  const bugs = quick ? SAMPLE.filter((_, i) => i % 4 === 0) : SAMPLE;
+  const bugs = SAMPLE.filter((_, i) => i % (quick ? 19 : 3) === 0);
 
   /** What etcd's raft library makes in a bare loop (Go), measured elsewhere. */
   const etcd = { 1: { 3: 109, 5: 57 }, 64: { 3: 622, 5: 589 } };
@@ -227,7 +224,7 @@ export function cases(quick) {
       group: `window ${window}`,
       subject: `${nodes} nodes`,
       case: 'raft',
-      parameters: { nodes, window, commits: Math.round((window === 1 ? 3e5 : 2e6) * share) },
+      parameters: { nodes, window, commits: Math.round((window === 1 ? 1.5e5 : 1e6) * share) },
     })),
   );
 
@@ -238,7 +235,7 @@ export function cases(quick) {
     case: 'scenario',
     parameters: { file, duration: Math.round(seconds * share), skip },
   });
-  const scenarioRows = [scenarioRow('event by event', false, 20_000), scenarioRow('skipping idle time', true, 40_000)];
+  const scenarioRows = [scenarioRow('event by event', false, 10_000), scenarioRow('skipping idle time', true, 40_000)];
 
   const rangesRow = (subject, skip, duration, more) => ({
     group: '1,000 ranges on 100 nodes at 1,000 requests/s',
@@ -249,15 +246,15 @@ export function cases(quick) {
     ...more,
   });
   const rangesRows = [
-    rangesRow('with the fast-forward', true, 3600, { wanted: '60 s an hour, 1,024 MiB' }),
-    rangesRow('event by event', false, 1200 * share),
+    rangesRow('with the fast-forward', true, 3600 * share, { wanted: '60 s an hour, 1,024 MiB' }),
+    rangesRow('event by event', false, 240 * share),
   ];
 
   const years = {
     group: 'node-years.yaml',
     subject: 'a year, skipping idle time',
     case: 'years',
-    parameters: { file: 'scenarios/node-years.yaml', years: quick ? 4 : 16, repeats: 1 },
+    parameters: { file: 'scenarios/node-years.yaml', years: quick ? 1 : 6, repeats: 1 },
     wanted: '0.3 s a year',
   };
 
@@ -265,7 +262,7 @@ export function cases(quick) {
     group: 'file-system-year.yaml',
     subject: 'a year of a million blocks on 1,000 data servers',
     case: 'years',
-    parameters: { file: 'scenarios/file-system-year.yaml', years: 1, repeats: 1, warm: false },
+    parameters: { file: 'scenarios/file-system-year.yaml', years: 1, yearsPerRun: share, repeats: 1, warm: false },
     wanted: '60 s a year, 1,024 MiB',
     once: true,
   };
@@ -286,7 +283,8 @@ export function cases(quick) {
     parameters: {
       file: 'scenarios/store-year.yaml',
       replace: ['replication: raft }', `replication: ${store}`],
-      years: quick ? 1 : 3,
+      years: 1,
+      yearsPerRun: share,
       repeats: 1,
     },
     wanted: '3 s a year',
@@ -294,13 +292,13 @@ export function cases(quick) {
 
   const commandsRow = (group, subject, parameters, wanted) => ({
     ...{ group, subject, wanted, case: 'commands', once: true },
-    parameters: { replication: 'epaxos', keys: 10_000, duration: 60 * share, repeats: 1, ...parameters },
+    parameters: { replication: 'epaxos', keys: 10_000, duration: 30 * share, repeats: 1, ...parameters },
   });
   const hotKey = (times, wanted) =>
     commandsRow(
       'one hot key, 20 ms apart',
       `epaxos, ${times} × the length`,
-      { keys: 1, latency: '10ms', duration: 30 * times * share },
+      { keys: 1, latency: '10ms', duration: 15 * times * share },
       wanted,
     );
   const commandsRows = [
@@ -318,17 +316,23 @@ export function cases(quick) {
     ['a pool', 'pool-year', '10 s a year'],
     ['a pool, ten years in one run', 'pool-year', '10 s a year', { yearsPerRun: 10 }],
     ['a pool, ten times the request rate', 'pool-year', '100 s a year', { replace: tenfoldRate }],
-    ['a shop of four tiers', 'shop-year', '120 s a year'],
-  ]
-    .slice(0, quick ? 1 : undefined)
-    .map(([subject, file, wanted, parameters]) => ({
-      group: 'a year of busy services, fast-forwarded',
-      subject,
-      case: 'years',
-      parameters: { file: `scenarios/${file}.yaml`, years: 1, repeats: 1, warm: false, ...parameters },
-      once: file === 'shop-year' || parameters !== undefined,
-      wanted,
-    }));
+    // Its cost is mostly that of its faults, so it grows with the length of the run.
+    ['a shop of four tiers, from a run of three months', 'shop-year', '120 s a year', { yearsPerRun: 0.25 }],
+  ].map(([subject, file, wanted, parameters]) => ({
+    group: 'a year of busy services, fast-forwarded',
+    subject,
+    case: 'years',
+    parameters: {
+      file: `scenarios/${file}.yaml`,
+      years: 1,
+      repeats: 1,
+      warm: false,
+      ...parameters,
+      ...(quick && { yearsPerRun: 0.02 }),
+    },
+    once: parameters !== undefined,
+    wanted,
+  }));
 
   const sizes = quick ? [10, 1e3, 1e4] : [10, 1e3, 1e4, 1e5];
   const scaleRows = sizes.map((nodes) => ({
@@ -350,11 +354,12 @@ export function cases(quick) {
   });
   const isolationRows = [
     isolationRow('list-append', 'edn', 'strict-serializable', 1e5),
-    isolationRow('list-append', 'edn', 'strict-serializable', 1e6),
+    isolationRow('list-append', 'json', 'strict-serializable', 1e5),
+    isolationRow('list-append', 'json', 'strict-serializable', 1e6),
     isolationRow('list-append', 'json', 'strong-snapshot-isolation', 1e6, { isSpoilt: true }),
     isolationRow('rw-register', 'json', 'strict-serializable', 1e5),
     isolationRow('rw-register', 'json', 'strict-serializable', 1e6),
-    isolationRow('rw-register', 'edn', 'snapshot-isolation', 1e6),
+    isolationRow('rw-register', 'edn', 'snapshot-isolation', 1e5),
   ];
 
   const historyRow = (group, subject, parameters) => ({ group, subject, case: 'linearizability', parameters });
@@ -408,7 +413,7 @@ export function cases(quick) {
     },
     {
       title: 'Tiers',
-      rows: besideBaseline('10 services, 100 machines', 'tiers', { duration: 200 * share }, '3 ×', TIERS_BASELINE),
+      rows: besideBaseline('10 services, 100 machines', 'tiers', { duration: 60 * share }, '3 ×', TIERS_BASELINE),
       rate: ({ requests, seconds }) => `${(requests / seconds / 1000).toFixed(1)} k requests a CPU-second`,
       speed: ({ requests, seconds }) => requests / seconds,
       alone: !hasCommit(TIERS_BASELINE),
@@ -436,14 +441,14 @@ export function cases(quick) {
     },
     {
       title: 'Hunting',
-      rows: huntRows,
+      rows: [huntRow],
       rate: ({ runs, seconds }) => `${Math.round(runs / seconds)} runs/s`,
       speed: ({ runs, seconds }) => runs / seconds,
       alone: true,
     },
     {
       title: 'Hunted runs per CPU-second',
-      rows: besideBaseline('raft', 'hunt', { protocol: 'raft', jobs: 1, runs: 6000 * share, cpu: true }, '2 ×'),
+      rows: besideBaseline('raft', 'hunt', { protocol: 'raft', jobs: 1, runs: 1500 * share, cpu: true }, '2 ×'),
       rate: ({ runs, seconds, states }) =>
         `${Math.round(runs / seconds)} runs/s, ${states.toLocaleString('en')} states`,
       speed: ({ runs, seconds }) => runs / seconds,
@@ -451,7 +456,7 @@ export function cases(quick) {
     },
     {
       title: 'CPU time to find a bug',
-      rows: besideBaseline(`${bugs.length} mutants`, 'find-bugs', { bugs, runs: 600 }, 'above 1 ×'),
+      rows: besideBaseline(`${bugs.length} mutants`, 'find-bugs', { bugs, runs: 250 }, 'above 1 ×'),
       rate: ({ seconds, total, found }) =>
         `median ${seconds?.toFixed(2) ?? '∞'} s; ${found} found in ${Math.round(total)} s`,
       speed: ({ seconds }) => 1 / (seconds ?? Infinity),
@@ -489,7 +494,7 @@ export function cases(quick) {
     },
     {
       title: 'File system',
-      rows: quick ? [] : [fileYear],
+      rows: [fileYear],
       rate: ({ seconds, peakMebibytes }) => `${seconds.toFixed(0)} s a year, ${Math.round(peakMebibytes)} MiB`,
       speed: ({ seconds }) => 1 / seconds,
       alone: true,
@@ -501,13 +506,6 @@ export function cases(quick) {
         `${seconds.toFixed(2)} s a year, ${Math.round(events / 1000)} k events, ${Math.round(peakMebibytes)} MiB`,
       speed: ({ seconds }) => 1 / seconds,
       alone: true,
-    },
-    {
-      title: 'Estimates by incidents',
-      rows: longScenarioRows(quick),
-      rate: ({ seconds, peakMebibytes, nines, margin }) =>
-        `${seconds.toFixed(0)} s, ${Math.round(peakMebibytes)} MiB${margin ? `: ${nines.toFixed(2)} ± ${margin.toFixed(2)} nines` : ''}`,
-      speed: ({ seconds }) => 1 / seconds,
     },
     {
       title: 'Large clusters',
@@ -540,9 +538,9 @@ export function cases(quick) {
     {
       title: 'Messages',
       rows: [
-        ['a store and a pool', 'request', 60],
-        ['a queue and a pool', 'message', 60, '0.5 ×'],
-        ['the same, 4 times as long', 'message', 240, 'the same memory'],
+        ['a store and a pool', 'request', 30],
+        ['a queue and a pool', 'message', 30, '0.5 ×'],
+        ['the same, 4 times as long', 'message', 120, 'the same memory'],
       ].map(([subject, of, duration, wanted]) => ({
         ...{ group: '500 requests/s', subject, wanted },
         ...{ case: 'messages', parameters: { subject: of, duration: duration * share } },
@@ -553,7 +551,7 @@ export function cases(quick) {
     {
       title: 'Eviction policies',
       rows: ['lru-cache', 'lru', 'sieve', 's3-fifo', 'w-tinylfu'].map((subject) => ({
-        ...{ group: '1,000,000 entries', subject, case: 'cache', parameters: { subject, lookups: 4e6 * share } },
+        ...{ group: '1,000,000 entries', subject, case: 'cache', parameters: { subject, lookups: 2e6 * share } },
         wanted: subject === 'lru' ? '5 M lookups/s, 1 ×' : undefined,
       })),
       rate: ({ events, seconds, hitRate }) =>
@@ -610,6 +608,14 @@ export function cases(quick) {
         `${(1000 * seconds).toFixed(1)} ms${messages === undefined ? '' : `, ${messages} messages on the way`}`,
       speed: ({ seconds }) => 1 / seconds,
       alone: true,
+    },
+    // Last, because it takes longest.
+    {
+      title: 'Estimates by incidents',
+      rows: longScenarioRows(quick),
+      rate: ({ seconds, peakMebibytes, nines, margin }) =>
+        `${seconds.toFixed(0)} s, ${Math.round(peakMebibytes)} MiB${margin ? `: ${nines.toFixed(2)} ± ${margin.toFixed(2)} nines` : ''}`,
+      speed: ({ seconds }) => 1 / seconds,
     },
   ];
 }

@@ -3,8 +3,9 @@
  * reports/bench.json and, if asked to, what was measured into docs/speed.md and its data file. A section that fails
  * is reported and keeps its old values, and the exit code is 1.
  *
- * Every measurement is a process of its own; rounds go through all rows in turn, so that a disturbance of the machine
- * meets all subjects alike. The best of all measurements of a row counts, or where a section says so, their median.
+ * Every measurement is a process of its own, in which a short row first runs once to warm the compiler up. With several rounds,
+ * each goes through all rows in turn, so that a disturbance of the machine meets all subjects alike. The best round of a row
+ * counts, or where a section says so, the median.
  * Ratios are to the first row of a group, of the same run: figures of different days or machines are not comparable.
  */
 import { execFileSync } from 'node:child_process';
@@ -13,6 +14,7 @@ import { cpus } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { shareTrees } from './baseline.mjs';
 import { cases } from './cases.mjs';
 import { writeSpeed } from './write-speed.mjs';
 
@@ -20,7 +22,7 @@ const { values: options } = parseArgs({
   options: {
     quick: { type: 'boolean' },
     only: { type: 'string' },
-    rounds: { type: 'string', default: '2' },
+    rounds: { type: 'string', default: '1' },
     'write-docs': { type: 'boolean' },
   },
 });
@@ -29,14 +31,13 @@ if (options['write-docs'] && options.quick) {
   process.exit(2);
 }
 const ROUNDS = options.quick ? 1 : Number(options.rounds);
-const REPEATS = options.quick ? 1 : 2;
+
 const HERE = new URL('.', import.meta.url);
 const OUTPUT = new URL('../../reports/', HERE);
 
 function measure({ case: name, parameters }) {
   // Another interpreter has nothing to gain from ours being warm.
-  const warm = name !== 'simpy';
-  const json = JSON.stringify({ warm, repeats: warm ? REPEATS : 1, ...parameters });
+  const json = JSON.stringify({ warm: name !== 'simpy' && !options.quick, repeats: 1, ...parameters });
   const command = ['--expose-gc', fileURLToPath(new URL('run-case.mjs', HERE)), name, json];
   return JSON.parse(
     execFileSync(process.execPath, command, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }),
@@ -80,7 +81,7 @@ function line({ row, speed, first, rate }) {
 const machine = `${cpus()[0].model}, ${cpus().length} cores; Node ${process.versions.node}; ${process.platform} ${process.arch}`;
 const versions = ['flatqueue', 'heap-js', 'simjs'].map(versionOf);
 console.log(`${machine}\n${versions.join(', ')}`);
-console.log(`${ROUNDS} rounds; × is relative to the first of its group`);
+console.log(`${ROUNDS} round${ROUNDS === 1 ? '' : 's'}; × is relative to the first of its group`);
 console.log();
 
 const all = cases(options.quick ?? false);
@@ -94,16 +95,21 @@ const report = {
 };
 const day = report.at.slice(0, 10);
 
+const secondsSince = (start) => Math.round((performance.now() - start) / 1000);
+
 async function measureSection(section) {
   const others = await busyShare();
   const busy = others > BUSY ? `others kept the machine ${Math.round(100 * others)} % busy` : undefined;
   const measured = section.rows.map((row) => ({ row, results: [] }));
   for (let round = 0; round < ROUNDS; round++) {
     for (const { row, results } of measured) {
-      if (row.skipped === undefined && !(row.once && round > 0)) results.push(...measure(row));
+      if (row.skipped !== undefined || (row.once && round > 0)) continue;
+      const start = performance.now();
+      results.push(...measure(row));
+      console.error(`    ${row.group}: ${row.subject} took ${secondsSince(start)} s`);
     }
   }
-  const counted = section.median ? `medians of ${ROUNDS} rounds` : undefined;
+  const counted = section.median && ROUNDS > 1 ? `medians of ${ROUNDS} rounds` : undefined;
   console.log(
     `${section.title}${counted === undefined ? '' : `, ${counted}`}${busy === undefined ? '' : `: ${busy}, take none of this for a result`}`,
   );
@@ -133,13 +139,17 @@ async function measureSection(section) {
 
 mkdirSync(OUTPUT, { recursive: true });
 const titles = all.map(({ title }) => title);
-for (const section of sections) {
+shareTrees();
+for (const [index, section] of sections.entries()) {
+  const start = performance.now();
+  console.error(`[${index + 1}/${sections.length}] ${section.title}`);
   try {
     report.sections.push(await measureSection(section));
   } catch (error) {
     console.error(`${section.title} failed: ${error.message}`);
     process.exitCode = 1;
   }
+  console.error(`${section.title} took ${secondsSince(start)} s; ${(secondsSince(0) / 60).toFixed(1)} min so far\n`);
   // After every section, so that an interrupted run keeps what it has measured.
   writeFileSync(new URL('bench.json', OUTPUT), `${JSON.stringify(report, null, 2)}\n`);
   if (options['write-docs']) writeSpeed(report, titles);

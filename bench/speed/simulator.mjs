@@ -1,6 +1,4 @@
-/** What the benchmark uses of the compiled simulator: one place to see that it is the whole of it. */
-import '../../dist/kinds/registry.js';
-
+/** The single modules of the compiled simulator that the benchmark uses. `library.mjs` runs whole scenarios. */
 export { raft } from '../../dist/algorithms/consensus/raft/raft.js';
 export { createCluster } from '../../dist/cluster/create-cluster.js';
 export { exponential } from '../../dist/core/distributions/exponential.js';
@@ -15,8 +13,3 @@ export { pairOperations } from '../../dist/verify/history/pair-operations.js';
 export { judgeTransactions } from '../../dist/verify/isolation/judge-transactions.js';
 export { checkLinearizability } from '../../dist/verify/linearizability/check-linearizability.js';
 export { MODELS } from '../../dist/verify/linearizability/models.js';
-
-/** Whole scenarios run on the library as people import it, unless a profile is to tell its modules apart. */
-export const { parseScenario, runScenario } = await import(
-  process.execArgv.includes('--cpu-prof') ? '../../dist/index.js' : '../../dist/program/fivenines.js'
-);

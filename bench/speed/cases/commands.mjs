@@ -1,7 +1,7 @@
 /** The commands of a store with five replicas, as `fivenines run` simulates them. */
 import { readFileSync } from 'node:fs';
+import { parseScenario, runScenario } from '../library.mjs';
 import { seconds } from '../seconds.mjs';
-import { parseScenario, runScenario } from '../simulator.mjs';
 
 /** The rate of the scenario's client. */
 const COMMANDS_PER_SECOND = 1000;

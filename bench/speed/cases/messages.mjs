@@ -2,8 +2,9 @@
  * 500 requests a second, each of which either sends a message that a pool consumes, or writes to a store and calls that pool itself.
  * Memory is the heap that is still in use near the end of the run.
  */
+
+import { parseScenario, runScenario } from '../library.mjs';
 import { seconds } from '../seconds.mjs';
-import { parseScenario, runScenario } from '../simulator.mjs';
 
 const SERVICES = {
   request: `

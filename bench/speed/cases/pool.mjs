@@ -5,9 +5,9 @@
  * mean sojourn in service times shows that it is the same model: 5 for M/M/1 at 0.8, 2.63 for a hundred servers at 0.9.
  */
 import { readFileSync } from 'node:fs';
+import { parseScenario, runScenario } from '../library.mjs';
 import { seconds } from '../seconds.mjs';
 import * as simjs from '../simjs.mjs';
-import { parseScenario, runScenario } from '../simulator.mjs';
 
 const FILE = 'scenarios/pool.yaml';
 /** Milliseconds, as in the file. */

@@ -1,7 +1,7 @@
 /** A scenario file as `fivenines run` runs it, one seed, for so many simulated seconds. */
 import { readFileSync } from 'node:fs';
+import { parseScenario, runScenario } from '../library.mjs';
 import { seconds } from '../seconds.mjs';
-import { parseScenario, runScenario } from '../simulator.mjs';
 
 export function run({ file, duration, skip }) {
   const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const CALLS = 9;
+const CALLS = 3;
 const at = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 
 async function secondsToVerdict(file, runs) {

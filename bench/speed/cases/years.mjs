@@ -1,7 +1,7 @@
 /** Years of a scenario file, a seed each, as `fivenines run` simulates them: seconds are those of one year. */
 import { readFileSync } from 'node:fs';
+import { parseScenario, runScenario } from '../library.mjs';
 import { seconds } from '../seconds.mjs';
-import { parseScenario, runScenario } from '../simulator.mjs';
 
 const YEAR = 365 * 86_400;
 
