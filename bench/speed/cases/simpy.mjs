@@ -2,9 +2,13 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-const python = (...parameters) => spawnSync('python3', parameters, { encoding: 'utf8', maxBuffer: 1 << 20 });
+/** Debian's package serves only Debian's interpreter, which need not be the first on the PATH. */
+const PYTHON =
+  ['python3', '/usr/bin/python3'].find((name) => spawnSync(name, ['-c', 'import simpy']).status === 0) ?? 'python3';
 
-/** What `python3` says of its SimPy. */
+const python = (...parameters) => spawnSync(PYTHON, parameters, { encoding: 'utf8', maxBuffer: 1 << 20 });
+
+/** What Python says of its SimPy. */
 export function simpyVersion() {
   const { status, stdout } = python(
     '-c',
