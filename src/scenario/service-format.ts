@@ -103,14 +103,14 @@ interface Sizing<Spec> {
 
 /** Where printing and `list` do not follow from the shape. */
 interface Printing<Spec> {
-  /** An entry of `services` that sets as little as possible, for `print` and for hunts. */
+  /** An entry of `services` that sets as little as possible, from which the printer and hunts read defaults. */
   readonly minimal?: string;
   /** The shape whose keys are listed, if that is not `shape`. */
   listedShape?(vocabulary: Vocabulary): Shape<unknown>;
   /** Printing follows from `shape`, `nodes` and `calls`. These are the other keys that the specification does not hold as they are written. */
   written?(spec: Spec, context: PrintContext): KeyValues;
-  /** Replaces the printing by `shape`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
-  print?(spec: Spec, standard: Spec, context: PrintContext): Mapping;
+  /** Replaces the printing by `shape`. RangeError for an unknown algorithm. */
+  print?(spec: Spec, context: PrintContext): Mapping;
 }
 
 export interface CompiledServices<Draft> extends Omit<ServiceContext, 'formats'> {

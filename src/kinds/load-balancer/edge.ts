@@ -3,11 +3,12 @@
 import { deepEqual } from '../../core/deep-equal.ts';
 import { defaultValues } from '../../core/parameters.ts';
 import type { DraftOf, ServiceContext } from '../../scenario/compile/service-context.ts';
+import { decodeDefault } from '../../scenario/decode/record.ts';
 import type { Vocabulary } from '../../scenario/vocabulary.ts';
 import { keyIn } from '../cache/format/compile-cache.ts';
 import { cacheMessages } from '../cache/format/messages.ts';
 import type { PoolDraft } from '../pool/format/pool-shape.ts';
-import { failoverChecks } from '../pool/format/routing-shapes.ts';
+import { balancersShape, failoverChecks } from '../pool/format/routing-shapes.ts';
 import type { RoutingSpec } from '../pool/pool.ts';
 
 export function withEdge(service: DraftOf<PoolDraft>, { reporter, vocabulary }: ServiceContext): DraftOf<PoolDraft> {
@@ -31,11 +32,13 @@ export function withEdge(service: DraftOf<PoolDraft>, { reporter, vocabulary }: 
   };
 }
 
+const standardBalancers = decodeDefault(balancersShape, '{}');
+
 /** The inverse of `withEdge`: the routing that the other keys describe. */
-export function withoutEdge(routing: RoutingSpec, standard: RoutingSpec, { balancing }: Vocabulary): RoutingSpec {
+export function withoutEdge(routing: RoutingSpec, { balancing }: Vocabulary): RoutingSpec {
   if (routing.edge === undefined) return routing;
   const balancer = routing.options.over as string;
   const options = defaultValues(balancing.get(balancer)?.options ?? {});
-  const discovery = routing.discovery === routing.edge ? standard.discovery : routing.discovery;
+  const discovery = routing.discovery === routing.edge ? standardBalancers().value.discovery : routing.discovery;
   return { ...routing, balancer, options, discovery, healthChecks: undefined };
 }

@@ -12,6 +12,7 @@ export const either = <A, B>(short: Shape<A>, long: Shape<B>): Shape<A | B> => {
   return {
     what,
     schema: (definitions) => ({ anyOf: [short.schema(definitions), long.schema(definitions)] }),
+    print: (value) => printWith(typeof value === 'object' ? long : short, value),
     decode: (node, reporter) => {
       if (isNothing(node)) return reportWrongType(node, what, reporter);
       return node.type === 'scalar' ? short.decode(node, reporter) : long.decode(node, reporter);

@@ -16,7 +16,7 @@ export type ArrivalDraft = Exclude<ArrivalSpec, { readonly kind: 'timestamps' | 
 const rate = quantity('rate', { above: 0, max: 1e9 });
 const lowRate = quantity('rate', { min: 0, max: 1e9 });
 
-const onOff = record('{rate: 100/s, on: 1min, off: 10s}', {
+export const onOffShape = record('{rate: 100/s, on: 1min, off: 10s}', {
   rate: required(rate, 'Poisson arrivals while on'),
   on: required(randomGap, 'the length of each burst'),
   off: required(randomGap, 'the length of each pause between bursts'),
@@ -32,7 +32,7 @@ const diurnal = record('{low: 50/s, high: 400/s}', {
 const kinds: Readonly<Record<ArrivalSpec['kind'], Shape<ArrivalDraft>>> = {
   poisson: refine(rate, (perSecond): ArrivalDraft => ({ kind: 'poisson', rate: perSecond })),
   constant: refine(rate, (perSecond): ArrivalDraft => ({ kind: 'constant', rate: perSecond })),
-  'on-off': refine(onOff, (value): ArrivalDraft => ({ kind: 'on-off', ...value })),
+  'on-off': refine(onOffShape, (value): ArrivalDraft => ({ kind: 'on-off', ...value })),
   diurnal: refine(diurnal, (value, node, reporter): ArrivalDraft | undefined => {
     if (value.low <= value.high) return { kind: 'diurnal', ...value };
     reporter.report(node.key ?? node, messages.lowAboveHigh());

@@ -9,6 +9,7 @@ import { inherited, optional, record, withDefault } from '../decode/record.ts';
 import { choice, truth } from '../decode/scalars.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
+import { printQuantity } from '../print/print-quantity.ts';
 
 const share = quantity('share', { min: 0, max: 1 });
 
@@ -89,9 +90,17 @@ const after = refine(
   (value: ShareOr): HedgeSpec['after'] => ('share' in value ? { quantile: value.share } : { time: value.value }),
 );
 
+/** A share with its %, which tells it from a time. RangeError if that does not give the same number again. */
+function printAfter(value: HedgeSpec['after']): string {
+  if ('time' in value) return printQuantity('duration', value.time);
+  const text = printQuantity('share', value.quantile);
+  if (text.endsWith('%')) return text;
+  throw new RangeError(`the quantile ${value.quantile} cannot be written in per cent`);
+}
+
 export const hedgeShape = record('hedging such as {after: 95%, budget: 5%}', {
   after: withDefault(
-    after,
+    { ...after, print: printAfter },
     DEFAULTS.hedgeAfter,
     'a second attempt is sent after this time, or after this quantile of the observed latencies',
   ),

@@ -14,6 +14,8 @@ import { choice, references, text } from '../decode/scalars.ts';
 import { type Decoded, expectMap, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
+import { printQuantity } from '../print/print-quantity.ts';
+import { oneOrMore } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
@@ -25,6 +27,7 @@ const times: Shape<readonly number[]> = {
     const one = time.schema(definitions);
     return { anyOf: [one, { type: 'array', items: one, minItems: 1 }] };
   },
+  print: (all: readonly number[]) => oneOrMore(all.map((each) => printQuantity('duration', each))),
   decode: (node, reporter) => {
     const items = node.type === 'list' ? node.items : [node];
     const decoded = items.map((item) => time.decode(item, reporter)).filter((value) => value !== undefined);

@@ -3,15 +3,18 @@ import type { AlgorithmChoice } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import { repairActions } from '../../services/repair/actions.ts';
 import { repairPresets } from '../../services/repair/presets.ts';
+import type { RepairRule } from '../../services/repair/repair.ts';
 import { algorithmShape } from '../decode/algorithm-shape.ts';
 import { either } from '../decode/alternatives.ts';
 import { listOf, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
-import { optional, record, withDefault } from '../decode/record.ts';
+import { optional, printRecord, record, withDefault } from '../decode/record.ts';
 import { choice, text } from '../decode/scalars.ts';
 import { type Decoded, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
+import type { Mapping } from '../print/yaml-layout.ts';
+import { byName } from '../print/yaml-layout.ts';
 
 const action = algorithmShape('repair action', repairActions);
 const several = listOf('a list of repair actions', action);
@@ -19,6 +22,7 @@ const several = listOf('a list of repair actions', action);
 const actions: Shape<readonly AlgorithmChoice[]> = {
   what: `${action.what}, or a list of them`,
   schema: (definitions) => ({ anyOf: [action.schema(definitions), { ...several.schema(definitions), minItems: 1 }] }),
+  print: several.print,
   decode: (node, reporter) => {
     if (node.type === 'list') {
       if (node.items.length === 0)
@@ -80,3 +84,9 @@ export type RepairDraft = Decoded<typeof rule>;
 export const repairRules = mapOf('rules such as {dead: {when: gone, do: [restart, replace, page]}}', rule);
 
 export const repairShape = either(choice('way of repair', [...repairPresets.keys()]), repairRules);
+
+/** Prints repair rules, with presets expanded. */
+export const printRepair = (rules: readonly RepairRule[]): Mapping =>
+  byName(rules, ({ limits, ...keys }) =>
+    printRecord(rule, { ...keys, ...limits, budget: { actions: limits.budget, per: limits.budgetPeriod } }),
+  );

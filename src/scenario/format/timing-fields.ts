@@ -7,11 +7,8 @@ import { type RunPeriod, warnIfOutside } from '../compile/run-period.ts';
 import { quantity } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
 import type { KeyValues, WrittenDefault } from '../decode/record.ts';
-import { optional, type RecordOf, resolved } from '../decode/record.ts';
+import { optional, type RecordOf } from '../decode/record.ts';
 import { attempted, located, refine, type Shape } from '../decode/shape.ts';
-import { printDistribution } from '../print/print-distribution.ts';
-import { printQuantity } from '../print/print-quantity.ts';
-import { type Mapping, mapping } from '../print/yaml-layout.ts';
 import { say } from '../problems/phrases.ts';
 import type { Reporter } from '../problems/reporter.ts';
 
@@ -77,15 +74,11 @@ export function compileTiming({ at, every, until }: TimingDraft, runPeriod: RunP
   };
 }
 
-export const printTiming = ({ at, recurrence }: Timing): Mapping['fields'] =>
-  mapping(
-    ['at', recurrence?.waitsFirst ? undefined : printQuantity('duration', at)],
-    ['every', recurrence && printDistribution(recurrence.every)],
-    ['until', recurrence?.until === undefined ? undefined : printQuantity('duration', recurrence.until)],
-  ).fields;
-
-/** The same keys for `printRecord`. Those that are left out hide the values of the specification. */
-export const writtenTiming = (timing: Timing): KeyValues => ({ at: undefined, ...resolved(printTiming(timing)) });
+/** The keys for `printRecord`. Those that are undefined hide the values of the specification. */
+export const writtenTiming = ({ at, recurrence }: Timing): KeyValues => ({
+  ...recurrence,
+  at: recurrence?.waitsFirst ? undefined : at,
+});
 
 export const REVERT_AFTER: WrittenDefault = {
   text: '1h',

@@ -42,20 +42,20 @@ export const machineShape = record('a machine: cores, speed, disk, clock', {
     DEFAULTS.speed,
     'the relative speed of the cores; at 0.5, work takes twice as long',
   ),
-  disk: optional(disk, 'the speed and size of the node’s disk'),
-  clock: optional(clock, 'the accuracy of the node’s clock'),
   price: inherited(
     quantity('number', { min: 0, max: 1e9 }),
     DEFAULTS.price,
     'US dollars an hour, for cost.perYear; the `price` of a pool overrides it',
   ),
+  disk: optional(disk, 'the speed and size of the node’s disk'),
+  clock: optional(clock, 'the accuracy of the node’s clock'),
 });
 
 export type MachineDraft = Decoded<typeof machineShape>;
 
 const chance = quantity('share', { min: 0, max: 1 });
 
-const linkShape = (name: keyof typeof LATENCY_DEFAULTS) =>
+export const linkShape = (name: keyof typeof LATENCY_DEFAULTS) =>
   record('a link: latency, loss, duplicate, reorder, bandwidth', {
     latency: inherited(randomDuration, LATENCY_DEFAULTS[name], 'the one-way latency'),
     loss: inherited(chance, DEFAULTS.none, 'share of the packets lost'),

@@ -37,6 +37,6 @@ export const defaultScenario = (): Scenario => {
 export const defaultClient = <K extends ClientSpec['kind']>(kind: K): Extract<ClientSpec, { kind: K }> =>
   defaultScenario().clients.find((client) => client.kind === kind) as Extract<ClientSpec, { kind: K }>;
 
-/** A service of this kind with all optional parts enabled, and otherwise defaults. */
+/** A service of this kind with all defaults. */
 export const defaultService = <Spec extends BaseSpec>({ name }: Pick<ServiceKind<Spec>, 'name'>): Spec =>
   defaultScenario().services.find(({ kind }) => kind === name) as BaseSpec as Spec;

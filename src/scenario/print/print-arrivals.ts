@@ -8,8 +8,9 @@ import {
   RECORDING_PARAMETERS,
 } from '../../workload/arrivals/recording-parameters.ts';
 import type { ArrivalSpec } from '../../workload/client.ts';
+import { printWith } from '../decode/shape.ts';
+import { onOffShape } from '../format/arrivals-shape.ts';
 import { printParameters } from './print-algorithm.ts';
-import { printDistribution } from './print-distribution.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
 import { inBrackets, layOut, type Mapping, mapping, oneOrMore, type WrittenField } from './yaml-layout.ts';
@@ -67,14 +68,7 @@ export const printArrivals = (arrivals: ArrivalSpec): Mapping => {
     case 'constant':
       return mapping([arrivals.kind, rate(arrivals.rate)]);
     case 'on-off':
-      return mapping([
-        'on-off',
-        mapping(
-          ['rate', rate(arrivals.rate)],
-          ['on', printDistribution(arrivals.on)],
-          ['off', printDistribution(arrivals.off)],
-        ),
-      ]);
+      return mapping(['on-off', printWith(onOffShape, arrivals)]);
     case 'diurnal':
       return mapping([
         'diurnal',

@@ -1,16 +1,15 @@
 /** Prints the settings of a call policy that differ from the caller's defaults. */
 
-import { STANDARD_BUDGET } from '../../algorithms/retry/budgets.ts';
-import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
+import type { CallPolicy, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { EndpointMix } from '../../workload/client.ts';
 import { standardAttemptTimeout } from '../compile/compile-call-policy.ts';
-import { decodeDefault } from '../decode/record.ts';
+import { printRecord } from '../decode/record.ts';
 import { printWith } from '../decode/shape.ts';
-import { circuitBreakerShape, hedgeShape } from '../format/call-policy-shape.ts';
-import { printLimit, printQuantity } from './print-quantity.ts';
+import { circuitBreakerShape, hedgeShape, retryShape } from '../format/call-policy-shape.ts';
+import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
-import { differing, type Mapping, mapping, unlessEmpty, type Written } from './yaml-layout.ts';
+import { differing, type Mapping, mapping, unlessEmpty, unlessSame, type Written } from './yaml-layout.ts';
 
 /** The kind of every service, by name. */
 export type ServiceKinds = ReadonlyMap<string, ServiceSpec['kind']>;
@@ -18,48 +17,14 @@ export type ServiceKinds = ReadonlyMap<string, ServiceSpec['kind']>;
 const duration = (value: number): string => printQuantity('duration', value);
 const share = (value: number): string => printQuantity('share', value);
 
-const printBudget = (budget: RetrySpec['budget']): Written => {
-  if (typeof budget === 'number') return printLimit('share', budget);
-  const { share: part, minimum, ttl } = budget;
-  return mapping(
-    ['share', share(part)],
-    ['minimum', differing(minimum, STANDARD_BUDGET.minimum, (value) => printQuantity('rate', value))],
-    ['ttl', differing(ttl, STANDARD_BUDGET.ttl, duration)],
-  );
-};
-
-const printRetry = (
-  { attempts, backoff: { jitter, ...backoff }, budget, on, server, limitLast, backoffAfter }: RetrySpec,
-  standard: RetrySpec,
-): Mapping =>
-  mapping(
-    ['attempts', differing(attempts, standard.attempts, (value) => printQuantity('integer', value))],
-    ['backoff', differing(backoff, standard.backoff, ({ min, max }) => `${duration(min)}..${duration(max)}`)],
-    ['jitter', jitter?.toString()],
-    ['budget', differing(budget, standard.budget, printBudget)],
-    ['on', on],
-    ['server', server],
-    ['limitLast', limitLast?.toString()],
-    ['backoffAfter', backoffAfter],
-  );
-
-/** A share with its %, which tells it from a time. RangeError if that does not give the same number again. */
-const printAfter = (after: HedgeSpec['after']): string => {
-  if ('time' in after) return duration(after.time);
-  const text = share(after.quantile);
-  if (text.endsWith('%')) return text;
-  throw new RangeError(`the quantile ${after.quantile} cannot be written in per cent`);
-};
-
-const standardHedge = decodeDefault(hedgeShape, '{}');
-
-const printHedge = ({ after, budget }: HedgeSpec): Mapping => {
-  const standard = standardHedge().value;
-  return mapping(
-    ['after', differing(after, standard.after, printAfter)],
-    ['budget', differing(budget, standard.budget, share)],
-  );
-};
+const printRetry = ({ backoff: { jitter, ...backoff }, ...retry }: RetrySpec, standard: RetrySpec): Mapping =>
+  printRecord(retryShape, {
+    ...retry,
+    jitter,
+    attempts: unlessSame(retry.attempts, standard.attempts),
+    backoff: unlessSame(backoff, standard.backoff),
+    budget: unlessSame(retry.budget, standard.budget),
+  });
 
 /** `target`: what is called. */
 export const printCallPolicy = (
@@ -77,7 +42,7 @@ export const printCallPolicy = (
   ],
   ['connectTimeout', connectTimeout === undefined ? undefined : duration(connectTimeout)],
   ['retry', unlessEmpty(printRetry(retry, standard.retry))],
-  ['hedge', hedge && printHedge(hedge)],
+  ['hedge', hedge && printWith(hedgeShape, hedge)],
   ['circuitBreaker', circuitBreaker && printWith(circuitBreakerShape, circuitBreaker)],
   ['maxConnections', connections?.max.toString()],
   ['connectionTimeout', connections && differing(connections.timeout, Infinity, duration)],

@@ -5,6 +5,8 @@ import type { NodePlan } from '../../cluster/topology.ts';
 import { deepEqual } from '../../core/deep-equal.ts';
 import type { ClientSpec, KeySpec, ScriptedOperation } from '../../workload/client.ts';
 import { printStep } from '../compile/probe-path.ts';
+import { printRecord } from '../decode/record.ts';
+import { keysShape } from '../format/keys-shape.ts';
 import { defaultClient } from './default-values.ts';
 import { printArrivals } from './print-arrivals.ts';
 import { printCallPolicy, printEndpointMix, type ServiceKinds } from './print-call-policy.ts';
@@ -33,20 +35,9 @@ const count = (value: number): string => printQuantity('integer', value);
 const share = (value: number): string => printQuantity('share', value);
 
 const printKeys = (keys: KeySpec): Mapping | undefined => {
-  switch (keys.kind) {
-    case 'recorded':
-      return undefined;
-    case 'uniform':
-    case 'sequential':
-      return mapping([keys.kind, count(keys.count)]);
-    case 'zipf':
-      return mapping(['zipf', printQuantity('number', keys.exponent)], ['count', count(keys.count)]);
-    case 'hot-set':
-      return mapping([
-        'hot-set',
-        mapping(['count', count(keys.count)], ['hot', count(keys.hot)], ['share', share(keys.share)]),
-      ]);
-  }
+  if (keys.kind === 'recorded') return undefined;
+  if (keys.kind === 'zipf') return printRecord(keysShape, { zipf: keys.exponent, count: keys.count });
+  return printRecord(keysShape, { [keys.kind]: keys.kind === 'hot-set' ? keys : keys.count });
 };
 
 const printMix = (mix: ClientSpec['mix']): Mapping =>

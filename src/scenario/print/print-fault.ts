@@ -1,39 +1,11 @@
 /** Prints a fault: its kind, targets, timing and duration. */
-import type { FaultSchedule, FaultSpec } from '../../faults/fault.ts';
-import { DEFAULTS } from '../defaults.ts';
+import type { FaultSpec } from '../../faults/fault.ts';
+import { printRecord } from '../decode/record.ts';
+import { faultTimingShape } from '../format/fault-shape.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { printParameters } from './print-algorithm.ts';
-import { printDistribution } from './print-distribution.ts';
-import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
-import { type Mapping, mapping, oneOrMore, type WrittenField } from './yaml-layout.ts';
-
-const duration = (value: number): string => printQuantity('duration', value);
-
-const printSchedule = (schedule: FaultSchedule): WrittenField[] => {
-  switch (schedule.type) {
-    case 'at':
-      return [['at', oneOrMore(schedule.times.map(duration))]];
-    case 'every':
-      return [['every', printDistribution(schedule.gap)]];
-    case 'mtbf':
-      return [
-        ['mtbf', printDistribution(schedule.mtbf)],
-        ...(schedule.repair === undefined
-          ? []
-          : [['repair', printDistribution(schedule.repair)] satisfies WrittenField]),
-      ];
-  }
-};
-
-const printBurst = ({ share, within, spread }: NonNullable<FaultSpec['burst']>): Mapping => {
-  const written = duration(spread);
-  return mapping(
-    ['share', printQuantity('share', share)],
-    ['within', within],
-    ['spread', written === DEFAULTS.burstSpread.text ? undefined : written],
-  );
-};
+import { type Mapping, mapping, oneOrMore } from './yaml-layout.ts';
 
 /**
  * `position` is the fault's place in the list, from 1, which names an unnamed fault. RangeError for an unknown kind.
@@ -44,15 +16,19 @@ export const printFault = (fault: FaultSpec, position: number, { faults }: Vocab
   const { [kind.subject ?? '']: subject, ...parameters } = fault.parameters;
   const targets = subject === undefined ? fault.targets : [String(subject)];
   const named = fault.name !== `${fault.kind}#${position}`;
+  const { schedule } = fault;
+  const timing = printRecord(faultTimingShape, {
+    ...fault,
+    ...schedule,
+    name: undefined,
+    at: schedule.type === 'at' ? schedule.times : undefined,
+    every: schedule.type === 'every' ? schedule.gap : undefined,
+    for: fault.length,
+  });
   return mapping(
     [fault.kind, targets.length === 0 ? 'null' : oneOrMore(targets.map(printText))],
     ...printParameters(kind.parameters, parameters),
-    ...printSchedule(fault.schedule),
-    ['for', fault.length && printDistribution(fault.length)],
-    ['from', fault.from === undefined ? undefined : duration(fault.from)],
-    ['to', fault.to === undefined ? undefined : duration(fault.to)],
-    ['limit', fault.limit === undefined ? undefined : printQuantity('integer', fault.limit)],
-    ['burst', fault.burst && printBurst(fault.burst)],
+    ...timing.fields,
     ['name', named ? printText(fault.name) : undefined],
   );
 };

@@ -1,9 +1,11 @@
 /** Prints the link settings that differ from the defaults. */
 import type { LinkPlan, LinkSpec } from '../../cluster/topology.ts';
+import { printRecord } from '../decode/record.ts';
+import { linkShape } from '../format/topology-shape.ts';
 import { defaultScenario } from './default-values.ts';
 import { printDistribution } from './print-distribution.ts';
-import { printLimit, printQuantity } from './print-quantity.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './yaml-layout.ts';
+import { printQuantity } from './print-quantity.ts';
+import { differences, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './yaml-layout.ts';
 
 /** The table of round trips between regions, and their common jitter, are reconstructed from the links. */
 const wrong = (pair: string): RangeError => new RangeError(`no table of round trips makes the link ${pair}`);
@@ -66,24 +68,13 @@ const printRoundTrips = ({ regionPairs, crossRegion }: LinkPlan, regions: readon
   return jitter === 0 ? [table] : [table, ['round-trip-jitter', printQuantity('share', jitter)]];
 };
 
-const share = (value: number): string => printQuantity('share', value);
-
 const printLink = (link: LinkSpec, standard: LinkSpec): Mapping =>
-  mapping(
-    ['latency', differing(link.latency, standard.latency, printDistribution)],
-    ['loss', differing(link.loss, standard.loss, share)],
-    ['duplicate', differing(link.duplicate, standard.duplicate, share)],
-    ['reorder', differing(link.reorder, standard.reorder, share)],
-    ['bandwidth', differing(link.bandwidth, standard.bandwidth, (rate) => printLimit('bandwidth', rate))],
-  );
+  printRecord(linkShape('same-zone'), { ...differences(link, standard) });
 
 /** The links within a rack if only those within a zone are given: they inherit the zone's settings. */
 const taken = (zone: LinkSpec, standardZone: LinkSpec, standardRack: LinkSpec): LinkSpec => ({
+  ...zone,
   latency: same(zone.latency, standardZone.latency) ? standardRack.latency : zone.latency,
-  loss: zone.loss,
-  duplicate: zone.duplicate,
-  reorder: zone.reorder,
-  bandwidth: zone.bandwidth,
 });
 
 const printSameRack = ({ sameRack, sameZone }: LinkPlan, standard: LinkPlan): Mapping | undefined => {

@@ -3,45 +3,56 @@
  * with one fault or call per line. The text parses back to the same scenario, apart from the hash of its bytes.
  */
 
-import type { Topology } from '../../cluster/topology.ts';
+import type { NodePlan, Topology } from '../../cluster/topology.ts';
 import { SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
+import type { ControlPlaneSpec } from '../../services/control-plane/platform.ts';
+import { platforms } from '../../services/control-plane/platforms.ts';
+import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts';
+import type { MonitoringSpec } from '../../services/monitoring/monitoring.ts';
 import { dependenciesOf, isMovable } from '../../services/registry.ts';
 import type { BaseSpec, ServiceSpec } from '../../services/service.ts';
-import type { VerifySpec } from '../../verify/verify-spec.ts';
+import type { JobClassSpec } from '../../workload/job-class.ts';
 import type { CompareAxis, CompareSpec, CompareUntil } from '../compare-spec.ts';
 import { scopeOf } from '../compile/topology-index.ts';
 import { printRecord, Resolved } from '../decode/record.ts';
+import { monitoringShape } from '../format/alerts-shape.ts';
 import { printBackups } from '../format/backups.ts';
 import { printCompression } from '../format/compression.ts';
 import { printConfigChanges } from '../format/config-changes.ts';
+import { detectedControlPlane } from '../format/control-plane-shape.ts';
+import { jobShape } from '../format/job-shape.ts';
+import { maintenanceRecord } from '../format/maintenance-shape.ts';
 import { printObjective } from '../format/objective.ts';
+import { printRepair } from '../format/repair-shape.ts';
 import { printSecurity } from '../format/security/security.ts';
 import { printLimits } from '../format/service-limits.ts';
+import { writtenTiming } from '../format/timing-fields.ts';
+import { verifyShape } from '../format/verify-shape.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import type { PrintContext } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
 import { builtInVocabulary, type Vocabulary } from '../vocabulary.ts';
-import { defaultScenario, defaultService } from './default-values.ts';
+import { defaultScenario } from './default-values.ts';
 import { unlessEverywhere } from './node-list.ts';
-import { printAlerts, printMonitoring } from './print-alerts.ts';
+import { printAlerts } from './print-alerts.ts';
+import { printAlgorithm } from './print-algorithm.ts';
+import { printArrivals } from './print-arrivals.ts';
 import { printCalls } from './print-calls.ts';
 import { printClient } from './print-clients.ts';
-import { printControlPlane } from './print-control-plane.ts';
 import { printFault } from './print-fault.ts';
-import { printJob } from './print-job.ts';
-import { printMaintenance } from './print-maintenance.ts';
 import { printQuantity } from './print-quantity.ts';
-import { printRepair } from './print-repair.ts';
 import { printProse, printText } from './print-text.ts';
 import { printPlacement, printTopology, zonesOf } from './print-topology.ts';
 import {
+  byName,
   differing,
   layOut,
   layOutSection,
   type Mapping,
   mapping,
+  same,
   type Written,
   type WrittenField,
 } from './yaml-layout.ts';
@@ -108,9 +119,7 @@ function printByShape(service: BaseSpec & { readonly nodes?: readonly NodeId[] }
 const printService = (service: ServiceSpec, topology: Topology, context: Omit<PrintContext, 'scope'>): Mapping => {
   const format = formatOf(service);
   const scope = scopeOf(service.name, context.servers);
-  const own =
-    format.print?.(service, defaultService(format.kind), { ...context, scope }) ??
-    printByShape(service, { ...context, scope });
+  const own = format.print?.(service, { ...context, scope }) ?? printByShape(service, { ...context, scope });
   const printed = mapping(...own.fields, ...printLimits((service as BaseSpec).limits));
   if (scope[0]?.owner !== service.name) return printed;
   const [kind, ...others] = printed.fields;
@@ -118,19 +127,41 @@ const printService = (service: ServiceSpec, topology: Topology, context: Omit<Pr
   return mapping(kind, ['instances', instances], ...printPlacement(scope, topology).fields, ...others);
 };
 
-const duration = (value: number): string => printQuantity('duration', value);
+/** Empty if all settings have their defaults. `promised`, the scenario's own objective, replaces that default. */
+function printMonitoring({ objective, ...spec }: MonitoringSpec, promised?: number): Mapping {
+  const own = objective === promised ? undefined : printQuantity('share', objective);
+  return printRecord(monitoringShape, { ...spec, objective: promised === undefined ? objective : new Resolved(own) });
+}
 
-/** Empty where nothing is asked for. */
-const printVerify = ({ logs, linearizability, liveness, steadyLeader, oneLeader, maxEvents }: VerifySpec): Mapping => {
-  const standard = defaultScenario().verify;
-  return mapping(
-    ['logs', differing(logs, standard.logs, String)],
-    ['linearizability', differing(linearizability, standard.linearizability, String)],
-    ['liveness', liveness && mapping(['after', duration(liveness.after)], ['within', duration(liveness.within)])],
-    ['steadyLeader', steadyLeader === true ? 'true' : undefined],
-    ['oneLeader', oneLeader === true ? 'true' : undefined],
-    ['maxEvents', maxEvents?.toString()],
+const printMaintenance = (plan: MaintenanceSpec, servers: readonly NodePlan[]): Mapping =>
+  printRecord(maintenanceRecord, {
+    ...plan,
+    ...writtenTiming(plan),
+    nodes: new Resolved(unlessEverywhere(plan.nodes, servers)),
+  });
+
+function printJob({ name, user, arrivals, tasks, runtime, straggler, ...job }: JobClassSpec): Mapping {
+  const recorded = arrivals.kind === 'timestamps' ? arrivals.jobs : undefined;
+  return printRecord(jobShape, {
+    ...job,
+    user: user === name ? undefined : user,
+    arrivals: new Resolved(printArrivals(arrivals)),
+    tasks: recorded?.tasks === undefined ? tasks : undefined,
+    runtime: recorded?.runtimes === undefined ? runtime : undefined,
+    straggler: same(straggler, { chance: 0, factor: 1 }) ? undefined : straggler,
+  });
+}
+
+/** RangeError if the vocabulary does not know its detector. */
+const printControlPlane = ({ detection, ...platform }: ControlPlaneSpec, vocabulary: Vocabulary): Written => {
+  const printPlatform = ({ name, options }: ControlPlaneSpec) =>
+    printAlgorithm('control plane', name, options, platforms);
+  if (detection === undefined) return printPlatform(platform);
+  const detector = { name: detection.detector, options: detection.options };
+  const chosen = new Resolved(
+    differing<ControlPlaneSpec>(platform, defaultScenario().controlPlane ?? platform, printPlatform),
   );
+  return printRecord(detectedControlPlane(vocabulary), { ...detection, detector, platform: chosen });
 };
 
 /** Prints the control plane. Empty if it is the default one, or has nothing to monitor. */
@@ -185,31 +216,27 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
   const kinds = new Map(services.map(({ name, kind }) => [name, kind]));
   const varied = compare && axesOf(compare).map(({ path }) => path);
   const rare = printRareEvents(rareEvents);
-  const checks = printVerify(verify);
+  const checks = printRecord(verifyShape, {
+    ...verify,
+    steadyLeader: verify.steadyLeader || undefined,
+    oneLeader: verify.oneLeader || undefined,
+  });
   const observation = monitoring === undefined ? mapping() : printMonitoring(monitoring, scenario.objective?.share);
+  const context = { servers, kinds, vocabulary, varied };
   const parts = [
     [...(comment === undefined ? [] : commentLines(comment)), ...head(scenario)],
     layOutSection('topology', printTopology(topology)),
     layOutSection(
       'services',
-      mapping(
-        ...services.map(
-          (service): WrittenField => [
-            service.name,
-            printService(service, topology, { servers, kinds, vocabulary, varied }),
-          ],
-        ),
-      ),
+      byName(services, (service) => printService(service, topology, context)),
     ),
     clients.length === 0
       ? []
       : layOutSection(
           'clients',
-          mapping(...clients.map((client): WrittenField => [client.name, printClient(client, servers, zones, kinds)])),
+          byName(clients, (client) => printClient(client, servers, zones, kinds)),
         ),
-    jobs.length === 0
-      ? []
-      : layOutSection('jobs', mapping(...jobs.map((job): WrittenField => [job.name, printJob(job)]))),
+    jobs.length === 0 ? [] : layOutSection('jobs', byName(jobs, printJob)),
     layOut(whoWatches(scenario, vocabulary).fields),
     faults.length === 0
       ? []
@@ -217,7 +244,12 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
     monitoring === undefined ? [] : layOutSection('alerts', printAlerts(monitoring)),
     observation.fields.length === 0 ? [] : layOut([['monitoring', observation]]),
     repair === undefined ? [] : layOut([['repair', printRepair(repair)]]),
-    maintenance === undefined ? [] : layOutSection('maintenance', printMaintenance(maintenance, servers)),
+    maintenance === undefined
+      ? []
+      : layOutSection(
+          'maintenance',
+          byName(maintenance, (plan) => printMaintenance(plan, servers)),
+        ),
     configChanges === undefined ? [] : layOutSection('configChanges', printConfigChanges(configChanges)),
     backups === undefined ? [] : layOutSection('backups', printBackups(backups)),
     compression === undefined ? [] : layOutSection('compression', printCompression(compression)),

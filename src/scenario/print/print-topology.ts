@@ -4,46 +4,31 @@ import type { MachineSpec, NodePlan, Place, Topology } from '../../cluster/topol
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Stand } from '../compile/layout.ts';
 import { alternateRegions } from '../compile/own-nodes.ts';
+import { printRecord } from '../decode/record.ts';
+import { machineShape } from '../format/topology-shape.ts';
 import { priceOf } from '../machine-price.ts';
 import { defaultScenario } from './default-values.ts';
-import { printDistribution } from './print-distribution.ts';
 import { printLinks } from './print-links.ts';
-import { printLimit, printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, type Written, type WrittenField } from './yaml-layout.ts';
-
-const number = (value: number): string => printQuantity('number', value);
+import {
+  differences,
+  type Mapping,
+  mapping,
+  same,
+  unlessEmpty,
+  unlessSame,
+  type Written,
+  type WrittenField,
+} from './yaml-layout.ts';
 
 /** Empty if there is no difference. */
-const printMachine = (machine: MachineSpec, standard: MachineSpec): Mapping => {
-  const { disk, clock } = machine;
-  return mapping(
-    ['cores', differing(machine.cores, standard.cores, number)],
-    ['speed', differing(machine.speed, standard.speed, number)],
-    ['price', differing(priceOf(machine), priceOf(standard), number)],
-    [
-      'disk',
-      unlessEmpty(
-        mapping(
-          ['write', differing(disk.write, standard.disk.write, printDistribution)],
-          ['fsync', differing(disk.fsync, standard.disk.fsync, printDistribution)],
-          ['bandwidth', differing(disk.bandwidth, standard.disk.bandwidth, (rate) => printLimit('bandwidth', rate))],
-          ['capacity', differing(disk.capacity, standard.disk.capacity, (size) => printLimit('size', size))],
-          ['groupCommit', differing(disk.groupCommit, standard.disk.groupCommit, String)],
-        ),
-      ),
-    ],
-    [
-      'clock',
-      unlessEmpty(
-        mapping(
-          ['offset', differing(clock.offset, standard.clock.offset, printDistribution)],
-          ['drift', differing(clock.drift, standard.clock.drift, (drift) => printQuantity('ppm', drift))],
-        ),
-      ),
-    ],
-  );
-};
+const printMachine = (machine: MachineSpec, standard: MachineSpec): Mapping =>
+  printRecord(machineShape, {
+    ...differences(machine, standard),
+    price: unlessSame(priceOf(machine), priceOf(standard)),
+    disk: differences(machine.disk, standard.disk),
+    clock: differences(machine.clock, standard.clock),
+  });
 
 const groupBy = <T extends Place>(places: readonly T[], level: keyof Place): [string, T[]][] => {
   const groups = new Map<string, T[]>();
@@ -137,8 +122,8 @@ export const printTopology = (topology: Topology): Mapping => {
   const overrides = [...byOwner.values()].flatMap((servers) => {
     const machine = commonMachine(servers);
     return servers.flatMap((node): WrittenField[] => {
-      const differences = unlessEmpty(printMachine(node.machine, machine));
-      return differences === undefined ? [] : [[node.name, differences]];
+      const own = unlessEmpty(printMachine(node.machine, machine));
+      return own === undefined ? [] : [[node.name, own]];
     });
   });
   const stands = standsOf(topology);

@@ -87,3 +87,19 @@ export const unlessEmpty = (written: Mapping): Mapping | undefined =>
 
 /** Writes a single item as a scalar, and several as a list. */
 export const oneOrMore = (items: readonly string[]): Written => (items.length === 1 ? items[0] : items);
+
+/** For `printRecord`, where a default is not the shape's own: undefined if `value` equals `standard`. */
+export const unlessSame = <T>(value: T, standard: unknown): T | undefined =>
+  same(value, standard) ? undefined : value;
+
+/** The members of `values` that differ from those of `standard`; undefined if there are none. */
+export function differences<T extends object>(values: T, standard: Partial<T>): Partial<T> | undefined {
+  const changed = Object.entries(values).filter(([key, value]) => !same(value, standard[key as keyof T]));
+  return changed.length === 0 ? undefined : (Object.fromEntries(changed) as Partial<T>);
+}
+
+/** A mapping from the names of `items` to their printed forms. */
+export const byName = <T extends { readonly name: string }>(
+  items: readonly T[],
+  print: (item: T) => Written,
+): Mapping => mapping(...items.map((item): WrittenField => [item.name, print(item)]));

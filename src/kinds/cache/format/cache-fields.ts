@@ -6,7 +6,7 @@ import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomQuantity } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
-import { type Decoded, expectScalar, type Shape } from '../../../scenario/decode/shape.ts';
+import { type Decoded, expectScalar, printWith, type Shape } from '../../../scenario/decode/shape.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import type { CacheSpec } from '../cache.ts';
 import { cacheMessages } from './messages.ts';
@@ -22,6 +22,7 @@ const duration = quantity('duration');
 const capacityShape: Shape<Pick<CacheSpec, 'capacity' | 'unit'>> = {
   what: 'a number of entries such as 10000, or a size such as 64MiB',
   schema: (definitions) => ({ anyOf: [entries.schema(definitions), bytes.schema(definitions)] }),
+  print: ({ capacity, unit }: CacheSpec) => printWith(unit === 'bytes' ? bytes : entries, capacity),
   decode(node, reporter) {
     const scalar = expectScalar(node, capacityShape.what, reporter);
     if (scalar === undefined) return undefined;

@@ -16,6 +16,11 @@ import { cacheMessages } from './messages.ts';
 
 export const CACHE = 'cache';
 
+export const ORIGIN_TIMEOUT = {
+  text: '2s',
+  source: "an assumption; below a client's default, so that time is left for staleIfError",
+};
+
 const positive = quantity('duration', { above: 0 });
 
 function cacheRecord(vocabulary: Vocabulary) {
@@ -44,7 +49,7 @@ function cacheRecord(vocabulary: Vocabulary) {
     ...cacheFields(vocabulary),
     timeout: withDefault(
       positive,
-      { text: '2s', source: "an assumption; below a client's default, so that time is left for staleIfError" },
+      ORIGIN_TIMEOUT,
       "the limit of a call to the origin, over all attempts; it ends earlier if the request's deadline passes",
     ),
     attemptTimeout: attemptTimeoutField,

@@ -3,6 +3,7 @@
 import type { NodeId } from '../../../kernel/observation.ts';
 import { mostCores } from '../../../scenario/compile/service-context.ts';
 import { selectNodes, type TopologyIndex } from '../../../scenario/compile/topology-index.ts';
+import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault } from '../../../scenario/decode/record.ts';
 import { isName } from '../../../scenario/decode/scalars.ts';
 import type { Located } from '../../../scenario/decode/shape.ts';
@@ -15,13 +16,16 @@ import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
 import { type ScalingDraft, scalingShape } from './scaling-shape.ts';
 
-/** The one node pool of a service that names none. */
-const ONLY_POOL = 'default';
+const standard = decodeDefault(scalingShape, '{}');
+const standardProvisioning = decodeDefault(randomDuration, DEFAULTS.provisioning.text);
 
-const standard = decodeDefault(
-  scalingShape,
-  `{pools: [{name: ${ONLY_POOL}, nodes: n1, provisioning: ${DEFAULTS.provisioning.text}}]}`,
-);
+/** The one node pool of a service that names none. */
+export const standardNodePool = (nodes: readonly NodeId[], pricePerHour: number): NodePoolSpec => ({
+  name: 'default',
+  nodes,
+  pricePerHour,
+  provisioning: standardProvisioning().value,
+});
 
 const compileNodePools = (
   { value: written, node }: NonNullable<ScalingDraft['pools']>,
@@ -74,11 +78,10 @@ export const compileScaling = (
       reporter.report(scaling.node.key ?? key, poolMessages.scalingWithoutAutoscaler());
     return undefined;
   }
-  const bounds: Located<ScalingDraft> = scaling ?? { value: { ...standard().value, pools: undefined }, node: key };
+  const bounds: Located<ScalingDraft> = scaling ?? { value: standard().value, node: key };
   const { min, max, every, metrics, request, pools } = bounds.value;
   const highest = max?.value ?? nodes.length;
   if (nodes.length > 0) checkBounds(bounds.value, highest, nodes.length, reporter);
-  const [only] = standard().value.pools?.value ?? [];
   return {
     algorithm: autoscaler.value.name,
     options: autoscaler.value.options,
@@ -88,8 +91,6 @@ export const compileScaling = (
     metrics,
     request: request ?? mostCores(nodes, places),
     nodePools:
-      pools === undefined
-        ? [{ name: ONLY_POOL, nodes, pricePerHour: price, provisioning: only.value.provisioning }]
-        : compileNodePools(pools, nodes, price, places, reporter),
+      pools === undefined ? [standardNodePool(nodes, price)] : compileNodePools(pools, nodes, price, places, reporter),
   };
 };

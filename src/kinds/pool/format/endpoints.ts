@@ -3,15 +3,13 @@
 import { mapOrNames } from '../../../scenario/decode/collections.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
-import { optional, record } from '../../../scenario/decode/record.ts';
+import { optional, printRecord, Resolved, record } from '../../../scenario/decode/record.ts';
 import { type Decoded, refine } from '../../../scenario/decode/shape.ts';
 import { type CallDraft, callsField } from '../../../scenario/format/call-shape.ts';
 import { completeShares } from '../../../scenario/format/shares.ts';
 import type { ServiceKinds } from '../../../scenario/print/print-call-policy.ts';
 import { printCalls } from '../../../scenario/print/print-calls.ts';
-import { printDistribution } from '../../../scenario/print/print-distribution.ts';
-import { printQuantity } from '../../../scenario/print/print-quantity.ts';
-import { differing, type Mapping, mapping } from '../../../scenario/print/yaml-layout.ts';
+import { byName, type Mapping, unlessSame } from '../../../scenario/print/yaml-layout.ts';
 import type { PoolSpec } from '../pool.ts';
 
 const endpoint = record('an endpoint such as {share: 10%, serviceTime: 20ms, calls: [{target: db}]}', {
@@ -71,15 +69,10 @@ export const compileEndpoints = (
 
 export const printEndpoints = (pool: PoolSpec, kinds: ServiceKinds): Mapping | undefined =>
   pool.endpoints &&
-  mapping(
-    ...pool.endpoints.map(({ name, share, serviceTime, waitTime, errors }) => {
-      const own = mapping(
-        ['share', printQuantity('share', share)],
-        ['serviceTime', differing(serviceTime, pool.serviceTime, printDistribution)],
-        ['waitTime', waitTime && printDistribution(waitTime)],
-        ['errors', errors === undefined ? undefined : printQuantity('share', errors)],
-        ['calls', printCalls(pool.calls, kinds, name)],
-      );
-      return [name, own] as const;
+  byName(pool.endpoints, ({ name, serviceTime, ...keys }) =>
+    printRecord(endpoint, {
+      ...keys,
+      serviceTime: unlessSame(serviceTime, pool.serviceTime),
+      calls: new Resolved(printCalls(pool.calls, kinds, name)),
     }),
   );

@@ -22,8 +22,7 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   kind: poolKind,
   placeholder: '<pool>',
   distinctiveKeys: ['serviceTime', 'waitTime', 'balancer'],
-  minimal:
-    'pool: {kind: pool, serviceTime: 1s, autoscaler: fixed, healthChecks: {}, outlierEjection: {}, circuitBreaker: {}, calls: [{target: store}]}',
+  minimal: 'pool: {kind: pool, serviceTime: 1s}',
   shape: poolShape,
   presets: { [LOAD_BALANCER]: loadBalancerShape, [CACHE]: cacheShape },
   prepare: (drafts, reporter) => allowWrites(configureBackends(drafts, reporter)),

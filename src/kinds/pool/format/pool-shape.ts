@@ -5,7 +5,16 @@ import { either, optionalPart, orNone } from '../../../scenario/decode/alternati
 import { forNodes, listOfParts } from '../../../scenario/decode/collections.ts';
 import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
-import { decodeDefault, longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import type { KeyValues } from '../../../scenario/decode/record.ts';
+import {
+  decodeDefault,
+  longRecord,
+  optional,
+  printRecord,
+  record,
+  required,
+  withDefault,
+} from '../../../scenario/decode/record.ts';
 import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
 import { attempted, type Decoded, expectScalar, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
@@ -69,7 +78,13 @@ const short: Shape<QueueSpec> = {
   },
 };
 
-const queueShape: Shape<QueueSpec> = either(short, full);
+const queueShape: Shape<QueueSpec> = {
+  ...either(short, full),
+  print(queue: KeyValues) {
+    const { fields } = printRecord(full, queue);
+    return fields.length === 1 && ['discipline', 'limit'].includes(fields[0][0]) ? fields[0][1] : { fields };
+  },
+};
 
 const count = (max = 1e6) => quantity('integer', { min: 1, max });
 const share = quantity('share', { min: 0, max: 1 });
@@ -163,14 +178,14 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     located<CacheDraft>(localCacheShape(vocabulary)),
     'a local cache on each server for one of the services that it calls; see fivenines list cache for its keys',
   ),
-  edge: optionalPart(
-    edgeShape,
-    'routes as a CDN does: callers use the nearest region that has a healthy server, and `balancer` chooses within it. The value is the mean time for which callers keep sending to a server that has failed: dns (1min), anycast (10s) or a duration',
-  ),
   balancer: withDefault(
     algorithmShape('balancer', vocabulary.balancing),
     DEFAULTS.balancer,
     'the load balancing algorithm',
+  ),
+  edge: optionalPart(
+    edgeShape,
+    'routes as a CDN does: callers use the nearest region that has a healthy server, and `balancer` chooses within it. The value is the mean time for which callers keep sending to a server that has failed: dns (1min), anycast (10s) or a duration',
   ),
   balancers: withDefault(
     balancersShape,

@@ -1,124 +1,127 @@
 /** A pool of servers and how callers reach it, as far as it differs from the defaults. */
 
+import type { NodePlan } from '../../../cluster/topology.ts';
+import type { Micros } from '../../../core/time.ts';
 import { mostCores } from '../../../scenario/compile/service-context.ts';
+import type { KeyValues } from '../../../scenario/decode/record.ts';
+import { printRecord, Resolved, resolved } from '../../../scenario/decode/record.ts';
+import { writtenTiming } from '../../../scenario/format/timing-fields.ts';
 import { highestPrice } from '../../../scenario/machine-price.ts';
-import { printForNodes, unlessEverywhere } from '../../../scenario/print/node-list.ts';
-import { printAlgorithm } from '../../../scenario/print/print-algorithm.ts';
+import { nodeList, printForNodes, unlessEverywhere } from '../../../scenario/print/node-list.ts';
+import { printAlerts } from '../../../scenario/print/print-alerts.ts';
 import { printCalls } from '../../../scenario/print/print-calls.ts';
-import { printDistribution } from '../../../scenario/print/print-distribution.ts';
-import { printLimit, printQuantity } from '../../../scenario/print/print-quantity.ts';
+import { printQuantity } from '../../../scenario/print/print-quantity.ts';
 import { printText } from '../../../scenario/print/print-text.ts';
 import {
-  differing,
   type Mapping,
   mapping,
   oneOrMore,
+  same,
   unlessEmpty,
-  type Written,
+  unlessSame,
 } from '../../../scenario/print/yaml-layout.ts';
 import type { PrintContext } from '../../../scenario/service-format.ts';
-import { printCache, printCacheService } from '../../cache/format/print-cache.ts';
+import { printCacheService, printLocalCache } from '../../cache/format/print-cache.ts';
 import { withoutEdge } from '../../load-balancer/edge.ts';
-import type { PoolSpec, QueueSpec } from '../pool.ts';
+import type { PoolSpec, ScalingSpec } from '../pool.ts';
+import type { ReleaseSpec } from '../releases/release.ts';
+import { isGuided } from '../releases/release.ts';
+import { preStopFor, ROLLING, revertAfterFor, usualTimes } from './compile-release.ts';
+import { standardNodePool } from './compile-scaling.ts';
 import { printEndpoints } from './endpoints.ts';
-import { printRelease } from './print-release.ts';
-import { printRouting } from './print-routing.ts';
-import { printScaling } from './print-scaling.ts';
+import { poolShape } from './pool-shape.ts';
+import { releaseShape } from './release-shape.ts';
+import { nodePoolShape, scalingShape } from './scaling-shape.ts';
 
-const duration = (value: number): string => printQuantity('duration', value);
-const count = (value: number): string => printQuantity('integer', value);
-const number = (value: number): string => printQuantity('number', value);
-const share = (value: number): string => printQuantity('share', value);
-const size = (value: number): string => printQuantity('size', value);
+function printRelease(release: ReleaseSpec, discovery: Micros): Mapping {
+  const { bad } = release;
+  const keys = {
+    ...release,
+    ...writtenTiming(release),
+    bad: bad && { ...bad, revertAfter: unlessSame(bad.revertAfter ?? Infinity, revertAfterFor(release)) },
+  };
+  if (!isGuided(release))
+    return printRecord(releaseShape, { ...keys, batch: { value: release.batch }, pause: unlessSame(release.pause, 0) });
+  return printRecord(releaseShape, {
+    ...keys,
+    strategy: unlessSame(release.strategy, ROLLING),
+    minReady: unlessSame(release.minReady, usualTimes.minReady().value),
+    progressDeadline: unlessSame(release.progressDeadline, usualTimes.progressDeadline().value),
+    preStop: unlessSame(release.preStop, preStopFor(discovery)),
+    analysis: new Resolved(release.analysis && unlessEmpty(printAlerts(release.analysis))),
+  });
+}
 
-const printQueue = ({ discipline, limit, target, interval }: QueueSpec, standard: QueueSpec): Written | undefined => {
-  const { fields } = mapping(
-    ['discipline', differing(discipline, standard.discipline, String)],
-    ['limit', differing(limit, standard.limit, count)],
-    ['target', differing(target, standard.target, duration)],
-    ['interval', differing(interval, standard.interval, duration)],
+/** The autoscaler of a pool, its bounds and its node pools. `cores`: of the largest machine. */
+function writtenScaling(
+  scaling: ScalingSpec,
+  { name, nodes, pricePerHour }: PoolSpec,
+  cores: number,
+  servers: readonly NodePlan[],
+): KeyValues {
+  const { algorithm, options, max, request, nodePools } = scaling;
+  const rows = nodePools.map((pool) =>
+    printRecord(nodePoolShape, {
+      ...pool,
+      nodes: new Resolved(nodeList(pool.nodes, servers)),
+      price: unlessSame(pool.pricePerHour, pricePerHour),
+    }),
   );
-  const [first, second] = fields;
-  if (first === undefined) return undefined;
-  const [key, value] = first;
-  return second === undefined && (key === 'discipline' || key === 'limit') ? value : { fields };
-};
+  const bounds = printRecord(scalingShape, {
+    ...scaling,
+    max: servers[nodes[0]].owner === name ? max : unlessSame(max, nodes.length),
+    request: unlessSame(request, cores),
+    pools: new Resolved(same(nodePools, [standardNodePool(nodes, pricePerHour)]) ? undefined : { rows }),
+  });
+  return { autoscaler: { name: algorithm, options }, scaling: new Resolved(unlessEmpty(bounds)) };
+}
 
-const printStartUp = (
-  { readiness, length, slowdown }: PoolSpec['startUp'],
-  standard: PoolSpec['startUp'],
-): Mapping | undefined =>
-  unlessEmpty(
-    mapping(
-      ['readiness', differing(readiness, standard.readiness, printDistribution)],
-      ['length', differing(length, standard.length, duration)],
-      ['slowdown', differing(slowdown, standard.slowdown, number)],
-    ),
-  );
-
-const printShedding = ({ expectedWait, exempt }: NonNullable<PoolSpec['shedding']>): Mapping =>
-  mapping(
-    ['expectedWait', duration(expectedWait)],
-    ['exempt', exempt === Number.POSITIVE_INFINITY ? undefined : printLimit('integer', exempt)],
-  );
+/** The keys that pools share with their presets, for `printRecord`. */
+function writtenKeys(pool: PoolSpec, { servers, scope, vocabulary }: PrintContext): KeyValues {
+  const { nodes, scaling, releases } = pool;
+  const routing = withoutEdge(pool.routing, vocabulary);
+  const { balancer, options, panicThreshold = 0 } = routing;
+  const cores = mostCores(nodes, { nodes: servers });
+  const discovery = Math.max(routing.discovery, routing.edge ?? 0);
+  return {
+    ...pool,
+    ...routing,
+    ...(scaling && writtenScaling(scaling, pool, cores, servers)),
+    ...(scope[0]?.owner === pool.name
+      ? { initial: undefined, spares: unlessSame(nodes.length - (scaling?.max ?? pool.initial), 0) }
+      : { initial: unlessSame(pool.initial, Math.min(scaling?.min ?? Infinity, nodes.length)) }),
+    ...resolved([
+      ['nodes', unlessEverywhere(nodes, servers, scope)],
+      ['weights', printForNodes(pool.weights, nodes, servers, 1, (weight) => printQuantity('number', weight))],
+      ['releases', releases.length === 0 ? undefined : { rows: releases.map((each) => printRelease(each, discovery)) }],
+    ]),
+    // `printPool` puts these last.
+    ...{ consumes: undefined, calls: undefined, endpoints: undefined, cache: undefined },
+    // Those of the routing are balancers, and `printService` prints those of the pool.
+    instances: undefined,
+    concurrency: unlessSame(pool.concurrency, cores),
+    balancer: { name: balancer, options },
+    balancers: {
+      ...routing,
+      ...routing.view,
+      panicThreshold: unlessSame(panicThreshold, vocabulary.balancing.get(balancer)?.panicThreshold ?? 0),
+    },
+    price: unlessSame(pool.pricePerHour, highestPrice(nodes, servers)),
+    requestSize: pool.requestBytes,
+    responseSize: pool.responseBytes,
+  };
+}
 
 /** RangeError if the vocabulary does not know an algorithm. */
-export const printPool = (pool: PoolSpec, standard: PoolSpec, context: PrintContext): Mapping => {
+export const printPool = (pool: PoolSpec, context: PrintContext): Mapping => {
   const { cache } = pool;
-  const written = { ...pool, routing: withoutEdge(pool.routing, standard.routing, context.vocabulary) };
-  const asPool = printServers(written, standard, context);
-  if (cache === undefined) return asPool;
-  if (cache.mode !== 'local') return printCacheService(written, cache, asPool, standard, context);
-  return mapping(...asPool.fields, ['cache', mapping(...printCache(cache, context.vocabulary))]);
-};
-
-const printServers = (
-  pool: PoolSpec,
-  standard: PoolSpec,
-  { servers, scope, kinds, vocabulary }: PrintContext,
-): Mapping => {
-  const { nodes, hiccup, calls, routing, scaling, releases } = pool;
-  const cores = mostCores(nodes, { nodes: servers });
-  const initial = scaling === undefined ? nodes.length : Math.min(scaling.min, nodes.length);
-  const hasOwnNodes = scope[0]?.owner === pool.name;
-  const { balancer, options } = routing;
-  const discovery = Math.max(routing.discovery, routing.edge ?? 0);
+  const keys = writtenKeys(pool, context);
+  if (cache !== undefined && cache.mode !== 'local') return printCacheService(pool, cache, keys, context);
   return mapping(
-    ['kind', pool.kind],
-    ['role', pool.role],
-    ['nodes', unlessEverywhere(nodes, servers, scope)],
-    hasOwnNodes
-      ? ['spares', differing(nodes.length - (scaling?.max ?? pool.initial), 0, count)]
-      : ['initial', differing(pool.initial, initial, count)],
-    ['weights', printForNodes(pool.weights, nodes, servers, 1, number)],
-    ['serviceTime', printDistribution(pool.serviceTime)],
-    ['waitTime', pool.waitTime && printDistribution(pool.waitTime)],
-    ['hiccup', hiccup && mapping(['chance', share(hiccup.chance)], ['time', printDistribution(hiccup.time)])],
-    ['concurrency', differing(pool.concurrency, cores, count)],
-    ['queue', printQueue(pool.queue, standard.queue)],
-    ['shedding', pool.shedding && printShedding(pool.shedding)],
-    ['dropExpired', differing(pool.dropExpired, standard.dropExpired, String)],
-    ['startUp', printStartUp(pool.startUp, standard.startUp)],
-    ['drain', differing(pool.drain, standard.drain, duration)],
-    [
-      'balancer',
-      differing({ balancer, options }, { balancer: standard.routing.balancer, options: standard.routing.options }, () =>
-        printAlgorithm('balancer', balancer, options, vocabulary.balancing),
-      ),
-    ],
-    ['edge', routing.edge === undefined ? undefined : duration(routing.edge)],
-    ...printRouting(routing, {
-      ...standard.routing,
-      panicThreshold: vocabulary.balancing.get(balancer)?.panicThreshold ?? 0,
-    }),
-    ...printScaling(pool, standard, cores, servers, vocabulary),
-    ['price', differing(pool.pricePerHour, highestPrice(nodes, servers), number)],
-    ['releases', releases.length === 0 ? undefined : { rows: releases.map((each) => printRelease(each, discovery)) }],
-    ['transport', differing(pool.transport, standard.transport, String)],
-    ['requestSize', differing(pool.requestBytes, standard.requestBytes, size)],
-    ['responseSize', differing(pool.responseBytes, standard.responseBytes, size)],
+    ...printRecord(poolShape(context.vocabulary), keys).fields,
     ['consumes', pool.consumes && oneOrMore(pool.consumes.map(printText))],
-    ['calls', printCalls(calls, kinds)],
-    ['endpoints', printEndpoints(pool, kinds)],
+    ['calls', printCalls(pool.calls, context.kinds)],
+    ['endpoints', printEndpoints(pool, context.kinds)],
+    ['cache', cache && printLocalCache(cache, context.vocabulary)],
   );
 };

@@ -6,6 +6,7 @@ import { quantity, shareOr, unlimitedOr } from '../../../scenario/decode/quantit
 import {
   decodeDefault,
   optional,
+  printRecord,
   record,
   required,
   type WrittenDefault,
@@ -16,6 +17,8 @@ import { located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { alertsShape } from '../../../scenario/format/alerts-shape.ts';
 import { REVERT_AFTER, timed, timingFields } from '../../../scenario/format/timing-fields.ts';
+import type { Written } from '../../../scenario/print/yaml-layout.ts';
+import { mapping, unlessEmpty } from '../../../scenario/print/yaml-layout.ts';
 import type { CanaryStep } from '../../../services/rollouts/rollout-spec.ts';
 import type { ReleaseStrategy } from '../releases/release.ts';
 import { poolMessages } from './messages.ts';
@@ -57,7 +60,7 @@ const steps: Shape<readonly CanaryStep[]> = refine(
   },
 );
 
-const long: Shape<ReleaseStrategy> = oneKey<ReleaseStrategy>('strategy', {
+const strategies: Readonly<Record<ReleaseStrategy['kind'], Shape<ReleaseStrategy>>> = {
   rolling: refine(record('limits such as {surge: 25%, unavailable: 0}', limits), (value) => ({
     kind: 'rolling',
     ...value,
@@ -84,12 +87,19 @@ const long: Shape<ReleaseStrategy> = oneKey<ReleaseStrategy>('strategy', {
     }),
     ({ trafficRouting, ...value }) => ({ kind: 'canary', ...value, ...(trafficRouting ? { trafficRouting } : {}) }),
   ),
-});
+};
+
+const long = oneKey('strategy', strategies);
 
 const short: Shape<ReleaseStrategy> = refine(
   choice('strategy', ['rolling', 'blue-green', 'canary']),
   (name) => decodeDefault(long, `{${name}: {}}`)().value,
 );
+
+function printStrategy(strategy: ReleaseStrategy): Written {
+  const options = unlessEmpty(printRecord(strategies[strategy.kind], { ...strategy }));
+  return options === undefined ? strategy.kind : mapping([strategy.kind, options]);
+}
 
 const defect = record('a fault such as {errors: 5%}', {
   errors: withDefault(share, DEFAULTS.defectErrors, 'the share of the affected requests that fail'),
@@ -116,7 +126,7 @@ const byDefault = ({ text, source }: WrittenDefault): string => `default ${text}
 const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
   ...timingFields,
   strategy: optional(
-    located(either(short, long)),
+    located({ ...either(short, long), print: printStrategy }),
     'rolling (the default), blue-green or canary: new servers are started beside old ones, which then stop',
   ),
   batch: optional(

@@ -1,10 +1,19 @@
 /** The shapes of a pool's routing: how its balancers get their view, and which servers they avoid. */
 import { type Micros, SECOND } from '../../../core/time.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
-import { decodeDefault, inherited, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import {
+  decodeDefault,
+  inherited,
+  optional,
+  printRecord,
+  record,
+  required,
+  withDefault,
+} from '../../../scenario/decode/record.ts';
 import { choice, truth } from '../../../scenario/decode/scalars.ts';
-import { expectScalar, refine, type Shape } from '../../../scenario/decode/shape.ts';
+import { expectScalar, printWith, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { mapping, unlessSame } from '../../../scenario/print/yaml-layout.ts';
 import { entryOf } from '../../../scenario/yaml/tree.ts';
 import type { HealthCheckSpec, MaxFailsSpec, OutlierEjectionSpec } from '../pool.ts';
 
@@ -50,8 +59,8 @@ const standardCheckTimeout = decodeDefault(positive, DEFAULTS.healthCheckTimeout
 const standardMaxTime = decodeDefault(positive, DEFAULTS.maxEjectionTime.text);
 
 /** These defaults depend on a related duration, so that neither setting makes the other ineffective. */
-export const checkTimeoutFor = (every: Micros): Micros => Math.min(every, standardCheckTimeout().value);
-export const maxEjectionTimeFor = (baseTime: Micros): Micros => Math.max(baseTime, standardMaxTime().value);
+const checkTimeoutFor = (every: Micros): Micros => Math.min(every, standardCheckTimeout().value);
+const maxEjectionTimeFor = (baseTime: Micros): Micros => Math.max(baseTime, standardMaxTime().value);
 
 const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
   every: withDefault(positive, DEFAULTS.healthCheckEvery, 'the interval at which each balancer checks each server'),
@@ -93,7 +102,11 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
 });
 
 export const healthChecksShape = refine(
-  healthChecks,
+  {
+    ...healthChecks,
+    print: (spec: HealthCheckSpec) =>
+      printRecord(healthChecks, { ...spec, timeout: unlessSame(spec.timeout, checkTimeoutFor(spec.every)) }),
+  },
   ({
     countFrom,
     failWhenRefused,
@@ -199,6 +212,10 @@ export const outlierEjectionShape: Shape<OutlierEjectionSpec | MaxFailsSpec> = {
       },
     ],
   }),
+  print: (spec: OutlierEjectionSpec | MaxFailsSpec) =>
+    'maxFails' in spec
+      ? mapping([NGINX, printWith(maxFailsShape, spec)])
+      : printRecord(outlierEjection, { ...spec, maxTime: unlessSame(spec.maxTime, maxEjectionTimeFor(spec.baseTime)) }),
   decode(node, reporter) {
     if (node.type === 'scalar' && node.text === NGINX) return standardMaxFails().value;
     const rules = node.type === 'map' && node.entries.length === 1 ? entryOf(node, NGINX) : undefined;
@@ -230,6 +247,7 @@ const steering = choice('way to steer users', [...FAILOVERS.keys()]);
 export const edgeShape: Shape<Micros> = {
   what: 'dns, anycast or a duration such as 30s',
   schema: (definitions) => ({ anyOf: [steering.schema(definitions), failoverTime.schema(definitions)] }),
+  print: failoverTime.print,
   decode(node, reporter) {
     const scalar = expectScalar(node, edgeShape.what, reporter);
     if (scalar === undefined) return undefined;

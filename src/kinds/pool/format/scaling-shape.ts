@@ -17,7 +17,7 @@ const metrics = record('metrics such as {every: 15s, window: 30s, delay: 10s}', 
   delay: withDefault(quantity('duration'), DEFAULTS.metricsDelay, 'the delay until a report reaches the autoscaler'),
 });
 
-const nodePool = record('a node pool such as {name: on-demand, nodes: n1..n20, price: 0.1}', {
+export const nodePoolShape = record('a node pool such as {name: on-demand, nodes: n1..n20, price: 0.1}', {
   name: required(located(text('a name')), 'the name of this group of machines in reports'),
   nodes: required(located(nodesShape), 'its machines, all of them nodes of the pool'),
   price: optional(
@@ -46,7 +46,7 @@ export const scalingShape = record('scaling such as {min: 2, max: 20}', {
       'cores of its largest machine)',
   ),
   pools: optional(
-    located(listOf('a list of node pools such as {name: on-demand, nodes: n1..n20, price: 0.1}', located(nodePool))),
+    located(listOf('a list of node pools such as {name: on-demand, nodes: n1..n20, price: 0.1}', located(nodePoolShape))),
     'groups of machines with their own price and provisioning time. The autoscaler uses them in this order, and scales in from the last (default: one group with all nodes)',
   ),
 });

@@ -29,7 +29,7 @@ const oneNode = references('the name of a node');
 
 const ORDERS = Object.keys(RECONFIGURATION_ORDERS) as ReconfigurationOrder[];
 
-const operation = record('an operation such as {at: 40s, add-voter: n6}', {
+export const operationShape = record('an operation such as {at: 40s, add-voter: n6}', {
   at: required(quantity('duration'), 'the time, counted from the end of the warm-up'),
   for: optional(quantity('duration'), 'how long the operator keeps retrying (default: until the operation succeeds)'),
   'add-voter': optional(oneNode, 'adds this replica as a voter, or promotes it'),
@@ -146,7 +146,7 @@ export const storeRecord = (vocabulary: Vocabulary) =>
         'within the failure timeout stays primary (default: a killed replica stays down until the fault ends)',
     ),
     operations: withDefault(
-      listOf('a list of operations such as {at: 40s, add-voter: n6}', located(operation)),
+      listOf('a list of operations such as {at: 40s, add-voter: n6}', located(operationShape)),
       { text: '[]', source: 'none' },
       'admin operations: moves to other nodes, membership changes, leadership transfers, restarts and upgrades',
     ),
@@ -193,4 +193,4 @@ export const storeShape = (vocabulary: Vocabulary) => {
 };
 
 export type StoreDraft = NonNullable<ReturnType<ReturnType<typeof storeShape>['decode']>>;
-export type OperationDraft = Decoded<typeof operation>;
+export type OperationDraft = Decoded<typeof operationShape>;
