@@ -61,15 +61,15 @@ type Span = readonly [startSeconds: number, endSeconds: number];
 function faultsOf({ faults: [{ name, schedule }], topology }: Scenario, seed: number): Span[] {
   const spans: Span[] = [];
   for (const node of topology.nodes.filter(({ role }) => role === 'server')) {
-    const calendar: [number, () => void][] = [];
+    const scheduled: [number, () => void][] = [];
     let now = 0;
     const random = randomStream(seed, `faults/${name}/${node.name}`);
     installOccurrences(
       { schedule, start: 0, earliest: 0, latest: YEAR - 1, random },
-      (time, action) => calendar.push([time, action]),
+      (time, action) => scheduled.push([time, action]),
       (length = 0) => spans.push([toSeconds(now), toSeconds(Math.min(YEAR, now + length))]) > 0,
     );
-    for (const [time, action] of calendar) {
+    for (const [time, action] of scheduled) {
       now = time;
       action();
     }

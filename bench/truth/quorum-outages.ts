@@ -7,7 +7,7 @@ import type { Scenario } from '../../src/scenario/scenario.ts';
 import { buildSimulation } from '../../src/simulation/build-simulation.ts';
 
 export interface QuorumOutages {
-  /** Share of the calendar with a quorum. */
+  /** Share of the simulated time with a quorum. */
   readonly availability: number;
   readonly perYear: number;
   readonly meanHours: number;

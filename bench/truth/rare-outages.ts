@@ -7,7 +7,7 @@ import { simulateCycles } from '../../src/simulation/rare-events/simulate-cycles
 import type { Measured } from './check.ts';
 
 export interface RareOutages {
-  /** Share of the calendar. */
+  /** Share of the simulated time. */
   readonly unavailability: Measured;
   readonly perYear: Measured;
 }

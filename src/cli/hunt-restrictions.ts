@@ -11,20 +11,12 @@ import { EXCEPTION } from '../hunt/run-plan.ts';
 import { MESSAGE_STORM } from '../simulation/event-limit.ts';
 import { propertyNames } from '../verify/property-names.ts';
 import { UsageError } from './exit.ts';
+import type { ArgumentsOf } from './options.ts';
 import { last, wholeNumber } from './options.ts';
 
 type Text = string | string[] | undefined;
 
-export interface RestrictionArguments {
-  faults?: Text;
-  excludeFaults?: Text;
-  voters?: Text;
-  spares?: Text;
-  transport?: Text;
-  adminOperations?: boolean;
-  properties?: Text;
-  ignore?: Text;
-}
+export type RestrictionArguments = ArgumentsOf<typeof RESTRICTION_OPTIONS>;
 
 const VOTERS_MAX = 15;
 const SPARES_MAX = 1000;

@@ -1,5 +1,9 @@
 /** Option values, checked (yargs would turn `--runs abc` silently into NaN), and `--plugin`. */
+import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
+import { SECOND } from '../core/time.ts';
+import type { Parsed } from '../core/units/messages.ts';
+import { parseDuration } from '../core/units/parse-duration.ts';
 import { explain } from '../node/input.ts';
 import { type IsolationModel, isolationModelsNamed } from '../verify/isolation/models.ts';
 import { UsageError } from './exit.ts';
@@ -128,3 +132,48 @@ export const PAGE_OPTION = {
     describe: 'Write the HTML report, index.html (--no-page writes only the data files)',
   },
 } as const;
+
+type CamelCase<Name> = Name extends `${infer First}-${infer Rest}`
+  ? `${First}${Capitalize<CamelCase<Rest>>}`
+  : Name & string;
+/** An option that takes one text gives a list if it is repeated. */
+type ArgumentOf<Option> = Option extends { boolean: true }
+  ? boolean
+  : Option extends { array: true }
+    ? string[]
+    : string | string[];
+
+/** The arguments that yargs makes of these options. */
+export type ArgumentsOf<Options> = {
+  [Name in keyof Options as Options[Name] extends { default: unknown } ? CamelCase<Name> : never]: ArgumentOf<
+    Options[Name]
+  >;
+} & { [Name in keyof Options as CamelCase<Name>]?: ArgumentOf<Options[Name]> };
+
+/** A required positional argument, and one that takes all remaining words. */
+export const oneWord = (describe: string) => ({ type: 'string', demandOption: true, describe }) as const;
+export const severalWords = (describe: string) => ({ ...oneWord(describe), array: true }) as const;
+
+/** The value of an option with a unit, in base units; undefined if it is not given. Throws a UsageError for a bad value. */
+export function quantityOption(
+  option: string,
+  given: string | string[] | undefined,
+  parse: (text: string) => Parsed<number>,
+): number | undefined {
+  const text = last(given);
+  if (text === undefined) return undefined;
+  const parsed = parse(text);
+  if (!parsed.ok) throw new UsageError(`--${option}: ${parsed.message}`);
+  return parsed.value;
+}
+
+export function secondsOption(option: string, given: string | string[] | undefined): number | undefined {
+  const micros = quantityOption(option, given, parseDuration);
+  return micros === undefined ? undefined : micros / SECOND;
+}
+
+const JOBS_MAX = 512;
+
+/** The number of threads that `--jobs` asks for. Default: one for each core. */
+export const jobsOption = (given: string | string[] | undefined): number =>
+  wholeNumber('jobs', last(given), 1, JOBS_MAX) ?? availableParallelism();

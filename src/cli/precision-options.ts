@@ -2,12 +2,10 @@
 import type { PrecisionGoal } from '../campaigns/run/simulate-to-precision.ts';
 import { RUNS_MAX } from '../scenario/format/scenario-shape.ts';
 import { UsageError } from './exit.ts';
+import type { ArgumentsOf } from './options.ts';
 import { last, wholeNumber } from './options.ts';
 
-export interface PrecisionArguments {
-  precision?: string | string[];
-  maxRuns?: string | string[];
-}
+export type PrecisionArguments = ArgumentsOf<typeof PRECISION_OPTIONS>;
 
 const USUAL_MAX_RUNS = 1000;
 

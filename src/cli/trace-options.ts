@@ -2,21 +2,16 @@
 import { extname, resolve } from 'node:path';
 import type { Micros } from '../core/time.ts';
 import { formatBytes, formatDuration } from '../core/units/format-quantity.ts';
-import type { Parsed } from '../core/units/messages.ts';
 import { parseSignedDuration } from '../core/units/parse-duration.ts';
 import { parseSize } from '../core/units/parse-quantity.ts';
 import { BROWSER_LIMIT, type TraceOutcome, type TraceRequest } from '../node/trace-file.ts';
 import { printQuantity } from '../scenario/print/print-quantity.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { UsageError } from './exit.ts';
-import { last } from './options.ts';
+import type { ArgumentsOf } from './options.ts';
+import { last, quantityOption } from './options.ts';
 
-export interface TraceArguments {
-  trace?: string | string[];
-  traceFrom?: string | string[];
-  traceTo?: string | string[];
-  traceLimit?: string | string[];
-}
+export type TraceArguments = ArgumentsOf<typeof TRACE_OPTIONS>;
 
 export const TRACE_OPTIONS = {
   trace: {
@@ -37,10 +32,10 @@ export const TRACE_OPTIONS = {
 /** Throws a UsageError for what cannot be. */
 export function readTraceOptions(args: TraceArguments): TraceRequest | undefined {
   const file = last(args.trace);
-  const from = read('trace-from', last(args.traceFrom), parseSignedDuration);
-  const to = read('trace-to', last(args.traceTo), parseSignedDuration);
+  const from = quantityOption('trace-from', args.traceFrom, parseSignedDuration);
+  const to = quantityOption('trace-to', args.traceTo, parseSignedDuration);
   const size = last(args.traceLimit);
-  const limit = size === 'unlimited' ? Infinity : read('trace-limit', size, parseSize);
+  const limit = size === 'unlimited' ? Infinity : quantityOption('trace-limit', size, parseSize);
   if (file === undefined) {
     if (from !== undefined || to !== undefined || size !== undefined)
       throw new UsageError('--trace-from, --trace-to and --trace-limit require --trace FILE');
@@ -56,13 +51,6 @@ export function readTraceOptions(args: TraceArguments): TraceRequest | undefined
 }
 
 const LEAST_LIMIT = 64 * 1024;
-
-function read(option: string, text: string | undefined, parse: (text: string) => Parsed<number>): number | undefined {
-  if (text === undefined) return undefined;
-  const parsed = parse(text);
-  if (!parsed.ok) throw new UsageError(`--${option}: ${parsed.message}`);
-  return parsed.value;
-}
 
 /** Exact, so that it can be given back. */
 const say = (time: Micros): string => printQuantity('duration', time);

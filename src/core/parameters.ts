@@ -86,3 +86,37 @@ export interface OptionConflict {
   /** A description of valid input. */
   readonly expected: string;
 }
+
+type ValueOfType<Type> = Type extends { readonly oneOf: readonly (infer Word)[] }
+  ? Word
+  : Type extends keyof OtherValues
+    ? OtherValues[Type]
+    : number;
+type OtherValues = {
+  boolean: boolean;
+  text: string;
+  target: string;
+  'duration-range': Range;
+  'random-duration': DistributionSpec;
+};
+
+/** The types of the values that `Declared` describes, with defaults filled in and in base units. */
+export type ValuesOf<Declared extends Parameters> = {
+  readonly [Name in keyof Declared]: ValueOfType<Declared[Name]['type']>;
+};
+
+/** What the registry entries of all kinds of algorithms have. */
+export interface AlgorithmEntry {
+  /** Kebab-case, as scenarios write it. */
+  readonly name: string;
+  /** One line for `fivenines list`. */
+  readonly summary: string;
+  /** The paper that describes the algorithm, or the system that implements it. */
+  readonly source: string;
+  readonly options: Parameters;
+}
+
+export interface CheckedAlgorithmEntry extends AlgorithmEntry {
+  /** Checks the options for conflicts when a scenario is read. Defaults are filled in, and each option is valid on its own. */
+  check?(options: ParameterValues): OptionConflict | undefined;
+}

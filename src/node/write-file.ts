@@ -31,11 +31,19 @@ export function checkGuards(file: string): void {
 }
 
 /** Creates missing folders. Throws the system's error; nothing is left behind then. */
-export function writeFileWhole(file: string, content: string | Uint8Array): void {
+export const writeFileWhole = (file: string, content: string | Uint8Array): void =>
+  writeWhole(file, (handle) => writeFileSync(handle, content));
+
+function writeWhole(file: string, write: (handle: number) => void): void {
   makeFolder(dirname(file));
   const temporary = temporaryName(file);
   try {
-    writeFileSync(temporary, content);
+    const handle = openSync(temporary, 'w');
+    try {
+      write(handle);
+    } finally {
+      closeSync(handle);
+    }
     checkGuards(file);
     renameSync(temporary, file);
   } catch (error) {
@@ -50,26 +58,9 @@ export const temporaryName = (file: string): string => `${file}.${process.pid}.t
 /** Characters gathered before they are written. */
 const BATCH = 1 << 20;
 
-/**
- * As `writeFileWhole`, of content that is too long for one string.
- */
-export function writeParts(file: string, parts: Iterable<string>): void {
-  makeFolder(dirname(file));
-  const temporary = temporaryName(file);
-  try {
-    const handle = openSync(temporary, 'w');
-    try {
-      writeBatches(handle, parts);
-    } finally {
-      closeSync(handle);
-    }
-    checkGuards(file);
-    renameSync(temporary, file);
-  } catch (error) {
-    rmSync(temporary, { force: true });
-    throw error;
-  }
-}
+/** As `writeFileWhole`, of content that is too long for one string. */
+export const writeParts = (file: string, parts: Iterable<string>): void =>
+  writeWhole(file, (handle) => writeBatches(handle, parts));
 
 /**
  * At the end of the file, whole or not at all: what a full disk took of it is taken back. Creates a missing file. Throws the

@@ -1,4 +1,6 @@
 /** Advances the playback position. Playback follows the recorded simulated time and never drives the simulation. */
+
+import { lastIndex } from '../core/first-index.ts';
 import type { Micros } from '../core/time.ts';
 import type { TraceSegment } from './engine/trace-segment.ts';
 import type { Moment } from './frame-at.ts';
@@ -44,12 +46,5 @@ export function advancePlayback(
 
 /** The last event at or before `time`, among those of a segment. */
 export function eventAt({ times, first }: TraceSegment, time: Micros): number {
-  let low = 0;
-  let high = times.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (times[middle] <= time) low = middle;
-    else high = middle - 1;
-  }
-  return first + low;
+  return first + lastIndex(times, (each) => each <= time);
 }

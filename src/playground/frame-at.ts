@@ -1,4 +1,6 @@
 /** Computes the frame to draw at one moment of a trace segment. */
+
+import { lastIndex } from '../core/first-index.ts';
 import type { Micros } from '../core/time.ts';
 import type { FaultState, MachineView, SentMessage, ShownCall, Since, TraceSegment } from './engine/trace-segment.ts';
 
@@ -53,14 +55,7 @@ export function frameAt(segment: TraceSegment, { event, time }: Moment, usual: M
 
 /** The value that holds after `event` events. The first holds from the beginning. */
 export function valueAt<T>(changes: readonly Since<T>[], event: number): T {
-  let low = 0;
-  let high = changes.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (changes[middle].event <= event) low = middle;
-    else high = middle - 1;
-  }
-  return changes[low].value;
+  return changes[lastIndex(changes, (change) => change.event <= event)].value;
 }
 
 function seenAt(flight: SentMessage, event: number, time: Micros, usual: Micros): VisibleMessage | undefined {

@@ -180,8 +180,8 @@ describe('bursts', () => {
 
   it('take a share of the neighbours along, within the spread', () => {
     let followers = 0;
-    const strikes = 500;
-    for (let seed = 0; seed < strikes; seed++) {
+    const injections = 500;
+    for (let seed = 0; seed < injections; seed++) {
       const spec = faultSpec('crash', ['n1'], { schedule: at(1000), length: constantSpec(60 * SECOND), burst });
       const starts = startsOf(run([spec], 1000 * SECOND, { seed }), 'crash');
       expect(starts[0]).toEqual([1000, 'crash of n1']);

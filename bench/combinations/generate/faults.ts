@@ -55,7 +55,7 @@ export function drawTolerableFaults(draw: Draw, system: System): Mapping[] {
     const kind = draw.chance(0.5) ? kindNamed(draw.pick(['crash', 'crash', 'stop', 'partition'])) : draw.pick(kinds);
     const length = kind.lasting ? draw.pick(['200ms', '2s', '8s', '20s', '30s']) : undefined;
     const starts = new Set(draw.list(1, 2, () => draw.seconds(1, LATEST_START_SECONDS)));
-    return { ...drawStrike(draw, system, kind), at: [...starts], for: length };
+    return { ...drawInjection(draw, system, kind), at: [...starts], for: length };
   });
 }
 
@@ -77,7 +77,7 @@ export function drawAnyFaults(draw: Draw, system: System): Mapping[] {
       const service = draw.pick(system.services).name;
       timings.push({ [kind.name]: `each node of ${service}`, mtbf: { exponential: '2min' }, repair: length, burst });
     }
-    return { ...drawStrike(draw, system, kind), ...draw.pick(timings) };
+    return { ...drawInjection(draw, system, kind), ...draw.pick(timings) };
   });
 }
 
@@ -86,7 +86,7 @@ export function drawOneFault(draw: Draw, system: System): Mapping {
   const kinds = [...faultKinds.values()].filter(({ targets }) => targets !== 'none');
   const kind = draw.chance(0.4) ? kindNamed(draw.pick(['crash', 'pause', 'partition', 'outage'])) : draw.pick(kinds);
   const length = kind.lasting ? draw.pick(['2s', '8s', '30s', '60s', undefined]) : undefined;
-  return { ...drawStrike(draw, system, kind), at: draw.seconds(1, LATEST_START_SECONDS), for: length };
+  return { ...drawInjection(draw, system, kind), at: draw.seconds(1, LATEST_START_SECONDS), for: length };
 }
 
 /** Long faults with idle time between them, some of which are idle themselves. */
@@ -97,14 +97,14 @@ export function drawSparseFaults(draw: Draw, system: System): Mapping[] {
     );
     const seconds = kind.inert === undefined ? draw.seconds(2, 20) : draw.seconds(30, 240);
     const length = kind.lasting ? seconds : undefined;
-    return { ...drawStrike(draw, system, kind), at: draw.seconds(60 + 240 * i, 240 + 240 * i), for: length };
+    return { ...drawInjection(draw, system, kind), at: draw.seconds(60 + 240 * i, 240 + 240 * i), for: length };
   });
 }
 
 const kindNamed = (name: string): FaultKind => faultKinds.get(name) as FaultKind;
 
 /** The kind with its target and its parameters. */
-function drawStrike(draw: Draw, system: System, kind: FaultKind): Mapping {
+function drawInjection(draw: Draw, system: System, kind: FaultKind): Mapping {
   const service = draw.pick(system.services);
   return {
     [kind.name]: drawTargets(draw, system, service, kind),

@@ -3,7 +3,7 @@
  * service. It is evaluated at every evaluation interval. The states that an alert then passes through are the same for
  * all rules: see `alert-states.ts`.
  */
-import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { CheckedAlgorithmEntry, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 
 /** The collected metrics of a service. Windows end at the newest sample that has arrived. */
@@ -38,20 +38,11 @@ export interface AlertExpression {
   explain(service: MonitoredService, element: AlertElement): string;
 }
 
-export interface AlertingRule {
+export interface AlertingRule extends CheckedAlgorithmEntry {
   /** The option that every rule of this kind has. A scenario selects the kind by it. */
   readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
   /** An example in the syntax of a scenario file. */
   readonly example: string;
-  readonly options: Parameters;
-  /**
-   * Checks the options for conflicts when a scenario is read. Defaults are filled in, and each option is valid on its
-   * own.
-   */
-  check?(options: ParameterValues): OptionConflict | undefined;
   /** The length of the rule's look-back window. */
   window(options: ParameterValues): Micros;
   /** The metrics that the rule reads: request counts, server load, or whether machines answer scrapes. */

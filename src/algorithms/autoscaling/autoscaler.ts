@@ -2,7 +2,7 @@
  * The contract of an autoscaler: a control loop that reads a service's metrics and decides the number or the size of
  * its instances. The metrics pipeline may deliver metrics late or not at all.
  */
-import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { CheckedAlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 
 /** One instance as the metric pipeline shows it. */
@@ -59,22 +59,11 @@ export interface Autoscaler {
   decide(observation: ScalingObservation): ScalingDecision;
 }
 
-export interface AutoscalingAlgorithm {
-  /** Kebab-case, as scenarios write it. */
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface AutoscalingAlgorithm extends CheckedAlgorithmEntry {
   /** What the algorithm scales. Absent: the number of instances. */
   readonly decides?: 'size' | 'nothing';
   /** Its metrics come from instances, so the control loop starts the first one itself when there are `unserved` calls. */
   readonly wakesOnCall?: true;
-  /**
-   * Checks the options for conflicts when a scenario is read. Defaults are filled in, and each option is valid on its
-   * own.
-   */
-  check?(options: ParameterValues): OptionConflict | undefined;
   /** `options`: validated, defaults filled in. */
   create(options: ParameterValues, bounds: ReplicaBounds): Autoscaler;
 }

@@ -5,7 +5,7 @@
  *
  * Backends are numbered by their position in the list of the last `update`. The per-request path does not allocate.
  */
-import type { Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 
 /** A backend as service discovery announces it. */
@@ -65,16 +65,9 @@ export interface Balancer {
   idle?(backend: number): void;
 }
 
-export interface BalancingAlgorithm {
-  /** Kebab-case, as scenarios write it. */
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  /** The paper that describes the algorithm, or the proxy that implements it. */
-  readonly source: string;
+export interface BalancingAlgorithm extends AlgorithmEntry {
   /** The time complexity of a pick over n backends, such as `O(1)` or `O(log n)`, and that of an update. */
   readonly complexity: string;
-  readonly options: Parameters;
   /**
    * The default panic threshold, as in Envoy: if less than this share of the backends is available, all count as
    * available. Absent: none.

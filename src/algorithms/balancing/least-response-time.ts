@@ -33,9 +33,9 @@ export const leastResponseTime: BalancingAlgorithm = {
     let means: Float64Array = new Float64Array(0);
 
     const load = (backend: number): number => {
-      const underway = flight.counts[backend];
-      if (means[backend] === 0 && underway > 0) return LATENCY_PENALTY + underway;
-      return ((underway + 1) * means[backend]) / weights[backend];
+      const inFlight = flight.counts[backend];
+      if (means[backend] === 0 && inFlight > 0) return LATENCY_PENALTY + inFlight;
+      return ((inFlight + 1) * means[backend]) / weights[backend];
     };
 
     return {

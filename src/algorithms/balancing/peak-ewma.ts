@@ -59,8 +59,8 @@ export const peakEwma: BalancingAlgorithm = {
     const draw = (): number => randomAvailable(environment, backends.length);
     const load = (backend: number): number => {
       observe(backend, 0);
-      const underway = flight.counts[backend];
-      return costs[backend] === 0 && underway > 0 ? LATENCY_PENALTY + underway : costs[backend] * (underway + 1);
+      const inFlight = flight.counts[backend];
+      return costs[backend] === 0 && inFlight > 0 ? LATENCY_PENALTY + inFlight : costs[backend] * (inFlight + 1);
     };
 
     return {

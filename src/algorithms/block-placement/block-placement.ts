@@ -2,15 +2,10 @@
  * The contract of a block placement policy: which data servers hold the fragments of a block. A *fragment* is a replica, or one part
  * of an erasure-coded block. Servers are numbered from 0. One function serves new blocks and repairs, which complete a block.
  */
-import type { Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import { type RandomStream, randomInteger } from '../../core/random/random-stream.ts';
 
-export interface BlockPlacement {
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface BlockPlacement extends AlgorithmEntry {
   /** `options`: with defaults filled in. */
   create(layout: BlockLayout, options: ParameterValues): BlockPlacer;
 }

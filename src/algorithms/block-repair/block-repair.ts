@@ -1,15 +1,10 @@
 /** The contract of a block repair policy: in which order the blocks that lack fragments are repaired. */
-import type { Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 
 /** The least urgent priority. */
 export const PRIORITY_MAX = 254;
 
-export interface BlockRepair {
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface BlockRepair extends AlgorithmEntry {
   /**
    * A whole number from 0, the most urgent, to `PRIORITY_MAX`. Blocks of one priority are repaired in the order in which they got it.
    * It must depend on its arguments only.

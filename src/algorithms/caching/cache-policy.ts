@@ -4,7 +4,7 @@
  * An *entry* is a small whole number that identifies a cached key until it is evicted or removed. Numbers are reused, so a policy can keep
  * its state in arrays. Sizes and the capacity have one unit: entries, where every size is 1, or bytes.
  */
-import type { Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 
 export interface Evictor {
   /** A key has entered the cache. The cache has made room for it before. `key` is an integer in [0, 2³²). */
@@ -23,13 +23,7 @@ export interface CacheEnvironment {
   random(): number;
 }
 
-export interface CachePolicy {
-  /** Kebab-case, as scenarios write it. */
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface CachePolicy extends AlgorithmEntry {
   /** Called for every empty cache. `options`: validated, defaults filled in. */
   create(environment: CacheEnvironment, options: ParameterValues): Evictor;
 }

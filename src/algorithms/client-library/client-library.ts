@@ -5,7 +5,7 @@
  *
  * Requests and responses are those of `store-messages.ts`, for every consensus protocol and state machine.
  */
-import type { Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, Process, ProcessId } from '../environment.ts';
@@ -13,12 +13,7 @@ import type { EntryPoints } from '../replication/replication.ts';
 import type { RetrySpec } from '../retry/call-policy.ts';
 import type { Value } from '../state-machine/key-value-command.ts';
 
-export interface ClientLibrary {
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface ClientLibrary extends AlgorithmEntry {
   /**
    * Called for every incarnation of a client process. `environment.self` is the client id for session stamps and operation ids; it
    * differs in every incarnation. `options`: with defaults filled in.

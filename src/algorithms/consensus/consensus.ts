@@ -5,7 +5,7 @@
  * A service hosts one `Consensus` per replica. The service proposes commands and reads on behalf of clients; the
  * protocol calls back into the `StateMachine` it was given, in log order.
  */
-import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, OptionConflict, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, Process, ProcessId } from '../environment.ts';
 import type { Membership, Role } from '../protocol-event.ts';
@@ -220,12 +220,7 @@ export interface Succession {
 }
 
 /** The registry entry of a consensus protocol. */
-export interface ConsensusProtocol {
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface ConsensusProtocol extends AlgorithmEntry {
   /** Present if this is the next version of another registered protocol. */
   readonly succeeds?: Succession;
   /**

@@ -9,7 +9,7 @@
  * Sources: Ongaro, dissertation (2014), §3.10; for `nearest` Sharov et al., "Take me to your leader! Online
  * Optimization of Distributed Storage Configurations" (VLDB 2015).
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { Parameters, ValuesOf } from '../../core/parameters.ts';
 import { MILLISECOND, SECOND } from '../../core/time.ts';
 import type { ProcessId } from '../environment.ts';
 import type { ConsensusConfig } from './consensus.ts';
@@ -59,11 +59,7 @@ export const leaderPreferenceOptions = {
 } satisfies Parameters;
 
 /** The preference options, typed. */
-export interface PreferenceOptions {
-  readonly leaderPreference: LeaderPreference;
-  readonly leaderPreferenceGain: number;
-  readonly leaderWeights: string;
-}
+export type PreferenceOptions = Omit<ValuesOf<typeof leaderPreferenceOptions>, 'leaderPreferenceDelay'>;
 
 /** The current voters that are preferred over this replica as leader, best first. */
 export type BetterLeaders = (voters: readonly ProcessId[]) => readonly ProcessId[];

@@ -7,7 +7,7 @@
  * "Unreliable failure detectors for reliable distributed systems", JACM 1996). A detector that suspects quickly is
  * often wrong, and detectors differ in the cost of this trade-off.
  */
-import type { OptionConflict, Parameters, ParameterValues, Range } from '../../core/parameters.ts';
+import type { CheckedAlgorithmEntry, ParameterValues, Range } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, ProcessId, TimerId } from '../environment.ts';
 
@@ -61,21 +61,13 @@ export interface DetectorGuarantees {
   readonly swim?: ParameterValues;
 }
 
-export interface DetectionAlgorithm {
-  /** Kebab-case, as scenarios write it. */
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface DetectionAlgorithm extends CheckedAlgorithmEntry {
   /** It can judge each peer by the messages between the two alone, and so monitor peers that do not know each other. */
   readonly pairwise?: true;
   /** A member that is not partitioned hears from some peer at least this often. Default: every second. */
   rhythm?(options: ParameterValues): Micros;
   /** For a group of this many members. A detector that has guarantees must also become quiescent after the faults. */
   guarantees?(options: ParameterValues, members: number): DetectorGuarantees;
-  /** Returns a conflict between options that are each valid on their own. */
-  check?(options: ParameterValues): OptionConflict | undefined;
   /** `options`: validated, defaults filled in. */
   create(environment: DetectorEnvironment, options: ParameterValues): Detector;
 }

@@ -5,7 +5,7 @@
  * Source: replica sets of MongoDB, whose defaults it has. Like them it acts on its own silence too: a member that was paused
  * for longer than the timeout accuses all others.
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { Parameters, ValuesOf } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import type { DetectionAlgorithm } from './detector.ts';
 import { createHeartbeats } from './parts/heartbeats.ts';
@@ -29,7 +29,7 @@ const options = {
   },
 } satisfies Parameters;
 
-type Options = Readonly<Record<keyof typeof options, number>>;
+type Options = ValuesOf<typeof options>;
 
 export const fixedTimeout: DetectionAlgorithm = {
   name: 'fixed-timeout',

@@ -9,7 +9,7 @@
  * released in the normal way is free at once, so a worker that is stopped closes its session. That rule of §2.4 was checked
  * against quotations of the paper, not against the paper itself.
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { Parameters, ValuesOf } from '../../core/parameters.ts';
 import { MINUTE, SECOND } from '../../core/time.ts';
 import type { Candidate, CandidateEnvironment, ElectionRecipe } from './election.ts';
 import { createSession } from './parts/session.ts';
@@ -41,7 +41,7 @@ const options = {
   },
 } satisfies Parameters;
 
-type Options = Readonly<Record<keyof typeof options, number>>;
+type Options = ValuesOf<typeof options>;
 
 /** Renewals per lease, so that one may be lost without harm. */
 const RENEWALS = 3;

@@ -11,7 +11,7 @@
  * its own. The fencing token is the record's count of transitions. A candidate that has lost the lease starts over at once;
  * most programs exit, and are started anew.
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { Parameters, ValuesOf } from '../../core/parameters.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Scalar } from '../state-machine/key-value-command.ts';
 import type { Candidate, CandidateEnvironment, ElectionRecipe } from './election.ts';
@@ -59,9 +59,7 @@ const options = {
   },
 } satisfies Parameters;
 
-type Options = Readonly<Record<Exclude<keyof typeof options, 'releaseOnCancel'>, number>> & {
-  readonly releaseOnCancel: boolean;
-};
+type Options = ValuesOf<typeof options>;
 
 interface LeaderElectionRecord {
   /** Empty when the lease was released. */

@@ -7,7 +7,7 @@
  * Kleppmann, "How to do distributed locking", 2016; M. Burrows, "The Chubby lock service", OSDI 2006, §2.4:
  * sequencers).
  */
-import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { CheckedAlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, TimerId } from '../environment.ts';
 import type { Scalar, Value } from '../state-machine/key-value-command.ts';
@@ -86,20 +86,12 @@ export interface Renewals {
   readonly timeout: Micros;
 }
 
-export interface ElectionRecipe {
-  /** Kebab-case, as scenarios write it. */
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface ElectionRecipe extends CheckedAlgorithmEntry {
   /**
    * The recipe needs a store that expires sessions, that is, one with the lock-service state machine. Absent: any store
    * works.
    */
   readonly sessions?: true;
-  /** Returns a conflict between options that are each valid on their own. */
-  check?(options: ParameterValues): OptionConflict | undefined;
   /** Absent: the recipe is not exclusive, and its times are estimated from the durations among its options. */
   guarantees?(options: ParameterValues): ElectionGuarantees;
   /** Absent: simulated time is never skipped in a scenario that uses this recipe. */

@@ -2,7 +2,7 @@
  * The contract of a placement policy of a sharded store: it chooses the nodes of new replicas, and the moves that balance the cluster.
  * The placement driver decides when to split, merge, repair and drain, and carries the moves out.
  */
-import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { CheckedAlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 
 export interface StorageNode {
   /** Its position in `RangeLayout.nodes`. */
@@ -55,14 +55,7 @@ export interface RangePlacer {
   moveLeaders(layout: RangeLayout, limit: number): readonly RangeMove[];
 }
 
-export interface RangePlacement {
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
-  /** Called when a scenario is read, with defaults filled in. */
-  check?(options: ParameterValues): OptionConflict | undefined;
+export interface RangePlacement extends CheckedAlgorithmEntry {
   /** Called at every start of a replica of the placement driver. `options` has the defaults filled in. */
   create(options: ParameterValues): RangePlacer;
 }

@@ -1,6 +1,6 @@
 /** What can be set on every replication scheme that has a configuration and copies a log. */
-import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
-import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
+import type { OptionConflict, Parameters, ParameterValues, ValuesOf } from '../../core/parameters.ts';
+import { MILLISECOND, SECOND } from '../../core/time.ts';
 
 const KIBIBYTE = 1024;
 
@@ -57,14 +57,7 @@ export const logOptions = {
   },
 } as const satisfies Parameters;
 
-export interface CommonOptions {
-  readonly heartbeatInterval: Micros;
-  readonly failureTimeout: Micros;
-  readonly failover: 'automatic' | 'manual';
-  readonly snapshotEvery: number;
-  readonly logKept: number;
-  readonly copyChunk: number;
-}
+export type CommonOptions = ValuesOf<typeof groupOptions & typeof logOptions>;
 
 /** Beacons must come several times before their absence means something. */
 export function checkGroupOptions(values: ParameterValues): OptionConflict | undefined {

@@ -5,7 +5,7 @@
  *
  * A scheme declares its guarantees as part of the contract. Checks, hunts and reports test exactly those guarantees.
  */
-import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, OptionConflict, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Consensus, LogObserver } from '../consensus/consensus.ts';
 import type { Environment, Message, Process, ProcessId } from '../environment.ts';
@@ -191,12 +191,7 @@ export interface SchemeReplica<M extends Message = Message, R = unknown>
 }
 
 /** The registry entry of a replication scheme. */
-export interface ReplicationScheme {
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface ReplicationScheme extends AlgorithmEntry {
   /** See `ConsensusProtocol.check`; `replicas`: how many there are. */
   check?(options: ParameterValues, replicas?: number): OptionConflict | undefined;
   /** `options`: with defaults filled in, here and below. */

@@ -5,7 +5,7 @@
  * A scheduler is notified of changes and keeps its own state, so that a step need not scan all waiting tasks. The host
  * executes every placement that `next` returns, so the scheduler can treat it as done.
  */
-import type { Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 
 /** Amounts by kind of resource, in the same order everywhere. Sums are exact for integers. */
@@ -66,13 +66,7 @@ export interface SchedulerEnvironment {
   random(): number;
 }
 
-export interface SchedulingAlgorithm {
-  /** Kebab-case, as scenarios write it. */
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface SchedulingAlgorithm extends AlgorithmEntry {
   /** `options`: validated, defaults filled in. */
   create(environment: SchedulerEnvironment, options: ParameterValues): Scheduler;
 }

@@ -6,7 +6,7 @@
  * must reach the same state, including which sessions have expired, so a state machine must not use clocks or
  * randomness.
  */
-import type { Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { KeyValueCommand, KeyValueResponse, Scalar, Value } from './key-value-command.ts';
 
@@ -32,12 +32,8 @@ export interface Lease {
   readonly duration: Micros;
 }
 
-export interface ReplicatedStateMachine<State extends MachineState = MachineState, Snapshot = unknown> {
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
+export interface ReplicatedStateMachine<State extends MachineState = MachineState, Snapshot = unknown>
+  extends AlgorithmEntry {
   /** Returns the initial state. `options` has its defaults filled in. */
   create(options: ParameterValues): State;
   /** Executes one committed command, or answers a duplicate from its session. */

@@ -15,6 +15,7 @@ import { planComparison } from '../compare/plan-comparison.ts';
 import { runTipping } from '../compare/run-tipping.ts';
 import { type CompareCall, type RanVariants, runShard, runVariants } from '../compare/run-variants.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal } from '../exit.ts';
+import { oneWord } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
 import { openQueue } from '../queueing.ts';
 import { shardFolder } from '../sharding.ts';
@@ -25,7 +26,7 @@ export const compareCommand: CommandModule<object, CompareArguments> = {
   describe: 'Run variants of a scenario over the same seeds, and test which differences are significant',
   builder: (yargs) =>
     yargs
-      .positional('file', { type: 'string', demandOption: true, describe: 'Scenario file (- for standard input)' })
+      .positional('file', oneWord('Scenario file (- for standard input)'))
       .options(COMPARE_OPTIONS)
       .example(
         "$0 compare a.yaml --change 'pre-vote:services.store.options.preVote=true'",

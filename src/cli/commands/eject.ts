@@ -5,6 +5,7 @@ import { eject } from '../../node/eject/eject.ts';
 import { explain } from '../../node/input.ts';
 import { packagePlace } from '../../node/package-version.ts';
 import { UsageError } from '../exit.ts';
+import { oneWord } from '../options.ts';
 
 /** The folders of the algorithms that `fivenines hunt` can test. */
 const HUNTED = ['consensus', 'replication', 'state-machine', 'client-library'];
@@ -14,16 +15,8 @@ export const ejectCommand: CommandModule<object, { algorithm: string; folder: st
   describe: 'Copy the source of a built-in algorithm into a folder, as a plug-in that you can edit',
   builder: (yargs) =>
     yargs
-      .positional('algorithm', {
-        type: 'string',
-        demandOption: true,
-        describe: 'Algorithm name as used in scenarios, such as raft',
-      })
-      .positional('folder', {
-        type: 'string',
-        demandOption: true,
-        describe: 'New or empty folder; the plug-in is registered under its name',
-      })
+      .positional('algorithm', oneWord('Algorithm name as used in scenarios, such as raft'))
+      .positional('folder', oneWord('New or empty folder; the plug-in is registered under its name'))
       .example('$0 eject raft my-raft', 'Copy Raft to edit and fuzz it')
       .example('$0 eject balancing/random my-random', 'Add the kind if the name is ambiguous') as never,
   handler({ algorithm, folder }) {

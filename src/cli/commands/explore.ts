@@ -19,7 +19,7 @@ import { TranscriptError } from '../../transcript/transcript-options.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { EXPLORE_OPTIONS, type ExploreArguments, readExploreOptions } from '../explore/explore-arguments.ts';
 import { exploredStore } from '../explore/explored-store.ts';
-import { last, loadNamedPlugins } from '../options.ts';
+import { last, loadNamedPlugins, oneWord } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { createStatusLine } from '../terminal.ts';
@@ -33,11 +33,10 @@ export const exploreCommand: CommandModule<object, ExploreArguments> = {
     'Model-check a consensus protocol: try every order of deliveries, timeouts, syncs and crashes within bounds',
   builder: (yargs) =>
     yargs
-      .positional('file', {
-        type: 'string',
-        demandOption: true,
-        describe: 'Scenario file. Its first replicated store selects the protocol, the options and the transport',
-      })
+      .positional(
+        'file',
+        oneWord('Scenario file. Its first replicated store selects the protocol, the options and the transport'),
+      )
       .options(EXPLORE_OPTIONS)
       .example('$0 explore scenarios/hunt/raft.yaml --terms 2 --writes 1', 'Check Raft for two terms and one write')
       .example(

@@ -9,7 +9,7 @@ import { HUNT_OPTIONS, type HuntArguments, readHuntRequest } from '../hunt/hunt-
 import { runHunt } from '../hunt/run-hunt.ts';
 import { spaceOf } from '../hunt/space-of.ts';
 import { checkRestrictions, readRestrictions } from '../hunt-restrictions.ts';
-import { loadNamedPlugins } from '../options.ts';
+import { loadNamedPlugins, oneWord } from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 
 export const huntCommand: CommandModule<object, HuntArguments> = {
@@ -17,12 +17,12 @@ export const huntCommand: CommandModule<object, HuntArguments> = {
   describe: 'Find protocol bugs by coverage-guided fuzzing of fault schedules, and shrink each failure',
   builder: (yargs) =>
     yargs
-      .positional('file', {
-        type: 'string',
-        demandOption: true,
-        describe:
+      .positional(
+        'file',
+        oneWord(
           'Scenario file. It selects the protocol, state machine and client library (or the failure detector or election recipe) to test, and the options to keep fixed',
-      })
+        ),
+      )
       .options(HUNT_OPTIONS)
       .example('$0 hunt scenarios/hunt/raft.yaml --time 10min', 'Fuzz Raft for ten minutes')
       .example(

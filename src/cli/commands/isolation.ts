@@ -9,16 +9,9 @@ import { judgeTransactions } from '../../verify/isolation/judge-transactions.ts'
 import { DEFAULT_ISOLATION_MODEL, ISOLATION_MODEL_NAMES } from '../../verify/isolation/models.ts';
 import { EXIT } from '../exit.ts';
 import { pageFileOf, refusalJson, sayRefusal, writePage } from '../history-files.ts';
-import { choices, isolationModelsOf, last } from '../options.ts';
+import type { ArgumentsOf } from '../options.ts';
+import { choices, isolationModelsOf, last, severalWords } from '../options.ts';
 import { colorWanted } from '../terminal.ts';
-
-interface IsolationArguments {
-  files: string[];
-  model: string | string[];
-  format?: string | string[];
-  html?: string | string[];
-  json: boolean;
-}
 
 const FORMATS = HISTORY_FORMATS.filter((format) => format !== 'etcd-log');
 
@@ -29,27 +22,31 @@ const EXIT_CODES = [
   ['unknown', EXIT.undecided],
 ] as const;
 
+const OPTIONS = {
+  model: {
+    string: true,
+    default: DEFAULT_ISOLATION_MODEL,
+    describe: `Models to check, separated by commas: ${ISOLATION_MODEL_NAMES.join(', ')}`,
+  },
+  format: { string: true, describe: `File format: ${FORMATS.join(', ')} [detected from the content]` },
+  html: { string: true, describe: 'Write a page with the cycles to this file (one history at a time)' },
+  json: { boolean: true, default: false, describe: 'Print verdicts as JSON to standard output' },
+} as const;
+
+type IsolationArguments = ArgumentsOf<typeof OPTIONS> & { files: string[] };
+
 export const isolationCommand: CommandModule<object, IsolationArguments> = {
   command: 'isolation <files..>',
   describe: 'Check histories of transactions against an isolation model',
   builder: (yargs) =>
     yargs
-      .positional('files', {
-        type: 'string',
-        array: true,
-        demandOption: true,
-        describe: `List-append or register histories of up to ${TRANSACTIONS_BYTES_MAX / 1024 / 1024} MiB (- for standard input)`,
-      })
-      .options({
-        model: {
-          string: true,
-          default: DEFAULT_ISOLATION_MODEL,
-          describe: `Models to check, separated by commas: ${ISOLATION_MODEL_NAMES.join(', ')}`,
-        },
-        format: { string: true, describe: `File format: ${FORMATS.join(', ')} [detected from the content]` },
-        html: { string: true, describe: 'Write a page with the cycles to this file (one history at a time)' },
-        json: { boolean: true, default: false, describe: 'Print verdicts as JSON to standard output' },
-      })
+      .positional(
+        'files',
+        severalWords(
+          `List-append or register histories of up to ${TRANSACTIONS_BYTES_MAX / 1024 / 1024} MiB (- for standard input)`,
+        ),
+      )
+      .options(OPTIONS)
       .example('$0 isolation history.edn --model snapshot-isolation', 'Check a Jepsen history')
       .example('$0 isolation history.json --html why.html', 'Also write a page that explains a violation') as never,
   async handler(args) {

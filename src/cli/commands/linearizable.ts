@@ -1,6 +1,7 @@
 /** `fivenines linearizable FILE…`: is a history linearizable? And if not, why not? */
 import type { CommandModule } from 'yargs';
 import { nearestName } from '../../core/nearest-name.ts';
+import { MILLISECOND } from '../../core/time.ts';
 import { parseDuration } from '../../core/units/parse-duration.ts';
 import { packageVersion } from '../../node/package-version.ts';
 import { HISTORY_BYTES_MAX, type LoadedHistory, readHistory } from '../../node/read-history.ts';
@@ -16,54 +17,48 @@ import type { Model } from '../../verify/linearizability/model.ts';
 import { MODELS } from '../../verify/linearizability/models.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit.ts';
 import { pageFileOf, refusalJson, sayRefusal, writePage } from '../history-files.ts';
-import { choices, last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
+import type { ArgumentsOf } from '../options.ts';
+import { choices, last, loadNamedPlugins, PLUGIN_OPTION, quantityOption, severalWords } from '../options.ts';
 import { colorWanted } from '../terminal.ts';
 
-interface LinearizableArguments extends PluginArguments {
-  files: string[];
-  model: string | string[];
-  format?: string | string[];
-  initial?: string | string[];
-  nil?: string | string[];
-  timeBudget: string | string[];
-  html?: string | string[];
-  json: boolean;
-}
-
 type JudgedHistory = ExplainedHistory & Judgement;
+
+const OPTIONS = {
+  model: {
+    string: true,
+    default: 'kv',
+    describe: `Sequential model to check against: ${[...MODELS.keys()].join(', ')}; see fivenines list models`,
+  },
+  format: { string: true, describe: `File format: ${HISTORY_FORMATS.join(', ')} [detected from the content]` },
+  initial: { string: true, describe: 'Initial value, such as 0; "unknown" allows any value [empty]' },
+  nil: {
+    string: true,
+    describe: 'Meaning of a read that returns nil. absent: the object was empty; knossos: the value is unknown, as in Knossos [knossos for Knossos models and Jepsen files]',
+  },
+  'time-budget': {
+    string: true,
+    default: '60s',
+    describe: 'Time limit per history; the verdict is unknown if it is exceeded',
+  },
+  html: { string: true, describe: 'Write an HTML timeline to this file (one history at a time)' },
+  ...PLUGIN_OPTION,
+  json: { boolean: true, default: false, describe: 'Print verdicts as JSON to standard output' },
+} as const;
+
+type LinearizableArguments = ArgumentsOf<typeof OPTIONS> & { files: string[] };
 
 export const linearizableCommand: CommandModule<object, LinearizableArguments> = {
   command: 'linearizable <files..>',
   describe: 'Check operation histories for linearizability',
   builder: (yargs) =>
     yargs
-      .positional('files', {
-        type: 'string',
-        array: true,
-        demandOption: true,
-        describe: `History files of up to ${HISTORY_BYTES_MAX / 1024 / 1024} MiB, with lines in event order (- for standard input)`,
-      })
-      .options({
-        model: {
-          string: true,
-          default: 'kv',
-          describe: `Sequential model to check against: ${[...MODELS.keys()].join(', ')}; see fivenines list models`,
-        },
-        format: { string: true, describe: `File format: ${HISTORY_FORMATS.join(', ')} [detected from the content]` },
-        initial: { string: true, describe: 'Initial value, such as 0; "unknown" allows any value [empty]' },
-        nil: {
-          string: true,
-          describe: `Meaning of a read that returns nil. absent: the object was empty; knossos: the value is unknown, as in Knossos [knossos for Knossos models and Jepsen files]`,
-        },
-        'time-budget': {
-          string: true,
-          default: '60s',
-          describe: 'Time limit per history; the verdict is unknown if it is exceeded',
-        },
-        html: { string: true, describe: 'Write an HTML timeline to this file (one history at a time)' },
-        ...PLUGIN_OPTION,
-        json: { boolean: true, default: false, describe: 'Print verdicts as JSON to standard output' },
-      })
+      .positional(
+        'files',
+        severalWords(
+          `History files of up to ${HISTORY_BYTES_MAX / 1024 / 1024} MiB, with lines in event order (- for standard input)`,
+        ),
+      )
+      .options(OPTIONS)
       .example('$0 linearizable history.jsonl', 'Check a key-value history')
       .example('$0 linearizable store/history.edn --model cas-register', 'Check a Jepsen history')
       .example('$0 linearizable history.txt --model register --initial 0', 'Check registers whose initial value is 0')
@@ -78,7 +73,7 @@ export const linearizableCommand: CommandModule<object, LinearizableArguments> =
     const [format] = choices('format', last(args.format), HISTORY_FORMATS);
     const [nil] = choices('nil', last(args.nil), NIL_READS);
     const assumed: Assumptions = { initial: initialOf(last(args.initial), model), nil };
-    const budget = budgetOf(last(args.timeBudget) ?? '');
+    const budget = (quantityOption('time-budget', args.timeBudget, parseDuration) ?? 0) / MILLISECOND;
     const html = pageFileOf(args);
     const outcomes: { file: string; loaded: LoadedHistory; checked?: JudgedHistory }[] = [];
     for (const file of args.files) {
@@ -124,13 +119,6 @@ function readValue(text: string): HistoryValue {
     }
   }
   return text;
-}
-
-/** Milliseconds. */
-function budgetOf(text: string): number {
-  const parsed = parseDuration(text);
-  if (!parsed.ok) throw new UsageError(`--time-budget: ${parsed.message}`);
-  return parsed.value / 1000;
 }
 
 function check(

@@ -27,7 +27,7 @@ import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../wor
 import { EXIT, UsageError } from '../exit.ts';
 import { docWithChoices } from '../format-list.ts';
 import { type LoadedIncidents, loadIncidents } from '../load-incidents.ts';
-import { choices, last } from '../options.ts';
+import { choices, last, oneWord } from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { colorWanted, widthOf } from '../terminal.ts';
 
@@ -57,12 +57,12 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
   describe: 'Summarize recorded traffic or incidents, and print the YAML that replays it in a scenario',
   builder: (yargs) =>
     yargs
-      .positional('file', {
-        type: 'string',
-        demandOption: true,
-        describe:
+      .positional(
+        'file',
+        oneWord(
           'An access log, the results of a load test, a monitoring export or a table; may be gzipped (- for standard input)',
-      })
+        ),
+      )
       .options({
         kind: {
           string: true,

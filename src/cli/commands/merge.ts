@@ -8,34 +8,26 @@ import { commandText } from '../../node/command-text.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
 import { loadCommands } from '../load-commands.ts';
-import { last } from '../options.ts';
+import type { ArgumentsOf } from '../options.ts';
+import { last, severalWords } from '../options.ts';
 import type { Merging } from '../sharding.ts';
 
-interface MergeArguments {
-  folders: string[];
-  out?: string | string[];
-  jobs?: string | string[];
-  full?: boolean;
-  json: boolean;
-}
+const OPTIONS = {
+  out: { string: true, describe: 'Output folder [the folder that the command uses without --shard]' },
+  jobs: { string: true, describe: 'Number of worker threads for shrinking the findings of a hunt [all cores]' },
+  full: { boolean: true, describe: 'Print every table and note of the summary of a run' },
+  json: { boolean: true, default: false, describe: 'Print the result as JSON to standard output' },
+} as const;
+
+type MergeArguments = ArgumentsOf<typeof OPTIONS> & { folders: string[] };
 
 export const mergeCommand: CommandModule<object, MergeArguments> = {
   command: 'merge <folders..>',
   describe: 'Combine the results of --shard commands from several machines',
   builder: (yargs) =>
     yargs
-      .positional('folders', {
-        type: 'string',
-        array: true,
-        demandOption: true,
-        describe: 'Output folders of all shards of one command, in any order',
-      })
-      .options({
-        out: { string: true, describe: 'Output folder [the folder that the command uses without --shard]' },
-        jobs: { string: true, describe: 'Number of worker threads for shrinking the findings of a hunt [all cores]' },
-        full: { boolean: true, describe: 'Print every table and note of the summary of a run' },
-        json: { boolean: true, default: false, describe: 'Print the result as JSON to standard output' },
-      })
+      .positional('folders', severalWords('Output folders of all shards of one command, in any order'))
+      .options(OPTIONS)
       .example('$0 merge reports/five-nines-*-of-8', 'Merge into reports/five-nines')
       .example('$0 merge shards/* --out merged', 'Merge into another folder') as never,
   async handler({ folders, out, jobs, full, json }) {

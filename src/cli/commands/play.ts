@@ -12,18 +12,21 @@ import { packagePlace, packageVersion } from '../../node/package-version.ts';
 import { type ReadScene, readScene, readScenes, writePlayground } from '../../node/write-playground.ts';
 import type { Scene } from '../../playground/embedded-data.ts';
 import { EXIT, explainFailure, UsageError } from '../exit.ts';
-import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
+import type { ArgumentsOf } from '../options.ts';
+import { last, loadNamedPlugins, PLUGIN_OPTION, quantityOption, wholeNumber } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 
-interface PlayArguments extends PluginArguments {
-  file?: string;
-  seed?: string | string[];
-  at?: string | string[];
-  out?: string | string[];
-}
-
 const SCENES = 'scenarios/scenes';
+
+const OPTIONS = {
+  seed: { string: true, describe: 'Seed of the run [from the scenario]' },
+  at: { string: true, describe: 'Open the page at this simulated time, such as 12.5s [the start]' },
+  ...PLUGIN_OPTION,
+  out: { string: true, describe: 'Output folder [reports/play/<file name>]' },
+} as const;
+
+type PlayArguments = ArgumentsOf<typeof OPTIONS> & { file?: string };
 
 export const playCommand: CommandModule<object, PlayArguments> = {
   command: 'play [file]',
@@ -34,12 +37,7 @@ export const playCommand: CommandModule<object, PlayArguments> = {
         type: 'string',
         describe: 'Scenario file, or a finding of a hunt [a menu of example scenes]',
       })
-      .options({
-        seed: { string: true, describe: 'Seed of the run [from the scenario]' },
-        at: { string: true, describe: 'Open the page at this simulated time, such as 12.5s [the start]' },
-        ...PLUGIN_OPTION,
-        out: { string: true, describe: 'Output folder [reports/play/<file name>]' },
-      })
+      .options(OPTIONS)
       .example('$0 play', 'Guided lessons on Raft, Paxos and autoscaling, and example scenes')
       .example('$0 play scenarios/leader-crash.yaml --at 2min', 'Open at the first leader crash') as never,
   handler: play,
@@ -47,7 +45,7 @@ export const playCommand: CommandModule<object, PlayArguments> = {
 
 async function play(args: PlayArguments): Promise<void> {
   const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER);
-  const time = timeOf(last(args.at));
+  const time = quantityOption('at', args.at, parseSignedDuration);
   const { file } = args;
   const plugins = await loadNamedPlugins(args);
   if (file === undefined && (seed !== undefined || time !== undefined))
@@ -69,13 +67,6 @@ async function play(args: PlayArguments): Promise<void> {
   } finally {
     release();
   }
-}
-
-function timeOf(text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  const parsed = parseSignedDuration(text);
-  if (!parsed.ok) throw new UsageError(`--at: ${parsed.message}`);
-  return parsed.value;
 }
 
 /** undefined after problems were reported. */

@@ -14,37 +14,30 @@ import {
 } from '../../node/stored-report.ts';
 import { CHART_FORMATS, type ChartFormat, drawResult } from '../../node/write-report.ts';
 import { explainFailure, UsageError } from '../exit.ts';
-import { choices, last, PAGE_OPTION } from '../options.ts';
+import type { ArgumentsOf } from '../options.ts';
+import { choices, last, oneWord, PAGE_OPTION } from '../options.ts';
 import { holdFolders } from '../output-folders.ts';
 import { PLOT_OPTION, readPlots } from '../plot-option.ts';
 
-interface ReportArguments {
-  folder: string;
-  out?: string | string[];
-  charts?: string | string[];
-  plot?: string[];
-  page: boolean;
-}
+const OPTIONS = {
+  out: { string: true, describe: 'Output folder [<folder>/report]' },
+  charts: {
+    string: true,
+    describe: `Write each chart as ${CHART_FORMATS.join(', ')} (comma-separated) [svg,csv]`,
+  },
+  ...PLOT_OPTION,
+  ...PAGE_OPTION,
+} as const;
+
+type ReportArguments = ArgumentsOf<typeof OPTIONS> & { folder: string };
 
 export const reportCommand: CommandModule<object, ReportArguments> = {
   command: 'report <folder>',
   describe: 'Draw the page and the charts of a stored result again, without simulating',
   builder: (yargs) =>
     yargs
-      .positional('folder', {
-        type: 'string',
-        demandOption: true,
-        describe: 'Output folder of run or compare, or its result.json or comparison.json',
-      })
-      .options({
-        out: { string: true, describe: 'Output folder [<folder>/report]' },
-        charts: {
-          string: true,
-          describe: `Write each chart as ${CHART_FORMATS.join(', ')} (comma-separated) [svg,csv]`,
-        },
-        ...PLOT_OPTION,
-        ...PAGE_OPTION,
-      })
+      .positional('folder', oneWord('Output folder of run or compare, or its result.json or comparison.json'))
+      .options(OPTIONS)
       .example('$0 report reports/compare/load --charts pdf', 'Write the charts for a paper')
       .example(
         '$0 report reports/compare/load --plot cost.perYear,availability.requests.nines',

@@ -5,6 +5,7 @@ import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { Result } from '../../measure/result.ts';
 import { resultToJson } from '../../node/write-report.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal } from '../exit.ts';
+import { severalWords } from '../options.ts';
 import { holdFolders } from '../output-folders.ts';
 import { openQueue } from '../queueing.ts';
 import { estimateJob } from '../run/estimate-job.ts';
@@ -19,12 +20,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
   describe: 'Simulate scenarios with fault injection and report their availability',
   builder: (yargs) =>
     yargs
-      .positional('files', {
-        type: 'string',
-        array: true,
-        demandOption: true,
-        describe: 'Scenario files (- for standard input)',
-      })
+      .positional('files', severalWords('Scenario files (- for standard input)'))
       .options(RUN_OPTIONS)
       .example('$0 run scenarios/five-nines.yaml', 'Simulate a scenario and write a report')
       .example(

@@ -6,7 +6,14 @@ import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenari
 import { type PrintOptions, printScenario } from '../../scenario/print/print-scenario.ts';
 import { printExpansions } from '../../scenario/products/expand-products.ts';
 import { EXIT } from '../exit.ts';
-import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, SET_OPTION, settings } from '../options.ts';
+import {
+  loadNamedPlugins,
+  PLUGIN_OPTION,
+  type PluginArguments,
+  SET_OPTION,
+  settings,
+  severalWords,
+} from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 
 interface ValidateArguments extends PluginArguments {
@@ -38,12 +45,7 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
   describe: 'Check scenario files without running them',
   builder: (yargs) =>
     yargs
-      .positional('files', {
-        type: 'string',
-        array: true,
-        demandOption: true,
-        describe: 'Scenario files (- for standard input)',
-      })
+      .positional('files', severalWords('Scenario files (- for standard input)'))
       .option('json', {
         type: 'boolean',
         default: false,

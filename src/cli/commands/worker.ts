@@ -1,19 +1,15 @@
 /** `fivenines worker`: does the work of all campaigns that go through a Redis, until it is told to end. */
-import { availableParallelism } from 'node:os';
 import type { CommandModule } from 'yargs';
 import { type ServeEvent, serveCampaigns } from '../../campaigns/queue/serve-campaigns.ts';
-import { parseDuration } from '../../core/units/parse-duration.ts';
 import { currentBuild, installedBuild } from '../command-line.ts';
 import { EXIT, interruptSignal, UsageError } from '../exit.ts';
-import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
+import { jobsOption, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, secondsOption } from '../options.ts';
 import { openQueue, type QueueArguments, readQueue } from '../queueing.ts';
 
 interface WorkerArguments extends PluginArguments, QueueArguments {
   jobs?: string | string[];
   idle?: string | string[];
 }
-
-const JOBS_MAX = 512;
 
 export const workerCommand: CommandModule<object, WorkerArguments> = {
   command: 'worker',
@@ -34,8 +30,8 @@ export const workerCommand: CommandModule<object, WorkerArguments> = {
     if (address === undefined) {
       throw new UsageError('worker needs the Redis URL of the queue: fivenines worker --queue redis://localhost:6379');
     }
-    const threads = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
-    const idle = secondsOf(last(args.idle));
+    const threads = jobsOption(args.jobs);
+    const idle = secondsOption('idle', args.idle);
     const plugins = await loadNamedPlugins(args);
     const connection = await openQueue(address);
     process.stdout.write(
@@ -47,13 +43,6 @@ export const workerCommand: CommandModule<object, WorkerArguments> = {
     process.stdout.write('', () => process.exit(signal.aborted ? EXIT.interrupted : EXIT.ok));
   },
 };
-
-function secondsOf(text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  const parsed = parseDuration(text);
-  if (!parsed.ok) throw new UsageError(`--idle: ${parsed.message}`);
-  return parsed.value / 1e6;
-}
 
 function tell(event: ServeEvent): void {
   if (event.type === 'trouble') {

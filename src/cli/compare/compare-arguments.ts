@@ -1,35 +1,15 @@
 /** The command line of `fivenines compare`. */
 
 import { CHART_FORMATS } from '../../node/write-report.ts';
-import { METHOD_OPTION, type MethodArguments } from '../method-option.ts';
-import { FAST_FORWARD_OPTION, PAGE_OPTION, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
+import { METHOD_OPTION } from '../method-option.ts';
+import type { ArgumentsOf } from '../options.ts';
+import { FAST_FORWARD_OPTION, PAGE_OPTION, PLUGIN_OPTION } from '../options.ts';
 import { PLOT_OPTION } from '../plot-option.ts';
-import { QUEUE_OPTION, type QueueArguments } from '../queueing.ts';
+import { QUEUE_OPTION } from '../queueing.ts';
 import { SHARD_OPTION, type ShardArguments } from '../sharding.ts';
 
-export interface CompareArguments extends MethodArguments, PluginArguments, ShardArguments, QueueArguments {
+export interface CompareArguments extends ArgumentsOf<typeof COMPARE_OPTIONS>, ShardArguments {
   file: string;
-  vary: string[];
-  /** Absent in the shards of earlier releases. */
-  change?: string[];
-  charts?: string | string[];
-  plot?: string[];
-  metrics?: string | string[];
-  runs?: string | string[];
-  seed?: string | string[];
-  until?: string | string[];
-  precision?: string | string[];
-  maxRuns?: string | string[];
-  jobs?: string | string[];
-  set: string[];
-  out?: string | string[];
-  skip: boolean;
-  fastForward?: boolean;
-  resume: boolean;
-  json: boolean;
-  csv: boolean;
-  page: boolean;
-  force: boolean;
 }
 
 /** Where `--until` gives up by default. */

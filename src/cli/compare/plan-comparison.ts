@@ -1,6 +1,5 @@
 /** From the command line and the scenario file to the variants that are to run. Every error of input is found here. */
 
-import { availableParallelism } from 'node:os';
 import { loadVariantsWith, overridesOfGrid, type Variants } from '../../campaigns/compare/load-variants.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
 import type { ComparisonContext } from '../../compare/assemble-comparison.ts';
@@ -25,7 +24,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
 import { readMethod } from '../method-option.ts';
-import { choices, last, loadNamedPlugins, overridesOf, wholeNumber } from '../options.ts';
+import { choices, jobsOption, last, loadNamedPlugins, overridesOf, wholeNumber } from '../options.ts';
 import { readPlots } from '../plot-option.ts';
 import { readMargin } from '../precision-options.ts';
 import { readQueue } from '../queueing.ts';
@@ -34,8 +33,6 @@ import { readShard } from '../sharding.ts';
 import { colorWanted } from '../terminal.ts';
 import { type CompareArguments, USUAL_MAX_RUNS } from './compare-arguments.ts';
 import { tippingAxes } from './run-tipping.ts';
-
-const JOBS_MAX = 512;
 
 export interface ComparisonPlan {
   /** By variant. They have `seed` and `runs` in common. */
@@ -134,7 +131,7 @@ function readFlags(args: CompareArguments) {
   const runs = wholeNumber('runs', last(args.runs), 1, RUNS_MAX);
   const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER - RUNS_MAX);
   const maxRuns = wholeNumber('max-runs', last(args.maxRuns), 2, RUNS_MAX);
-  const jobs = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
+  const jobs = jobsOption(args.jobs);
   const out = last(args.out);
   const chartFormats = choices('charts', last(args.charts), CHART_FORMATS);
   if (out === '') throw new UsageError('--out takes a folder name');

@@ -1,25 +1,14 @@
 /** The command line of `fivenines explore`. */
 import type { Transport } from '../../cluster/topology.ts';
-import { parseDuration } from '../../core/units/parse-duration.ts';
 import { parseSize } from '../../core/units/parse-quantity.ts';
 import { BOUND_RANGES, type ExplorationBounds } from '../../explore/bounds.ts';
 import { type ExplorationLimits, WIDENING_SECONDS } from '../../node/explore/run-exploration.ts';
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { UsageError } from '../exit.ts';
-import { last, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
+import type { ArgumentsOf } from '../options.ts';
+import { last, PLUGIN_OPTION, quantityOption, secondsOption, wholeNumber } from '../options.ts';
 
-type Value = string | string[] | undefined;
-
-export interface ExploreArguments extends PluginArguments, Partial<Record<keyof ExplorationBounds, Value>> {
-  file: string;
-  protocol?: Value;
-  transport?: Value;
-  time?: Value;
-  memory?: Value;
-  out?: Value;
-  replay?: Value;
-  json: boolean;
-}
+export type ExploreArguments = ArgumentsOf<typeof EXPLORE_OPTIONS> & { file: string };
 
 export const EXPLORE_OPTIONS = {
   replicas: { string: true, describe: 'Number of replicas [the voters of the scenario]' },
@@ -87,17 +76,9 @@ export function readExploreOptions(args: ExploreArguments): ExploreOptionValues 
   const ofSearch = [...BOUND_NAMES, 'transport', 'time', 'memory', 'out'] as const;
   const needless = replay === undefined ? undefined : ofSearch.find((name) => args[name] !== undefined);
   if (needless !== undefined) throw new UsageError(`--replay does not search, so it takes no --${flagOf(needless)}`);
-  const micros = quantity('time', last(args.time), parseDuration);
   const limits = {
-    seconds: micros === undefined ? undefined : micros / 1e6,
-    memoryBytes: quantity('memory', last(args.memory), parseSize),
+    seconds: secondsOption('time', args.time),
+    memoryBytes: quantityOption('memory', args.memory, parseSize),
   };
   return { bounds: Object.fromEntries(bounds), transport, limits, out, replay };
-}
-
-function quantity(option: string, text: string | undefined, parse: typeof parseSize): number | undefined {
-  if (text === undefined) return undefined;
-  const parsed = parse(text);
-  if (!parsed.ok) throw new UsageError(`--${option}: ${parsed.message}`);
-  return parsed.value;
 }

@@ -1,30 +1,16 @@
 /** The command line of `fivenines hunt`. */
-import { availableParallelism } from 'node:os';
-import { parseDuration } from '../../core/units/parse-duration.ts';
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { UsageError } from '../exit.ts';
-import { RESTRICTION_OPTIONS, type RestrictionArguments } from '../hunt-restrictions.ts';
-import { last, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
-import { QUEUE_OPTION, type QueueArguments, readQueue } from '../queueing.ts';
+import { RESTRICTION_OPTIONS } from '../hunt-restrictions.ts';
+import type { ArgumentsOf } from '../options.ts';
+import { jobsOption, last, PLUGIN_OPTION, secondsOption, wholeNumber } from '../options.ts';
+import { QUEUE_OPTION, readQueue } from '../queueing.ts';
 import { readShard, SHARD_OPTION, type ShardArguments } from '../sharding.ts';
 
-export interface HuntArguments extends PluginArguments, ShardArguments, QueueArguments, RestrictionArguments {
+export interface HuntArguments extends ArgumentsOf<typeof HUNT_OPTIONS>, ShardArguments {
   file: string;
-  runs?: string | string[];
-  time?: string | string[];
-  jobs?: string | string[];
-  seed?: string | string[];
-  protocol?: string | string[];
-  upgrade?: string | string[];
-  out?: string | string[];
-  stopAfter?: string | string[];
-  shrinkTime?: string | string[];
-  beyond: boolean;
-  resume: boolean;
-  json: boolean;
 }
 
-const JOBS_MAX = 512;
 const RUNS_MAX = 1e9;
 const USUAL_TIME = '60s';
 const USUAL_SHRINK_TIME = '3min';
@@ -66,9 +52,9 @@ export type HuntRequest = ReturnType<typeof readHuntRequest>;
 /** The values of the options. Throws a UsageError for a bad value, and for options that exclude each other. */
 export function readHuntRequest(args: HuntArguments) {
   const runs = wholeNumber('runs', last(args.runs), 1, RUNS_MAX);
-  const seconds = secondsOf('time', last(args.time) ?? (runs === undefined ? USUAL_TIME : undefined));
-  const shrinkSeconds = secondsOf('shrink-time', last(args.shrinkTime) ?? USUAL_SHRINK_TIME);
-  const jobs = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
+  const seconds = secondsOption('time', last(args.time) ?? (runs === undefined ? USUAL_TIME : undefined));
+  const shrinkSeconds = secondsOption('shrink-time', last(args.shrinkTime) ?? USUAL_SHRINK_TIME);
+  const jobs = jobsOption(args.jobs);
   const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER) ?? 1;
   const stopAfter = wholeNumber('stop-after', last(args.stopAfter), 1, RUNS_MAX);
   const out = last(args.out);
@@ -83,11 +69,4 @@ export function readHuntRequest(args: HuntArguments) {
     '--stop-after: findings are deduplicated only after all runs have finished': stopAfter !== undefined,
   });
   return { runs, seconds, shrinkSeconds, jobs, seed, stopAfter, out, shard, queue };
-}
-
-function secondsOf(option: string, text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  const parsed = parseDuration(text);
-  if (!parsed.ok) throw new UsageError(`--${option}: ${parsed.message}`);
-  return parsed.value / 1e6;
 }

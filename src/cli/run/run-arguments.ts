@@ -1,58 +1,31 @@
 /** The command line of `fivenines run`. */
 
-import { availableParallelism } from 'node:os';
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { CHART_FORMATS } from '../../node/write-report.ts';
 import { CYCLES_MAX } from '../../scenario/format/rare-events-shape.ts';
 import { RUNS_MAX } from '../../scenario/format/scenario-shape.ts';
 import { UsageError } from '../exit.ts';
-import { METHOD_OPTION, type MethodArguments } from '../method-option.ts';
+import { METHOD_OPTION } from '../method-option.ts';
+import type { ArgumentsOf } from '../options.ts';
 import {
   choices,
   FAST_FORWARD_OPTION,
+  jobsOption,
   last,
   overridesOf,
   PAGE_OPTION,
   PLUGIN_OPTION,
-  type PluginArguments,
   SET_OPTION,
   wholeNumber,
 } from '../options.ts';
-import { PRECISION_OPTIONS, type PrecisionArguments, readPrecision } from '../precision-options.ts';
-import { QUEUE_OPTION, type QueueArguments, readQueue } from '../queueing.ts';
+import { PRECISION_OPTIONS, readPrecision } from '../precision-options.ts';
+import { QUEUE_OPTION, readQueue } from '../queueing.ts';
 import { readShard, SHARD_OPTION, type ShardArguments } from '../sharding.ts';
-import { readTraceOptions, TRACE_OPTIONS, type TraceArguments } from '../trace-options.ts';
+import { readTraceOptions, TRACE_OPTIONS } from '../trace-options.ts';
 
-export interface RunArguments
-  extends TraceArguments,
-    PluginArguments,
-    ShardArguments,
-    QueueArguments,
-    MethodArguments,
-    PrecisionArguments {
+export interface RunArguments extends ArgumentsOf<typeof RUN_OPTIONS>, ShardArguments {
   files: string[];
-  runs?: string | string[];
-  rareEvents?: string | string[];
-  /** Absent in the shards of earlier releases. */
-  autoRareEvents?: boolean;
-  seed?: string | string[];
-  jobs?: string | string[];
-  out?: string | string[];
-  set: string[];
-  report: boolean;
-  page: boolean;
-  charts?: string | string[];
-  timelineSeed?: string | string[];
-  resume: boolean;
-  skip: boolean;
-  fastForward?: boolean;
-  verifyDeterminism: boolean;
-  full?: boolean;
-  json: boolean;
-  force: boolean;
 }
-
-const JOBS_MAX = 512;
 
 export const RUN_OPTIONS = {
   runs: { string: true, describe: 'Number of independent runs, one seed each [from the scenario]' },
@@ -68,6 +41,7 @@ export const RUN_OPTIONS = {
     describe:
       'Estimate outages too rare for ordinary runs: simulate this many importance-sampled failure cycles per run',
   },
+  // Absent in the shards of earlier releases.
   'auto-rare-events': {
     boolean: true,
     default: true,
@@ -124,7 +98,7 @@ export type RunRequest = ReturnType<typeof readRunRequest>;
 export function readRunRequest(args: RunArguments) {
   const runs = wholeNumber('runs', last(args.runs), 1, RUNS_MAX);
   const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER - RUNS_MAX);
-  const jobs = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
+  const jobs = jobsOption(args.jobs);
   const chosenSeed = wholeNumber('timeline-seed', last(args.timelineSeed), 0, Number.MAX_SAFE_INTEGER);
   const formats = choices('charts', last(args.charts), CHART_FORMATS);
   const out = last(args.out);

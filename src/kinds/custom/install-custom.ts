@@ -1,6 +1,7 @@
 /** Runs the servers of a plug-in's kind, one on each node of the service. */
 
 import type { Environment, Process, ProcessId } from '../../algorithms/environment.ts';
+import { overrideEnvironment } from '../../algorithms/override-environment.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Health } from '../../measure/incidents/health.ts';
 import { SERVING, sampleHealth } from '../../measure/incidents/health.ts';
@@ -33,7 +34,8 @@ export function installCustom(
       trace.publish({ kind: 'service-event', time: kernel.now, service, serviceKind, node, event });
     const served = (): void => trace.publish({ kind: 'served', time: kernel.now, service, node });
     const create = (environment: Environment): Process => {
-      const server = definition.server({ ...boundEnvironment(environment), options, servers, meter, report });
+      // A plug-in may take the members of its host apart, so they are bound.
+      const server = definition.server({ ...overrideEnvironment(environment, {}), options, servers, meter, report });
       if (typeof server?.request !== 'function')
         throw new TypeError(`the server of the kind ${serviceKind} has no request(request)`);
       running.set(node, server);
@@ -55,19 +57,6 @@ export function installCustom(
     statusOn: (node) => [{ service, state: running.get(node)?.status?.() ?? 'serves', term: 0 }],
   };
 }
-
-/** A plug-in may take the members of its host apart. */
-const boundEnvironment = (environment: Environment): Environment => ({
-  ...{ self: environment.self, incarnation: environment.incarnation, storage: environment.storage },
-  now: () => environment.now(),
-  wallClock: () => environment.wallClock(),
-  random: () => environment.random(),
-  setTimer: (id, delay) => environment.setTimer(id, delay),
-  cancelTimer: (id) => environment.cancelTimer(id),
-  send: (to, message, bytes) => environment.send(to, message, bytes),
-  observe: (event) => environment.observe(event),
-  halt: (reason) => environment.halt(reason),
-});
 
 /** The results of the handlers are passed on, so that the cluster notices an asynchronous one. */
 function hostServer(

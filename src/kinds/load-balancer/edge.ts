@@ -5,7 +5,7 @@ import { defaultValues } from '../../core/parameters.ts';
 import type { DraftOf, ServiceContext } from '../../scenario/compile/service-context.ts';
 import { decodeDefault } from '../../scenario/decode/record.ts';
 import type { Vocabulary } from '../../scenario/vocabulary.ts';
-import { keyIn } from '../cache/format/compile-cache.ts';
+import { keyIn } from '../../scenario/yaml/tree.ts';
 import { cacheMessages } from '../cache/format/messages.ts';
 import type { PoolDraft } from '../pool/format/pool-shape.ts';
 import { balancersShape, failoverChecks } from '../pool/format/routing-shapes.ts';

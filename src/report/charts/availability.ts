@@ -4,7 +4,8 @@ import type { AvailabilityEstimate } from '../../measure/result.ts';
 import { type Chart, type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { formatAvailability } from '../format.ts';
 import { CATEGORY_COLOURS, INK } from '../theme.ts';
-import { firstDrawn, NAME_LIMIT, WIDTH } from './layout.ts';
+import { nameAxis, tip } from './encodings.ts';
+import { firstDrawn, WIDTH } from './layout.ts';
 
 /** −log10(1 − share), Infinity for 1. */
 const ninesOf = (share: number): number => (share >= 1 ? Number.POSITIVE_INFINITY : Math.max(0, -log10(1 - share)));
@@ -43,48 +44,27 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
   const capped = (share: number): number => Math.min(cap, ninesOf(share));
 
   const known = result.runs.length !== 1;
-  const rows: Row[] = estimates.map(([measure, estimate]) => ({
+  const row = (measure: string, kind: string, share: number, ci95?: AvailabilityEstimate['ci95']): Row => ({
     measure,
-    kind: estimate.mean === 1 ? 'perfect' : 'estimate',
-    nines: capped(estimate.mean),
-    low_nines: estimate.ci95 && capped(estimate.ci95[0]),
-    high_nines: estimate.ci95 && capped(estimate.ci95[1]),
-    availability: estimate.mean,
-    low: estimate.ci95?.[0] ?? null,
-    high: estimate.ci95?.[1] ?? null,
-    label: estimate.mean === 1 ? 'no downtime seen' : formatAvailability(estimate.mean),
-  }));
-  for (const zone of zoneMeans) {
-    rows.push({
-      measure: zone.name,
-      kind: zone.mean === 1 ? 'perfect' : 'zone',
-      nines: capped(zone.mean),
-      low_nines: null,
-      high_nines: null,
-      availability: zone.mean,
-      low: null,
-      high: null,
-      label: zone.mean === 1 ? 'no downtime seen' : formatAvailability(zone.mean),
-    });
-  }
+    kind: share === 1 && kind !== 'run' ? 'perfect' : kind,
+    nines: capped(share),
+    low_nines: ci95 ? capped(ci95[0]) : null,
+    high_nines: ci95 ? capped(ci95[1]) : null,
+    availability: share,
+    low: ci95?.[0] ?? null,
+    high: ci95?.[1] ?? null,
+    label: share === 1 ? 'no downtime seen' : formatAvailability(share),
+  });
+  const rows = [
+    ...estimates.map(([measure, { mean, ci95 }]) => row(measure, 'estimate', mean, ci95)),
+    ...zoneMeans.map(({ name, mean }) => row(name, 'zone', mean)),
+  ];
   for (const [measure, , ofRun] of estimates) {
     for (let i = 0; i < runs.length && i < MAX_RUN_TICKS && known; i++) {
       const share = ofRun(i);
-      if (share === undefined) continue;
-      rows.push({
-        measure,
-        kind: 'run',
-        nines: capped(share),
-        low_nines: null,
-        high_nines: null,
-        availability: share,
-        low: null,
-        high: null,
-        label: `seed ${runs[i].seed}`,
-      });
+      if (share !== undefined) rows.push({ ...row(measure, 'run', share), label: `seed ${runs[i].seed}` });
     }
   }
-
   const order = [...estimates.map(([measure]) => measure), ...zoneMeans.map((zone) => zone.name)];
   const least = Math.min(...rows.map((row) => Number(row.low_nines ?? row.nines)));
   // Two steps at least, also where nothing was lost.
@@ -101,20 +81,14 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
       labelOverlap: true,
     },
   };
-  const y = {
-    field: 'measure',
-    type: 'nominal' as const,
-    sort: order,
-    title: null,
-    axis: { ticks: false, domain: false, labelFontSize: 12, labelOpacity: 1, labelLimit: NAME_LIMIT },
-  };
+  const y = nameAxis('measure', order);
   const tooltip = [
-    { field: 'measure', type: 'nominal', title: 'measure' },
-    { field: 'label', type: 'nominal', title: 'value' },
-    { field: 'availability', type: 'quantitative', title: 'share', format: '.9~f' },
-    { field: 'low', type: 'quantitative', title: '95 % from', format: '.9~f' },
-    { field: 'high', type: 'quantitative', title: '95 % to', format: '.9~f' },
-  ] as const;
+    tip('measure'),
+    tip('label', 'value'),
+    tip('availability', 'share', '.9~f'),
+    tip('low', '95 % from', '.9~f'),
+    tip('high', '95 % to', '.9~f'),
+  ];
   const blue = CATEGORY_COLOURS[0];
   const marks = result.summary.estimate
     ? 'The dot is the estimate, and the line its 95 % confidence interval.'
@@ -144,7 +118,7 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
         {
           transform: [{ filter: "datum.kind == 'run'" }],
           mark: { type: 'tick', color: blue, opacity: 0.45, thickness: 1.5, height: 12, yOffset: 0 },
-          encoding: { x, tooltip: [...tooltip] },
+          encoding: { x, tooltip },
         },
         {
           transform: [{ filter: 'isValid(datum.low_nines)' }],
@@ -157,13 +131,13 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
           encoding: {
             x,
             size: { condition: { test: "datum.kind == 'zone'", value: 50 }, value: 130 },
-            tooltip: [...tooltip],
+            tooltip,
           },
         },
         {
           transform: [{ filter: "datum.kind == 'perfect'" }],
           mark: { type: 'point', filled: true, opacity: 1, shape: 'triangle-right', size: 150, color: blue },
-          encoding: { x, tooltip: [...tooltip] },
+          encoding: { x, tooltip },
         },
         ...(['center', 'right'] as const).map((align) => ({
           transform: [{ filter: align === 'right' ? "datum.kind == 'perfect'" : BESIDE_THE_EDGE }],

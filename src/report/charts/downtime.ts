@@ -3,7 +3,8 @@ import { formatShare } from '../../core/units/format-quantity.ts';
 import { type ChartMaker, ROWS } from '../chart.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
 import { INK } from '../theme.ts';
-import { causeScale, NAME_LIMIT, timeUnitFor, WIDTH } from './layout.ts';
+import { nameAxis, tip } from './encodings.ts';
+import { causeScale, timeUnitFor, WIDTH } from './layout.ts';
 
 export const downtimeChart: ChartMaker = (result, runs) => {
   const entries = result.summary.downtime;
@@ -20,13 +21,7 @@ export const downtimeChart: ChartMaker = (result, runs) => {
     scale: { domain: [0, (longest / unit.seconds) * 1.3 || 1] },
     axis: { tickCount: 6, format: '~f' },
   };
-  const y = {
-    field: 'cause',
-    type: 'nominal' as const,
-    sort: causes.domain,
-    title: null,
-    axis: { ticks: false, domain: false, labelFontSize: 12, labelOpacity: 1, labelLimit: NAME_LIMIT },
-  };
+  const y = nameAxis('cause', causes.domain);
   return {
     name: 'downtime',
     title: 'Where the downtime came from',
@@ -57,8 +52,8 @@ export const downtimeChart: ChartMaker = (result, runs) => {
               legend: null,
             },
             tooltip: [
-              { field: 'cause', type: 'nominal', title: 'cause' },
-              { field: 'label', type: 'nominal', title: 'downtime' },
+              tip('cause'),
+              tip('label', 'downtime'),
               { field: 'incidents', type: 'quantitative', title: 'incidents' },
             ],
           },

@@ -2,6 +2,7 @@
 import { failoverRows } from '../../measure/failover.ts';
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { CATEGORY_COLOURS, INK } from '../theme.ts';
+import { tip } from './encodings.ts';
 import { timeUnitFor, WIDTH } from './layout.ts';
 
 const MAX_POINTS = 400;
@@ -67,10 +68,7 @@ export const failoverChart: ChartMaker = (result, runs) => {
           encoding: {
             x,
             y,
-            tooltip: [
-              { field: 'label', type: 'nominal', title: 'quantile' },
-              { field: 'seconds', type: 'quantitative', title: 'seconds', format: '.4~g' },
-            ],
+            tooltip: [tip('label', 'quantile'), tip('seconds', 'seconds', '.4~g')],
           },
         },
         {

@@ -1,6 +1,7 @@
 /** A heat map over the simulated time of one run: a row for each machine, a column for each window. */
 import type { RunResult } from '../../measure/result.ts';
 import { type Chart, ROWS, type Row } from '../chart.ts';
+import { timeAxis, tip } from './encodings.ts';
 import { type AxisUnit, NAME_LIMIT, onAxis, timeUnitFor, WIDTH } from './layout.ts';
 
 /** Each cell costs some 110 bytes of the page. */
@@ -48,13 +49,7 @@ export function heatMap(run: RunResult, all: readonly HeatLane[], map: HeatMap):
       height: { step },
       mark: { type: 'rect', clip: true },
       encoding: {
-        x: {
-          field: 'start',
-          type: 'quantitative',
-          title: `simulated time, ${unit.name}`,
-          scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
-          axis: { format: '~f', grid: false },
-        },
+        x: timeAxis(unit, run.virtualSeconds, { grid: false }),
         x2: { field: 'end' },
         y: {
           field: 'server',
@@ -71,9 +66,9 @@ export function heatMap(run: RunResult, all: readonly HeatLane[], map: HeatMap):
           legend: { title: map.title, titleLimit: 240, gradientLength: 160, ...map.legend },
         },
         tooltip: [
-          { field: 'server', type: 'nominal', title: 'server' },
-          { field: 'value', type: 'quantitative', title: map.title.split(',')[0].toLowerCase(), format: '.3~g' },
-          { field: 'start', type: 'quantitative', title: `from, ${unit.name}`, format: ',.3~f' },
+          tip('server'),
+          tip('value', map.title.split(',')[0].toLowerCase(), '.3~g'),
+          tip('start', `from, ${unit.name}`, ',.3~f'),
         ],
       },
     } as unknown as Chart['spec'],

@@ -1,6 +1,7 @@
 /** Every incident of every run over simulated time: when, how long, why. */
 import { type ChartMaker, ROWS } from '../chart.ts';
-import { causeScale, LOG_SECONDS_LABEL, logSecondsAxis, timeUnitFor, WIDTH } from './layout.ts';
+import { logSeconds, timeAxis, tip } from './encodings.ts';
+import { causeScale, timeUnitFor, WIDTH } from './layout.ts';
 
 /** Each costs some 250 bytes of the page. */
 const MAX_MARKS = 800;
@@ -15,7 +16,7 @@ export const incidentsChart: ChartMaker = (result, runs) => {
   if (all.length === 0) return undefined;
   const shown = all.slice(0, MAX_MARKS);
   const unit = timeUnitFor(result.scenario.durationSeconds);
-  const axis = logSecondsAxis(shown.map(({ incident }) => Math.max(SHORTEST_SECONDS, incident.downSeconds)));
+  const axis = logSeconds(shown.map(({ incident }) => Math.max(SHORTEST_SECONDS, incident.downSeconds)));
   const causes = causeScale(result, runs);
   const cut = shown.length < all.length ? ` The ${shown.length} longest of ${all.length} are drawn.` : '';
   return {
@@ -38,20 +39,8 @@ export const incidentsChart: ChartMaker = (result, runs) => {
       height: 260,
       mark: { type: 'point', filled: true, opacity: 0.85, size: 55 },
       encoding: {
-        x: {
-          field: 'start',
-          type: 'quantitative',
-          title: `simulated time, ${unit.name}`,
-          scale: { domain: [0, result.scenario.durationSeconds / unit.seconds], nice: false },
-          axis: { format: '~f' },
-        },
-        y: {
-          field: 'down_seconds',
-          type: 'quantitative',
-          title: 'downtime',
-          scale: { type: 'log', domain: axis.domain, nice: false },
-          axis: { labelExpr: LOG_SECONDS_LABEL, values: axis.ticks },
-        },
+        x: timeAxis(unit, result.scenario.durationSeconds),
+        y: { ...axis, field: 'down_seconds', title: 'downtime' },
         color: {
           field: 'cause',
           type: 'nominal',
@@ -64,12 +53,12 @@ export const incidentsChart: ChartMaker = (result, runs) => {
         },
         shape: { field: 'cause', type: 'nominal', scale: { domain: causes.domain, range: causes.shapes } },
         tooltip: [
-          { field: 'cause', type: 'nominal', title: 'cause' },
-          { field: 'trigger', type: 'nominal', title: 'triggered by' },
-          { field: 'start', type: 'quantitative', title: `began, ${unit.name}`, format: ',.3~f' },
-          { field: 'down_seconds', type: 'quantitative', title: 'downtime, seconds', format: ',.3~f' },
-          { field: 'zones', type: 'nominal', title: 'zones' },
-          { field: 'seed', type: 'nominal', title: 'seed' },
+          tip('cause'),
+          tip('trigger', 'triggered by'),
+          tip('start', `began, ${unit.name}`, ',.3~f'),
+          tip('down_seconds', 'downtime, seconds', ',.3~f'),
+          tip('zones'),
+          tip('seed'),
         ],
       },
     },

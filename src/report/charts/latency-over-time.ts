@@ -2,16 +2,8 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { WindowLatency } from '../../measure/result.ts';
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';
-import {
-  chosenRun,
-  firstDrawn,
-  LOG_SECONDS_LABEL,
-  logSecondsAxis,
-  onAxis,
-  seriesMarkers,
-  timeUnitFor,
-  WIDTH,
-} from './layout.ts';
+import { logSeconds, panelsBy, timeAxis, tip } from './encodings.ts';
+import { chosenRun, firstDrawn, onAxis, seriesMarkers, timeUnitFor, WIDTH } from './layout.ts';
 
 const QUANTILES = ['p50', 'p90', 'p99', 'max'] as const;
 /** As in the charts of pools and batch clusters. */
@@ -70,7 +62,7 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
       })),
     ),
   );
-  const axis = logSecondsAxis(rows.map((row) => Number(row.seconds)));
+  const axis = logSeconds(rows.map((row) => Number(row.seconds)));
   const skipped =
     run.skippedSeconds > 0 || run.fastForward !== undefined
       ? ' Latencies in skipped time are extrapolated from the steady state.'
@@ -85,15 +77,7 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
     rows,
     spec: {
       data: { name: ROWS },
-      facet: {
-        row: {
-          field: 'client',
-          type: 'nominal',
-          title: null,
-          sort: clients,
-          header: { labelAngle: 0, labelOrient: 'top', labelAnchor: 'start', labelPadding: 6 },
-        },
-      },
+      facet: panelsBy('client', clients),
       spec: {
         width: WIDTH,
         height: 150,
@@ -102,25 +86,13 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
           markers,
         ],
         encoding: {
-          x: {
-            field: 'start',
-            type: 'quantitative',
-            title: `simulated time, ${unit.name}`,
-            scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
-            axis: { format: '~f' },
-          },
-          y: {
-            field: 'seconds',
-            type: 'quantitative',
-            title: 'latency',
-            scale: { type: 'log', domain: axis.domain, nice: false },
-            axis: { labelExpr: LOG_SECONDS_LABEL, values: axis.ticks },
-          },
+          x: timeAxis(unit, run.virtualSeconds),
+          y: { ...axis, field: 'seconds', title: 'latency' },
           tooltip: [
-            { field: 'client', type: 'nominal', title: 'client' },
-            { field: 'quantile', type: 'nominal', title: 'quantile' },
-            { field: 'seconds', type: 'quantitative', title: 'seconds', format: '.4~g' },
-            { field: 'start', type: 'quantitative', title: unit.name, format: ',.3~f' },
+            tip('client'),
+            tip('quantile'),
+            tip('seconds', 'seconds', '.4~g'),
+            tip('start', unit.name, ',.3~f'),
           ],
         },
       },

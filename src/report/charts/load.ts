@@ -2,6 +2,7 @@
 
 import { type ChartMaker, ROWS } from '../chart.ts';
 import { CATEGORY_COLOURS } from '../theme.ts';
+import { panelsBy, tip } from './encodings.ts';
 import { legendColumns, seriesMarkers, WIDTH } from './layout.ts';
 
 const REQUESTS = 'requests';
@@ -40,15 +41,7 @@ export const loadChart: ChartMaker = (result) => {
     rows,
     spec: {
       data: { name: ROWS },
-      facet: {
-        row: {
-          field: 'measure',
-          type: 'nominal',
-          title: null,
-          sort: [REQUESTS, CORE_TIME],
-          header: { labelAngle: 0, labelOrient: 'top', labelAnchor: 'start', labelPadding: 6 },
-        },
-      },
+      facet: panelsBy('measure', [REQUESTS, CORE_TIME]),
       spec: {
         width: WIDTH,
         height: 110,
@@ -75,11 +68,11 @@ export const loadChart: ChartMaker = (result) => {
           },
           color: markers.encoding.color,
           tooltip: [
-            { field: 'service', type: 'nominal', title: 'service' },
-            { field: 'node', type: 'nominal', title: 'node' },
-            { field: 'measure', type: 'nominal', title: 'measure' },
-            { field: 'value', type: 'quantitative', title: 'value', format: ',.4~g' },
-            { field: 'queue_mean', type: 'quantitative', title: 'mean queue', format: '.3~g' },
+            tip('service'),
+            tip('node'),
+            tip('measure'),
+            tip('value', 'value', ',.4~g'),
+            tip('queue_mean', 'mean queue', '.3~g'),
           ],
         },
       },

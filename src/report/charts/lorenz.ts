@@ -2,6 +2,7 @@
 import { measurementsOf } from '../../measure/metric-families.ts';
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { INK } from '../theme.ts';
+import { tip } from './encodings.ts';
 import { firstDrawn, legendColumns, lineStyles } from './layout.ts';
 
 const MAX_CURVES = 8;
@@ -55,11 +56,7 @@ export const lorenzChart: ChartMaker = (result) => {
             x: { field: 'machines', type: 'quantitative', title: 'machines, least loaded first, %', axis },
             y: { field: 'load', type: 'quantitative', title: `${what}, %`, axis },
             ...lineStyles('service', names, several ? { title: null, columns: legendColumns(names) } : null),
-            tooltip: [
-              { field: 'service', type: 'nominal', title: 'service' },
-              { field: 'machines', type: 'quantitative', title: 'machines, %', format: '.3~g' },
-              { field: 'load', type: 'quantitative', title: `${what}, %`, format: '.3~g' },
-            ],
+            tooltip: [tip('service'), tip('machines', 'machines, %', '.3~g'), tip('load', `${what}, %`, '.3~g')],
           },
         },
       ],

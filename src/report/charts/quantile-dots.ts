@@ -3,7 +3,8 @@
  */
 import { type Chart, ROWS, type Row } from '../chart.ts';
 import { CATEGORY_COLOURS } from '../theme.ts';
-import { LOG_SECONDS_LABEL, logSecondsAxis, NAME_LIMIT, WIDTH } from './layout.ts';
+import { logSeconds, nameAxis, tip } from './encodings.ts';
+import { WIDTH } from './layout.ts';
 
 /** How a statistic is drawn. */
 export interface Dot {
@@ -28,13 +29,7 @@ const SHORTEST_SECONDS = 1e-6;
 export function quantileDots(chart: QuantileDots): Chart {
   const { name, title, caption, thing, figure, dots } = chart;
   const rows = chart.rows.map((row): Row => ({ ...row, seconds: Math.max(SHORTEST_SECONDS, Number(row.seconds)) }));
-  const shown = logSecondsAxis(rows.map((row) => Number(row.seconds)));
-  const x = {
-    type: 'quantitative' as const,
-    title: chart.axis,
-    scale: { type: 'log' as const, domain: shown.domain, nice: false },
-    axis: { labelExpr: LOG_SECONDS_LABEL, values: shown.ticks },
-  };
+  const x = { ...logSeconds(rows.map((row) => Number(row.seconds))), title: chart.axis };
   const domain = dots.map((dot) => dot.figure);
   return {
     name,
@@ -46,15 +41,7 @@ export function quantileDots(chart: QuantileDots): Chart {
       data: { name: ROWS },
       width: WIDTH,
       height: { step: 34 },
-      encoding: {
-        y: {
-          field: thing,
-          type: 'nominal',
-          sort: null,
-          title: null,
-          axis: { ticks: false, domain: false, labelFontSize: 12, labelOpacity: 1, labelLimit: NAME_LIMIT },
-        },
-      },
+      encoding: { y: nameAxis(thing, null) },
       layer: [
         {
           mark: { type: 'rule', strokeWidth: 2, opacity: 0.5, color: CATEGORY_COLOURS[6] },
@@ -84,12 +71,7 @@ export function quantileDots(chart: QuantileDots): Chart {
               sort: domain,
               scale: { domain, range: dots.map(({ shape }) => shape) },
             },
-            tooltip: [
-              { field: thing, type: 'nominal', title: thing },
-              { field: figure, type: 'nominal', title: figure },
-              { field: 'seconds', type: 'quantitative', title: 'seconds', format: '.4~g' },
-              { field: 'count', type: 'quantitative', title: chart.counted, format: ',' },
-            ],
+            tooltip: [tip(thing), tip(figure), tip('seconds', 'seconds', '.4~g'), tip('count', chart.counted, ',')],
           },
         },
       ],

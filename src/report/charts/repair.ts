@@ -3,7 +3,8 @@ import { formatShare } from '../../core/units/format-quantity.ts';
 import { type ChartMaker, ROWS } from '../chart.ts';
 import { formatSeconds } from '../format.ts';
 import { CATEGORY_COLOURS } from '../theme.ts';
-import { NAME_LIMIT, WIDTH } from './layout.ts';
+import { nameAxis, tip } from './encodings.ts';
+import { WIDTH } from './layout.ts';
 
 const PHASES = ['noticing', 'deciding', 'doing', 'no repair'] as const;
 const COLOURS = [CATEGORY_COLOURS[1], CATEGORY_COLOURS[4], CATEGORY_COLOURS[0], CATEGORY_COLOURS[6]];
@@ -45,13 +46,7 @@ export const repairChart: ChartMaker = ({ summary: { repair } }) => {
     });
   });
   if (rows.length === 0) return undefined;
-  const y = {
-    field: 'of',
-    type: 'nominal' as const,
-    sort: [...new Set(rows.map(({ of }) => of))],
-    title: null,
-    axis: { ticks: false, domain: false, labelFontSize: 12, labelOpacity: 1, labelLimit: NAME_LIMIT },
-  };
+  const y = nameAxis('of', [...new Set(rows.map(({ of }) => of))]);
   return {
     name: 'repair',
     title: 'Downtime by phase of repair',
@@ -83,10 +78,7 @@ export const repairChart: ChartMaker = ({ summary: { repair } }) => {
               scale: { domain: [...PHASES], range: COLOURS },
               title: null,
             },
-            tooltip: [
-              { field: 'phase', type: 'nominal', title: 'waiting for' },
-              { field: 'time', type: 'nominal', title: 'time' },
-            ],
+            tooltip: [tip('phase', 'waiting for'), tip('time')],
           },
         },
         {

@@ -9,17 +9,8 @@ import { type Chart, type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { byNotability } from '../system/fold-tiers.ts';
 import { CATEGORY_COLOURS, FAULT_COLOUR } from '../theme.ts';
 import { coarsen, type LaneSpan } from './coarsen.ts';
-import {
-  type AxisUnit,
-  chosenRun,
-  LOG_SECONDS_LABEL,
-  lineStyles,
-  logSecondsAxis,
-  onAxis,
-  seriesMarkers,
-  timeUnitFor,
-  WIDTH,
-} from './layout.ts';
+import { logSeconds, panelsBy, timeAxis, tip } from './encodings.ts';
+import { type AxisUnit, chosenRun, lineStyles, onAxis, seriesMarkers, timeUnitFor, WIDTH } from './layout.ts';
 
 const MAX_PANELS = 4;
 const MAX_FAULTS = 80;
@@ -65,10 +56,7 @@ export const TIME_DASHES: Pick<
     { name: 'max', colour: 1, value: ({ max }) => max || null },
   ],
   dashes: true,
-  axis(values) {
-    const { domain, ticks } = logSecondsAxis(values);
-    return { scale: { type: 'log', domain, nice: false }, axis: { labelExpr: LOG_SECONDS_LABEL, values: ticks } };
-  },
+  axis: logSeconds,
 };
 
 /** The services of one kind in the run that the report draws. `what` is their name in the plural, such as `pools`. */
@@ -122,71 +110,44 @@ function serviceLines<S extends Measured>(
   // A chart has some two thousand points; windows are passed over beyond that.
   const step = Math.ceil((panels.length * measures.length * 200) / 1600);
   const faults = faultsOf(run);
-  const rows: Row[] = panels.flatMap(([service, of]) => [
-    ...faults.spans.map(({ start, end, detail }) => ({
+  const rows = panels.flatMap(([service, of]) => {
+    const row = (measure: string, start: number, end: number | null, value: number | null, text = ''): Row => ({
       service,
-      measure: FAULT,
+      measure,
       start_seconds: start,
       start: onAxis(start, unit),
-      end: onAxis(end, unit),
-      value: null,
-      text: detail,
-    })),
-    ...of.windows
+      end: end === null ? null : onAxis(end, unit),
+      value,
+      text,
+    });
+    const points = of.windows
       .filter((_, i) => i % step === 0)
       .flatMap((window) =>
         measures.flatMap(({ name, value }) => {
           const y = value(window);
-          if (y === null) return [];
-          const start = window.startSeconds;
-          const end = Math.min(run.virtualSeconds, start + step * window.seconds);
-          return [
-            {
-              service,
-              measure: name,
-              start_seconds: start,
-              start: onAxis(start, unit),
-              end: onAxis(end, unit),
-              value: Number(y.toPrecision(6)),
-              text: '',
-            },
-          ];
+          const end = Math.min(run.virtualSeconds, window.startSeconds + step * window.seconds);
+          return y === null ? [] : [row(name, window.startSeconds, end, Number(y.toPrecision(6)))];
         }),
-      ),
-    ...(more?.(of) ?? []).map(({ seconds, measure, value, text }) => ({
-      service,
-      measure,
-      start_seconds: seconds,
-      start: onAxis(seconds, unit),
-      end: null,
-      value,
-      text,
-    })),
-  ]);
+      );
+    return [
+      ...faults.spans.map(({ start, end, detail }) => row(FAULT, start, end, null, detail)),
+      ...points,
+      ...(more?.(of) ?? []).map(({ seconds, measure, value, text }) => row(measure, seconds, null, value, text)),
+    ];
+  });
   const values = rows.flatMap(({ value }) => (typeof value === 'number' ? [value] : []));
   if (values.length === 0) return undefined;
   const names = measures.map(({ name }) => name);
   const styles = measures.map(({ colour }) => colour);
   const colours = styles.map((index) => CATEGORY_COLOURS[index]);
-  const x = {
-    field: 'start',
-    type: 'quantitative' as const,
-    title: `simulated time, ${unit.name}`,
-    scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
-    axis: { format: '~f' },
-  };
+  const x = timeAxis(unit, run.virtualSeconds);
   const y = {
     field: 'value',
     type: 'quantitative' as const,
     title: lines.yTitle,
     ...lines.axis(values),
   };
-  const tooltip = [
-    { field: 'service', type: 'nominal', title: 'service' },
-    { field: 'measure', type: 'nominal', title: 'measure' },
-    { field: 'value', type: 'quantitative', title: 'value', format: ',.4~g' },
-    { field: 'start', type: 'quantitative', title: unit.name, format: ',.3~f' },
-  ];
+  const tooltip = [tip('service'), tip('measure'), tip('value', 'value', ',.4~g'), tip('start', unit.name, ',.3~f')];
   const measured = { filter: { field: 'measure', oneOf: names } };
   const markers = seriesMarkers({ field: 'measure', domain: names, styles, panel: 'service' });
   const series = lines.dashes
@@ -213,15 +174,10 @@ function serviceLines<S extends Measured>(
     rows,
     spec: {
       data: { name: ROWS },
-      facet: {
-        row: {
-          field: 'service',
-          type: 'nominal',
-          title: null,
-          sort: panels.map(([service]) => service),
-          header: { labelAngle: 0, labelOrient: 'top', labelAnchor: 'start', labelPadding: 6 },
-        },
-      },
+      facet: panelsBy(
+        'service',
+        panels.map(([service]) => service),
+      ),
       spec: {
         width: WIDTH,
         height: 140,
@@ -237,12 +193,12 @@ function serviceLines<S extends Measured>(
               strokeWidth: 1,
               clip: true,
             },
-            encoding: { x, x2: { field: 'end' }, tooltip: [{ field: 'text', type: 'nominal', title: FAULT }] },
+            encoding: { x, x2: { field: 'end' }, tooltip: [tip('text', FAULT)] },
           },
           ...series,
           ...(lines.layers ?? []).map((layer) => ({
             ...layer,
-            encoding: { x, y, tooltip: [...tooltip.slice(2), { field: 'text', type: 'nominal', title: 'why' }] },
+            encoding: { x, y, tooltip: [...tooltip.slice(2), tip('text', 'why')] },
           })),
         ],
       },

@@ -1,8 +1,8 @@
 /** One run of the groups of members: a lane for each, what it was, and what the others held it for. */
-import { type ChartMaker, ROWS, type Row } from '../chart.ts';
+import { type ChartMaker, ROWS } from '../chart.ts';
 import { CATEGORY_COLOURS, INK, STATE_COLOURS } from '../theme.ts';
-import { chosenRun, onAxis, timeUnitFor, WIDTH } from './layout.ts';
-import { chooseLanes, timetableEncodings } from './timetable.ts';
+import { chosenRun, timeUnitFor, WIDTH } from './layout.ts';
+import { chooseLanes, SPAN_COLUMNS, spanRow, spanTooltip, timetableEncodings } from './timetable.ts';
 
 const MAX_LANES = 40;
 
@@ -29,16 +29,7 @@ export const suspicionsChart: ChartMaker = (_result, runs) => {
   const lanes = chooseLanes(all, new Set(notable.map(({ node }) => node)), MAX_LANES);
   const rows = notable
     .filter(({ node }) => lanes.includes(node))
-    .map(
-      ({ node, state, startSeconds, endSeconds }): Row => ({
-        lane: node,
-        state,
-        start_seconds: startSeconds,
-        end_seconds: endSeconds,
-        start: onAxis(startSeconds, unit),
-        end: onAxis(endSeconds, unit),
-      }),
-    );
+    .map(({ node, state, startSeconds, endSeconds }) => spanRow(unit, node, state, startSeconds, endSeconds));
   if (rows.length === 0) return undefined;
   const shown = [...TRUTH, ...BELIEFS].filter(([state]) => rows.some((row) => row.state === state));
   const { x, x2, y, ...encodings } = timetableEncodings({
@@ -46,12 +37,7 @@ export const suspicionsChart: ChartMaker = (_result, runs) => {
     columns: 'width < 420 ? 2 : 5',
   });
   const color = { ...encodings.color, legend: { ...encodings.color.legend, symbolOpacity: 1 } };
-  const tooltip = [
-    { field: 'lane', type: 'nominal' as const, title: 'member' },
-    { field: 'state', type: 'nominal' as const, title: 'state' },
-    { field: 'start_seconds', type: 'quantitative' as const, title: 'from, seconds', format: ',.6~f' },
-    { field: 'end_seconds', type: 'quantitative' as const, title: 'to, seconds', format: ',.6~f' },
-  ];
+  const tooltip = spanTooltip('member');
   const bars = (states: readonly (readonly [string, string])[], height: number, opacity: number) => ({
     transform: [{ filter: { field: 'state', oneOf: states.map(([state]) => state) } }],
     mark: { type: 'bar' as const, height, opacity, clip: true },
@@ -63,7 +49,7 @@ export const suspicionsChart: ChartMaker = (_result, runs) => {
     name: 'suspicions',
     title: 'Actual and detected failures',
     caption: `The run with seed ${run.seed}. Broad bars show a member's actual state (impaired means paused, slow or isolated), and narrow bars the state that the others had detected; they get thicker as more members agree. A narrow bar alone is a false positive; a broad bar alone is an undetected failure.${hidden}`,
-    columns: ['lane', 'state', 'start_seconds', 'end_seconds', 'start', 'end'],
+    columns: SPAN_COLUMNS,
     rows,
     spec: {
       data: { name: ROWS },

@@ -4,7 +4,7 @@ import { formatSeconds } from '../format.ts';
 import { ALERT_COLOUR, CHANGE_COLOUR, FAULT_COLOUR, OUTCOME_COLOURS, STATE_COLOURS, WAITING_COLOUR } from '../theme.ts';
 import { coarsen, type LaneSpan } from './coarsen.ts';
 import { chosenRun, timeUnitFor, WIDTH } from './layout.ts';
-import { HOLLOW, timetableEncodings } from './timetable.ts';
+import { HOLLOW, spanTooltip, timetableEncodings } from './timetable.ts';
 
 /** Each mark costs some 150 bytes of the page. */
 const MAX_SPANS = 900;
@@ -22,44 +22,22 @@ export const timelineChart: ChartMaker = (_result, runs) => {
   const { alerts = [], changes = [] } = timeline;
   if (timeline.spans.length + alerts.length + changes.length === 0) return undefined;
   const nodes = timeline.nodes.slice(0, MAX_NODES);
-  const spans: LaneSpan[] = [
-    ...timeline.faults.map((fault) => ({
-      lane: `fault: ${fault.fault}`,
-      state: 'fault',
-      detail: fault.description,
-      start: fault.startSeconds,
-      end: fault.endSeconds,
-    })),
-    ...alerts.map(({ alert, reason, startSeconds, endSeconds }) => ({
-      lane: `alert: ${alert}`,
-      state: 'alert',
-      detail: reason,
-      start: startSeconds,
-      end: endSeconds,
-    })),
-    ...changes.map(({ what, detail, waits, startSeconds, endSeconds }) => ({
-      lane: what,
-      state: waits === true ? 'waiting' : 'change',
-      detail,
-      start: startSeconds,
-      end: endSeconds,
-    })),
+  const span = (
+    during: Record<'startSeconds' | 'endSeconds', number>,
+    lane: string,
+    state: string,
+    detail = '',
+  ): LaneSpan => ({ lane, state, detail, start: during.startSeconds, end: during.endSeconds });
+  const spans = [
+    ...timeline.faults.map((fault) => span(fault, `fault: ${fault.fault}`, 'fault', fault.description)),
+    ...alerts.map((alert) => span(alert, `alert: ${alert.alert}`, 'alert', alert.reason)),
+    ...changes.map((step) => span(step, step.what, step.waits === true ? 'waiting' : 'change', step.detail)),
     ...timeline.spans
-      .filter((span) => nodes.includes(span.node))
-      .map((span) => ({
-        lane: span.node,
-        state: span.state,
-        detail: span.state === 'down' ? '' : `term ${span.term}`,
-        start: span.startSeconds,
-        end: span.endSeconds,
-      })),
-    ...timeline.probes.map((probe) => ({
-      lane: `probes, ${probe.zone}`,
-      state: probe.outcome === 'info' ? 'unknown' : probe.outcome,
-      detail: '',
-      start: probe.startSeconds,
-      end: probe.endSeconds,
-    })),
+      .filter(({ node }) => nodes.includes(node))
+      .map((role) => span(role, role.node, role.state, role.state === 'down' ? '' : `term ${role.term}`)),
+    ...timeline.probes.map((probe) =>
+      span(probe, `probes, ${probe.zone}`, probe.outcome === 'info' ? 'unknown' : probe.outcome),
+    ),
   ];
   const coarse = coarsen(spans, MAX_SPANS, run.virtualSeconds / (2 * WIDTH));
   const lanes = [
@@ -93,25 +71,12 @@ export const timelineChart: ChartMaker = (_result, runs) => {
     ...{ lanes, states, unit, virtualSeconds: run.virtualSeconds },
     columns: 'width < 260 ? 2 : width < 420 ? 3 : 8',
   });
-  const tooltip = [
-    { field: 'lane', type: 'nominal', title: 'lane' },
-    { field: 'state', type: 'nominal', title: 'state' },
-    { field: 'detail', type: 'nominal', title: 'detail' },
-    { field: 'start_seconds', type: 'quantitative', title: 'from, seconds', format: ',.6~f' },
-    { field: 'end_seconds', type: 'quantitative', title: 'to, seconds', format: ',.6~f' },
-  ] as const;
+  const tooltip = spanTooltip('lane', 'detail');
   const layer = (names: readonly string[], height: number, stroked: boolean, style = {}) => ({
     transform: [{ filter: { field: 'state', oneOf: [...names] } }],
     // A stroke of its own colour keeps a second visible in a year.
     mark: { type: 'bar', height, clip: true, strokeWidth: stroked ? 1 : 0, ...style } as const,
-    encoding: {
-      x,
-      x2,
-      y,
-      color,
-      ...(stroked ? { stroke: color } : {}),
-      tooltip: [...tooltip],
-    },
+    encoding: { x, x2, y, color, ...(stroked ? { stroke: color } : {}), tooltip },
   });
   const seen = run.virtualSeconds / unit.seconds / STEPS_SEEN;
   const joined =

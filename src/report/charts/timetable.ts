@@ -1,5 +1,8 @@
 /** What timetables have in common: time from left to right, a lane for each name, a colour for each state. */
-import { type AxisUnit, NAME_LIMIT } from './layout.ts';
+
+import type { Row } from '../chart.ts';
+import { timeAxis, tip } from './encodings.ts';
+import { type AxisUnit, NAME_LIMIT, onAxis } from './layout.ts';
 
 export interface Timetable {
   readonly lanes: readonly string[];
@@ -14,13 +17,7 @@ export interface Timetable {
 /** The encodings for rows with `lane`, `state`, `start` and `end`. */
 export function timetableEncodings({ lanes, states, unit, virtualSeconds, columns }: Timetable) {
   return {
-    x: {
-      field: 'start',
-      type: 'quantitative' as const,
-      title: `simulated time, ${unit.name}`,
-      scale: { domain: [0, virtualSeconds / unit.seconds], nice: false },
-      axis: { grid: false, format: '~f' },
-    },
+    x: timeAxis(unit, virtualSeconds, { grid: false }),
     x2: { field: 'end' },
     y: {
       field: 'lane',
@@ -50,3 +47,22 @@ export function chooseLanes(names: Iterable<string>, eventful: ReadonlySet<strin
   const ordered = [...all.filter((name) => eventful.has(name)), ...all.filter((name) => !eventful.has(name))];
   return ordered.slice(0, limit).sort(byName);
 }
+
+/** The columns and the tooltip of rows that `spanRow` makes. `lane`: what a lane stands for. */
+export const SPAN_COLUMNS = ['lane', 'state', 'start_seconds', 'end_seconds', 'start', 'end'];
+export const spanTooltip = (lane: string, ...more: string[]) => [
+  tip('lane', lane),
+  tip('state'),
+  ...more.map((field) => tip(field)),
+  tip('start_seconds', 'from, seconds', ',.6~f'),
+  tip('end_seconds', 'to, seconds', ',.6~f'),
+];
+
+export const spanRow = (unit: AxisUnit, lane: string, state: string, from: number, to: number): Row => ({
+  lane,
+  state,
+  start_seconds: from,
+  end_seconds: to,
+  start: onAxis(from, unit),
+  end: onAxis(to, unit),
+});

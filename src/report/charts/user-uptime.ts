@@ -1,6 +1,7 @@
 /** Windowed user-uptime (Hauer et al., "Meaningful Availability", NSDI 2020, section 5): the worst window of each length. */
 import { type ChartMaker, ROWS } from '../chart.ts';
 import { CATEGORY_COLOURS } from '../theme.ts';
+import { tip } from './encodings.ts';
 import { LOG_SECONDS_LABEL, logSecondsAxis, WIDTH } from './layout.ts';
 
 export const userUptimeChart: ChartMaker = (result) => {
@@ -22,10 +23,7 @@ export const userUptimeChart: ChartMaker = (result) => {
     scale: { domain: [0, 1] },
     axis: { format: '~%', tickCount: 5 },
   };
-  const tooltip = [
-    { field: 'window_seconds', type: 'quantitative', title: 'window, seconds', format: ',~f' },
-    { field: 'worst_user_uptime', type: 'quantitative', title: 'worst uptime', format: '.6~%' },
-  ] as const;
+  const tooltip = [tip('window_seconds', 'window, seconds', ',~f'), tip('worst_user_uptime', 'worst uptime', '.6~%')];
   return {
     name: 'user-uptime',
     title: 'User-uptime in the worst window',
@@ -46,7 +44,7 @@ export const userUptimeChart: ChartMaker = (result) => {
         },
         {
           mark: { type: 'point', filled: true, opacity: 1, size: 34, color: CATEGORY_COLOURS[0] },
-          encoding: { x, y, tooltip: [...tooltip] },
+          encoding: { x, y, tooltip },
         },
       ],
     },

@@ -2,6 +2,8 @@
  * Where instants stand on a diagram. Elections take seconds and messages take microseconds, so time is not to scale:
  * instants keep their order, and the distance between two grows with the logarithm of the time between them.
  */
+
+import { lastIndex } from '../../core/first-index.ts';
 import { log10 } from '../../core/maths/log10.ts';
 import type { Micros } from '../../core/time.ts';
 
@@ -50,15 +52,10 @@ const step = (gap: Micros): number => LEAST_STEP + PER_DECADE * log10(1 + gap / 
 
 function interpolate(times: readonly Micros[], positions: readonly number[], time: Micros): number {
   if (times.length === 0) return 0;
-  let low = 0;
-  let high = times.length - 1;
-  if (time <= times[low]) return positions[low];
-  if (time >= times[high]) return positions[high];
-  while (high - low > 1) {
-    const middle = (low + high) >> 1;
-    if (times[middle] <= time) low = middle;
-    else high = middle;
-  }
+  const low = lastIndex(times, (each) => each <= time);
+  const high = low + 1;
+  if (time <= times[0]) return positions[0];
+  if (high === times.length) return positions[low];
   const share = (time - times[low]) / (times[high] - times[low]);
   return positions[low] + share * (positions[high] - positions[low]);
 }

@@ -9,7 +9,7 @@ import { formatAvailability, formatCount } from '../format.ts';
 import { downtimeSentence } from '../messages.ts';
 import { bottleneckSentences, byServiceAndCause, hasSeveralCalledServices, roughShare } from '../system/messages.ts';
 import { lostRequests } from '../verdict.ts';
-import { type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
+import { noteLines, type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
 
 const ROWS_MAX = 5;
 const GROUPS_MAX = 4;
@@ -51,9 +51,6 @@ function shareTable(
     ...(rows.length > 1 ? [line('all', rows)] : []),
   ]);
 }
-
-const note = (text: string | undefined, paint: Paint, width: number): string[] =>
-  text === undefined ? [] : wrap(plain(text, 400), width - 2).map((line) => paint('dim', `  ${line}`));
 
 /** `By service: db 70 %, web 30 %.` */
 function grouping(title: string, groups: readonly Row[]): string {
@@ -111,7 +108,7 @@ export function downtimeSection(result: Result, paint: Paint, width: number, isB
       'causes',
       (of) => [counts ? formatCount(incidentCount(of), ' ') : '', format(amountOf(of))],
     ),
-    ...(isBrief ? [] : [...notes, downtimeSentence(result)]).flatMap((text) => note(text, paint, width)),
+    ...(isBrief ? [] : [...notes, downtimeSentence(result)]).flatMap((text) => noteLines(text, paint, width)),
   ];
 }
 
@@ -132,7 +129,7 @@ export function lostRequestsSection({ summary }: Result, paint: Paint, width: nu
   const [rows, rest] = isTiered ? [byServiceAndCause(table), 'causes'] : [errors, 'reasons'];
   return [
     ...shareTable(paint, ['Lost requests', 'requests', 'share'], rows, rest, (of) => [formatCount(amountOf(of), ' ')]),
-    ...(isBrief ? [] : notes).flatMap((text) => note(text, paint, width)),
+    ...(isBrief ? [] : notes).flatMap((text) => noteLines(text, paint, width)),
   ];
 }
 

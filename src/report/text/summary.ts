@@ -26,7 +26,17 @@ import { timesSection } from '../sections/times.ts';
 import { note, type ReportBlock, type ReportSection, type TableColumn, TERMINAL, tableOf } from '../table.ts';
 import { undecidedHistories, verdictOf } from '../verdict.ts';
 import { bottleneckLines, downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
-import { align, createPaint, type Paint, plain, type Section, tableSection, typesetBlocks, wrap } from './typeset.ts';
+import {
+  align,
+  createPaint,
+  noteLines,
+  type Paint,
+  plain,
+  type Section,
+  tableSection,
+  typesetBlocks,
+  wrap,
+} from './typeset.ts';
 
 export interface SummaryOptions {
   /** ANSI colours. */
@@ -42,10 +52,6 @@ const BRIEF_LINES = 34;
 const BRIEF_CLASSES = 5;
 const MAX_EXPECTATIONS = 6;
 const MAX_VIOLATIONS = 3;
-
-/** Notes beneath a table, for what its values do not say. */
-const notes = (sentence: string | undefined, paint: Paint, width: number): string[] =>
-  sentence === undefined ? [] : wrap(plain(sentence, 400), width - 2).map((line) => paint('dim', `  ${line}`));
 
 const left = (shown: number, all: number): string[][] => (all > shown ? [[`… ${all - shown} more`]] : []);
 
@@ -82,7 +88,7 @@ function availabilitySection(result: Result, paint: Paint, width: number, isBrie
     ...remarks,
     ...probeSentences(result, true)
       .slice(0, 2)
-      .flatMap((text) => notes(text, paint, width)),
+      .flatMap((text) => noteLines(text, paint, width)),
   ];
   if (requests === undefined) return lines;
   // The first lines of a sequential result name the basis of its counts.

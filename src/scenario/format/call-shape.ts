@@ -12,7 +12,7 @@ import { messages as commonMessages } from '../messages.ts';
 import { say } from '../problems/phrases.ts';
 import type { Sentence } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { entryOf, type TreeNode } from '../yaml/tree.ts';
+import { keyIn, type TreeNode } from '../yaml/tree.ts';
 import {
   attemptTimeoutField,
   callerLimitFields,
@@ -143,9 +143,6 @@ export interface CallDraft
   /** The error for a call to the caller itself, if a preset has a better one than that for a cycle. */
   readonly selfCall?: (service: string) => Sentence;
 }
-
-const keyIn = (node: TreeNode, key: string): TreeNode | undefined =>
-  node.type === 'map' ? entryOf(node, key)?.key : undefined;
 
 /** A fallback takes over `write` from its call, and whether the request needs an answer. */
 function withFallback(value: CallDraft['value'] & Pick<EntryDraft, 'fallback'>, node: TreeNode): CallDraft[] {

@@ -1,5 +1,7 @@
 /** A text that problems can point into: the scenario file, a CSV file it names, the value of an override. */
 
+import { lastIndex } from '../../core/first-index.ts';
+
 export interface SourceText {
   /** As messages show it. */
   readonly name: string;
@@ -40,14 +42,8 @@ export interface Position {
 export const positionAt = (source: SourceText, offset: number): Position => {
   const target = Math.max(0, Math.min(offset, source.text.length));
   const starts = source.lineStarts;
-  let low = 0;
-  let high = starts.length - 1;
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if (starts[middle] <= target) low = middle;
-    else high = middle - 1;
-  }
-  return { line: low + 1, column: target - starts[low] + 1 };
+  const index = lastIndex(starts, (start) => start <= target);
+  return { line: index + 1, column: target - starts[index] + 1 };
 };
 
 /** The text of a line (from 1), without its line break. */

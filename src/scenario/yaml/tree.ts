@@ -60,3 +60,7 @@ export const spanWithin = (node: ScalarNode, offset: number, length: number): Sp
 
 /** An empty span at the start of a source, for problems of the whole. */
 export const startOf = (source: SourceText): Span => ({ source, start: 0, end: 0 });
+
+/** The place of a key in a mapping; undefined if it has none, or is no mapping. */
+export const keyIn = (node: TreeNode, key: string): TreeNode | undefined =>
+  node.type === 'map' ? entryOf(node, key)?.key : undefined;

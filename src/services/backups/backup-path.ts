@@ -4,6 +4,7 @@ import type { DiskFault } from '../../cluster/control.ts';
 import type { Pipe } from '../../cluster/transfers/pipe.ts';
 import type { PipeUse, TransferRoute } from '../../cluster/transfers/transfer.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { sum } from '../../measure/aggregate-runs.ts';
 import type { Service } from '../service.ts';
 import type { BackupSpec } from './backup-spec.ts';
 
@@ -17,8 +18,6 @@ export interface DataRoute {
 
 /** A backup that takes less of every disk adds no events, and does not keep time from being skipped. */
 const HEAVY_SHARE_MIN = 0.05;
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export class BackupPath {
   private readonly cluster: Cluster;

@@ -2,6 +2,8 @@
  * Two counters of a service as a time series: requests that ended, and those of them that failed. Between two samples
  * both grow evenly: so a year of skipped time in which all is well takes two samples.
  */
+
+import { lastIndex } from '../../core/first-index.ts';
 import type { Micros } from '../../core/time.ts';
 
 /** Samples that are forgotten together. */
@@ -64,15 +66,7 @@ export class RequestCounters {
 
   /** The last sample that is not after `time`, or the first of all. */
   private sampleAt(time: Micros): number {
-    const { times } = this;
-    let low = 0;
-    let high = times.length;
-    while (high - low > 1) {
-      const middle = (low + high) >>> 1;
-      if (times[middle] <= time) low = middle;
-      else high = middle;
-    }
-    return low;
+    return lastIndex(this.times, (each) => each <= time);
   }
 
   private valueAt(column: readonly number[], time: Micros): number {

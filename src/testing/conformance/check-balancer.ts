@@ -85,7 +85,7 @@ function play(proxy: FakeProxy, first: readonly Backend[], script: readonly Step
   const { balancer, unavailable } = proxy;
   const picked: number[] = [];
   let backends = first;
-  let underway: string[] = [];
+  let inFlight: string[] = [];
   balancer.update(backends);
   for (const step of script) {
     proxy.now += 100;
@@ -95,10 +95,10 @@ function play(proxy: FakeProxy, first: readonly Backend[], script: readonly Step
       picked.push(backend);
       if (backend >= 0) {
         balancer.sent(backend);
-        underway.push(backends[backend].name);
+        inFlight.push(backends[backend].name);
       }
-    } else if (step.do === 'end' && underway.length > 0) {
-      const [name] = underway.splice(step.which % underway.length, 1);
+    } else if (step.do === 'end' && inFlight.length > 0) {
+      const [name] = inFlight.splice(step.which % inFlight.length, 1);
       const backend = backends.findIndex((other) => other.name === name);
       if (backend >= 0) balancer.ended(backend, step.latency, step.ok);
     } else if (step.do === 'availability' && backends.length > 0) {
@@ -110,7 +110,7 @@ function play(proxy: FakeProxy, first: readonly Backend[], script: readonly Step
     else if (step.do === 'wait') proxy.now += step.micros;
     else if (step.do === 'update') {
       backends = step.backends;
-      underway = underway.filter((_, i) => i % 2 === 0 || backends.some(({ name }) => name === underway[i]));
+      inFlight = inFlight.filter((_, i) => i % 2 === 0 || backends.some(({ name }) => name === inFlight[i]));
       unavailable.clear();
       balancer.update(backends);
     }

@@ -3,19 +3,14 @@
 import * as fc from 'fast-check';
 import type { DetectionAlgorithm } from '../../algorithms/detection/detector.ts';
 import { withDetection } from '../../algorithms/detection/registry.ts';
-import { constantSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
-import { SECOND } from '../../core/time.ts';
-import type { FaultSpec } from '../../faults/fault.ts';
 import type { RunResult } from '../../measure/result.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
+import type { DrawnFault } from './faulty-runs.ts';
+import { faultSpecsOf, plainScenario, repeatability, WHOLE_RUNS } from './faulty-runs.ts';
 import { optionValues } from './option-values.ts';
 import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
 
-/** Each case is a whole run, or two. */
-const RUNS = 20;
 const NODES = 5;
 /** All faults except permanent ones have ended by then. */
 const FAULT_PERIOD = 60;
@@ -28,13 +23,6 @@ topology: {nodes: ${NODES}}
 services:
   members: {kind: membership, detector: swim}
 `;
-
-interface DrawnFault {
-  readonly kind: string;
-  readonly node: number;
-  readonly at: number;
-  readonly seconds: number;
-}
 
 const node = fc.integer({ min: 1, max: NODES });
 const drawnFaults = fc.array(
@@ -60,11 +48,15 @@ const drawnFaults = fc.array(
  * it('conforms', () => checkDetector(heartbeatsInARing));
  */
 export function checkDetector(algorithm: DetectionAlgorithm, options: ConformanceOptions = {}): void {
-  const scenario = plainScenario();
+  const scenario = plainScenario(TEXT);
   const values = optionValues(algorithm.options, options.options);
-  const run = (chosen: ParameterValues, faults: readonly DrawnFault[], seed = 1): RunResult =>
+  const run = (chosen: ParameterValues, faults: readonly DrawnFault[], seed = 1): RunResult => {
+    const services = scenario.services.map((each) =>
+      'detector' in each ? { ...each, detector: algorithm.name, options: chosen } : each,
+    );
     // Nothing cancels the run, so it always has a result.
-    runScenario(scenarioWith(scenario, algorithm.name, chosen, faults), seed, { timeline: true }) as RunResult;
+    return runScenario({ ...scenario, services, faults: faultSpecsOf(faults) }, seed, { timeline: true }) as RunResult;
+  };
   withDetection(algorithm, () =>
     runConformanceTests(
       algorithm.name,
@@ -89,39 +81,9 @@ export function checkDetector(algorithm: DetectionAlgorithm, options: Conformanc
             `${accused?.node} is still marked failed, ${SECONDS - FAULT_PERIOD} s after the last fault`,
           );
         }),
-        repeatability: fc.property(values, drawnFaults, (chosen, faults) => {
-          const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
-          demand(once === again, 'a second run with the same seed was different');
-        }),
+        repeatability: repeatability(values, drawnFaults, run),
       },
-      { numRuns: RUNS, ...options },
+      { numRuns: WHOLE_RUNS, ...options },
     ),
   );
 }
-
-function plainScenario(): Scenario {
-  const parsed = parseScenario({ name: 'laws', text: TEXT, sha256: '' });
-  demand(parsed.ok, parsed.ok ? '' : parsed.problems.map(({ message }) => message).join('; '));
-  return parsed.scenario;
-}
-
-const scenarioWith = (
-  scenario: Scenario,
-  detector: string,
-  options: ParameterValues,
-  faults: readonly DrawnFault[],
-): Scenario => ({
-  ...scenario,
-  services: scenario.services.map((service) => ('detector' in service ? { ...service, detector, options } : service)),
-  faults: faults.map(
-    ({ kind, node: affected, at, seconds }, index): FaultSpec => ({
-      name: `${kind}#${index + 1}`,
-      kind,
-      targets: [`n${affected}`],
-      schedule: { type: 'at', times: [at * SECOND] },
-      length: constantSpec(seconds * SECOND),
-      // The fault holds back messages while it lasts, but not timers.
-      parameters: kind === 'slow-cpu' ? { factor: 1_000_000 } : {},
-    }),
-  ),
-});

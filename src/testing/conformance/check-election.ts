@@ -3,19 +3,14 @@
 import * as fc from 'fast-check';
 import type { ElectionRecipe } from '../../algorithms/election/election.ts';
 import { withElection } from '../../algorithms/election/registry.ts';
-import { constantSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
-import { SECOND } from '../../core/time.ts';
-import type { FaultSpec } from '../../faults/fault.ts';
 import type { RunResult } from '../../measure/result.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
+import type { DrawnFault } from './faulty-runs.ts';
+import { faultSpecsOf, plainScenario, repeatability, WHOLE_RUNS } from './faulty-runs.ts';
 import { optionValues } from './option-values.ts';
 import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
 
-/** Each case is a whole run, or two. */
-const RUNS = 20;
 /** Faults have ended by then. A leader is required at the end of the run. */
 const FAULT_PERIOD = 100;
 const SECONDS = 200;
@@ -35,18 +30,11 @@ services:
   workers: {kind: worker-group, nodes: n4..n6, store: locks, election: client-go}
 `;
 
-interface DrawnFault {
-  readonly kind: string;
-  readonly worker: number;
-  readonly at: number;
-  readonly seconds: number;
-}
-
 const drawnFaults = (...kinds: readonly string[]): fc.Arbitrary<readonly DrawnFault[]> =>
   fc.array(
     fc.record({
       kind: fc.constantFrom(...kinds),
-      worker: fc.integer({ min: 4, max: 6 }),
+      node: fc.integer({ min: 4, max: 6 }),
       at: fc.integer({ min: 0, max: FAULT_PERIOD / 2 }),
       seconds: fc.integer({ min: 1, max: FAULT_PERIOD / 2 }),
     }),
@@ -67,11 +55,15 @@ const drawnFaults = (...kinds: readonly string[]): fc.Arbitrary<readonly DrawnFa
  * it('conforms', () => checkElection(bully));
  */
 export function checkElection(recipe: ElectionRecipe, options: ConformanceOptions = {}): void {
-  const scenario = plainScenario();
+  const scenario = plainScenario(TEXT);
   const values = optionValues(recipe.options, options.options);
-  const run = (chosen: ParameterValues, faults: readonly DrawnFault[]): RunResult =>
+  const run = (chosen: ParameterValues, faults: readonly DrawnFault[]): RunResult => {
+    const services = scenario.services.map((each) =>
+      'election' in each ? { ...each, election: recipe.name, options: chosen } : each,
+    );
     // Nothing cancels the run, so it always has a result.
-    runScenario(scenarioWith(scenario, recipe.name, chosen, faults), 1, { timeline: true }) as RunResult;
+    return runScenario({ ...scenario, services, faults: faultSpecsOf(faults) }, 1, { timeline: true }) as RunResult;
+  };
   const any = drawnFaults('crash', 'isolate', 'pause');
   withElection(recipe, () =>
     runConformanceTests(
@@ -90,41 +82,12 @@ export function checkElection(recipe: ElectionRecipe, options: ConformanceOption
           const leading = spans.filter(({ state, endSeconds }) => state === 'leads' && endSeconds === SECONDS);
           demand(leading.length === 1, `${leading.length} lead, ${SECONDS - FAULT_PERIOD} s after the last fault`);
         }),
-        repeatability: fc.property(values, any, (chosen, faults) => {
-          const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
-          demand(once === again, 'a second run with the same seed was different');
-        }),
+        repeatability: repeatability(values, any, run),
       },
-      { numRuns: RUNS, ...options },
+      { numRuns: WHOLE_RUNS, ...options },
     ),
   );
 }
-
-function plainScenario(): Scenario {
-  const parsed = parseScenario({ name: 'laws', text: TEXT, sha256: '' });
-  demand(parsed.ok, parsed.ok ? '' : parsed.problems.map(({ message }) => message).join('; '));
-  return parsed.scenario;
-}
-
-const scenarioWith = (
-  scenario: Scenario,
-  election: string,
-  options: ParameterValues,
-  faults: readonly DrawnFault[],
-): Scenario => ({
-  ...scenario,
-  services: scenario.services.map((service) => ('election' in service ? { ...service, election, options } : service)),
-  faults: faults.map(
-    ({ kind, worker, at, seconds }, index): FaultSpec => ({
-      name: `${kind}#${index + 1}`,
-      kind,
-      targets: [`n${worker}`],
-      schedule: { type: 'at', times: [at * SECOND] },
-      length: constantSpec(seconds * SECOND),
-      parameters: {},
-    }),
-  ),
-});
 
 /** What the tests read of the metrics of a worker group. */
 interface MeasuredWorkers {

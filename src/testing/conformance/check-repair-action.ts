@@ -2,17 +2,15 @@
 import * as fc from 'fast-check';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
-import type { FaultSpec } from '../../faults/fault.ts';
 import type { RepairObservation } from '../../kernel/observation.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { type RepairAction, withRepairAction } from '../../services/repair/actions.ts';
 import { buildSimulation } from '../../simulation/build-simulation.ts';
+import type { DrawnFault } from './faulty-runs.ts';
+import { faultSpecsOf, plainScenario, repeatability, WHOLE_RUNS } from './faulty-runs.ts';
 import { optionValues } from './option-values.ts';
 import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
 
-/** Each case is a whole run, or two. */
-const RUNS = 20;
 const NODES = 4;
 const SECONDS = 1200;
 
@@ -24,12 +22,6 @@ services: {store: {kind: replicated-store, consensus: raft, nodes: n1..n3, spare
 controlPlane: swarm
 repair: {rule: {when: silent, do: restart, coolDown: 1min}}
 `;
-
-interface DrawnFault {
-  readonly kind: 'crash' | 'pause';
-  readonly node: number;
-  readonly at: number;
-}
 
 const drawnFaults = fc.array(
   fc.record({
@@ -59,10 +51,12 @@ interface Repaired {
  * it('conforms', () => checkRepairAction(reimage, { options: { takes: [constantSpec(60e6)] } }));
  */
 export function checkRepairAction(action: RepairAction, options: ConformanceOptions = {}): void {
-  const scenario = plainScenario();
+  const scenario = plainScenario(TEXT);
   const values = optionValues(action.options, options.options);
-  const run = (chosen: ParameterValues, faults: readonly DrawnFault[]) =>
-    repaired(scenarioWith(scenario, action.name, chosen, faults));
+  const run = (chosen: ParameterValues, faults: readonly DrawnFault[]) => {
+    const repair = (scenario.repair ?? []).map((rule) => ({ ...rule, do: [{ name: action.name, options: chosen }] }));
+    return repaired({ ...scenario, repair, faults: faultSpecsOf(faults) });
+  };
   withRepairAction(action, () =>
     runConformanceTests(
       action.name,
@@ -81,12 +75,9 @@ export function checkRepairAction(action: RepairAction, options: ConformanceOpti
           const [left] = run(chosen, faults).leftOff;
           demand(left === undefined, `${left} has no fault any more and does not run`);
         }),
-        repeatability: fc.property(values, drawnFaults, (chosen, faults) => {
-          const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
-          demand(once === again, 'a second run with the same seed was different');
-        }),
+        repeatability: repeatability(values, drawnFaults, run),
       },
-      { numRuns: RUNS, ...options },
+      { numRuns: WHOLE_RUNS, ...options },
     ),
   );
 }
@@ -109,28 +100,3 @@ function repaired(scenario: Scenario): Repaired {
   );
   return { repairs, leftOff: leftOff.map(({ name }) => name), fingerprint: kernel.fingerprint.toString() };
 }
-
-function plainScenario(): Scenario {
-  const parsed = parseScenario({ name: 'laws', text: TEXT, sha256: '' });
-  demand(parsed.ok, parsed.ok ? '' : parsed.problems.map(({ message }) => message).join('; '));
-  return parsed.scenario;
-}
-
-const scenarioWith = (
-  scenario: Scenario,
-  name: string,
-  options: ParameterValues,
-  faults: readonly DrawnFault[],
-): Scenario => ({
-  ...scenario,
-  repair: (scenario.repair ?? []).map((rule) => ({ ...rule, do: [{ name, options }] })),
-  faults: faults.map(
-    ({ kind, node, at }, index): FaultSpec => ({
-      name: `${kind}#${index + 1}`,
-      kind,
-      targets: [`n${node}`],
-      schedule: { type: 'at', times: [at * SECOND] },
-      parameters: {},
-    }),
-  ),
-});

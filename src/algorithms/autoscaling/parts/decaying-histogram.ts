@@ -3,6 +3,8 @@
  * cores up to 1000. Source: kubernetes/autoscaler, vertical-pod-autoscaler, pkg/recommender/util/decaying_histogram.go
  * and histogram_options.go; the constants are from model/aggregations_config.go.
  */
+
+import { lastIndex } from '../../../core/first-index.ts';
 import { pow } from '../../../core/maths/pow.ts';
 import type { Micros } from '../../../core/time.ts';
 
@@ -64,13 +66,4 @@ function bucketStarts(): Float64Array {
 }
 
 /** The last bucket that starts at or below `value`. */
-function bucketOf(value: number): number {
-  let low = 0;
-  let high = BUCKET_STARTS.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (BUCKET_STARTS[middle] <= value) low = middle;
-    else high = middle - 1;
-  }
-  return low;
-}
+const bucketOf = (value: number): number => lastIndex(BUCKET_STARTS, (start) => start <= value);

@@ -6,11 +6,10 @@
  * `checkQuorum`, because a lease means nothing if they promise while it runs. With `electionTick` set, the election
  * timeout, the heartbeat interval and the quorum check all count ticks of that length from the start of the process.
  */
-import type { Parameters, ParameterValues, Range } from '../../../core/parameters.ts';
+import type { Parameters, ParameterValues, Range, ValuesOf } from '../../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
-import { leaderPreferenceOptions, type PreferenceOptions } from '../leader-preference.ts';
+import { leaderPreferenceOptions } from '../leader-preference.ts';
 import { readNumbers, votesOption } from '../votes.ts';
-import type { QuorumSizes } from './quorum.ts';
 
 export const READ_MODES = ['read-index', 'lease', 'log', 'stale'] as const;
 export type ReadMode = (typeof READ_MODES)[number];
@@ -179,31 +178,14 @@ export const multiPaxosOptions = {
 } satisfies Parameters;
 
 /** The options, typed, with durations in microseconds. */
-export interface PaxosOptions extends QuorumSizes, PreferenceOptions {
-  readonly electionTimeout: Range;
-  readonly electionTick: Micros;
-  readonly heartbeatInterval: Micros;
-  readonly preVote: boolean;
-  readonly checkQuorum: boolean;
-  readonly alpha: number;
-  readonly readMode: ReadMode;
+export interface PaxosOptions extends Omit<ValuesOf<typeof multiPaxosOptions>, 'leaseDriftBound' | 'votes'> {
   /**
    * The part of the minimum election timeout that a lease may use: a share of (1 − ε) / (1 + ε). With ticks, a
    * follower's timeout may be up to one tick shorter, because the first tick may come at once.
    */
   readonly leaseDuration: Micros;
-  readonly maxEntriesPerMessage: number;
-  readonly maxBytesPerMessage: number;
-  readonly maxInflight: number;
-  readonly batchDelay: Micros;
-  readonly snapshotEvery: number;
-  readonly snapshotKeep: number;
-  readonly snapshotChunk: number;
-  readonly maxUncommittedBytes: number;
   /** The votes of the initial voters, in order. Any further voter has one vote. */
   readonly votes: readonly number[];
-  readonly transferTimeout: Micros;
-  readonly leaderPreferenceDelay: Micros;
 }
 
 /** Fills in defaults. Values are taken to have been validated against `multiPaxosOptions`. */

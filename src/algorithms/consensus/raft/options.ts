@@ -8,9 +8,9 @@
  * Here a log is cut when a snapshot is taken. etcd 3.6 cuts the copy in memory every 100 entries besides, so that a follower
  * needs a snapshot once it lags by `snapshotKeep`; here between that and `snapshotKeep` + `snapshotEvery`.
  */
-import type { Parameters, ParameterValues, Range } from '../../../core/parameters.ts';
+import type { Parameters, ParameterValues, Range, ValuesOf } from '../../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
-import { leaderPreferenceOptions, type PreferenceOptions } from '../leader-preference.ts';
+import { leaderPreferenceOptions } from '../leader-preference.ts';
 import { readNumbers, votesOption } from '../votes.ts';
 
 export const READ_MODES = ['read-index', 'lease', 'log', 'stale'] as const;
@@ -167,32 +167,14 @@ export const raftOptions = {
 } satisfies Parameters;
 
 /** The options, typed, with durations in microseconds. */
-export interface RaftOptions extends PreferenceOptions {
-  readonly electionTimeout: Range;
-  readonly electionTick: Micros;
-  readonly heartbeatInterval: Micros;
-  readonly preVote: boolean;
-  readonly checkQuorum: boolean;
-  readonly readMode: ReadMode;
+export interface RaftOptions extends Omit<ValuesOf<typeof raftOptions>, 'leaseDriftBound' | 'votes'> {
   /**
    * The part of the minimum election timeout that a lease may use: a share of (1 − ε) / (1 + ε). With ticks, a
    * follower's timeout may be up to one tick shorter, because the first tick may come at once.
    */
   readonly leaseDuration: Micros;
-  readonly maxEntriesPerMessage: number;
-  readonly maxBytesPerMessage: number;
-  readonly maxInflight: number;
-  readonly batchDelay: Micros;
-  readonly snapshotEvery: number;
-  readonly snapshotKeep: number;
-  readonly snapshotChunk: number;
-  readonly maxUncommittedBytes: number;
   /** The votes of the initial voters, in order. Any further voter has one vote. */
   readonly votes: readonly number[];
-  readonly transferTimeout: Micros;
-  readonly handoverOnStop: boolean;
-  readonly leaderWaitsForDisk: boolean;
-  readonly leaderPreferenceDelay: Micros;
 }
 
 /** Fills in defaults. Values are taken to have been validated against `raftOptions`. */

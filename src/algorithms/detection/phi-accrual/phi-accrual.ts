@@ -10,7 +10,7 @@
  * exponential estimate it follows Cassandra, which monitors all and convicts none after a pause of its own (`interpret`).
  */
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import type { Parameters } from '../../../core/parameters.ts';
+import type { Parameters, ValuesOf } from '../../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import type { DetectionAlgorithm } from '../detector.ts';
 import { createHeartbeats, type HeartbeatPlan } from '../parts/heartbeats.ts';
@@ -27,7 +27,7 @@ const options = {
     min: 1000,
   },
   estimate: {
-    type: { oneOf: ['normal', 'exponential'] },
+    type: { oneOf: ['normal', 'exponential'] as const },
     doc: 'the assumed distribution of heartbeat intervals: normal as in Akka, exponential as in Cassandra',
     default: 'normal',
     source: 'Akka, as the paper has it',
@@ -82,9 +82,7 @@ const options = {
   },
 } satisfies Parameters;
 
-type Options = Readonly<Record<Exclude<keyof typeof options, 'estimate'>, number>> & {
-  readonly estimate: 'normal' | 'exponential';
-};
+type Options = ValuesOf<typeof options>;
 
 export type { Options as PhiOptions };
 

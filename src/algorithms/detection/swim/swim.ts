@@ -7,7 +7,7 @@
  * can be switched on one by one; `lifeguard` has them all. Not here: that memberlist also probes over TCP, encryption,
  * and members that join or leave: the group is known. Reconnecting to failed members follows Serf.
  */
-import type { Parameters } from '../../../core/parameters.ts';
+import type { Parameters, ValuesOf } from '../../../core/parameters.ts';
 import { MILLISECOND, SECOND } from '../../../core/time.ts';
 import type { DetectionAlgorithm } from '../detector.ts';
 import { createMember } from './member.ts';
@@ -39,7 +39,7 @@ export const swimOptions = {
     max: 100,
   },
   targets: {
-    type: { oneOf: ['round-robin', 'random'] },
+    type: { oneOf: ['round-robin', 'random'] as const },
     doc: 'how probe targets are chosen: each member once per round in shuffled order, or independently at random',
     default: 'round-robin',
     source: 'Das et al. 2002, §4.3: detected after 2n − 1 periods at most',
@@ -150,9 +150,7 @@ export const swimOptions = {
   },
 } satisfies Parameters;
 
-type Flag = 'lhaProbe' | 'lhaSuspicion' | 'buddy';
-export type SwimOptions = Readonly<Record<Exclude<keyof typeof swimOptions, Flag | 'targets'>, number>> &
-  Readonly<Record<Flag, boolean>> & { readonly targets: 'round-robin' | 'random' };
+export type SwimOptions = ValuesOf<typeof swimOptions>;
 
 export const swim: DetectionAlgorithm = {
   name: 'swim',

@@ -1,8 +1,7 @@
 /** What can be set on primary–backup replication. */
-import type { OptionConflict, Parameters, ParameterValues } from '../../../core/parameters.ts';
-import { type Micros, SECOND } from '../../../core/time.ts';
-import { type CommonOptions, checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
-import type { RoleChangeDelays } from '../configuration/group-contract.ts';
+import type { OptionConflict, Parameters, ParameterValues, ValuesOf } from '../../../core/parameters.ts';
+import { SECOND } from '../../../core/time.ts';
+import { checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
 
 export const ACKNOWLEDGEMENTS = ['synchronous', 'semi-synchronous', 'asynchronous'] as const;
 export type Acknowledgement = (typeof ACKNOWLEDGEMENTS)[number];
@@ -117,20 +116,7 @@ export const primaryBackupOptions = {
   ...logOptions,
 } as const satisfies Parameters;
 
-export interface PrimaryBackupOptions extends CommonOptions, RoleChangeDelays {
-  readonly acknowledge: Acknowledgement;
-  readonly replicas: number;
-  readonly timeout: Micros;
-  readonly reads: 'primary' | 'any';
-  readonly failsafeMode: boolean;
-  readonly demoteAfter: Micros;
-  readonly selfFencing: boolean;
-  readonly minBackups: number;
-  readonly maxLag: Micros;
-  readonly closedTimeout: Micros;
-  readonly forcedSwitchover: boolean;
-  readonly handoverOnStop: boolean;
-}
+export type PrimaryBackupOptions = ValuesOf<typeof primaryBackupOptions>;
 
 export const readOptions = (values: ParameterValues): PrimaryBackupOptions => values as unknown as PrimaryBackupOptions;
 

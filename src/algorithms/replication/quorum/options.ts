@@ -1,6 +1,6 @@
 /** What can be set on quorum replication. */
-import type { OptionConflict, Parameters, ParameterValues } from '../../../core/parameters.ts';
-import { DAY, MILLISECOND, MINUTE, type Micros, SECOND } from '../../../core/time.ts';
+import type { OptionConflict, Parameters, ParameterValues, ValuesOf } from '../../../core/parameters.ts';
+import { DAY, MILLISECOND, MINUTE, SECOND } from '../../../core/time.ts';
 
 export const quorumOptions = {
   copies: {
@@ -112,21 +112,7 @@ export const quorumOptions = {
   },
 } as const satisfies Parameters;
 
-export interface QuorumOptions {
-  readonly copies: number;
-  readonly readQuorum: number;
-  readonly writeQuorum: number;
-  readonly conflicts: 'last-write-wins' | 'siblings';
-  readonly handoff: 'sloppy' | 'strict' | 'off';
-  readonly hintWindow: Micros;
-  readonly readRepair: boolean;
-  readonly blockingReadRepair: boolean;
-  readonly antiEntropyInterval: Micros;
-  readonly tombstoneGrace: Micros;
-  readonly replicaTimeout: Micros;
-  readonly requestTimeout: Micros;
-  readonly compactEvery: number;
-}
+export type QuorumOptions = ValuesOf<typeof quorumOptions>;
 
 export const readOptions = (values: ParameterValues): QuorumOptions => values as unknown as QuorumOptions;
 

@@ -1,6 +1,7 @@
 /** The charts of batch clusters over the simulated time of one run. */
 
 import { type ChartMaker, ROWS, type Row } from '../../../report/chart.ts';
+import { panelsBy, timeAxis, tip } from '../../../report/charts/encodings.ts';
 import { heatMap } from '../../../report/charts/heat-map.ts';
 import { chosenRun, legendColumns, lineStyles, timeUnitFor, WIDTH } from '../../../report/charts/layout.ts';
 import { serviceChart, TIME_DASHES } from '../../../report/charts/service-lines.ts';
@@ -38,34 +39,16 @@ export const batchUseChart: ChartMaker = (_result, runs) => {
     rows,
     spec: {
       data: { name: ROWS },
-      facet: {
-        row: {
-          field: 'panel',
-          type: 'nominal',
-          title: null,
-          sort: [HELD, WAITING],
-          header: { labelAngle: 0, labelOrient: 'top', labelAnchor: 'start', labelPadding: 6 },
-        },
-      },
+      facet: panelsBy('panel', [HELD, WAITING]),
       spec: {
         width: WIDTH,
         height: 120,
         mark: { type: 'line', strokeWidth: 1.5, interpolate: 'step-after' },
         encoding: {
-          x: {
-            field: 'start',
-            type: 'quantitative',
-            title: `simulated time, ${unit.name}`,
-            scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
-            axis: { format: '~f' },
-          },
+          x: timeAxis(unit, run.virtualSeconds),
           y: { field: 'value', type: 'quantitative', title: null, axis: { tickCount: 4, format: '~s' } },
           ...lineStyles('line', names, { title: null, columns: legendColumns(names) }),
-          tooltip: [
-            { field: 'line', type: 'nominal', title: 'of' },
-            { field: 'value', type: 'quantitative', title: 'value', format: ',.4~g' },
-            { field: 'start', type: 'quantitative', title: unit.name, format: ',.3~f' },
-          ],
+          tooltip: [tip('line', 'of'), tip('value', 'value', ',.4~g'), tip('start', unit.name, ',.3~f')],
         },
       },
       resolve: { scale: { y: 'independent' } },

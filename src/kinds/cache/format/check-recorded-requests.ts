@@ -5,10 +5,10 @@ import { messages } from '../../../scenario/files/messages.ts';
 import { recordingOf } from '../../../scenario/files/read-arrivals.ts';
 import type { RecordingDraft } from '../../../scenario/format/recording-shape.ts';
 import type { TreeNode } from '../../../scenario/yaml/tree.ts';
+import { keyIn } from '../../../scenario/yaml/tree.ts';
 import type { ServiceSpec } from '../../../services/service.ts';
 import { isPool } from '../../pool/pool.ts';
 import { cacheServiceOf } from '../cache.ts';
-import { keyIn } from './compile-cache.ts';
 
 /** `client`: the client's entry in the file. */
 export function checkRecordedRequests(

@@ -8,7 +8,7 @@ import type { MeasuredService } from '../../../scenario/compile/known-metrics.ts
 import type { DraftOf, ServiceContext } from '../../../scenario/compile/service-context.ts';
 import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { entryOf, type TreeNode } from '../../../scenario/yaml/tree.ts';
+import { keyIn, type TreeNode } from '../../../scenario/yaml/tree.ts';
 import type { ClientSpec } from '../../../workload/client.ts';
 import type { PoolDraft } from '../../pool/format/pool-shape.ts';
 import { poolFamily } from '../../pool/measure/pool-metrics.ts';
@@ -16,9 +16,6 @@ import { isPool, type PoolSpec } from '../../pool/pool.ts';
 import { type CacheSpec, cacheServiceOf } from '../cache.ts';
 import { cacheFamily } from '../measure/cache-metrics.ts';
 import { cacheMessages } from './messages.ts';
-
-export const keyIn = (node: TreeNode, key: string): TreeNode | undefined =>
-  node.type === 'map' ? entryOf(node, key)?.key : undefined;
 
 const readTargets = ({ calls }: PoolDraft): string[] => [
   ...new Set(calls.flatMap(({ value: { target, write } }) => (write.value ? [] : (target[0]?.text ?? [])))),

@@ -1,6 +1,6 @@
 /**
  * A replica of the placement driver. All replicas receive the heartbeats of the nodes and hand out the routing table. The leader
- * commits its decisions to the catalog first, and then repeats the orders of each step until the range reports it done.
+ * commits its decisions to the catalog first, and then repeats the commands of each step until the range reports it done.
  */
 import type { Autoscaler } from '../../../algorithms/autoscaling/autoscaler.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
@@ -73,7 +73,7 @@ export class DriverReplica extends GroupReplica {
   private table: RoutingTable | undefined = undefined;
   private needed: ReturnType<typeof neededByNode> | undefined = undefined;
   private readonly transfers = new Map<RangeId, { readonly to: number; readonly at: Micros }>();
-  /** By operation id: when its orders were last sent. */
+  /** By operation id: when its commands were last sent. */
   private orderedAt = new Map<number, Micros>();
   private readonly silent = new Set<number>();
   /** When a round last began nothing, with no operation in progress. Undefined if anything has happened since. */
@@ -300,7 +300,7 @@ export class DriverReplica extends GroupReplica {
     return round.commands;
   }
 
-  /** Records the steps that are done, cancels the moves that cannot or need not end, and repeats the orders of the others. */
+  /** Records the steps that are done, cancels the moves that cannot or need not end, and repeats the commands of the others. */
   private continueOperations(): CatalogCommand[] {
     const { catalog, reports } = this;
     const commands: CatalogCommand[] = [];
@@ -320,7 +320,7 @@ export class DriverReplica extends GroupReplica {
       else {
         const last = this.orderedAt.get(operation.id) ?? Number.NEGATIVE_INFINITY;
         const isDue = this.now() - last >= this.world.spec.driver.heartbeat / 2;
-        if (isDue) this.sendOrders(operation);
+        if (isDue) this.sendCommands(operation);
         orderedAt.set(operation.id, isDue ? this.now() : last);
       }
     }
@@ -328,8 +328,8 @@ export class DriverReplica extends GroupReplica {
     return commands;
   }
 
-  /** Orders go to all replicas. The leader acts on them, and the followers check that there is a leader. */
-  private sendOrders(operation: RangeOperation): void {
+  /** Commands go to all replicas. The leader acts on them, and the followers check that there is a leader. */
+  private sendCommands(operation: RangeOperation): void {
     const [step] = operation.steps;
     const { replicas, origin, generation } = rangeOf(this.catalog, step.range);
     const added = step.type === 'move' ? [step.to] : [];

@@ -1,7 +1,14 @@
 /** One run of the groups of workers: a lane for each worker, who leads when, and the writes of leaders that had a successor. */
 import { type ChartMaker, ROWS, type Row } from '../../../report/chart.ts';
-import { chosenRun, onAxis, timeUnitFor, WIDTH } from '../../../report/charts/layout.ts';
-import { chooseLanes, HOLLOW, timetableEncodings } from '../../../report/charts/timetable.ts';
+import { chosenRun, timeUnitFor, WIDTH } from '../../../report/charts/layout.ts';
+import {
+  chooseLanes,
+  HOLLOW,
+  SPAN_COLUMNS,
+  spanRow,
+  spanTooltip,
+  timetableEncodings,
+} from '../../../report/charts/timetable.ts';
 import { FAULT_COLOUR, INK, OUTCOME_COLOURS, STATE_COLOURS } from '../../../report/theme.ts';
 
 const MAX_LANES = 40;
@@ -23,14 +30,7 @@ export const leadersChart: ChartMaker = (_result, runs) => {
   const groups = Object.values(run?.elections ?? {}).flatMap(({ timeline }) => timeline ?? []);
   if (run === undefined || groups.length === 0) return undefined;
   const unit = timeUnitFor(run.virtualSeconds);
-  const row = (lane: string, state: string, from: number, to: number): Row => ({
-    lane,
-    state,
-    start_seconds: from,
-    end_seconds: to,
-    start: onAxis(from, unit),
-    end: onAxis(to, unit),
-  });
+  const row = (lane: string, state: string, from: number, to: number): Row => spanRow(unit, lane, state, from, to);
   const drawn = groups.flatMap(({ spans }) => spans);
   const all = new Set(drawn.map(({ node }) => node));
   const led = new Set(drawn.filter(({ state }) => state === 'leads').map(({ node }) => node));
@@ -51,12 +51,7 @@ export const leadersChart: ChartMaker = (_result, runs) => {
     ...{ lanes, states: shown, unit, virtualSeconds: run.virtualSeconds },
     columns: 'width < 420 ? 2 : 6',
   });
-  const tooltip = [
-    { field: 'lane', type: 'nominal' as const, title: 'lane' },
-    { field: 'state', type: 'nominal' as const, title: 'state' },
-    { field: 'start_seconds', type: 'quantitative' as const, title: 'from, seconds', format: ',.6~f' },
-    { field: 'end_seconds', type: 'quantitative' as const, title: 'to, seconds', format: ',.6~f' },
-  ];
+  const tooltip = spanTooltip('lane');
   const bars = (states: readonly string[], height: number, isHollow = false) => ({
     transform: [{ filter: { field: 'state', oneOf: [...states] } }],
     mark: { type: 'bar' as const, height, clip: true, ...(isHollow && HOLLOW) },
@@ -68,7 +63,7 @@ export const leadersChart: ChartMaker = (_result, runs) => {
     name: 'leaders',
     title: 'Workers that acted as leader',
     caption: `The run with seed ${run.seed}. A worker's bar is tall and solid while it acts as the leader, so an overlap of such bars means two leaders. It is hollow while the worker is down (tall) or paused (low). Ticks are writes of a former leader: long if they took effect, and short if fencing refused them.${hidden}`,
-    columns: ['lane', 'state', 'start_seconds', 'end_seconds', 'start', 'end'],
+    columns: SPAN_COLUMNS,
     rows,
     spec: {
       data: { name: ROWS },

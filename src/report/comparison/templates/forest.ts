@@ -1,4 +1,5 @@
-import { NAME_LIMIT, WIDTH } from '../../charts/layout.ts';
+import { nameAxis } from '../../charts/encodings.ts';
+import { WIDTH } from '../../charts/layout.ts';
 import { INK } from '../../theme.ts';
 import { COLOUR, differenceExpression, param, type Spec, TICK_COUNT, TITLES, ticksExpression } from './parts.ts';
 
@@ -16,13 +17,7 @@ export function forest(): Spec {
       labelOverlap: true,
     },
   };
-  const y = {
-    field: 'variant',
-    type: 'nominal',
-    sort: null,
-    title: null,
-    axis: { ticks: false, domain: false, labelFontSize: 12, labelOpacity: 1, labelLimit: NAME_LIMIT },
-  };
+  const y = nameAxis('variant', null);
   const tooltip = {
     expr: "{'': datum.variant, 'difference': datum.difference_text, '95 % interval': datum.interval_text, 'verdict': datum.verdict}",
   };

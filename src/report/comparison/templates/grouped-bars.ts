@@ -1,17 +1,7 @@
-import { NAME_LIMIT, WIDTH } from '../../charts/layout.ts';
+import { nameAxis } from '../../charts/encodings.ts';
+import { WIDTH } from '../../charts/layout.ts';
 import { INK } from '../../theme.ts';
-import {
-  COLOUR,
-  param,
-  SCALE_OF,
-  type Spec,
-  TICK_COUNT,
-  TITLES,
-  TOOLTIP,
-  tickExpression,
-  ticksExpression,
-  WORDS,
-} from './parts.ts';
+import { COLOUR, metricAxis, param, type Spec, TICK_COUNT, TITLES, TOOLTIP, WORDS } from './parts.ts';
 
 /**
  * A chart over a categorical axis: bars from zero, or dots if the scale cannot include zero. Each series of a category
@@ -19,27 +9,9 @@ import {
  */
 export function groupedBars(mark: 'bar' | 'dot', log: boolean): Spec {
   const bar = mark === 'bar';
-  const x = {
-    field: 'mean',
-    type: 'quantitative',
-    scale: { ...SCALE_OF(log), domain: { expr: 'domain' } },
-    axis: {
-      title: { expr: 'figure' },
-      values: { expr: ticksExpression('unit', 'domain', log) },
-      labelExpr: tickExpression('unit'),
-      tickCount: log ? 5 : TICK_COUNT,
-      labelOverlap: true,
-      orient: 'bottom',
-    },
-  };
-  const y = {
-    field: 'x_text',
-    type: 'nominal',
-    sort: null,
-    title: null,
-    scale: { paddingInner: 0.3 },
-    axis: { ticks: false, domain: bar, labelFontSize: 12, labelOpacity: 1, labelLimit: NAME_LIMIT },
-  };
+  const x = metricAxis('mean', log, { tickCount: log ? 5 : TICK_COUNT, orient: 'bottom' });
+  const names = nameAxis('x_text', null);
+  const y = { ...names, scale: { paddingInner: 0.3 }, axis: { ...names.axis, domain: bar } };
   const yOffset = { field: 'series', type: 'nominal', sort: null };
   return {
     params: [...TITLES, param('domain', [0, 1])],

@@ -1,15 +1,5 @@
 import { WIDTH } from '../../charts/layout.ts';
-import {
-  COLOUR,
-  param,
-  SCALE_OF,
-  type Spec,
-  TITLES,
-  TOOLTIP,
-  tickExpression,
-  ticksExpression,
-  WORDS,
-} from './parts.ts';
+import { COLOUR, metricAxis, param, SCALE_OF, type Spec, TITLES, TOOLTIP, WORDS } from './parts.ts';
 
 /** Over quantities: a line for each series, its interval as a band. */
 export function lines(log: boolean, overLog: boolean): Spec {
@@ -25,18 +15,7 @@ export function lines(log: boolean, overLog: boolean): Spec {
       grid: false,
     },
   };
-  const y = {
-    field: 'mean',
-    type: 'quantitative',
-    scale: { ...SCALE_OF(log), domain: { expr: 'domain' } },
-    axis: {
-      title: { expr: 'figure' },
-      values: { expr: ticksExpression('unit', 'domain', log) },
-      labelExpr: tickExpression('unit'),
-      tickCount: log ? 5 : 6,
-      labelOverlap: true,
-    },
-  };
+  const y = metricAxis('mean', log, { tickCount: log ? 5 : 6 });
   const figures = 'datum.place == null';
   return {
     params: [

@@ -96,3 +96,22 @@ export function ticksExpression(unit: string, domain: string, log: boolean, isCl
   const ticks = `sequence(${round}(${low} / (${step})) * (${step}), ${end}, ${step})`;
   return `${unit} == 'seconds' && ${high} - ${low} > 120 ? ${ticks} : null`;
 }
+
+/** An axis of a metric. `title`, `unit` and `domain` name parameters of the chart. `more`: further settings of the axis. */
+export const metricAxis = (
+  field: string,
+  log: boolean,
+  more: Spec,
+  [title, unit, domain] = ['figure', 'unit', 'domain'],
+): Spec => ({
+  field,
+  type: 'quantitative',
+  scale: { ...SCALE_OF(log), domain: { expr: domain } },
+  axis: {
+    title: { expr: title },
+    values: { expr: ticksExpression(unit, domain, log) },
+    labelExpr: tickExpression(unit),
+    labelOverlap: true,
+    ...more,
+  },
+});

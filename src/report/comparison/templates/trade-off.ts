@@ -1,36 +1,11 @@
 import { WIDTH } from '../../charts/layout.ts';
 import { CATEGORY_COLOURS, INK } from '../../theme.ts';
-import {
-  param,
-  SCALE_OF,
-  type Spec,
-  TICK_COUNT,
-  TITLES,
-  tickExpression,
-  ticksExpression,
-  valueExpression,
-} from './parts.ts';
+import { metricAxis, param, type Spec, TICK_COUNT, TITLES, valueExpression } from './parts.ts';
 
 /** Plots two metrics of each variant against each other. The line joins the variants that no other beats in both. */
 export function tradeOff(overLog: boolean, log: boolean): Spec {
-  const axisOf = (title: string, unit: string, domain: string, inLog: boolean): Spec => ({
-    title: { expr: title },
-    values: { expr: ticksExpression(unit, domain, inLog) },
-    labelExpr: tickExpression(unit),
-    labelOverlap: true,
-  });
-  const x = {
-    field: 'x',
-    type: 'quantitative',
-    scale: { ...SCALE_OF(overLog), domain: { expr: 'x_domain' } },
-    axis: { ...axisOf('x_title', 'x_unit', 'x_domain', overLog), tickCount: overLog ? 5 : TICK_COUNT },
-  };
-  const y = {
-    field: 'y',
-    type: 'quantitative',
-    scale: { ...SCALE_OF(log), domain: { expr: 'domain' } },
-    axis: { ...axisOf('figure', 'unit', 'domain', log), tickCount: log ? 5 : 6 },
-  };
+  const x = metricAxis('x', overLog, { tickCount: overLog ? 5 : TICK_COUNT }, ['x_title', 'x_unit', 'x_domain']);
+  const y = metricAxis('y', log, { tickCount: log ? 5 : 6 });
   const tooltip = {
     expr: "{'': datum.variant, 'across': x_title + ': ' + datum.x_label, 'up': figure + ': ' + datum.y_label}",
   };

@@ -8,6 +8,8 @@
  * linearization is an order of blocks, and there is one unless of two blocks each has to come before the other: two zones
  * that run forwards overlap, or one that runs backwards lies within one that runs forwards.
  */
+
+import { firstIndex } from '../../../core/first-index.ts';
 import { type HistoryValue, isList, valueText } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Spans } from '../model.ts';
@@ -196,13 +198,7 @@ function zonesConflict(zones: readonly Zone[]): boolean {
   if (forwards.some((zone, i) => i > 0 && zone.firstReturn < forwards[i - 1].lastCall)) return true;
   return zones.some(({ firstReturn, lastCall }) => {
     if (firstReturn < lastCall) return false;
-    let low = 0;
-    let high = forwards.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (forwards[middle].firstReturn < lastCall) low = middle + 1;
-      else high = middle;
-    }
-    return low > 0 && forwards[low - 1].lastCall > firstReturn;
+    const next = firstIndex(forwards, (zone) => zone.firstReturn >= lastCall);
+    return next > 0 && forwards[next - 1].lastCall > firstReturn;
   });
 }

@@ -104,8 +104,10 @@ describe('a store that is to run elsewhere', () => {
   });
 
   it('is replaced by the next order, and gives up when it is told to', () => {
-    const orders = '[{at: 5s, run-on: n4..n6}, {at: 7s, run-on: n1..n3}, {at: 50s, for: 3s, run-on: n4..n6}]';
-    const { steps, running, ...rest } = reconfigure({ store: `consensus: raft, nodes: n1..n3, operations: ${orders}` });
+    const operations = '[{at: 5s, run-on: n4..n6}, {at: 7s, run-on: n1..n3}, {at: 50s, for: 3s, run-on: n4..n6}]';
+    const { steps, running, ...rest } = reconfigure({
+      store: `consensus: raft, nodes: n1..n3, operations: ${operations}`,
+    });
     expect(rest).toMatchObject(done);
     expect(steps).toContain('superseded');
     expect(steps.at(-1)).toBe('given-up');
