@@ -9,7 +9,7 @@ import { buildPlan } from '../hunt/plan-source.ts';
 import { lastingFaultOf, type Restrictions } from '../hunt/restrictions.ts';
 import { EXCEPTION } from '../hunt/run-plan.ts';
 import { MESSAGE_STORM } from '../simulation/event-limit.ts';
-import { propertyNames } from '../verify/property-names.ts';
+import { propertyNames } from '../verify/invariants.ts';
 import { UsageError } from './exit.ts';
 import type { ArgumentsOf } from './options.ts';
 import { last, wholeNumber } from './options.ts';

@@ -73,6 +73,11 @@ export interface Topic {
 const describeAlgorithms = (algorithms: ReadonlyMap<string, Algorithm>): ListEntry[] =>
   [...algorithms.values()].map((algorithm) => ({ ...algorithm, parameters: parametersOf(algorithm.options) }));
 
+const listAlgorithms = (algorithms: ReadonlyMap<string, Algorithm>, summary: string): Topic => ({
+  summary,
+  entries: () => describeAlgorithms(algorithms),
+});
+
 /** Versions of a protocol that have the same options: they stand with the first. */
 function withoutOptionsOfBefore(entry: ListEntry): ListEntry {
   const { succeeds, options } = consensusProtocols.get(entry.name) ?? {};
@@ -122,62 +127,38 @@ export const allTopics = (): Readonly<Record<string, Topic>> => ({
     summary: 'consensus protocols and their options',
     entries: () => describeAlgorithms(consensusProtocols).map(withoutOptionsOfBefore),
   },
-  replication: {
-    summary: 'ways to replicate a store other than Raft and Multi-Paxos, and their options',
-    entries: () => describeAlgorithms(replicationSchemes),
-  },
-  'state-machines': {
-    summary: 'state machines of replicated stores, with client sessions',
-    entries: () => describeAlgorithms(stateMachines),
-  },
-  'client-libraries': {
-    summary: 'client libraries of replicated stores: request routing and retries',
-    entries: () => describeAlgorithms(clientLibraries),
-  },
-  'range-placements': {
-    summary: 'placement policies of sharded stores: where replicas and leaders go',
-    entries: () => describeAlgorithms(rangePlacements),
-  },
-  balancers: {
-    summary: 'load-balancing algorithms of pools',
-    entries: () => describeAlgorithms(balancingAlgorithms),
-  },
-  autoscalers: {
-    summary: 'autoscaling algorithms of pools',
-    entries: () => describeAlgorithms(autoscalingAlgorithms),
-  },
-  'control-planes': {
-    summary: 'platforms that detect failed nodes and reschedule their instances',
-    entries: () => describeAlgorithms(platforms),
-  },
+  replication: listAlgorithms(
+    replicationSchemes,
+    'ways to replicate a store other than Raft and Multi-Paxos, and their options',
+  ),
+  'state-machines': listAlgorithms(stateMachines, 'state machines of replicated stores, with client sessions'),
+  'client-libraries': listAlgorithms(
+    clientLibraries,
+    'client libraries of replicated stores: request routing and retries',
+  ),
+  'range-placements': listAlgorithms(
+    rangePlacements,
+    'placement policies of sharded stores: where replicas and leaders go',
+  ),
+  balancers: listAlgorithms(balancingAlgorithms, 'load-balancing algorithms of pools'),
+  autoscalers: listAlgorithms(autoscalingAlgorithms, 'autoscaling algorithms of pools'),
+  'control-planes': listAlgorithms(platforms, 'platforms that detect failed nodes and reschedule their instances'),
   'repair-actions': {
     summary: 'repair presets (repair: people) and the actions of custom repair rules',
     entries: () => [...repairPresets.values(), ...describeAlgorithms(repairActions)],
   },
-  schedulers: {
-    summary: 'task schedulers of batch clusters',
-    entries: () => describeAlgorithms(schedulingAlgorithms),
-  },
-  'election-recipes': {
-    summary: 'leader election for worker groups, using a lock in a replicated store',
-    entries: () => describeAlgorithms(electionRecipes),
-  },
-  detection: {
-    summary: 'failure detectors of membership groups',
-    entries: () => describeAlgorithms(detectionAlgorithms),
-  },
-  'block-placements': {
-    summary: 'policies that choose the data servers of each block in a file system',
-    entries: () => describeAlgorithms(blockPlacements),
-  },
-  'block-repairs': {
-    summary: 'policies that order the repair of blocks in a file system',
-    entries: () => describeAlgorithms(blockRepairs),
-  },
-  'cache-policies': {
-    summary: 'eviction policies of caches',
-    entries: () => describeAlgorithms(cachePolicies),
-  },
+  schedulers: listAlgorithms(schedulingAlgorithms, 'task schedulers of batch clusters'),
+  'election-recipes': listAlgorithms(
+    electionRecipes,
+    'leader election for worker groups, using a lock in a replicated store',
+  ),
+  detection: listAlgorithms(detectionAlgorithms, 'failure detectors of membership groups'),
+  'block-placements': listAlgorithms(
+    blockPlacements,
+    'policies that choose the data servers of each block in a file system',
+  ),
+  'block-repairs': listAlgorithms(blockRepairs, 'policies that order the repair of blocks in a file system'),
+  'cache-policies': listAlgorithms(cachePolicies, 'eviction policies of caches'),
   alerts: {
     summary: 'alert presets (alerts: sre-workbook) and the rule kinds of custom alerts',
     entries: () => [

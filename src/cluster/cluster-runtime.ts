@@ -2,6 +2,7 @@
 
 import type { ProcessId } from '../algorithms/environment.ts';
 import { createDistributionCache } from '../core/distributions/create-draw.ts';
+import type { Distribution, DistributionSpec } from '../core/distributions/distribution.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
 import type { HandlerId, Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
@@ -13,7 +14,7 @@ import { ClockBank } from './clock.ts';
 import type { ProcessPlan } from './cluster.ts';
 import { CpuBank } from './cpu.ts';
 import { Delivery } from './delivery.ts';
-import { createDiskModelCache } from './disk/disk-model-cache.ts';
+import type { DiskModel } from './disk/disk.ts';
 import { Host } from './host.ts';
 import { Lifecycle } from './lifecycle.ts';
 import { MessageObserver } from './network/message-observer.ts';
@@ -22,10 +23,21 @@ import type { StreamOptions } from './network/stream.ts';
 import { type ClusterNode, createNode } from './node.ts';
 import type { ProcessIncarnation } from './process-incarnation.ts';
 import { Timers } from './timers.ts';
-import type { Topology } from './topology.ts';
+import type { DiskSpec, Topology } from './topology.ts';
 import { ClusterTransfers } from './transfers/cluster-transfers.ts';
 
 const itself = (node: NodeId): NodeId => node;
+
+/** One `DiskModel` per spec object: machines of one kind share theirs. */
+function createDiskModelCache(distribution: (spec: DistributionSpec) => Distribution): (spec: DiskSpec) => DiskModel {
+  const bySpec = new Map<DiskSpec, DiskModel>();
+  return (spec) =>
+    getOrCreate(bySpec, spec, () => ({
+      ...spec,
+      write: distribution(spec.write),
+      fsync: distribution(spec.fsync),
+    }));
+}
 
 export class ClusterRuntime {
   readonly kernel: Kernel;

@@ -5,7 +5,9 @@
 
 import type { Environment, Message, Process, ProcessId } from '../algorithms/environment.ts';
 import type { Micros } from '../core/time.ts';
+import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
+import type { Trace } from '../kernel/trace.ts';
 import type { ChannelPlan } from './channels/channel.ts';
 import type { ClusterControl } from './control.ts';
 import type { Transport } from './topology.ts';
@@ -147,3 +149,10 @@ export interface Cluster extends ClusterControl, ControlWatch {
 /** Whether messages pass in both directions. */
 export const areConnected = (cluster: Pick<Cluster, 'connected'>, a: NodeId, b: NodeId): boolean =>
   a === b || (cluster.connected(a, b) && cluster.connected(b, a));
+
+/** What services, clients and operators are installed into. */
+export interface World {
+  readonly cluster: Cluster;
+  readonly kernel: Kernel;
+  readonly trace: Trace;
+}

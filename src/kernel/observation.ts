@@ -20,6 +20,16 @@ export type NodeId = number;
 /** The `detail` of a `crash` that has ended only the processes. The machine is up, and no data is lost. */
 export const KILLED = 'killed';
 
+/** What every observation of a service has. */
+export interface OfService {
+  readonly time: Micros;
+  readonly service: string;
+}
+
+export interface OfServiceOnNode extends OfService {
+  readonly node: NodeId;
+}
+
 export interface NodeObservation {
   readonly kind: 'node';
   readonly time: Micros;
@@ -51,22 +61,16 @@ export interface FaultObservation {
   readonly until?: Micros;
 }
 
-export interface ProtocolObservation {
+export interface ProtocolObservation extends OfServiceOnNode {
   readonly kind: 'protocol';
-  readonly time: Micros;
-  readonly service: string;
   readonly process: ProcessId;
-  readonly node: NodeId;
   readonly event: ProtocolEvent;
 }
 
 /** A replica applied a log entry. `digest` identifies the command, so that replicas can be compared. */
-export interface ApplyObservation {
+export interface ApplyObservation extends OfServiceOnNode {
   readonly kind: 'apply';
-  readonly time: Micros;
-  readonly service: string;
   readonly process: ProcessId;
-  readonly node: NodeId;
   readonly index: number;
   readonly term: number;
   readonly digest: number;
@@ -80,12 +84,9 @@ export interface ApplyObservation {
 }
 
 /** The log of a replica changed. `index`, `term` and `digest` are 0 where they mean nothing. */
-export interface LogObservation {
+export interface LogObservation extends OfServiceOnNode {
   readonly kind: 'log';
-  readonly time: Micros;
-  readonly service: string;
   readonly process: ProcessId;
-  readonly node: NodeId;
   /** See `LogObserver`. */
   readonly change: 'append' | 'truncate' | 'commit';
   readonly index: number;
@@ -95,11 +96,8 @@ export interface LogObservation {
 }
 
 /** A replica of a scheme that orders commands by dependencies has voted on an instance, or has committed or executed it. */
-export interface InstanceStepObservation {
+export interface InstanceStepObservation extends OfServiceOnNode {
   readonly kind: 'instance-step';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   readonly step: InstanceStep;
 }
 
@@ -112,12 +110,9 @@ export interface OrderedCommandObservation extends OrderedCommand {
 }
 
 /** A replica made a decision and reports the evidence for it. */
-export interface GroundsObservation {
+export interface GroundsObservation extends OfServiceOnNode {
   readonly kind: 'grounds';
-  readonly time: Micros;
-  readonly service: string;
   readonly process: ProcessId;
-  readonly node: NodeId;
   readonly grounds: Grounds;
 }
 
@@ -125,23 +120,18 @@ export interface GroundsObservation {
  * A client's command was passed to the protocol on this replica. The protocol may reject it, which is common while
  * there is no leader.
  */
-export interface ProposalObservation {
+export interface ProposalObservation extends OfServiceOnNode {
   readonly kind: 'proposal';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   /** Identifies the command, as in `apply`. */
   readonly digest: number;
 }
 
 /** A client operation, Jepsen-shaped. One `invoke`, then at most one completion per operation `id`. */
-export interface OperationObservation {
+export interface OperationObservation extends OfService {
   readonly kind: 'operation';
-  readonly time: Micros;
   readonly id: number;
   /** `fail`: certainly without effect. `info`: outcome unknown (timed out, connection lost). */
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  readonly service: string;
   /** The client's name in the scenario, e.g. `probes`, `web`. */
   readonly client: string;
   readonly probe: boolean;
@@ -198,11 +188,8 @@ export interface DiskObservation {
 }
 
 /** The work that a replica did for one client request. Load is measured from these observations. */
-export interface ServedObservation {
+export interface ServedObservation extends OfServiceOnNode {
   readonly kind: 'served';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   /** Present after a fast-forward: it stands for this many requests, which need not be a whole number. */
   readonly extrapolated?: number;
 }
@@ -211,11 +198,8 @@ export interface ServedObservation {
  * An attempt at a pool server has ended, with any outcome. Every attempt that arrives at a server has exactly one such
  * observation.
  */
-export interface AttemptObservation {
+export interface AttemptObservation extends OfServiceOnNode {
   readonly kind: 'attempt';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   /** When it arrived at the server. */
   readonly arrivedAt: Micros;
   /** Time in the queue and time in progress; 0 for what was not reached. */
@@ -261,10 +245,8 @@ export interface RoutingObservation {
 }
 
 /** An autoscaler changed its decision. */
-export interface ScalingDecisionObservation {
+export interface ScalingDecisionObservation extends OfService {
   readonly kind: 'scaling';
-  readonly time: Micros;
-  readonly service: string;
   readonly from: number;
   readonly to: number;
   /** The cores requested per instance. Absent: unchanged. */
@@ -273,11 +255,8 @@ export interface ScalingDecisionObservation {
 }
 
 /** A server of a pool changes: `requested` it is being provisioned (and paid for), `ready`, `draining`, `stopped` (and no longer paid for). */
-export interface InstanceObservation {
+export interface InstanceObservation extends OfServiceOnNode {
   readonly kind: 'instance';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   readonly change: 'requested' | 'started' | 'ready' | 'draining' | 'stopped';
   /** US dollars an hour, while it is paid for. */
   readonly price: number;
@@ -289,10 +268,8 @@ export interface InstanceObservation {
 }
 
 /** A release of a pool's software made progress or failed. */
-export interface ReleaseObservation {
+export interface ReleaseObservation extends OfService {
   readonly kind: 'release';
-  readonly time: Micros;
-  readonly service: string;
   /** The number of the admin operation, from 1. */
   readonly release: number;
   /**
@@ -321,11 +298,9 @@ export interface SuspicionObservation {
 }
 
 /** An alert fired or resolved. */
-export interface AlertObservation {
+export interface AlertObservation extends OfService {
   readonly kind: 'alert';
-  readonly time: Micros;
   readonly alert: string;
-  readonly service: string;
   readonly change: 'firing' | 'resolved';
   /** The machines that the alert is about, if it names any. */
   readonly nodes?: readonly NodeId[];
@@ -381,10 +356,8 @@ export type MaintenanceObservation = {
 );
 
 /** A store is being moved to other machines, or to more or fewer. */
-export interface ReconfigurationObservation {
+export interface ReconfigurationObservation extends OfService {
   readonly kind: 'reconfiguration';
-  readonly time: Micros;
-  readonly service: string;
   /** Counted from 1. */
   readonly order: number;
   /**
@@ -403,10 +376,8 @@ export interface ReconfigurationObservation {
  * A replica started with a different protocol version than its previous incarnation, or the cluster finalized a
  * version.
  */
-export interface UpgradeObservation {
+export interface UpgradeObservation extends OfService {
   readonly kind: 'upgrade';
-  readonly time: Micros;
-  readonly service: string;
   /** For `started`: the node, and the version that ran there before. */
   readonly node?: NodeId;
   readonly before?: string;
@@ -447,10 +418,8 @@ export interface ServerWriteObservation
 }
 
 /** Writes to a store or shard that were acknowledged in skipped time. */
-export interface SkippedWritesObservation {
+export interface SkippedWritesObservation extends OfService {
   readonly kind: 'skipped-writes';
-  readonly time: Micros;
-  readonly service: string;
   /** They follow the log entry at this index; 0 without a log. */
   readonly index: number;
   /** Need not be a whole number. */
@@ -473,11 +442,8 @@ export interface RequestCredit {
 }
 
 /** A line that a simulated program has printed. */
-export interface OutputObservation {
+export interface OutputObservation extends OfServiceOnNode {
   readonly kind: 'output';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   /** `system`: not the program's own, but how its process ended or why a client's attempt failed. */
   readonly stream: 'stdout' | 'stderr' | 'system';
   readonly text: string;

@@ -1,13 +1,10 @@
 /** The observations of authentication, certificates and access control. */
 import type { Micros } from '../core/time.ts';
-import type { NodeId } from './observation.ts';
+import type { NodeId, OfServiceOnNode } from './observation.ts';
 
 /** A node has judged a certificate, or a message that a fault has forged, replayed or altered. */
-export interface SecurityObservation {
+export interface SecurityObservation extends OfServiceOnNode {
   readonly kind: 'security';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   /** The holder of the certificate, or the node in whose name the message came. */
   readonly peer: NodeId;
   readonly event: 'certificate-refused' | 'rejected' | 'believed';
@@ -25,11 +22,8 @@ export interface RotationObservation {
 }
 
 /** An entry of the audit log: a request was refused, or was let in without a decision. */
-export interface AuditObservation {
+export interface AuditObservation extends OfServiceOnNode {
   readonly kind: 'audit';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   /** The client or the service that has sent the request. */
   readonly identity: string;
   readonly action: 'read' | 'write' | 'call';

@@ -7,13 +7,15 @@ import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Period } from '../measure/measured-requests.ts';
 import { MetricMeter } from '../measure/meter.ts';
+import type { ReceivedCalls } from '../measure/throughput.ts';
 import type { KeySpace } from '../workload/probe-keys.ts';
 import { ONE_PARTITION } from '../workload/probe-keys.ts';
 import { coveringDeletions } from './backups/damaged-keys.ts';
-import { CallCounter } from './call-counter.ts';
 import { CallPolicies } from './calls/policy/call-policies.ts';
 import type { Client } from './client.ts';
 import type { CallerSite, Egress } from './egress.ts';
+import type { Extrapolation, Meter } from './extrapolation/extrapolator.ts';
+import type { Estimate, Tally } from './extrapolation/tally.ts';
 import { installCallingClient } from './install-calling-client.ts';
 import { probeShares, type SessionPath } from './probe-path.ts';
 import { auxiliaryMachineOf, callGraphOf, dependenciesOf, kindOf, nodesOf, serviceKinds } from './registry.ts';
@@ -28,6 +30,31 @@ export interface InstallerOptions
   readonly host?: (service: string, cluster: Cluster) => Cluster;
   /** The measured period. */
   readonly period: Period;
+}
+
+/** Counts the calls that other services make to one service, whatever its kind, in simulated and in fast-forwarded time. */
+class CallCounter implements ReceivedCalls, Meter {
+  made = 0;
+  answered = 0;
+  private before: ReceivedCalls = { made: 0, answered: 0 };
+
+  beginWindow(): void {
+    this.before = { made: this.made, answered: this.answered };
+  }
+
+  endWindow(): Tally {
+    const { made, answered } = this.before;
+    return { counts: Float64Array.of(this.made - made, this.answered - answered), histograms: [] };
+  }
+
+  extrapolate({ rates: [made, answered] }: Estimate): Extrapolation {
+    return {
+      finish: (_from, load) => {
+        this.made += made * load;
+        this.answered += answered * load;
+      },
+    };
+  }
 }
 
 export interface ServiceInstaller extends Pick<InstallContext, 'service'> {

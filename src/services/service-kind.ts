@@ -3,12 +3,10 @@
  * Everything here is resolved while a simulation is built, so none of it is on the path of a request.
  */
 
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster, World } from '../cluster/cluster.ts';
 import type { Topology } from '../cluster/topology.ts';
 import type { Micros } from '../core/time.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import type { Trace } from '../kernel/trace.ts';
 import type { MetricMeter } from '../measure/meter.ts';
 import type { MetricFamily } from '../measure/metric-family.ts';
 import type { MeasuredRun, ServiceObserver } from '../measure/observe-options.ts';
@@ -189,10 +187,7 @@ export interface SystemSpec {
   readonly verify?: { readonly logs: boolean; readonly linearizability: boolean };
 }
 
-export interface InstallContext {
-  readonly cluster: Cluster;
-  readonly kernel: Kernel;
-  readonly trace: Trace;
+export interface InstallContext extends World {
   readonly seed: number;
   readonly system: SystemSpec;
   readonly hasControlPlane: boolean;

@@ -1,11 +1,12 @@
 /** Builds a cluster that is ready to run from a validated scenario and a seed. */
 
-import type { Cluster } from '../cluster/cluster.ts';
+import type { World } from '../cluster/cluster.ts';
 import { createCluster } from '../cluster/create-cluster.ts';
 import { type FaultEngine, scheduleFaults } from '../faults/schedule-faults.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { createTrace, type Trace } from '../kernel/trace.ts';
+import { offered } from '../scenario/cost-estimate.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Client } from '../services/client.ts';
 import { type ControlPlane, installControlPlane } from '../services/control-plane/install-control-plane.ts';
@@ -15,24 +16,23 @@ import type { MembershipGroup } from '../services/detection/member-group.ts';
 import { createServiceInstaller, type ServiceInstaller } from '../services/install-services.ts';
 import { installMaintenance } from '../services/maintenance/install-maintenance.ts';
 import { installMonitoring, type Monitoring } from '../services/monitoring/install-monitoring.ts';
-import { isMovable, nodesOf } from '../services/registry.ts';
+import type { KnownHistory } from '../services/monitoring/request-history.ts';
+import type { MonitoredTarget } from '../services/monitoring/service-monitor.ts';
+import { isMovable, kindOf, nodesOf } from '../services/registry.ts';
 import type { RepairWorld } from '../services/repair/actions.ts';
 import { installRepair } from '../services/repair/install-repair.ts';
-import type { Services } from '../services/service.ts';
+import type { Service, Services } from '../services/service.ts';
 import { groupsOf, membershipsOf } from '../services/service.ts';
 import type { ServiceKind } from '../services/service-kind.ts';
+import { pastRequests } from '../workload/past-requests.ts';
 import { withGates } from './gated-faults.ts';
 import { Channels } from './install-channels.ts';
 import { createGates, type GatedFeatures, type Gates, installGated } from './install-gated.ts';
-import { monitoredServices } from './monitored-services.ts';
 import { simulatedKinds } from './simulated-kind.ts';
 
-export interface Simulation {
+export interface Simulation extends World {
   readonly scenario: Scenario;
   readonly seed: number;
-  readonly kernel: Kernel;
-  readonly trace: Trace;
-  readonly cluster: Cluster;
   /** By name, in the order of installation. */
   readonly services: Services;
   /** By target: the calls between services. */
@@ -65,6 +65,30 @@ export function buildSimulation(...parts: Parameters<typeof assembleSimulation>)
   const simulation = assembleSimulation(...parts);
   simulation.cluster.boot();
   return simulation;
+}
+
+/** The requests that reached a service before the run, directly and through pools. */
+function historyOf({ services, clients }: Scenario, service: string): KnownHistory {
+  const sources = clients.flatMap((client) => {
+    const target = services.find(({ name }) => name === client.target);
+    const perTick =
+      client.kind === 'probe' && target !== undefined ? (kindOf(target).callable?.shards?.(target) ?? 1) : 1;
+    const calls = offered(services, [client], () => perTick).get(service) ?? 0;
+    return calls === 0 ? [] : [{ calls, past: pastRequests(client) }];
+  });
+  return {
+    requests: (span) => sources.reduce((sum, { calls, past }) => sum + calls * (past?.(span) ?? 0), 0),
+    complete: sources.every(({ past }) => past !== undefined),
+  };
+}
+
+/** The services of a simulation as its monitoring system finds them. In the order of the scenario. */
+function monitoredServices({ scenario, services }: Pick<Simulation, 'scenario' | 'services'>): MonitoredTarget[] {
+  return scenario.services.map(({ name }) => {
+    const { view, monitored } = services.get(name) as Service;
+    const nodes = view.replicas();
+    return { name, calledAs: [name], nodes, machines: () => nodes, history: historyOf(scenario, name), ...monitored };
+  });
 }
 
 /**
@@ -101,7 +125,7 @@ export function assembleSimulation(
   ];
   const controlPlane =
     platform && watcher !== undefined
-      ? installControlPlane(cluster, kernel, trace, { platform, node: watcher, managed: managed(watcher) }, seed)
+      ? installControlPlane({ cluster, kernel, trace }, { platform, node: watcher, managed: managed(watcher) }, seed)
       : undefined;
   for (const spec of jobs) service(spec.target).takeJobs?.(spec);
   install((kind) => !isInstalledFirst(kind));
@@ -140,9 +164,9 @@ export function assembleSimulation(
       isRunning: cluster.isRunning,
       now: () => kernel.now,
     };
-    installRepair(cluster, kernel, trace, repair, world, seed);
+    installRepair({ cluster, kernel, trace }, repair, world, seed);
   }
-  for (const plan of maintenance) installMaintenance(cluster, kernel, trace, plan, { machines, services }, seed);
+  for (const plan of maintenance) installMaintenance({ cluster, kernel, trace }, plan, { machines, services }, seed);
   const parts = {
     ...aliases,
     scenario,
@@ -164,7 +188,7 @@ export function assembleSimulation(
   };
   const monitoring: Monitoring | undefined =
     scenario.monitoring &&
-    installMonitoring(cluster, kernel, trace, scenario.monitoring, monitoredServices(parts), start, seed);
+    installMonitoring({ cluster, kernel, trace }, scenario.monitoring, monitoredServices(parts), start, seed);
   return monitoring === undefined ? parts : { ...parts, monitoring };
 }
 

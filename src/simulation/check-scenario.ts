@@ -8,9 +8,10 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { mayLoseDisks } from '../services/lost-data.ts';
 import type { Services } from '../services/service.ts';
 import { checkRun, type RunCheck } from '../verify/check-run.ts';
+import type { Invariant } from '../verify/invariant.ts';
+import { authorizedWrites } from '../verify/invariants/authorized-writes.ts';
 import type { Simulation } from './build-simulation.ts';
 import { simulatedKinds } from './simulated-kind.ts';
-import { accessInvariants } from './write-permissions.ts';
 
 export interface ScenarioCheckOptions {
   /** Once it is built: liveness asks what each replica has, and was doing, and the books of pools are read. */
@@ -19,6 +20,24 @@ export interface ScenarioCheckOptions {
   readonly historySteps?: number;
   /** Called at each violation, as soon as it is known. */
   readonly onViolation?: (violation: Violation) => void;
+}
+
+/** The invariant of access control, for the scenarios that have any. */
+function accessInvariants({ security }: Scenario, simulation: () => Simulation | undefined): Invariant[] {
+  const guarded = security?.access ?? [];
+  if (guarded.length === 0) return [];
+  return [
+    authorizedWrites({
+      forbiddenFrom(service, identity) {
+        const spec = guarded.find((each) => each.service === service);
+        if (spec === undefined || identity === service) return Number.POSITIVE_INFINITY;
+        const grant = spec.grants.find((each) => each.identity === identity);
+        if (!grant?.actions.includes('write')) return Number.NEGATIVE_INFINITY;
+        return (grant.until ?? Number.POSITIVE_INFINITY) + (spec.authorizer?.cache ?? 0);
+      },
+      identityOf: (shard, client) => simulation()?.channels?.access.get(shard.split('/')[0])?.writers.get(client),
+    }),
+  ];
 }
 
 export function checkScenario(scenario: Scenario, seed: number, trace: Trace, options: ScenarioCheckOptions): RunCheck {

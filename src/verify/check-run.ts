@@ -8,12 +8,11 @@
 
 import { getOrCreate } from '../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
-import type { Observation } from '../kernel/observation.ts';
+import type { Observation, ObservationKind, ObservationOf } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { HistoryVerdict, Violation } from '../measure/result.ts';
 import { LINEARIZABILITY, watchHistory } from './check-history.ts';
 import type { CheckedDetector, CheckedElection, CheckedService } from './checked-service.ts';
-import { filterTrace, traceWithout } from './filter-trace.ts';
 import type { Invariant, InvariantContext } from './invariant.ts';
 import { becomesIdle } from './invariants/becomes-idle.ts';
 import { boundedResponse, type Pace } from './invariants/bounded-response.ts';
@@ -80,6 +79,39 @@ export interface RunCheck {
 /** The number of violations reported in full per property. One more entry counts the rest. */
 const TOLD_PER_PROPERTY = 10;
 const UNKNOWN: ReplicaView = { describe: () => [], behind: () => [] };
+
+/** Filters out the observations of which `isLeftOut` is true when they are published. */
+function traceWithout(trace: Trace, isLeftOut: (observation: Observation) => boolean): Trace {
+  return {
+    ...trace,
+    subscribe<K extends ObservationKind>(kind: K, watcher: (observation: ObservationOf<K>) => void) {
+      trace.subscribe(kind, (observation) => {
+        if (!isLeftOut(observation)) watcher(observation);
+      });
+    },
+  };
+}
+
+/**
+ * Filters out the observations of other services. Returns the whole trace if `services` is undefined, and undefined if
+ * it is empty.
+ */
+function filterTrace(
+  trace: Trace,
+  services: readonly string[] | undefined,
+): Pick<Trace, 'subscribe' | 'attempts'> | undefined {
+  if (services === undefined) return trace;
+  if (services.length === 0) return undefined;
+  return {
+    attempts: trace.attempts,
+    subscribe<K extends ObservationKind>(kind: K, watcher: (observation: ObservationOf<K>) => void) {
+      trace.subscribe(kind, (observation) => {
+        const about: Observation = observation;
+        if (!('service' in about) || services.includes(about.service)) watcher(observation);
+      });
+    },
+  };
+}
 
 export function checkRun(whole: Trace, options: RunCheckOptions): RunCheck {
   const { seed, verify, services, isUnchecked, onViolation } = options;

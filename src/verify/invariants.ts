@@ -4,6 +4,7 @@
  */
 
 import { checkMembers } from '../core/add-to-registry.ts';
+import { LINEARIZABILITY } from './check-history.ts';
 import type { Invariant } from './invariant.ts';
 import { acknowledgedCopies } from './invariants/acknowledged-copies.ts';
 import { acknowledgedKeysKept } from './invariants/acknowledged-keys-kept.ts';
@@ -38,6 +39,7 @@ import { replicaReads } from './invariants/replica-reads.ts';
 import { sessionExactlyOnce } from './invariants/session-exactly-once.ts';
 import { slotQuorum } from './invariants/slot-quorum.ts';
 import { stateMachineAgreement } from './invariants/state-machine-agreement.ts';
+import { steadyLeader } from './invariants/steady-leader.ts';
 import { updatePropagation } from './invariants/update-propagation.ts';
 import { validity } from './invariants/validity.ts';
 import { writeQuorum } from './invariants/write-quorum.ts';
@@ -76,3 +78,9 @@ export function withInvariant<T>(invariant: Invariant, act: () => T): T {
     invariants.splice(invariants.lastIndexOf(invariant), 1);
   }
 }
+
+/** The names under which `checkRun` reports violations. Includes the invariants of plug-ins. */
+export const propertyNames = (): string[] => [
+  ...[LINEARIZABILITY, 'liveness', 'bounded-response'],
+  ...[...INVARIANTS, steadyLeader].map(({ name }) => name),
+];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readUpgrade } from '../../src/cli/read-upgrade.ts';
+import { readUpgrade } from '../../src/cli/hunt/space-of.ts';
 
 describe('--upgrade', () => {
   it('names two versions, the earlier one first', () => {

@@ -159,7 +159,7 @@ const echoFormat: ServiceFormat<EchoSpec, Decoded<ReturnType<typeof echoShape>>>
     nodes: serviceNodes(name, key, nodes, places, reporter),
     delay,
   }),
-  print: ({ kind, nodes, delay }, _, { servers }) =>
+  print: ({ kind, nodes, delay }, { servers }) =>
     mapping(['kind', kind], ['nodes', unlessEverywhere(nodes, servers)], ['delay', printQuantity('duration', delay)]),
 };
 

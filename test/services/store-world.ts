@@ -96,9 +96,9 @@ export function createStoreWorld({
     operations: [],
     ...overrides,
   };
-  const store = installReplicatedStore(cluster, kernel, trace, spec, seed);
+  const store = installReplicatedStore({ cluster, kernel, trace }, spec, seed);
   const installed = clients.map((client, i) =>
-    installClient(cluster, kernel, trace, client, clientIds[i], [store], seed),
+    installClient({ cluster, kernel, trace }, client, clientIds[i], [store], seed),
   );
   cluster.boot();
   return { kernel, trace, cluster: cluster as ClusterControl, store, clients: installed, operations, applied, served };

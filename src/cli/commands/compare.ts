@@ -5,16 +5,20 @@ import type { CommandModule } from 'yargs';
 import type { RanComparison } from '../../campaigns/compare/run-comparison.ts';
 import { writeComparison } from '../../campaigns/compare/write-comparison.ts';
 import type { QueueConnection } from '../../campaigns/queue/connection.ts';
+import { assembleComparison } from '../../compare/assemble-comparison.ts';
 import type { Comparison } from '../../compare/comparison.ts';
+import { estimatedAvailabilities, estimatedRuns, withoutSeedsNeeded } from '../../compare/estimated-runs.ts';
+import type { ChosenMethod } from '../../measure/result.ts';
 import { comparisonToJson, valuesToCsv } from '../../report/comparison/comparison-files.ts';
 import { renderComparison } from '../../report/text/comparison.ts';
-import { commandLine } from '../command-line.ts';
+import { USUAL_GOAL } from '../../simulation/incidents/plan-estimates.ts';
+import { commandLine, currentBuild } from '../command-line.ts';
 import { COMPARE_OPTIONS, type CompareArguments } from '../compare/compare-arguments.ts';
-import { estimateVariants } from '../compare/estimate-variants.ts';
 import { planComparison } from '../compare/plan-comparison.ts';
 import { runTipping } from '../compare/run-tipping.ts';
 import { type CompareCall, type RanVariants, runShard, runVariants } from '../compare/run-variants.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal } from '../exit.ts';
+import { estimateWithProgress } from '../method-option.ts';
 import { oneWord } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
 import { openQueue } from '../queueing.ts';
@@ -74,6 +78,31 @@ async function compare(args: CompareArguments): Promise<void> {
     release();
     connection?.close();
   }
+}
+
+/**
+ * Compares the variants by their incidents, where that method applies. Returns the sequential method instead, if the samples show that an
+ * estimate would be wrong. Undefined if it was interrupted.
+ */
+async function estimateVariants(call: CompareCall): Promise<RanVariants | ChosenMethod | undefined> {
+  const { args, plan, label, folder, signal } = call;
+  const { scenarios, context, jobs, plugins, precision = USUAL_GOAL.precision } = plan;
+  const estimations = await estimateWithProgress(label, args, scenarios, {
+    ...{ ...currentBuild(), jobs, plugins, signal, skip: true },
+    goal: { ...USUAL_GOAL, precision, hasBaseline: context.changes !== undefined },
+    journal: { folder, resume: args.resume },
+  });
+  if (estimations === undefined) return undefined;
+  if (typeof estimations === 'string') return { name: 'sequential', reason: estimations };
+  const runs = estimations.flatMap(estimatedRuns);
+  const availabilities = estimations.map(estimatedAvailabilities);
+  const comparison = assembleComparison(runs, { ...context, scenarios, availabilities, interrupted: false });
+  return {
+    comparison: withoutSeedsNeeded(comparison),
+    finished: runs.length,
+    needed: runs.length,
+    workersDiffer: false,
+  };
 }
 
 async function compareHere(call: CompareCall, connection: QueueConnection | undefined): Promise<ExitCode> {

@@ -3,11 +3,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import { nearestName } from '../../core/nearest-name.ts';
 import { formatBytes, formatCount } from '../../core/units/format-quantity.ts';
 import { replayTranscript } from '../../explore/counterexample/replay-transcript.ts';
 import { CannotExplore, type Exploration } from '../../explore/exploration.ts';
 import type { ExplorationRequest } from '../../explore/explore.ts';
 import { describeExploration, describeReplay } from '../../explore/messages.ts';
+import { fixedOptions } from '../../hunt/fixed-options.ts';
+import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import { asPath, commandText } from '../../node/command-text.ts';
 import { defaultMemoryBytes, type ExplorationLimits, runExploration } from '../../node/explore/run-exploration.ts';
 import { writeCounterexample } from '../../node/explore/write-counterexample.ts';
@@ -15,10 +19,10 @@ import { explain } from '../../node/input.ts';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { packageVersion } from '../../node/package-version.ts';
 import { writeFileWhole } from '../../node/write-file.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { TranscriptError } from '../../transcript/transcript-options.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { EXPLORE_OPTIONS, type ExploreArguments, readExploreOptions } from '../explore/explore-arguments.ts';
-import { exploredStore } from '../explore/explored-store.ts';
 import { last, loadNamedPlugins, oneWord } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
@@ -45,6 +49,26 @@ export const exploreCommand: CommandModule<object, ExploreArguments> = {
       ) as never,
   handler: exploreFile,
 };
+
+/**
+ * Chooses the protocol to explore, and its options, from the scenario file and `--protocol`. Describes the first replicated store of the
+ * scenario. `wanted` replaces its protocol. Throws a UsageError.
+ */
+function exploredStore(scenario: Scenario, file: string, wanted: string | undefined): ExplorationRequest {
+  const store = scenario.services.find(isStore);
+  if (store === undefined) throw new UsageError(`${file} has nothing to explore: it needs a replicated-store service`);
+  const name = wanted ?? store.consensus;
+  const protocol = consensusProtocols.get(name);
+  if (protocol === undefined) {
+    const names = [...consensusProtocols.keys()];
+    const nearest = nearestName(name, names);
+    const hint =
+      nearest === undefined ? `explore takes ${names.join(', ')}, or one from --plugin` : `did you mean ${nearest}?`;
+    throw new UsageError(`"${name}" is not a consensus protocol: ${hint}`);
+  }
+  const options = fixedOptions(readFileSync(file, 'utf8'), store, protocol);
+  return { protocol, options, transport: store.transport, bounds: { replicas: store.voters.length } };
+}
 
 async function exploreFile(args: ExploreArguments): Promise<void> {
   const { bounds, transport, limits, out, replay } = readExploreOptions(args);

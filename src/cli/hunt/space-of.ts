@@ -1,19 +1,39 @@
 /** Chooses the search space of a hunt from its scenario file and command line. */
 
 import { readFileSync } from 'node:fs';
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import { nextVersionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import { nearestName } from '../../core/nearest-name.ts';
+import type { Upgrade } from '../../hunt/hunt-space.ts';
 import { findHunted, huntedAlgorithms } from '../../hunt/hunted-algorithm.ts';
 import type { ChosenSpace } from '../../hunt/search-space.ts';
 import { chooseSpace } from '../../hunt/search-spaces.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { UsageError } from '../exit.ts';
 import { last } from '../options.ts';
-import { readUpgrade } from '../read-upgrade.ts';
 import type { HuntArguments } from './hunt-arguments.ts';
 
 /** The general space takes its machines and services from the scenario, so these options would have no effect. */
 const OF_ALGORITHMS = ['voters', 'spares', 'transport', 'admin-operations'];
+
+/** `--upgrade a..b`: from which version of a protocol to the next. Undefined where nothing is asked for. UsageError for what is no upgrade. */
+export function readUpgrade(text: string | undefined): Upgrade | undefined {
+  if (text === undefined) return undefined;
+  const [from, to, ...others] = text.split('..');
+  if (from === '' || to === undefined || to === '' || others.length > 0)
+    throw new UsageError('--upgrade takes two versions of a protocol, such as raft..raft-2');
+  if (!consensusProtocols.has(from)) {
+    const known = [...consensusProtocols.keys()];
+    const nearest = nearestName(from, known);
+    const hint = nearest === undefined ? `protocols are ${known.join(', ')}` : `did you mean ${nearest}?`;
+    throw new UsageError(`--upgrade: unknown consensus protocol "${from}": ${hint}`);
+  }
+  const next = nextVersionsOf(from, consensusProtocols);
+  if (next.includes(to)) return [from, to];
+  const hint = next.length === 0 ? 'there is none' : `use ${next.join(' or ')}`;
+  throw new UsageError(`--upgrade: "${to}" is not the next version of ${from}: ${hint}`);
+}
 
 export function spaceOf(scenario: Scenario, args: HuntArguments): ChosenSpace & { readonly beyond: boolean } {
   const { file, beyond } = args;

@@ -1,11 +1,9 @@
 /** Installs a batch cluster: an executor on each of its machines, and the manager on a separate machine. */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { schedulingAlgorithms } from '../../algorithms/scheduling/registry.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import type { BatchSpec, SubmittedJob } from './batch.ts';
 import { BatchManager, type TaskCounts } from './batch-manager.ts';
 import { createBatchObserver } from './batch-observer.ts';
@@ -44,9 +42,7 @@ export interface Batch {
  * for an unknown algorithm.
  */
 export function installBatch(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: BatchSpec,
   managerNode: NodeId,
   seed: number,

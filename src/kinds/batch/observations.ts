@@ -2,14 +2,11 @@
 
 import type { Histogram } from '../../core/statistics/histogram.ts';
 import type { Micros } from '../../core/time.ts';
-import type { NodeId } from '../../kernel/observation.ts';
+import type { OfService, OfServiceOnNode } from '../../kernel/observation.ts';
 
 /** A task of a batch cluster starts or ends on a machine. */
-export interface TaskObservation {
+export interface TaskObservation extends OfServiceOnNode {
   readonly kind: 'task';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   readonly job: number;
   readonly task: number;
   /** A speculative copy. */
@@ -22,10 +19,8 @@ export interface TaskObservation {
 }
 
 /** A job of a batch cluster is submitted or is over. */
-export interface JobObservation {
+export interface JobObservation extends OfService {
   readonly kind: 'job';
-  readonly time: Micros;
-  readonly service: string;
   readonly job: number;
   /** The name of the job's class, and its user. */
   readonly jobClass: string;
@@ -39,10 +34,8 @@ export interface JobObservation {
 }
 
 /** A gap in the simulated jobs of a batch cluster begins, goes on or ends. In a gap, `job` and `task` observations must not be counted. */
-export interface ExtrapolatedJobsObservation {
+export interface ExtrapolatedJobsObservation extends OfService {
   readonly kind: 'extrapolated-jobs';
-  readonly time: Micros;
-  readonly service: string;
   /** Whether the time that follows is in a gap. */
   readonly isInGap: boolean;
   /** The time since the previous observation. Absent when a gap begins. */

@@ -1,14 +1,10 @@
 /** What a cache publishes on the trace. */
 
-import type { Micros } from '../../core/time.ts';
-import type { NodeId } from '../../kernel/observation.ts';
+import type { OfServiceOnNode } from '../../kernel/observation.ts';
 
 /** What a cache server does with a key. */
-export interface CacheObservation {
+export interface CacheObservation extends OfServiceOnNode {
   readonly kind: 'cache';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   /** Its number in the pool. */
   readonly server: number;
   /** `refuse`: a fill without a valid lease. `write`: a write that went through the server is acknowledged. `flush` has no key. */

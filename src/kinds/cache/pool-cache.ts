@@ -2,17 +2,21 @@
 import { BoundedCache } from '../../algorithms/caching/bounded-cache.ts';
 import { CacheNode, type Lookup } from '../../algorithms/caching/cache-node.ts';
 import { cachePolicies } from '../../algorithms/caching/registry.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import { mix32, murmur3 } from '../../core/hash.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
+import type { ClientSpec } from '../../workload/client.ts';
+import { keyName } from '../../workload/request-source.ts';
 import type { Pool } from '../pool/install-pool.ts';
 import { type CacheSpec, isCoherent, sourceOf } from './cache.ts';
 import { CacheMeter } from './cache-meter.ts';
 import { CacheSteadiness } from './cache-steadiness.ts';
 import { type CacheWorld, cacheWorldOf } from './cache-world.ts';
 import { ColdStart } from './cold-start.ts';
-import { entrySizes } from './entry-sizes.ts';
 import type { NewServers } from './new-servers.ts';
 import type { CacheObservation } from './observations.ts';
 import type { Settling } from './settling.ts';
@@ -24,6 +28,33 @@ interface HeldEntries {
   readonly isEstablished: boolean;
   /** Undefined if it has started warm. */
   coldStart: ColdStart | undefined;
+}
+
+const TWO_TO_32 = 4_294_967_296;
+
+/**
+ * The size of each key's value. It is the same on all servers and in all runs. Returns bytes, at least 1, by the hash of a key. A key of a
+ * recording has the largest size that was recorded for it.
+ */
+function entrySizes(spec: DistributionSpec, clients: readonly ClientSpec[]): (key: number) => number {
+  const recorded = new Map<number, number>();
+  for (const { keys } of clients) {
+    if (keys.kind !== 'recorded') continue;
+    for (const [request, size] of keys.sizes?.entries() ?? []) {
+      const key = murmur3(keyName(keys.sequence[request]));
+      recorded.set(key, Math.max(size, recorded.get(key) ?? 0));
+    }
+  }
+  const distribution = createDistribution(spec);
+  let state = 0;
+  const random = (): number => {
+    state = (state + 0x9e3779b9) | 0;
+    return ((mix32(state) >>> 0) + 0.5) / TWO_TO_32;
+  };
+  return (key) => {
+    state = key;
+    return Math.max(1, Math.round(recorded.get(key) ?? distribution.sample(random)));
+  };
 }
 
 export class PoolCache {

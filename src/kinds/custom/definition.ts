@@ -5,9 +5,8 @@
 
 import type { Environment, Process, ProcessId } from '../../algorithms/environment.ts';
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
-import type { Micros } from '../../core/time.ts';
 import type { ServiceHunt } from '../../hunt/kind-hunt.ts';
-import type { NodeId } from '../../kernel/observation.ts';
+import type { NodeId, OfServiceOnNode } from '../../kernel/observation.ts';
 import type { MetricMeter } from '../../measure/meter.ts';
 import type { DeclaredMetric } from '../../measure/metric-family.ts';
 import type { CallSpec } from '../../services/egress.ts';
@@ -79,13 +78,10 @@ export interface CustomSpec {
 }
 
 /** What a server of a plug-in's kind has passed to `ServerHost.report`. */
-export interface ServiceEventObservation {
+export interface ServiceEventObservation extends OfServiceOnNode {
   readonly kind: 'service-event';
-  readonly time: Micros;
-  readonly service: string;
   /** The name of the service's kind. */
   readonly serviceKind: string;
-  readonly node: NodeId;
   readonly event: ServiceEvent;
 }
 

@@ -40,7 +40,7 @@ const distance = (a: NodePlan, b: NodePlan): number => LEVELS.filter((level) => 
 export function installFileSystem(spec: FileSystemSpec, world: BlockWorld): FileSystem {
   const { cluster, kernel, trace, seed } = world;
   const { name } = spec;
-  const metadata = installReplicatedStore(cluster, kernel, trace, spec.metadata, seed);
+  const metadata = installReplicatedStore({ cluster, kernel, trace }, spec.metadata, seed);
   const blocks = attachBlocks(spec, world, metadata.leader);
   const leases = new WriteLeases(spec.lease, () => kernel.now);
   const processes = spec.nodes.map((node, server) =>

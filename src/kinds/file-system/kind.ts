@@ -1,18 +1,18 @@
 /** The kind `file-system`: replicated metadata servers, and data servers that hold blocks. See docs/file-system.md. */
 
 import type { NodeId } from '../../kernel/observation.ts';
+import type { DurabilityModel } from '../../services/durability-model.ts';
 import type { Disrupted } from '../../services/maintenance/disruption-budget.ts';
 import { groupOf } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import type { ServiceStatus } from '../../services/service-status.ts';
 import type { SpreadData } from '../../services/spread-data.ts';
 import { storeRequests } from '../replicated-store/failed-requests.ts';
-import { installClient } from '../replicated-store/install-client.ts';
+import { calledAsStore } from '../replicated-store/install-client.ts';
 import { replicaStatus } from '../replicated-store/kind.ts';
 import { storeAsDisrupted } from '../replicated-store/store-disruption.ts';
-import { createStoreEgress } from '../replicated-store/store-egress.ts';
 import { storeExtrapolator } from '../replicated-store/store-extrapolator.ts';
-import { fileDurability, viewOfFiles } from './durability-model.ts';
+import { attachBlocks, type BlockWorld } from './attach-blocks.ts';
 import { watchFileHealth } from './file-health.ts';
 import { allNodes, type FileSystemSpec } from './file-system.ts';
 import { type FileSystem, installFileSystem } from './install-file-system.ts';
@@ -21,28 +21,41 @@ import { fileFamily } from './measure/file-metrics.ts';
 import { measureFiles } from './measure/measure-files.ts';
 import { fileSteadyState } from './steady-state.ts';
 
+/**
+ * The blocks of a file system alone, for failure biasing. The metadata servers have a leader whenever a majority of them runs. `leader of`, `a
+ * follower of` and `a majority of` mean metadata servers.
+ */
+function viewOfFiles(spec: FileSystemSpec, leader: () => NodeId | undefined): DurabilityModel['view'] {
+  const nodes = allNodes(spec);
+  return { name: spec.name, replicas: () => nodes, leader, electorate: () => spec.metadata.voters };
+}
+
+function fileDurability(spec: FileSystemSpec, world: BlockWorld): DurabilityModel {
+  const leader = (): NodeId | undefined => spec.metadata.voters.find(world.cluster.isRunning);
+  // Cycles sample the time after all servers have joined. `reset` takes the place of rebalancing.
+  const { current, flush } = attachBlocks({ ...spec, joins: [], rebalance: false }, world, leader);
+  const { map } = current().state;
+  map.checkpoint();
+  return {
+    view: viewOfFiles(spec, leader),
+    failuresToLose: spec.width - spec.needed + 1,
+    lost: () => current().blocksLost,
+    nextEvent: () => current().state.clock.nextAppointment,
+    isSettled: () => current().incomplete === 0 && current().copies.count === 0,
+    reset: () => map.rollBack(),
+    exposure() {
+      flush();
+      return current().exposure();
+    },
+  };
+}
+
 export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
   name: 'file-system',
   hasLeader: true,
   holdsData: true,
   dataBytes: ({ blocks, blockSize }) => blocks * blockSize,
-  callable: {
-    keyed: true,
-    viaLeader: true,
-    connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
-      createStoreEgress({
-        ...caller,
-        cluster,
-        kernel,
-        trace,
-        seed,
-        store: () => groupOf(fileSystemKind, service(name)).called,
-      }),
-    installClient({ name }, { spec, nodes, keySpace }, { cluster, kernel, trace, seed, service }) {
-      const { called } = groupOf(fileSystemKind, service(name));
-      return installClient(cluster, kernel, trace, spec, nodes, [called], seed, keySpace);
-    },
-  },
+  callable: calledAsStore((service) => [groupOf(fileSystemKind, service).called]),
   // Every request draws its data servers.
   idle: { isPeriodic: () => false },
   fastForward: {},

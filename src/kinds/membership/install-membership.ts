@@ -3,17 +3,13 @@
  * whenever a member changes its mind about another.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
-import type { Trace } from '../../kernel/trace.ts';
+import type { World } from '../../cluster/cluster.ts';
 import { asProcess, createMemberGroup, type MembershipGroup } from '../../services/detection/member-group.ts';
 import type { MembershipSpec } from './membership.ts';
 
 /** All of it before `cluster.boot`. RangeError for an unknown detector. */
 export function installMembership(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: MembershipSpec,
   seed: number,
 ): MembershipGroup {

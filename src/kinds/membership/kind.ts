@@ -15,7 +15,7 @@ export const membershipKind: ServiceKind<MembershipSpec, MembershipGroup> = {
   metrics: detectionFamily,
   nodes: ({ nodes }) => nodes,
   install(spec, { cluster, kernel, trace, seed }) {
-    const group = installMembership(cluster, kernel, trace, spec, seed);
+    const group = installMembership({ cluster, kernel, trace }, spec, seed);
     return { spec, groups: [group], view: group, members: group, steadyState: membershipSteadyState(cluster, group) };
   },
 };

@@ -21,7 +21,6 @@ import type { PoolCache } from '../cache/pool-cache.ts';
 import type { PoolSpec } from './pool.ts';
 import type { PoolLedger } from './pool-ledger.ts';
 import type { ServerFailure } from './pool-messages.ts';
-import { relativeWeights } from './relative-weights.ts';
 import { DefectiveServer } from './releases/defective-server.ts';
 import { PoolServer, type ServerParts } from './server.ts';
 import type { CallsOver, ServerCallsPlan } from './server-calls.ts';
@@ -49,6 +48,18 @@ interface ServerSetup {
   readonly ledger: PoolLedger;
   readonly lifecycle: ServerLifecycle;
   readonly services: CalledServices;
+}
+
+/**
+ * Weights as balancers get them: between 1 and 2 on average, since some of them give out points for each unit of weight. They
+ * are divided by a power of two, which changes nothing about how they compare.
+ */
+function relativeWeights(weights: readonly number[]): readonly number[] {
+  const mean = weights.reduce((sum, weight) => sum + weight, 0) / weights.length;
+  let unit = 1;
+  while (mean >= 2 * unit) unit *= 2;
+  while (mean < unit) unit /= 2;
+  return weights.map((weight) => weight / unit);
 }
 
 /** Throws a RangeError for a call to an unknown service. */

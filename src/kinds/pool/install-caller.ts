@@ -2,11 +2,9 @@
 
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import { PoolCaller } from './caller/pool-caller.ts';
 import { distancesFrom } from './distances.ts';
 import type { PoolSpec } from './pool.ts';
@@ -32,7 +30,7 @@ export interface InstalledCaller {
 }
 
 /** Before `cluster.boot`. */
-export function installCaller(cluster: Cluster, kernel: Kernel, trace: Trace, place: CallerPlace): InstalledCaller {
+export function installCaller({ cluster, kernel, trace }: World, place: CallerPlace): InstalledCaller {
   const { name, service, node, policy, target, seed } = place;
   const { zone } = cluster.topology.nodes[node];
   const random = {

@@ -102,15 +102,18 @@ function installMachine(
   const { client, zone, seed } = share;
   const { timeout } = spec;
   const callers: InstalledCaller[] = Array.from({ length: pool.spec.routing.instances }, (_, index) =>
-    installCaller(cluster, kernel, trace, {
-      name: `${client}@${zone}${index === 0 ? '' : `#${index + 1}`}`,
-      service: client,
-      node,
-      policy: spec,
-      target: pool.spec,
-      pool: () => pool,
-      seed,
-    }),
+    installCaller(
+      { cluster, kernel, trace },
+      {
+        name: `${client}@${zone}${index === 0 ? '' : `#${index + 1}`}`,
+        service: client,
+        node,
+        policy: spec,
+        target: pool.spec,
+        pool: () => pool,
+        seed,
+      },
+    ),
   );
   const processes = callers.map(({ process }) => process);
   const source = new RequestSource(spec, share, pool.spec.serviceTime);

@@ -6,11 +6,9 @@
 
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { TokenBucket } from '../../algorithms/retry/token-bucket.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
 import type { CalledServices } from './add-servers.ts';
 import { addServers } from './add-servers.ts';
@@ -74,9 +72,7 @@ export interface Pool extends PoolView, MachineControls, ControlPlaneControls, P
 
 /** Call before `cluster.boot`. Throws a RangeError for a call to an unknown service. */
 export function installPool(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: PoolSpec,
   seed: number,
   services: CalledServices,

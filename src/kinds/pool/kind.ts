@@ -2,10 +2,14 @@
 
 import { balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import { mixIn } from '../../core/hash.ts';
+import type { NodeId } from '../../kernel/observation.ts';
 import type { SlotUse } from '../../measure/causes/watch-system.ts';
 import { regionFamily } from '../../measure/region-metrics.ts';
 import { needsRequestIds, passedContext } from '../../services/calls/connect-calls.ts';
 import { hasOwnLimits } from '../../services/calls/service-limits.ts';
+import type { ManagedService } from '../../services/control-plane/managed-service.ts';
+import type { RequestProtocol } from '../../services/request-gate/request-gate.ts';
 import type { Service, Services } from '../../services/service.ts';
 import { groupOf, groupsOf } from '../../services/service.ts';
 import type { InstallContext, ServiceKind } from '../../services/service-kind.ts';
@@ -18,8 +22,6 @@ import { cacheFamily } from '../cache/measure/cache-metrics.ts';
 import { missShare } from '../cache/miss-share.ts';
 import { PoolCache } from '../cache/pool-cache.ts';
 import { POOL_OUTCOMES } from './caller/pool-call.ts';
-import { poolControlPlaneHooks } from './control-plane-hooks.ts';
-import { poolRequests } from './failed-requests.ts';
 import { installCaller } from './install-caller.ts';
 import type { Pool } from './install-pool.ts';
 import { installPool } from './install-pool.ts';
@@ -33,8 +35,46 @@ import type { PoolSpec } from './pool.ts';
 import { isPool } from './pool.ts';
 import { createPoolEgress } from './pool-egress.ts';
 import { poolFailures } from './pool-failures.ts';
+import type { PoolRequest } from './pool-messages.ts';
 import { isGuided } from './releases/release.ts';
 import { installScaling } from './scaling/install-scaling.ts';
+import type { PoolServer } from './server.ts';
+
+/**
+ * Connects a pool to the control plane, which lists the reachable machines in service discovery and starts replacement servers on free
+ * machines. `node`: the machine of the control plane.
+ */
+function poolControlPlaneHooks(cluster: Cluster, node: NodeId, pool: Pool): ManagedService {
+  const numbers = new Map(pool.replicas().map((machine, server) => [machine, server]));
+  const serverOn = (machine: NodeId): number => numbers.get(machine) as number;
+  pool.followControlPlane({
+    works: () => cluster.isRunning(node),
+    reaches: (caller) => cluster.isRunning(node) && cluster.connected(node, cluster.nodeOf(caller)),
+  });
+  return {
+    nodes: pool.replicas(),
+    silent: (machine) => pool.setHeard(serverOn(machine), false),
+    gone: (machine) => pool.abandon(serverOn(machine)),
+    replace: pool.replace,
+    back(machine) {
+      const server = serverOn(machine);
+      pool.setHeard(server, true);
+      pool.replace();
+      // Its place has been taken.
+      if (pool.abandoned(server)) pool.drainAndStop(server);
+    },
+  };
+}
+
+/** Error replies of the servers of a pool. A server that is starting or draining refuses requests as usual. */
+const poolRequests: RequestProtocol = {
+  idOf: (server, from, message) =>
+    message.kind === 'pool/request' && (server as PoolServer).state === 'ready'
+      ? mixIn(from, (message as PoolRequest).call)
+      : undefined,
+  fail: ({ server, from, message, evidence }) =>
+    (server as PoolServer).failAtOnce(from, message as PoolRequest, { downstream: evidence }),
+};
 
 export const poolKind: ServiceKind<PoolSpec, Pool> = {
   name: 'pool',
@@ -46,7 +86,10 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       const { name, service, node, call } = site;
       const { cluster, kernel, trace, seed } = context;
       const pool = (): Pool => groupOf(poolKind, context.service(target.name));
-      const caller = installCaller(cluster, kernel, trace, { name, service, node, policy: call, target, pool, seed });
+      const caller = installCaller(
+        { cluster, kernel, trace },
+        { name, service, node, policy: call, target, pool, seed },
+      );
       const egress = createPoolEgress(caller, target, site, seed);
       return cacheServiceOf(target) === undefined
         ? egress
@@ -96,7 +139,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   install(spec, context) {
     const { cluster, kernel, trace, seed } = context;
     const cache = spec.cache && new PoolCache(spec.name, spec.cache, context);
-    const pool = installPool(cluster, kernel, trace, spec, seed, {
+    const pool = installPool({ cluster, kernel, trace }, spec, seed, {
       connect: cacheWorldOf(context).connect,
       cache,
       paths: context.probePaths(spec),
@@ -110,7 +153,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       start() {
         const backlog = (): number =>
           (spec.consumes ?? []).reduce((sum, source) => sum + (context.service(source).backlog?.() ?? 0), 0);
-        if (spec.scaling !== undefined) installScaling(cluster, kernel, trace, pool, spec.scaling, seed, backlog);
+        if (spec.scaling !== undefined) installScaling({ cluster, kernel, trace }, pool, spec.scaling, seed, backlog);
       },
       controlPlaneHooks: (node) => poolControlPlaneHooks(cluster, node, pool),
       maintenance: maintainPool(pool, () => kernel.now),

@@ -3,24 +3,20 @@
 import type { WeightedHistogram } from '../../core/statistics/histogram-mixture.ts';
 import type { Micros } from '../../core/time.ts';
 import type { AttemptCount } from '../../kernel/extrapolation.ts';
-import type { NodeId } from '../../kernel/observation.ts';
+import type { NodeId, OfService } from '../../kernel/observation.ts';
 
 /** A server of a pool has failed a request because the version of this release is bad. */
-export interface DefectObservation {
+export interface DefectObservation extends OfService {
   readonly kind: 'defect';
-  readonly time: Micros;
-  readonly service: string;
   readonly release: number;
   /** `PoolRequest.session`. */
   readonly session: number;
 }
 
 /** The calls to one pool, and the attempts at its servers. */
-export interface ExtrapolatedAttemptsObservation {
+export interface ExtrapolatedAttemptsObservation extends OfService {
   readonly kind: 'extrapolated-attempts';
-  readonly time: Micros;
   readonly from: Micros;
-  readonly service: string;
   /** `answered` and `unanswered` count calls. */
   readonly counts: Readonly<Record<AttemptCount, number>>;
   /** The attempts that arrived at each of `nodes`; not whole numbers. */

@@ -3,11 +3,10 @@
  * autoscaler and releases informed. Service discovery lists a server while it is wanted and ready.
  */
 
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
 import type { HandlerId, Kernel } from '../../kernel/kernel.ts';
 import type { InstanceObservation } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import type { PoolCache } from '../cache/pool-cache.ts';
 import { createDiscoveryUpdates, type DiscoveryUpdates, type UpdateChannel } from './discovery-updates.ts';
 import type { PoolSpec } from './pool.ts';
@@ -18,10 +17,7 @@ import { BEFORE_THE_RUN, type ServerSlot } from './server-slot.ts';
 import type { SlotTable } from './slot-table.ts';
 
 /** What all parts of a pool are installed with. */
-export interface PoolContext {
-  readonly cluster: Cluster;
-  readonly kernel: Kernel;
-  readonly trace: Trace;
+export interface PoolContext extends World {
   readonly spec: PoolSpec;
   readonly seed: number;
   readonly table: SlotTable;

@@ -18,7 +18,7 @@ export const programKind: ServiceKind<ProgramSpec, ProgramGroup> = {
     connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
       createStoreEgress({ ...caller, cluster, kernel, trace, seed, store: () => groupOf(programKind, service(name)) }),
     installClient: ({ name }, { spec, nodes }, { cluster, kernel, trace, seed, service }) =>
-      installClient(cluster, kernel, trace, spec, nodes, [groupOf(programKind, service(name))], seed),
+      installClient({ cluster, kernel, trace }, spec, nodes, [groupOf(programKind, service(name))], seed),
   },
   nodes: ({ nodes }) => nodes,
   install(spec, context) {

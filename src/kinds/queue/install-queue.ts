@@ -67,9 +67,7 @@ export function installQueue(spec: QueueServiceSpec, context: InstallContext): Q
   const versions = (system.maintenance ?? []).flatMap(({ version }) => version ?? []);
   const configuration = context.auxiliaryNode(spec);
   const log = installReplicatedStore(
-    cluster,
-    kernel,
-    trace,
+    { cluster, kernel, trace },
     replicas,
     seed,
     configuration,

@@ -13,7 +13,7 @@ import type {
 } from '../../algorithms/client-library/client-library.ts';
 import type { ClientFactory } from '../../algorithms/client-library/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
@@ -21,6 +21,8 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Client, WaitingOperation } from '../../services/client.ts';
+import type { BaseSpec, Service } from '../../services/service.ts';
+import type { Callable } from '../../services/service-kind.ts';
 import { createArrivals } from '../../workload/arrivals/create-arrivals.ts';
 import { startClosedLoop, startOpenLoop, startProbe, startScript } from '../../workload/call-loops.ts';
 import type { ClientSpec } from '../../workload/client.ts';
@@ -31,6 +33,7 @@ import { createOperationSource } from '../../workload/operation-source.ts';
 import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
 import { probeKeysOfShard } from './key-space.ts';
 import { shardOfKey } from './shards.ts';
+import { createStoreEgress } from './store-egress.ts';
 import { StoreEvidence } from './store-evidence.ts';
 
 /** The service as a client needs to know it. */
@@ -48,9 +51,7 @@ export interface CalledService {
  * calls, each with a process of its own on these machines. `keySpace`: what a probe has to cover.
  */
 export function installClient(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: ClientSpec,
   nodes: readonly NodeId[],
   shards: readonly CalledService[],
@@ -63,7 +64,7 @@ export function installClient(
   }
   const machines = zones.map((zone, index) => {
     const share = clientLoadShare(seed, name, zones, zone);
-    return installMachine(cluster, kernel, trace, spec, nodes[index], shards, share, keySpace);
+    return installMachine({ cluster, kernel, trace }, spec, nodes[index], shards, share, keySpace);
   });
   return {
     name,
@@ -75,9 +76,7 @@ export function installClient(
 }
 
 function installMachine(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: ClientSpec,
   node: NodeId,
   shards: readonly CalledService[],
@@ -254,3 +253,15 @@ function observeOperations(
     },
   };
 }
+
+/** How the services of a kind are called through the client library of stores. `shardsOf` finds an installed service. */
+export const calledAsStore = (
+  shardsOf: (service: Service) => readonly CalledService[],
+): Pick<Callable<BaseSpec>, 'keyed' | 'viaLeader' | 'connect' | 'installClient'> => ({
+  keyed: true,
+  viaLeader: true,
+  connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
+    createStoreEgress({ ...caller, cluster, kernel, trace, seed, store: () => shardsOf(service(name))[0] }),
+  installClient: ({ name }, { spec, nodes, keySpace }, context) =>
+    installClient(context, spec, nodes, shardsOf(context.service(name)), context.seed, keySpace),
+});

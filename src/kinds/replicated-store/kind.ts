@@ -6,31 +6,54 @@ import type { ProcessId } from '../../algorithms/environment.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { ObservedStore } from '../../measure/observe-options.ts';
 import { storeFamily } from '../../measure/replication/store-metrics.ts';
 import type { Services } from '../../services/service.ts';
 import { groupOf, groupsOf } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import type { ObservedState, ServiceStatus } from '../../services/service-status.ts';
 import { storeRequests } from './failed-requests.ts';
-import { installClient } from './install-client.ts';
+import { calledAsStore } from './install-client.ts';
 import { keySpaceOfStore } from './key-space.ts';
 import { disksOfShards } from './lost-shards.ts';
-import { observedStore } from './measure/observed-store.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { installReplicatedStore } from './replicated-store.ts';
 import { shardsOf, viewOfShards } from './shards.ts';
 import { storeSteadyState } from './steady-state.ts';
 import { storeAsDisrupted } from './store-disruption.ts';
-import { createStoreEgress } from './store-egress.ts';
 import { storeExtrapolator } from './store-extrapolator.ts';
 import { storeFailures } from './store-failures.ts';
 import { watchStoreHealth } from './store-health.ts';
+import { needsOf } from './store-needs.ts';
 import type { StoreReplica } from './store-replica.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 import { replicaNodes } from './store-spec.ts';
 
 /** The playground shows at most this many shards of a store on one machine. */
 const SHARDS_SHOWN_MAX = 4;
+
+/** A store as the shared observers of lost writes, copies and leaders see it. */
+function observedStore(store: ReplicatedStore, cluster: Cluster): ObservedStore {
+  const { name, spec, disks } = store;
+  const lastIndex = (): number => disks.lastIndex();
+  const { voters, consensus, options } = spec;
+  const scheme = replicationSchemes.get(consensus);
+  if (scheme === undefined) return { name, store: spec.shard?.store, voters, lastIndex };
+  const writesNeed = scheme.writesNeed?.(options, voters.length);
+  return {
+    name,
+    voters,
+    scheme: true,
+    writesNeed,
+    ordersByDependencies: scheme.ordersByDependencies,
+    copies: scheme.copies?.(options),
+    ...(scheme.left === undefined || scheme.ordersByDependencies ? { lastIndex } : {}),
+    ...(scheme.left === undefined
+      ? {}
+      : { left: (key) => disks.left(key), onWipe: (listener) => disks.wipeListeners.push(listener) }),
+    replicaSets: needsOf(spec, cluster.topology.nodes).replicaSets,
+  };
+}
 
 export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   name: 'replicated-store',
@@ -40,13 +63,8 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   isStore: true,
   hasRareDowntime: true,
   callable: {
-    keyed: true,
-    viaLeader: true,
+    ...calledAsStore((service) => groupsOf(storeKind, [service])),
     clientsCrash: true,
-    connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
-      createStoreEgress({ ...caller, cluster, kernel, trace, seed, store: () => groupOf(storeKind, service(name)) }),
-    installClient: ({ name }, { spec, nodes, keySpace }, { cluster, kernel, trace, seed, service }) =>
-      installClient(cluster, kernel, trace, spec, nodes, groupsOf(storeKind, [service(name)]), seed, keySpace),
     keySpace: keySpaceOfStore,
     shards: ({ shards = 1 }) => shards,
   },
@@ -78,7 +96,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
     const versions = (system.maintenance ?? []).flatMap(({ version }) => version ?? []);
     const storeOf = (name: string): ReplicatedStore => groupOf(storeKind, service(name));
     const shards = shardsOf(spec).map((shard) =>
-      installReplicatedStore(cluster, kernel, trace, shard, seed, auxiliaryNode(shard), storeOf, versions),
+      installReplicatedStore({ cluster, kernel, trace }, shard, seed, auxiliaryNode(shard), storeOf, versions),
     );
     const steadyState = storeSteadyState(context, shards);
     return {

@@ -7,10 +7,8 @@ import type { Environment, Message, ProcessId } from '../../algorithms/environme
 import { createConfigurationService } from '../../algorithms/replication/configuration/configuration.ts';
 import type { SchemeReplica } from '../../algorithms/replication/replication.ts';
 import type { ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
+import type { Cluster, World } from '../../cluster/cluster.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import { createConfigurationAgent } from './configuration-agent.ts';
 import { medianRoundTrips } from './expected-latency.ts';
 import { hostReplicas, messageCost, refuseRequest, type StoreMembers } from './host-replica.ts';
@@ -22,10 +20,7 @@ import type { ReplicatedStoreSpec } from './store-spec.ts';
 import type { StoreVersions } from './store-versions.ts';
 
 /** What all parts of a store are installed with. */
-export interface StoreContext {
-  readonly cluster: Cluster;
-  readonly kernel: Kernel;
-  readonly trace: Trace;
+export interface StoreContext extends World {
   readonly spec: ReplicatedStoreSpec;
   readonly seed: number;
   readonly versions: StoreVersions | undefined;

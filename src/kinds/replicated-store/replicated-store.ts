@@ -10,11 +10,9 @@ import type { ProcessId } from '../../algorithms/environment.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { SchemeReplica } from '../../algorithms/replication/replication.ts';
 import type { Value } from '../../algorithms/state-machine/key-value-command.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import { operatedStore } from './operated-store.ts';
 import { type ReconfigurationOperation, scheduleReconfigurations } from './reconfiguration/reconfigure.ts';
 import { ReplicaSet, type StoreContext } from './replica-set.ts';
@@ -94,9 +92,7 @@ export function votesByNode({ options, voters }: ReplicatedStoreSpec): ((node: N
  * @param laterVersions The protocol versions that maintenance installs, see `createStoreVersions`.
  */
 export function installReplicatedStore(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: ReplicatedStoreSpec,
   seed: number,
   configurationNode?: NodeId,
@@ -141,7 +137,7 @@ export function installReplicatedStore(
     },
     behind: (index) => laggingReplicas(store, cluster.connected, index),
   };
-  scheduleReconfigurations(cluster, kernel, trace, spec.operations.filter(isReconfiguration), store, {
+  scheduleReconfigurations({ cluster, kernel, trace }, spec.operations.filter(isReconfiguration), store, {
     start: (node) => replicas.start(node),
     stop: (node) => replicas.stop(node),
     ...store.shutdown,

@@ -2,14 +2,16 @@
 
 import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
 import { steadyStateExtrapolator } from '../../services/extrapolation/steady-state-extrapolator.ts';
+import type { Service } from '../../services/service.ts';
 import { groupOf } from '../../services/service.ts';
-import type { InstallContext, ServiceKind, SystemSpec } from '../../services/service-kind.ts';
+import type { ServiceKind, SystemSpec } from '../../services/service-kind.ts';
 import type { ServiceStatus } from '../../services/service-status.ts';
 import type { SteadyState } from '../../services/steady-state.ts';
 import type { KeySpace } from '../../workload/probe-keys.ts';
 import { storeRequests } from '../replicated-store/failed-requests.ts';
-import { installClient } from '../replicated-store/install-client.ts';
-import { calledValueBytes, createStoreEgress } from '../replicated-store/store-egress.ts';
+import type { CalledService } from '../replicated-store/install-client.ts';
+import { calledAsStore } from '../replicated-store/install-client.ts';
+import { calledValueBytes } from '../replicated-store/store-egress.ts';
 import { keyPositions, POSITIONS } from './key-positions.ts';
 import { watchLostRanges } from './lost-ranges.ts';
 import { observeRanges } from './measure/observe-ranges.ts';
@@ -31,24 +33,7 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   dataBytes: ({ data }) => data,
   hasLoad: true,
   isStore: true,
-  callable: {
-    keyed: true,
-    viaLeader: true,
-    connect: ({ name }, caller, context) =>
-      createStoreEgress({
-        ...caller,
-        cluster: context.cluster,
-        kernel: context.kernel,
-        trace: context.trace,
-        seed: context.seed,
-        store: () => calledStore(name, context),
-      }),
-    installClient({ name }, { spec, nodes, keySpace }, context) {
-      const { cluster, kernel, trace, seed } = context;
-      return installClient(cluster, kernel, trace, spec, nodes, [calledStore(name, context)], seed, keySpace);
-    },
-    keySpace,
-  },
+  callable: { ...calledAsStore((service) => [calledStore(service)]), keySpace },
   idle: { obstacle: loadDependence, isPeriodic: () => false },
   fastForward: { obstacle: loadDependence },
   requests: storeRequests,
@@ -111,9 +96,9 @@ function holdAllRanges({ spec, catalog, processes }: ShardedStore, nodes: readon
 }
 
 /** The store as its clients see it: one address, behind which their router finds the range. */
-function calledStore(name: string, { service }: InstallContext) {
-  const { createClient } = groupOf(shardedStoreKind, service(name));
-  return { name, createClient, processes: [ROUTER], processOn: () => ROUTER };
+function calledStore(service: Service): CalledService {
+  const { spec, createClient } = groupOf(shardedStoreKind, service);
+  return { name: spec.name, createClient, processes: [ROUTER], processOn: () => ROUTER };
 }
 
 function keySpace(spec: ShardedStoreSpec, system: SystemSpec): KeySpace {

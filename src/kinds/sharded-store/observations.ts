@@ -1,14 +1,11 @@
 /** What a sharded store publishes on the trace. */
 
 import type { Micros } from '../../core/time.ts';
-import type { NodeId } from '../../kernel/observation.ts';
+import type { NodeId, OfService, OfServiceOnNode } from '../../kernel/observation.ts';
 
 /** A replica of a sharded store's range owns the key positions from `start` up to `end`, as of log index `index`. */
-export interface RangeObservation {
+export interface RangeObservation extends OfServiceOnNode {
   readonly kind: 'range';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
   /** `create`: it starts with an empty log. `release`, `adopt`: it has applied its part of a split or a merge. */
   readonly change: 'create' | 'release' | 'adopt' | 'restore';
   readonly range: number;
@@ -20,10 +17,8 @@ export interface RangeObservation {
 }
 
 /** A service has copied data from the disk of one node to that of another, between `since` and `time`. */
-export interface CopyObservation {
+export interface CopyObservation extends OfService {
   readonly kind: 'copy';
-  readonly time: Micros;
-  readonly service: string;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly since: Micros;

@@ -9,13 +9,11 @@ import type { OperationOutcome } from '../../algorithms/client-library/client-li
 import type { LockAnswer, LockRequest } from '../../algorithms/election/election.ts';
 import { electionRecipes } from '../../algorithms/election/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster, World } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from '../../core/time.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
 import { createStoreCaller, type StoreCaller } from '../replicated-store/store-caller.ts';
 import { installReleaseOnStop } from './release-on-stop.ts';
@@ -58,9 +56,7 @@ export interface WorkerGroupParts {
 
 /** All of it before `cluster.boot`. RangeError for an unknown recipe. */
 export function installWorkerGroup(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: WorkerGroupSpec,
   parts: WorkerGroupParts,
 ): WorkerGroup {

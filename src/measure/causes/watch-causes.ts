@@ -2,6 +2,7 @@
 
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
+import { SECOND } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import { isCall } from '../../kernel/call-name.ts';
 import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
@@ -16,8 +17,8 @@ import type { FailureAttribution } from './attribute-failure.ts';
 import { type Attribution, attributionKey, type LostRequestCount, NO_SOURCE } from './attribution.ts';
 import type { FaultSource } from './fault-sources.ts';
 import type { Loss } from './indirect-sources.ts';
+import { isPrimary, reachOf } from './indirect-sources.ts';
 import type { Blame } from './inquiry.ts';
-import { LossLog } from './loss-log.ts';
 
 /** Failed probes that have the same blame. */
 export interface BlamedStretch extends Stretch, Blame {}
@@ -79,6 +80,40 @@ function countByAttribution(losses: readonly Loss[], sources: ReadonlyMap<Loss, 
   }
   return [...counts.values()].sort((a, b) => b.count - a.count);
 }
+
+/** Untraced losses are merged only if they began this close together, so that few before a fault are merged with those after it. */
+const RESOLUTION: Micros = SECOND;
+/** A log with this many entries merges all further losses of the same blame. */
+const ENTRIES_MAX = 100_000;
+
+type Entry = Omit<Loss, 'end' | 'count'> & { end: Micros; count: number };
+
+/** The lost requests of a run, kept with their times until the end of the run, when their indirect sources are known. */
+class LossLog {
+  private readonly entries: Entry[] = [];
+  private readonly latest = new Map<string, Entry>();
+
+  get losses(): readonly Loss[] {
+    return this.entries;
+  }
+
+  add(blame: Blame, start: Micros, end: Micros, count: number): void {
+    const { service, cause, source } = blame;
+    const key = `${service}\n${cause}\n${source?.kind}\n${source?.description}`;
+    const last = this.latest.get(key);
+    if (last !== undefined && (this.entries.length >= ENTRIES_MAX || continues(last, start))) {
+      last.end = Math.max(last.end, end);
+      last.count += count;
+      return;
+    }
+    const entry = { service, cause, source, start, end, count };
+    this.entries.push(entry);
+    this.latest.set(key, entry);
+  }
+}
+
+const continues = (last: Loss, start: Micros): boolean =>
+  isPrimary(last.source) ? start - last.end <= reachOf(last.cause) : Math.abs(start - last.start) < RESOLUTION;
 
 /** To be called after the health logs have subscribed to the trace. */
 export function watchCauses(

@@ -5,12 +5,14 @@
 
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { describeVersionedRecords } from '../../algorithms/consensus/versions/describe-versioned-records.ts';
-import { type Micros, SECOND } from '../../core/time.ts';
+import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import { annotatedTraceOf } from '../../hunt/explain/narrate.ts';
+import { nameOf, type RecordedRun } from '../../hunt/explain/recorded-run.ts';
 import type { TraceLine } from '../../hunt/explain/trace-line.ts';
 import type { NodeObservation, Observation, ObservationKind } from '../../kernel/observation.ts';
 import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import type { Violation } from '../../measure/result.ts';
+import { describeSecurity } from '../../report/trace/security-events.ts';
 import { READER } from '../../scenario/format/lesson.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
@@ -20,7 +22,6 @@ import { INVARIANTS } from '../../verify/invariants.ts';
 import { type Lifespan, lifelinesOf } from './lifelines.ts';
 import { layoutOf } from './run-layout.ts';
 import { type LoadCurves, sampleLoads } from './sample-loads.ts';
-import { tellSecurity } from './tell-security.ts';
 import { tellLostEntries, tellServices } from './tell-services.ts';
 import { SEGMENT_EVENTS } from './trace-segment.ts';
 import { watchCalls } from './watch-calls.ts';
@@ -81,6 +82,19 @@ const EVENTS_MAX = 4_000_000;
 
 const isStopOf = (other: Observation, { node, time }: NodeObservation): boolean =>
   other.kind === 'instance' && other.node === node && other.time === time;
+
+/** Trace lines for refused certificates, false messages, CA rotations and the audit log. A line that repeats is told once a minute. */
+function tellSecurity(run: RecordedRun): TraceLine[] {
+  const toldAt = new Map<string, Micros>();
+  return run.observations.flatMap((about): TraceLine[] => {
+    if (about.kind !== 'security' && about.kind !== 'audit' && about.kind !== 'ca-rotation') return [];
+    const { time } = about;
+    const text = describeSecurity(about, (node) => nameOf(run, node));
+    if (time < (toldAt.get(text) ?? Number.NEGATIVE_INFINITY) + MINUTE) return [];
+    toldAt.set(text, time);
+    return [{ time, about, node: 'node' in about ? about.node : undefined, subject: 'log', text, routine: false }];
+  });
+}
 
 export function createOverviewBuilder(scenario: Scenario, seed: number): OverviewBuilder {
   const { layout, nodes, placeOf } = layoutOf(scenario);

@@ -22,7 +22,6 @@ import { interpreterAsClassicScript, type PageAssets, renderDocument } from './d
 import { type Figure, renderFigure } from './figure.ts';
 import { renderHeader } from './header.ts';
 import { anchorOf, type Html, html, type Part, renderBlocks, trusted } from './html.ts';
-import { incidentClasses } from './incident-classes.ts';
 import { renderOverview } from './overview.ts';
 import { PAGE_SCRIPT } from './page-script.ts';
 import { PAGE_STYLE, REPORT_STYLE } from './page-style.ts';
@@ -30,6 +29,7 @@ import {
   downtimeTable,
   errorsTable,
   expectationsTable,
+  incidentClasses,
   incidentsTable,
   loadTables,
   requestsSentence,

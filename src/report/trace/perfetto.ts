@@ -9,7 +9,7 @@
  */
 
 import type { Micros } from '../../core/time.ts';
-import type { Observation, ObservationOf } from '../../kernel/observation.ts';
+import type { MessageObservation, Observation, ObservationOf } from '../../kernel/observation.ts';
 import { kindReports } from '../kind-report.ts';
 import {
   alertEvents,
@@ -20,12 +20,11 @@ import {
   upgradeEvent,
 } from './cluster-events.ts';
 import type { KindTrace, TraceParts } from './kind-trace.ts';
-import { createMessageEvents } from './message-events.ts';
 import { NodeEvents } from './node-events.ts';
 import { securityEvent } from './security-events.ts';
-import { createOpenSlices, type OpenSlices, type TraceEvent } from './slices.ts';
+import { createMessageLanes, createOpenSlices, MESSAGE_LENGTH, type OpenSlices, type TraceEvent } from './slices.ts';
 import { beginOf, isWithin, type TraceFormat, type TraceOptions } from './trace-format.ts';
-import { CLUSTER_PID, GLOBAL_INSTANT, SKIPPED_TID, Tracks } from './tracks.ts';
+import { CLUSTER_PID, GLOBAL_INSTANT, pidOf, SKIPPED_TID, Tracks } from './tracks.ts';
 
 /** Observations that can open a slice, and so must be followed before the window begins. */
 const LASTING = ['node', 'fault', 'protocol', 'operation', 'alert', 'repair', 'maintenance'] as const;
@@ -86,6 +85,36 @@ export function createPerfetto({ nodes, window = {} }: TraceOptions): TraceForma
 }
 
 const lines = (events: readonly TraceEvent[]): string => events.map((event) => `,\n${JSON.stringify(event)}`).join('');
+
+/** Messages in a Perfetto trace: a short slice at each end, joined by a flow arrow, or an instant where the message is dropped. */
+function createMessageEvents(tracks: Tracks): (observation: MessageObservation, ts: number) => TraceEvent[] {
+  /** The ids of the messages whose arrows have begun and not ended. */
+  const inFlight = new Set<number>();
+  const laneOf = createMessageLanes();
+  return (observation, ts) => {
+    const { type, id, from, to, bytes, reason } = observation;
+    const { kind } = observation.message;
+    const node = type === 'send' ? observation.fromNode : observation.toNode;
+    const { tid, label } = laneOf(node, ts);
+    const place = { pid: pidOf(node), tid };
+    const events = tracks.nameThread(node, tid, label);
+    if (type === 'drop') {
+      inFlight.delete(id);
+      const args = { from, to, bytes, reason };
+      return [...events, { ph: 'i', s: 't', ...place, name: `dropped ${kind}`, cat: 'message', ts, args }];
+    }
+    const args = { id, from, to, bytes };
+    const arrow = { ...place, cat: 'message', name: kind, id, ts };
+    events.push({ ph: 'X', ...place, name: `${type} ${kind}`, cat: 'message', ts, dur: MESSAGE_LENGTH, args });
+    if (type === 'send') {
+      inFlight.add(id);
+      events.push({ ph: 's', ...arrow });
+    } else if (inFlight.delete(id)) {
+      events.push({ ph: 'f', bp: 'e', ...arrow });
+    }
+    return events;
+  };
+}
 
 /** Returns a function that translates an observation at timestamp `ts` into trace events. */
 function createTranslator(

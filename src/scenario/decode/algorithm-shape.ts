@@ -14,6 +14,7 @@ import { messages } from '../messages.ts';
 import { printAlgorithm } from '../print/print-algorithm.ts';
 import { same } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
+import type { Span } from '../problems/source-text.ts';
 import { childPath, entryOf, isNothing, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { quantity, quantityKinds, quantityRange } from './quantity.ts';
 import { randomDuration, randomQuantity } from './random-quantity.ts';
@@ -126,6 +127,19 @@ export const algorithmName = (what: string, names: readonly string[]): Shape<str
   };
 };
 
+/** Reports a conflict at the option that has to change, or at `place` if the file does not set that option. */
+export function reportConflict(
+  conflict: OptionConflict | undefined,
+  options: TreeNode | undefined,
+  place: Span,
+  reporter: Reporter,
+): void {
+  if (conflict === undefined) return;
+  const value = options?.type === 'map' ? entryOf(options, conflict.option)?.value : undefined;
+  const unwritten = value === undefined ? conflict.option : undefined;
+  reporter.report(value ?? place, messages.optionConflict(conflict.message, conflict.expected, unwritten));
+}
+
 /**
  * `what` names the algorithms in messages, and in the plural for `fivenines list`: `balancer`. `pluggable`: whether plug-ins can
  * bring more of them.
@@ -161,12 +175,8 @@ export const algorithmShape = (
     if (values === undefined) return undefined;
     const chosen = { name: algorithm.name, options: definedValues(values) };
     // An invalid option was replaced by its default, so a conflict with the others would be spurious.
-    const conflict = reporter.problems.length === before ? algorithm.check?.(chosen.options) : undefined;
-    if (conflict !== undefined) {
-      const entry = options?.type === 'map' ? entryOf(options, conflict.option) : undefined;
-      const unwritten = entry === undefined ? conflict.option : undefined;
-      reporter.report(entry?.value ?? written, messages.optionConflict(conflict.message, conflict.expected, unwritten));
-    }
+    if (reporter.problems.length === before)
+      reportConflict(algorithm.check?.(chosen.options), options, written, reporter);
     return chosen;
   };
 

@@ -5,7 +5,8 @@ import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';
-import { definedValues, parameterFields } from '../decode/algorithm-shape.ts';
+import type { AlertSpec, MonitoringSpec } from '../../services/monitoring/monitoring.ts';
+import { definedValues, parameterFields, reportConflict } from '../decode/algorithm-shape.ts';
 import { either } from '../decode/alternatives.ts';
 import { mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
@@ -14,6 +15,8 @@ import { choice } from '../decode/scalars.ts';
 import { expectMap, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
+import { printParameters } from '../print/print-algorithm.ts';
+import { type Mapping, mapping, type WrittenField } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type MapNode } from '../yaml/tree.ts';
 
@@ -92,11 +95,8 @@ const alertShape = (): Shape<AlertDraft> => {
       const conflict = rule.check?.(options);
       if (conflict === undefined) return { rule, options, common };
       // An invalid option was replaced by its default, so a conflict with the others would be spurious.
-      if (reporter.problems.length === before || conflict.option === rule.name) {
-        const at = entryOf(map, conflict.option)?.value;
-        const unwritten = at === undefined ? conflict.option : undefined;
-        reporter.report(at ?? map, messages.optionConflict(conflict.message, conflict.expected, unwritten));
-      }
+      if (reporter.problems.length === before || conflict.option === rule.name)
+        reportConflict(conflict, map, map, reporter);
       return undefined;
     },
   };
@@ -111,3 +111,12 @@ export const alertsByName = mapOf(
 );
 
 export const alertsShape = either(preset, alertsByName);
+
+const printAlert = ({ name, rule, options, ...common }: AlertSpec): WrittenField => {
+  const known = alertingRules.get(rule);
+  if (known === undefined) throw new RangeError(`there is no alerting rule ${rule}`);
+  return [name, mapping(...printParameters(known.options, options), ...printParameters(ALERT_OPTIONS, { ...common }))];
+};
+
+/** Prints alerts. Sets of alerts are written out. */
+export const printAlerts = ({ alerts }: Pick<MonitoringSpec, 'alerts'>): Mapping => mapping(...alerts.map(printAlert));

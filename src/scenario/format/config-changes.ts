@@ -10,10 +10,9 @@ import { printRecord, Resolved, record, required, withDefault } from '../decode/
 import { text } from '../decode/scalars.ts';
 import { type Decoded, located, refine } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
-import { printAlerts } from '../print/print-alerts.ts';
 import { type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/yaml-layout.ts';
 import { quote, say } from '../problems/phrases.ts';
-import { alertsShape } from './alerts-shape.ts';
+import { alertsShape, printAlerts } from './alerts-shape.ts';
 import type { BackupContext } from './backups.ts';
 import { compileTiming, REVERT_AFTER, timed, timingFields, writtenTiming } from './timing-fields.ts';
 

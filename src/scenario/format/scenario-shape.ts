@@ -1,13 +1,17 @@
 /** The whole file. */
 
 import { serviceKinds } from '../../services/registry.ts';
-import { optionalPart } from '../decode/alternatives.ts';
+import { byKind, optionalPart } from '../decode/alternatives.ts';
 import { listOf, listOfParts, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, partialRecord, required, withDefault } from '../decode/record.ts';
 import { choice, text, truth } from '../decode/scalars.ts';
+import type { Shape } from '../decode/shape.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
+import { withProductKeys } from '../products/product-keys.ts';
+import type { ServiceDraft } from '../service-format.ts';
+import { serviceFormats, writtenKinds } from '../service-formats.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { alertsShape, monitoringShape } from './alerts-shape.ts';
 import { backupsShape } from './backups.ts';
@@ -24,12 +28,27 @@ import { objectiveShape } from './objective.ts';
 import { rareEventsShape } from './rare-events-shape.ts';
 import { repairShape } from './repair-shape.ts';
 import { securityShape } from './security/security.ts';
-import { serviceShape } from './service-shape.ts';
 import { topologyShape } from './topology-shape.ts';
 import { verifyShape } from './verify-shape.ts';
 
 /** Their results are held in memory together. */
 export const RUNS_MAX = 1_000_000;
+
+/** The kind of a service that has no `kind`: by its keys, or else the first. Keys of callable kinds are the weaker sign. */
+const guess = (keys: readonly string[]): string => {
+  const formats = [...serviceFormats().values()];
+  const matching = formats.filter(({ distinctiveKeys = [] }) => distinctiveKeys.some((key) => keys.includes(key)));
+  return (matching.find(({ kind }) => kind.callable === undefined) ?? matching[0] ?? formats[0]).kind.name;
+};
+
+/** `services.<name>`: what the cluster runs. Which keys it has depends on its kind. */
+const serviceShape = (vocabulary: Vocabulary): Shape<ServiceDraft> =>
+  byKind<ServiceDraft, ServiceDraft['kind']>(
+    'kind of service',
+    'a service such as {kind: replicated-store, consensus: raft} or {kind: pool, serviceTime: {exponential: 10ms}}',
+    Object.fromEntries([...writtenKinds()].map(([name, shape]) => [name, withProductKeys(name, shape(vocabulary))])),
+    guess,
+  );
 
 export const scenarioShape = (vocabulary: Vocabulary) =>
   partialRecord('file', 'a mapping with name, duration, topology, services and clients', {

@@ -3,7 +3,9 @@
 import { serviceKinds } from '../../services/registry.ts';
 import { kindField } from '../decode/alternatives.ts';
 import type { Field } from '../decode/record.ts';
-import { references } from '../decode/scalars.ts';
+import { withDefault } from '../decode/record.ts';
+import { choice, references } from '../decode/scalars.ts';
+import { DEFAULTS } from '../defaults.ts';
 
 /** Nodes, as services name them. */
 export const nodesShape = references('a node or a list of nodes: n1, n1..n5, zone a, nodes of web, all nodes');
@@ -11,3 +13,9 @@ export const nodesShape = references('a node or a list of nodes: n1, n1..n5, zon
 /** The key `kind` of a service. */
 export const serviceKindField = <const K extends string>(kind: K, doc: string): Field<K> =>
   kindField(kind, [...serviceKinds.keys()], doc);
+
+export const transportField = withDefault(
+  choice('transport', ['stream', 'datagram']),
+  DEFAULTS.transport,
+  'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
+);

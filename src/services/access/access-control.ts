@@ -5,22 +5,18 @@
  */
 import { isStoreRequest } from '../../algorithms/client-library/store-messages.ts';
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
-import type { Cluster, ProcessPlan } from '../../cluster/cluster.ts';
+import type { ProcessPlan, World } from '../../cluster/cluster.ts';
 import { murmur3 } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
-import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import { PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { AuditObservation } from '../../kernel/security-observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import { degradedBy, SERVING } from '../../measure/incidents/health.ts';
 import type { CallerSite, Egress } from '../egress.ts';
 import type { RequestGate, RequestProtocol } from '../request-gate/request-gate.ts';
 import { type AccessAction, type AccessSpec, type AuthorizerSpec, permissionsOf } from './access-spec.ts';
 
-export interface AccessWorld {
-  readonly cluster: Cluster;
-  readonly kernel: Kernel;
-  readonly trace: Trace;
+export interface AccessWorld extends World {
   /** The end of the measured period. */
   readonly end: Micros;
 }

@@ -5,11 +5,9 @@
 
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, SuspicionObservation } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import { asProcess, createMemberGroup, type MembershipGroup } from '../detection/member-group.ts';
 import { createDetectorController } from './detector-controller.ts';
 import type { MachineStatus } from './evictions.ts';
@@ -64,9 +62,7 @@ const CHANGES: Readonly<Record<MachineStatus, SuspicionObservation['change']>> =
 
 /** Before `cluster.boot`, after the services that it watches over. */
 export function installControlPlane(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   { platform, node, managed }: ControlPlanePlan,
   seed: number,
 ): ControlPlane {

@@ -2,11 +2,9 @@
  * The extrapolator of a service that has a `SteadyState`, such as a store. Its regime is the steady state that it has converged on,
  * and it extrapolates the requests and the CPU time of each node, and the writes that absent replicas miss.
  */
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster, World } from '../../cluster/cluster.ts';
 import { SECOND } from '../../core/time.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import type { SkippedWrites, SteadyState } from '../steady-state.ts';
 import {
   type Extrapolation,
@@ -33,11 +31,7 @@ export interface SteadyService {
   backlog?(): number;
 }
 
-export interface SteadyWorld {
-  readonly cluster: Cluster;
-  readonly kernel: Kernel;
-  readonly trace: Trace;
-}
+export interface SteadyWorld extends World {}
 
 /** The tally: the writes, then for each node its busy core time, its run queue, its busy disk time, and the requests that it served under each name. */
 const WRITES = 0;

@@ -7,7 +7,7 @@
  * gives up. A rollback restores the previous protocol version on the machines that were upgraded, by the same steps.
  */
 
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import type { MachineRepairs } from '../../cluster/control.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
@@ -29,9 +29,7 @@ const STALL_TIMEOUT = MINUTE;
 
 /** Call after the faults are scheduled and before `cluster.boot`. */
 export function installMaintenance(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: MaintenanceSpec,
   world: MaintainedWorld,
   seed: number,

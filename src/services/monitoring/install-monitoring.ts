@@ -6,7 +6,7 @@
  * it would stay quiet, so that no firing or resolution is skipped.
  */
 
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
@@ -44,16 +44,14 @@ export interface Monitoring {
  * Throws a RangeError for an unknown rule.
  */
 export function installMonitoring(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: MonitoringSpec,
   targets: readonly MonitoredTarget[],
   start: Micros,
   seed: number,
 ): Monitoring {
   const schedule = drawSchedule(spec, start, seed);
-  const collector = collectMetrics(cluster, kernel, trace, spec, targets, start);
+  const collector = collectMetrics({ cluster, kernel, trace }, spec, targets, start);
   const { monitors } = collector;
   const watches = spec.alerts.flatMap((alert) =>
     [...monitors.values()]

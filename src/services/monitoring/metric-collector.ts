@@ -1,10 +1,9 @@
 /** Collects the metrics of all monitored services from the trace, into one `ServiceMonitor` per service. */
-import type { Cluster } from '../../cluster/cluster.ts';
+
+import type { World } from '../../cluster/cluster.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { ANSWERED, INVOKED } from '../../kernel/observation-columns.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import { longestWindow, watchesService } from './alert-watch.ts';
 import type { MonitoringSpec } from './monitoring.ts';
@@ -24,9 +23,7 @@ const SCRAPE_TIMEOUT = 10 * SECOND;
 
 /** Requests that end before `start` are not counted. */
 export function collectMetrics(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   spec: MonitoringSpec,
   targets: readonly MonitoredTarget[],
   start: Micros,

@@ -1,7 +1,6 @@
 /** Sets up the repair of machines by automation and by people. `repair-controller.ts` describes the behaviour. */
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
-import type { Trace } from '../../kernel/trace.ts';
+
+import type { World } from '../../cluster/cluster.ts';
 import type { RepairWorld } from './actions.ts';
 import type { RepairRule } from './repair.ts';
 import { RepairController } from './repair-controller.ts';
@@ -9,9 +8,7 @@ import { createRepairPolicy } from './repair-policy.ts';
 
 /** Call after the faults are scheduled and before `cluster.boot`. Throws a RangeError for an unknown action. */
 export function installRepair(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   rules: readonly RepairRule[],
   world: RepairWorld,
   seed: number,

@@ -3,11 +3,11 @@ import type { Topology } from '../../cluster/topology.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { createDraw } from '../../core/distributions/create-draw.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import { shareOf } from '../../core/maths/share-of.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { type RepairAction, repairActions } from './actions.ts';
-import { createLimitKeeper, type LimitKeeper } from './limits.ts';
-import type { RepairRule } from './repair.ts';
+import type { RepairLimits, RepairRule } from './repair.ts';
 
 export interface RepairStep {
   readonly action: RepairAction;
@@ -15,6 +15,36 @@ export interface RepairStep {
   takes(node: NodeId): Micros;
   /** Draws how long a person takes to react. */
   reacts(node: NodeId): Micros;
+}
+
+interface LimitKeeper {
+  /** The time from which on the budget allows one more action; now or earlier if it does. */
+  affordable(): Micros;
+  /** Until when that machine is to be left alone. */
+  restsUntil(node: NodeId): Micros;
+  /** Whether `broken` machines out of `of` are too many for automatic repair. */
+  tooMany(broken: number, of: number): boolean;
+  began(now: Micros): void;
+  ended(node: NodeId, now: Micros): void;
+}
+
+/** Whether automation may act now: a budget, a cool-down, and a stop when so much looks broken that it may be itself which is wrong. */
+function createLimitKeeper({ budget, budgetPeriod, coolDown, maxBroken }: RepairLimits): LimitKeeper {
+  /** When the latest actions began, as many as the budget is. */
+  const latest: Micros[] = [];
+  const rests = new Map<NodeId, Micros>();
+  return {
+    affordable: () => (latest.length < budget ? Number.NEGATIVE_INFINITY : latest[0] + budgetPeriod),
+    restsUntil: (node) => rests.get(node) ?? Number.NEGATIVE_INFINITY,
+    tooMany: (broken, of) => broken > Math.max(1, Math.floor(shareOf(maxBroken, of))),
+    began(now) {
+      latest.push(now);
+      if (latest.length > budget) latest.shift();
+    },
+    ended(node, now) {
+      rests.set(node, now + coolDown);
+    },
+  };
 }
 
 export interface RepairPolicy {

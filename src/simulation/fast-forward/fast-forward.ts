@@ -7,13 +7,15 @@
  *        └── a planned event is near, something has changed, or no sample fits ─────┘
  */
 
+import { budgetWindow } from '../../algorithms/retry/budgets.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
-import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
+import { HOUR, MINUTE, type Micros, toSeconds } from '../../core/time.ts';
 import type { RunFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { userRegions } from '../../scenario/user-regions.ts';
+import { dependenciesOf, kindOf } from '../../services/registry.ts';
 import type { Simulation } from '../build-simulation.ts';
 import type { UnskippedTime } from '../skipping/unskipped-time.ts';
-import { callerMemory } from './caller-memory.ts';
 import { ChangeWatch } from './change-watch.ts';
 import { ClientLoad } from './client-load.ts';
 import { ClientCounter } from './client-tally.ts';
@@ -63,6 +65,19 @@ interface Hold extends SystemState {
 /** In seconds. */
 const longestFirst = (times: ReadonlyMap<string, Micros>): Record<string, number> =>
   Object.fromEntries([...times].sort(([, a], [, b]) => b - a).map(([name, time]) => [name, toSeconds(time)]));
+
+const MEMORY_MAX: Micros = 2 * MINUTE;
+
+/**
+ * Retry budgets and circuit breakers remember the requests of the last seconds, and forget them while clients are held back. A fault must meet
+ * them refilled, or it would find too few retries allowed and open breakers too early. The longest time for which a caller in the scenario
+ * remembers requests.
+ */
+function callerMemory({ clients, services }: Scenario): Micros {
+  const policies = [...clients, ...services.flatMap((service) => dependenciesOf(service))];
+  const breakers = services.map((spec) => kindOf(spec).fastForward?.callerMemory?.(spec) ?? 0);
+  return Math.min(MEMORY_MAX, Math.max(0, ...policies.map(({ retry }) => budgetWindow(retry)), ...breakers));
+}
 
 export class FastForward {
   private readonly simulation: Simulation;

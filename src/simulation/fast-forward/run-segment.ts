@@ -3,14 +3,16 @@
  * timers keep running until it is idle. From then on they stand still, and time jumps from one controller event to the next.
  */
 
-import { MILLISECOND, type Micros, toSeconds } from '../../core/time.ts';
+import { MILLISECOND, MINUTE, type Micros, toSeconds } from '../../core/time.ts';
 import type { Extrapolation } from '../../services/extrapolation/extrapolator.ts';
 import { estimateFrom } from '../../services/extrapolation/tally.ts';
+import { kindOf } from '../../services/registry.ts';
+import type { Simulation } from '../build-simulation.ts';
+import { commonPeriod } from '../skipping/is-periodic.ts';
 import type { ClientTraffic } from './client-traffic.ts';
 import type { Oversampler } from './oversampler.ts';
 import type { ServiceMeter } from './participants.ts';
 import type { ExtrapolatedSegment, PlannerParts } from './plan-segment.ts';
-import { timerPeriod } from './timer-phases.ts';
 
 export interface SegmentParts extends PlannerParts {
   readonly traffic: ClientTraffic;
@@ -95,6 +97,26 @@ interface TimeHooks {
   advance(time: Micros): void;
   /** Called before the timers stand still for `length` with requests in flight. */
   carryOver(length: Micros): void;
+}
+
+/** The timers run for up to this long to restore their phase. A period that would make it longer is left out. */
+const PERIOD_MAX: Micros = MINUTE;
+
+/**
+ * How soon a fault is detected depends on the phase of health checks, heartbeats and beacons. If the cluster's timers have stood still for a
+ * multiple of their common period in all, a fault meets them in the same phase as in a full simulation. To be called while the cluster is
+ * idle.
+ */
+function timerPeriod({ scenario, services, controlPlane }: Simulation): Micros {
+  const periods = [
+    ...scenario.services.flatMap((spec) => kindOf(spec).fastForward?.timerPeriods?.(spec) ?? []),
+    ...(controlPlane?.rhythms ?? []),
+    ...[...services.values()].flatMap(({ steadyState }) => steadyState?.idle()?.phases ?? []),
+  ];
+  return periods.reduce((common, period) => {
+    const next = commonPeriod(common, period) ?? Number.POSITIVE_INFINITY;
+    return next <= PERIOD_MAX ? next : common;
+  }, 1);
 }
 
 function passTime(

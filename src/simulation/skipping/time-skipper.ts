@@ -18,7 +18,7 @@ import type { Simulation } from '../build-simulation.ts';
 import { type AlertGuard, createAlertGuard } from './alert-guard.ts';
 import { createRequestDrain, type RequestDrain } from './drain-requests.ts';
 import { longestIdleSkip } from './handshake-margin.ts';
-import { findIdle, type IdleCluster } from './idle-check.ts';
+import { findIdle, type IdleCluster, isUndisturbed, steadyStatesOf } from './idle-check.ts';
 import { isPeriodic } from './is-periodic.ts';
 import { createMachineUse, type MachineUse } from './machine-use.ts';
 import { createRecoveryGuard, type RecoveryGuard } from './recovery-guard.ts';
@@ -26,7 +26,6 @@ import { createRiskBudget, type Offer, type RiskBudget } from './risk-budget.ts'
 import { createSampleSize, type SampleSize } from './sample-size.ts';
 import { watchSkipPeriod } from './skip-period.ts';
 import { createLoadResumer, type ResumeLoads } from './skipped-requests.ts';
-import { watchStalls } from './stalled-services.ts';
 import { createTrafficSample, type TrafficSample } from './traffic-sample.ts';
 
 /** The accepted chance that a run misses an event in skipped time. */
@@ -44,6 +43,30 @@ export const createTimeSkipper = (
   steady?: SteadyStateLatencies,
   chanceMax = SKIP_CHANCE_MAX,
 ): TimeSkipper => new TimeSkipper(simulation, steady, chanceMax);
+
+/** Machine time after which replicas have given up on their leader, and streams on the nodes that are down. */
+const SETTLING: Micros = 15_000_000;
+
+/**
+ * A stalled service, such as a store without a quorum, makes no progress until a fault ends. The time between two requests may then be
+ * skipped. The requests are simulated, and fail. The returned function names the state while every service is stalled and no request is in
+ * flight.
+ */
+function watchStalls(simulation: Simulation): () => string | undefined {
+  const { kernel, trace } = simulation;
+  const services = steadyStatesOf(simulation);
+  let disturbedAt: Micros = kernel.machineNow;
+  for (const kind of ['node', 'fault'] as const) {
+    trace.subscribe(kind, () => {
+      disturbedAt = kernel.machineNow;
+    });
+  }
+  return () => {
+    if (kernel.machineNow - disturbedAt < SETTLING || !isUndisturbed(simulation)) return undefined;
+    const running = services.map((service) => service.stalled?.());
+    return running.includes(undefined) ? undefined : `no quorum of ${running.flat().join()}`;
+  };
+}
 
 export class TimeSkipper {
   /** When to call `skip` again. */

@@ -1,13 +1,42 @@
 /** Matchers for `expect.extend` in vitest and jest. Loading them requires neither. */
 import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
+import { explainHistory } from '../../report/history/explain-history.ts';
+import { explainIsolation } from '../../report/isolation/explain-isolation.ts';
 import type { HistoryValue } from '../../verify/history/history-value.ts';
+import { checkIsolation, type TransactionHistory } from '../../verify/isolation/check-isolation.ts';
 import type { CheckOptions } from '../../verify/linearizability/check-linearizability.ts';
+import { checkLinearizable, type History } from '../../verify/linearizability/check-linearizable.ts';
 import type { Model } from '../../verify/linearizability/model.ts';
 import type { SequentialSpecification } from '../../verify/linearizability/sequential-specification.ts';
-import { toBeLinearizable } from './to-be-linearizable.ts';
+import type { MatcherResult } from './matcher.ts';
 import { toHoldInvariants } from './to-hold-invariants.ts';
 import { toReplay } from './to-replay.ts';
-import { toSatisfyIsolation } from './to-satisfy-isolation.ts';
+
+/**
+ * `expect(history).toBeLinearizable('kv')`. Checks as `checkLinearizable` does. Throws, even under `not`, if the history is malformed or the
+ * search budget runs out, because the verdict is then unknown.
+ */
+function toBeLinearizable<State extends HistoryValue>(
+  received: unknown,
+  model: string | Model | SequentialSpecification<State> = 'kv',
+  options: CheckOptions = {},
+): MatcherResult {
+  const checked = checkLinearizable(received as History, model, options);
+  const explained = (): string => explainHistory({ file: 'the history', ...checked }, { color: false });
+  if (checked.verdict.verdict === 'unknown') throw new Error(explained());
+  return { pass: checked.verdict.verdict === 'linearizable', message: explained };
+}
+
+/**
+ * `expect(history).toSatisfyIsolation('snapshot-isolation')`. Checks as `checkIsolation` does. Throws, even under `not`, if the history is
+ * malformed or the verdict is unknown.
+ */
+function toSatisfyIsolation(received: unknown, model?: string | readonly string[]): MatcherResult {
+  const result = checkIsolation(received as TransactionHistory, model);
+  const explained = (): string => explainIsolation('the history', result, { color: false });
+  if (result.verdict === 'unknown') throw new Error(explained());
+  return { pass: result.verdict === 'holds', message: explained };
+}
 
 /**
  * The matchers to pass to `expect.extend`.

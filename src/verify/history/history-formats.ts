@@ -1,17 +1,55 @@
 /** The formats in which histories are read. */
+
+import { ednValue } from './edn-value.ts';
 import type { HistoryProblem } from './history-problem.ts';
-import { parseEdn, scanEdn } from './parse-edn.ts';
 import { parseEtcdLog } from './parse-etcd-log.ts';
+import { type FormSyntax, scanForms } from './parse-forms.ts';
 import { parseJepsenText, scanJepsenText } from './parse-jepsen-text.ts';
-import { parseJson, scanJson } from './parse-json.ts';
 import { parseJsonl, scanJsonl } from './parse-jsonl.ts';
 import type { ParsedHistory } from './parsed-history.ts';
 import type { HistoryScanner, TakeRecord } from './scan-history.ts';
+import { collectEvents } from './scan-history.ts';
+import { timeProblems } from './time-order.ts';
+import { untuple, untupleJson } from './untuple.ts';
 
 export { detectFormat } from './detect-format.ts';
 
 export const HISTORY_FORMATS = ['jsonl', 'json', 'edn', 'jepsen-text', 'etcd-log'] as const;
 export type HistoryFormat = (typeof HISTORY_FORMATS)[number];
+
+const EDN: FormSyntax = {
+  name: 'EDN',
+  read: ednValue,
+  expected: 'a map with :process, :type, :f and :value',
+  member: (name) => `:${name}`,
+};
+
+/**
+ * Jepsen's histories in EDN: one map a line, or a vector of maps; records (`#jepsen.history.Op{…}`) are maps too. Jepsen takes the time before
+ * it writes the line, so that times may run backwards where the lines are in order. Operations of `jepsen.independent` carry their key in the
+ * value, as `[key value]`; see untuple.ts.
+ */
+const scanEdn: HistoryScanner = (text, take) => scanForms(text, EDN, take);
+
+function parseEdn(text: string): ParsedHistory {
+  const parsed = collectEvents(text, scanEdn);
+  return { ...parsed, events: untuple(parsed.events) };
+}
+
+const JSON_FORMS: FormSyntax = {
+  name: 'JSON',
+  read: JSON.parse,
+  expected: 'an object with process, type, f and value',
+  member: (name) => `"${name}"`,
+};
+
+/** Histories as JSON that is not one object a line: an array of operations, or objects written over several lines. */
+const scanJson: HistoryScanner = (text, take) => scanForms(text, JSON_FORMS, take);
+
+function parseJson(text: string): ParsedHistory {
+  const { events, problems, ignored } = collectEvents(text, scanJson);
+  return { events: untupleJson(events), problems: problems.length > 0 ? problems : timeProblems(events), ignored };
+}
 
 const PARSERS: Readonly<Record<HistoryFormat, (text: string) => ParsedHistory>> = {
   jsonl: parseJsonl,

@@ -10,7 +10,18 @@ import { diurnal } from './diurnal.ts';
 import { onOff } from './on-off.ts';
 import { poisson } from './poisson.ts';
 import { rates } from './rates.ts';
-import { timestamps } from './timestamps.ts';
+
+/**
+ * Arrivals at given times: replays a recorded load. Takes every `stride`-th of the ascending `times`, from number `first` on, so that several
+ * sources share one list.
+ */
+export function timestamps(times: readonly Micros[], first = 0, stride = 1): Arrivals {
+  let i = first - stride;
+  return () => {
+    i += stride;
+    return i < times.length ? times[i] : Number.POSITIVE_INFINITY;
+  };
+}
 
 /**
  * Its even share of the arrivals after `from`, which lies before 0 where there is a warm-up: what is recorded begins at 0,

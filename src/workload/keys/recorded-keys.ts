@@ -1,8 +1,8 @@
 /** The keys of a recording, in its order. No draw. */
 import type { KeySpec } from '../client.ts';
 import type { ClientLoadShare } from '../client-load-share.ts';
+import { sequentialKeys } from './create-key-chooser.ts';
 import type { KeyChooser } from './key-chooser.ts';
-import { sequentialKeys } from './sequential-keys.ts';
 
 /** The machines of a client take the requests in turn, as they take their times. */
 export function recordedKeys(

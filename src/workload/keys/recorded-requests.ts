@@ -3,8 +3,8 @@
 import type { Micros } from '../../core/time.ts';
 import type { KeySpec } from '../client.ts';
 import type { ClientLoadShare } from '../client-load-share.ts';
+import { sequentialKeys } from './create-key-chooser.ts';
 import { hasRecordedRequests } from './recorded-keys.ts';
-import { sequentialKeys } from './sequential-keys.ts';
 
 /** What a recording says about one request, in place of the cache's settings. */
 export interface RecordedRequest {

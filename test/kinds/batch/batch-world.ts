@@ -57,9 +57,7 @@ export function createBatchWorld(options: BatchWorldOptions) {
   const cluster = createCluster(kernel, trace, topology, seed);
   const algorithm = schedulingAlgorithms.get(scheduler);
   const batch = installBatch(
-    cluster,
-    kernel,
-    trace,
+    { cluster, kernel, trace },
     {
       kind: 'batch',
       name: 'batch',

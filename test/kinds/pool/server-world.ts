@@ -26,7 +26,7 @@ export function serverWorld(
   const nodes = Array.from({ length: servers }, (_, id) => nodePlan(id, { machine }));
   nodes.push(nodePlan(servers, { name: 'client@a', role: 'client', machine: machineSpec() }));
   const w = world({ nodes, links: linkPlan(linkSpec({ latency: { kind: 'constant', value: 0 } })) });
-  const pool = installPool(w.cluster, w.kernel, w.trace, poolSpec(servers, changes), 1, {
+  const pool = installPool(w, poolSpec(servers, changes), 1, {
     connect() {
       throw new RangeError('there are no other services');
     },

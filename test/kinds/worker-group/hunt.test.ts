@@ -14,7 +14,7 @@ import { planToScenario } from '../../../src/hunt/plan-to-scenario.ts';
 import { runPlan } from '../../../src/hunt/run-plan.ts';
 import { shrinkViolation } from '../../../src/hunt/shrink/shrink-violation.ts';
 import { electionSpace } from '../../../src/kinds/worker-group/hunt/election-space.ts';
-import { needsFence } from '../../../src/kinds/worker-group/hunt/needs-fence.ts';
+import { needsFence } from '../../../src/kinds/worker-group/hunt/lock-services.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';

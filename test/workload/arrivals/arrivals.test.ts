@@ -5,12 +5,11 @@ import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { DAY, SECOND } from '../../../src/core/time.ts';
 import type { Arrivals } from '../../../src/workload/arrivals/arrivals.ts';
 import { constant } from '../../../src/workload/arrivals/constant.ts';
-import { createArrivals } from '../../../src/workload/arrivals/create-arrivals.ts';
+import { createArrivals, timestamps } from '../../../src/workload/arrivals/create-arrivals.ts';
 import { diurnal } from '../../../src/workload/arrivals/diurnal.ts';
 import { onOff } from '../../../src/workload/arrivals/on-off.ts';
 import { poisson } from '../../../src/workload/arrivals/poisson.ts';
 import { rates } from '../../../src/workload/arrivals/rates.ts';
-import { timestamps } from '../../../src/workload/arrivals/timestamps.ts';
 import type { ArrivalSpec } from '../../../src/workload/client.ts';
 
 const stream = (name: string) => randomStream(1, name);

@@ -6,13 +6,13 @@
  *       ▲                         │     ▲                                                             │
  *       └──── a disturbance ──────┘     └─────────────────────────────────────────────────────────────┘
  */
-import type { Cluster } from '../../../cluster/cluster.ts';
+
+import type { World } from '../../../cluster/cluster.ts';
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
-import { type HandlerId, type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
+import { type HandlerId, PRIORITY } from '../../../kernel/kernel.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
-import type { Trace } from '../../../kernel/trace.ts';
 import type { JobFastForward } from '../../../measure/fast-forward/fast-forward-result.ts';
 import {
   type Extrapolator,
@@ -28,11 +28,7 @@ import { JobGap } from './job-gap.ts';
 import { JobSample, type SampleLimits } from './job-sample.ts';
 import { JobSchedule } from './job-schedule.ts';
 
-export interface BatchWorld {
-  readonly cluster: Cluster;
-  readonly kernel: Kernel;
-  readonly trace: Trace;
-}
+export interface BatchWorld extends World {}
 
 /** Beyond this many regimes, the one with the shortest sample is forgotten. */
 const REGIMES_MAX = 16;

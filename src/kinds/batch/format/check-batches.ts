@@ -11,6 +11,7 @@ import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { JobPlace, OfferedLoad } from '../../../scenario/service-format.ts';
 import type { ScalarNode } from '../../../scenario/yaml/tree.ts';
+import { nodesOf } from '../../../services/registry.ts';
 import type { JobClassSpec } from '../../../workload/job-class.ts';
 import type { BatchSpec } from '../batch.ts';
 import { isBatch } from '../batch.ts';
@@ -99,3 +100,25 @@ const checkGang = (
   if (gang && room > 0 && tasks.max > room)
     reporter.report(key, batchMessages.gangTooLarge(cluster.name, tasks.max, room));
 };
+
+const NAMED_MAX = 3;
+
+/** Warns about batch clusters whose tasks can take every core from a latency-sensitive service on the same machines. */
+export function checkSharedMachines(
+  batch: BatchSpec,
+  { services, jobs = [], key, places, reporter }: OfferedLoad,
+): void {
+  if (!jobs.some(({ target }) => target === batch.name)) return;
+  const machines = new Set(batch.nodes);
+  for (const other of services) {
+    const shared = isBatch(other) ? [] : nodesOf(other).filter((node) => machines.has(node));
+    if (shared.length === 0) continue;
+    const names = shared.slice(0, NAMED_MAX).map((node) => places.nodes[node].name);
+    const list = names.join(', ') + (shared.length > NAMED_MAX ? ', …' : '');
+    reporter.warn(key, {
+      code: 'questionable',
+      message: `${batch.name} shares machines with ${other.name} (${list}), which stalls while tasks hold all cores of a machine`,
+      expected: 'separate machines for each, chosen with `nodes`, unless the scenario is about this interference',
+    });
+  }
+}

@@ -1,6 +1,14 @@
 /** Services of kind `batch` in scenario files. */
 
-import { Resolved } from '../../../scenario/decode/record.ts';
+import {
+  type DraftOf,
+  type ServiceContext,
+  serviceNodes,
+  valuesForNodes,
+} from '../../../scenario/compile/service-context.ts';
+import { quantity } from '../../../scenario/decode/quantity.ts';
+import { decodeDefault, Resolved } from '../../../scenario/decode/record.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { printForNodes } from '../../../scenario/print/node-list.ts';
 import { printQuantity } from '../../../scenario/print/print-quantity.ts';
 import type { ServiceFormat } from '../../../scenario/service-format.ts';
@@ -8,10 +16,25 @@ import type { BatchSpec } from '../batch.ts';
 import { batchKind } from '../kind.ts';
 import type { BatchDraft } from './batch-shape.ts';
 import { batchShape } from './batch-shape.ts';
-import { checkBatchLoad, checkJobs, idleInBatches } from './check-batches.ts';
-import { checkSharedMachines } from './check-shared-machines.ts';
-import { compileBatch, standardMemory } from './compile-batch.ts';
+import { checkBatchLoad, checkJobs, checkSharedMachines, idleInBatches } from './check-batches.ts';
 import { batchMessages } from './messages.ts';
+
+/** Batch clusters with their machines found and every default filled in. */
+const standardMemory = decodeDefault(quantity('size'), DEFAULTS.memory.text);
+
+const compileBatch = ({ name, key, draft }: DraftOf<BatchDraft>, { places, reporter }: ServiceContext): BatchSpec => {
+  const { memory, scheduler, speculation } = draft;
+  const nodes = serviceNodes(name, key, draft.nodes, places, reporter);
+  return {
+    kind: 'batch',
+    name,
+    nodes,
+    memory: valuesForNodes(memory, 'memory', nodes, standardMemory().value, places, reporter),
+    scheduler: scheduler.name,
+    options: scheduler.options,
+    ...(speculation === undefined ? {} : { speculation }),
+  };
+};
 
 export const batchFormat: ServiceFormat<BatchSpec, BatchDraft> = {
   kind: batchKind,

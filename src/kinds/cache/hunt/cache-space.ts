@@ -1,15 +1,56 @@
 /** The search space of caches. */
+
+import { mixIn, murmur3 } from '../../../core/hash.ts';
 import { MILLISECOND } from '../../../core/time.ts';
+import { nameOf, ofKind, type RecordedRun } from '../../../hunt/explain/recorded-run.ts';
+import type { TraceLine } from '../../../hunt/explain/trace-line.ts';
 import { writtenKeys } from '../../../hunt/fixed-options.ts';
 import { plannedClients, plannedTopology } from '../../../hunt/planned-system.ts';
 import type { SearchSpace } from '../../../hunt/search-space.ts';
+import type { Trace } from '../../../kernel/trace.ts';
 import { isPool } from '../../pool/pool.ts';
 import { cacheServiceOf, isCoherent } from '../cache.ts';
+import type { CacheObservation } from '../observations.ts';
 import { cacheProtocol } from './cache-protocol.ts';
 import { asCacheClient, cacheServices } from './cache-services.ts';
 import { drawCachePlan } from './draw-cache-plan.ts';
-import { tellCaches } from './tell-caches.ts';
-import { watchCaches } from './watch-caches.ts';
+
+const TEXTS: Readonly<Record<CacheObservation['change'], (key: string, version: number) => string>> = {
+  hit: (key, version) => `finds version ${version} of ${key}`,
+  miss: (key) => `misses ${key}`,
+  fill: (key, version) => `stores version ${version} of ${key}`,
+  refuse: (key, version) => `refuses version ${version} of ${key}, whose lease has ended`,
+  invalidate: (key) => `invalidates ${key}`,
+  write: (key, version) => `has taken part in the write of version ${version} of ${key}, which is now acknowledged`,
+  flush: () => 'drops all its entries',
+};
+
+/** The trace lines of cache servers: lookups, fills, invalidations, and when callers drop a server and take it back. */
+function tellCaches(run: RecordedRun): TraceLine[] {
+  const keys = new Map(ofKind(run, 'operation').map(({ key }) => [murmur3(key), key]));
+  const ofServers = ofKind(run, 'cache').map((about): TraceLine => {
+    const { time, node, change, key, version } = about;
+    const text = `${nameOf(run, node)} ${TEXTS[change](keys.get(key) ?? 'a key', version)}`;
+    return { time, about, node, subject: 'log', text, routine: false };
+  });
+  const ofCallers = ofKind(run, 'routing').flatMap((about): TraceLine[] => {
+    const { time, node, event, server } = about;
+    if (server === undefined || (event !== 'healthy' && event !== 'unhealthy')) return [];
+    const text = `${nameOf(run, node)} ${event === 'healthy' ? 'puts' : 'takes'} ${nameOf(run, server)} ${event === 'healthy' ? 'back on' : 'off'} its ring`;
+    return [{ time, about, node, subject: 'machine', text, routine: false }];
+  });
+  return [...ofServers, ...ofCallers];
+}
+
+/** The abstract states of a cache: the last three things that a server has done with a key. */
+function watchCaches(trace: Trace, note: (hash: number) => void): void {
+  const recent = new Map<string, readonly number[]>();
+  trace.subscribe('cache', ({ server, key, change }) => {
+    const changes = [...(recent.get(`${server} ${key}`) ?? []).slice(-2), murmur3(change)];
+    recent.set(`${server} ${key}`, changes);
+    note(changes.reduce((hash, each) => mixIn(hash, each)));
+  });
+}
 
 export const cacheSpace: SearchSpace = {
   precedence: 5,

@@ -1,13 +1,18 @@
 /** Services of kind `file-system` in scenario files. */
 
+import { toSeconds } from '../../../core/time.ts';
+import type { ClientContext } from '../../../scenario/compile/compile-clients.ts';
 import { Resolved } from '../../../scenario/decode/record.ts';
 import { nodeList } from '../../../scenario/print/node-list.ts';
 import { differing } from '../../../scenario/print/yaml-layout.ts';
 import { EVENTS_PER_MESSAGE, type ServiceFormat } from '../../../scenario/service-format.ts';
+import type { TreeNode } from '../../../scenario/yaml/tree.ts';
+import type { ClientSpec } from '../../../workload/client.ts';
+import { rateCurveOf } from '../../../workload/rate-curve.ts';
 import { storeFormat } from '../../replicated-store/format/format.ts';
 import type { FileSystemSpec } from '../file-system.ts';
+import { fragmentSize } from '../file-system.ts';
 import { fileSystemKind } from '../kind.ts';
-import { checkWrittenData } from './check-written-data.ts';
 import { compileFileSystem, DEFAULT_REPLICAS, metadataNodes, widthOf } from './compile-file-system.ts';
 import { type FileSystemDraft, FRAGMENTS_MAX, fileSystemShape } from './file-system-shape.ts';
 import { fileMessages } from './messages.ts';
@@ -15,6 +20,38 @@ import { fileMessages } from './messages.ts';
 /** A file system without `instances` has this many data servers more than one block needs. */
 const SPARE_SERVERS = 6;
 const BYTES_PER_FRAGMENT = 24;
+
+/** The instants at which a changing rate is looked up. */
+const STEPS = 100;
+
+/** Undefined if the number depends on the run. */
+function requestsOf(client: ClientSpec, end: number): number | undefined {
+  if (client.kind === 'scripted') return client.operations.length;
+  if (client.kind !== 'open') return undefined;
+  if (client.arrivals.kind === 'timestamps') return client.arrivals.times.length;
+  const curve = rateCurveOf(client.arrivals);
+  if (curve === undefined) return undefined;
+  const rates = Array.from({ length: STEPS }, (_, step) => curve.at(((step + 0.5) * end) / STEPS));
+  return (rates.reduce((sum, rate) => sum + rate) / STEPS) * toSeconds(end);
+}
+
+/** A run does not store what clients write, so data that cannot fit is noticed here. */
+function checkWrittenData(
+  spec: FileSystemSpec,
+  client: ClientSpec,
+  node: TreeNode,
+  { runPeriod, reporter }: Pick<ClientContext, 'runPeriod' | 'reporter'>,
+): void {
+  if (client.kind === 'probe') return;
+  const { write = 0, cas = 0, append = 0 } = client.mix;
+  const requests = requestsOf(client, runPeriod.end);
+  // A write replaces its file, and an append adds to it.
+  const files = write + cas === 0 ? 0 : Math.min(client.keys.count, (requests ?? Infinity) * (write + cas));
+  const written = ((files + (requests ?? 0) * append) * client.valueBytes * spec.width) / spec.needed;
+  const free = spec.server.capacity * spec.nodes.length - spec.blocks * spec.width * fragmentSize(spec);
+  if (free >= 0 && written > free)
+    reporter.warn(node.key ?? node, fileMessages.writesDoNotFit(client.name, spec.name, written, free));
+}
 
 export const fileSystemFormat: ServiceFormat<FileSystemSpec, FileSystemDraft> = {
   kind: fileSystemKind,

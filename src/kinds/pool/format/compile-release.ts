@@ -2,6 +2,7 @@
 
 import { shareOf } from '../../../core/maths/share-of.ts';
 import type { Micros } from '../../../core/time.ts';
+import { formatShare } from '../../../core/units/format-quantity.ts';
 import { compileAlerts } from '../../../scenario/compile/compile-alerts.ts';
 import type { ServiceContext } from '../../../scenario/compile/service-context.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
@@ -9,9 +10,13 @@ import { decodeDefault } from '../../../scenario/decode/record.ts';
 import type { Decoded } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { compileTiming, REVERT_AFTER } from '../../../scenario/format/timing-fields.ts';
+import { say } from '../../../scenario/problems/phrases.ts';
+import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Timing } from '../../../services/recurrence.ts';
+import { canarySize } from '../releases/canary-size.ts';
 import type { DefectSpec, ReleaseSpec } from '../releases/release.ts';
 import { poolMessages } from './messages.ts';
+import type { PoolDraft } from './pool-shape.ts';
 import type { releaseShape } from './release-shape.ts';
 
 /** Kubernetes: maxUnavailable, maxSurge. */
@@ -84,3 +89,37 @@ export const compileRelease = (
     ...defect,
   };
 };
+
+/** A canary that gets more than this multiple of its step's share is worth a warning. */
+const INFLATED = 3;
+
+const messages = {
+  canaryOff: (share: number, updated: number, servers: number) =>
+    say(
+      'questionable',
+      `a canary step of ${formatShare(share)} is ${updated} of ${servers} servers and gets ${formatShare(updated / servers)} of the requests`,
+      { expected: 'more servers, or trafficRouting: true beside steps' },
+    ),
+  errorsUncounted: () =>
+    say(
+      'questionable',
+      'a bad release answers with HTTP 500, which nginx does not count as a failure by default, so it ejects no server for it',
+      { expected: '{nginx: {http500: true}}, as with proxy_next_upstream http_500' },
+    ),
+};
+
+/** Warns about releases that will not behave as their author probably expects. `servers`: how many the pool has at the start. */
+export function checkReleases({ releases, outlierEjection }: PoolDraft, servers: number, reporter: Reporter): void {
+  const isBad = releases.some(({ bad }) => bad !== undefined && bad.errors > 0);
+  if (isBad && outlierEjection && 'maxFails' in outlierEjection.value && outlierEjection.value.http500 !== true) {
+    reporter.warn(outlierEjection.node, messages.errorsUncounted());
+  }
+  for (const { strategy } of releases) {
+    if (strategy?.value.kind !== 'canary' || strategy.value.trafficRouting === true || servers === 0) continue;
+    const [{ share }] = strategy.value.steps;
+    const { updated, kept } = canarySize(strategy.value, share, servers);
+    if (updated === 0 || updated > INFLATED * share * (updated + kept)) {
+      reporter.warn(strategy.node, messages.canaryOff(share, updated, updated + kept));
+    }
+  }
+}

@@ -1,22 +1,48 @@
 /** Services of kind `pool` in scenario files. */
 
-import type { ServiceFormat } from '../../../scenario/service-format.ts';
+import type { CompiledServices, ServiceFormat } from '../../../scenario/service-format.ts';
+import { nodesOf } from '../../../services/registry.ts';
+import type { ServiceSpec } from '../../../services/service.ts';
 import { CACHE, cacheShape } from '../../cache/format/cache-shape.ts';
 import { checkRecordedRequests } from '../../cache/format/check-recorded-requests.ts';
 import { allowWrites, checkCacheClient, poolMetricNames } from '../../cache/format/compile-cache.ts';
 import { configureBackends, LOAD_BALANCER, loadBalancerShape } from '../../load-balancer/load-balancer.ts';
 import { poolKind } from '../kind.ts';
 import type { PoolSpec } from '../pool.ts';
+import { isPool } from '../pool.ts';
 import { isSeries } from '../releases/release.ts';
 import { checkPoolLoad, holdingTime, poolCapacity } from './check-pool-load.ts';
-import { checkSharedNodes } from './check-pools.ts';
 import { compilePool } from './compile-pool.ts';
 import { idleInPools } from './idle-settings.ts';
+import { poolMessages } from './messages.ts';
 import { poolCost } from './pool-cost.ts';
 import type { PoolDraft } from './pool-shape.ts';
 import { poolShape } from './pool-shape.ts';
 import { poolNodeCount } from './pool-size.ts';
 import { printPool } from './print-pool.ts';
+
+const isScaled = (service: ServiceSpec): boolean => isPool(service) && service.scaling !== undefined;
+
+/**
+ * Checks of pools against other services. Reports machines of an autoscaled pool that other services use as well. Two autoscalers could not
+ * both decide whether a machine is paid for, and the utilization that an autoscaler sees is that of the whole machine.
+ */
+function checkSharedNodes({ services, drafts, places, reporter }: CompiledServices<PoolDraft>): void {
+  const scaled = services.filter(isScaled);
+  for (const [index, service] of scaled.entries()) {
+    const written = drafts.find(({ name }) => name === service.name);
+    if (written === undefined) continue;
+    const own = new Set(nodesOf(service));
+    const others = [...scaled.slice(0, index), ...services.filter((other) => !isScaled(other))];
+    const other = others.find((each) => nodesOf(each).some((id) => own.has(id)));
+    const shared = other && nodesOf(other).find((id) => own.has(id));
+    if (other === undefined || shared === undefined) continue;
+    const { name } = places.nodes[shared];
+    const place = written.draft.nodes?.[0] ?? written.key;
+    if (isScaled(other)) reporter.report(place, poolMessages.scaledTwice(name, other.name));
+    else reporter.warn(place, poolMessages.scaledBesideOthers(name, other.name, service.name));
+  }
+}
 
 export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   kind: poolKind,

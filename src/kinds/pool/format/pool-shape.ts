@@ -21,7 +21,7 @@ import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { circuitBreakerShape } from '../../../scenario/format/call-policy-shape.ts';
 import { callsField } from '../../../scenario/format/call-shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
-import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { nodesShape, serviceKindField, transportField } from '../../../scenario/format/service-fields.ts';
 import { limitFields } from '../../../scenario/format/service-limits.ts';
 import { messages } from '../../../scenario/messages.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
@@ -122,6 +122,12 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
   ),
 });
 
+const messageSize = withDefault(
+  quantity('size', { max: 1e9 }),
+  DEFAULTS.messageSize,
+  'the size on the wire, without headers',
+);
+
 export const poolFields = (vocabulary: Vocabulary) => ({
   kind: serviceKindField('pool', 'a group of interchangeable servers that queue and serve requests'),
   role: optional(
@@ -219,21 +225,9 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     { text: '[]', source: 'none' },
     'deployments of new versions to the servers, which may be bad',
   ),
-  transport: withDefault(
-    choice('transport', ['stream', 'datagram']),
-    DEFAULTS.transport,
-    'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
-  ),
-  requestSize: withDefault(
-    quantity('size', { max: 1e9 }),
-    DEFAULTS.messageSize,
-    'the size on the wire, without headers',
-  ),
-  responseSize: withDefault(
-    quantity('size', { max: 1e9 }),
-    DEFAULTS.messageSize,
-    'the size on the wire, without headers',
-  ),
+  transport: transportField,
+  requestSize: messageSize,
+  responseSize: messageSize,
 });
 
 const TIMES = ['serviceTime', 'waitTime'];

@@ -9,24 +9,59 @@ import type { Autoscaler, ObservedInstance, ScalingObservation } from '../../../
 import { inService } from '../../../algorithms/autoscaling/parts/metric.ts';
 import { wakeOnCall } from '../../../algorithms/autoscaling/parts/wake-on-call.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
-import type { Cluster } from '../../../cluster/cluster.ts';
+import type { World } from '../../../cluster/cluster.ts';
 import type { Micros } from '../../../core/time.ts';
-import { type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
-import type { Trace } from '../../../kernel/trace.ts';
+import { PRIORITY } from '../../../kernel/kernel.ts';
 import type { Pool } from '../install-pool.ts';
 import type { ScalingSpec } from '../pool.ts';
+import type { CoreQuotas } from './core-quotas.ts';
 import { createCoreQuotas } from './core-quotas.ts';
+import type { InstanceRegistry } from './instance-registry.ts';
 import { createInstanceRegistry } from './instance-registry.ts';
 import { createMetricPipeline, type MetricReport } from './metric-pipeline.ts';
+import type { ScalablePlace } from './node-order.ts';
 import { nodeOrder } from './node-order.ts';
 import { Provisioner } from './provisioner.ts';
-import { createResizer } from './resizer.ts';
+
+interface Resizer {
+  /** The cores that every server should have. */
+  request: ScalingSpec['request'];
+  /** Restarts the next server of another size, unless one is being restarted. */
+  resizeNext(): void;
+  /** The server has become ready. */
+  ready(server: number): void;
+}
+
+/** Vertical scaling: gives the servers of a pool a new number of cores by restarting them, one at a time. */
+function createResizer(
+  pool: Pool,
+  instances: InstanceRegistry,
+  quotas: CoreQuotas,
+  order: readonly ScalablePlace[],
+  request: Resizer['request'],
+): Resizer {
+  let restarting: number | undefined;
+  const needsResize = ({ server }: ScalablePlace): boolean =>
+    instances.ready(server) && pool.wanted(server) && quotas.cores(server) !== quotas.possible(server, resizer.request);
+  const resizer: Resizer = {
+    request,
+    resizeNext() {
+      if (restarting !== undefined && pool.wanted(restarting)) return;
+      restarting = order.find(needsResize)?.server;
+      if (restarting !== undefined) pool.restart(restarting, pool.preStop);
+    },
+    ready(server) {
+      if (server !== restarting) return;
+      restarting = undefined;
+      resizer.resizeNext();
+    },
+  };
+  return resizer;
+}
 
 /** Call before `cluster.boot`. Throws a RangeError for an unknown algorithm. `backlog`: that of the queues which the pool consumes. */
 export function installScaling(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   pool: Pool,
   scaling: ScalingSpec,
   seed: number,

@@ -1,12 +1,11 @@
 import type { Micros } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
+import type { OfService } from '../../../kernel/observation.ts';
 import type { Invariant } from '../../../verify/invariant.ts';
 
 /** A queue has stored a message, and no longer has it although it was neither processed nor given up. See `MessageLedger`. */
-export interface LostMessageObservation {
+export interface LostMessageObservation extends OfService {
   readonly kind: 'lost-message';
-  readonly time: Micros;
-  readonly service: string;
   readonly sentAt: Micros;
 }
 

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../kernel/observation.ts';
 import { warnIfOutside } from '../../../scenario/compile/run-period.ts';
 import type { DraftOf, ServiceContext } from '../../../scenario/compile/service-context.ts';
 import { selectNodes, type TopologyIndex } from '../../../scenario/compile/topology-index.ts';
-import { definedValues, parameterFields } from '../../../scenario/decode/algorithm-shape.ts';
+import { definedValues, parameterFields, reportConflict } from '../../../scenario/decode/algorithm-shape.ts';
 import { record } from '../../../scenario/decode/record.ts';
 import type { Located } from '../../../scenario/decode/shape.ts';
 import { compileLimits } from '../../../scenario/format/service-limits.ts';
@@ -45,13 +45,13 @@ export const compileOptions = (
   if (values === undefined) return {};
   const options = definedValues(values);
   // An invalid option was replaced by its default, so a conflict with the others would be spurious.
-  const conflict = reporter.problems.length === problems ? protocol.check?.(options, voters.length, nameOf) : undefined;
-  if (conflict !== undefined) {
-    const written = draft.options?.type === 'map' ? entryOf(draft.options, conflict.option) : undefined;
-    const place = written?.value ?? draft.options?.key ?? key;
-    const unwritten = written === undefined ? conflict.option : undefined;
-    reporter.report(place, messages.optionConflict(conflict.message, conflict.expected, unwritten));
-  }
+  if (reporter.problems.length === problems)
+    reportConflict(
+      protocol.check?.(options, voters.length, nameOf),
+      draft.options,
+      draft.options?.key ?? key,
+      reporter,
+    );
   return options;
 };
 

@@ -17,7 +17,7 @@ import {
 } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
-import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { nodesShape, serviceKindField, transportField } from '../../../scenario/format/service-fields.ts';
 import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import { messages } from '../../../scenario/messages.ts';
 import type { Reporter } from '../../../scenario/problems/reporter.ts';
@@ -133,11 +133,7 @@ export const storeRecord = (vocabulary: Vocabulary) =>
     ),
     learners: optional(nodesShape, 'replicas that follow without a vote'),
     spares: optional(nodesShape, 'replicas that are not in the initial membership and wait to be added'),
-    transport: withDefault(
-      choice('transport', ['stream', 'datagram']),
-      DEFAULTS.transport,
-      'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
-    ),
+    transport: transportField,
     cpu: replicaFields.cpu,
     queueLimit: replicaFields.queueLimit,
     restartInPlace: optional(

@@ -3,11 +3,11 @@
  * (`next-step.ts`, `replica-mover.ts`), and reports what it waits for if there is none. An operation that begins during another
  * supersedes it.
  */
-import type { Cluster } from '../../../cluster/cluster.ts';
+
+import type { World } from '../../../cluster/cluster.ts';
 import { MINUTE, type Micros, SECOND } from '../../../core/time.ts';
-import { type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
+import { PRIORITY } from '../../../kernel/kernel.ts';
 import type { NodeId, ReconfigurationObservation } from '../../../kernel/observation.ts';
-import type { Trace } from '../../../kernel/trace.ts';
 import type { ReplicatedStore } from '../replicated-store.ts';
 import type { ServiceOperation } from '../store-spec.ts';
 import { describeStep } from './messages.ts';
@@ -41,9 +41,7 @@ interface Progress {
 
 /** Call before `cluster.boot`. `operations` may be in any order. */
 export function scheduleReconfigurations(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
+  { cluster, kernel, trace }: World,
   operations: readonly ReconfigurationOperation[],
   store: ReplicatedStore,
   replicas: ReplicaControl,

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../kernel/observation.ts';
 import { warnIfOutside } from '../../../scenario/compile/run-period.ts';
 import { type DraftOf, type ServiceContext, serviceNodes } from '../../../scenario/compile/service-context.ts';
 import { selectNodes } from '../../../scenario/compile/topology-index.ts';
-import { definedValues, parameterFields } from '../../../scenario/decode/algorithm-shape.ts';
+import { definedValues, parameterFields, reportConflict } from '../../../scenario/decode/algorithm-shape.ts';
 import { record } from '../../../scenario/decode/record.ts';
 import type { Located } from '../../../scenario/decode/shape.ts';
 import { compileLimits } from '../../../scenario/format/service-limits.ts';
@@ -99,15 +99,8 @@ function compileOptions({ key, draft }: Written, { vocabulary, reporter }: Servi
     if (place !== undefined && options[option] !== protocol.options[option]?.default)
       reporter.report(place, shardedMessages.optionOfDriver(option));
   }
-  const conflict = reporter.problems.length === problems ? protocol.check?.(options, draft.replicas.value) : undefined;
-  if (conflict !== undefined) {
-    const value = entry(conflict.option)?.value;
-    const unwritten = value === undefined ? conflict.option : undefined;
-    reporter.report(
-      value ?? draft.options?.key ?? key,
-      messages.optionConflict(conflict.message, conflict.expected, unwritten),
-    );
-  }
+  if (reporter.problems.length === problems)
+    reportConflict(protocol.check?.(options, draft.replicas.value), draft.options, draft.options?.key ?? key, reporter);
   return options;
 }
 

@@ -1,14 +1,21 @@
 /** Services of kind `sharded-store` in scenario files. */
 
+import type { NodePlan } from '../../../cluster/topology.ts';
 import { SECOND } from '../../../core/time.ts';
 import { namesOf } from '../../../measure/metric-family.ts';
+import type { KeyValues } from '../../../scenario/decode/record.ts';
+import { Resolved } from '../../../scenario/decode/record.ts';
+import { printParameters } from '../../../scenario/print/print-algorithm.ts';
+import { printQuantity } from '../../../scenario/print/print-quantity.ts';
+import { printText } from '../../../scenario/print/print-text.ts';
+import { type Mapping, mapping, unlessEmpty } from '../../../scenario/print/yaml-layout.ts';
+import type { PrintContext } from '../../../scenario/service-format.ts';
 import { EVENTS_PER_MESSAGE, type ServiceFormat } from '../../../scenario/service-format.ts';
 import { shardedStoreKind } from '../kind.ts';
 import { rangeFamily } from '../measure/range-metrics.ts';
-import type { ShardedStoreSpec } from '../sharded-spec.ts';
-import { compileSharded } from './compile-sharded.ts';
+import type { RangeAdminOperation, ShardedStoreSpec } from '../sharded-spec.ts';
+import { compileSharded, DATA_PER_RANGE, rangeOptions } from './compile-sharded.ts';
 import { shardedMessages } from './messages.ts';
-import { writtenSharded } from './print-sharded.ts';
 import { type ShardedDraft, shardedShape } from './sharded-shape.ts';
 
 /** A request arrives, is sent, handled and answered, with its timers. */
@@ -19,6 +26,33 @@ const NODES_PER_REPLICA = 2;
 const BYTES_PER_REPLICA = 20_000;
 /** For a protocol without the option `heartbeatInterval`. */
 const HEARTBEAT = SECOND / 10;
+
+const printOperation = (operation: RangeAdminOperation, servers: readonly NodePlan[]): Mapping =>
+  mapping(
+    ['at', printQuantity('duration', operation.at)],
+    [operation.type, 'node' in operation ? servers[operation.node].name : printText(operation.key)],
+    ['to', operation.type === 'move' ? servers[operation.to].name : undefined],
+  );
+
+/**
+ * The keys of a sharded store whose printing does not follow from their shapes. Throws a RangeError if the vocabulary does not know one of its
+ * algorithms.
+ */
+function writtenSharded(spec: ShardedStoreSpec, { servers, vocabulary }: PrintContext): KeyValues {
+  const protocol = vocabulary.consensus.get(spec.consensus);
+  if (protocol === undefined) throw new RangeError(`there is no consensus protocol ${spec.consensus}`);
+  const { data, ranges, scaling, operations } = spec;
+  return {
+    data: data === ranges * DATA_PER_RANGE ? undefined : data,
+    options: new Resolved(unlessEmpty(mapping(...printParameters(rangeOptions(protocol.options), spec.options)))),
+    autoscaler: scaling?.autoscaler,
+    scaling: scaling && { ...scaling, max: spec.nodes.length },
+    cpu: { request: spec.requestCost, message: spec.messageCost },
+    operations: new Resolved(
+      operations.length === 0 ? undefined : { rows: operations.map((each) => printOperation(each, servers)) },
+    ),
+  };
+}
 
 export const shardedStoreFormat: ServiceFormat<ShardedStoreSpec, ShardedDraft> = {
   kind: shardedStoreKind,

@@ -10,7 +10,7 @@ import { choice, references, text, truth } from '../../../scenario/decode/scalar
 import { type Decoded, located, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
-import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { nodesShape, serviceKindField, transportField } from '../../../scenario/format/service-fields.ts';
 import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import type { TreeNode } from '../../../scenario/yaml/tree.ts';
@@ -175,11 +175,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     ...placementFields,
     ...limitFields,
     ...breakerField,
-    transport: withDefault(
-      choice('transport', ['stream', 'datagram']),
-      DEFAULTS.transport,
-      'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
-    ),
+    transport: transportField,
     cpu: withDefault(
       record('CPU costs: request, message', {
         request: withDefault(randomDuration, DEFAULTS.requestCost, 'CPU time for a client request, on any core'),

@@ -7,6 +7,8 @@ import type { AlgorithmChoice } from '../../../core/parameters.ts';
 import { defaultValues } from '../../../core/parameters.ts';
 import type { Micros } from '../../../core/time.ts';
 import { watchStates } from '../../../hunt/coverage/watch-states.ts';
+import { nameOf, ofKind, type RecordedRun } from '../../../hunt/explain/recorded-run.ts';
+import type { TraceLine } from '../../../hunt/explain/trace-line.ts';
 import { fixedOptions, writtenKeys } from '../../../hunt/fixed-options.ts';
 import type { Healing } from '../../../hunt/plan.ts';
 import { HEALED_CLIENT } from '../../../hunt/plan.ts';
@@ -23,11 +25,26 @@ import { drawRangePlan, isTolerated } from './draw-range-plan.ts';
 import type { PlannedRanges } from './range-plan.ts';
 import { RANGE_KEYS } from './range-plan.ts';
 import { shardedService } from './sharded-service.ts';
-import { tellRanges } from './tell-ranges.ts';
 
 /** Every registered policy, with its default options. */
 export const allRangePlacements = (): AlgorithmChoice[] =>
   [...rangePlacements.values()].map(({ name, options }) => ({ name, options: defaultValues(options) }));
+
+const VERBS = { release: 'releases keys', adopt: 'adopts keys', restore: 'restores a snapshot' };
+
+/** The trace lines of splits and merges: the first replica that applies each half of a handoff, and later restores of snapshots. */
+function tellRanges(run: RecordedRun): TraceLine[] {
+  const told = new Set<string>();
+  return ofKind(run, 'range').flatMap((about): TraceLine[] => {
+    const { time, node, change, range, index, generation, start, end } = about;
+    const name = `${range}/${index}/${change === 'restore' ? node : change}`;
+    if (change === 'create' || told.has(name)) return [];
+    told.add(name);
+    const owned = start === end ? 'no keys' : `the positions [${start}, ${end})`;
+    const text = `range ${range} on ${nameOf(run, node)} ${VERBS[change]} at index ${index}, and owns ${owned} in generation ${generation}`;
+    return [{ time, about, node, subject: 'log', text, routine: change === 'restore' }];
+  });
+}
 
 export const rangeSpace: SearchSpace = {
   precedence: 1,

@@ -6,14 +6,14 @@ import { constantSpec } from '../../../core/distributions/distribution.ts';
 import { defaultValues } from '../../../core/parameters.ts';
 import { MILLISECOND } from '../../../core/time.ts';
 import { huntedAlgorithm } from '../../../hunt/hunted-algorithm.ts';
-import { type Plan, STORE } from '../../../hunt/plan.ts';
+import { type Plan, type PlannedFault, STORE } from '../../../hunt/plan.ts';
+import { partsOf } from '../../../hunt/shrink/machine-names.ts';
 import { defaultService } from '../../../scenario/print/default-values.ts';
 import { storeKind } from '../../replicated-store/kind.ts';
 import type { ReplicatedStoreSpec } from '../../replicated-store/store-spec.ts';
 import { workerGroupKind } from '../kind.ts';
 import type { WorkerGroupSpec } from '../worker-group.ts';
 import { leaseTerms } from './lease-terms.ts';
-import { needsFence } from './needs-fence.ts';
 
 /** The voters of a plan are these workers, and the lock store runs on the machines after them. */
 export const WORKERS = 'workers';
@@ -21,6 +21,40 @@ const REPLICAS = 3;
 /** Heartbeats of the store, and writes of the leader, in the time of a takeover: a long lease costs no more events than a short one. */
 const BEATS = 20;
 const SHORTEST_BEAT = 100 * MILLISECOND;
+
+/**
+ * Whether the storage of a hunted group of workers checks tokens. A lease is safe only with a fence or with bounded pauses, and a fence hides
+ * a leader that stops too late. So a run has one unless its recipe promises to do without, and all of its faults are known to hold up neither
+ * a leader nor its writes. That follows from the plan, so that no mutation or shrinking can make it wrong.
+ */
+export const needsFence = (plan: Plan): boolean => !leaseTerms(plan).exclusive || !plan.faults.every(sparesWrites);
+
+function sparesWrites({ kind, groups, parameters }: PlannedFault): boolean {
+  const parts = groups.flatMap(partsOf);
+  const onlyStore = parts.every((part) => part.endsWith(`of ${STORE}`));
+  switch (kind) {
+    case 'crash':
+    case 'kill':
+    case 'slow-disk':
+    case 'clock-jump':
+    case 'heal':
+      return true;
+    // A worker that is stopped releases its lock at once, while its last write may still be in flight.
+    case 'stop':
+    case 'pause':
+      return onlyStore;
+    // The storage stands on a client machine, and so is among the rest.
+    case 'isolate':
+      return onlyStore || parameters.clients === false;
+    case 'partition':
+    case 'one-way-partition':
+      return groups.length > 1 && !parts.includes('rest');
+    case 'tamper':
+      return onlyStore || String(parameters.messages).startsWith('store/');
+    default:
+      return false;
+  }
+}
 
 export function lockServices(plan: Plan): readonly [ReplicatedStoreSpec, WorkerGroupSpec] {
   const heartbeat = Math.max(SHORTEST_BEAT, leaseTerms(plan).takeover / BEATS);
