@@ -51,7 +51,7 @@ export type RecordedOperation = 'read' | 'write' | 'set' | 'delete';
 export type KeySpec =
   | { readonly kind: 'uniform'; readonly count: number }
   | { readonly kind: 'sequential'; readonly count: number }
-  /** `ranks`, in a reduced sample: the law has this many ranks, and each key stands for equally many neighbouring ones. */
+  /** `ranks`, in a reduced sample: the distribution has this many ranks, and each key stands for equally many neighbouring ones. */
   | { readonly kind: 'zipf'; readonly exponent: number; readonly count: number; readonly ranks?: number }
   /** A share of the accesses goes to the first `hot` of `count` keys. */
   | { readonly kind: 'hot-set'; readonly count: number; readonly hot: number; readonly share: number }

@@ -172,7 +172,7 @@ faults: [{crash: n1, at: 100d, for: 1min}]
   it('has a table in both reports', async () => {
     const { result } = run(FILE);
     expect(renderSummary(result, { color: false, width: 100 })).toMatch(
-      /Echo services.*\n.*wall pings answered +(199|200)/,
+      /Echo services.*\n.*wall pings answered, per run +(199|200)/,
     );
     const interpreter = "import {} from 'vega-util';\nexport { expression as expressionInterpreter };";
     const page = await renderPage({ result, runs: [], charts: [], version: '', assets: { vega: '', interpreter } });
@@ -212,7 +212,7 @@ faults: [{crash: n1, at: 100d, for: 1min}]
     const text = JSON.stringify(run(FILE).result).replaceAll('"echoes"', '"ghosts"');
     expect(() => store(text.replace('"unit":"count"', '"unit":"feet"'))).toThrow(/damaged.*`unit` of answered/);
     const { result } = store(text);
-    expect(renderSummary(result, { color: false, width: 100 })).toMatch(/wall pings answered +(199|200)/);
+    expect(renderSummary(result, { color: false, width: 100 })).toMatch(/wall pings answered, per run +(199|200)/);
     expect(lookUpMetric(result.summary, 'ghosts.wall.delay.p50')).toBe(0.02);
   });
 

@@ -33,7 +33,8 @@ const OPTIONS = {
   initial: { string: true, describe: 'Initial value, such as 0; "unknown" allows any value [empty]' },
   nil: {
     string: true,
-    describe: 'Meaning of a read that returns nil. absent: the object was empty; knossos: the value is unknown, as in Knossos [knossos for Knossos models and Jepsen files]',
+    describe:
+      'Meaning of a read that returns nil. absent: the object was empty; knossos: the value is unknown, as in Knossos [knossos for Knossos models and Jepsen files]',
   },
   'time-budget': {
     string: true,

@@ -46,7 +46,9 @@ export const scalingShape = record('scaling such as {min: 2, max: 20}', {
       'cores of its largest machine)',
   ),
   pools: optional(
-    located(listOf('a list of node pools such as {name: on-demand, nodes: n1..n20, price: 0.1}', located(nodePoolShape))),
+    located(
+      listOf('a list of node pools such as {name: on-demand, nodes: n1..n20, price: 0.1}', located(nodePoolShape)),
+    ),
     'groups of machines with their own price and provisioning time. The autoscaler uses them in this order, and scales in from the last (default: one group with all nodes)',
   ),
 });
