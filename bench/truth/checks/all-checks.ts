@@ -94,6 +94,6 @@ export const allChecks: readonly Check[] = [
 
 /** Reference values that no scenario can express yet. A value that is simulated and missed is a row with a `knownMiss`. */
 export const NOT_YET: readonly string[] = [
-  "Envoy's least request with unequal weights (Envoy then weighs round robin by 1/(active + 1)^bias)",
-  'correlated failures at Google, OSDI 2010 (a preset with its rates and bursts)',
+  "Envoy's least-request balancer with unequal weights, which divides each weight by (active requests + 1)^bias",
+  'the correlated failures measured at Google (OSDI 2010), for which there is no preset',
 ];

@@ -223,7 +223,7 @@ function latencies({ name, write, freshAtOnce, latencies: printed }: Medium): Ch
 }
 
 const LONGER_THAN_PRINTED =
-  'The cause is not known. For R = W = 1 on disks, 3 · 10⁷ draws from the paper’s own latency model, without this simulator, give 52.0 ms, and not the paper’s 45.5 ms.';
+  'The cause of the miss is not known. For R = W = 1 on disks, 3 · 10⁷ draws from the paper’s own latency model, without this simulator, give 52.0 ms, and not the paper’s 45.5 ms.';
 
 const freshness = ({ name, write, freshAtOnce, freshness: rows }: Medium, full: number): Check => ({
   name: `quorums/freshness-${name}`,

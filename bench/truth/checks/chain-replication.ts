@@ -194,7 +194,7 @@ const outages: Check = {
       knownMiss: {
         value: 3,
         reason:
-          'When a middle replica of a chain fails, its simulated neighbours talk to each other and not to a master, which saves one delay.',
+          'The values are how long updates stall. When a middle replica of a chain fails, its simulated neighbours talk directly and not through the configuration service, which saves one delay.',
       },
     },
     {

@@ -46,7 +46,8 @@ export const craqReads: Check = {
     tolerance: { kind: 'relative', by: 0.01 },
     knownMiss: {
       value: links,
-      reason: 'Simulated throughput grows in proportion to the replicas. The paper’s machines lose 3 to 3.5 % of that.',
+      reason:
+        'Simulated throughput grows in proportion to the replicas. The paper’s real machines stay 3 to 3.5 % below that.',
     },
   })),
   trials: { full: 100_000, short: 10_000 },

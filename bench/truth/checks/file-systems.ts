@@ -123,7 +123,7 @@ const damagedStripes: Check = {
       knownMiss: {
         value: 0.02,
         reason:
-          'Failures are independent here, and their number is fitted to the share of stripes that miss one fragment. Matching the share of stripes that miss more would need that cluster’s failure trace.',
+          'Simulated failures are independent, and their number is fitted to Facebook’s share of stripes that miss one fragment. Matching the share that miss more than two (“more”) would need that cluster’s failure trace.',
       },
     },
   ],

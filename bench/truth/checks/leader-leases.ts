@@ -48,7 +48,7 @@ const clockRates: Check = {
       knownMiss: {
         value: 1.3,
         reason:
-          'A leader’s deadline starts one retry period after its last renewal, so the worst case is LeaseDuration ÷ (RenewDeadline + RetryPeriod) = 1.25.',
+          'At that ratio of clock rates, two leaders become possible. But a leader’s deadline starts one retry period after its last renewal, so the true ratio is LeaseDuration ÷ (RenewDeadline + RetryPeriod) = 1.25.',
       },
     },
   ],

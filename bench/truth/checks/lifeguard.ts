@@ -33,7 +33,7 @@ const PARTS: readonly (readonly [
 ];
 
 const REASON =
-  'Each part removes fewer false positives than in the paper, and the effect of the Buddy System is within the noise. The experiment blocks members for a while. The paper does not say how long they then need for their queued messages, and the simulated schedule of blocks has not been checked against its text. memberlist itself, blocked in the same way, behaves much like the simulator (`bench/truth/README.md`).';
+  'Lifeguard adds three parts to SWIM: the Buddy System, and local health aware (LHA) probes and suspicion. Each removes fewer false positives than in the paper; the effect of the Buddy System is within the noise. The experiment repeatedly stalls members. The paper does not say how long they then need for their queued messages, and the simulated schedule of stalls has not been checked against its text. The real library, memberlist, stalled in the same way, behaves much like the simulator (`bench/truth/README.md`).';
 
 /** As Consul had it then. */
 const CONSUL = { suspicionMultiplier: 5, tags: 115 };
