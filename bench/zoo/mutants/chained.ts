@@ -1,6 +1,6 @@
 /**
  * Bugs that need faults chained across a failover (FC1, FC2), or a membership change that the old leader does not see complete (FC3,
- * FC4). They were written after the fault patterns for those situations, by the same model, and the patterns were not changed for them.
+ * FC4). They were written after the fault patterns for those situations, by the same model. Each has a scenario in `../proofs/`.
  */
 import type { Mutant } from '../mutant.ts';
 import { LOST, STALE_READ } from '../symptoms.ts';

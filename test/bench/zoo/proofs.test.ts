@@ -8,6 +8,8 @@ import { bundleMutant } from '../../../bench/zoo/bundle.ts';
 import type { Mutant } from '../../../bench/zoo/mutant.ts';
 import { THEMES } from '../../../bench/zoo/mutants.ts';
 import { vsr } from '../../../examples/vsr/vsr.ts';
+import { multiPaxos } from '../../../src/algorithms/consensus/multi-paxos/multi-paxos.ts';
+import { raft } from '../../../src/algorithms/consensus/raft/raft.ts';
 import { epaxos } from '../../../src/algorithms/replication/epaxos/epaxos.ts';
 import { tellInstances } from '../../../src/hunt/explain/tell-instances.ts';
 import { type StoreAlgorithm, withAlgorithm } from '../../../src/hunt/hunted-algorithm.ts';
@@ -20,9 +22,19 @@ const PROJECT = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'fivenines-proofs-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
+/** By protocol: its module, the name of its export, and the unpatched algorithm. */
+const SOURCES: Readonly<Record<string, readonly [string, string, StoreAlgorithm]>> = {
+  vsr: ['examples/vsr/vsr.ts', 'vsr', vsr],
+  epaxos: ['src/algorithms/replication/epaxos/epaxos.ts', 'epaxos', epaxos],
+  raft: ['src/algorithms/consensus/raft/raft.ts', 'raft', raft],
+  'multi-paxos': ['src/algorithms/consensus/multi-paxos/multi-paxos.ts', 'multiPaxos', multiPaxos],
+};
+
 async function planted(mutant: Mutant): Promise<StoreAlgorithm> {
-  await bundleMutant([join(PROJECT, 'examples/vsr/vsr.ts')], join(folder, mutant.id), mutant);
-  return (await import(pathToFileURL(join(folder, mutant.id, 'vsr.js')).href)).vsr;
+  const { id, protocol } = mutant;
+  const [module, name] = SOURCES[protocol];
+  await bundleMutant([join(PROJECT, module)], join(folder, id), mutant);
+  return (await import(pathToFileURL(join(folder, id, `${protocol}.js`)).href))[name];
 }
 
 const violated = (protocol: StoreAlgorithm, id: string, options: Parameters<typeof runScenario>[2] = {}): string[] =>
@@ -68,11 +80,9 @@ describe('the wrong designs of Viewstamped Replication', () => {
 describe('the wrong designs of EPaxos', () => {
   it.each(THEMES.epaxos)('$id breaks its property in its scenario', async (mutant) => {
     const { id, properties } = mutant;
-    await bundleMutant([join(PROJECT, 'src/algorithms/replication/epaxos/epaxos.ts')], join(folder, id), mutant);
-    const planted = (await import(pathToFileURL(join(folder, id, 'epaxos.js')).href)).epaxos;
     const observations: Observation[] = [];
     const watch = (trace: Trace) => trace.subscribe('instance-step', (step) => observations.push(step));
-    const [property] = violated(planted, id, { watch });
+    const [property] = violated(await planted(mutant), id, { watch });
     expect(properties).toContain(property);
     const violation = { property, seed: 1, atSeconds: 0, detail: '' };
     const lines = tellInstances({ machines: ['n1', 'n2', 'n3'], epoch: 'ballot', observations, violation });
@@ -80,4 +90,10 @@ describe('the wrong designs of EPaxos', () => {
     expect(lines.some(({ text }) => misreport.test(text))).toBe(id === 'EP1');
     expect(violated(epaxos, id)).toEqual([]);
   });
+});
+
+it.each(THEMES.chained)('$id breaks its property in its scenario', async (mutant) => {
+  const { id, protocol, properties } = mutant;
+  expect(properties).toContain(violated(await planted(mutant), id)[0]);
+  expect(violated(SOURCES[protocol][2], id)).toEqual([]);
 });
