@@ -1,13 +1,41 @@
 import { describe, expect, it } from 'vitest';
 import { getOrCreate } from '../../src/core/get-or-create.ts';
+import { changesVoters } from '../../src/hunt/draw/protocol-timing.ts';
 import { drawPlan } from '../../src/hunt/draw-plan.ts';
+import type { Plan } from '../../src/hunt/plan.ts';
 import { restrict } from '../../src/hunt/restrictions.ts';
 import { runPlan } from '../../src/hunt/run-plan.ts';
+import type { Trace } from '../../src/kernel/trace.ts';
 import { RAFT } from './raft-space.ts';
 
 const plansOf = (protocol: string) => Array.from({ length: 150 }, (_, seed) => drawPlan({ ...RAFT, protocol }, seed));
 const triggersOf = (plans: ReturnType<typeof plansOf>) =>
   plans.flatMap(({ faults }) => faults.filter(({ kind }) => kind === 'trigger').map(({ parameters }) => parameters));
+
+/** Whether clients call two leaders, of which only the later one has committed a change that the earlier one appended. */
+function hasUnnoticedChange(plan: Plan): boolean {
+  const leaders = new Map<number, { term: number; appended: number; committed: number; isCalled: boolean }>();
+  let isSplit = false;
+  const watch = (trace: Trace): void => {
+    trace.subscribe('protocol', ({ node, event }) => {
+      const leader = leaders.get(node);
+      if (event.type === 'membership' && leader) leader[event.committed ? 'committed' : 'appended'] = event.index;
+      if (event.type !== 'role') return;
+      if (event.role !== 'leader') leaders.delete(node);
+      else leaders.set(node, { term: event.term, appended: 0, committed: 0, isCalled: false });
+    });
+    trace.subscribe('node', ({ node }) => leaders.delete(node));
+    trace.subscribe('message', ({ type, message, toNode }) => {
+      const called = leaders.get(toNode);
+      if (type !== 'deliver' || message.kind !== 'store/request' || called === undefined || leaders.size < 2) return;
+      called.isCalled = true;
+      const [old, next] = [...leaders.values()].sort((a, b) => a.term - b.term);
+      isSplit ||= old.isCalled && next.isCalled && old.committed < old.appended && old.appended <= next.committed;
+    });
+  };
+  runPlan(plan, { watch });
+  return isSplit;
+}
 
 describe('chained faults', () => {
   it('wait for a leader only in algorithms that have one', () => {
@@ -32,6 +60,13 @@ describe('chained faults', () => {
     };
     const cutsOff = plans.filter((plan) => triggersOf([plan]).some(({ messages }) => messages === 'epaxos/accept'));
     expect(cutsOff.some(diverges)).toBe(true);
+  });
+
+  it('let a membership change commit without the old leader knowing, while clients call both sides', () => {
+    const losesOneWay = ({ faults, adminOperations }: Plan): boolean =>
+      faults.some(({ kind }) => kind === 'one-way-partition') && adminOperations.some(changesVoters);
+    const plans = Array.from({ length: 800 }, (_, seed) => drawPlan(RAFT, seed)).filter(losesOneWay);
+    expect(plans.filter(hasUnnoticedChange).length).toBeGreaterThanOrEqual(3);
   });
 
   it('inject only the kinds of faults that a hunt allows', () => {

@@ -53,6 +53,7 @@ import { replacedMajority } from './fault-patterns/replaced-majority.ts';
 import { replacedTail } from './fault-patterns/replaced-tail.ts';
 import { withReplayedMessages } from './fault-patterns/replayed-messages.ts';
 import { restartDuringFailover } from './fault-patterns/restart-during-failover.ts';
+import { restartedSenders } from './fault-patterns/restarted-senders.ts';
 import { restarts } from './fault-patterns/restarts.ts';
 import { rivalChanges } from './fault-patterns/rival-changes.ts';
 import { rollingUpgrade } from './fault-patterns/rolling-upgrade.ts';
@@ -64,6 +65,7 @@ import { staleConfiguration } from './fault-patterns/stale-configuration.ts';
 import { staleIncarnation } from './fault-patterns/stale-incarnation.ts';
 import { staleLease } from './fault-patterns/stale-lease.ts';
 import { staleRound } from './fault-patterns/stale-round.ts';
+import { supersededOperations } from './fault-patterns/superseded-operations.ts';
 import { withTriggeredFaults } from './fault-patterns/triggered-faults.ts';
 import { unequalQuorums } from './fault-patterns/unequal-quorums.ts';
 import { unfinishedCommands } from './fault-patterns/unfinished-commands.ts';
@@ -89,6 +91,7 @@ export const FAULT_PATTERNS: readonly FaultPattern[] = [
   ...[split, partialMesh, lostMessages, lostAnswers, flakyNetwork],
   ...[membershipChanges, rivalChanges, exchangedVoters, replacedMajority, relocation, clocks, faultFreePeriod],
   ...[previousIncarnation, unflushedWrites, singleVoter, clientRestart, logGaps, unnoticedChange],
+  ...[supersededOperations, restartedSenders(true)],
   ...chainedFailovers(true),
   ...withTriggeredFaults([snapshotTransfer, replacedTail, membershipChanges]),
   ...withReplayedMessages([
@@ -125,6 +128,7 @@ const OF_CONFIGURED: readonly FaultPattern[] = [
   ...[deposedLeader, { ...staleLease, weight: 8 }, { ...delayedReplies, weight: 6 }, leaderChurn, newLeader, handover],
   ...[disturbedElection, interruptedLeader, laggard, snapshotTransfer, staleIncarnation, lateFsync, replacedTail],
   ...chainedFailovers(true),
+  restartedSenders(true),
   ...withTriggeredFaults([rejoin]),
   ...withReplayedMessages([handover, leaderChurn, rejoin]),
   ...withFailedFirstAttempts([handover, newLeader, rejoin]),
@@ -141,6 +145,7 @@ const OF_LEADERLESS: readonly FaultPattern[] = [
     writesDuringHandoff,
   ],
   ...chainedFailovers(false),
+  restartedSenders(false),
   ...withReplayedMessages([missedWrites]),
   ...withFailedFirstAttempts([missedWrites]),
 ];

@@ -35,7 +35,9 @@ export const withFailedFirstAttempts = (patterns: readonly FaultPattern[]): read
     fits: (builder) => builder.knownKinds.length > 0 && (pattern.fits?.(builder) ?? true),
     inject(builder, at) {
       const over = pattern.inject(builder, at) + builder.mediumDelay();
-      failFirstAttempts(builder, at, over - at);
+      // Many patterns begin with a leadership transfer, which the operator does not repeat.
+      const from = builder.draw.chance(0.5) ? at : Math.min(over - 1, at + 8 * builder.timing.roundTrip);
+      failFirstAttempts(builder, from, over - from);
       return over;
     },
   }));

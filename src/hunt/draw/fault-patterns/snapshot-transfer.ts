@@ -6,13 +6,16 @@ import type { Micros } from '../../../core/time.ts';
 import { machineName } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import type { PlanBuilder } from '../plan-builder.ts';
+import { ALL_MESSAGES } from '../triggers.ts';
 
 /** Entries that it misses. */
 const MISSED = { min: 8, more: 8 };
+/** The probability that the missed messages are late and not lost. */
+const OVERTAKEN = 0.3;
 
 export const snapshotTransfer: FaultPattern = {
   name: 'snapshot-transfer',
-  weight: 7,
+  weight: 10,
   hints: {
     voters: [3],
     spares: 1,
@@ -32,13 +35,15 @@ export const snapshotTransfer: FaultPattern = {
     const count = MISSED.min + draw.integer(MISSED.more);
     const gap = 3 * roundTrip + builder.fsync.max;
     const back = away + (count + 2) * gap;
-    builder.fault(away, 'isolate', [machineName(behind)], back - away);
+    const isOvertaken = draw.chance(OVERTAKEN);
+    if (!isOvertaken) builder.fault(away, 'isolate', [machineName(behind)], back - away);
     if (spares > 0 && draw.chance(0.4)) builder.admin(away, 'add-voter', [voters + draw.integer(spares)], timeout.max);
     for (let i = 1; i <= count; i++) builder.call(away + i * gap, draw.pick(clientProfile.writes), { via: leader });
 
     const caught = back + heartbeat + draw.between(4 * roundTrip, 40 * roundTrip);
     builder.suppressLoad(back, caught);
-    const over = draw.pick(MISHAPS)(builder, back, caught, behind, leader) ?? caught;
+    const mishap = isOvertaken ? overtakenSince(away) : draw.pick(MISHAPS);
+    const over = mishap(builder, back, caught, behind, leader) ?? caught;
 
     const span = builder.longDelay();
     const needed = over + builder.shortDelay();
@@ -91,6 +96,27 @@ const affected: Mishap = (builder, back, caught, behind, leader) => {
   const who = draw.chance(0.6) ? behind : leader;
   builder.fault(back + draw.integer(Math.max(1, caught - back)), 'crash', [machineName(who)], 2 * timing.roundTrip);
 };
+
+/** The snapshot overtakes the messages that were sent since `away`. They arrive while a slow disk writes it, and more writes follow. */
+const overtakenSince =
+  (away: Micros): Mishap =>
+  (builder, back, caught, behind, leader) => {
+    const { draw, timing, fsync, clientProfile } = builder;
+    const name = machineName(behind);
+    const takes = draw.between(timing.timeout.min / 4, timing.timeout.min);
+    const arrival = caught + draw.integer(takes);
+    const held = { action: 'hold', by: arrival - away, count: ALL_MESSAGES };
+    builder.fault(away, 'tamper', [machineName(leader), name], back - away, held);
+    if (fsync.max > 0)
+      builder.fault(back, 'slow-disk', [name], arrival - back, { factor: Math.ceil(takes / fsync.max) });
+    const written = arrival + back - away + takes;
+    for (let i = draw.integer(3); i > 0; i--)
+      builder.call(written + i * timing.roundTrip, draw.pick(clientProfile.writes), { via: leader });
+    const restart = written + 6 * timing.roundTrip;
+    builder.suppressLoad(caught, restart);
+    if (draw.chance(0.6)) builder.fault(restart, 'crash', [name], builder.shortDelay());
+    return restart;
+  };
 
 const none: Mishap = () => undefined;
 

@@ -14,7 +14,7 @@ export const unnoticedChange: FaultPattern = {
   name: 'unnoticed-change',
   weight: 10,
   hints: {
-    voters: [3, 3, 3, 4, 5],
+    voters: [3, 3, 4, 4, 5],
     spares: 2,
     quick: true,
     // A leader that checks its quorum steps down before the others have elected a new one.
@@ -38,7 +38,8 @@ export const unnoticedChange: FaultPattern = {
       newcomers,
       draw.pick([roundTrip + 1, span]),
     );
-    const friends = draw.pick([[], joining, joining, leaving, others.slice(0, 1)]).filter((each) => each !== leader);
+    const sides = [joining, joining, leaving.filter((each) => each !== leader), others.slice(0, 1)];
+    const friends = draw.chance(0.2) ? [] : draw.pick(sides.filter(({ length }) => length > 0));
     const rest = [...others, ...newcomers].filter((each) => !friends.includes(each));
     if (rest.length === 0) return change;
 
@@ -65,7 +66,7 @@ export const unnoticedChange: FaultPattern = {
   },
 };
 
-/** Adds, removes or exchanges voters. If the operator retries for long, the next leader gets the same order. */
+/** Adds, removes or exchanges voters, of which the first leads. If the operator retries for long, the next leader gets the same order. */
 function orderChange(
   builder: PlanBuilder,
   at: Micros,
@@ -80,7 +81,7 @@ function orderChange(
     builder.admin(at, 'replace', [...voters.filter((voter) => !leaving.includes(voter)), ...joining], retryFor);
     return { joining, leaving };
   }
-  const machines = [draw.pick(way === 'add' ? newcomers : voters)];
+  const machines = [way === 'add' ? draw.pick(newcomers) : draw.pick([voters[0], draw.pick(voters)])];
   builder.admin(at, way === 'add' ? 'add-voter' : 'remove', machines, retryFor);
   return way === 'add' ? { joining: machines, leaving: [] } : { joining: [], leaving: machines };
 }
