@@ -12,7 +12,7 @@ import { costsOf, runningOf } from './server-costs.ts';
 import { mayWriteKeys, schemeReplicasOf } from './skipped-writes.ts';
 
 /** Until every replica has noticed a crash, some requests wait for a timeout. A replica that takes no requests never notices. */
-const NOTICED_WITHIN: Micros = 30 * SECOND;
+export const NOTICED_WITHIN: Micros = 30 * SECOND;
 /** While stand-ins fill up, the time since the crash is cut into steady states of growing length, each with its own samples. */
 const FIRST_STAGE: Micros = 30 * SECOND;
 const STAGE_GROWTH = 1.5;

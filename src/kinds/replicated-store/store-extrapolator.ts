@@ -1,5 +1,6 @@
 /** A replicated store in the statistical fast-forward. */
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import { STREAM_OPTIONS } from '../../cluster/network/stream.ts';
 import { HOUR, type Micros } from '../../core/time.ts';
 import { fastForwardMessages } from '../../services/extrapolation/messages.ts';
 import {
@@ -10,6 +11,7 @@ import {
 import type { Service } from '../../services/service.ts';
 import type { SystemSpec } from '../../services/service-kind.ts';
 import type { SteadyState } from '../../services/steady-state.ts';
+import { NOTICED_WITHIN } from './idle-ring.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { calledValueBytes } from './store-egress.ts';
 import { type ReplicatedStoreSpec, replicaNodes } from './store-spec.ts';
@@ -24,7 +26,8 @@ export function storeExtrapolator(
   world: SteadyWorld & { readonly system: SystemSpec },
 ): NonNullable<Service['extrapolator']> {
   const { cluster, kernel, system } = world;
-  const hasLog = replicationSchemes.get(spec.consensus)?.writeKeys === undefined;
+  const scheme = replicationSchemes.get(spec.consensus);
+  const hasLog = scheme?.writeKeys === undefined;
   const sum = (of: (shard: ReplicatedStore) => number): number => shards.reduce((total, shard) => total + of(shard), 0);
   const users = system.clients.filter(({ kind }) => kind !== 'probe');
   const direct = users.find(({ target }) => target === spec.name);
@@ -40,6 +43,7 @@ export function storeExtrapolator(
       count: () => (hasLog ? sum((shard) => Math.max(0, ...logEnds(shard))) : 0),
       like: { valueBytes: direct?.valueBytes ?? calledValueBytes(spec.name, system), keys },
     },
+    noticedWithin: scheme?.entryPoints(spec.options) === 'all' ? callersNoticeWithin(system) : 0,
     backlog: () => sum((shard) => shard.pending() + (hasLog ? lagOf(shard) : 0)),
     needsRequests() {
       downSince = hasLog || spec.voters.every(cluster.isRunning) ? undefined : (downSince ?? kernel.now);
@@ -50,6 +54,13 @@ export function storeExtrapolator(
   };
   return (context) => steadyStateExtrapolator(service, world, context);
 }
+
+/**
+ * Without a leader, no election marks the end of a fault's effect. Each caller notices a failed replica by a timeout or a broken
+ * connection of its own, and the retries that follow can send other callers to that replica.
+ */
+const callersNoticeWithin = ({ clients }: SystemSpec): Micros =>
+  Math.min(NOTICED_WITHIN, Math.max(STREAM_OPTIONS.userTimeout, ...clients.map(({ timeout }) => timeout)));
 
 /** The last index of each running voter. */
 const logEnds = (shard: ReplicatedStore): number[] =>

@@ -3,7 +3,7 @@
  * and it extrapolates the requests and the CPU time of each node, and the writes that absent replicas miss.
  */
 import type { Cluster, World } from '../../cluster/cluster.ts';
-import { SECOND } from '../../core/time.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { SkippedWrites, SteadyState } from '../steady-state.ts';
 import {
@@ -25,6 +25,8 @@ export interface SteadyService {
   readonly servesAs?: readonly string[];
   /** The writes that it has taken so far, and the size of a value. Absent: it keeps no data. */
   readonly writes?: { count(): number; readonly like: Pick<SkippedWrites, 'valueBytes' | 'keys'> };
+  /** How long its callers take to notice a fault, if its steady state does not show that. */
+  readonly noticedWithin?: Micros;
   /** See `Extrapolator.needsRequests`. */
   needsRequests?(): string | undefined;
   /** Requests in flight, and writes that a running replica has yet to apply. */
@@ -65,7 +67,7 @@ export function steadyStateExtrapolator(
   let before = read();
 
   return {
-    reactionTimes: { fault: SECOND, step: 0 },
+    reactionTimes: { fault: SECOND + (service.noticedWithin ?? 0), step: 0 },
     regime: () => `${stateName()} ${nodes.map((node) => cluster.speedOf(node))}`,
     needsRequests: () =>
       steadyState.converged === undefined || stateName() !== undefined
