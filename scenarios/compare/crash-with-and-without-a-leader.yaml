@@ -54,10 +54,10 @@ compare:
     When the leader in California crashes, no site can write until a new leader is elected, and about a second of all
     requests is lost. When the replica in Europe crashes, the protocols with a leader lose nothing.
 
-    EPaxos has no election, and it hardly matters which replica crashes. The clients of that replica move to another
-    one. Commands that it had in flight are completed by a recovery after one to two seconds, and only the commands of
-    the same keys wait for that. EPaxos therefore loses far fewer requests than a crashed leader costs, but a few
-    where a crashed follower costs none. The site without a replica has a higher latency until the replica returns.
+    EPaxos has no election. The clients of the crashed replica move to another one. Commands that it had in flight are
+    completed by a recovery after one to two seconds, and only the commands of the same keys wait for that. Either
+    crash costs EPaxos less than a tenth of the requests that a crashed leader costs, but a crashed follower costs
+    none. The site without a replica has a higher latency until the replica returns.
 
     Literature: F. Ryabinin, A. Gotsman and P. Sutra, "Making Democracy Work: Fixing and Simplifying Egalitarian
     Paxos", OPODIS 2025.
