@@ -3,13 +3,13 @@ import './register-examples.ts';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { huntAll } from '../../src/campaigns/hunt/hunt-all.ts';
 import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
 import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
 import { runPlan } from '../../src/hunt/run-plan.ts';
 import { allRangePlacements } from '../../src/kinds/sharded-store/hunt/range-space.ts';
 import { projectRoot } from '../truth/project-root.ts';
 import { BUNDLES, bundleMutant } from './bundle.ts';
+import type * as Hunter from './hunt-all.ts';
 import type { Mutant } from './mutant.ts';
 
 export interface CampaignLimits {
@@ -27,6 +27,8 @@ export interface CampaignResult {
   readonly found: FirstFinding | undefined;
   readonly runs: number;
   readonly seconds: number;
+  /** The annotated trace of the simplest counterexample; empty where none was shrunk. */
+  readonly trace: readonly string[];
 }
 
 export interface FirstFinding {
@@ -69,11 +71,11 @@ export async function huntMutant(mutant: Mutant, limits: CampaignLimits, shrink 
   const folder = join(BUNDLES, `${mutant.protocol}-${mutant.id}-${process.pid}`);
   try {
     await bundleMutant(MODULES, folder, mutant);
-    const module = (await import(pathToFileURL(join(folder, 'hunt-all.js')).href)) as { huntAll: typeof huntAll };
+    const module = (await import(pathToFileURL(join(folder, 'hunt-all.js')).href)) as typeof Hunter;
     const results: CampaignResult[] = [];
     for (const seed of limits.seeds) {
       const shrinks = shrink && results.every(({ found }) => found === undefined);
-      results.push(await campaign(module.huntAll, mutant, seed, limits, shrinks));
+      results.push(await campaign(module, mutant, seed, limits, shrinks));
       const missed = results.filter(({ found }) => found === undefined).length;
       if (2 * missed > limits.seeds.length) break;
     }
@@ -84,7 +86,7 @@ export async function huntMutant(mutant: Mutant, limits: CampaignLimits, shrink 
 }
 
 async function campaign(
-  hunt: typeof huntAll,
+  { huntAll, traceOf }: typeof Hunter,
   mutant: Mutant,
   seed: number,
   { seconds, runs, jobs }: CampaignLimits,
@@ -97,7 +99,7 @@ async function campaign(
   };
   const enough = new AbortController();
   let first: Omit<FirstFinding, 'decisions'> | undefined;
-  const hunted = await hunt({
+  const hunted = await huntAll({
     ...{ space: spaceOf(mutant), seed, seconds, runs, jobs, plugins: [], stopAfter: 1, signal: enough.signal },
     onFinding({ violation, run, plan }) {
       first ??= {
@@ -113,5 +115,6 @@ async function campaign(
   const plan = shrinks ? group?.best.plan : undefined;
   const decisions = plan && plan.faults.length + plan.adminOperations.length + plan.operations.length;
   const found = first === undefined ? undefined : { ...first, decisions };
-  return { seed, found, runs: hunted.runs, seconds: hunted.seconds };
+  const trace = group && plan ? traceOf(plan, group.property) : [];
+  return { seed, found, runs: hunted.runs, seconds: hunted.seconds, trace };
 }

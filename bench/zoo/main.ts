@@ -1,12 +1,12 @@
 /**
- * `npm run bench:hunt [-- --only R1,Q3] [--seeds 5] [--time 60] [--runs N] [--jobs 2] [--no-shrink] [--write-docs]`: campaigns against every
- * mutant. Prints a line each, writes reports/zoo.json and, if asked, docs/zoo.md and its table. Exits with 1 if one was not
- * found, and named rightly, by most of its campaigns. `--only`: ids, protocols or themes, which are the files in `mutants/`;
- * the others stand in the table as they were last measured with the same limits on the same machine. `--runs`: a campaign
- * is given up after so many, however busy the machine is.
+ * `npm run bench:hunt [-- --only R1,Q3] [--seeds 5] [--time 60] [--runs N] [--jobs 2] [--no-shrink] [--trace] [--write-docs]`: campaigns
+ * against every mutant. Prints a line each and, if asked, updates its row of docs/validation/mutants.tsv and the score in docs/zoo.md.
+ * Exits with 1 if one was not found, and named rightly, by most of its campaigns. `--only`: ids, protocols or themes, which are the
+ * files in `mutants/`. `--runs`: a campaign is given up after so many, however busy the machine is. `--trace`: prints the annotated
+ * trace of the shrunk finding.
  */
 import '../../src/kinds/registry.ts';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -17,8 +17,7 @@ import { replaceBlock } from '../truth/replace-block.ts';
 import { huntMutant } from './hunt-mutant.ts';
 import { type Judged, judge } from './judge.ts';
 import { MUTANTS, THEMES } from './mutants.ts';
-import { dataOf, missesOf } from './table.ts';
-import { withEarlier } from './with-earlier.ts';
+import { dataOf, missesOf, scoreOf } from './table.ts';
 
 tuneEngine('hunt');
 
@@ -30,6 +29,7 @@ const { values } = parseArgs({
     runs: { type: 'string' },
     jobs: { type: 'string', default: '2' },
     'no-shrink': { type: 'boolean', default: false },
+    trace: { type: 'boolean', default: false },
     'write-docs': { type: 'boolean', default: false },
   },
 });
@@ -59,25 +59,15 @@ for (const mutant of chosen) {
   process.stdout.write(
     `${pass ? 'pass' : 'FAIL'}  ${`${mutant.protocol}/${mutant.id}`.padEnd(19)}${figures}  ${properties.join(', ')}\n`,
   );
+  if (values.trace) for (const line of results.flatMap(({ trace }) => trace)) process.stdout.write(`${line}\n`);
+  if (values['write-docs']) writeDocs(verdict);
 }
-const root = projectRoot();
-const file = join(root, 'reports/zoo.json');
-const earlier = existsSync(file) ? readFileSync(file, 'utf8') : undefined;
-const all = withEarlier({ machine, limits, judged }, earlier, MUTANTS);
-const within = (bound: number) => all.filter(({ seconds }) => seconds <= bound).length;
-const outcome =
-  `${all.filter(({ pass }) => pass).length} of ${all.length} found and named; ` +
-  `${within(5)} within 5 CPU seconds, ${within(20)} within 20`;
-writeFileWhole(file, `${JSON.stringify({ machine, limits, judged: all }, undefined, 1)}\n`);
-if (values['write-docs']) {
-  const [page, table] = [join(root, 'docs/zoo.md'), join(root, 'docs/validation/mutants.tsv')];
-  const data = dataOf(all, readFileSync(table, 'utf8'));
-  writeFileWhole(table, data);
-  const campaigns = limits.seeds.length === 1 ? 'One campaign each' : `Medians of ${limits.seeds.length} campaigns`;
-  const text = readFileSync(page, 'utf8');
-  const limit = limits.runs === undefined ? `${limits.seconds} s` : `${limits.runs.toLocaleString('en')} runs`;
-  const block = `${outcome}.\n\n${missesOf(data)}\n\n${campaigns} of at most ${limit}; ${machine}.`;
-  writeFileWhole(page, replaceBlock(text, 'zoo', block));
-}
-process.stdout.write(`${outcome}\n`);
+process.stdout.write(`${scoreOf(dataOf(judged))}\n`);
 process.exitCode = judged.every(({ pass }) => pass) ? 0 : 1;
+
+function writeDocs(verdict: Judged): void {
+  const [page, table] = ['docs/zoo.md', 'docs/validation/mutants.tsv'].map((name) => join(projectRoot(), name));
+  const data = dataOf([verdict], readFileSync(table, 'utf8'));
+  writeFileWhole(table, data);
+  writeFileWhole(page, replaceBlock(readFileSync(page, 'utf8'), 'zoo', `${scoreOf(data)}\n\n${missesOf(data)}`));
+}

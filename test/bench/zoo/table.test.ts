@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { projectRoot } from '../../../bench/truth/project-root.ts';
 import type { Judged } from '../../../bench/zoo/judge.ts';
 import { MUTANTS } from '../../../bench/zoo/mutants.ts';
-import { dataOf, missesOf } from '../../../bench/zoo/table.ts';
+import { dataOf, missesOf, scoreOf } from '../../../bench/zoo/table.ts';
 
 const read = (path: string): string => readFileSync(join(projectRoot(), path), 'utf8');
 
@@ -27,13 +27,21 @@ describe('the table of the mutation benchmark', () => {
     expect(dataOf([{ ...found, decisions: Number.NaN }], before)).toBe(before);
   });
 
+  it('keeps the rows of the mutants that were not hunted again, in their order', () => {
+    const other = { ...found, mutant: MUTANTS[1], seconds: 9 };
+    const data = dataOf([found], dataOf([{ ...found, runs: 99 }, other]));
+    expect(data).toBe(dataOf([other, found]));
+    expect(scoreOf(data)).toBe('2 of 2 found and named; 1 within 5 CPU seconds, 2 within 20.');
+  });
+
   it('lists the misses', () => {
     expect(missesOf(dataOf([{ ...found, found: 0, pass: false }]))).toBe(
       `- Not found: ${mutant.id}.\n- Found, but not named: none.`,
     );
   });
 
-  it('has the misses that the page names', () => {
-    expect(read('docs/zoo.md')).toContain(missesOf(read('docs/validation/mutants.tsv')));
+  it('has the score and the misses that the page names', () => {
+    const data = read('docs/validation/mutants.tsv');
+    expect(read('docs/zoo.md')).toContain(`${scoreOf(data)}\n\n${missesOf(data)}`);
   });
 });
