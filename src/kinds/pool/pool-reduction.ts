@@ -1,6 +1,6 @@
 /**
  * A pool under a part of its load, in a reduced sample of an estimate by incidents. Unless the incident hits it, it also keeps only that
- * part of its machines, which leaves the load of each server about the same, and it gets no health checks that it would pass.
+ * part of its machines, which leaves the load of each server about the same. Its servers get no health checks that they would pass.
  */
 
 import { withScaledBudget } from '../../algorithms/retry/budgets.ts';
@@ -34,7 +34,9 @@ export const poolReduction: LoadReduction<PoolSpec> = {
   },
   reduce(spec, share, involvement, system) {
     const { nodes, weights, initial, concurrency, queue, calls, cache, routing } = spec;
-    const passesChecks = !involvement.isDisturbed && !involvement.mayLookDown && routing.healthChecks?.queued !== true;
+    const checks = routing.healthChecks;
+    const readyServersPass = checks !== undefined && !involvement.mayLookDown && checks.queued !== true;
+    const healthChecks = involvement.isDisturbed && checks ? { ...checks, skipsReady: true as const } : undefined;
     const kept = keptMachines(spec, share, involvement, system);
     const perServer = (share * initial) / kept;
     const scaled = (count: number): number => Math.max(Math.min(count, SLOTS_MIN), Math.ceil(count * perServer));
@@ -47,7 +49,7 @@ export const poolReduction: LoadReduction<PoolSpec> = {
         weights: machines.map((i) => weights[i]),
         initial: kept,
       }),
-      ...(passesChecks && { routing: { ...routing, healthChecks: undefined } }),
+      ...(readyServersPass && { routing: { ...routing, healthChecks } }),
       concurrency: scaled(concurrency),
       queue: { ...queue, limit: scaled(queue.limit) },
       calls: calls.map((call) => withScaledBudget(call, perServer)),

@@ -152,6 +152,8 @@ export interface HealthCheckSpec {
   readonly everyWhileUnhealthy?: Micros;
   /** A check waits for a slot and a core, as a request does. */
   readonly queued?: true;
+  /** In a reduced sample without lost messages: a ready server passes without being asked. */
+  readonly skipsReady?: true;
 }
 
 /**

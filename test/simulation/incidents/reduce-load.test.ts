@@ -88,6 +88,18 @@ describe('reduced samples', () => {
     expect(faults.map(checked)).toEqual([true, false, true]);
   });
 
+  it('find a dead server as soon without asking the ready ones', () => {
+    const { scenario, singles } = busySystem({ api: { instances: 12, healthChecks: { every: '1s' } } });
+    const task = onsetOf(scenario, singles[0], 0.05);
+    const [web, api] = task.scenario.services as PoolSpec[];
+    const { routing } = scenario.services[1] as PoolSpec;
+    const asking = { ...task, scenario: { ...task.scenario, services: [web, { ...api, routing }] } };
+    const [short, full] = [task, asking].map(runSample);
+    expect(full.amounts.lost).toBeGreaterThan(100);
+    expect(short.amounts.lost).toBe(full.amounts.lost);
+    expect(short.events).toBeLessThan(full.events - 1000);
+  });
+
   it('pass their check, unless the incident saturates the whole system', () => {
     const agrees = (options: object): boolean => {
       const { scenario, singles } = busySystem({ rate: 200, ...options });

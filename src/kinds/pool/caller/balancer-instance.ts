@@ -277,11 +277,13 @@ export class BalancerInstance {
     this.environment.setTimer(POLL, period - (sincePhase % period));
   }
 
-  private startChecks({ timeout }: HealthCheckSpec): void {
+  private startChecks({ timeout, skipsReady }: HealthCheckSpec): void {
     this.refresh(this.environment.now());
     for (const server of this.list.servers) {
-      if (this.checks) this.checks.due[server] = 1;
-      this.ask(server);
+      const isKnown = skipsReady === true && this.pool.isListening(server);
+      if (this.checks) this.checks.due[server] = isKnown ? 0 : 1;
+      if (isKnown) this.check(server, true);
+      else this.ask(server);
     }
     this.environment.setTimer(JUDGE_CHECKS, timeout);
   }
