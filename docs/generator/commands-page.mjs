@@ -1,7 +1,8 @@
 /** The reference page of the command line, from the declarations that `--help` prints. */
 import { EXIT_MEANINGS } from '../../dist/cli/exit.js';
 import { loadCommands } from '../../dist/cli/load-commands.js';
-import { code, detailSections, fence, page, sentence, table, text } from './markdown.mjs';
+import { explainTerms } from './explain-terms.mjs';
+import { choicesLast, code, detailSections, fence, page, sentence, table, text } from './markdown.mjs';
 
 /** Runs a command's builder on a stand-in for yargs that records what is declared. */
 function declarationsOf({ command, describe, builder }) {
@@ -31,7 +32,7 @@ export const describeCommands = async () => (await loadCommands([])).map(declara
 function row(name, { describe = '', default: value }) {
   const [, description = describe, stated] = /^(.*) \[([^[\]]*)\]$/s.exec(describe) ?? [];
   const declared = typeof value === 'boolean' ? (value ? 'on' : 'off') : String(value ?? '');
-  return [code(name), text(description), text(stated ?? declared)];
+  return [code(name), text(choicesLast(description)), text(stated ?? declared)];
 }
 
 const flagOf = (name, option) => `--${name}${option.boolean || option.type === 'boolean' ? '' : ' VALUE'}`;
@@ -65,6 +66,6 @@ export async function commandsPage() {
       ...(await describeCommands()).map(section),
       ['Exit codes', table(['Code', 'Meaning'], exitCodes)],
       ...detailSections('commands'),
-    ],
+    ].map(explainTerms('commands')),
   );
 }

@@ -21,6 +21,10 @@ export function sentence(plain) {
   return text(`${start}${plain.slice(1)}${/[.…]$/.test(plain) ? '' : '.'}`);
 }
 
+/** An option's text begins with its possible values, as in `point, comma: the decimal mark (default …)`. This moves them behind the meaning. */
+export const choicesLast = (doc) =>
+  doc.replace(/^((?:[a-z-]+, )+[a-z-]+): (.*?)( \(default.*\))?$/s, '$2. One of: $1$3');
+
 export const fence = (language, content) => `\`\`\`${language}\n${content.trimEnd()}\n\`\`\``;
 
 export const table = (head, rows) =>
@@ -35,9 +39,12 @@ export const slug = (heading) =>
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
 
-/** The exact rules and limits of a topic that belong to no single entry: the `## ` sections of details/TOPIC.txt, in Markdown. */
-export function detailSections(topic) {
-  const file = new URL(`details/${topic}.txt`, import.meta.url);
+/** The exact rules and limits of a topic that belong to no single entry. */
+export const detailSections = (topic) => sectionsOf(`details/${topic}.txt`);
+
+/** The `## ` sections of a Markdown file in this folder, each as `[heading, text]`; none if the file does not exist. */
+export function sectionsOf(path) {
+  const file = new URL(path, import.meta.url);
   if (!existsSync(file)) return [];
   const sections = readFileSync(file, 'utf8').split(/^## /m).slice(1);
   return sections.map((section) => /^(.+)\n+([\s\S]+)/.exec(section.trim()).slice(1));

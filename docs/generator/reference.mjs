@@ -6,7 +6,8 @@ import { allTopics } from '../../dist/cli/list-topics.js';
 import { topicGroups } from '../../dist/cli/topic-index.js';
 import { commandsPage } from './commands-page.mjs';
 import { EXAMPLES } from './examples.mjs';
-import { code, detailSections, fence, page, sentence, table, text } from './markdown.mjs';
+import { explainTerms } from './explain-terms.mjs';
+import { choicesLast, code, detailSections, fence, page, sentence, table, text } from './markdown.mjs';
 
 const link = (topic) => `[${code(topic)}](${topic}.md)`;
 
@@ -31,6 +32,7 @@ const TYPES = {
   'random-duration': 'duration or distribution',
   'duration-range': 'range of durations',
   share: 'percentage',
+  ppm: 'parts per million',
 };
 
 /** A parameter's type, default and source as sentences. */
@@ -40,7 +42,8 @@ function describeParameter(parameter) {
     described,
   );
   const values = type.includes(' | ') ? `One of ${type.replaceAll(' | ', ', ')}` : (TYPES[type] ?? type);
-  return `${sentence(values)} ${withSource({ optional: 'Optional', required: 'Required' }[need] ?? `Default: ${value}`, source)}`;
+  const unit = type === 'rate' ? '/s' : '';
+  return `${sentence(values)} ${withSource({ optional: 'Optional', required: 'Required' }[need] ?? `Default: ${value}${unit}`, source)}`;
 }
 
 /** The summary of a metric begins with its unit and its better direction. */
@@ -61,6 +64,7 @@ function describeMetric(summary) {
 const DESCRIBE = {
   metrics: describeMetric,
   targets: sentence,
+  recordings: (summary) => describeKey(choicesLast(summary)),
   quantities: (summary) => sentence(`written like ${summary}`),
 };
 
@@ -79,7 +83,7 @@ function entrySection({ name, summary, example, source, complexity, parameters =
     example && `- Example: ${code(example)}`,
     source && `- Source: ${text(source.replace(/^a choice/, "this project's choice"))}`,
     complexity &&
-      `- Time complexity for n backends, to pick one for a request and to update the list of backends: ${text(complexity)}`,
+      `- Time complexity with n backends, to choose one for a request ("pick") and to change the list of backends ("update"): ${text(complexity)}`,
   ];
   const rows = parameters.map((each) => [code(each.name), sentence(each.doc), describeParameter(each)]);
   return [
@@ -133,7 +137,7 @@ function topicPage(topic, group) {
         ? tableSections(entries(), section === undefined ? 'Name' : 'Key', DESCRIBE[topic] ?? describeKey)
         : entries().map(entrySection)),
       ...detailSections(topic),
-    ],
+    ].map(explainTerms(topic)),
   );
 }
 

@@ -26,7 +26,10 @@ export const RESTRICTION_OPTIONS = {
   faults: { string: true, describe: 'Inject only these kinds of faults, such as crash,partition, or none [all]' },
   'exclude-faults': { string: true, describe: 'Do not inject these kinds of faults' },
   voters: { string: true, describe: `Initial number of voters, such as 3 or 3..5; at most ${VOTERS_MAX} [1..7]` },
-  spares: { string: true, describe: 'Maximum number of replicas outside the initial membership' },
+  spares: {
+    string: true,
+    describe: 'Maximum number of spare replicas, which start outside the membership and can be added to it',
+  },
   transport: { string: true, describe: 'Transport between replicas: stream or datagram [both]' },
   'admin-operations': {
     boolean: true,

@@ -82,7 +82,7 @@ const listAlgorithms = (algorithms: ReadonlyMap<string, Algorithm>, summary: str
 function withoutOptionsOfBefore(entry: ListEntry): ListEntry {
   const { succeeds, options } = consensusProtocols.get(entry.name) ?? {};
   if (succeeds === undefined || consensusProtocols.get(succeeds.of)?.options !== options) return entry;
-  return { ...entry, summary: `${entry.summary}; options as ${succeeds.of}`, parameters: [] };
+  return { ...entry, summary: `${entry.summary}; it has the options of ${succeeds.of}`, parameters: [] };
 }
 
 /** What may be written in one part of a file. */

@@ -19,7 +19,7 @@ export const METHOD_OPTION = {
   method: {
     string: true,
     describe:
-      'sequential: simulate each run from start to end; incidents: simulate short incidents and weight them by their rates [auto]',
+      'sequential: simulate each run from start to end; incidents: simulate each kind of fault briefly and weight it by its rate; auto: choose by the scenario [auto]',
   },
 } as const;
 

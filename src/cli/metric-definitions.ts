@@ -13,7 +13,7 @@ const availability = (by: string): Definitions => ({
 
 const alerting = (alert: string): Definitions => ({
   perWeek: `how often ${alert} fires in a week`,
-  precision: `how often it is no false alarm when ${alert} fires: the share of the firings that overlap a significant incident (see monitoring.significant), or failures that used as much of the error budget`,
+  precision: `the share of the times that ${alert} fired with good reason. A firing has one if it overlaps a significant incident, or if requests are failing and have used the share monitoring.significant of the error budget since an hour before it`,
   recall: `the share of the significant incidents during which ${alert} fired`,
   timeToDetect: `the time from the start of an incident until ${alert} first fires`,
   timeToReset: `the time from the end of an incident until ${alert} stops firing`,
@@ -24,7 +24,7 @@ const rareOutages = (outages: string): Definitions => ({
   'unavailability.ci95.lo': `the lower end of the 95 % confidence interval of the share of the time in ${outages}`,
   'unavailability.ci95.hi': `the upper end of the 95 % confidence interval of the share of the time in ${outages}`,
   'unavailability.relativeError': `the relative error of the estimated share of the time in ${outages}`,
-  nines: `the nines of availability if only ${outages} count, as estimated by importance sampling`,
+  nines: `the availability as a number of nines (99.9 % is 3), counting only the time lost in ${outages}, as estimated by importance sampling`,
   downtimeSecondsPerYear: `the downtime in a year from ${outages}, as estimated by importance sampling`,
   incidentsPerYear: `the number of ${outages} in a year, as estimated by importance sampling`,
 });
@@ -43,12 +43,14 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     violations: 'violations of invariants, linearizability or liveness',
     incidents: 'continuous periods in which probes failed',
     errors: 'requests that failed or timed out',
-    'errors.<reason>': 'requests that failed for this reason, such as a timeout',
-    'windowedUserUptime.<seconds>': 'availability by user in the worst time window of this length',
-    'cost.perYear': 'the price of all machines for a year, in US dollars',
+    'errors.<reason>': 'requests that failed for the reason <reason>, such as timeout',
+    'windowedUserUptime.<seconds>':
+      "the share of the users' active time in which their requests succeeded, in the worst time window of <seconds> seconds",
+    'cost.perYear': 'the price of all machines for a year',
     virtualSeconds: 'the simulated time that the result covers',
     skippedSeconds: 'the simulated time that was skipped because the cluster was idle',
-    extrapolatedSeconds: 'the simulated time whose requests were extrapolated from samples',
+    extrapolatedSeconds:
+      'the simulated time in which requests were not simulated one by one, but extrapolated from short simulated samples',
     failover: `${FAILOVER}, over all stores`,
     'failover.<store>': `${FAILOVER}, in this store`,
     'latency.<client>.<operation>': 'the latency of successful requests at the client, including their retries',
@@ -84,14 +86,17 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     retryShare: 'the share of all attempts that were retries',
     lateShare: 'the share of the successful attempts whose caller had already given up',
     utilization: 'the CPU utilization of the servers that were running',
-    cost: 'the price of the servers that were running or being provisioned, in US dollars',
-    serverHours: 'the hours for which servers were running or being provisioned',
+    cost: 'the price of the servers that were running or being provisioned',
+    serverHours: 'the hours for which servers were running or being provisioned, summed over the servers',
     scalingDecisions: 'how often the autoscaler changed the pool',
     readyMean: 'the mean number of servers that were ready for requests',
     queueMean: 'the mean number of waiting requests, summed over all servers',
-    keysMoved: 'the share of the keys that went to another server after servers had joined or left',
-    affinity: 'the share of the requests for a known key that went to the same server as its previous request',
-    sessionAffinity: 'the share of the requests of a session that went to the same server as its previous request',
+    keysMoved:
+      'the share of the data keys that the load balancer sent to a different server after servers had joined or left',
+    affinity:
+      'among the requests whose data key had been requested before: the share that went to the same server as that previous request',
+    sessionAffinity:
+      'the share of the requests that went to the same server as the previous request of the same client session',
     calls: 'calls to the pool; a call and its retries count once',
     answered: 'calls that succeeded within their timeout',
     arrived: 'attempts that reached a server',
@@ -117,19 +122,21 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
   },
   'caches.<pool>': {
     hitRate: 'the share of the reads that the cache answered without waiting for its origin',
-    offload: 'the share of the reads and writes that never reached the service behind all cache tiers',
+    offload:
+      'the share of the reads and writes that never reached the backing service, which is the final origin if several caches are chained',
     readRate: 'the rate of reads, including retries and probes',
     originRate: "the rate of calls to the cache's origin, without their retries",
     originPeak: "the calls to the cache's origin in the busiest simulated second",
     evictionRate: 'the rate at which entries were evicted to make room',
-    coalesced: "the share of the reads that missed, and waited for another read's call to the origin",
+    coalesced:
+      "the share of all reads that missed the cache and made no call to the origin, because they waited for another read's call",
     expiredReads: 'the share of the reads that were answered from an expired entry',
     staleReads: 'the share of the reads that got an old value, although the origin had acknowledged a newer one',
     staleAge: 'for how long the value of a stale read had been outdated, on average',
     maxStaleAge: 'for how long the value of a stale read had been outdated, at most',
     coldStarts: 'how often a cache server started empty or was flushed',
     warmUp:
-      'the mean time from the first read at an empty server until its hit rate over at least 200 reads reaches 90 % of the usual rate. The usual rate is that of the best tenth of the run, or the rate at which this server levels off if that is lower',
+      'the mean time that an empty cache server takes to become warm, from its first read. It is warm once its hit rate, measured over at least 200 reads, reaches 90 % of the usual hit rate. That is the hit rate in the best tenth of the run, or the one at which this server levels off if that is lower',
     stillCold: 'servers that had started empty and were not yet warm at the end of the run',
   },
   'batches.<batch>': {
@@ -143,7 +150,8 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     taskFailures: 'how often an attempt of a task failed',
     cores: "the share of the cluster's cores that tasks held",
     memory: "the share of the cluster's memory that tasks held",
-    wasted: 'the share of the core time that went into tasks whose work was discarded',
+    wasted:
+      "the share of the tasks' core time that was spent on attempts that did not finish, such as failed or preempted ones",
     fairness: "Jain's fairness index of the users' dominant resource shares, which is 1 if they are equal",
     'dominantShare.<user>': "this user's share of the cores or of the memory, whichever is larger",
     'wait.<class>': "the time from a job's submission to the start of its first task",
@@ -187,7 +195,7 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
   },
   'ranges.<sharded>': {
     count: 'the number of key ranges at the end of the run',
-    nodes: "the store's nodes at the end of the run, including failed nodes that were not drained",
+    nodes: "the store's nodes at the end of the run, including failed nodes, unless they were drained",
     splits: 'how often a key range was split',
     merges: 'how often two key ranges were merged',
     leaderTransfers: 'how often the leadership of a range was moved to another replica',
@@ -195,12 +203,12 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     moves: 'how often a replica was moved to another node',
     bytesMoved: 'the total size of the replicas that were moved or replaced',
     leastBytesMoved:
-      "the least data that had to move for the same outcome: the nodes' net gains of data in each period of rebalancing",
+      "the least data that had to move to leave each node with the same amount as it got. It is the sum of the nodes' net gains of data, over all periods of rebalancing",
     movedOverLeast: 'the data that was moved, divided by the least that had to move; 1 means that no move was wasted',
     timeToConverge:
-      'the longest time from an operation or a change of nodes until the placement driver is idle and no range is too large. The wait of driver.lostAfter is not included',
+      'the length of the longest period of rebalancing: from an admin operation or a change of nodes until the placement driver has nothing left to do and no range needs a split. After a node fails, the period starts only when the driver declares it lost (after driver.lostAfter, 30 min by default)',
     converged: 'the share of the runs in which rebalancing had finished at the end',
-    thrashing: 'splits, merges and moves that undid one of the last 10 min',
+    thrashing: 'splits, merges and moves that undid another such operation made in the 10 min before',
     replicaImbalance: 'the replicas on the fullest node, divided by the mean over all nodes, at the end of the run',
     fullestDisk: 'the used share of the fullest disk at the end of the run, if disks have a capacity',
     replicasWithoutRoom: 'replicas of lost or drained nodes for which no other disk had room',
@@ -225,9 +233,9 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     blockLossesPerYear: 'with rareEvents: how often in a year one given block is lost',
     lossRateError: 'with rareEvents: the relative standard error of clusterLossesPerYear',
     lossCycles:
-      'with rareEvents: the effective number of simulated losses behind the estimate; below 100, lossRateError is unreliable',
+      'with rareEvents: the effective sample size of the loss estimate: how many equally weighted simulated losses it is worth. If that is below 100, the standard error in lossRateError is unreliable',
     cyclesCutOff:
-      'with rareEvents: simulated sequences of failures that never ended in a fully repaired cluster; if there is one, no loss rate is given',
+      'with rareEvents: simulated sequences of failures that were cut off before the cluster was fully repaired. If there is any, the yearly loss rates are not reported',
   },
   'queues.<queue>': {
     enqueued: 'messages that the queue accepted',
@@ -238,23 +246,26 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     finalBacklog: 'the messages that waited or were being processed at the end of the run',
     maxAge: 'the greatest age that an unprocessed message reached',
     drainTime:
-      'the time from the largest backlog until only 1 % of it is left, or only as many messages as the consumers process at once; absent if the run ends first',
+      'the time that the largest backlog took to drain: until 1 % of it is left, or no more messages than the consumers can process at once. It is not reported if the run ends before that',
     redeliveries: 'how often a message was delivered again after a failed delivery',
     duplicates: 'how often a consumer completed a message that had been completed before',
-    deadLetters: 'messages that were given up after maxDeliveries failed deliveries',
+    deadLetters:
+      "messages that were given up because their delivery had failed as often as the queue's maxDeliveries allows",
     expired: "messages that were dropped because they were older than the queue's retention",
     lost: 'accepted messages that the queue lost in a failure',
     rejected: 'calls that failed because the queue was full',
     rebalances: 'how often the partitions paused to be reassigned among the consumers',
     attained:
-      "the share of the messages that were processed within the time of the queue's objective; those that still have time at the end of the run are not counted",
-    budgetUsed: "the messages that missed the queue's objective, divided by the number that it allows to miss",
+      "the share of the messages that were processed within the time of the queue's objective; unprocessed messages whose time has not run out at the end of the run are not counted",
+    budgetUsed:
+      "the messages that were not processed in time, divided by the number of late messages that the queue's objective allows",
     missed: "messages that were not processed within the time of the queue's objective",
   },
   alerts: alerting('an alert'),
   'alerts.<alert>': alerting('this alert'),
   objective: {
-    attained: "the share of the requests of all runs that were answered within the objective's latency limit",
+    attained:
+      "the share of the requests of all runs that succeeded, and met the objective's latency limit if it has one",
     budgetUsed: 'the share of the error budget that was used; above 100 % the objective is missed',
     budgetRequests: 'the error budget: how many requests of one run may be unanswered or slow',
     badRequests: 'the requests of one run that were unanswered, or slower than the objective allows',
@@ -281,7 +292,8 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     undone: 'the share of the runs in which this planned change did not complete',
     lostRequests: 'the requests that were lost during this planned change',
     downtime: 'the downtime during this planned change',
-    machineHours: 'the hours of extra servers, or of machines out of service, that this planned change needed',
+    machineHours:
+      'the machine hours that this planned change cost: those of extra servers, and those of machines that it took out of service',
     count: 'how often this recurring change happened',
     bad: 'how often this recurring change went wrong',
     rolledBack: 'how often an alert of its `analysis` rolled this change back automatically',
@@ -289,17 +301,18 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     skipped: 'how often this recurring change was skipped because another was still in progress',
   },
   'backups.<store>': {
-    damages: 'how often data was deleted, corrupted or lost with all its disks; like the other counts, over all runs',
+    damages:
+      'how often data was deleted, corrupted, or lost because all disks with a copy failed. This and the other counts of backups are totals over all runs',
     lostForGood: 'how often damaged data had no usable backup',
     unresolved: 'how often data was still damaged at the end of the run',
     restores: 'successful restores',
     unusable: 'backups that a restore found unusable',
     lackedRoom: 'restores that had to wait for disks with enough room',
-    rpo: 'the mean recovery point: the time from the start of the restored backup to the damage',
-    maxRpo: 'the longest time from the start of a restored backup to the damage',
+    rpo: 'the mean age of the restored backup at the moment of the damage, counted from when that backup began',
+    maxRpo: 'the greatest age of a restored backup at the moment of the damage, counted from when that backup began',
     rolledBack:
-      'the time from the start of the restored backup to the start of the restore; unless the restore is online, the writes of this time are lost',
-    rto: 'the mean recovery time, from the damage to the end of the restore: detecting + deciding + transferring + replaying',
+      'the mean time from when the restored backup was taken to the start of the restore. The writes of this time are lost, unless the restore replaces only the damaged data (restore.online)',
+    rto: 'the mean recovery time, from the damage to the end of the restore. It is the sum of the four phases below: detecting, deciding, transferring and replaying',
     detecting: 'the mean time from the damage until an operator knows of it',
     deciding: 'the mean time from the detection of the damage to the start of the restore',
     transferring: 'the mean time that a restore takes to transfer its backups',
@@ -308,13 +321,15 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     completed: 'backups that finished',
     skipped: 'backups that were skipped because another was still running',
     duration: 'the mean duration of a backup',
-    meanAge: 'the mean age of the newest finished backup, which is the RPO to expect even if no run had damage',
+    meanAge:
+      'the age of the newest finished backup, averaged over time. It is the RPO to expect from damage at a random moment, and is available even if no damage occurred',
     maxAge: 'the greatest age that the newest finished backup reached',
     transferredBytes: 'the data that backups sent to the repository',
     storedBytes: 'the peak size of the backup repository',
   },
   'configChanges.<name>': {
-    begun: 'configuration changes that began; like the other counts, over all runs',
+    begun:
+      'configuration changes that began. This and the other counts of configuration changes are totals over all runs',
     skipped: 'configuration changes that were skipped because another was still in progress',
     bad: 'configuration changes that had a defect',
     caught: 'configuration changes that an alert of their `analysis` rolled back automatically',
@@ -324,7 +339,7 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     reach: 'the mean share of the nodes that a change had reached when it was rolled back',
   },
   'compression.<service>': {
-    ratio: 'the uncompressed size of the simulated messages, divided by their compressed size',
+    ratio: "the uncompressed size of the service's messages, divided by their compressed size",
     bytesSent: 'the size of the messages after compression',
     bytesSaved: 'by how much compression reduced the size of the messages',
     cpuTime: 'the CPU time that senders and receivers spent on compression',
@@ -334,17 +349,21 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     resumed: 'completed TLS handshakes that resumed a session',
     failedHandshakes: 'TLS handshakes in which a certificate was refused',
     cpuTime: 'the CPU time that senders and receivers spent on cryptography',
-    rejected: 'forged, replayed or altered messages that their receiver rejected, in fully simulated time',
-    believed: 'forged, replayed or altered messages that their receiver accepted, in fully simulated time',
+    rejected:
+      'forged, replayed or altered messages that their receiver rejected; the parts of a long run that are skipped or extrapolated add none',
+    believed:
+      'forged, replayed or altered messages that their receiver accepted; the parts of a long run that are skipped or extrapolated add none',
     authorizerCalls: 'calls to the authorization service',
     denied: 'attempts that were refused because the caller lacked permission',
     failedClosed: 'attempts that were refused because the authorization service did not answer',
     failedOpen: 'attempts that were admitted although the authorization service did not answer',
-    unauthorized: 'attempts that were admitted without permission, by failing open or from a cached answer',
+    unauthorized:
+      'attempts that were admitted although the caller lacked permission, because the authorization service did not answer or its cached answer was outdated',
   },
   downtime: {
     seconds: 'the downtime of all runs together',
-    '<cause>.seconds': 'the downtime of all runs that has this cause; write the cause with hyphens: loss-of-quorum',
+    '<cause>.seconds':
+      'the downtime of all runs that has this cause; write the cause with hyphens, as in loss-of-quorum',
     '<cause>.share': 'the share of all downtime that has this cause',
     '<cause>.incidents': 'the incidents that began with this cause',
     'service.<service>.seconds': 'the downtime that is attributed to this service',
@@ -358,11 +377,13 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
   'lostRequests.source.<source>': lostRequests('this kind of fault or planned change'),
   'services.<service>': {
     availability:
-      "the availability of this service alone. It is the lowest of three shares: of the time in which the service was up, of the time in which it caused no downtime, and of the clients' requests that it did not cause to fail",
+      "the availability of this service alone. It is the lowest of three values: the share of the time in which the service was up; the share of the time in which it caused no downtime of the whole system; and the share of the clients' requests that it did not cause to fail",
     utilization: "the service's CPU utilization",
-    slotUtilization: "the share of the service's request slots (its `concurrency`) that were in use",
+    slotUtilization:
+      'the requests that the service had in progress, as a share of the most that its `concurrency` allows',
     throughput: "the rate of the service's successful answers, or of the finished jobs of a batch cluster",
-    offeredLoad: 'the rate of requests from clients, probes and other services, without retries; or of submitted jobs',
+    offeredLoad:
+      'the rate of the requests that clients, probes and other services sent to this service, without retries. For a batch cluster, it is the rate of submitted jobs',
   },
   rareEvents: rareOutages('outages'),
   'rareEvents.<cause>': rareOutages('outages with this cause'),

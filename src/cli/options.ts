@@ -68,7 +68,7 @@ export const FAST_FORWARD_OPTION = {
   'fast-forward': {
     boolean: true,
     describe:
-      'Extrapolate the steady periods of busy services in a run of any length, or never (--no-fast-forward) [in long runs]',
+      'Extrapolate the steady periods of busy services even in a short run; --no-fast-forward never extrapolates [in long runs]',
   },
 } as const;
 

@@ -12,11 +12,12 @@ const USUAL_MAX_RUNS = 1000;
 export const PRECISION_OPTIONS = {
   precision: {
     string: true,
-    describe: 'Add runs until the number of nines is known to within this margin, such as 0.1 [0.1 by incidents]',
+    describe:
+      'Add runs until the number of nines is known to within this margin, such as 0.1 [0.1 with the method incidents; else none]',
   },
   'max-runs': {
     string: true,
-    describe: `Maximum number of runs or samples for --precision; exit code 3 if they are not enough [${USUAL_MAX_RUNS}]`,
+    describe: `Maximum number of runs, or of simulated incidents, that --precision may use; exit code 3 if they are not enough [${USUAL_MAX_RUNS}]`,
   },
 } as const;
 

@@ -4,7 +4,7 @@ import { YEAR } from '../core/time.ts';
 
 export const CLOCK_STEP: Parameter = {
   type: 'duration',
-  doc: 'how far the wall clock is moved; negative: backwards',
+  doc: 'how far the wall clock is moved; a negative value moves it backwards',
   min: -YEAR,
   max: YEAR,
 };

@@ -21,6 +21,6 @@ export const ATTACK_COUNT: Parameter = {
 
 export const ATTACKED_KIND: Parameter = {
   type: 'text',
-  doc: 'kind of message, as traces name it; absent: every kind',
+  doc: 'the kind of message that is affected, such as raft/append, as it is named in the output of `run --trace`; by default every kind',
   optional: true,
 };

@@ -1,12 +1,16 @@
 /** The forms of `target.ts`, for people: each with names that a scenario of its own would replace. */
 export const TARGET_FORMS: readonly { readonly name: string; readonly summary: string }[] = [
   { name: 'n1', summary: 'the node with this name' },
-  { name: 'n1 and n2', summary: 'the union of two targets; any forms can be joined, except `rest` and `each`' },
+  {
+    name: 'n1 and n2',
+    summary:
+      'the union of two targets. `and` can join any of the forms in this table, except `rest` and those that begin with `each`',
+  },
   { name: 'control-plane', summary: "the control plane's node, which monitors the nodes of pools and batch clusters" },
   {
     name: 'web@a',
     summary:
-      'the machine of the client `web` in zone a. Only network faults can target it, except that a scripted client of a replicated store can also crash',
+      'the machine in zone a from which the client `web` sends its requests. Only network faults can target it. As an exception, the machine of a scripted client that calls a replicated store can also crash',
   },
   { name: 'all nodes', summary: 'every server' },
   { name: 'zone a', summary: 'all nodes of the zone, including client machines; likewise `rack r1` and `region eu`' },
@@ -14,7 +18,8 @@ export const TARGET_FORMS: readonly { readonly name: string; readonly summary: s
   { name: 'leader of store', summary: 'the node that is leader when the fault is injected' },
   {
     name: 'a follower of store',
-    summary: 'a random replica that does not lead; `2 followers of store`, `followers of store`',
+    summary:
+      'a random replica that does not lead. `2 followers of store` selects two, and `followers of store` all of them',
   },
   {
     name: 'a minority of store',
@@ -23,7 +28,7 @@ export const TARGET_FORMS: readonly { readonly name: string; readonly summary: s
   {
     name: 'a random node',
     summary:
-      'drawn again at each occurrence; also `2 random nodes in zone a`, `a random zone`, `a random node of store`',
+      'a node that is drawn anew each time the fault is injected; also `2 random nodes in zone a`, `a random zone`, `a random node of store`',
   },
   {
     name: 'each node',

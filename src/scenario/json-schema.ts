@@ -58,7 +58,7 @@ const ELSEWHERE = ['topology', 'services', 'clients', 'jobs', 'faults', 'alerts'
 /** Where a key can have one value only, that comes first: `kind` of a service. */
 const docOf = ({
   const: value,
-  description = 'choose this alternative by writing this key; the rows below describe its settings',
+  description = 'selects this alternative; its settings are nested below this key',
 }: JsonSchema): string => (value === undefined ? String(description) : `${value}: ${description}`);
 
 /** Whether a registry describes the algorithm, distribution or other alternative with this name. */

@@ -55,7 +55,7 @@ export interface AlertingRule extends CheckedAlgorithmEntry {
 export const ALERT_OPTIONS: Parameters = {
   service: {
     type: 'text',
-    doc: 'the service that the alert watches (default: each service separately)',
+    doc: 'the service that the alert watches (default: the changed service in an `analysis`, and elsewhere every service, each on its own)',
     optional: true,
   },
   for: {
@@ -74,7 +74,7 @@ export const ALERT_OPTIONS: Parameters = {
   },
   severity: {
     type: { oneOf: ['page', 'ticket'] },
-    doc: 'whether the alert pages an operator at once, or can wait until the morning',
+    doc: 'page: the alert calls an operator at once. ticket: it can wait until the morning. In an `analysis`, both cause an immediate rollback',
     default: 'page',
     source: 'a choice: an alert normally needs immediate action',
   },

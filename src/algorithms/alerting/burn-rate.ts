@@ -22,36 +22,33 @@ const windowsOf = ({ longWindow, shortWindow }: ParameterValues): readonly [long
 
 export const burnRate: AlertingRule = {
   name: 'burnRate',
-  summary: "fires when an objective's error budget burns too fast over both a long and a short window",
+  summary:
+    'fires when the error budget of a service level objective (SLO) burns too fast over both a long and a short window',
   source: 'Google, "The Site Reliability Workbook", 2018, chapter 5',
   example: '{burnRate: 14.4, longWindow: 1h, shortWindow: 5min}',
   options: {
     burnRate: {
       type: 'number',
-      doc: 'the alert fires when the budget burns this many times faster than the objective allows',
+      doc: 'the alert fires when, in both windows, the share of failed requests is this many times the share that `objective` allows',
       min: 0.001,
       max: 1e9,
     },
     longWindow: {
       type: 'duration',
-      doc:
-        'the long window, which shows that the errors are significant. Time before the run counts as normal load ' +
-        'without errors',
+      doc: 'the longer of the two windows over which failures are counted; it shows that the problem is significant. Outside an `analysis`, any part of it that lies before the start of the run counts as normal load without errors',
       default: HOUR,
       source: 'The Site Reliability Workbook, table 5-8, first line',
       min: 1,
     },
     shortWindow: {
       type: 'duration',
-      doc:
-        'the short window, which shows that the errors continue (default: a twelfth of the long one, as in the ' +
-        'workbook). It must contain two samples',
+      doc: 'the shorter window, which shows that the errors still continue. It must be long enough to contain two scrapes (samples) of the metrics, which are 15 s apart by default (default: a twelfth of longWindow, as in The Site Reliability Workbook)',
       optional: true,
       min: 1,
     },
     objective: {
       type: 'share',
-      doc: 'the share of requests that must succeed (default: monitoring.objective)',
+      doc: "the service level objective: the share of requests that must succeed (default: the scenario's monitoring.objective, and 99.9% in an `analysis`)",
       optional: true,
       min: 0,
       max: 0.999_999_999_999,

@@ -71,17 +71,18 @@ const NONE: readonly AlertElement[] = [];
 
 export const threshold: AlertingRule = {
   name: 'expr',
-  summary: 'a threshold on a metric of a service or of each machine; a rate needs two samples in its window',
+  summary:
+    'a threshold on a metric of a service or of each machine; a rate can be computed only if its window contains two scrapes (samples) of the metric',
   source: 'Prometheus 3, alerting rules: expr; promql/functions.go: extrapolatedRate',
   example: '{expr: errors > 5%, for: 10min}',
   options: {
     expr: {
       type: 'text',
-      doc: `a metric, a comparison and a value: ${[...MONITORED_METRICS].map(([name, { summary }]) => `${name} (${summary})`).join(', ')}`,
+      doc: `the condition of the alert: a metric, a comparison and a value, such as errors > 5%. The metrics are ${[...MONITORED_METRICS].map(([name, { summary }]) => `${name} (${summary})`).join(', ')}`,
     },
     window: {
       type: 'duration',
-      doc: 'the time window over which the metric is computed, ending at the newest scrape. It must contain two scrapes, except for the metrics queue, ready and up; the last two use only the newest scrape. Unlike in Prometheus, a counter is interpolated at the start of the window, and not extrapolated',
+      doc: "the time window over which the metric is computed; it ends at the newest scrape (sample) of the metric. It must be long enough to contain two scrapes, or one for the metric queue. The metrics ready and up ignore it and use the newest scrape. A counter's value at the start of the window is interpolated between two scrapes, whereas Prometheus extrapolates",
       default: 5 * MINUTE,
       source: 'Prometheus 3, documentation: its examples use a window of 5 min',
       min: 1,

@@ -83,7 +83,7 @@ export const predictive: AutoscalingAlgorithm = {
     },
     season: {
       type: 'duration',
-      doc: 'after this time the load repeats itself',
+      doc: 'the period with which the load repeats itself, such as a day or a week',
       default: DAY,
       source: 'a choice',
       min: 2,

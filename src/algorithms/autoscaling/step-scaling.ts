@@ -57,14 +57,14 @@ export const stepScaling: AutoscalingAlgorithm = {
     },
     up: {
       type: 'text',
-      doc: 'thresholds, and how much to add at or above each: "70% +1, 85% +30%"; "=20" sets the number',
+      doc: 'thresholds of the metric, each with how many instances to add at or above it. "70% +1, 85% +30%" adds one instance from 70 %, and 30 % more instances from 85 %. A step written "=20" sets the number of instances to 20',
       default: '70% +1, 85% +30%',
       source: 'a choice',
       swarm: ['70% +1, 85% +30%', '60% +50%'],
     },
     down: {
       type: 'text',
-      doc: 'thresholds, and how much to remove at or below each: "40% -1, 20% -30%"',
+      doc: 'thresholds of the metric, each with how many instances to remove at or below it. "40% -1, 20% -30%" removes one instance at 40 %, and 30 % of them at 20 %',
       default: '40% -1',
       source: 'a choice',
       swarm: ['40% -1', '30% -10%, 10% -50%', ''],
@@ -95,7 +95,7 @@ export const stepScaling: AutoscalingAlgorithm = {
     },
     warmup: {
       type: 'duration',
-      doc: 'a new instance counts towards the metric only this long after it became ready',
+      doc: 'a new instance is left out of the metric until it has been ready for this long',
       default: 5 * MINUTE,
       source: 'AWS: DefaultInstanceWarmup, the default cooldown of 300 s',
       min: 0,

@@ -44,7 +44,7 @@ export const targetTracking: AutoscalingAlgorithm = {
   options: {
     cpu: {
       type: 'share',
-      doc: 'target for the cores in use, as a share of those requested; 50 % if no target is given',
+      doc: 'the target CPU utilisation: the cores in use, as a share of those that the instances have reserved; 50 % if no target is given',
       optional: true,
       source: 'AWS, examples of its documentation',
       min: 0.01,
@@ -75,7 +75,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     inAfter: {
       type: 'duration',
-      doc: 'how long the metric must have been below its target by `gap` before instances are removed',
+      doc: 'how long the metric must have been below its target, by at least the share `gap`, before instances are removed',
       default: 15 * MINUTE,
       source: 'AWS: 15 data points of a minute',
       min: 0,
@@ -83,7 +83,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     gap: {
       type: 'share',
-      doc: 'no instance is removed while the metric is above (1 − gap) of its target',
+      doc: 'how far below its target the metric must be before instances are removed, as a share of the target',
       default: 0.1,
       source: 'AWS: usually more than 10 % lower',
       min: 0,
@@ -92,7 +92,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     outCooldown: {
       type: 'duration',
-      doc: 'how long added instances are assumed not to have affected the metric yet',
+      doc: 'for this long after a scale-out, the added instances are assumed not to have lowered the metric yet, so the same load does not add them again',
       default: 5 * MINUTE,
       source: 'AWS Application Auto Scaling, 300 s',
       min: 0,

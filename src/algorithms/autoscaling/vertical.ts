@@ -113,7 +113,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     halfLife: {
       type: 'duration',
-      doc: "the half-life of a sample's weight",
+      doc: 'older samples of CPU use count less: their weight halves in this time',
       default: DAY,
       source: 'VPA 1.5: --cpu-histogram-decay-half-life',
       min: 1,
@@ -121,7 +121,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     confidenceInterval: {
       type: 'duration',
-      doc: 'how quickly the autoscaler trusts its measurements: after this much history the upper bound is twice the measured upperPercentile, and with more history it approaches that value',
+      doc: 'how quickly the autoscaler trusts its measurements. With little history it widens the bounds: after this much history, the upper bound is twice the CPU use at upperPercentile. With more history, the bound falls towards that CPU use',
       default: DAY,
       source: 'VPA 1.5: --confidence-interval-cpu',
       min: MINUTE,

@@ -22,7 +22,7 @@ const options = {
   },
   bias: {
     type: 'number',
-    doc: "with unequal weights: how strongly active requests lower a backend's weight; 0 for not at all",
+    doc: "if the backends have different weights: how strongly active requests lower a backend's weight; 0 for not at all",
     default: 1,
     source: 'Envoy API v3: active_request_bias',
     min: 0,
@@ -33,7 +33,8 @@ const options = {
 
 export const envoyLeastRequest: BalancingAlgorithm = {
   name: 'envoy-least-request',
-  summary: 'picks the less busy of two samples with replacement; earliest-deadline-first round robin if weights differ',
+  summary:
+    'draws two random backends, which may be the same one, and picks the less busy. If the backends have different weights, it uses weighted round robin instead, with lower weights for busy backends',
   source: 'Envoy LEAST_REQUEST',
   complexity: 'pick O(choices), O(n) with unequal weights; update O(n)',
   panicThreshold: 0.5,

@@ -22,7 +22,7 @@ export const historyWeighted: BalancingAlgorithm = {
   options: {
     window: {
       type: 'duration',
-      doc: 'the window of responses that the weights are computed from',
+      doc: 'the weights are computed from the responses of this much recent time',
       default: 10 * SECOND,
       source: 'a choice; gRFC A58 has a blackout period of 10 s',
       min: 10,
@@ -30,7 +30,7 @@ export const historyWeighted: BalancingAlgorithm = {
     },
     errorPenalty: {
       type: 'number',
-      doc: 'the penalty for failures: the latency is raised by this factor times the ratio of failures to successes',
+      doc: "how much failures lower a backend's weight: its latency is multiplied by 1 + errorPenalty × failures / successes",
       default: 1,
       source: 'gRFC A58 errorUtilizationPenalty',
       min: 0,
@@ -39,7 +39,7 @@ export const historyWeighted: BalancingAlgorithm = {
     },
     floor: {
       type: 'share',
-      doc: 'the minimum weight of a backend, as a share of the average',
+      doc: 'the minimum weight of a backend, as a share of the average weight',
       default: 0.05,
       source: 'a choice: enough requests to notice a recovery',
       min: 0.0001,

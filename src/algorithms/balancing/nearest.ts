@@ -12,14 +12,14 @@ export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): Balanci
   name: 'nearest',
   summary: 'picks a backend in the nearest region that has a healthy one, as with GeoDNS or anycast',
   source: 'Amazon Route 53, latency-based routing',
-  complexity: 'pick O(n) and the pick of the wrapped algorithm, update O(n log n) and its update',
+  complexity: 'pick O(n), update O(n log n), each plus the cost of the algorithm that the parameter `over` names',
   choosesSite: true,
   options: {
     over: {
       get type() {
         return { oneOf: [...inner.keys()] };
       },
-      doc: 'the algorithm that chooses within a region',
+      doc: 'the wrapped algorithm, which chooses a backend within a region',
       default: 'round-robin',
       source: 'the default of pools',
       swarm: ['round-robin', 'ring-hash'],

@@ -15,7 +15,8 @@ import { leastOfSample, randomAvailable, sampleOf } from './parts/choose-availab
 
 export const peakEwma: BalancingAlgorithm = {
   name: 'peak-ewma',
-  summary: 'picks the less loaded of two random backends, by peak-sensitive average latency times in-flight requests',
+  summary:
+    'picks the less loaded of two random backends, where load is the number of in-flight requests times a moving average of latency. That average jumps up to any higher latency at once, and decays slowly',
   source: 'Finagle, PeakEwma.scala; Linkerd',
   complexity: 'pick O(d), update O(n)',
   options: {
@@ -30,7 +31,7 @@ export const peakEwma: BalancingAlgorithm = {
     },
     decay: {
       type: 'duration',
-      doc: 'time constant τ of the average: a sample weighs 1 − e^(−Δt/τ), Δt since the sample before',
+      doc: 'the time constant τ of the moving average: a new latency gets the weight 1 − e^(−Δt/τ), where Δt is the time since the previous one',
       default: 10 * SECOND,
       source: 'Finagle 24: decayTime',
       min: 1,

@@ -17,21 +17,22 @@ export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): 
   name: 'sticky-sessions',
   summary: 'sends each session to the backend that served it before',
   source: 'NGINX Plus sticky learn, HAProxy stick-table',
-  complexity: 'pick O(1) for a known session, else that of the wrapped algorithm; update O(n + sessions)',
+  complexity:
+    'pick O(1) for a known session, else the cost of the algorithm that the parameter `over` names; update O(n + sessions)',
   keepsSessions: true,
   options: {
     over: {
       get type() {
         return { oneOf: [...inner.keys()] };
       },
-      doc: 'the algorithm that chooses for new sessions',
+      doc: 'the wrapped algorithm, which chooses a backend for a new session',
       default: 'round-robin',
       source: 'nginx 1.28, HAProxy 3.2',
       swarm: ['round-robin', 'power-of-two'],
     },
     expiry: {
       type: 'duration',
-      doc: 'a session that is unused for this long is assigned to a backend again',
+      doc: 'a session that is unused for this long is forgotten, and its next request is balanced like that of a new session',
       default: 10 * MINUTE,
       source: 'NGINX Plus R33, sticky learn: timeout',
       min: 1,

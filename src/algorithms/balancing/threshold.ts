@@ -10,7 +10,7 @@ import { randomAvailable } from './parts/choose-available.ts';
 
 export const threshold: BalancingAlgorithm = {
   name: 'threshold',
-  summary: "picks a random backend, and samples again while that backend's load is at the threshold",
+  summary: "picks a random backend, and picks again if the request would take that backend's load above the threshold",
   source: 'Eager, Lazowska & Zahorjan, IEEE TSE 12 (1986)',
   complexity: 'pick O(probes), update O(n)',
   options: {
@@ -25,7 +25,7 @@ export const threshold: BalancingAlgorithm = {
     },
     probes: {
       type: 'integer',
-      doc: 'the maximum number of backends probed; the last one is used whatever its load',
+      doc: 'the maximum number of backends that are tried for one request; the last one is used whatever its load',
       default: 3,
       source: 'a choice: the paper finds a small limit to do almost as well as a large one',
       min: 1,

@@ -19,13 +19,13 @@ export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): Balan
   summary: "prefers the caller's zone as far as it can carry the load, then zones with spare capacity",
   source: 'Envoy, zone aware routing',
   panicThreshold: 0.5,
-  complexity: 'pick O(n) and the pick of the wrapped algorithm, update O(n) and its update',
+  complexity: 'pick O(n), update O(n), each plus the cost of the algorithm that the parameter `over` names',
   options: {
     over: {
       get type() {
         return { oneOf: [...inner.keys()] };
       },
-      doc: 'the algorithm that chooses within a zone',
+      doc: 'the wrapped algorithm, which chooses a backend within a zone',
       default: 'round-robin',
       source: 'Envoy API v3: lb_policy',
       swarm: ['round-robin', 'power-of-two'],

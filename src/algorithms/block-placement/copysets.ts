@@ -90,7 +90,7 @@ export const copysets: BlockPlacement = {
   options: {
     scatterWidth: {
       type: 'integer',
-      doc: 'how many other servers share blocks with one server. A larger number makes repair faster, and data loss more frequent (default: one copyset)',
+      doc: 'how many other servers share blocks with one server. A larger number makes repair faster, and data loss more frequent (default: each server is in only one set)',
       optional: true,
       min: 1,
       max: 200,

@@ -8,7 +8,7 @@ export const randomPlacement: BlockPlacement = {
   options: {
     scatterWidth: {
       type: 'integer',
-      doc: 'restricts the further replicas or fragments of a block to this many servers, which follow the server of the first one in a fixed order (default: to all)',
+      doc: 'limits where the copies of a block go. The first goes to a random server, and the others are chosen among this many servers that follow it in a fixed order (default: among all servers)',
       optional: true,
       min: 1,
     },

@@ -21,10 +21,7 @@ export type LeaderPreference = (typeof LEADER_PREFERENCES)[number];
 export const leaderPreferenceOptions = {
   leaderPreference: {
     type: { oneOf: LEADER_PREFERENCES },
-    doc:
-      'the replica to which a leader transfers leadership once that replica has caught up. voter-order: the ' +
-      'first voter. weight: according to leaderWeights. nearest: the one with the lowest latency for the recent ' +
-      'load. none: the winner of an election stays leader',
+    doc: 'the replica to which a leader transfers leadership once that replica has caught up. voter-order: the voting replica that the scenario lists first. weight: the one that leaderWeights selects. nearest: the one that would give the recent clients the lowest latency. none: the winner of an election stays leader',
     default: 'none',
     source: 'Raft dissertation §3.10 (preferred leaders)',
     swarm: ['none', 'voter-order', 'weight'],
@@ -41,7 +38,7 @@ export const leaderPreferenceOptions = {
   },
   leaderPreferenceGain: {
     type: 'share',
-    doc: "with nearest: the minimum reduction of the clients' latency for which leadership moves",
+    doc: "with leaderPreference nearest: leadership moves only if that reduces the clients' latency by at least this share",
     default: 0.1,
     source: 'a choice: more than the random variation of an evenly spread load',
     min: 0,
@@ -49,9 +46,7 @@ export const leaderPreferenceOptions = {
   },
   leaderWeights: {
     type: 'text',
-    doc:
-      "with weight: each node's relative number of shard leaders, in the order of the initial voters, such as 3 " +
-      '1 1. Omitted nodes have 1; a node with 0 leads only if no other can',
+    doc: 'with leaderPreference weight: one weight for each voting node, such as 3 1 1, in the order in which the scenario lists them. If the store has several shards, the nodes lead them in these proportions. A node without a number has the weight 1; a node with 0 leads only if no other can',
     default: '',
     source: 'leader-weight in TiKV; with one shard it acts like the member priority of MongoDB',
     swarm: ['', '1 3 2', '0 1'],

@@ -10,9 +10,7 @@ import type { Membership } from '../protocol-event.ts';
 
 export const votesOption = {
   type: 'text',
-  doc:
-    'the number of votes of each voter, in the order of the initial voters, such as 2 1 1. Omitted voters have ' +
-    'one. A quorum is more than half of the votes, not of the replicas',
+  doc: 'weighted voting: the number of votes of each voting replica, such as 2 1 1, in the order in which the scenario lists them. A replica without a number has one vote. A quorum is more than half of the votes, not of the replicas',
   default: '',
   source: 'Gifford, Weighted Voting for Replicated Data, SOSP 1979; one each in Raft and Paxos',
   swarm: ['', '2 1 1', '1 1 2 1', '3 1 2 2 1'],

@@ -110,7 +110,7 @@ function createCandidate(environment: CandidateEnvironment, { lease, grace, lock
 export const chubby: ElectionRecipe = {
   name: 'chubby',
   summary:
-    "the leader holds a lock through its session. The lock is free at once after a clean shutdown, but after a crash it stays unavailable for lockDelay. Simplified: a simulated shutdown takes no time, so another machine releases the lock on the worker's behalf",
+    'the leader holds a lock through its session. The lock is free at once after a clean shutdown, but after a crash it stays unavailable for the time in the option lockDelay. A simulated shutdown takes no time, so the simulator has another machine release the lock for the worker that is shut down',
   source: 'Burrows, Chubby (OSDI 2006), §2.4 and §2.8',
   options,
   sessions: true,

@@ -19,7 +19,7 @@ import type { Candidate, CandidateEnvironment, ElectionRecipe } from './election
 const options = {
   leaseDuration: {
     type: 'duration',
-    doc: 'candidates wait this long after the last change of the lease record that they have seen',
+    doc: 'a candidate may take over the lease once it has seen no renewal of the lease record for this long',
     default: 15 * SECOND,
     source: 'Kubernetes 1.37: the default of its own controllers',
     min: 1,
@@ -52,7 +52,7 @@ const options = {
   },
   releaseOnCancel: {
     type: 'boolean',
-    doc: "a leader that is shut down cleanly clears the record, and the next candidate that polls takes over. Simplified: a simulated shutdown takes no time, so another machine sends that write on the leader's behalf",
+    doc: 'a leader that is shut down cleanly clears the lease record, so that the next candidate that polls takes over. A simulated shutdown takes no time, so the simulator has another machine send that write for the leader',
     default: false,
     source: 'client-go: LeaderElectionConfig.ReleaseOnCancel',
     swarm: [false, true],

@@ -89,7 +89,7 @@ export const zookeeper: ElectionRecipe = {
   name: 'zookeeper',
   summary:
     'ephemeral sequential nodes: the owner of the first one leads, and each candidate watches its predecessor. ' +
-    'Simplified: a simulated shutdown takes no time, so another machine closes the session on behalf of a stopped worker',
+    'A simulated shutdown takes no time, so the simulator has another machine close the session of a worker that is shut down',
   source: 'Apache ZooKeeper, recipes: Leader Election',
   options,
   sessions: true,

@@ -12,7 +12,7 @@ export const byLoad: RangePlacement = {
   options: {
     tolerance: {
       type: 'share',
-      doc: 'a leadership moves only if the new node, after the move, has at least this much less load than the old node had before. With 0, random variation of the load moves leaders back and forth',
+      doc: 'a leader is moved only if its new node would then still have less load than its old node has now, by at least this share. With 0, random variation of the load moves leaders back and forth',
       default: 0.1,
       source: 'a choice: above the variation of 100 requests/s over 10 s',
       min: 0,

@@ -7,7 +7,7 @@ const KIBIBYTE = 1024;
 export const groupOptions = {
   heartbeatInterval: {
     type: 'duration',
-    doc: 'the time between the heartbeats that the primary or head sends to the other replicas',
+    doc: 'the time between the heartbeats that the leader (the primary, or the head of a chain) sends to the other replicas',
     default: 2 * SECOND,
     source: 'MongoDB 8: heartbeatIntervalMillis',
     min: 10 * MILLISECOND,
@@ -15,7 +15,7 @@ export const groupOptions = {
   },
   failureTimeout: {
     type: 'duration',
-    doc: 'the silence after which a replica is removed from the group. A primary or head that hears from no replica stops serving after 90 % of this time, before it can be replaced. It removes a silent backup after half of this time',
+    doc: 'the timeout of failure detection. A leader (the primary, or the head of a chain) that has been silent for this long is replaced. So that two leaders never serve at once, a leader that hears from no replica stops serving after 90 % of this time. A leader removes a silent backup from the group after half of this time',
     default: 10 * SECOND,
     source: 'MongoDB 8: electionTimeoutMillis',
     min: 1,
@@ -23,7 +23,7 @@ export const groupOptions = {
   },
   failover: {
     type: { oneOf: ['automatic', 'manual'] },
-    doc: 'manual: a failed primary or head is replaced only by an admin operation (`operations`, transfer-leadership)',
+    doc: 'whether a failed leader is replaced automatically. With manual, it is replaced only by the admin operation transfer-leadership',
     default: 'automatic',
     source: 'PacificA §2.4',
     swarm: ['automatic', 'automatic', 'automatic', 'manual'],
@@ -41,7 +41,7 @@ export const logOptions = {
   },
   logKept: {
     type: 'integer',
-    doc: 'the number of updates kept after a snapshot for lagging replicas; a replica that lags more gets a full copy',
+    doc: 'how many updates stay in the log although a snapshot covers them, for lagging replicas; a replica that lags more gets a full copy of the data',
     default: 5000,
     source: 'as etcd 3.6',
     min: 0,
@@ -49,7 +49,7 @@ export const logOptions = {
   },
   copyChunk: {
     type: 'size',
-    doc: 'the size of each message of a full copy',
+    doc: 'the size of each message when a full copy of the data is sent to a replica',
     default: 512 * KIBIBYTE,
     source: 'a choice: a few milliseconds of a gigabit link',
     min: KIBIBYTE,

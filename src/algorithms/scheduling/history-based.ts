@@ -25,7 +25,8 @@ const options = {
 
 export const historyBased: SchedulingAlgorithm = {
   name: 'history-based',
-  summary: "starts the task with the shortest predicted runtime first, predicted from its class's history",
+  summary:
+    'starts the task with the shortest predicted runtime first. The prediction comes from earlier tasks of the same class, which is an entry under `jobs`',
   source:
     'Tsafrir, Etsion & Feitelson, "Backfilling using system-generated predictions", IEEE TPDS 18 (2007); Smith, Foster & Taylor 1998',
   options,

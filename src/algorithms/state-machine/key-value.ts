@@ -124,7 +124,7 @@ export const keyValue: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot> =
   options: {
     sessions: {
       type: 'integer',
-      doc: 'the size of the session table; with more concurrent calls than this, retries are rejected as expired',
+      doc: 'how many client sessions the store remembers, to recognise retries. With more concurrent calls than this, sessions are evicted, and their retries are rejected',
       default: SESSIONS_MAX,
       source: 'a choice: more than the concurrent calls of the clients',
       min: 1,

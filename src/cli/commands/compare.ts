@@ -46,8 +46,7 @@ export const compareCommand: CommandModule<object, CompareArguments> = {
         'Vary over evenly spaced values',
       )
       .epilogue(
-        'Intervals found by --until contain the true mean in fewer than 95 % of cases (93.6 % at worst, measured), because it ' +
-          'stops when the spread looks small. It checks after 10 seeds, and then after 50 % more each time.',
+        '--until stops adding seeds when the spread happens to look small, so its 95 % intervals contain the true mean slightly less often (93.6 % in the worst measured case). It checks the intervals after 10 seeds, and again each time the number of seeds has grown by 50 %.',
       ) as never,
   handler: compare,
 };

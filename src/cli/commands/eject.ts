@@ -16,7 +16,7 @@ export const ejectCommand: CommandModule<object, { algorithm: string; folder: st
   builder: (yargs) =>
     yargs
       .positional('algorithm', oneWord('Algorithm name as used in scenarios, such as raft'))
-      .positional('folder', oneWord('New or empty folder; the plug-in is registered under its name'))
+      .positional('folder', oneWord("New or empty folder; the copy gets the folder's name as its algorithm name"))
       .example('$0 eject raft my-raft', 'Copy Raft to edit and fuzz it')
       .example('$0 eject balancing/random my-random', 'Add the kind if the name is ambiguous') as never,
   handler({ algorithm, folder }) {

@@ -20,7 +20,7 @@ export const huntCommand: CommandModule<object, HuntArguments> = {
       .positional(
         'file',
         oneWord(
-          'Scenario file. It selects the protocol, state machine and client library (or the failure detector or election recipe) to test, and the options to keep fixed',
+          'Scenario file. It selects what is tested: a replication protocol with its state machine and client library, a failure detector, or a leader election. Options that the file sets stay fixed, and the others vary between runs',
         ),
       )
       .options(HUNT_OPTIONS)

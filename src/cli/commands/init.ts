@@ -60,7 +60,8 @@ export const initCommand: CommandModule<object, InitArguments> = {
       })
       .option('sampling', {
         type: 'string',
-        describe: 'The share of the requests that were traced, such as 10% [what the spans say, or all]',
+        describe:
+          'The share of the requests that were traced, such as 10% [the sampling rate recorded in the spans, or else 100%]',
       })
       .example('$0 init three-tiers shop.yaml', 'start from a template')
       .example('$0 init --from k8s/ shop.yaml', 'draft from manifests')

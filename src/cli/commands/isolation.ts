@@ -29,7 +29,11 @@ const OPTIONS = {
     describe: `Models to check, separated by commas: ${ISOLATION_MODEL_NAMES.join(', ')}`,
   },
   format: { string: true, describe: `File format: ${FORMATS.join(', ')} [detected from the content]` },
-  html: { string: true, describe: 'Write a page with the cycles to this file (one history at a time)' },
+  html: {
+    string: true,
+    describe:
+      'Write an HTML page with the dependency cycles that violate the model to this file (one history at a time)',
+  },
   json: { boolean: true, default: false, describe: 'Print verdicts as JSON to standard output' },
 } as const;
 

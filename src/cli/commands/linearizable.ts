@@ -34,7 +34,7 @@ const OPTIONS = {
   nil: {
     string: true,
     describe:
-      'Meaning of a read that returns nil. absent: the object was empty; knossos: the value is unknown, as in Knossos [knossos for Knossos models and Jepsen files]',
+      "Meaning of a read that returns nil. absent: the object was empty; knossos: the value is unknown, as in Jepsen's checker Knossos [knossos for a Jepsen file with a model that Knossos has; else absent]",
   },
   'time-budget': {
     string: true,

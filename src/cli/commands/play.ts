@@ -35,7 +35,7 @@ export const playCommand: CommandModule<object, PlayArguments> = {
     yargs
       .positional('file', {
         type: 'string',
-        describe: 'Scenario file, or a finding of a hunt [a menu of example scenes]',
+        describe: 'Scenario file, such as one that `fivenines hunt` has written for a bug [a menu of examples]',
       })
       .options(OPTIONS)
       .example('$0 play', 'Guided lessons on Raft, Paxos and autoscaling, and example scenes')

@@ -22,14 +22,14 @@ export const COMPARE_OPTIONS = {
     nargs: 1,
     default: [] as string[],
     describe:
-      'path=a,b,c or path=lo..hi:n; repeatable, and all combinations run. It replaces the values that the file lists for that path; the other paths that the file varies are kept',
+      "A setting and the values to compare: path=a,b,c, or path=lo..hi:n for n evenly spaced values. Repeatable; all combinations run. If the file's compare.vary has the same path, these values replace its values; its other paths are still varied",
   },
   change: {
     array: true,
     string: true,
     nargs: 1,
     describe:
-      '[NAME:]path=value; repeatable. Try each change alone against the baseline, and rank them by downtime ' +
+      '[NAME:]path=value; repeatable. Try each change alone against the unchanged scenario, and rank them by downtime ' +
       'saved and cost added. Flags with the same NAME form one change',
   },
   metrics: {
@@ -49,7 +49,7 @@ export const COMPARE_OPTIONS = {
   precision: {
     string: true,
     describe:
-      'If availability is estimated from short runs of incidents: the margin of error of each variant, in nines [0.1]',
+      "With the method incidents: the margin of error of each variant's availability, as a number of nines (99.9 % is 3) [0.1]",
   },
   'max-runs': { string: true, describe: `Maximum number of seeds for --until [${USUAL_MAX_RUNS}]` },
   jobs: { string: true, describe: 'Number of worker threads; does not affect the result [all cores]' },
@@ -79,5 +79,9 @@ export const COMPARE_OPTIONS = {
   ...QUEUE_OPTION,
   json: { boolean: true, default: false, describe: 'Print comparison.json to standard output' },
   csv: { boolean: true, default: false, describe: 'Print values.csv to standard output' },
-  force: { boolean: true, default: false, describe: 'Run even if the estimated run time exceeds the limit' },
+  force: {
+    boolean: true,
+    default: false,
+    describe: 'Run a scenario that would otherwise be refused as too expensive to simulate',
+  },
 } as const;

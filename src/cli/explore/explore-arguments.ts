@@ -14,12 +14,12 @@ export const EXPLORE_OPTIONS = {
   replicas: { string: true, describe: 'Number of replicas [the voters of the scenario]' },
   terms: {
     string: true,
-    describe: 'Highest Raft term or Paxos round that the search may reach [as the timeouts allow]',
+    describe: 'Highest Raft term or Paxos round that the search may reach [as high as --timeouts allows]',
   },
   timeouts: {
     string: true,
     describe:
-      'How many timers, such as election timeouts, may fire on replicas that do not lead [--terms, but at least 2]',
+      'How many timers, such as election timeouts, may fire on replicas that do not lead [the value of --terms, but at least 2]',
   },
   heartbeats: { string: true, describe: 'How many timers, such as heartbeats, may fire on leaders [0]' },
   writes: { string: true, describe: 'How many commands clients may propose [1]' },
@@ -29,7 +29,8 @@ export const EXPLORE_OPTIONS = {
   },
   'slow-syncs': {
     string: true,
-    describe: 'How often a disk may stall, so that other events happen before its sync completes; or "all" [0]',
+    describe:
+      'How many disk syncs may be slow, so that other events happen before they complete; "all" allows it for every sync [0]',
   },
   disconnects: { string: true, describe: 'How many connections may break without a crash [0]' },
   duplicates: { string: true, describe: 'How many datagrams may arrive twice [0]' },
@@ -38,11 +39,17 @@ export const EXPLORE_OPTIONS = {
   ...PLUGIN_OPTION,
   time: {
     string: true,
-    describe: `Wall-clock time limit [none; ${WIDENING_SECONDS}s without bounds, which are then widened step by step]`,
+    describe: `Wall-clock time limit [none if you give a bound; otherwise ${WIDENING_SECONDS}s, in which larger and larger bounds are tried]`,
   },
-  memory: { string: true, describe: "Memory limit of the process [4GiB, or half of the machine's]" },
+  memory: {
+    string: true,
+    describe: "Memory limit of the process [4GiB, or half of the machine's memory if that is less]",
+  },
   out: { string: true, describe: 'Output folder [reports/explorations/<file name>]' },
-  replay: { string: true, describe: 'Replay the transcript of a counterexample instead of searching' },
+  replay: {
+    string: true,
+    describe: 'Instead of searching, replay a counterexample from this file, which an earlier search has written',
+  },
   json: { boolean: true, default: false, describe: 'Print explore.json to standard output' },
 } as const;
 

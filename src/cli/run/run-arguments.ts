@@ -32,14 +32,14 @@ export const RUN_OPTIONS = {
   seed: {
     string: true,
     describe:
-      'Seed of the first run. Seeds are consecutive, so --seed 1 and --seed 2 share all runs but one [from the scenario]',
+      'Seed of the first run. Further runs count up from it, so the commands with --seed 1 and --seed 2 have all runs but one in common [from the scenario]',
   },
   ...METHOD_OPTION,
   ...PRECISION_OPTIONS,
   'rare-events': {
     string: true,
     describe:
-      'Estimate outages too rare for ordinary runs: simulate this many importance-sampled failure cycles per run',
+      'Estimate outages too rare for ordinary runs: each run also simulates this many failure cycles (from a first failure until all nodes are up again) with importance sampling',
   },
   // Absent in the shards of earlier releases.
   'auto-rare-events': {
@@ -61,7 +61,7 @@ export const RUN_OPTIONS = {
   ...TRACE_OPTIONS,
   'timeline-seed': {
     string: true,
-    describe: 'Seed of the run that the timeline and --trace show [the first seed]',
+    describe: "Seed of the run that is shown in the report's timeline and written by --trace [the first seed]",
   },
   ...PLUGIN_OPTION,
   skip: {
@@ -89,7 +89,11 @@ export const RUN_OPTIONS = {
     default: false,
     describe: 'Print result.json to standard output (an array for several files)',
   },
-  force: { boolean: true, default: false, describe: 'Run even if the estimated run time exceeds the limit' },
+  force: {
+    boolean: true,
+    default: false,
+    describe: 'Run a scenario that would otherwise be refused as too expensive to simulate',
+  },
 } as const;
 
 export type RunRequest = ReturnType<typeof readRunRequest>;

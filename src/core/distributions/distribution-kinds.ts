@@ -65,7 +65,10 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     syntax: 'mapping',
     parameters: {
       min: { type: 'duration', doc: 'smallest value', min: 1 },
-      shape: { type: 'number', doc: 'weight of the tail: the mean is infinite up to 1, the variance up to 2' },
+      shape: {
+        type: 'number',
+        doc: 'the exponent of the tail; smaller is heavier. The mean is infinite if it is at most 1, and the variance if it is at most 2',
+      },
     },
     example: '{pareto: {min: 1ms, shape: 2.5}}',
   },

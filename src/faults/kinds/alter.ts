@@ -39,7 +39,7 @@ export const alter: FaultKind = {
   ...MESSAGE_ATTACK,
   name: 'alter',
   summary:
-    'an outsider changes values, votes and replies on their way from the first group to the second (or any node)',
+    'an attacker changes the values, votes and replies in messages from the first group to the second (to any node if there is no second)',
   example: '{alter: [n1, n2], messages: raft/append, count: 1, at: 1min, for: 10s}',
   parameters: { messages: ATTACKED_KIND, count: ATTACK_COUNT },
   inject: ({ cluster, groups, parameters }) =>

@@ -23,10 +23,16 @@ export const badRelease: FaultKind = {
   simpler: 'crash',
   parameters: {
     effect: { type: { oneOf: ['slow', 'crash-loop'] }, doc: 'the defect of the new version', default: 'slow' },
-    factor: { type: 'number', doc: 'slow: how many times as long CPU work takes', default: 4, min: 1, max: 1_000_000 },
+    factor: {
+      type: 'number',
+      doc: 'with the effect slow: how many times as long CPU work takes',
+      default: 4,
+      min: 1,
+      max: 1_000_000,
+    },
     uptime: {
       type: 'random-duration',
-      doc: 'crash-loop: how long a process runs before it crashes',
+      doc: 'with the effect crash-loop: how long a process runs before it crashes',
       default: { kind: 'exponential', mean: 30 * SECOND },
     },
     restart: { type: 'duration', doc: 'how long a restart takes', default: 5 * SECOND, min: 1 },

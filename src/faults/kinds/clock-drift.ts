@@ -6,7 +6,7 @@ import { read } from '../parameter-values.ts';
 
 export const clockDrift: FaultKind = {
   name: 'clock-drift',
-  summary: 'the clocks of the node run fast by `rate` (negative: slow), timers included',
+  summary: 'the clocks of the node, and with them its timers, run fast by `rate`, or slow if it is negative',
   example: '{clock-drift: n1, rate: 10000ppm, at: 1h, for: 1h}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },
@@ -18,7 +18,7 @@ export const clockDrift: FaultKind = {
   parameters: {
     rate: {
       type: 'ppm',
-      doc: 'added to the rate error of the clocks; negative: slow',
+      doc: 'how much faster the clocks run, in addition to their usual drift; a negative value slows them down',
       default: 200,
       source: 'the worst case that Spanner plans for (Corbett et al., OSDI 2012, §3)',
       min: -100_000,

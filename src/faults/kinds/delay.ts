@@ -6,7 +6,7 @@ import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
 export const delay: FaultKind = {
   name: 'delay',
   summary:
-    'adds a random latency to each message. When the fault ends, stream connections resend the messages that would otherwise still take more than 5 s to arrive',
+    'adds a random latency to each message. When the fault ends, TCP-like connections resend any message that is still more than 5 s from arriving, so that the delay does not outlast the fault by much',
   example: '{delay: [zone a, rest], by: {normal: {mean: 50ms, sd: 10ms}}, at: 1h, for: 5min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },

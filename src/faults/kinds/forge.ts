@@ -43,7 +43,8 @@ function forgeWrite(seen: Message): StoreRequest | undefined {
 export const forge: FaultKind = {
   ...MESSAGE_ATTACK,
   name: 'forge',
-  summary: 'an outsider sends votes or writes in the name of the first group to the second (or to any node)',
+  summary:
+    'an attacker forges votes or writes that seem to come from the first group, and sends them to the second group, or to any node if there is no second',
   example: '{forge: [n2, n1], what: vote, at: 1min, for: 10s}',
   parameters: {
     what: {

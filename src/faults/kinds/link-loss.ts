@@ -6,7 +6,8 @@ import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
 
 export const linkLoss: FaultKind = {
   name: 'link-loss',
-  summary: 'a share of the packets is lost on the links of one group, or between two',
+  summary:
+    'a share of the packets is lost: on all links of the group if one is given, or on the links between two groups',
   example: '{link-loss: [zone a, zone b], share: 5%, at: 1h, for: 10min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },

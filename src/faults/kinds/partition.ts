@@ -4,7 +4,7 @@ import { betweenAll, impairRoutes, othersThan } from '../routes.ts';
 
 export const partition: FaultKind = {
   name: 'partition',
-  summary: 'no message passes between the groups; one group alone is cut off from the rest',
+  summary: 'no message passes between the groups. If only one group is given, it is cut off from all other machines',
   example: '{partition: [zone a, rest], at: 40d, for: 90s}',
   targets: 'groups',
   groups: { min: 1, max: 64 },

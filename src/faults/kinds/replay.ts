@@ -10,7 +10,8 @@ const unchanged = <T>(message: T): T => message;
 export const replay: FaultKind = {
   ...MESSAGE_ATTACK,
   name: 'replay',
-  summary: 'an outsider sends the messages from the first group to the second (or to any node) again later',
+  summary:
+    'an attacker records the messages from the first group to the second (to any node if there is no second), and sends them again later',
   example: '{replay: [n1, n2], messages: raft/heartbeat, by: 30s, at: 1min, for: 10s}',
   parameters: {
     messages: ATTACKED_KIND,

@@ -16,7 +16,8 @@ const DRAWN = ACTIONS.slice(0, 3);
 
 export const tamper: FaultKind = {
   name: 'tamper',
-  summary: 'drops, delays, speeds up or duplicates single messages from the first group to the second (or to any node)',
+  summary:
+    'drops, delays, speeds up or duplicates single messages from the first group to the second (to any node if there is no second)',
   example: '{tamper: [n1, n2], messages: raft/vote-response, action: hold, by: 300ms, skip: 1, count: 2, at: 1.2s}',
   targets: 'groups',
   groups: { min: 1, max: 2 },
@@ -24,18 +25,20 @@ export const tamper: FaultKind = {
   degradation: 'network degradation',
   obscurity: 4,
   parameters: {
-    messages: { type: 'text', doc: 'kind of message, as traces name it; absent: every kind', optional: true },
+    messages: {
+      type: 'text',
+      doc: 'the kind of message that is affected, such as raft/append, as it is named in the output of `run --trace`; by default every kind',
+      optional: true,
+    },
     action: {
       type: { oneOf: ACTIONS },
-      doc:
-        'drop: the message is lost, even on a stream; hold: it is delayed, and later ones overtake it; duplicate: ' +
-        'a copy follows; deliver: it arrives `by` after it was sent',
+      doc: 'what happens to a matching message. drop: it is lost, even on a TCP-like connection; hold: it is delayed, and later ones overtake it; duplicate: a copy follows it; deliver: its latency is exactly the time in `by`',
       default: 'drop',
       swarm: DRAWN,
     },
     by: {
       type: 'duration',
-      doc: 'the delay of a held message or of the copy, or the total latency of a delivered one',
+      doc: 'with hold: the extra delay. With duplicate: the delay of the copy. With deliver: the total latency',
       default: 0,
       min: 0,
       swarm: [0, 1, 5, 20, 50, 100, 200, 500].map((time) => time * MILLISECOND),
@@ -49,7 +52,7 @@ export const tamper: FaultKind = {
     },
     count: {
       type: 'integer',
-      doc: 'the number of matching messages on each link that are affected after those',
+      doc: 'the number of matching messages on each link that are affected, after the skipped ones',
       default: 1,
       min: 1,
       swarm: [1, 2, 3],

@@ -46,16 +46,20 @@ export const trigger: FaultKind = {
       default: 'leader',
       swarm: MOMENTS,
     },
-    messages: { type: 'text', doc: 'kind of message, as traces name it; absent: every kind', optional: true },
+    messages: {
+      type: 'text',
+      doc: 'the kind of message that is affected, such as raft/append, as it is named in the output of `run --trace`; by default every kind',
+      optional: true,
+    },
     with: {
       type: { oneOf: Object.keys(TRIGGERED) },
-      doc: 'the fault to inject. partition cuts the node off from the other servers, but not from clients; mute drops only its messages to those servers, and deafen only their messages to it',
+      doc: 'the fault to inject. isolate cuts the node off from all machines; partition cuts it off from the other servers, but not from clients; mute drops only its messages to those servers, and deafen only their messages to it',
       default: 'crash',
       swarm: Object.keys(TRIGGERED),
     },
     peer: {
       type: 'boolean',
-      doc: 'inject the fault into the node at the other end of the message, instead of the watched node; only if the target has one group',
+      doc: 'inject the fault into the node at the other end of the triggering message, instead of the watched node. This is allowed only if the target is a single group',
       default: false,
     },
     after: { type: 'duration', doc: 'the delay from the triggering event to the fault', default: 0, min: 0 },

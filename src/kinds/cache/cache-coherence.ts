@@ -14,7 +14,7 @@ interface Acknowledged extends Pick<CacheObservation, 'server' | 'version'> {
 export const cacheCoherence: Invariant = {
   name: 'cache-coherence',
   statement:
-    'With leases, a cache server never serves an old value after it has acknowledged a write of that key. With rejoin: flush, it also serves no value that was overwritten while it was unreachable.',
+    'If its setting `leases` is on, a cache server never serves an old value after it has acknowledged a write of that key. If it is set to be emptied when callers return to it (`rejoin: flush`), it also serves no value that was overwritten while it was unreachable.',
   source: 'Nishtala et al., "Scaling Memcache at Facebook" (NSDI 2013), §3.2.1: stale sets',
   cost: 'logs',
   watch(trace, { report, nodeName }) {

@@ -62,7 +62,7 @@ const externalShape = () =>
     duringOutage: withDefault(
       choice('behaviour during an outage', ['error', 'timeout']),
       { text: 'error', source: 'as with HTTP 503' },
-      'what happens to requests during an outage. error: they get an error reply. timeout: they get no reply, so callers keep their slots occupied',
+      'what happens to requests during an outage. error: they get an error reply. timeout: they get no reply, so callers wait until their own timeout',
     ),
     errors: withDefault(
       share,

@@ -30,7 +30,10 @@ export const LOAD_BALANCER = 'load-balancer';
 const balancerRecord = (vocabulary: Vocabulary) =>
   longRecord(LOAD_BALANCER, 'a load balancer such as {kind: load-balancer, instances: 2, target: web}', {
     kind: serviceKindField(LOAD_BALANCER, 'proxies that forward requests to a pool. Its metrics are those of a pool'),
-    target: required(references('the name of a pool'), 'the pool of its backends'),
+    target: required(
+      references('the name of a pool'),
+      'the pool whose servers the load balancer forwards requests to (its backends)',
+    ),
     nodes: optional(nodesShape, 'the nodes, with one load balancer on each; all nodes by default'),
     ...placementFields,
     spares: optional(
@@ -43,19 +46,19 @@ const balancerRecord = (vocabulary: Vocabulary) =>
         text: '30s',
         source: 'an assumption for DNS with health checks and a short TTL; a virtual IP moves in about 3s',
       },
-      'the mean time for which clients keep sending to an instance that has failed',
+      'the mean time for which clients keep sending to a load balancer that has failed',
     ),
     balancer: optional(
       located(algorithmShape('balancer', vocabulary.balancing)),
-      'how the load balancer chooses a backend; this sets `balancer` of the target',
+      'how the load balancer chooses a backend; writing it here is the same as writing `balancer` on the pool in `target`',
     ),
     healthChecks: optional(
       located(orNone(healthChecksShape)),
-      'the health checks of the backends; this sets `healthChecks` of the target (default: those of the target, or else {})',
+      'the health checks of the backends; writing them here is the same as writing `healthChecks` on the pool of backends (default: those that the pool of backends sets, or else checks with the defaults below)',
     ),
     outlierEjection: optional(
       located(orNone(located(outlierEjectionShape))),
-      'how the load balancer ejects backends whose requests fail; this sets `outlierEjection` of the target',
+      'how the load balancer ejects backends whose requests fail; writing it here is the same as writing `outlierEjection` on the pool of backends',
     ),
     timeout: withDefault(
       quantity('duration', { above: 0 }),
@@ -73,7 +76,7 @@ const balancerRecord = (vocabulary: Vocabulary) =>
     maxConnections: withDefault(
       quantity('integer', { min: 1, max: 1e6 }),
       { text: '100000', source: 'so many that a slow backend does not exhaust them' },
-      'the maximum number of requests in flight through one instance',
+      'the maximum number of requests in flight through one load balancer',
     ),
     rateLimit: limitFields.rateLimit,
     releases: withDefault(
@@ -83,7 +86,7 @@ const balancerRecord = (vocabulary: Vocabulary) =>
     ),
     price: optional(
       quantity('number', { min: 0, max: 1e9 }),
-      'US dollars an hour of one of its machines (default: the highest `price` of its nodes)',
+      'the price of one machine, in US dollars an hour (default: the highest `price` of its nodes)',
     ),
   });
 

@@ -33,10 +33,10 @@ const programChoice: Shape<AlgorithmChoice> = {
 
 const programShape = () =>
   record('a program such as {kind: program, program: my-raft}', {
-    kind: serviceKindField('program', 'your own Node.js or Go program, run unchanged on the virtual clock'),
+    kind: serviceKindField('program', 'your own Node.js or Go program, run unchanged in simulated time'),
     program: required(
       programChoice,
-      'the name under which a plug-in (--plugin) has registered the program, optionally with its options',
+      'the name of the program, optionally with options for it. A module that you load with --plugin must register the program under this name',
     ),
     nodes: optional(nodesShape, 'the nodes, with one process on each; all nodes by default'),
     ...placementFields,

@@ -6,7 +6,7 @@ export const CAUSES = {
     "fewer than a majority of the service's voters were running and connected, or the service was still " +
     'recovering from that',
   'too few replicas':
-    'a service without majority quorums had too few running and connected replicas or servers for a write or a failover, or was still recovering from that',
+    'a service that does not use majority quorums had too few running and connected replicas or servers to do a write or a failover, or was still recovering from such a shortage',
   'disk full': 'a disk that the service writes to was full',
   'leader crash': 'the leader crashed or halted, and no other leader was working yet',
   'leader pause':
@@ -21,7 +21,7 @@ export const CAUSES = {
   partition:
     'a network partition separated a working leader from its caller, or from replicas that it had to wait for. In a leaderless store, it cut off some replicas',
   'replica down':
-    'a replica or server was down, and callers still used it, or writes that need every replica waited for its removal',
+    'a replica or server was down, and either callers still sent it requests, or writes that need every replica had to wait until it was removed from the group',
   release: 'a bad version of a pool failed requests, or a release had taken its servers out of service',
   maintenance: 'planned maintenance had drained or switched off servers of a pool',
   restore: 'a store was being restored from a backup',
@@ -36,11 +36,12 @@ export const CAUSES = {
   'application error': 'a server returned a random error, at the rate that `errors` of its endpoint sets',
   dependency: 'a service outside the simulated system was down or returned errors',
   'configuration down':
-    'the primary or the head of a chain could not renew its lease with the configuration store, and stopped serving',
+    'a primary, or the head in chain replication, stopped serving because it could not renew its lease with the configuration store, the service that records the members of its group',
   'disk stall': 'a disk was slow, and that delayed the leader or an election',
   'network degradation': 'loss, delay or lack of bandwidth on the network',
   overload: 'CPUs were saturated, or requests were rejected',
-  'all slots busy': 'every request slot of a server was taken (`concurrency`), while its CPU had time to spare',
+  'all slots busy':
+    'a server had as many requests in progress as its `concurrency` allows, while its CPU had time to spare',
   'queue full':
     'a burst of requests overflowed the short queue of a server that was not saturated, or a message queue was at its `capacity`',
   'rate limit': "the service's `rateLimit` refused requests",

@@ -17,11 +17,13 @@ export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
   maxconn: { doc: 'the connection limit; if both the process and the frontend have one, the smaller applies' },
   retries: { doc: 'further attempts after the first', default: '3' },
   'retry-on': { doc: 'the failures that are retried', default: 'conn-failure' },
-  'option redispatch': { doc: 'a retry goes to another server, without the pause of up to 1s' },
+  'option redispatch': {
+    doc: 'a retry goes to another server at once; otherwise it goes to the same server after a pause of up to 1s',
+  },
   'timeout connect': { doc: 'how long the proxy waits for a connection to a server' },
   'timeout server': { doc: 'how long the proxy waits for the response of a server' },
   check: {
-    doc: 'switches health checks on. In settings that are written in the scenario, any option of health checks does so too',
+    doc: 'switches health checks on. If the settings are written in the scenario and not read from a file, any other health check option, such as inter, switches them on too',
   },
   inter: { doc: 'the time from the end of a check to the next', default: '2s' },
   fastinter: { doc: 'the interval between checks while a server is going down or coming up' },
@@ -32,7 +34,10 @@ export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
   ...Object.fromEntries(
     REQUEST_CHECKS.map((name) => [
       name,
-      { doc: 'a check needs an answer, so a paused server fails it', isSwitch: true },
+      {
+        doc: 'a health check needs a reply from the server, not only a connection, so a paused server fails it',
+        isSwitch: true,
+      },
     ]),
   ),
 };

@@ -139,7 +139,7 @@ export const nginx: Product = {
     least_time: { doc: 'chooses the server with the lowest response time', isSwitch: true },
     random: { doc: 'chooses a random server; with `two`, the less loaded of two random servers' },
     hash: { doc: 'chooses the server by a hash of the request', isSwitch: true },
-    ip_hash: { doc: 'chooses the server by a hash, like hash' },
+    ip_hash: { doc: 'treated like the directive `hash`: chooses the server by a hash of the request' },
   },
   notModelled: {
     include: 'the included file is not read; list it under settings.file',

@@ -24,7 +24,7 @@ export const redisSentinel: Product = {
     [MIN_REPLICAS]: { doc: 'the primary refuses writes with fewer replicas than this', default: '0' },
     [MAX_LAG]: { doc: 'the seconds of silence after which a replica no longer counts', default: '10' },
     [SHUTDOWN]: {
-      doc: 'whether the primary waits for its replicas on SIGTERM. With 0 it does not wait for its replicas, as before Redis 7',
+      doc: 'on SIGTERM, the primary waits for its replicas to catch up unless this is 0; with 0 it stops at once, as before Redis 7',
       default: '10',
     },
   },

@@ -35,7 +35,7 @@ export const monitoringShape = record('monitoring such as {scrapeInterval: 15s, 
   objective: withDefault(
     quantity('share', { max: 0.999_999_999_999 }),
     DEFAULTS.objective,
-    'the share of requests that must succeed; burn rates refer to it',
+    'the service level objective for alerts: the share of requests that must succeed. The rest is the error budget, whose burn rate alerts can watch',
   ),
   period: withDefault(
     positive,
@@ -45,7 +45,7 @@ export const monitoringShape = record('monitoring such as {scrapeInterval: 15s, 
   significant: withDefault(
     quantity('share'),
     DEFAULTS.significant,
-    'an incident that uses this share of the error budget is significant; precision and recall count only such incidents',
+    'an incident that uses this share of the error budget is significant. Alerts are expected to fire only for such incidents, and their precision and recall are measured against those',
   ),
 });
 

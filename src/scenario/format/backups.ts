@@ -97,8 +97,8 @@ const backupRecord = record('backups such as {size: 500GB, full: 1w, incremental
     DEFAULT.dailyChange,
     'the share of the data that changes in a day, which sets the size of incremental backups',
   ),
-  full: withDefault(period, DEFAULT.full, 'the period of full backups'),
-  incremental: optionalPart(located(period), 'the period of incremental backups; none by default'),
+  full: withDefault(period, DEFAULT.full, 'the time between two full backups'),
+  incremental: optionalPart(located(period), 'the time between two incremental backups; none by default'),
   retention: withDefault(period, DEFAULT.retention, 'a backup can be restored until it is this old'),
   to: optional(
     located(text('a place such as region us')),
@@ -111,7 +111,7 @@ const backupRecord = record('backups such as {size: 500GB, full: 1w, incremental
   ),
   compression: optionalPart(
     codecShape,
-    'the codec of the backups; none by default. Bandwidths then count compressed bytes',
+    'how the backups are compressed; not at all by default. With compression, the bandwidth limits apply to the compressed bytes',
   ),
   restore: withDefault(restoreShape, DEFAULT.restore, 'how a backup is restored'),
 });

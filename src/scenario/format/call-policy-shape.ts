@@ -22,12 +22,12 @@ const budgetInFull = record('a budget such as {share: 20%, minimum: 10/s, ttl: 1
   minimum: withDefault(
     quantity('rate', { min: 0, max: 1e9 }),
     DEFAULTS.budgetMinimum,
-    'retries that are always allowed in addition, for callers that have just started or call rarely',
+    'a rate of retries that is allowed on top of that share, so that a caller that has just started or calls rarely can still retry',
   ),
   ttl: withDefault(
     quantity('duration', { min: SECOND }),
     DEFAULTS.budgetTtl,
-    'how long a request counts towards the budget',
+    'the length of the sliding window in which requests are counted for the retry budget',
   ),
 });
 
@@ -49,7 +49,7 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
   budget: inherited(budget, DEFAULTS.budget, 'limits the retries of each client machine to a share of its requests'),
   on: optional(
     listOf('a list of conditions such as [refused, reset]', choice('condition', RETRY_CONDITIONS)),
-    'for a pool: the failures that are retried. refused: no connection could be made; reset: it broke later; timeout; error: any ' +
+    'for calls to a pool: the kinds of failure that are retried. refused: no connection could be made; reset: the connection broke; timeout: no reply came in time; error: any ' +
       'error reply; overload: only the reply of a server that sheds load (default: all)',
   ),
   server: optional(
@@ -58,7 +58,7 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
   ),
   limitLast: optional(
     truth,
-    'for calls to a pool: attemptTimeout also limits the last attempt, which otherwise gets all the time that is left (default: false)',
+    "for calls to a pool: whether the timeout of one attempt (attemptTimeout) also applies to the last attempt. With false, the last attempt may use the rest of the call's overall timeout (default: false)",
   ),
   backoffAfter: optional(
     choice('kind of failure', ['any', 'refusal']),
@@ -77,12 +77,12 @@ export const retryShape: Shape<RetryDraft> = refine(
 /** The last attempt is not cut short: nothing would come after it. */
 export const attemptTimeoutField = optional(
   located(quantity('duration', { above: 0 })),
-  'the timeout of a single attempt. The last attempt instead gets all the time that is left of `timeout`, as every attempt does by default. By default, a client of a store also tries the next replica after a third of `timeout`',
+  'the timeout of each attempt (a first try or a retry) except the last, which may use the rest of `timeout`. Without this setting, any attempt may use the rest of `timeout`, except that a client of a store moves on to the next replica after a third of it',
 );
 
 export const connectTimeoutField = optional(
   quantity('duration', { above: 0 }),
-  'for calls to a pool: how long an attempt waits to connect to a machine that does not respond, as after a crash. The attempt then counts as refused. With this key, attemptTimeout starts only once the connection is made (default: no limit of its own)',
+  'for calls to a pool: how long an attempt waits to connect to a machine that does not respond, as after a crash. The attempt then counts as refused. If this is set, attemptTimeout starts only once the connection is made (default: only the other timeouts apply)',
 );
 
 const after = refine(
@@ -136,7 +136,7 @@ export const circuitBreakerShape = record('a circuit breaker such as {window: 10
   maxInFlight: withDefault(
     unlimitedOr('integer', { min: 1, max: 1e9 }),
     DEFAULTS.unlimited,
-    'the maximum number of in-flight requests of one caller',
+    'the maximum number of requests that one caller may have in flight; the breaker rejects further ones',
   ),
 });
 
@@ -149,7 +149,7 @@ export const callerLimitFields = {
   maxConnections: optional(
     located(unlimitedOr('integer', { min: 1, max: 1e6 })),
     "the size of the caller's connection pool; further calls wait for a connection. The calls of a server that have the same target " +
-      'and the same settings share one pool (default: unlimited)',
+      'and the same settings share one connection pool (default: unlimited)',
   ),
   connectionTimeout: optional(
     located(quantity('duration')),

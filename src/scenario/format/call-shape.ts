@@ -46,11 +46,11 @@ const settings = {
   write: withDefault(
     located(truth),
     DEFAULTS.no,
-    'for a store, a cache or the origin of a cache: write instead of read',
+    'makes the call a write instead of a read; for a target that is a store, a cache or the origin of a cache',
   ),
   count: optional(
     count,
-    'fan-out: makes this many calls at once, each with its own key and its own choice of a server (default: 1)',
+    'the fan-out: this many calls are made at once, each with its own data key and its own choice of a server (default: 1)',
   ),
   waitFor: optional(
     located(count),
@@ -59,7 +59,7 @@ const settings = {
   timeout: inherited(
     quantity('duration', { above: 0 }),
     DEFAULTS.clientTimeout,
-    "the timeout over all attempts; the call ends earlier if the request's own deadline passes",
+    'the timeout over all attempts; the call ends earlier if the request that the server is handling reaches its own deadline',
   ),
   attemptTimeout: attemptTimeoutField,
   connectTimeout: connectTimeoutField,
@@ -69,7 +69,7 @@ const settings = {
   ),
   hedge: optionalPart(
     located(hedgeShape),
-    'send a second attempt while the first is in flight; not for a write to a store',
+    'hedging: a second attempt is sent while a slow first one is still in flight. A write to a store cannot be hedged',
   ),
   ...callerLimitFields,
 };
@@ -87,44 +87,44 @@ const fallback = optionalPart(
       plainCall,
     ),
   ),
-  'the call that is made if this one fails. The fallback gets only the time that is left of the request, so give this call a short timeout',
+  "a second call that is made if this one fails. It gets only the time that is left until the request's deadline, so give the first call a short timeout",
 );
 
 const alternative = record('an alternative such as {target: cell1, share: 10%}', {
   target,
   share: optional(
     share,
-    'the share of the requests or keys that go to this alternative (default: the entries without a share split the rest evenly)',
+    'the share of the requests that go to this alternative; with `by: key`, the share of the data keys (default: the entries without a share divide what the others leave, in equal parts)',
   ),
   ...settings,
   fallback,
 });
 
 const entry = record('a call such as {target: store, timeout: 200ms}', {
-  target: optional(serviceName, 'the service to call; required without oneOf'),
+  target: optional(serviceName, 'the service to call; required unless oneOf lists alternative targets'),
   oneOf: optional(
     located(listOf('a list of alternatives such as {target: cell1, share: 10%}', located(alternative))),
-    'alternative targets: each request calls exactly one of them, and its retries call the same one. Keys that are written beside oneOf apply to all alternatives',
+    'alternative targets: each request calls exactly one of them, and its retries call the same one. The other settings of this call, such as timeout, apply to all alternatives',
   ),
   by: withDefault(
     choice('way to choose', ['share', 'key']),
     { text: 'share', source: 'as in a traffic split' },
-    'how oneOf chooses. share: at random for each request. key: all requests with one key go to the same target',
+    'how one of the alternatives in oneOf is chosen. share: at random for each request. key: all requests with the same data key go to the same target',
   ),
   share: withDefault(share, DEFAULTS.share, 'the share of requests that make this call'),
   correlated: optional(
     truth,
-    'makes this call go together with the previous call that has a `share`: every request that makes the rarer of the two also makes the other. If there is no such previous call, this one is made by the requests with the longest waitTime (default: all are independent)',
+    'ties this call to the previous call that has a `share`: with shares of 10% and 30%, the requests that make the first are among those that make the second. If no previous call has a share, this call is made by the requests that drew the longest waitTime (their time of waiting for I/O) (default: each call is drawn independently)',
   ),
   parallel: withDefault(truth, DEFAULTS.no, 'make this call in parallel with the previous one, instead of after it'),
   required: withDefault(
     truth,
     DEFAULTS.required,
-    'whether a failure of this call fails the request. false: the call is optional, and the response is only degraded; give it a short timeout',
+    'whether a failure of this call fails the request. With false, the request still succeeds, and its response is counted as degraded; give such a call a short timeout',
   ),
   async: optional(
     located(truth),
-    'documents that the call is asynchronous, and checks that its target is a queue. It has no other effect, because every call to a queue returns once its message is stored',
+    'documents that the call is asynchronous, and checks that its target is a message queue. The setting has no other effect, because every call to a queue returns once its message is stored',
   ),
   ...settings,
   fallback,

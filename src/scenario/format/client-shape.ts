@@ -68,7 +68,7 @@ const call = record('an operation such as {at: 1.2s, write: k1}', {
   delete: optional(key, 'deletes this key'),
   value: optional(
     located(scalarValue),
-    'the value to write, append or set (default: a unique number, as other clients write)',
+    'the value to write, append or set (default: a number that no other write uses)',
   ),
   expected: optional(
     located(scalarOrNothing),
@@ -118,13 +118,12 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
   endpoint: endpointField,
   from: optional(
     references('each zone, zone a, region eu or a list of zones'),
-    "the zones of the client's machines (default: each zone); a scripted client has one machine (default: the " +
-      'first zone)',
+    'the zones in which the client has machines, one in each; by default all zones. A scripted client has only one machine, by default in the first zone',
   ),
   every: inherited(located(positive), DEFAULTS.probeEvery, 'for a probe: the time between two requests from a zone'),
   path: optional(
     located(references('write, read, all, a service, write to db, read from db, or a list of them')),
-    'for a probe of a pool: the downstream calls that every probe request is forced to make, in whichever tier they are, such as `write`. Of the other calls it makes only those with a share of 100% (default: each call by its share, like any request)',
+    'for a probe of a pool: forces each probe request to take a certain path through the services behind that pool. For example, `write` makes it cause every write to a database that a request can cause. It then skips the other calls that only some requests make (default: a probe request causes the same random calls as any other request)',
   ),
   arrivals: optional(
     located(arrivalsShape),
@@ -140,7 +139,11 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
     "for a closed-loop client: the think time between a response and the caller's next request",
   ),
   operations: optional(located(scriptShape), 'for a scripted client: the calls and their times; calls may overlap'),
-  timeout: inherited(positive, DEFAULTS.clientTimeout, 'the timeout of a request over all attempts; 1 s for a probe'),
+  timeout: inherited(
+    positive,
+    DEFAULTS.clientTimeout,
+    'the timeout of a request over all attempts; a probe has a default of its own, 1 s',
+  ),
   attemptTimeout: attemptTimeoutField,
   connectTimeout: connectTimeoutField,
   retry: optional(
@@ -149,24 +152,24 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
   ),
   hedge: optionalPart(
     located(hedgeShape),
-    'send a second attempt while the first is in flight; not for a store. Both attempts need the same service time, so hedging helps against slow servers, but not against expensive requests',
+    'hedging: a second attempt is sent while a slow first one is still in flight. Requests to a store cannot be hedged. Both attempts need the same service time, so hedging helps against slow servers, but not against expensive requests',
   ),
   ...callerLimitFields,
   mix: inherited(
     mixShape,
     DEFAULTS.mix,
-    'the shares of reads, writes and other operations among the requests. Without this key, a probe only writes, and a client of a cache only reads',
+    'the shares of reads, writes and other operations among the requests. Without this setting, a probe only writes, and a client of a cache only reads',
   ),
-  keys: inherited(keysShape, DEFAULTS.keys, 'the distribution of the keys'),
+  keys: inherited(keysShape, DEFAULTS.keys, 'the distribution of the data keys'),
   valueSize: inherited(quantity('size', { min: 0, max: 1e9 }), DEFAULTS.valueSize, 'the size of a written value'),
   priorities: optional(
     located(prioritiesShape),
-    'for a pool: the shares of requests by priority; higher is more important (default: all 0)',
+    'for a client of a pool: a mapping from priorities to the shares of the requests that have them; a higher number is more important (default: all 0)',
   ),
   users: inherited(
     quantity('integer', { min: 1, max: 1e9 }),
     DEFAULTS.users,
-    'the number of distinct users; a closed client has one per caller',
+    'the number of distinct users that the requests come from, for measuring availability per user; in a closed-loop client each caller is one user',
   ),
 });
 

@@ -147,36 +147,38 @@ const oneAxis = (example: string): Shape<AxisDraft> =>
 const tippingShape = record('a map with the keys load and trigger', {
   load: required(
     oneAxis('{clients.users.arrivals.poisson: 50/s..90/s:5}'),
-    'the path that sets the load, with its values',
+    "the path of the setting that controls the load, such as a client's arrivals, with the values to try",
   ),
   trigger: required(
     oneAxis('{faults.0.for: 1s..16s:16}'),
-    'the path of the duration (`for`) of the fault or outage that triggers the overload, with the lengths to try in ascending order. The fault needs a fixed start (`at`). Bisection simulates only a few of the lengths',
+    'the path of the duration (`for`) of the fault or outage that triggers the overload, with the lengths to try in ascending order. The fault needs a fixed start (`at`). Only a few of the lengths are simulated: a binary search finds the one from which the system no longer recovers',
   ),
 });
 
 export const compareShape = record('a comparison such as {vary: {services.web.balancer: [random, power-of-two]}}', {
   vary: optional(
     varyShape,
-    'paths of this file, as in --set, each with the values to compare; one variant for every combination',
+    'the settings to vary: a mapping from the path of each to the values to compare. Every combination of values is one variant',
   ),
   changes: optional(
     changesShape,
-    'instead of vary: named changes, each with values by path. Each is tried alone against the baseline, and they are ' +
-      'ranked by downtime saved (or by the first of metrics) against cost added',
+    'instead of vary: named changes, each a mapping from paths to new values. Each change is tried alone against the baseline. The report ranks them by the downtime that they save, or by the first metric in compare.metrics, against the cost that they add',
   ),
   tipping: optional(
     tippingShape,
-    'draws a heat map of how long the system takes to recover from a fault, by load and by the length of that fault, with one panel for each variant of vary',
+    'draws a heat map of how long the system takes to recover from a fault, by load and by the length of that fault, with one panel for each variant that compare.vary defines',
   ),
   metrics: optional(
     listOf('a list of metrics such as latency.web.call.p99', located(text('a metric such as latency.web.call.p99'))),
     'the metrics by which variants are ranked, most important first; all other metrics are measured too',
   ),
-  text: optional(text('a text'), 'notes for the reader: what to look at, what to expect, and references'),
+  text: optional(
+    text('a text'),
+    'free text that the report of the comparison shows: what to look at, what to expect, and references',
+  ),
   until: optional(
     located(text('a metric and the half-width of its interval, such as availability.time ± 0.01%')),
-    'seeds are added until the 95 % intervals are this narrow (default: as many seeds as `runs`)',
+    'a metric and a margin, such as availability.time ± 0.01%. Runs with further seeds are added until the 95 % confidence interval of that metric is this narrow in every variant (default: as many seeds as `runs`)',
   ),
 });
 

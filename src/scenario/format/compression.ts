@@ -14,7 +14,10 @@ const codecName = choice('codec', Object.keys(CODECS) as CodecSpec['codec'][]);
 const speed = quantity('bandwidth', { min: 1000 });
 
 const codecFields = {
-  codec: required(codecName, 'the codec. Its ratio and speeds are those of the Silesia corpus in the README of zstd'),
+  codec: required(
+    codecName,
+    'the compression algorithm. Its compression ratio and speeds default to those that the README of zstd publishes for the Silesia benchmark corpus',
+  ),
   ratio: optional(
     quantity('number', { min: 1, max: 1e6 }),
     "the uncompressed size divided by the compressed size; overrides the codec's published value",

@@ -44,7 +44,7 @@ const stagesShape = refine(
     record('a stage such as {share: 10%, for: 5min}', {
       share: required(
         quantity('share', { above: 0, max: 1 }),
-        'the share of the nodes that have the change, rounded up',
+        "the share of all the service's nodes that have the change in this stage, rounded up",
       ),
       for: required(
         duration,
@@ -60,7 +60,7 @@ const stagesShape = refine(
 );
 
 const defectShape = record('a defect such as {errors: 50%}', {
-  errors: withDefault(share, DEFAULT.errors, 'the share of the attempts that fail at a node with the change'),
+  errors: withDefault(share, DEFAULT.errors, 'the share of the requests that fail at a node that has the change'),
   after: withDefault(duration, DEFAULT.after, 'the defect shows this long after the first node has the change'),
   chance: withDefault(
     share,
@@ -70,7 +70,7 @@ const defectShape = record('a defect such as {errors: 50%}', {
   revertAfter: withDefault(
     duration,
     REVERT_AFTER,
-    'unless the analysis has caught it, an operator rolls the change back this long after the defect shows',
+    'an operator rolls the change back this long after the defect shows, unless an alert of `analysis` has already done so',
   ),
 });
 
@@ -87,7 +87,11 @@ const changeRecord = record('a configuration change such as {target: web, at: 10
     located(alertsShape),
     'alerts on the errors at the nodes that have the change; it is rolled back if one fires. None by default',
   ),
-  bake: withDefault(duration, DEFAULT.bake, 'how long the analysis goes on after all nodes have the change'),
+  bake: withDefault(
+    duration,
+    DEFAULT.bake,
+    'how long the alerts of `analysis` keep watching after all nodes have the change',
+  ),
   bad: optionalPart(defectShape, 'the defect of the new configuration; none by default'),
 });
 

@@ -21,7 +21,7 @@ export const detectedControlPlane = (vocabulary: Vocabulary) =>
     platform: withDefault(
       platform,
       DEFAULTS.controlPlane,
-      'the platform that supplies the other delays, such as the time until work is rescheduled',
+      'with `detector`: the platform whose rules apply after the detection, such as the time until work is rescheduled',
     ),
   });
 

@@ -15,17 +15,17 @@ import type { Vocabulary } from '../vocabulary.ts';
 export const detectorFields = (vocabulary: Vocabulary) => ({
   detector: required(
     algorithmShape('failure detector', vocabulary.detection),
-    'the failure detector that the members run',
+    'the failure detector that runs on each node',
   ),
   transport: withDefault(
     choice('transport', ['stream', 'datagram']),
     DEFAULTS.memberTransport,
-    'datagram: may be lost, duplicated, reordered. stream: in order, like TCP, and late instead of lost',
+    "how the detector's messages travel. datagram: they may be lost, duplicated or reordered. stream: they arrive in order, as with TCP, and packet loss only delays them",
   ),
   messageCost: withDefault(
     randomDuration,
     DEFAULTS.memberMessageCost,
-    'the CPU time for each message; a member handles one at a time, so messages queue on a slow node',
+    'the CPU time for each message of the failure detector; a node handles one at a time, so messages queue on a slow node',
   ),
 });
 

@@ -32,5 +32,5 @@ const mix = refine(
 
 export const endpointField = optional(
   either(one, mix),
-  'the endpoint of the target, or a mix of them (default: all, by their own shares)',
+  "which of the target's `endpoints` (its named kinds of request) is called; or several of them, each with its share (default: all of them, with the shares that the target gives them)",
 );

@@ -46,20 +46,23 @@ const burst = record('a burst such as {share: 37%, within: rack}', {
 
 /** The keys that every kind of fault takes. */
 const COMMON = {
-  name: optional(text('a name'), 'a name for `heal` and for reports (default: the kind and its position in the list)'),
+  name: optional(
+    text('a name'),
+    'a name for `heal` and for reports (default: the kind of the fault and its position under `faults`)',
+  ),
   at: optional(located(times), 'inject the fault at this time or these times, counted from the end of the warm-up'),
   every: optional(located(randomGap), 'inject the fault repeatedly, with this time from one start to the next'),
   mtbf: optional(
     located(randomGap),
-    'mean time between failures: how long each member of the target is up between a repair and its next failure',
+    'mean time between failures: how long each node or failure domain of the target is up between a repair and its next failure',
   ),
   repair: optional(
     located(randomDuration),
-    'with mtbf: how long each failure lasts (default if the scenario has repair rules: until it is repaired)',
+    'with mtbf: how long each failure lasts (default until a repair rule repairs it, if the scenario has such rules)',
   ),
   for: optional(
     located(randomDuration),
-    'how long the fault lasts (default: until a `heal` names it, or until a repair rule repairs it)',
+    'how long the fault lasts (default: until a `heal` entry ends it, or until a repair rule repairs it)',
   ),
   until: optional(located(time), 'with a single `at`: the time at which the fault ends, instead of `for`'),
   from: optional(located(time), 'no occurrence starts before this time'),

@@ -38,9 +38,13 @@ const fields = {
   target: required(references('the name of a batch cluster'), 'the batch cluster that runs the jobs'),
   user: optional(
     located(text('a name')),
-    'the user who submits the jobs, for fair schedulers (default: the name of the class)',
+    'the user who submits the jobs, for fair schedulers (default: the name of this entry under `jobs`)',
   ),
-  priority: withDefault(quantity('integer', { min: -1000, max: 1000 }), DEFAULTS.priority, 'higher is more important'),
+  priority: withDefault(
+    quantity('integer', { min: -1000, max: 1000 }),
+    DEFAULTS.priority,
+    'the priority of the jobs; a higher number is more important',
+  ),
   arrivals: required(located(arrivalsShape), 'the arrival process of the jobs'),
   tasks: withDefault(tasksShape, DEFAULTS.tasks, 'the number of tasks of a job, or a range from which it is drawn'),
   cores: withDefault(
@@ -56,9 +60,9 @@ const fields = {
   runtime: optional(
     randomDuration,
     'the runtime of a task on a node of nominal speed, the same for each of its attempts. Required unless a ' +
-      'trace of jobs gives it',
+      'replayed file of jobs gives it',
   ),
-  straggler: optional(straggler, 'attempts that take longer; none by default'),
+  straggler: optional(straggler, 'attempts of tasks that take unusually long; none by default'),
   gang: withDefault(truth, DEFAULTS.no, 'all tasks of a job start together or none'),
   maxFailures: withDefault(
     quantity('integer', { min: 1, max: 1e6 }),

@@ -33,7 +33,7 @@ const written = record('keys such as {zipf: 0.99, count: 10000}', {
   ),
   count: optional(
     count,
-    `the number of keys of a Zipf distribution, written beside zipf (default ${DEFAULTS.keyCount.text})`,
+    `with zipf: the number of data keys, as in {zipf: 0.99, count: 10000} (default ${DEFAULTS.keyCount.text})`,
   ),
 });
 

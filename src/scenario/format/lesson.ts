@@ -75,19 +75,25 @@ const untilShape = withOneOf(
       text('a state such as leader'),
       'pause when a node is in this state: candidate, leader, ready, down, …',
     ),
-    logged: optional(text('an entry such as x=1'), 'pause when a replica has this entry in its log'),
-    committed: optional(text('an entry such as x=1'), 'pause when a replica knows that this entry is committed'),
-    load: optional(quantity('integer', { min: 1 }), 'pause when a server has at least this many requests'),
+    logged: optional(text('an entry such as x=1'), 'pause when a replica has this entry in its log, written like x=1'),
+    committed: optional(
+      text('an entry such as x=1'),
+      'pause when a replica knows that this log entry, written like x=1, is committed',
+    ),
+    load: optional(quantity('integer', { min: 1 }), 'pause when a server has at least this many requests at once'),
     sent: optional(text('a kind of message such as append'), 'pause when a node sends a message of this kind'),
     arrived: optional(text('a kind of message such as append'), 'pause when a message of this kind reaches a node'),
     answered: optional(
       located(text('the name of a client')),
-      "pause when a call of this client ends; the reader's own calls come from the client `you`",
+      'pause when a call of this client ends; the calls that the reader makes on the page come from a built-in client named `you`',
     ),
     time: optional(quantity('duration'), 'pause at this simulated time'),
     node: optional(nodeName, 'only events at this node pause the run'),
     service: optional(located(text('the name of a service')), 'only events at the nodes of this service pause the run'),
-    term: optional(quantity('integer', { min: 0 }), 'with `state`: only in this term or ballot'),
+    term: optional(
+      quantity('integer', { min: 0 }),
+      'with `state`: pause only if the node is in that state in this Raft term or Paxos ballot',
+    ),
     count: optional(quantity('integer', { min: 1 }), 'how many nodes or messages must meet the condition (default: 1)'),
   }),
 );
@@ -129,13 +135,19 @@ const doShape = withOneOf(
     pause: optional(nodeName, 'pause this node'),
     isolate: optional(nodeName, 'cut this node off'),
     heal: optional(nodeName, 'end the latest fault of this node: restart, resume or reconnect it'),
-    write: optional(text('a key'), 'write this key of the first store, as the client `you`'),
-    read: optional(text('a key'), 'read this key of the first store, as the client `you`'),
+    write: optional(
+      text('a key'),
+      "write this data key in the scenario's first replicated store, on behalf of the reader",
+    ),
+    read: optional(
+      text('a key'),
+      "read this data key from the scenario's first replicated store, on behalf of the reader",
+    ),
     value: optional(quantity('integer', { min: 0 }), 'the value to write (default: a new number)'),
-    via: optional(nodeName, 'the replica that gets the call first'),
+    via: optional(nodeName, 'the replica to which the read or write is sent first'),
     set: optional(
       settingsShape,
-      'change these values of the scenario, given by path as in --set, and repeat the run up to this moment',
+      'change these settings of the scenario, each named by its path such as services.web.instances. The simulation is then repeated from the start up to this moment',
     ),
   }),
 );
@@ -144,14 +156,20 @@ const stepShape = refine(
   record('a step such as {until: {state: leader}, say: A leader is elected.}', {
     until: optional(
       located(untilShape),
-      'the event at which the run pauses for this step (default: the run does not advance)',
+      'the event at which the run pauses for this step (default: the step is shown at once, at the same simulated time)',
     ),
-    wait: optional(quantity('duration'), 'how much longer the run goes on before it pauses'),
+    wait: optional(
+      quantity('duration'),
+      'how long the simulation continues after the event in `until`, before it pauses',
+    ),
     title: optional(text('a few words'), 'the heading of the step'),
-    say: required(text('a sentence or two'), 'the explanation; *asterisks* mark a new term'),
+    say: required(
+      text('a sentence or two'),
+      'the text that the step shows; a word between asterisks is displayed as a new term',
+    ),
     highlight: optional(
       references('a name or a list of names'),
-      `what to look at: nodes, clients, services, or ${LESSON_TOPICS.join(', ')}`,
+      `what the page highlights: names of nodes, clients or services, or these parts of the display: ${LESSON_TOPICS.join(', ')}`,
     ),
     predict: optional(predictShape, 'a question that the reader answers before the run goes on'),
     do: optional(located(doShape), 'an action that the reader takes before the run goes on'),

@@ -31,7 +31,7 @@ export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 
   unavailable: withDefault(
     shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 }),
     DEFAULTS.disruptionBudget,
-    'the disruption budget: how many nodes of each service may be unavailable at once, for any reason. A ' +
+    'the disruption budget: maintenance waits rather than leave more than this many nodes of one service unavailable, whatever made them so. A ' +
       'number, or a share that is rounded up',
   ),
   order: withDefault(
@@ -47,12 +47,11 @@ export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 
   ),
   speed: optional(
     quantity('number', SPEED_BOUNDS),
-    'new hardware: the speed of the cores after the maintenance, as in topology.node; unchanged by default',
+    "models new hardware: the relative speed of a node's cores after the maintenance, where 1 is nominal; unchanged by default",
   ),
   version: optional(
     located(text('the name of a version')),
-    'the protocol version, such as raft-2, to which stores on these nodes are upgraded. It is finalized once ' +
-      'all replicas run it, unless there is a rollback',
+    'the version of the consensus protocol, such as raft-2, to which the replicas on these nodes are upgraded. Once all replicas run it, the upgrade is made irreversible, unless `rollback` is set',
   ),
   rollback: optional(
     located(quantity('duration')),

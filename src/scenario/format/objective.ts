@@ -38,7 +38,10 @@ const share = quantity('share', { above: 0, max: 1 });
 const limit = quantity('duration', { above: 0 });
 
 const long = record('a mapping such as {share: 99.9%, within: 300ms}', {
-  share: required(share, 'the share of the requests that must be answered, in time if there is a limit'),
+  share: required(
+    share,
+    'the share of the requests that must succeed; if `within` is set, they must also be that fast',
+  ),
   within: optional(limit, 'the latency limit, over all attempts of a request (default: none)'),
   clients: optional(
     references('a client or a list of clients'),
@@ -46,7 +49,7 @@ const long = record('a mapping such as {share: 99.9%, within: 300ms}', {
   ),
   endpoints: optional(
     references('an endpoint or a list of endpoints'),
-    'the endpoints whose requests count (default: all)',
+    'the endpoints (named kinds of request of a service) whose requests count (default: all)',
   ),
 });
 

@@ -9,11 +9,11 @@ import { machineShape } from './topology-shape.ts';
 export const placementFields = {
   instances: optional(
     located(quantity('integer', { min: 0, max: 1e6 })),
-    'instead of `nodes`: the number of dedicated nodes, named <service>-1, <service>-2, …',
+    'instead of listing `nodes`: the number of nodes that are created for this service alone, named <service>-1, <service>-2, …',
   ),
   zones: optional(
     located(references('a list of zones, region eu, or a number of zones')),
-    'the zones over which the nodes that `instances` creates are spread evenly (default: all)',
+    'with `instances`: the zones over which the created nodes are spread evenly (default: all)',
   ),
   node: optional(
     located(machineShape),

@@ -53,9 +53,7 @@ const rule = record('a rule such as {when: gone, do: [restart, replace, page]}',
   when: withDefault(
     located(text('a trigger: silent, gone, unhealthy, an alert or a membership service')),
     DEFAULTS.repairWhen,
-    'the trigger that marks a node as broken: silent or gone (from the control plane), unhealthy (from the ' +
-      "node's callers), the name of an alert, or the name of a membership service in which half of the members " +
-      'mark the node failed',
+    'the trigger that marks a node as broken: silent or gone (as judged by the control plane), unhealthy (as judged by the services and clients that call the node), the name of an alert that fires, or the name of a service with kind: membership, once half of its members mark the node as failed',
   ),
   service: optional(
     located(text('a service')),
@@ -64,7 +62,7 @@ const rule = record('a rule such as {when: gone, do: [restart, replace, page]}',
   do: withDefault(
     actions,
     DEFAULTS.repairDo,
-    'the repair actions in order; each is tried if the previous one has not helped. If the list has `page`, an operator is also paged whenever budget or maxBroken stops the automatic actions',
+    'the repair actions in order; each is tried if the previous one has not helped. If the list has `page`, an operator is also paged whenever one of the limits below (budget, maxBroken) stops the automatic actions',
   ),
   budget: withDefault(budget, DEFAULTS.repairBudget, 'limits how many actions automation may take'),
   coolDown: withDefault(
@@ -75,7 +73,7 @@ const rule = record('a rule such as {when: gone, do: [restart, replace, page]}',
   maxBroken: withDefault(
     quantity('share'),
     DEFAULTS.maxBroken,
-    'automation stops while more than this share of the nodes, and more than one, look broken or are being repaired',
+    'automatic actions stop while more than this share of the nodes look broken or are being repaired; a single such node never stops them',
   ),
 });
 

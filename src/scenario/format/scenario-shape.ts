@@ -72,16 +72,16 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     fastForward: withDefault(
       located(choice('a fast-forward mode', ['auto', 'always', 'never'])),
       DEFAULTS.fastForward,
-      'whether the steady periods of busy services are extrapolated from samples; auto: in runs of more than 10⁸ events',
+      'whether the steady periods of busy services are extrapolated from short simulated samples: always, never or auto. auto does so only in runs of more than 10⁸ events',
     ),
     skipIdle: withDefault(
       truth,
       DEFAULTS.skipIdle,
-      'whether time in which the cluster is idle is skipped; the scenario files that `hunt` writes turn this off, so that they repeat the failing run exactly',
+      'whether time in which the cluster is idle is skipped; the fuzzer `fivenines hunt` turns this off in the scenario files that it writes, so that they repeat a failing run exactly',
     ),
     topology: optional(
       located(topologyShape),
-      'the nodes, their failure domains, hardware and links; not needed if the services have `instances`',
+      'the nodes, their failure domains, hardware and links; not needed if each service creates its own nodes with `instances`',
     ),
     services: required(
       mapOf('services such as {store: {kind: replicated-store, consensus: raft}}', serviceShape(vocabulary)),
@@ -93,18 +93,16 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     ),
     jobs: optional(
       mapOf('jobs such as {reports: {target: batch, arrivals: {poisson: 2/min}, runtime: 30s}}', jobShape),
-      'classes of jobs that are submitted to batch clusters, by name',
+      'kinds of jobs that are submitted to batch clusters, by name',
     ),
     controlPlane: withDefault(
       controlPlaneShape(vocabulary),
       DEFAULTS.controlPlane,
-      'the orchestrator that detects failed nodes of pools and batch clusters and reschedules their work; off: ' +
-        'failures are known at once and nothing is rescheduled',
+      'the orchestrator that detects failed nodes of pools and batch clusters and reschedules their work; with the value off, failures are known at once and nothing is rescheduled',
     ),
     repair: optionalPart(
       repairShape,
-      'how faults without a duration are repaired: the preset `people` or `automatic`, or your own named rules. Without it, such faults ' +
-        'last for ever. A fault with a duration ends at that time, or earlier only if its node is replaced',
+      'how faults that have no set duration are repaired: by the preset `people` (an operator is paged), the preset `automatic` (restart, replace, then page), or your own named rules. Without it, such faults last for ever. A fault with a set duration can be cut short by a rule that replaces its node',
     ),
     maintenance: optionalPart(
       maintenanceShape,
@@ -115,7 +113,10 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       'changes of configuration, by name: pushed to the running nodes of a service, at once or in stages',
     ),
     backups: optionalPart(backupsShape, 'the backups of stores, by store: their schedule, retention and restore'),
-    compression: optionalPart(compressionShape, 'by service: the codec of the messages to, from and within it'),
+    compression: optionalPart(
+      compressionShape,
+      'for each service, by name: how the messages that it receives, sends and exchanges between its own nodes are compressed',
+    ),
     security: optionalPart(securityShape, 'TLS and message authentication, certificates, and access control'),
     faults: optional(
       listOfParts('a list of faults such as {crash: n1, at: 10s}', located(faultShape(vocabulary.faults))),
@@ -128,14 +129,14 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     ),
     objective: optionalPart(
       located(objectiveShape),
-      'the service level objective, such as 99.9% within 300ms. Results show its error budget, and burn-rate alerts take its share unless monitoring.objective is set',
+      'the service level objective, such as 99.9% within 300ms. Results show its error budget, and alerts on the burn rate use its percentage too, unless monitoring.objective sets another',
     ),
     expect: optional(
       listOf(
         'a list of expectations such as availability.time >= 99.99%',
         located(text('an expectation such as availability.time >= 99.99%')),
       ),
-      'conditions on the results; a missed one gives exit code 1',
+      'conditions on the resulting metrics, such as availability.time >= 99.9%; one that does not hold gives exit code 1',
     ),
     rareEvents: optionalPart(
       rareEventsShape,
@@ -146,7 +147,10 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       'the variants or changes that fivenines compare tries, and the metrics that it ranks them by',
     ),
     verify: optional(verifyShape, 'further checks of every run, in addition to the invariants that are always checked'),
-    lesson: optional(lessonShape, 'the steps of a guided lesson, which fivenines play shows; runs ignore them'),
+    lesson: optional(
+      lessonShape,
+      'the steps of a guided lesson, which fivenines play shows; the other commands ignore them',
+    ),
   });
 
 export type ScenarioDraft = Decoded<ReturnType<typeof scenarioShape>>;

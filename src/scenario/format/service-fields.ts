@@ -17,5 +17,5 @@ export const serviceKindField = <const K extends string>(kind: K, doc: string): 
 export const transportField = withDefault(
   choice('transport', ['stream', 'datagram']),
   DEFAULTS.transport,
-  'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
+  'how messages travel. stream: in order, like TCP. datagram: they may be lost, duplicated or reordered',
 );

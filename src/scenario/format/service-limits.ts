@@ -22,7 +22,7 @@ const rateLimitShape = refine(
       rate: required(rate, 'the sustained rate of requests that the rate limit admits'),
       burst: optional(
         quantity('integer', { min: 1, max: 1e9 }),
-        'the size of the token bucket: how many requests are admitted at once after a quiet time (default: those of one second)',
+        'the size of the token bucket: how many requests are admitted at once after a quiet time (default: as many as the rate admits in one second)',
       ),
     }),
   ),
@@ -32,12 +32,11 @@ const rateLimitShape = refine(
 export const limitFields = {
   rateLimit: optionalPart(
     rateLimitShape,
-    'a token bucket over all instances and callers; attempts beyond it are refused at once (default: none)',
+    'a rate limit: one token bucket for the whole service and all its callers. Requests beyond it are refused at once (default: none)',
   ),
   maxConnections: optional(
     unlimitedOr('integer', { min: 1, max: 1e9 }),
-    "the limit on the connections of all callers together; a call that needs a further one is refused. A caller's connection pool keeps its " +
-      'connections open (default: unlimited)',
+    'the limit on the connections of all callers together; a call that needs a further one is refused. Idle connections that a caller keeps in its connection pool count too (default: unlimited)',
   ),
 };
 
@@ -45,7 +44,7 @@ export const limitFields = {
 export const breakerField = {
   circuitBreaker: optionalPart(
     circuitBreakerShape,
-    'the circuit breaker of each caller that sets none; off by default',
+    'the circuit breaker that the callers of this service use, unless they configure their own; off by default',
   ),
 };
 

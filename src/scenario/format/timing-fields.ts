@@ -30,7 +30,7 @@ const period = refine(randomDuration, (spec, node, reporter) => {
 export const timingFields = {
   at: optional(
     located(quantity('duration')),
-    'the start time, counted from the end of the warm-up. With `every`, it is the start of the first occurrence (default: after one period)',
+    'the start time, counted from the end of the warm-up. With `every`, it is the start of the first occurrence (default: with `every`, one period after the warm-up)',
   ),
   every: optional(
     located(period),

@@ -21,15 +21,23 @@ const disk = record('a disk: write, fsync, bandwidth, capacity, groupCommit', {
     DEFAULTS.unlimited,
     'the capacity of the disk; appends beyond it fail',
   ),
-  groupCommit: inherited(truth, DEFAULTS.groupCommit, 'syncs that wait while another is in progress share one fsync'),
+  groupCommit: inherited(
+    truth,
+    DEFAULTS.groupCommit,
+    'whether all syncs that wait for a running fsync are then done together, by one further fsync',
+  ),
 });
 
 const clock = record('a clock: offset, drift', {
-  offset: inherited(randomOffset, DEFAULTS.clockOffset, 'how far the wall clock is off at the start, drawn per node'),
+  offset: inherited(
+    randomOffset,
+    DEFAULTS.clockOffset,
+    "how far the node's wall clock is from the true time at the start; each node draws its own value",
+  ),
   drift: inherited(
     quantity('ppm', { min: 0, max: 500_000 }),
     DEFAULTS.clockDrift,
-    'the maximum rate error of the clocks; each node draws its own',
+    'how much faster or slower than true time a clock may run; each node draws its own rate within this limit',
   ),
 });
 
@@ -45,7 +53,7 @@ export const machineShape = record('a machine: cores, speed, disk, clock', {
   price: inherited(
     quantity('number', { min: 0, max: 1e9 }),
     DEFAULTS.price,
-    'US dollars an hour, for cost.perYear; the `price` of a pool overrides it',
+    'the price of the node in US dollars an hour, from which the metric cost.perYear is computed; a `price` on the service overrides it',
   ),
   disk: optional(disk, 'the speed and size of the node’s disk'),
   clock: optional(clock, 'the accuracy of the node’s clock'),
@@ -77,7 +85,7 @@ const linksShape = record('links: same-zone, cross-zone, …', {
   'same-node': optional(linkShape('same-node'), 'links between processes on the same node'),
   'same-rack': optional(
     linkShape('same-rack'),
-    'links within a rack; if the scenario sets only same-zone, those values are used here too',
+    'links within a rack; if the scenario sets links.same-zone but not this, the values of same-zone apply within racks too',
   ),
   'same-zone': optional(linkShape('same-zone'), 'links between the racks of a zone'),
   'cross-zone': optional(linkShape('cross-zone'), 'links between the zones of a region'),
@@ -92,7 +100,7 @@ const linksShape = record('links: same-zone, cross-zone, …', {
   'round-trip-jitter': withDefault(
     quantity('share', { min: 0, max: 100 }),
     DEFAULTS.jitter,
-    'how far the 99th percentile of the latency between regions lies above the times in round-trips; 0 makes them constant',
+    'how far the 99th percentile of the latency between regions lies above the times in links.round-trips, as a percentage of them; 0 makes the latencies constant',
   ),
 });
 
@@ -105,14 +113,17 @@ const rack = record('a rack such as {nodes: 2}', { nodes: optional(count, 'the n
 
 const zone = record('a zone such as {nodes: 2}', {
   nodes: optional(count, 'the number of nodes in the zone'),
-  racks: optional(mapOrNames('racks such as {r1: {nodes: 2}}', rack), 'racks by name, instead of nodes'),
+  racks: optional(
+    mapOrNames('racks such as {r1: {nodes: 2}}', rack),
+    'the racks of the zone by name, instead of a number of nodes',
+  ),
 });
 
 const zones = mapOrNames('zones such as [a, b] or {a: {nodes: 2}, b: {nodes: 1}}', zone);
 
 const region = record('a region such as {zones: {a: {nodes: 2}}}', {
   zones: optional(zones, 'zones by name'),
-  nodes: optional(count, 'shorthand for one zone `a` with this many nodes'),
+  nodes: optional(count, 'shorthand for a region with a single zone, named `a`, that has this many nodes'),
 });
 
 /** `topology`: regions, zones, racks and nodes, the links between them and the machines. */
@@ -121,7 +132,10 @@ export const topologyShape = record('a topology: nodes, zones or regions, and li
     either(count, mapOf('overrides by node such as {n3: {cores: 1}}', machineShape)),
     'either the number of nodes, all in one zone, or a mapping that overrides the hardware of single nodes by name (n1, n2, …)',
   ),
-  zones: optional(zones, 'shorthand for one region with these zones; a list of names if the services have `instances`'),
+  zones: optional(
+    zones,
+    'the zones, by name, of a topology with only one region. A plain list of names is enough if the services create their own nodes with `instances`',
+  ),
   regions: optional(mapOrNames('regions such as {eu: {zones: {a: {nodes: 2}}}}', region), 'regions by name'),
   links: optional(linksShape, 'the latency, loss and bandwidth of links, by the distance between their ends'),
   node: optional(machineShape, 'the hardware of every node'),

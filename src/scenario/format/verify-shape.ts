@@ -21,7 +21,7 @@ export const verifyShape = record('checks such as {logs: true, linearizability: 
   logs: withDefault(
     truth,
     DEFAULTS.verifyLogs,
-    'also check the invariants that inspect every log entry, or every lookup of a cache',
+    'also check the expensive invariants, which inspect every entry of a replicated log or every lookup in a cache',
   ),
   linearizability: withDefault(
     truth,
@@ -30,21 +30,19 @@ export const verifyShape = record('checks such as {logs: true, linearizability: 
   ),
   liveness: optional(
     located(liveness),
-    'check that after the faults have healed a leader is elected, each kind of call and every admin operation ' +
-      'completes, and all replicas catch up',
+    'check that after the faults have healed a leader is elected, each kind of request succeeds again, every admin operation completes, and all replicas catch up',
   ),
   steadyLeader: optional(
     truth,
-    'check that no replica suspects the leader or is evicted before the first fault; use it when latencies are well ' +
-      'below the timeouts',
+    'check that the cluster is stable until the first fault: no replica suspects that the leader has failed, and none is removed from its group. Use it only if network latencies are well below the failure timeouts',
   ),
   oneLeader: optional(
     truth,
-    'for worker groups: check that no write of a former leader takes effect even without fencing, and, if verify.liveness is set too, that exactly one worker leads in the end',
+    'for worker groups: check that no write of a former leader takes effect after a write of its successor, in a group that uses no fencing tokens (`fence: false`); with fencing tokens this is always checked. If verify.liveness is set too, also check that exactly one worker leads in the end',
   ),
   maxEvents: optional(
     quantity('integer', { min: 1 }),
-    'report message-storm when a run has more events than this, and crash all machines to end the storm',
+    'a guard against endless floods of messages: if a run has more simulation events than this, the violation message-storm is reported, and all machines are crashed to end the run',
   ),
 });
 

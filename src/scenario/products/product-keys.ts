@@ -4,7 +4,7 @@ import type { JsonSchema, Shape } from '../decode/shape.ts';
 
 const SETTINGS: JsonSchema = {
   description:
-    "the path of the product's configuration file, or a mapping of settings under the product's own names. In a mapping, `file` names one or more configuration files, and the other keys override settings from them (default: the product's own defaults)",
+    "with `product`: the path of that product's configuration file, or a mapping of its settings under their own names. Such a mapping can also name one or more configuration files in `file`; its other entries then override the settings in those files (default: the product's own defaults)",
   type: ['string', 'object'],
 };
 
@@ -13,7 +13,7 @@ export const withProductKeys = <T>(kind: string, shape: Shape<T>): Shape<T> => (
   ...shape,
   schema(definitions) {
     const names = [...products.values()].filter(({ kinds }) => kinds.includes(kind)).map(({ name }) => name);
-    const description = `a real product, whose settings are translated into the other keys of this service: ${names.join(', ')}. A key that you write overrides the translated one`;
+    const description = `a real product, whose settings are translated into the other keys of this service: ${names.join(', ')}. A key that you write in the scenario overrides the value from the product`;
     const extend = (schema: JsonSchema): JsonSchema =>
       'anyOf' in schema
         ? { ...schema, anyOf: (schema.anyOf as readonly JsonSchema[]).map(extend) }

@@ -79,7 +79,7 @@ export const platformOptions = (defaults: PlatformDefaults): Parameters => ({
   },
   silentSince: {
     type: { oneOf: ['look', 'heartbeat'] },
-    doc: 'when the silence of a node starts to count. heartbeat: at its last heartbeat; look: at the periodic check that first saw that heartbeat',
+    doc: "when the silence of a node starts to count. heartbeat: at its last heartbeat; look: at the control plane's first periodic check after that heartbeat",
     ...known(defaults.silentSince),
   },
   evictAfter: {
@@ -90,13 +90,13 @@ export const platformOptions = (defaults: PlatformDefaults): Parameters => ({
   },
   evictionRate: {
     type: 'rate',
-    doc: 'the maximum rate at which the silent nodes of a zone start their eviction delay',
+    doc: 'limits how fast work is moved off the silent nodes of one zone: at most this many of them per second begin their wait of evictAfter',
     min: 0,
     ...known(defaults.evictionRate),
   },
   secondaryEvictionRate: {
     type: 'rate',
-    doc: 'replaces evictionRate while a large zone is unhealthy (see largeZone and unhealthyZone). In an unhealthy small zone, no work is rescheduled',
+    doc: 'the lower limit that replaces evictionRate while a zone is both unhealthy and large, as the options unhealthyZone and largeZone define. If an unhealthy zone is not large, none of its work is rescheduled',
     min: 0,
     ...known(defaults.secondaryEvictionRate),
   },
@@ -109,7 +109,7 @@ export const platformOptions = (defaults: PlatformDefaults): Parameters => ({
   },
   largeZone: {
     type: 'integer',
-    doc: 'a zone with more nodes than this counts as large for secondaryEvictionRate',
+    doc: 'a zone with more nodes than this counts as large: while it is unhealthy, its work is still rescheduled, at secondaryEvictionRate',
     min: 0,
     ...known(defaults.largeZone),
   },

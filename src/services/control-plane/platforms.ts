@@ -49,7 +49,8 @@ const swarm: Platform = {
 
 const yarn: Platform = {
   name: 'yarn',
-  summary: 'for batch clusters: containers are lost after 10 min, or up to 13 min 20 s because checks are infrequent',
+  summary:
+    'for batch clusters: the tasks of a node are given up after 10 min of silence, or after up to 13 min 20 s because checks are infrequent',
   source: 'Hadoop 3.4, NMLivelinessMonitor',
   options: platformOptions({
     heartbeat: [SECOND, 'Hadoop 3.4: yarn.resourcemanager.nodemanagers.heartbeat-interval-ms'],
@@ -62,7 +63,7 @@ const yarn: Platform = {
 
 const hdfs: Platform = {
   name: 'hdfs',
-  summary: 'a node is dead after 2 × 5 min + 10 × 3 s, or up to 5 min later because checks are infrequent',
+  summary: 'a node is declared dead after 10 min 30 s of silence, or up to 5 min later because checks are infrequent',
   source: 'Hadoop 3.4, HeartbeatManager and DatanodeManager',
   options: platformOptions({
     heartbeat: [3 * SECOND, 'Hadoop 3.4: dfs.heartbeat.interval'],

@@ -7,8 +7,7 @@ import type { ServerAmount } from '../rollouts/rollout-spec.ts';
 
 export const MAINTENANCE_ORDERS = {
   'leader-last':
-    'nodes are drained first, stores transfer leadership, leaders go last, and the next node waits until the ' +
-    'others have caught up',
+    'each node is drained and hands over any leadership before it is switched off. The nodes of leaders come last, and the next node waits until the other replicas have caught up',
   'as-listed': 'nodes are switched off in the listed order without draining, each when the previous one is back',
 } as const;
 

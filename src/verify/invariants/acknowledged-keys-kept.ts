@@ -15,7 +15,8 @@ import type { Invariant } from '../invariant.ts';
 
 export const acknowledgedKeysKept: Invariant = {
   name: 'acknowledged-writes-kept',
-  statement: 'An acknowledged write is replaced only by later writes, if the store guarantees that.',
+  statement:
+    'An acknowledged write is replaced only by later writes. This is checked only if the replication settings promise it.',
   source: 'DeCandia et al., Dynamo, SOSP 2007, §4.4',
   cost: 'logs',
   of: 'schemes',

@@ -4,7 +4,8 @@ import type { Invariant } from '../invariant.ts';
 
 export const acknowledgedWritesKept: Invariant = {
   name: 'acknowledged-writes-kept',
-  statement: 'An acknowledged write is not lost in a failover, if the store guarantees that.',
+  statement:
+    'An acknowledged write is not lost in a failover. This is checked only if the replication settings promise it.',
   source: 'Lin et al., PacificA, Microsoft Research 2008, §2.2',
   cost: 'always',
   of: 'schemes',

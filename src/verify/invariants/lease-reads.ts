@@ -10,7 +10,8 @@ import type { Invariant, InvariantContext } from '../invariant.ts';
 
 export const leaseReads: Invariant = {
   name: 'lease-reads',
-  statement: 'Once a configuration is in effect, no replica that it has removed or deposed answers a new read.',
+  statement:
+    'Once a new membership of a replica group is in effect, no replica that it has removed or deposed as leader answers a new read.',
   source: 'Lin et al., PacificA, Microsoft Research 2008, §2.4; Gray & Cheriton, Leases (SOSP 1989)',
   cost: 'logs',
   appliesTo: ({ services }) => services.some(({ leasedReads }) => leasedReads !== undefined),

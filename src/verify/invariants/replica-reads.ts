@@ -19,7 +19,7 @@ const CALLS_MAX = 16_384;
 export const replicaReads: Invariant = {
   name: 'replica-reads',
   statement:
-    'A replica answers a read with the latest committed value in its own log, or with a newer uncommitted one if the options of the scheme allow that.',
+    'A replica answers a read with the latest committed value in its own log, or with a newer uncommitted one if the replication settings allow that.',
   source: 'van Renesse & Schneider, Chain Replication, OSDI ’04, §5.2; Terrace & Freedman, CRAQ, ATC ’09, §2.4',
   cost: 'logs',
   appliesTo: ({ services }) => services.some(({ versionsAhead }) => versionsAhead !== undefined),

@@ -11,7 +11,7 @@ import { describeWrite } from '../key-history.ts';
 export const writeQuorum: Invariant = {
   name: 'write-quorum',
   statement:
-    'Until tombstoneGrace has passed, W replicas of a quorum store hold each acknowledged write or delete, or a version that replaces it.',
+    'In a quorum store, as many replicas as the write quorum W hold each acknowledged write or delete, or a version that replaces it. This is checked for as long as tombstones are kept (the option tombstoneGrace).',
   source: 'DeCandia et al., Dynamo, SOSP 2007, §4.5',
   cost: 'logs',
   appliesTo: ({ services }) => services.some(({ keys }) => keys !== undefined),

@@ -6,12 +6,12 @@ import { DATE_ORDERS, DECIMAL_MARKS, SEPARATORS, TIME_UNITS, VALUE_MEANINGS } fr
 export const RECORDING_PARAMETERS = {
   time: {
     type: 'text',
-    doc: 'column of the times, by its name or number (default: found from the format, the header and the values); date+time joins two columns. Dates and Unix times count from the first row, other times from the end of the warm-up',
+    doc: 'column of the times, by its name or number (default: found from the format, the header and the values); date+time joins two columns. If the times are dates or Unix times, the replay begins with the first row. Other times are offsets from the start of the measured period, after the warm-up',
     optional: true,
   },
   unit: {
     type: { oneOf: TIME_UNITS },
-    doc: 'the unit of times that have none (default s; Unix times are recognised by their magnitude)',
+    doc: 'the unit of the times in the file, if they are plain numbers (default s; Unix times are recognised by their magnitude)',
     optional: true,
   },
   dates: {
@@ -21,7 +21,7 @@ export const RECORDING_PARAMETERS = {
   },
   where: {
     type: 'text',
-    doc: 'a filter on rows, by column: {status: 200}, {method: [GET, HEAD]}, {priority: ">= 9"}, {user: "!= probe"}',
+    doc: 'only the rows that match this filter are read. It maps columns to values or conditions, as in {status: 200}, {method: [GET, HEAD]}, {priority: ">= 9"}, {user: "!= probe"}',
     optional: true,
   },
   start: {
@@ -45,7 +45,7 @@ export const RECORDING_PARAMETERS = {
   },
   sampling: {
     type: 'share',
-    doc: 'for distributed traces: the share of the requests that were traced (default: what the spans say, or all)',
+    doc: 'for distributed traces: the share of the requests that were traced (default: the sampling rate recorded in the spans, or else 100%)',
     optional: true,
     min: 0.000001,
     max: 1,
@@ -66,32 +66,30 @@ export const RECORDING_PARAMETERS = {
 export const RATE_PARAMETERS = {
   rate: {
     type: 'text',
-    doc: 'column of the rates or counts, by its name or number; a+b and 2..5 add columns up (default: found from the format, the header and the values)',
+    doc: 'column of the rates or counts, by its name or number; a+b adds two columns up, and 2..5 a range of columns (default: found from the format, the header and the values)',
     optional: true,
   },
   values: {
     type: { oneOf: VALUE_MEANINGS },
-    doc: 'what the numbers in the file mean: a rate holds until the next row; a count is the requests of one interval, and a missing row had none; a counter grows by the requests between two rows; cumulative is a counter that began at 0 with the recording (default: found from the format and the header)',
+    doc: 'what the numbers in the file mean. A rate holds until the next row. A count is the number of requests in one interval, and an interval without a row had none. A counter grows by the number of requests between two rows. cumulative is a counter that was 0 when the recording began (default: found from the format and the header)',
     optional: true,
   },
   per: {
     type: 'duration',
     doc:
-      'the interval that counts, and rates without a unit, refer to (default 1s for rates, and the step between ' +
+      'the length of time that each number refers to: with 1min, a count or a rate without a unit means requests per minute (default 1s for rates, and the step between ' +
       'rows for counts)',
     optional: true,
     min: 1,
   },
   counts: {
     type: 'text',
-    doc:
-      'a range of columns such as 1..1440, each with the requests of one interval of length `per`; replaces time ' +
-      'and rate. The rows are summed',
+    doc: 'for a table with one column per interval: the range of those columns, such as 1..1440. Each holds the number of requests in an interval of length `per`, and all rows are summed. Use it instead of the options time and rate',
     optional: true,
   },
   sum: {
     type: 'boolean',
-    doc: 'rates of rows with the same time add up (default false: they are an error)',
+    doc: 'add up the rates of rows that have the same time; without this option, such rows are an error',
     optional: true,
   },
 } as const satisfies Parameters;
@@ -100,22 +98,22 @@ export const RATE_PARAMETERS = {
 export const KEY_PARAMETERS = {
   key: {
     type: 'text',
-    doc: 'for clients of pools and caches: the column with the key of each request; it replaces the `keys` of the client',
+    doc: 'for clients of pools and caches: the column with the data key of each request, such as a URL; it replaces the `keys` of the client',
     optional: true,
   },
   size: {
     type: 'text',
-    doc: 'with key: the column with the size of its value in bytes, instead of entrySize of a cache',
+    doc: 'together with `key`: the column with the size of the requested value in bytes; it replaces the `entrySize` of a cache',
     optional: true,
   },
   operation: {
     type: 'text',
-    doc: 'with key, for clients of caches: the column with the operation, such as get, set, delete or an HTTP method; it replaces the `mix` of the client',
+    doc: "together with `key`, for clients of caches: the column with the operation, such as get, set, delete or an HTTP method; it replaces the client's `mix` of reads and writes",
     optional: true,
   },
   ttl: {
     type: 'text',
-    doc: 'with key, for clients of caches: the column with the TTL in whole seconds, instead of ttl of the cache; 0 if a row has none',
+    doc: "together with `key`, for clients of caches: the column with each entry's TTL in whole seconds, which replaces the `ttl` of the cache. A 0 in it means that the row has no TTL",
     optional: true,
   },
 } as const satisfies Parameters;
@@ -124,18 +122,18 @@ export const KEY_PARAMETERS = {
 export const JOB_PARAMETERS = {
   runtime: {
     type: 'text',
-    doc: 'for jobs: the column with the runtime of their tasks, instead of runtime in the class',
+    doc: 'for jobs: the column with the runtime of their tasks, which replaces `runtime` of the job class',
     optional: true,
   },
   runtimeUnit: {
     type: { oneOf: TIME_UNITS },
-    doc: 'the unit of runtimes that have none (default: the unit of the times)',
+    doc: 'for jobs: the unit of the runtimes in the file, if they are plain numbers (default: the unit of the times)',
     optional: true,
   },
-  end: { type: 'text', doc: 'for jobs: the column with their end times, instead of a runtime', optional: true },
+  end: { type: 'text', doc: 'for jobs: the column with their end times, if the file has no runtimes', optional: true },
   tasks: {
     type: 'text',
-    doc: 'for jobs: the column with their number of tasks, instead of tasks in the class',
+    doc: 'for jobs: the column with their number of tasks, which replaces `tasks` of the job class',
     optional: true,
   },
 } as const satisfies Parameters;

@@ -38,7 +38,7 @@ const FILLED_IN = {
 const USUAL = { window: 5 * MINUTE, factor: 2, least: 4 };
 
 const filledIn = (value: string): string =>
-  `Kubernetes 1.37: ${value} once the scenario sets any other option that starts with up or down`;
+  `Kubernetes 1.37: ${value}, if another of the options from upWindow to downSelect is set`;
 
 export const behaviourOptions: Parameters = {
   upWindow: {
@@ -52,7 +52,7 @@ export const behaviourOptions: Parameters = {
   },
   upPolicies: {
     type: 'text',
-    doc: 'how many instances may be added per period. If no option that starts with up or down is set, each evaluation may double the number of instances, or raise it to 4',
+    doc: 'how many instances may be added per period. If none of the options from upWindow to downSelect is set, each evaluation may double the number of instances, or raise it to 4',
     optional: true,
     source: filledIn('100 % or 4 in 15 s'),
     swarm: ['100% per 15s, 4 per 15s', '1 per 1min'],
@@ -68,7 +68,7 @@ export const behaviourOptions: Parameters = {
   },
   downWindow: {
     type: 'duration',
-    doc: 'scale-down goes no lower than the highest recommendation in this window; 5 min if no option that starts with up or down is set',
+    doc: 'scale-down goes no lower than the highest recommendation in this window; 5 min by default',
     optional: true,
     source: filledIn('5 min'),
     min: 0,

@@ -106,7 +106,7 @@ export const horizontal: AutoscalingAlgorithm = {
   options: {
     cpu: {
       type: 'share',
-      doc: 'target for the cores in use, as a share of those requested; 80 % if no target is given',
+      doc: 'the target CPU utilisation: the cores in use, as a share of those that the instances have reserved; 80 % if no target is given',
       optional: true,
       source: 'Kubernetes 1.37: 80 % where no metrics are given',
       min: 0.01,
@@ -145,9 +145,7 @@ export const horizontal: AutoscalingAlgorithm = {
     },
     cpuInitializationPeriod: {
       type: 'duration',
-      doc:
-        'for this long after an instance starts, its CPU counts only while it is ready, and only in metric windows ' +
-        'that began after it became ready',
+      doc: 'for this long after an instance starts, the autoscaler ignores its CPU use unless the instance is ready and was so for the whole measuring window. This keeps the load of a start-up from causing more scaling',
       default: 5 * MINUTE,
       source: 'Kubernetes 1.37: --horizontal-pod-autoscaler-cpu-initialization-period',
       min: 0,

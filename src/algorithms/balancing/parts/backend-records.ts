@@ -56,9 +56,7 @@ const LOADS = ['in-flight', 'reported'] as const;
  */
 export const loadOption = (loadDefault: (typeof LOADS)[number], source: string): Parameter => ({
   type: { oneOf: LOADS },
-  doc:
-    "which load to compare: in-flight, this balancer's own in-flight requests; reported, all requests at the " +
-    'backend as of the last poll',
+  doc: "which load to compare: in-flight, this balancer's own in-flight requests; reported, the requests from all callers at the backend, as it last reported them",
   default: loadDefault,
   source,
   swarm: LOADS,

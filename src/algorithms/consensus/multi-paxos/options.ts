@@ -21,16 +21,14 @@ const range = (min: number, max: number): Range => ({ min: min * MILLISECOND, ma
 export const multiPaxosOptions = {
   electionTimeout: {
     type: 'duration-range',
-    doc:
-      'how long a replica waits without hearing from the leader before it starts its own ballot; drawn uniformly ' +
-      'for each attempt, ends included',
+    doc: 'how long a replica waits without hearing from the leader before it starts its own ballot; a new value is drawn uniformly from this range each time',
     default: { min: SECOND, max: 2 * SECOND },
     source: 'the same as for raft (etcd 3.6): 1000 ms, randomised to between one and two times that',
     swarm: [range(1000, 2000), range(150, 300), range(100, 200), range(300, 600)],
   },
   electionTick: {
     type: 'duration',
-    doc: 'election timeouts are counted in whole ticks of this length; 0 for no ticks',
+    doc: 'election timeouts are whole multiples of this length, as in implementations that count ticks; with 0 they can have any length',
     default: 0,
     source: 'the same as for raft',
     min: 0,
@@ -69,9 +67,7 @@ export const multiPaxosOptions = {
   },
   phase1Quorum: {
     type: 'integer',
-    doc:
-      'the number of acceptors that must promise before a proposer leads; 0 for a majority. After a membership ' +
-      'change it is raised if |Q1| + |Q2| > n requires that',
+    doc: 'the number of acceptors that must promise before a proposer leads; 0 for a majority. If a membership change adds voters, this number is raised as far as needed for every quorum of phase 1 to intersect every quorum of phase 2',
     default: 0,
     source: 'Flexible Paxos (OPODIS 2016) §5; majorities in Paxos Made Simple §2.2',
     min: 0,
@@ -79,7 +75,7 @@ export const multiPaxosOptions = {
   },
   phase2Quorum: {
     type: 'integer',
-    doc: 'acceptors that must accept a value for it to be chosen, at most all voters; 0 for a majority',
+    doc: 'the number of acceptors that must accept a value for it to be chosen, or all of them if there are fewer; 0 for a majority',
     default: 0,
     source: 'Flexible Paxos (OPODIS 2016) §5; majorities in Paxos Made Simple §2.2',
     min: 0,
@@ -87,7 +83,7 @@ export const multiPaxosOptions = {
   },
   readMode: {
     type: { oneOf: READ_MODES },
-    doc: 'how reads are made linearizable: read-index asks a quorum, lease trusts clocks, log proposes a no-op; stale answers from any replica and is NOT linearizable (for teaching)',
+    doc: 'how reads are served. read-index: the leader first confirms its leadership with a quorum. lease: the leader answers alone while its lease lasts, which relies on clocks. log: each read waits for a no-op in the log. stale: any replica answers, which is NOT linearizable and is meant for teaching',
     default: 'read-index',
     source: 'Raft dissertation §6.4; Paxos Made Live §5.2 (leases)',
     swarm: ['read-index', 'lease', 'log'],
@@ -103,7 +99,7 @@ export const multiPaxosOptions = {
   },
   maxEntriesPerMessage: {
     type: 'integer',
-    doc: 'the maximum number of slots in one message. A promise is exempt: it always carries all slots that are not known to be chosen',
+    doc: 'the maximum number of slots in one message. The reply in phase 1 (the promise) is exempt: it always carries all slots that are not known to be chosen',
     default: 4096,
     source: 'the same as for raft',
     min: 1,
@@ -143,7 +139,7 @@ export const multiPaxosOptions = {
   },
   snapshotKeep: {
     type: 'integer',
-    doc: 'slots kept before a snapshot, so that slow replicas learn them one by one',
+    doc: 'how many log slots are kept although a snapshot covers them, so that a slow replica can catch up without the snapshot',
     default: 5000,
     source: 'the same as for raft (etcd 3.6: --snapshot-catchup-entries)',
     min: 0,
@@ -159,7 +155,7 @@ export const multiPaxosOptions = {
   },
   maxUncommittedBytes: {
     type: 'size',
-    doc: 'bytes of proposals that may wait to be applied before the leader answers busy',
+    doc: 'the most bytes of proposals at the leader that are not applied yet; beyond that it rejects requests as busy',
     default: 64 * MEBIBYTE,
     source: 'a choice: 64 messages of the largest size, the same as for raft',
     min: 1,
@@ -168,7 +164,7 @@ export const multiPaxosOptions = {
   votes: votesOption,
   transferTimeout: {
     type: 'duration',
-    doc: 'the timeout of a leadership transfer; 0 for the minimum election timeout',
+    doc: 'the timeout of a leadership transfer; 0 means the lower end of electionTimeout',
     default: 0,
     source: 'Raft dissertation §3.10: about an election timeout',
     min: 0,

@@ -23,16 +23,14 @@ const range = (min: number, max: number): Range => ({ min: min * MILLISECOND, ma
 export const raftOptions = {
   electionTimeout: {
     type: 'duration-range',
-    doc:
-      'how long a follower waits without hearing from the leader before it starts an election; drawn uniformly ' +
-      'for each attempt, ends included',
+    doc: 'how long a follower waits without hearing from the leader before it starts an election; a new value is drawn uniformly from this range each time',
     default: { min: SECOND, max: 2 * SECOND },
     source: 'etcd 3.6: 1000 ms, randomised to between one and two times that',
     swarm: [range(1000, 2000), range(150, 300), range(100, 200), range(300, 600)],
   },
   electionTick: {
     type: 'duration',
-    doc: 'election timeouts are counted in whole ticks of this length; 0 for no ticks. With 100ms and an electionTimeout of 1s..1.9s the timeout is 10..19 whole ticks, as in etcd',
+    doc: 'election timeouts are whole multiples of this length, as in implementations that count ticks; with 0 they can have any length. With 100ms and an electionTimeout of 1s..1.9s the timeout is 10..19 whole ticks, as in etcd',
     default: 0,
     source: 'Raft paper §5.2 (continuous)',
     min: 0,
@@ -64,7 +62,7 @@ export const raftOptions = {
   },
   readMode: {
     type: { oneOf: READ_MODES },
-    doc: 'how reads are made linearizable: read-index asks a majority, lease trusts clocks, log appends an entry; stale answers from any replica and is NOT linearizable (for teaching)',
+    doc: 'how reads are served. read-index: the leader first confirms its leadership with a majority. lease: the leader answers alone while its lease lasts, which relies on clocks. log: each read is appended to the log. stale: any replica answers, which is NOT linearizable and is meant for teaching',
     default: 'read-index',
     source: 'dissertation §6.4; etcd 3.6, ReadOnlySafe',
     swarm: ['read-index', 'lease', 'log'],
@@ -120,7 +118,7 @@ export const raftOptions = {
   },
   snapshotKeep: {
     type: 'integer',
-    doc: 'entries kept before a snapshot, so that slow followers catch up from the log',
+    doc: 'how many log entries are kept although a snapshot covers them, so that a slow follower can catch up from the log',
     default: 5000,
     source: 'etcd 3.6: --snapshot-catchup-entries',
     min: 0,
@@ -136,7 +134,7 @@ export const raftOptions = {
   },
   maxUncommittedBytes: {
     type: 'size',
-    doc: 'bytes of proposals that may wait for their commit before the leader answers busy',
+    doc: 'the most bytes of uncommitted proposals at the leader; beyond that it rejects requests as busy',
     default: 64 * MEBIBYTE,
     source: 'a choice: 64 messages of the largest size; etcd 3.6 has no limit',
     min: 1,
@@ -145,7 +143,7 @@ export const raftOptions = {
   votes: votesOption,
   transferTimeout: {
     type: 'duration',
-    doc: 'the timeout of a leadership transfer; 0 for the minimum election timeout',
+    doc: 'the timeout of a leadership transfer; 0 means the lower end of electionTimeout',
     default: 0,
     source: 'dissertation §3.10: about an election timeout',
     min: 0,
@@ -159,7 +157,7 @@ export const raftOptions = {
   },
   leaderWaitsForDisk: {
     type: 'boolean',
-    doc: 'the leader commits only entries that are on its own disk, as in Consul and etcd. false: a majority of followers is enough',
+    doc: 'the leader commits only entries that are on its own disk, as in Consul and etcd. With false, it may commit before its own write has finished, if enough followers have the entry to form a majority of the cluster',
     default: false,
     source: 'dissertation §10.2.1',
   },

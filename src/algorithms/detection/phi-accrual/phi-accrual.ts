@@ -35,7 +35,7 @@ const options = {
   },
   threshold: {
     type: 'number',
-    doc: 'a member whose φ exceeds this is marked failed',
+    doc: 'a member is marked failed when the suspicion level φ exceeds this; φ grows for as long as its next heartbeat is missing',
     default: 8,
     source: 'Akka: threshold; Cassandra: phi_convict_threshold',
     min: 0.5,
@@ -66,7 +66,7 @@ const options = {
   },
   monitoredBy: {
     type: 'integer',
-    doc: 'with the normal estimate: each member monitors this many others by heartbeats with replies, and the rest learn of failures by gossip. If the group is no larger than that, or with 0, all members send heartbeats to all, without replies. Unlike in Akka, members gossip only while one is unreachable',
+    doc: 'with the normal estimate: each member monitors this many others, by sending them heartbeats that they answer. The other members learn of a failure by gossip; unlike in Akka, gossip is sent only while some member is unreachable. If this is 0, or at least the size of the group, every member instead sends heartbeats to all others, and they do not answer',
     default: 9,
     source: 'Akka: monitored-by-nr-of-members',
     swarm: [9, 1, 2],
@@ -75,7 +75,7 @@ const options = {
   },
   maxLocalPause: {
     type: 'duration',
-    doc: 'with the exponential estimate: a member that was itself paused for longer than this marks no peer as failed for the same time afterwards; 0 turns that off. Simplified: heartbeats go from all to all, where Cassandra gossips them',
+    doc: 'with the exponential estimate: if a member was itself paused for longer than maxLocalPause, it marks no peer as failed during the next maxLocalPause; 0 turns that off. In this model every member sends heartbeats to all others, whereas Cassandra gossips them',
     default: 5 * SECOND,
     source: 'Cassandra: FailureDetector.java, cassandra.max_local_pause_in_ms',
     min: 0,

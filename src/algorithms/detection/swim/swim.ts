@@ -47,7 +47,7 @@ export const swimOptions = {
   },
   suspicionMultiplier: {
     type: 'number',
-    doc: 'a suspected member has this many periods, times log10 of the group size, to refute the suspicion',
+    doc: 'the time that a suspected member has to refute the suspicion is suspicionMultiplier × log10(group size) × probeInterval',
     default: 4,
     source: 'memberlist, LAN: SuspicionMult; 6 for WAN',
     swarm: [4, 3, 1],
@@ -80,7 +80,7 @@ export const swimOptions = {
   },
   retransmitMultiplier: {
     type: 'integer',
-    doc: 'each member retransmits an update this many times, times log10 of the group size',
+    doc: 'each member gossips an update retransmitMultiplier × log10(group size) times',
     default: 4,
     source: 'memberlist: RetransmitMult',
     swarm: [4, 1],
@@ -114,7 +114,7 @@ export const swimOptions = {
   },
   lhaProbe: {
     type: 'boolean',
-    doc: "Lifeguard's LHA-Probe: a member that misses expected acknowledgements lengthens its own probe timeouts",
+    doc: 'LHA-Probe, one of the local health awareness (LHA) extensions of Lifeguard: a member that misses expected acknowledgements lengthens its own probe timeouts',
     ...OFF,
     swarm: [false, true],
   },
@@ -132,7 +132,7 @@ export const swimOptions = {
   },
   maxAwareness: {
     type: 'integer',
-    doc: 'LHA-Probe: the maximum factor by which probe periods are lengthened',
+    doc: 'with lhaProbe: the maximum factor by which a member lengthens its own probe period',
     default: 8,
     source: 'memberlist: AwarenessMaxMultiplier',
     swarm: [8, 2],
@@ -141,7 +141,7 @@ export const swimOptions = {
   },
   suspicionMaxMultiplier: {
     type: 'number',
-    doc: 'LHA-Suspicion: the factor by which an unconfirmed suspicion lasts longer',
+    doc: 'with lhaSuspicion: a suspicion that no other member confirms lasts this many times the usual suspicion timeout',
     default: 6,
     source: 'memberlist: SuspicionMaxTimeoutMult',
     swarm: [6, 2],

@@ -32,7 +32,7 @@ const options = {
   },
   versionsAhead: {
     type: 'integer',
-    doc: 'bounded: how many versions a read may be ahead of what is committed',
+    doc: 'with the consistency bounded: how many versions a read may be ahead of what is committed',
     default: 1,
     source: 'a choice: the paper leaves it to the application',
     min: 1,

@@ -17,16 +17,14 @@ const step = (doc: string) =>
 export const primaryBackupOptions = {
   acknowledge: {
     type: { oneOf: ACKNOWLEDGEMENTS },
-    doc:
-      'when a write is acknowledged. synchronous: when every member has it on disk; semi-synchronous: when ' +
-      '`replicas` backups have it; asynchronous: when the primary has it',
+    doc: 'when a write is acknowledged. synchronous: when every member has it on disk; semi-synchronous: when as many backups have it as the option `replicas` says; asynchronous: when the primary has it',
     default: 'synchronous',
     source: 'PacificA §2.2; Kafka: acks=all. MySQL and PostgreSQL are asynchronous by default',
     swarm: ACKNOWLEDGEMENTS,
   },
   replicas: {
     type: 'integer',
-    doc: 'semi-synchronous: how many backups must have a write on disk',
+    doc: 'with semi-synchronous acknowledgement: how many backups must have a write on disk',
     default: 1,
     source: 'MySQL 8: rpl_semi_sync_source_wait_for_replica_count',
     min: 1,
@@ -35,7 +33,7 @@ export const primaryBackupOptions = {
   },
   timeout: {
     type: 'duration',
-    doc: 'semi-synchronous: how long each commit waits for its backups. After one timeout, writes are acknowledged asynchronously until the backups have caught up; 0 to wait without end, as PostgreSQL does',
+    doc: 'with semi-synchronous acknowledgement: how long each commit waits for its backups. After one timeout, writes are acknowledged asynchronously until the backups have caught up; 0 to wait without end, as PostgreSQL does',
     default: 10 * SECOND,
     source: 'MySQL 8: rpl_semi_sync_source_timeout',
     min: 0,
@@ -50,14 +48,14 @@ export const primaryBackupOptions = {
   },
   failsafeMode: {
     type: 'boolean',
-    doc: 'the primary goes on without its configuration store as long as it reaches all members. false: it demotes itself when it could not renew its lease there for 45 % of failureTimeout, as Patroni does by default. Simplified: a demoted primary refuses reads too, unless reads is any',
+    doc: 'what the primary does when it cannot reach the configuration store. true: it keeps serving as long as it reaches all members. false: as in Patroni by default, it steps down once it has failed to renew its lease in that store for 45 % of the option failureTimeout. In this model it then refuses reads too, unless the option `reads` is any',
     default: true,
     source: 'PacificA §2.4; Patroni: failsafe_mode, which is off unless it is set',
     swarm: [true, true, false],
   },
   demoteAfter: {
     type: 'duration',
-    doc: 'with failsafeMode: false, the primary demotes itself this long after it last renewed its lease; 0 for 45 % of failureTimeout',
+    doc: 'with failsafeMode: false, the primary demotes itself this long after it last renewed its lease in the configuration store; 0 means 45 % of the option failureTimeout',
     default: 0,
     source: 'Patroni: loop_wait + retry_timeout',
     min: 0,
@@ -85,7 +83,7 @@ export const primaryBackupOptions = {
   },
   closedTimeout: {
     type: 'duration',
-    doc: 'a shorter failure timeout for a primary whose connections were closed, as when its process is killed. It applies only with selfFencing: false; with 0, only failureTimeout applies',
+    doc: 'a shorter failure timeout for a primary whose connections were closed, as when its process is killed. It is used instead of the option failureTimeout, but only with selfFencing: false. 0 turns it off',
     default: 0,
     source: 'the modelled protocol, PacificA, has only one timeout (§2.4)',
     min: 0,
@@ -102,7 +100,7 @@ export const primaryBackupOptions = {
   demotionDelay: step('how long a replaced primary keeps acting as the primary after it can be reached again'),
   forcedSwitchover: {
     type: 'boolean',
-    doc: 'transfer-leadership promotes its target without stopping the primary first, as SENTINEL FAILOVER does; acknowledged writes can be lost',
+    doc: "a planned switchover (the admin operation transfer-leadership) promotes the new primary without stopping the old one first, as Redis's SENTINEL FAILOVER does; acknowledged writes can be lost",
     default: false,
     source: 'PacificA §2.3',
   },

@@ -50,7 +50,7 @@ export const quorumOptions = {
   },
   hintWindow: {
     type: 'duration',
-    doc: 'no more hints are stored for a replica that has been away for this long, so only repair brings it the later writes; 0 for no limit. Each coordinator measures the absence from its own first unanswered message, and starts again if it restarts. A hint holds only a key, and delivers the latest version of that key',
+    doc: 'no more hints are stored for a replica that has been away for this long, so it gets later writes only by read repair or anti-entropy; 0 for no limit. Each coordinator counts the absence from its own first unanswered message to that replica, and forgets it on a restart. In this model a hint holds only a key, and the latest version of that key is delivered',
     default: 0,
     source: 'Dynamo §4.6 has no limit. Cassandra 5: max_hint_window, 3 h',
     min: 0,
@@ -65,14 +65,14 @@ export const quorumOptions = {
   },
   blockingReadRepair: {
     type: 'boolean',
-    doc: 'a read whose R answers differ is answered only once R replicas have its result, so that a later quorum read returns nothing older. Simplified: all N replicas are asked for the value, whereas Cassandra asks one for the value and R − 1 for a digest',
+    doc: 'a read whose R answers differ is answered only once R replicas have its result, so that a later quorum read returns nothing older. In this model all N replicas are asked for the value, whereas Cassandra asks one for the value and R − 1 for a digest',
     default: false,
     source: 'Dynamo §5 repairs after answering. Cassandra 5 blocks: read_repair = BLOCKING',
     swarm: [false, true],
   },
   antiEntropyInterval: {
     type: 'duration',
-    doc: 'the interval at which a replica compares all its data with the next replica (anti-entropy); 0 for never',
+    doc: 'the interval at which a replica compares all its data with another replica, taking them in turn (anti-entropy); 0 for never',
     default: MINUTE,
     source: 'a choice: Dynamo §4.7 does not say',
     min: 0,

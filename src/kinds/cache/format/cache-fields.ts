@@ -36,11 +36,11 @@ const capacityShape: Shape<Pick<CacheSpec, 'capacity' | 'unit'>> = {
 const randomSize = randomQuantity('randomSize', 'size', { max: 1e12 });
 
 export const cacheFields = (vocabulary: Vocabulary) => ({
-  capacity: required(capacityShape, 'what one server holds: a number of entries, or a size'),
+  capacity: required(capacityShape, 'the capacity of the cache on one server: a number of entries, or a size in bytes'),
   entrySize: withDefault(
     randomSize,
     { text: '1kB', source: 'the size of a record in YCSB' },
-    'the size of a value, drawn once for each key, unless a recording has it. It uses network bandwidth, also between the cache and its origin, and counts towards a capacity that is given in bytes',
+    'the size of a cached value. It is drawn once for each key, unless a replayed traffic log gives the size. It uses network bandwidth, also between the cache and its origin, and counts towards a capacity that is given in bytes',
   ),
   policy: withDefault(
     algorithmShape('cache policy', vocabulary.cachePolicies),
@@ -70,7 +70,7 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
   coalesce: withDefault(
     truth,
     { text: 'false', source: 'as proxy_cache_lock of nginx' },
-    'concurrent misses of one key share one call to the origin. This applies within each cache server, or with look-aside within each caller',
+    'concurrent misses of one key share one call to the origin. Only the misses at one cache server are combined, or in look-aside mode those of one caller',
   ),
   writes: withDefault(
     choice('handling of writes', WRITE_MODES),
@@ -85,7 +85,7 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
   rejoin: withDefault(
     choice('behaviour on rejoining', ['keep', 'flush']),
     { text: 'keep', source: 'a memcached server does not know that it was away' },
-    'what happens when a caller starts to use a cache server again, after failed health checks or an ejection. keep: the server keeps its entries, which may be stale. flush: the server is emptied',
+    'what happens when a caller uses a cache server again that it had avoided because of failed health checks or requests. keep: the server keeps its entries, which may be stale. flush: the server is emptied',
   ),
   start: withDefault(
     choice('state at the start', ['warm', 'empty']),
@@ -98,7 +98,7 @@ export const localCacheShape = (vocabulary: Vocabulary) =>
   record('a local cache such as {capacity: 1000, ttl: 10s}', {
     origin: optional(
       references('the target of one of its calls'),
-      'the service whose answers are cached (default: the only one that it calls)',
+      'the service whose answers are cached (default: the called service, if there is only one)',
     ),
     ...cacheFields(vocabulary),
   });

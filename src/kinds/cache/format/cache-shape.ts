@@ -18,7 +18,7 @@ export const CACHE = 'cache';
 
 export const ORIGIN_TIMEOUT = {
   text: '2s',
-  source: "an assumption; below a client's default, so that time is left for staleIfError",
+  source: "an assumption; below a client's default timeout, so that time is left to serve an expired entry instead",
 };
 
 const positive = quantity('duration', { above: 0 });
@@ -35,34 +35,34 @@ function cacheRecord(vocabulary: Vocabulary) {
   return longRecord(CACHE, 'a cache such as {kind: cache, origin: db, capacity: 1000, policy: lru}', {
     kind: serviceKindField(
       CACHE,
-      'servers that hold copies of what another service answers. It also has the metrics of a pool',
+      'servers that hold copies of what another service answers. It is measured like a pool, and also has cache metrics',
     ),
     origin: required(
       references('the name of a service'),
-      'the service that has the data; another cache makes a second tier',
+      'the service that has the data; it can be another cache, which gives two tiers of caches',
     ),
     mode: withDefault(
       choice('mode', ['read-through', 'look-aside']),
       { text: 'read-through', source: 'as in HTTP caches' },
-      'read-through: the servers call the origin. look-aside: their callers do, also when the cache does not answer',
+      'who calls the origin after a miss. read-through: the cache server does. look-aside: the caller of the cache does, and it also does so if the cache does not answer',
     ),
     ...cacheFields(vocabulary),
     timeout: withDefault(
       positive,
       ORIGIN_TIMEOUT,
-      "the limit of a call to the origin, over all attempts; it ends earlier if the request's deadline passes",
+      "the timeout of a call to the origin, over all attempts; it ends earlier if the request's deadline passes",
     ),
     attemptTimeout: attemptTimeoutField,
-    retry: optional(retryShape, 'the retry policy for calls to the origin (default: as for the calls of a pool)'),
+    retry: optional(retryShape, 'the retry policy for calls to the origin (default: one attempt, without retries)'),
     lookupTimeout: withDefault(
       positive,
       { text: '100ms', source: 'an assumption for a cache in the same region' },
-      'look-aside: how long a caller waits for the cache',
+      'with mode look-aside: how long a caller waits for the cache before it goes to the origin',
     ),
     leaseInterval: withDefault(
       quantity('duration'),
       { text: '0s', source: "off, as in memcached; Facebook's memcache uses 10s" },
-      'with mode look-aside: after a miss, only that caller may read the key from the origin for this long, and other callers wait until it has filled the cache',
+      'with mode look-aside: for this long after a miss, only the caller that missed may read the key from the origin, and other callers wait until it has filled the cache',
     ),
     ...ofPools,
     serviceTime: withDefault(
@@ -73,12 +73,12 @@ function cacheRecord(vocabulary: Vocabulary) {
     concurrency: withDefault(
       quantity('integer', { min: 1, max: 1e6 }),
       { text: '100000', source: 'so many that a slow origin does not exhaust them' },
-      'requests in progress at one server, including those that wait for the origin',
+      'the maximum number of requests in progress at one server, including those that wait for the origin',
     ),
     balancer: withDefault(
       algorithmShape('balancer', vocabulary.balancing),
       { text: 'ring-hash', source: 'ketama, as in memcached clients' },
-      'how callers choose a server. A balancer that hashes keys gives each server its own part of the keys',
+      'how callers choose a server. A balancer that hashes the cache keys gives each server its own part of them',
     ),
   });
 }

@@ -47,7 +47,7 @@ const heartbeat = record('heartbeats such as {every: 3s, deadAfter: 10min30s}', 
       '30s',
       'HDFS, if it is told to avoid stale datanodes for reads and writes (dfs.namenode.avoid.read.stale.datanode)',
     ),
-    'clients avoid a server that has been silent for this long. unlimited: they try it until it is dead, as in HDFS by default',
+    'clients avoid a server that has been silent for this long. With unlimited, they keep trying it until it is declared dead, as HDFS does by default',
   ),
   deadAfter: withDefault(
     period,
@@ -71,12 +71,12 @@ const repair = ({ blockRepairs }: Vocabulary) =>
     copyRate: withDefault(
       bandwidth,
       of('50MB/s', 'an assumption: a quarter of a disk'),
-      'the highest rate of one copy',
+      'the highest transfer rate at which one fragment is copied',
     ),
     copiesPerServer: withDefault(
       count(1000),
       of('2', 'HDFS'),
-      'the copies that one server sends or receives at a time',
+      'how many fragments one server may be sending or receiving at a time',
     ),
   });
 
@@ -91,7 +91,10 @@ const metadata = ({ consensus }: Vocabulary) =>
       located(count(9)),
       'how many data servers also keep the metadata, spread over zones and racks (default: 3)',
     ),
-    nodes: optional(located(nodesShape), 'instead of `servers`: the nodes that keep the metadata'),
+    nodes: optional(
+      located(nodesShape),
+      'the nodes that keep the metadata, by name; an alternative to metadata.servers',
+    ),
   });
 
 const join = record('servers that join, such as {at: 1h, nodes: n10..n12}', {
@@ -104,7 +107,7 @@ export const fileSystemShape = (vocabulary: Vocabulary) =>
     kind: serviceKindField('file-system', 'a distributed file system with metadata servers and data servers'),
     blocks: required(
       located(quantity('integer', { min: 1 })),
-      'the number of stored blocks; with their replicas or fragments at most 30 million',
+      'the number of stored blocks. Their replicas or fragments may number at most 30 million in total',
     ),
     blockSize: withDefault(size, of('128MB', 'HDFS'), 'the user data in one block'),
     replicas: optional(located(count(100)), 'the copies of each block (default: 3, as in GFS and HDFS)'),
@@ -112,11 +115,11 @@ export const fileSystemShape = (vocabulary: Vocabulary) =>
     placement: withDefault(
       algorithmShape('block placement', vocabulary.blockPlacements),
       of('rack-aware', 'GFS spreads replicas over racks; the default of HDFS is two-racks'),
-      'which servers hold a block',
+      'the policy that chooses the servers of each block',
     ),
     nodes: optional(
       nodesShape,
-      'the data servers; by default all nodes of the topology. If that has none, the service gets as many nodes as a block has replicas or fragments, plus six',
+      'the data servers; by default all nodes of the topology. If the topology defines no nodes, they are created: six more than the number of replicas or fragments of one block',
     ),
     ...placementFields,
     ...limitFields,
@@ -138,13 +141,13 @@ export const fileSystemShape = (vocabulary: Vocabulary) =>
     scrub: withDefault(
       quantity('duration', { min: SECOND }),
       of('21d', 'HDFS'),
-      'the time in which a server verifies the checksums of all its fragments',
+      "the time that a server's background scan takes to verify the checksums of all its fragments",
     ),
     lease: withDefault(period, of('1min', 'GFS'), 'how long a file stays locked after its writer has died'),
     replaceLostAfter: withDefault(
       quantity('duration'),
       of('1h', 'an assumption'),
-      'reads of a lost block fail for this long; then a new block takes its place',
+      'after a block is lost for good, reads of it fail for this long; then it is replaced by a new block, as if it had been written again',
     ),
   });
 

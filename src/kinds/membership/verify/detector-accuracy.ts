@@ -13,7 +13,7 @@ import type { Invariant, InvariantContext } from '../../../verify/invariant.ts';
 export const detectorAccuracy: Invariant = {
   name: 'detector-accuracy',
   statement:
-    'While all messages arrive in time, no member is suspected that has never been down. A member never reports on its own health, and never reports the same change of a peer twice.',
+    'While all messages arrive in time, a failure detector suspects no member that has never been down. Its verdicts are always about other members, and each differs from its previous verdict on that member.',
   source: 'Chandra & Toueg, Unreliable Failure Detectors for Reliable Distributed Systems (JACM 1996): strong accuracy',
   cost: 'always',
   appliesTo: ({ detectors, verify }) => verify.liveness !== undefined && detectors.length > 0,

@@ -17,7 +17,7 @@ import { PhiEstimate } from './phi-estimate.ts';
 export const heartbeatTimeout: Invariant = {
   name: 'heartbeat-timeout',
   statement:
-    'A member marks a peer as failed when the timeout expires or φ reaches its threshold, and clears it only when it hears from it.',
+    'A member marks a peer as failed when the heartbeat timeout expires, or when the suspicion level φ of phi accrual reaches its threshold. It marks the peer as alive again only when it hears from that peer.',
   source:
     'Chen, Toueg & Aguilera, On the Quality of Service of Failure Detectors (IEEE ToC 2002); Hayashibara et al., SRDS 2004',
   cost: 'always',

@@ -15,16 +15,16 @@ import type { PoolSpec } from '../pool.ts';
 const endpoint = record('an endpoint such as {share: 10%, serviceTime: 20ms, calls: [{target: db}]}', {
   share: optional(
     quantity('share', { min: 0, max: 1 }),
-    'the share of the requests that go to this endpoint if the caller names none (default: the entries without a share split the rest evenly)',
+    'the share of the requests that go to this endpoint if the caller names none (default: the entries without a share divide what the others leave, in equal parts)',
   ),
-  serviceTime: optional(randomDuration, "CPU time of a request (default: the pool's)"),
+  serviceTime: optional(randomDuration, 'the CPU time of a request to this endpoint (default: that of the pool)'),
   waitTime: optional(
     randomDuration,
-    "the time after its CPU time for which a request still occupies a concurrency slot, but no core (default: the pool's)",
+    'the time after its CPU time for which a request still occupies a concurrency slot, but no core (default: that of the pool)',
   ),
   errors: optional(
     quantity('share', { min: 0, max: 1 }),
-    'the share of the attempts that get an error reply after their work, independently of each other (default: none)',
+    'the probability that a request gets an error reply after it has been processed; each retry draws again (default: none)',
   ),
   calls: callsField,
 });

@@ -50,14 +50,17 @@ const full: Shape<QueueSpec> = record('a queue such as {discipline: codel, limit
   limit: withDefault(
     limit,
     DEFAULTS.poolQueueLimit,
-    'the maximum number of queued requests; beyond it the new request is rejected (lifo: the oldest; priority: ' +
-      'the lowest)',
+    'the maximum number of queued requests; when the queue is full, a new request is rejected. With lifo the oldest request is dropped instead, and with priority the one of the lowest priority',
   ),
-  target: withDefault(quantity('duration', { min: 1 }), DEFAULTS.codelTarget, 'codel: the acceptable queueing delay'),
+  target: withDefault(
+    quantity('duration', { min: 1 }),
+    DEFAULTS.codelTarget,
+    'with the discipline codel: the acceptable queueing delay',
+  ),
   interval: withDefault(
     quantity('duration', { min: 1 }),
     DEFAULTS.codelInterval,
-    'codel: requests are dropped from the head once the delay has been above the target for this long',
+    'with the discipline codel: requests are dropped from the head of the queue once the delay has been above the target for this long',
   ),
 });
 
@@ -91,16 +94,19 @@ const share = quantity('share', { min: 0, max: 1 });
 const duration = quantity('duration');
 
 const hiccup = record('a hiccup such as {chance: 1%, time: 100ms}', {
-  chance: required(share, 'the probability that an attempt is affected'),
-  time: required(randomDuration, 'the CPU time that is added to an affected attempt'),
+  chance: required(share, 'the probability that a request gets the extra time; each retry draws again'),
+  time: required(randomDuration, 'the CPU time that is added to such a request'),
 });
 
 const shedding = record('shedding such as {expectedWait: 200ms}', {
-  expectedWait: required(duration, 'a request whose expected queueing delay is longer is rejected on arrival'),
+  expectedWait: required(
+    duration,
+    'a request whose expected queueing delay is longer than this is rejected on arrival',
+  ),
   exempt: withDefault(
     unlimitedOr('integer', { min: -1000, max: 1000 }),
     DEFAULTS.exempt,
-    'requests of this priority or higher are never shed',
+    'requests of this priority or higher are never rejected by load shedding; clients set it with `priorities`',
   ),
 });
 
@@ -118,7 +124,7 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
   slowdown: withDefault(
     quantity('number', { min: 0, max: 1000 }),
     DEFAULTS.none,
-    'requests take 1 + slowdown times as long at first; the factor falls linearly to 1 during the warm-up',
+    'how much slower a server is when it has just become ready: requests take (1 + slowdown) times as long. That factor falls linearly to 1 over startUp.length',
   ),
 });
 
@@ -134,7 +140,10 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     choice('role', ['load-balancer']),
     'a label for the pool in reports, which has no effect on the simulation. `kind: load-balancer` sets it (default: none)',
   ),
-  nodes: optional(nodesShape, 'machines that may run a server, one each; all nodes by default'),
+  nodes: optional(
+    nodesShape,
+    'the nodes on which the servers may run, with at most one server on each; all nodes by default',
+  ),
   ...placementFields,
   spares: optional(
     located(quantity('integer', { min: 0, max: 1e6 })),
@@ -142,24 +151,24 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   ),
   initial: optional(
     located(quantity('integer', { min: 0, max: 1e6 })),
-    'the number of servers that run at the start. They are ready and warm, and spread over regions, zones and racks (default: all, or scaling.min with an autoscaler)',
+    'the number of servers that run at the start. They have already started and warmed up, and are spread over regions, zones and racks (default: all, or scaling.min with an autoscaler)',
   ),
   weights: optional(
     located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),
-    'the weights of the servers, for balancers that use them; 1 by default',
+    'the weight of each server, which sets its share of the requests under a weighted balancer; 1 by default',
   ),
   serviceTime: optional(
     randomDuration,
-    'the CPU time of a request on one core of speed 1. A retry of the request needs the same time. A pool needs serviceTime, waitTime or both',
+    'the CPU time of a request on one core of nominal speed. A retry of the request needs the same time. A pool needs serviceTime, waitTime or both',
   ),
   waitTime: optional(
     randomDuration,
     'the time after its CPU time for which a request still occupies a concurrency slot, but no core, as when it waits for I/O; drawn for each attempt (default: none)',
   ),
-  hiccup: optionalPart(hiccup, 'occasional extra CPU time, as from pauses or cache misses'),
+  hiccup: optionalPart(hiccup, 'occasional extra CPU time for a request, as from pauses or cache misses'),
   concurrency: optional(
     count(),
-    'the request slots of a server: how many requests it has in progress at once, including those that wait for I/O or for calls. Further requests queue (default: the cores of its largest machine)',
+    "the request slots of a server: how many requests it has in progress at once, including those that wait for I/O or for calls. Further requests queue (default: the number of cores of the service's largest node)",
   ),
   queue: withDefault(
     queueShape,
@@ -173,7 +182,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   calls: callsField,
   consumes: optional(
     references('the name of a queue, or a list of them'),
-    'the queues whose messages this service processes, each like a request; pools that consume the same queue share its messages',
+    'the message queues (services with kind: queue) whose messages this service processes, each like a request. If several services consume one queue, each message goes to only one of them',
   ),
   endpoints: optional(
     endpointsShape,
@@ -191,12 +200,12 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   ),
   edge: optionalPart(
     edgeShape,
-    'routes as a CDN does: callers use the nearest region that has a healthy server, and `balancer` chooses within it. The value is the mean time for which callers keep sending to a server that has failed: dns (1min), anycast (10s) or a duration',
+    'routes as a CDN does: callers use the nearest region that has a healthy server, and `balancer` chooses within it. The value says for how long, on average, callers keep sending to a server that has failed: dns (1min), anycast (10s) or a duration',
   ),
   balancers: withDefault(
     balancersShape,
     { text: '{}', source: 'see its keys' },
-    'the number of balancer instances, and how current their information is',
+    'the number of balancer instances, and how up to date their knowledge of the servers is',
   ),
   healthChecks: optionalPart(healthChecksShape, 'active health checks by the balancers; none by default'),
   outlierEjection: optionalPart(
@@ -209,13 +218,16 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   ),
   circuitBreaker: optionalPart(
     circuitBreakerShape,
-    'stops sending requests to the whole pool while too many fail; off by default',
+    'each caller stops sending requests to this service while too many of them fail; off by default',
   ),
   autoscaler: optional(
     located(orNone(algorithmShape('autoscaler', vocabulary.autoscaling))),
-    'the autoscaling algorithm; without one, the pool keeps its `initial` servers',
+    'the autoscaling algorithm; without one, the number of servers stays at `initial`',
   ),
-  scaling: optional(located(scalingShape), 'with an autoscaler: its bounds, its metrics, and the kinds of machines'),
+  scaling: optional(
+    located(scalingShape),
+    'the limits on the number of servers, how the autoscaler gets its metrics, and the kinds of machines that it can add',
+  ),
   price: optional(
     quantity('number', { min: 0, max: 1e9 }),
     'the price of one machine in US dollars an hour, charged while it is on or being provisioned (default: the highest `price` of its nodes)',

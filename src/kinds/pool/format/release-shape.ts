@@ -31,13 +31,13 @@ const limits = {
   surge: withDefault(
     amount,
     DEFAULTS.releaseSurge,
-    'the maximum number of extra servers, each on the node of an old one: a number, or a share of the servers ' +
+    'how many new servers may run in addition to the usual number during the release; each shares the node of an old server. It is a number, or a share of the servers ' +
       'that is rounded up',
   ),
   unavailable: withDefault(
     amount,
     DEFAULTS.releaseBatch,
-    'the maximum number of unavailable servers: a number, or a share that is rounded down. If this and surge are both zero, 1 is used',
+    'how many servers may be unavailable during the release: a number, or a share that is rounded down. If this and surge are both zero, one server may be unavailable',
   ),
 };
 
@@ -47,9 +47,9 @@ const steps: Shape<readonly CanaryStep[]> = refine(
     record('a step such as {share: 5%, for: 5min}', {
       share: required(
         quantity('share', { above: 0, max: 1 }),
-        'the share of the servers that run the new version in this step. It is rounded as in Argo Rollouts: both versions keep at least one server, and one extra server is started if surge allows it. With trafficRouting, it is the share of the requests instead',
+        'the share of the servers that run the new version in this step. As in Argo Rollouts, it is rounded so that both versions keep at least one server, which can take one extra server if `surge` allows that. With `trafficRouting`, this is the share of the requests instead',
       ),
-      for: required(duration, 'the time until the next step, unless the analysis fails'),
+      for: required(duration, 'how long this step lasts; an alert of the analysis ends it early with a rollback'),
     }),
   ),
   (value, node, reporter) => {
@@ -81,7 +81,7 @@ const strategies: Readonly<Record<ReleaseStrategy['kind'], Shape<ReleaseStrategy
       trafficRouting: withDefault(
         truth,
         DEFAULTS.no,
-        'a router sends exactly the share of each step to the new servers, which run beside all old ones (Argo Rollouts: trafficRouting). Simplified: a new share applies at once, and a version without an available server passes its requests to the other',
+        "in each step, a router sends exactly that step's share of the requests to the new servers, and all old servers keep running (Argo Rollouts: trafficRouting). In this model a new share applies at once, and if one version has no available server, the other gets its requests",
       ),
       ...limits,
     }),
@@ -102,17 +102,25 @@ function printStrategy(strategy: ReleaseStrategy): Written {
 }
 
 const defect = record('a fault such as {errors: 5%}', {
-  errors: withDefault(share, DEFAULTS.defectErrors, 'the share of the affected requests that fail'),
+  errors: withDefault(
+    share,
+    DEFAULTS.defectErrors,
+    'the share of the requests that fail at a new server, among those that meet the conditions load, after and keys',
+  ),
   load: withDefault(
     quantity('integer', { min: 0, max: 1e6 }),
     DEFAULTS.none,
     'the defect appears only while the server has at least this many concurrent requests',
   ),
   after: withDefault(duration, DEFAULTS.defectAfter, 'the defect appears only after the server has run for this long'),
-  keys: withDefault(share, DEFAULTS.defectKeys, 'the share of the keys that are affected'),
+  keys: withDefault(
+    share,
+    DEFAULTS.defectKeys,
+    'the defect affects only the requests for this share of the data keys, such as user ids',
+  ),
   chance: optional(
     share,
-    'the chance that a release has this defect; the same releases are bad in all variants (default: all are bad)',
+    'the chance that a release has this defect; in a comparison, the same releases are bad in all variants (default: all are bad)',
   ),
   revertAfter: optional(
     unlimitedOr('duration', {}),
@@ -133,14 +141,17 @@ const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
     located(shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 })),
     'instead of a strategy: how many servers are restarted in place at a time; a number, or a share that is rounded down',
   ),
-  pause: optional(located(duration), 'the pause between batches; a batch is 25% of the servers by default'),
+  pause: optional(
+    located(duration),
+    'for restarts in place: the pause between two batches. If `batch` is not set, a batch is 25% of the servers',
+  ),
   minReady: optional(
     located(duration),
     `a new server counts as available once it has been ready for this long (${byDefault(DEFAULTS.minReady)})`,
   ),
   progressDeadline: optional(
     located(quantity('duration', { min: 1 })),
-    `a release in which no new server becomes available for this long is stalled, and is rolled back if it has an analysis (${byDefault(DEFAULTS.progressDeadline)})`,
+    `a release in which no new server becomes available for this long counts as stalled. It is then rolled back if \`analysis\` is set (${byDefault(DEFAULTS.progressDeadline)})`,
   ),
   preStop: optional(
     located(duration),

@@ -26,7 +26,7 @@ export const balancersShape = record('{instances: 10, poll: 1s, propagation: 50m
   instances: withDefault(
     quantity('integer', { min: 1, max: 100_000 }),
     DEFAULTS.instances,
-    'the number of balancer instances on each client machine, which share its requests; a calling server has one',
+    "the number of balancer instances on each client machine; they divide that machine's requests among them. A server of another service that calls this one always has one instance",
   ),
   poll: withDefault(
     duration,
@@ -67,7 +67,7 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
   timeout: inherited(
     positive,
     DEFAULTS.healthCheckTimeout,
-    'a check without a response within this time fails; limited to `every`',
+    'a check without a response within this time fails. A value above `every` is reduced to `every`',
   ),
   unhealthyAfter: withDefault(
     inARow,
@@ -81,7 +81,7 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
   ),
   countFrom: optional(
     choice('moment', ['start', 'end']),
-    'whether the interval counts from the start of a check or, as in HAProxy, from its end (default: start)',
+    'whether the interval to the next check counts from the start of the previous check (start) or, as in HAProxy, from its end (end) (default: start)',
   ),
   failWhenRefused: withDefault(
     truth,
@@ -93,11 +93,11 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
     positive,
     'the interval between checks while a healthy server is failing them, or an unhealthy one is passing them (default: `every`)',
   ),
-  everyWhileUnhealthy: optional(positive, 'the interval for an unhealthy server (default: `every`)'),
+  everyWhileUnhealthy: optional(positive, 'the interval between the checks of an unhealthy server (default: `every`)'),
   queued: withDefault(
     truth,
     DEFAULTS.no,
-    'a check waits for a slot and a core as a request does, so an overloaded server fails it',
+    "a check waits in the server's queue as a request does, so an overloaded server fails it",
   ),
 });
 
@@ -136,9 +136,13 @@ const outlierEjection = record('outlier ejection such as {consecutiveFailures: 5
   baseTime: withDefault(
     positive,
     DEFAULTS.baseEjectionTime,
-    'an ejection lasts this long, times the number of times that the server has been ejected',
+    "the length of a server's first ejection; its nth ejection lasts n times as long",
   ),
-  maxTime: inherited(positive, DEFAULTS.maxEjectionTime, 'the maximum length of an ejection, but at least baseTime'),
+  maxTime: inherited(
+    positive,
+    DEFAULTS.maxEjectionTime,
+    'the maximum length of an ejection; if baseTime is longer, baseTime applies',
+  ),
   maxShare: withDefault(
     share,
     DEFAULTS.maxEjected,
@@ -168,7 +172,7 @@ const maxFailsShape: Shape<MaxFailsSpec> = refine(
     http500: withDefault(
       truth,
       DEFAULTS.no,
-      'error replies count as failures (proxy_next_upstream http_500). Unlike in nginx, this does not also make them retried: only the retry policy of the caller decides that',
+      "error replies count as failures (proxy_next_upstream http_500). In nginx that directive also retries such requests; here only the caller's retry policy decides on retries",
     ),
     http503: withDefault(
       truth,
@@ -178,7 +182,7 @@ const maxFailsShape: Shape<MaxFailsSpec> = refine(
     ignoreAborts: withDefault(
       truth,
       DEFAULTS.no,
-      "an attempt does not count as a failure of the server if the client gave up before the attempt's own timeout (status 499)",
+      "a request does not count as a failure of the server if the client gave up before the load balancer's timeout had passed (status 499 in nginx)",
     ),
   }),
   ({ http500, http503, ignoreAborts, ...rules }) => ({

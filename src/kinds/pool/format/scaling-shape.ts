@@ -19,10 +19,10 @@ const metrics = record('metrics such as {every: 15s, window: 30s, delay: 10s}', 
 
 export const nodePoolShape = record('a node pool such as {name: on-demand, nodes: n1..n20, price: 0.1}', {
   name: required(located(text('a name')), 'the name of this group of machines in reports'),
-  nodes: required(located(nodesShape), 'its machines, all of them nodes of the pool'),
+  nodes: required(located(nodesShape), "the machines of this group, which must be among the service's nodes"),
   price: optional(
     quantity('number', { min: 0, max: 1e9 }),
-    'US dollars an hour of one of these machines (default: the price of the service)',
+    'the price of one of these machines, in US dollars an hour (default: the price of the service)',
   ),
   provisioning: withDefault(
     randomDuration,
@@ -33,7 +33,7 @@ export const nodePoolShape = record('a node pool such as {name: on-demand, nodes
 
 export const scalingShape = record('scaling such as {min: 2, max: 20}', {
   min: withDefault(instances, DEFAULTS.minInstances, 'the minimum number of servers'),
-  max: optional(instances, 'the maximum number of servers (default: one on each of its nodes)'),
+  max: optional(instances, 'the maximum number of servers (default: one on each node of the service)'),
   every: withDefault(positive, DEFAULTS.scalingEvery, 'how often the autoscaler decides'),
   metrics: withDefault(
     metrics,
@@ -42,14 +42,13 @@ export const scalingShape = record('scaling such as {min: 2, max: 20}', {
   ),
   request: optional(
     quantity('number', { above: 0, max: 1024 }),
-    'the initial CPU request of a server in cores, against which its utilisation is measured (default: the ' +
-      'cores of its largest machine)',
+    "the cores that a server reserves at first, as with a CPU request in Kubernetes. The autoscaler sees CPU use as a share of this (default: the number of cores of the service's largest node)",
   ),
   pools: optional(
     located(
       listOf('a list of node pools such as {name: on-demand, nodes: n1..n20, price: 0.1}', located(nodePoolShape)),
     ),
-    'groups of machines with their own price and provisioning time. The autoscaler uses them in this order, and scales in from the last (default: one group with all nodes)',
+    'groups of machines with their own price and provisioning time. The autoscaler fills the groups in this order, and removes servers from the last group first (default: one group with all nodes)',
   ),
 });
 

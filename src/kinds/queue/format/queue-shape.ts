@@ -22,7 +22,7 @@ const poison = record('poison messages such as {share: 0.01%} or {at: [5min]}', 
   at: withDefault(
     listOf('a list of times such as [5min]', located(duration)),
     { text: '[]', source: 'none' },
-    'the first message that is sent after each of these times is poison',
+    'a list of times; the first message that is sent after each of them is a poison message',
   ),
 });
 
@@ -30,7 +30,7 @@ export const queueShape = (vocabulary: Vocabulary) =>
   longRecord('queue', 'a queue such as {kind: queue, instances: 3}', {
     kind: serviceKindField(
       'queue',
-      'a replicated message queue. A call enqueues a message, and pools with `consumes` process it',
+      'a replicated message queue. A request to it enqueues a message, which is processed by a pool that names this queue in its `consumes`',
     ),
     nodes: optional(nodesShape, 'the nodes of its brokers; all nodes by default'),
     ...placementFields,
@@ -75,17 +75,17 @@ export const queueShape = (vocabulary: Vocabulary) =>
     sessionTimeout: withDefault(
       quantity('duration', { min: SECOND }),
       { text: '45s', source: 'Kafka 4.2: consumer.session.timeout.ms' },
-      'a consumer that is silent for this long loses its messages and its partitions',
+      'if a consumer is silent for this long, the messages and partitions that it holds are given to other consumers',
     ),
     partitions: optionalPart(
       quantity('integer', { min: 1, max: 10_000 }),
-      'keeps the order of each key: keys are hashed to this many partitions, each of which delivers one message at a time ' +
+      'the number of partitions. Messages are assigned to partitions by a hash of their key, and each partition delivers one message at a time, so messages with the same key stay in order ' +
         '(default: no order)',
     ),
     rebalance: withDefault(
       duration,
       { text: '3s', source: 'an assumption' },
-      'with partitions: how long all of them pause when a consumer joins or leaves',
+      'with `partitions`: how long all partitions stop delivering when a consumer joins or leaves',
     ),
     poison: withDefault(
       poison,

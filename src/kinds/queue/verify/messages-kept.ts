@@ -18,7 +18,7 @@ declare module '../../../kernel/observation.ts' {
 export const messagesKept: Invariant = {
   name: 'messages-kept',
   statement:
-    'A message that a queue has acknowledged stays in it until it is processed, is a dead letter or expires. Schemes that do not promise durability are exempt.',
+    "A message that a queue has acknowledged stays in it until it is processed, is a dead letter or expires. This is not checked if the queue's replication does not promise durability.",
   source:
     'at-least-once delivery; it follows from Leader Completeness (Ongaro 2014, §3.6) for a queue on a replicated log',
   cost: 'always',

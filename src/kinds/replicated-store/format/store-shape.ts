@@ -31,7 +31,10 @@ const ORDERS = Object.keys(RECONFIGURATION_ORDERS) as ReconfigurationOrder[];
 
 export const operationShape = record('an operation such as {at: 40s, add-voter: n6}', {
   at: required(quantity('duration'), 'the time, counted from the end of the warm-up'),
-  for: optional(quantity('duration'), 'how long the operator keeps retrying (default: until the operation succeeds)'),
+  for: optional(
+    quantity('duration'),
+    'how long the operator keeps retrying this operation if it fails (default: until the operation succeeds)',
+  ),
   'add-voter': optional(oneNode, 'adds this replica as a voter, or promotes it'),
   'add-learner': optional(oneNode, 'adds this replica as a learner, which follows the log without a vote'),
   remove: optional(oneNode, 'removes this replica from the membership'),
@@ -51,17 +54,19 @@ export const operationShape = record('an operation such as {at: 40s, add-voter: 
   order: withDefault(
     choice('order', ORDERS),
     DEFAULTS.reconfigurationOrder,
-    `how run-on replaces the replicas. ${ORDERS.map((order) => `${order}: ${RECONFIGURATION_ORDERS[order]}`).join('. ')}`,
+    `the order in which the operation run-on replaces old replicas with new ones. ${ORDERS.map((order) => `${order}: ${RECONFIGURATION_ORDERS[order]}`).join('. ')}`,
   ),
-  restart: optional(oneNode, 'restarts this node cleanly; a node that is down still gets the new version'),
+  restart: optional(
+    oneNode,
+    'restarts this node cleanly. With `version`, that version is installed even if the node is down',
+  ),
   version: optional(
     located(text('the name of a version')),
     'with restart: the protocol version that the replica runs afterwards, such as raft-2 (default: unchanged)',
   ),
   finalize: optional(
     located(text('the name of a version')),
-    'once all replicas run this version, they may write formats that earlier versions cannot read; no rollback ' +
-      'is possible after that',
+    'completes the upgrade to this protocol version. Once all replicas run it, they may write formats that earlier versions cannot read, so no rollback is possible after that',
   ),
 });
 
@@ -108,7 +113,7 @@ export const storeRecord = (vocabulary: Vocabulary) =>
     options: replicaFields.options,
     configuration: optional(
       references('the name of a replicated store'),
-      'the store that keeps the list of members, for schemes that need one (default: a service that never fails)',
+      'for primary-backup and chain replication: the name of another store that records which replicas are members and which one leads (default: an ideal record that never fails)',
     ),
     stateMachine: optional(
       algorithmShape('state machine', vocabulary.stateMachines),
@@ -138,8 +143,7 @@ export const storeRecord = (vocabulary: Vocabulary) =>
     queueLimit: replicaFields.queueLimit,
     restartInPlace: optional(
       randomDuration,
-      'a supervisor restarts a killed replica after this time, which ends the fault `kill` there; a primary that returns ' +
-        'within the failure timeout stays primary (default: a killed replica stays down until the fault ends)',
+      'models a supervisor such as systemd: a replica that the fault `kill` has stopped is restarted after this time, even if the fault was to last longer. A primary that is back before the others detect its failure stays primary (default: a killed replica stays down until the fault ends)',
     ),
     operations: withDefault(
       listOf('a list of operations such as {at: 40s, add-voter: n6}', located(operationShape)),

@@ -41,7 +41,7 @@ const merge = record('thresholds such as {size: 20MiB, after: 1h}', {
   size: withDefault(
     quantity('size'),
     { text: '20MiB', source: `max-merge-region-size of ${PD}, for regions of 96 MiB` },
-    'a range that is smaller than this merges with a neighbour, if together they have at most 75 % of split.size and 50 % of split.load; 0B: never',
+    'a range that is smaller than this merges with a neighbour, if together they have at most 75 % of split.size and 50 % of split.load; with 0B, ranges never merge',
   ),
   after: withDefault(
     quantity('duration'),
@@ -59,7 +59,7 @@ const driver = record('settings such as {interval: 10s, lostAfter: 30min}', {
   interval: withDefault(
     located(quantity('duration', { min: SECOND / 100 })),
     { text: '10s', source: 'a choice: long enough to average the load of a range' },
-    'the interval at which nodes report the sizes and loads of their ranges, and at which the driver decides; a multiple of heartbeat',
+    'the interval at which nodes report the sizes and loads of their ranges, and at which the driver decides; it must be a multiple of driver.heartbeat',
   ),
   lostAfter: withDefault(
     quantity('duration'),
@@ -85,8 +85,11 @@ const driver = record('settings such as {interval: 10s, lostAfter: 30min}', {
 });
 
 const scaling = record('scaling such as {min: 3, max: 12}', {
-  min: optional(located(count), 'the minimum number of nodes (default: replicas)'),
-  max: optional(located(count), 'the maximum number of nodes; required with instances (default: all its nodes)'),
+  min: optional(located(count), 'the minimum number of nodes (default: the number of replicas of a range)'),
+  max: optional(
+    located(count),
+    'the maximum number of nodes; required if the store creates its own nodes with `instances` (default: all its nodes)',
+  ),
   startup: withDefault(
     quantity('duration'),
     { text: '1min', source: 'a choice: the boot of a cloud machine' },
@@ -98,11 +101,14 @@ const operation = record('an operation such as {at: 1min, drain: n2}', {
   at: required(quantity('duration'), 'the time, counted from the end of the warm-up'),
   join: optional(
     nodesShape,
-    'these nodes become members. A node whose first operation is join is switched off until then',
+    'these nodes join the store and can get replicas. If this is the first operation that names a node, that node is switched off until then',
   ),
   drain: optional(nodesShape, 'the replicas of these nodes move to others, and the nodes are then switched off'),
-  split: optional(key, 'a new range begins at this key'),
-  merge: optional(key, 'the range with this key merges with the one before it, or the first range with the second'),
+  split: optional(key, 'the range that contains this key is split, so that a new range begins at this key'),
+  merge: optional(
+    key,
+    'the range that contains this key merges with the range before it; the first range merges with the second instead',
+  ),
   move: optional(key, 'a replica of the range with this key moves to the node `to`'),
   to: optional(references('the name of a node'), 'with move: the node of the new replica'),
 });
@@ -124,11 +130,11 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     partitioning: withDefault(
       choice('partitioning', ['range', 'hash']),
       { text: 'range', source: 'as in TiKV and CockroachDB' },
-      'range: the keys k0, k1, … stay in order. hash: ranges divide the hashes of the keys',
+      "how the data keys, named k0, k1, …, are divided. range: each range holds consecutive keys. hash: each range holds an interval of the keys' hashes",
     ),
     keyCount: optional(
       quantity('integer', { min: 1, max: 1e9 }),
-      'the size of the key space k0, k1, … that is divided into ranges (default: the largest number of keys that any of its clients uses)',
+      'the number of data keys (k0, k1, …) that are divided into ranges (default: the largest number of keys that any of its clients uses)',
     ),
     data: optional(
       located(quantity('size')),
@@ -137,18 +143,21 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     replicas: withDefault(
       located(quantity('integer', { min: 1, max: 9 })),
       { text: String(REPLICAS), source: 'the fewest that tolerate a failure' },
-      'the replicas of each range, and of the placement driver',
+      'the number of replicas of each range, and of the placement driver',
     ),
     spreadOver: optional(
       located(choice('failure domain', ['region', 'zone', 'rack', 'node'])),
-      'the level of failure domain, such as zone, in which a range may have at most one replica (default: replicas are spread as evenly as possible over the widest level at which the nodes differ)',
+      'the level of failure domain, such as zone, in which a range may have at most one replica (default: replicas are spread as evenly as possible over the regions if there is one for each replica, or else over the zones, or over the racks of a single zone)',
     ),
     consensus: withDefault(
       algorithmName('consensus protocol', [...vocabulary.consensus.keys()]),
       { text: 'raft', source: 'as in TiKV and CockroachDB' },
       'the protocol of every range and of the placement driver',
     ),
-    options: optional(later, 'options of the protocol; snapshotEvery and snapshotKeep default to 256 and 64 here'),
+    options: optional(
+      later,
+      'options of the protocol; unlike in other stores, a snapshot is taken every 256 log entries (snapshotEvery) and 64 entries are kept behind it (snapshotKeep) by default',
+    ),
     hibernate: withDefault(
       truth,
       { text: 'true', source: 'as in TiKV' },
@@ -168,7 +177,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     ),
     autoscaler: optional(
       located(algorithmShape('autoscaler', vocabulary.autoscaling)),
-      'the autoscaler that adds and drains nodes; it decides once in each driver.interval',
+      'the autoscaler that adds and drains nodes; it decides whenever the placement driver does, every driver.interval',
     ),
     scaling: optional(located(scaling), 'the bounds of the autoscaler'),
     nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),

@@ -45,7 +45,7 @@ function follow({ histories, released }: StoreOwnership, seen: RangeObservation)
 export const rangeOwnership: Invariant = {
   name: 'range-ownership',
   statement:
-    'A range of a sharded store adopts only keys that another has released, releases only its own, and its replicas agree on its keys.',
+    'When the key ranges of a sharded store split or merge, a range takes over only keys that another range has given up, and gives up only keys that it owns. Its replicas agree on which keys it owns.',
   source: 'a choice: it implies that every key belongs to exactly one range, or to one handoff between two',
   cost: 'always',
   watch(trace, { report, nodeName }) {

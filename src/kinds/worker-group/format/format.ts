@@ -40,7 +40,7 @@ const workerGroupShape = (vocabulary: Vocabulary) =>
     writeEvery: withDefault(
       randomInterval,
       DEFAULTS.leaderWrites,
-      'the interval at which the leader writes to its storage, without first checking that it still leads',
+      "the interval at which a worker that believes itself the leader writes to the storage; it does not ask the lock's store first",
     ),
     fence: withDefault(
       truth,

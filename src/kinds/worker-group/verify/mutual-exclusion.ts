@@ -9,7 +9,7 @@ import { watchStaleWrites } from './watch-stale-writes.ts';
 export const mutualExclusion: Invariant = {
   name: 'mutual-exclusion',
   statement:
-    'Where pauses and delays are bounded, no write of a leader reaches the storage after one of a later leader.',
+    'In a worker group without fencing tokens, no write of a former leader reaches the storage after a write of its successor. This holds only if pauses and delays are bounded.',
   source: 'Gray & Cheriton, Leases (SOSP 1989)',
   cost: 'always',
   appliesTo: ({ verify }) => verify.oneLeader === true,

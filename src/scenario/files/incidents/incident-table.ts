@@ -55,18 +55,22 @@ const messages = {
 
 /** The parameters that recorded load does not have. */
 export const INCIDENT_PARAMETERS = {
-  length: { type: 'text', doc: 'for incidents: the column with their lengths, instead of an end', optional: true },
+  length: {
+    type: 'text',
+    doc: 'for incidents: the column with their durations, if the table has no end times',
+    optional: true,
+  },
   lengthUnit: {
     type: { oneOf: TIME_UNITS },
-    doc: 'for incidents: the unit of lengths that have none (default: found from the header)',
+    doc: 'for incidents: the unit of their durations in the file, if those are plain numbers (default: found from the header)',
     optional: true,
   },
   since: {
     type: 'text',
-    doc: 'for incidents: the date from which the table is complete, and at which a replay begins (default: midnight before the first incident)',
+    doc: 'for incidents: the start of the period that the table covers; a replay begins at this date (default: midnight before the first incident)',
     optional: true,
   },
-  until: { type: 'text', doc: 'for incidents: the date up to which the table is complete', optional: true },
+  until: { type: 'text', doc: 'for incidents: the end of the period that the table covers', optional: true },
 } as const satisfies Parameters;
 
 const { unit, dates, separator, where } = RECORDING_PARAMETERS;
@@ -74,16 +78,24 @@ const { unit, dates, separator, where } = RECORDING_PARAMETERS;
 export const incidentTableShape = record('a table of incidents such as {file: incidents.csv}', {
   file: required(
     text('the name of a file with a row for each incident'),
-    'the table, in the folder of the scenario or below',
+    'the file with the table; it must be in the folder of the scenario or in a subfolder',
   ),
   ...parameterFields({
     use: {
       type: { oneOf: ['replay', 'fit'] },
-      doc: 'replay (default): the outages happen at their recorded times. fit: availability and meanOutage are estimated from the table, and each run draws its own outages',
+      doc: "how the table is used. replay (the default): the outages happen at their recorded times. fit: the service's availability and mean outage length are estimated from the table, and each run draws its own outages",
       optional: true,
     },
-    time: { type: 'text', doc: 'the column with the starts (default: found from the header)', optional: true },
-    end: { type: 'text', doc: 'the column with the ends (default: found from the header)', optional: true },
+    time: {
+      type: 'text',
+      doc: 'the column with the start times of the outages (default: found from the header)',
+      optional: true,
+    },
+    end: {
+      type: 'text',
+      doc: 'the column with the end times of the outages (default: found from the header)',
+      optional: true,
+    },
     ...INCIDENT_PARAMETERS,
     ...{ unit, dates, separator },
   }),

@@ -43,11 +43,11 @@ const actionsShape = either(
 const accessRecord = record('access control such as {permissions: {web: all, reports: read}, via: auth}', {
   permissions: required(
     mapOf('permissions by client or calling service, such as {web: all, reports: read}', actionsShape),
-    'what each client or calling service may do: read and write at a store or a cache, call at a pool. Everything else is denied',
+    'the permissions of each client or calling service: `read` and `write` if this service is a store or a cache, and `call` if it is a pool. Everything else is denied',
   ),
   revoke: optional(
     mapOf('times by name, such as {reports: 10min}', quantity('duration')),
-    'the time at which a client or a service loses all its permissions',
+    'for each named client or calling service: the time at which it loses all its permissions',
   ),
   via: optionalPart(
     located(text('the name of a service')),

@@ -35,7 +35,7 @@ export const certificatesShape = located(
     lifetime: withDefault(
       quantity('duration', { min: MINUTE }),
       { text: '90d', source: 'an assumption: common for automated issuers' },
-      'from the issue of a certificate to its expiry',
+      'the time from the issue of a certificate to its expiry',
     ),
     age: optional(
       duration,
@@ -54,11 +54,11 @@ export const certificatesShape = located(
     renewAt: withDefault(
       orNone(quantity('share', { min: 0.01, max: 1 })),
       { text: '66%', source: 'an assumption: a third of the lifetime is left' },
-      'the share of its lifetime after which a certificate is renewed; none: renewal is missing or broken',
+      'the share of its lifetime after which a certificate is renewed. The value none means that it is never renewed, as when the automation is broken',
     ),
     replaceAfter: optionalPart(
       located(duration),
-      'with renewAt: none, an operator replaces a certificate this long after its expiry (default: never)',
+      'if certificates are not renewed (`renewAt: none`), an operator replaces a certificate this long after its expiry (default: never)',
     ),
     rotations: optional(
       listOfParts('rotations such as [{at: 1h}]', rotationShape),

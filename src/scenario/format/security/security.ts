@@ -10,10 +10,10 @@ import { printTraffic, trafficShape } from './traffic.ts';
 export const securityShape = record('security such as {traffic: {store: mutual-tls}}', {
   traffic: optionalPart(
     trafficShape,
-    'by service: how the messages to, from and within it are authenticated and encrypted',
+    'for each service, by name: how the messages that it receives, sends and exchanges between its own nodes are authenticated and encrypted',
   ),
   certificates: optional(certificatesShape, 'the certificates of all nodes, for the services that use TLS'),
-  access: optionalPart(accessShape, 'by service: the permissions of its callers'),
+  access: optionalPart(accessShape, 'for each service, by name: the permissions of its callers'),
 });
 
 export const printSecurity = ({ traffic, certificates, access }: SecuritySpec): Mapping =>

@@ -28,17 +28,17 @@ const protectionRecord = record('protection such as {protocol: mutual-tls, versi
   version: withDefault(
     versionShape,
     { text: '1.3', source: 'RFC 8446' },
-    'a full handshake takes one round trip in 1.3, and two in 1.2',
+    'the TLS version: a full handshake takes one round trip in 1.3, and two in 1.2',
   ),
   cipher: withDefault(
     choice('cipher', ['aes-128-gcm', 'aes-256-gcm', 'chacha20-poly1305']),
     { text: 'aes-128-gcm', source: 'the cipher that RFC 8446 makes mandatory' },
-    'sets the CPU time per message and per byte',
+    'the cipher, which sets the CPU time per message and per byte',
   ),
   signature: withDefault(
     choice('signature algorithm', Object.keys(SIGNATURES) as ProtectionSpec['signature'][]),
     { text: 'ecdsa-p256', source: 'an assumption' },
-    'sets the CPU time of a full handshake',
+    'the signature algorithm of the certificates, which sets the CPU time of a full handshake',
   ),
   resumption: withDefault(
     choice('kind of resumption', ['none', 'server', 'shared']),
@@ -53,7 +53,7 @@ const protectionRecord = record('protection such as {protocol: mutual-tls, versi
   maxConnectionAge: withDefault(
     quantity('duration'),
     { text: '1h', source: 'an assumption' },
-    'a connection is replaced after 90 to 100 % of this time; the first one starts at a random age. Only then, or after a break, are certificates checked again',
+    'a connection is replaced by a new one after 90 to 100 % of this time. The connections at the start of a run have random ages. Certificates are checked only when a connection is made, so an open one outlives an expired certificate',
   ),
 });
 const defaults = decodeDefault(protectionRecord, '{protocol: tls}');
