@@ -1,7 +1,7 @@
 /** The short version of `npm run validate:programs`: the Raft example, simulated and for real. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -28,6 +28,17 @@ describe('the Raft example', () => {
     expect(broken).toBeInstanceOf(BrokenProgram);
     expect(broken.message).toMatch(/^(linearizability|election-safety)[\s\S]* s: n\d crashes[\s\S]*\| leader in term/);
     expect(broken.scenario).toContain('fsync: false');
+  });
+
+  it('is caught if a new leader answers reads before it has applied its log', () => {
+    const files = Object.fromEntries(readdirSync(RAFT).map((name) => [name, readFileSync(join(RAFT, name), 'utf8')]));
+    const planted = "if (command.f === 'read' && this.role === 'leader') return { result: this.apply(command) };";
+    const cwd = folderWith({ ...files, 'raft.mjs': files['raft.mjs'].replace('#propose(command) {', `$& ${planted}`) });
+    // Without partitions and pauses no former leader answers, so the bug shows for only one round trip after an election.
+    const hunt =
+      'hunt raft.yaml --plugin adapter.mjs --faults crash,delay --runs 20 --stop-after 1 --shrink-time 0s --jobs 1 --json';
+    const { findings } = JSON.parse(fivenines(hunt.split(' '), { cwd }).stdout);
+    expect(findings).toMatchObject([{ property: 'linearizability' }]);
   });
 
   it('runs for real on loopback, and keeps a write when its leader is killed', async () => {

@@ -4,12 +4,13 @@ export default ({ registerProgram }) =>
     name: 'hashicorp-raft',
     entry: '.',
     options: {
-      staleRead: { type: 'boolean', default: false, doc: 'a leader reads its own state for 3 s after each commit' },
-      missingSync: { type: 'boolean', default: false, doc: 'log entries are not synced' },
+      bug: {
+        type: { oneOf: ['none', 'stale-read', 'long-lease', 'missing-sync'] },
+        default: 'none',
+        doc: 'a node reads its own state while it leads, or for 3 s after each of its commits; or it does not sync log entries',
+      },
     },
-    start: ({ nodes, options: { staleRead, missingSync } }) => ({
-      args: ['-peers', nodes.join(), '-bug', staleRead ? 'stale-read' : missingSync ? 'missing-sync' : 'none'],
-    }),
+    start: ({ nodes, options }) => ({ args: ['-peers', nodes.join(), '-bug', options.bug] }),
     async perform({ f, key, value }, { node, signal }) {
       const request = f === 'read' ? { signal } : { signal, method: 'PUT', body: JSON.stringify(value) };
       const response = await fetch(`http://${node}:8080/${key}`, request).catch((error) => {

@@ -19,7 +19,7 @@ import (
 
 var (
 	peers = flag.String("peers", "", "the host names of all nodes, separated by commas")
-	bug   = flag.String("bug", "none", "stale-read: a leader's read lease outlasts an election; missing-sync: log entries are not synced")
+	bug   = flag.String("bug", "none", "stale-read, long-lease or missing-sync; see adapter.mjs")
 )
 
 // command writes the value, or reads if that is empty.
@@ -118,7 +118,7 @@ func main() {
 		value, err := io.ReadAll(request.Body)
 		c := command{request.URL.Path, string(value)}
 		hasLease := time.Since(time.UnixMilli(lastCommit.Load())) < 3*time.Second
-		if request.Method == "GET" && *bug == "stale-read" && hasLease {
+		if request.Method == "GET" && (*bug == "stale-read" && node.State() == raft.Leader || *bug == "long-lease" && hasLease) {
 			io.WriteString(response, state.perform(c))
 			return
 		}

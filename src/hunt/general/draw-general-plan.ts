@@ -34,6 +34,8 @@ const ENABLED = 0.4;
 /** How long a fault lasts, in time scales. */
 const LENGTHS = [0.1, 0.5, 1, 1.5, 2, 3, 5];
 const POLLS = 8;
+/** The share of a script's runs that watch recoveries, the length of each in time scales, and its rounds of reads. */
+const RECOVERY = { share: 0.2, length: 2, rounds: [16, 24, 32] };
 /** The share of episodes that have a second fault. */
 const SECONDARY = 0.4;
 /** A mutation continues a run no later than this many time scales, so that runs do not grow with each generation. */
@@ -128,6 +130,27 @@ class PlanDraft {
     }
   }
 
+  /**
+   * A node that has just taken over or restarted may answer before it has caught up (Ongaro's thesis, section 6.4), typically for one
+   * round trip or fsync. So a write ends just before the fault at `at`, the service is slowed down until such a step spans two rounds
+   * of reads, and no further write makes it catch up. The reads begin at `from`. Returns how long they last.
+   */
+  watchRecovery(service: FaultedService, at: Micros, from: Micros): Micros {
+    const { draw, subject } = this;
+    const [key, rounds] = [draw.pick(this.keys), draw.pick(RECOVERY.rounds)];
+    const step = MILLISECOND * Math.ceil((RECOVERY.length * this.timeScale) / (rounds * MILLISECOND));
+    const callAll = (time: Micros, f: OperationName): void => {
+      for (const via of subject.nodes) this.calls.push({ at: time, f, key, via });
+    };
+    callAll(at - MILLISECOND * Math.ceil((6 * this.latency.max) / MILLISECOND) - this.upTo(step / 2), 'write');
+    const [nodes, length] = [[`nodes of ${service.name}`], from - at + rounds * step];
+    if (service.faults.includes('slow-disk') && draw.chance(0.5))
+      this.fault(service, 'slow-disk', nodes, at, length, { stall: step / 2 });
+    else this.fault(service, 'delay', nodes, at, length, { by: constantSpec(step / 2) });
+    for (let round = 1; round <= rounds; round++) callAll(from + round * step, 'read');
+    return rounds * step;
+  }
+
   /** Writes just around the start of a fault, writes and then reads in its course, and reads just after it. */
   callDuring(at: Micros, length: Micros): void {
     const { draw } = this;
@@ -155,6 +178,8 @@ interface Episode {
   readonly isBrief?: true;
   /** The chance that the victim crashes during the fault. */
   readonly crashes?: number;
+  /** The service recovers from the `start` or the `end` of the fault on, and a script watches that. */
+  readonly recoversFrom?: 'start' | 'end';
 }
 
 const isolatedLeader: Episode = {
@@ -193,6 +218,13 @@ const EPISODES: readonly Episode[] = [
   { kinds: ['wipe'] },
 ];
 
+/** They get runs of their own, because the writes of other episodes would hide what they look for. */
+const RECOVERIES: readonly Episode[] = [
+  { ...isolatedLeader, recoversFrom: 'start' },
+  { kinds: ['crash'], needs: 'followers', groups: ({ name }) => [`leader of ${name}`], recoversFrom: 'start' },
+  { kinds: ['crash', 'kill'], groups: ({ name }) => [`nodes of ${name}`], recoversFrom: 'end' },
+];
+
 /** For a fault that a kind names and that has no episode above, such as one from a plug-in. */
 function plainEpisode(kind: FaultKind): Episode[] {
   const values = faultValues(kind, []);
@@ -211,7 +243,7 @@ function plainEpisode(kind: FaultKind): Episode[] {
 /** An episode with only the faults that its service tolerates. */
 type ServiceEpisode = Episode & { readonly service: FaultedService };
 
-function episodesOf(space: HuntSpace): ServiceEpisode[] {
+function episodesOf(space: HuntSpace, isRecovery: boolean): ServiceEpisode[] {
   const scenario = scenarioOf(space);
   const { base, services, subject } = scenario;
   return services.flatMap((hunted) => {
@@ -227,7 +259,8 @@ function episodesOf(space: HuntSpace): ServiceEpisode[] {
       others: services.length > 1 || subject.script === undefined,
     };
     const further = faults.filter((kind) => !EPISODES.some(({ kinds }) => kinds.includes(kind)));
-    return [...EPISODES, ...further.flatMap((kind) => plainEpisode(faultKinds.get(kind) as FaultKind))]
+    const usual = [...EPISODES, ...further.flatMap((kind) => plainEpisode(faultKinds.get(kind) as FaultKind))];
+    return (isRecovery ? RECOVERIES : usual)
       .map((episode) => ({ ...episode, service, kinds: episode.kinds.filter((kind) => faults.includes(kind)) }))
       .filter(({ kinds, needs }) => kinds.length > 0 && (needs === undefined || has[needs]));
   });
@@ -259,13 +292,29 @@ function inject(draft: PlanDraft, episode: ServiceEpisode, at: Micros, length: M
   );
 }
 
+/** Returns its length. Without an episode there are only calls. */
+function drawEpisode(draft: PlanDraft, episodes: readonly ServiceEpisode[], at: Micros): Micros {
+  const length = draft.length();
+  const episode = episodes.length > 0 ? draft.draw.pick(episodes) : undefined;
+  if (episode !== undefined) inject(draft, episode, at, length);
+  if (episode?.recoversFrom !== undefined) {
+    const wait = episode.recoversFrom === 'end' ? length : 0;
+    return Math.max(length, wait + draft.watchRecovery(episode.service, at, at + wait));
+  }
+  if (draft.draw.chance(0.3)) draft.poll(at, length);
+  else draft.callDuring(at, length);
+  return length;
+}
+
 /** With `near`, the run repeats that plan up to where it reached a rare state, and continues with other episodes. */
 export function drawGeneralPlan(space: HuntSpace, seed: number, near?: MutationBase): Plan {
   const scenario = scenarioOf(space);
   const { timeScale, subject } = scenario;
   const draft = new PlanDraft(space, seed, near?.plan.latency);
   const { draw, latency } = draft;
-  const possible = episodesOf(space);
+  const isRecovery = subject.script !== undefined && randomStream(seed, 'hunt/general/recovery')() < RECOVERY.share;
+  const recoveries = isRecovery ? episodesOf(space, true) : [];
+  const possible = recoveries.length > 0 ? recoveries : episodesOf(space, false);
   const enabled = possible.length === 0 ? [] : [draw.pick(possible), ...possible.filter(() => draw.chance(ENABLED))];
   const from = Math.min(near?.reached ?? 0, CONTINUED_MAX * timeScale);
   let at = Math.max(MILLISECOND * Math.ceil(from / MILLISECOND), timeScale + draft.upTo(timeScale));
@@ -274,10 +323,7 @@ export function drawGeneralPlan(space: HuntSpace, seed: number, near?: MutationB
     at += MILLISECOND + 5 * latency.max + draft.upTo(timeScale / 2);
   }
   for (let episodes = draw.pick(EPISODE_COUNTS); episodes > 0; episodes--) {
-    const length = draft.length();
-    if (enabled.length > 0) inject(draft, draw.pick(enabled), at, length);
-    if (draw.chance(0.3)) draft.poll(at, length);
-    else draft.callDuring(at, length);
+    const length = drawEpisode(draft, enabled, at);
     // The next one begins during this one, or after it.
     at += draw.chance(0.3) ? draft.upTo(length) : length + draft.upTo(2 * timeScale);
   }
