@@ -30,7 +30,9 @@ describe('the engine id of this checkout', () => {
   it('covers every thread that serves tasks', () => {
     const workers = readdirSync(join(PROJECT, 'src'), { recursive: true, encoding: 'utf8' })
       .map((name) => `src/${name}`)
-      .filter((file) => file.endsWith('.ts') && /^serveTasks\b/m.test(readFileSync(join(PROJECT, file), 'utf8')));
+      .filter(
+        (file) => file.endsWith('.ts') && /^(?:serve|answer)Tasks\b/m.test(readFileSync(join(PROJECT, file), 'utf8')),
+      );
     expect(workers.length).toBeGreaterThanOrEqual(3);
     // The lockstep worker only locates a difference between two runs; nothing that it makes is stored.
     expect(files).toEqual(expect.arrayContaining(workers.filter((file) => !file.includes('lockstep'))));

@@ -27,8 +27,8 @@ const COMMANDS = {
 
 export const COMMAND_NAMES: readonly string[] = Object.keys(COMMANDS);
 
-/** These commands only check histories. */
-const WITHOUT_SERVICES: readonly string[] = ['linearizable', 'isolation'];
+/** These commands read no scenario. */
+const WITHOUT_SERVICES: readonly string[] = ['linearizable', 'isolation', 'maelstrom'];
 
 export async function loadCommands(words: readonly string[]): Promise<CommandModule[]> {
   const all = Object.entries(COMMANDS);

@@ -1,5 +1,5 @@
 /** A thread of `maelstrom test`. */
-import { serveTasks } from '../campaigns/threads/serve-tasks.ts';
+import { answerTasks } from '../campaigns/threads/answer-tasks.ts';
 import { performTestTask } from './test-tasks.ts';
 
-serveTasks(performTestTask);
+answerTasks(performTestTask);

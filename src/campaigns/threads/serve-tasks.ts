@@ -1,64 +1,12 @@
-/** The threads' side of a pool (`worker-pool.ts`): one task after the other, plug-ins loaded before the first. */
-import { parentPort } from 'node:worker_threads';
+/** A thread of a pool that runs scenarios. Its plug-ins are loaded before the first task. */
 import { forbidAsync } from '../../node/plugins/forbid-async.ts';
 import { loadPlugins } from '../../node/plugins/load-plugins.ts';
+import { answerTasks, type TaskWatch } from './answer-tasks.ts';
 
-/** The communication between a running task and its caller. */
-export interface TaskWatch {
-  /** How far the task is, in any measure. */
-  report(progress: number): void;
-  /** Whether it is to end early. */
-  stopped(): boolean;
-}
+export type { TaskWatch };
 
-export interface ThreadData {
-  /** Absolute paths. */
-  readonly plugins: readonly string[];
-}
-
-export interface Order<Task> {
-  readonly task: Task;
-  /** `PROGRESS` and `STOP` are places in it, each with one writer. */
-  readonly shared: Float64Array;
-}
-
-export type Reply<Answer> = { readonly answer: Answer } | { readonly error: unknown };
-
-export const PROGRESS = 0;
-export const STOP = 1;
-
-/** To be called by the module of the thread. On the main thread, where tests import it, nothing happens. */
-export function serveTasks<Task, Answer>(work: (task: Task, watch: TaskWatch) => Answer | Promise<Answer>): void {
-  const port = parentPort;
-  port?.on('message', async ({ task, shared, plugins }: Order<Task> & ThreadData) => {
-    let reply: Reply<Answer>;
-    try {
-      await loadPlugins(plugins);
-      reply = { answer: await forbidAsync(plugins, () => work(task, watchOn(shared))) };
-    } catch (error) {
-      reply = { error };
-    }
-    // The thread may be ended as soon as it has answered, and what a plug-in printed with it.
-    await Promise.all([written(process.stdout), written(process.stderr)]);
-    try {
-      port.postMessage(reply);
-    } catch (error) {
-      // What cannot be copied to another thread, such as an error with a function in it.
-      const thrown = 'error' in reply ? reply.error : error;
-      port.postMessage({ error: new Error(thrown instanceof Error ? thrown.stack : String(thrown)) });
-    }
-  });
-}
-
-const watchOn = (shared: Float64Array): TaskWatch => ({
-  report(progress) {
-    shared[PROGRESS] = progress;
-  },
-  stopped: () => shared[STOP] !== 0,
-});
-
-const written = (stream: NodeJS.WriteStream): Promise<void> =>
-  new Promise((resolve) => {
-    if (stream.writableLength === 0) resolve();
-    else stream.write('', () => resolve());
+export const serveTasks = <Task, Answer>(work: (task: Task, watch: TaskWatch) => Answer | Promise<Answer>): void =>
+  answerTasks(async (task: Task, watch, { plugins }) => {
+    await loadPlugins(plugins);
+    return forbidAsync(plugins, () => work(task, watch));
   });

@@ -5,8 +5,8 @@
  */
 import type { Worker } from 'node:worker_threads';
 import { isOutOfMemory, OutOfMemory } from '../../node/memory.ts';
+import { type Order, PROGRESS, type Reply, STOP, type ThreadData } from './answer-tasks.ts';
 import { takeThread } from './prestart-worker.ts';
-import { type Order, PROGRESS, type Reply, STOP, type ThreadData } from './serve-tasks.ts';
 
 export interface WorkerPool<Task, Answer> {
   /**
