@@ -2,7 +2,6 @@
  * A Node.js program in a fresh `node:vm` context. The context has its own microtask queue, which is drained after every event, so the
  * simulation stays synchronous. Dropping the object frees the context. `vm` is not a security boundary.
  */
-import { createRequire } from 'node:module';
 import { inspect } from 'node:util';
 import { type Context, constants, createContext, Script } from 'node:vm';
 import type { TimerId } from '../algorithms/environment.ts';
@@ -11,7 +10,7 @@ import type { ProgramCode, ProgramFactory } from './bundle/program-code.ts';
 import { DEFAULT_LIMITS, type GuestOptions, GuestProcess, wallClockOf } from './guest-process.ts';
 import { guestScript } from './guest-script.ts';
 import { programMessages } from './messages.ts';
-import { membersOf } from './node-members.ts';
+import { builtin, forEachMissing, hasGlobal, membersOf, realGlobal } from './node-members.ts';
 import { installPromiseHooks, running } from './promise-hooks.ts';
 import { HOST_ERRORS, SHARED_GLOBALS } from './shared-globals.ts';
 import type { GuestControl, PromiseHooks, SystemCalls } from './system-calls.ts';
@@ -20,7 +19,6 @@ import { takeRejections } from './take-rejections.ts';
 /** Immediates take no time, except that a chain of this many takes a millisecond: a program may poll the clock with them. */
 const IMMEDIATE_ROUNDS = 100;
 const DRAIN = new Script('');
-const builtin = createRequire(import.meta.url);
 const NOTHING = (): void => {};
 
 export class NodeProcess extends GuestProcess {
@@ -184,7 +182,7 @@ export class NodeProcess extends GuestProcess {
     const { environment, hostname, args = [], env = {}, globals, sockets, files } = this.options;
     return {
       ...{ hostname, args, env, sockets, files, builtin, entry: this.code.entry, errors: HOST_ERRORS },
-      ...{ membersOf, realGlobals: globalThis, packageFile: (path) => this.code.files.read(path) },
+      ...{ membersOf, forEachMissing, hasGlobal, realGlobal, packageFile: (path) => this.code.files.read(path) },
       followPromises: (hooks) => {
         installPromiseHooks();
         this.promiseHooks = hooks;

@@ -35,8 +35,12 @@ export interface SystemCalls {
   builtin(name: string): unknown;
   /** The public members of an object of the real Node. */
   membersOf(real: object): ReadonlyMap<string, NodeMember>;
-  /** The real Node's global object, for comparing members. */
-  readonly realGlobals: object;
+  /** Visits those that `own` lacks. */
+  forEachMissing(own: object, real: object, visit: (key: string, kind: NodeMember) => void): void;
+  /** Whether the real Node has this global. Does not load it. */
+  hasGlobal(name: string): boolean;
+  /** A global of the real Node, for comparing members. */
+  realGlobal(name: string): unknown;
   /** A file of the program's packages, by its absolute path. The guest must not change it. */
   packageFile(path: string): PackageFile | undefined;
   followPromises(hooks: PromiseHooks): void;

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { builtinModules } from 'node:module';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { fivenines, folderWith } from '../cli/fivenines.ts';
 import { codeOf, inFolder, simulate, startProgram } from './simulate.ts';
 
 /** Internal modules, and those that change the process or warn when they are loaded. A guest refuses every member of them. */
@@ -53,6 +54,15 @@ describe('what a guest lacks', () => {
     const { stdout, end } = await simulate(CHECK, { args: [paths] });
     expect(stdout, end.detail).toBe('');
     expect(end).toMatchObject({ reason: 'exit', code: 0 });
+  });
+
+  it('is also found in a process that has not loaded the real classes, which Node 26 loads only for the host', () => {
+    const cwd = folderWith({ 'node.mjs': 'new Request("http://a/"); new BroadcastChannel("a");' });
+    const { status, stderr } = fivenines(['maelstrom', 'test', '-w', 'echo', '--bin', 'node.mjs'], {
+      cwd,
+      fresh: true,
+    });
+    expect([status, stderr]).toEqual([2, expect.stringContaining('BroadcastChannel is not simulated')]);
   });
 
   const USES = [

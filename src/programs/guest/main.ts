@@ -8,7 +8,7 @@ import { host } from './host.ts';
 import { receiveInput } from './input.ts';
 import { dynamicRequire, moduleLoader } from './modules.ts';
 import { deliverSignal, process } from './process.ts';
-import { completeClasses, refusing } from './refusals.ts';
+import { completeClasses, refusing, withRefusals } from './refusals.ts';
 import { shareInstanceOf } from './same-realm.ts';
 import { immediates, runImmediate, timers } from './timers.ts';
 
@@ -27,7 +27,8 @@ const REFUSED = [
   ...['BroadcastChannel', 'CompressionStream', 'DecompressionStream', 'Crypto', 'SubtleCrypto', 'Performance'],
   ...['PerformanceEntry', 'PerformanceMark', 'PerformanceMeasure', 'PerformanceObserver', 'PerformanceResourceTiming'],
   ...['PerformanceObserverEntryList', 'WebSocket', 'CloseEvent', 'Navigator', 'URLPattern'],
-].filter((name) => name in host.realGlobals);
+  ...['ErrorEvent', 'QuotaExceededError', 'Storage'],
+].filter(host.hasGlobal);
 
 function queueMicrotask(callback: () => void): void {
   requireFunction(callback);
@@ -44,7 +45,7 @@ function queueMicrotask(callback: () => void): void {
 function defineClasses(names: readonly string[], load: () => Record<string, { prototype: object }>): void {
   defineLazily(names, (name) => {
     const type = load()[name];
-    completeClasses({ [name]: type }, host.realGlobals);
+    completeClasses({ [name]: type }, { [name]: host.realGlobal(name) });
     return type;
   });
 }
@@ -119,8 +120,15 @@ function installGlobals(): void {
   defineClasses(['Request', 'Response'], () => require('./web/messages.ts'));
   defineClasses(['MessageChannel', 'MessagePort', 'MessageEvent'], () => require('./web/message-channel.ts'));
   defineLazily(REFUSED, refusing);
-  if ('navigator' in host.realGlobals)
+  if (host.hasGlobal('navigator'))
     globals.navigator = { userAgent: `Node.js/${Number.parseInt(process.versions.node, 10)}`, hardwareConcurrency: 1 };
+  if (host.hasGlobal('sessionStorage')) {
+    // As in a Node without --localstorage-file.
+    globals.localStorage = undefined;
+    defineLazily(['sessionStorage'], (name) =>
+      withRefusals({}, (host.realGlobal('Storage') as typeof Object).prototype, name),
+    );
+  }
   defineLazily(['structuredClone'], () => require('./structured-clone.ts').structuredClone);
   defineLazily(['AbortController', 'AbortSignal', 'EventTarget'], (name) => require('./abort.ts')[name]);
   defineClasses(['Event', 'CustomEvent', 'DOMException'], () => require('./abort.ts'));

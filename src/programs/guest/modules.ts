@@ -69,6 +69,8 @@ const CLASSES: Readonly<Record<string, string>> = {
   readline: 'Interface',
   'readline/promises': 'Interface',
   async_hooks: 'AsyncLocalStorage AsyncResource',
+  diagnostics_channel: 'Channel',
+  fs: 'Stats',
 };
 
 /** Modules that are not simulated, and that the host can load without side effects. Libraries probe them for features. */

@@ -10,7 +10,8 @@ const SIGNALS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGQUI
 const MEMORY = { rss: 64e6, heapTotal: 32e6, heapUsed: 16e6, external: 1e6, arrayBuffers: 1e5 };
 const REFUSED_FUNCTIONS =
   'assert availableMemory getActiveResourcesInfo initgroups loadEnvFile openStdin reallyExit resourceUsage ' +
-  'setegid seteuid setgid setgroups setuid setUncaughtExceptionCaptureCallback';
+  'setegid seteuid setgid setgroups setuid setUncaughtExceptionCaptureCallback ' +
+  'addUncaughtExceptionCaptureCallback execve ref threadCpuUsage unref';
 const NODE = '/usr/bin/node';
 
 const real = hostModule<NodeJS.Process>('process');
@@ -97,9 +98,10 @@ for (const name of ['stdin', 'stdout', 'stderr'])
   });
 
 // Lists, because the members of the real `process` depend on its thread and on how it was started.
-for (const name of REFUSED_FUNCTIONS.split(' ')) Reflect.set(process, name, refusing(`process.${name}`));
-for (const name of ['allowedNodeEnvironmentFlags', 'moduleLoadList', 'report'])
-  refuseValue(process, name, `process.${name}`);
+for (const name of REFUSED_FUNCTIONS.split(' '))
+  if (name in real) Reflect.set(process, name, refusing(`process.${name}`));
+for (const name of ['allowedNodeEnvironmentFlags', 'finalization', 'moduleLoadList', 'report'])
+  if (name in real) refuseValue(process, name, `process.${name}`);
 
 loop.hooks = {
   uncaught(error, origin) {

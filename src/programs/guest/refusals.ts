@@ -25,13 +25,9 @@ export function refuseValue(target: object, key: string, what: string): void {
 
 /** Gives `own` every public member of `real` that it lacks: constants as they are, and all others as refusals. */
 export function withRefusals<Own extends object>(own: Own, real: object, owner: string): Own {
-  host.membersOf(real).forEach((kind, key) => {
-    if (key in own) return;
+  host.forEachMissing(own, real, (key, kind) => {
     if (kind === 'value') refuseValue(own, key, `${key} of ${owner}`);
-    else {
-      const value = kind === 'constant' ? (real as Members)[key] : refusing(`${key} of ${owner}`);
-      Object.defineProperty(own, key, { value, writable: true, configurable: true, enumerable: true });
-    }
+    else (own as Members)[key] = kind === 'constant' ? (real as Members)[key] : refusing(`${key} of ${owner}`);
   });
   return own;
 }
@@ -42,8 +38,7 @@ export function completeClasses(classes: Readonly<Record<string, { prototype: ob
     const realType = (real as typeof classes)[name];
     if (realType === undefined) continue;
     withRefusals(type, realType, name);
-    host.membersOf(realType.prototype).forEach((kind, key) => {
-      if (key in type.prototype) return;
+    host.forEachMissing(type.prototype, realType.prototype, (key, kind) => {
       // Not enumerable, like the methods of a class.
       if (kind !== 'function') refuseValue(type.prototype, key, `${key} of ${name}`);
       else {

@@ -65,6 +65,10 @@ export class Blob {
   stream(): ReadableStream<Uint8Array> {
     return streamOf(bytesOf(this));
   }
+
+  textStream(): ReadableStream<string> {
+    return this.stream().pipeThrough(new (require('./streams.ts').TextDecoderStream)());
+  }
 }
 
 export class File extends Blob {
