@@ -1,8 +1,8 @@
 /**
  * `npm run validate:programs [-- NAME…] [--jobs N] [--seed N] [--runs N]`: hunts three published packages, the Raft example and
  * hashicorp/raft (which needs Go and Debian's golang-github-hashicorp-raft-dev, or the library on the GOPATH) with the
- * command line, replays each finding from its file, and prints a table. It also compares servers on four frameworks with the real Node,
- * and hunts an application that retries its store. The exit code is 1 if a row misses what is expected of it.
+ * command line, replays each finding from its file, and prints a table. It also compares servers on four frameworks and Go's HTTP
+ * with real processes, and hunts an application that retries its store. The exit code is 1 if a row misses what is expected of it.
  *
  * The time of a row is that of the whole command, with bundling and shrinking. It is the lower of wall-clock and CPU time, so that a
  * busy machine does not count.
@@ -37,8 +37,10 @@ const published = (name, expected, seconds) => ({
   expected,
   seconds,
 });
+const compared = (name, entry, command) => ({ name, folder: FRAMEWORKS, entry, command, validate: compareWithReal });
 const ROWS = [
-  ...['express', 'fastify', 'koa', 'hono'].map((name) => ({ name, folder: FRAMEWORKS, validate: compareWithNode })),
+  ...['express', 'fastify', 'koa', 'hono'].map((name) => compared(name, `./${name}.mjs`, [process.execPath])),
+  compared('go-http', './go-http', ['go', 'run']),
   {
     name: 'double-write',
     folder: `${FRAMEWORKS}/retry`,
@@ -59,7 +61,7 @@ const ROWS = [
     seconds: 60,
   },
   { name: 'raft', folder: RAFT, file: 'raft.yaml' },
-  ...['stale-read', 'missing-sync'].map((bug) => ({
+  ...['stale-read', 'long-lease', 'missing-sync'].map((bug) => ({
     ...{ name: `go-${bug}`, folder: GO_RAFT, file: `${bug}.yaml` },
     ...{ expected: /^linearizability is violated/, seconds: 600 },
   })),
@@ -134,19 +136,19 @@ function validate(row) {
 }
 
 /** The server and its client print every status, header and body. */
-function compareWithNode({ name, folder }) {
+function compareWithReal({ name, folder, entry, command: [program, ...words] }) {
   const out = join(ROOT, 'reports', 'programs', name);
   mkdirSync(out, { recursive: true });
-  Object.assign(process.env, { FRAMEWORK: name, OUTPUT: join(out, 'simulated.txt') });
+  Object.assign(process.env, { ENTRY: entry, OUTPUT: join(out, 'simulated.txt') });
   rmSync(process.env.OUTPUT, { force: true });
-  const real = execFileSync(process.execPath, [join(ROOT, folder, `${name}.mjs`)], { encoding: 'utf8' }).split('\n');
+  const real = execFileSync(program, [...words, entry], { cwd: join(ROOT, folder), encoding: 'utf8' }).split('\n');
   const { result } = fivenines('run', `${folder}/once.yaml`, ...pluginOf(folder), '--no-report', '--out', out);
   const simulated = readFileSync(process.env.OUTPUT, 'utf8').split('\n');
   const differences = [
     ...result.violations.map(({ property }) => property),
     ...real.flatMap((line, i) => (line === simulated[i] ? [] : `real: ${line}\nsimulated: ${simulated[i]}`)),
   ];
-  return { ok: differences.length === 0, text: differences[0] ?? `${real.length - 1} lines as on the real Node` };
+  return { ok: differences.length === 0, text: differences[0] ?? `${real.length - 1} lines as on the real machine` };
 }
 
 function install(packages) {
