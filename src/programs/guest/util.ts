@@ -2,7 +2,7 @@
 import type * as Assert from 'node:assert';
 import type * as Util from 'node:util';
 import { nextTick, requireFunction } from './event-loop.ts';
-import { type Callback, hostModule } from './host.ts';
+import { type Callback, host, hostModule } from './host.ts';
 import { pick } from './pick.ts';
 import { process } from './process.ts';
 import { inGuestRealm } from './same-realm.ts';
@@ -40,7 +40,23 @@ const comparing =
     return compare(inGuestRealm(a, seen), inGuestRealm(b, seen), ...rest);
   };
 
+/** Always with positions in the source files. pino calls it whenever it exists. */
+function getCallSites(count?: unknown): object[] {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Error.stackTraceLimit = 200;
+  Error.prepareStackTrace = (_, frames) => host.mapFrames(frames.map(String));
+  const { stack = '' } = new Error();
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  return [...stack.matchAll(/at (?:(.*) \()?(.*):(\d+):(\d+)/g)]
+    .slice(0, typeof count === 'number' ? count : 10)
+    .map(([, functionName = '', file, line, column]) => ({
+      ...{ functionName, scriptId: '0', scriptName: require('./path.ts').path.resolve(host.entry, '..', file) },
+      ...{ lineNumber: Number(line), column: Number(column), columnNumber: Number(column) },
+    }));
+}
+
 export const util = {
+  ...Object.fromEntries(Object.keys(pick('util', 'getCallSite getCallSites')).map((name) => [name, getCallSites])),
   ...pick('util', 'format formatWithOptions inspect inherits types TextEncoder TextDecoder _extend'),
   ...pick('util', 'stripVTControlCharacters toUSVString getSystemErrorName isArray isBoolean isBuffer isDate isError'),
   ...pick('util', 'isFunction isNull isNullOrUndefined isNumber isObject isPrimitive isRegExp isString isUndefined'),

@@ -4,7 +4,7 @@ import http from 'node:http';
 import net from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isDeepStrictEqual } from 'node:util';
+import util, { isDeepStrictEqual } from 'node:util';
 import { LOOPBACK, listen } from './_helpers.mjs';
 
 Object.assign(process.env, { PORT: 80, NOTHING: undefined });
@@ -24,6 +24,12 @@ process.on('unhandledRejection', () => console.log('unhandled'));
 process.on('rejectionHandled', (promise) => console.log('handled', promise === rejected));
 await sleep(1);
 rejected.catch(() => {});
+
+function caller() {
+  const [{ functionName, scriptName } = {}] = util.getCallSites?.() ?? [];
+  console.log(functionName, scriptName?.endsWith('/details.mjs'));
+}
+caller();
 
 const limits = { headersTimeout: 500, requestTimeout: 600, connectionsCheckingInterval: 50 };
 const server = http.createServer(limits, (request, response) => request.resume().on('end', () => response.end()));
