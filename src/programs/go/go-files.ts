@@ -67,6 +67,7 @@ export class GoFiles {
       open: (path, flags) => this.open(this.resolve(path), flags),
       close: (fd) => {
         this.synchronous.delete(fd);
+        this.discarding.delete(fd);
         if (isOnDisk(fd)) this.needDisk().close(fd);
       },
       readdir: (path) => this.needDisk().list(this.resolve(path)),
@@ -204,17 +205,8 @@ export class GoFiles {
 function statusForGo(status: FileStatus | undefined): object {
   const { inode = 0, size = 0, modified = 0, isDirectory = false } = status ?? {};
   return {
-    ...{
-      dev: 1,
-      ino: inode,
-      nlink: 1,
-      uid: 1000,
-      gid: 1000,
-      rdev: 0,
-      size,
-      blksize: 4096,
-      blocks: Math.ceil(size / 512),
-    },
+    ...{ dev: 1, ino: inode, nlink: 1, uid: 1000, gid: 1000, rdev: 0 },
+    ...{ size, blksize: 4096, blocks: Math.ceil(size / 512) },
     ...{ atimeMs: modified, mtimeMs: modified, ctimeMs: modified, isDirectory: () => isDirectory },
     mode: status === undefined ? MODES.pipe : isDirectory ? MODES.directory : MODES.file,
   };

@@ -4,17 +4,11 @@
  */
 import { StringDecoder } from 'node:string_decoder';
 import type { TimerId } from '../../algorithms/environment.ts';
-import { MILLISECOND, SECOND } from '../../core/time.ts';
-import {
-  DEFAULT_LIMITS,
-  ENDED,
-  type GuestOptions,
-  GuestProcess,
-  type ProcessLimits,
-  wallClockOf,
-} from '../guest-process.ts';
+import { MILLISECOND } from '../../core/time.ts';
+import { DEFAULT_LIMITS, ENDED, type GuestOptions, GuestProcess, type ProcessLimits } from '../guest-process.ts';
 import { programMessages } from '../messages.ts';
 import type { OutputStream } from '../system-calls.ts';
+import { clockImports, UniversalDate } from './go-clocks.ts';
 import { GoFiles } from './go-files.ts';
 import { type Go, type GoExports, type GoGlobals, type GoHost, wasm } from './go-runtime.ts';
 import { GoSockets } from './go-sockets.ts';
@@ -147,7 +141,7 @@ export class GoProcess extends GuestProcess implements GoHost {
     go.argv = ['/app/main', ...args];
     go.env = { HOSTNAME: hostname, HOME: '/app', ...env };
     go.exit = (code) => this.exited(code);
-    Object.assign(go.importObject.gojs ?? go.importObject.go, this.clocks(go));
+    Object.assign(go.importObject.gojs ?? go.importObject.go, clockImports(go, this.options.environment));
     const { exports } = new wasm.Instance(this.code.module, go.importObject);
     this.go = go;
     this.steps = exports.steps;
@@ -162,39 +156,16 @@ export class GoProcess extends GuestProcess implements GoHost {
     else run();
   }
 
-  /** In place of wasm_exec.js's own, which round to milliseconds or to the precision of a double. */
-  private clocks(go: Go): Go['importObject'][string] {
-    const { environment } = this.options;
-    const started = environment.now();
-    const firstNanos = Math.floor(environment.random() * 500);
-    let [lastMicros, nanos] = [0, 0];
-    return {
-      'runtime.nanotime1': (sp) =>
-        go.mem.setBigInt64((sp >>> 0) + 8, BigInt(Math.round(environment.now() - started + SECOND)) * 1000n, true),
-      'runtime.walltime': (sp) => {
-        const micros = Math.round(wallClockOf(environment) * MILLISECOND);
-        // As on a real machine, two readings differ.
-        nanos = micros === lastMicros ? nanos + 1 : firstNanos;
-        lastMicros = micros;
-        const withinSecond = (micros % SECOND) * 1000 + nanos;
-        go.mem.setBigInt64((sp >>> 0) + 8, BigInt(Math.floor(micros / SECOND) + Math.floor(withinSecond / 1e9)), true);
-        go.mem.setInt32((sp >>> 0) + 16, withinSecond % 1e9, true);
-      },
-    };
-  }
-
   private globals(): GoGlobals {
     const { environment, hostname } = this.options;
     const { fs, path, cwd, chdir } = this.files.modules();
     const user = (): number => 1000;
     const ignore = (): void => {};
     return {
-      ...{
-        path,
-        fivenines: this.sockets,
-        performance: { now: () => 0 },
-        console: { log: ignore, warn: ignore, error: ignore },
-      },
+      path,
+      fivenines: this.sockets,
+      performance: { now: () => 0 },
+      console: { log: ignore, warn: ignore, error: ignore },
       fs: Object.assign(fs, { writeSync: (fd: number, bytes: Uint8Array) => this.writeDirectly(fd, bytes) }),
       process: {
         ...{ cwd, chdir, hostname, argv0: 'node', pid: 100 + Math.floor(environment.random() * 30_000), ppid: 1 },
@@ -214,10 +185,4 @@ export class GoProcess extends GuestProcess implements GoHost {
       clearTimeout: (timer?: GoTimer) => timer && this.timers[timer.id] === timer.callback && this.clearTimer(timer.id),
     };
   }
-}
-
-/** Go asks `Date` only for the time zone. */
-class UniversalDate {
-  static now = (): number => 0;
-  getTimezoneOffset = (): number => 0;
 }

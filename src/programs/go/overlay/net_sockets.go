@@ -24,6 +24,8 @@ const (
 	simulatedDatagram
 )
 
+const datagramBytesMax = 65507
+
 var (
 	simulator = js.Global().Get("fivenines")
 	jsBytes   = js.Global().Get("Uint8Array")
@@ -324,6 +326,8 @@ func (fd *netFD) sendDatagram(data []byte, to Addr) (int, error) {
 		return 0, err
 	} else if to == nil {
 		return 0, os.NewSyscallError("write", syscall.EDESTADDRREQ)
+	} else if len(data) > datagramBytesMax {
+		return 0, os.NewSyscallError("write", syscall.EMSGSIZE)
 	}
 	host, port := endpointOf(to)
 	simulator.Call("send", fd.id, bytesToJS(data), host, port)

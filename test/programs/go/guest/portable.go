@@ -83,6 +83,7 @@ func useStreams() {
 func useDatagrams() {
 	server := must(net.ListenPacket("udp", "127.0.0.1:0"))
 	client := must(net.Dial("udp", server.LocalAddr().String()))
+	report(client.Write(make([]byte, 65508)))
 	client.Write([]byte("too long"))
 	buffer := make([]byte, 3)
 	count, from, err := server.ReadFrom(buffer)
