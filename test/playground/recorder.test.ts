@@ -64,6 +64,12 @@ describe('a recording', () => {
     expect(() => recorder.record(1)).toThrow(RangeError);
   });
 
+  it('shows no followers in a store without a leader', () => {
+    const scene = scenarioOf('scenarios/scenes/17-epaxos.yaml');
+    const { views } = openRecorder(scene, scene.seed).record(0);
+    expect(views.slice(0, 3).map((changes) => changes.at(-1)!.value.parts[0].state)).toEqual(Array(3).fill('replica'));
+  });
+
   it('shows what replicas are, have and wait for', () => {
     const { views: looks } = openRecorder(repair, repair.seed).record(0);
     const last = looks.map((changes) => changes.at(-1)!.value);

@@ -132,7 +132,7 @@ export function replicaStatus(
   const timeout = votes && role !== 'leader' ? electionTimeoutOf(replica?.consensus?.state) : undefined;
   return {
     service,
-    state: role,
+    state: replicationSchemes.get(store.spec.consensus)?.writesNeed === undefined ? role : 'replica',
     term,
     epoch: protocol?.logs === 'slots' ? 'ballot' : undefined,
     leader: leader === undefined ? undefined : nameOf(leader),
