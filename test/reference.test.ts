@@ -43,6 +43,14 @@ describe('the reference', () => {
     expect(page).not.toMatch(/\| undefined\b/);
   });
 
+  it('uses every introduction', () => {
+    const introductions = readFileSync(join(PROJECT, 'docs/generator/introductions.txt'), 'utf8');
+    const all = Object.values(PAGES).join('');
+    const paragraphs = [...introductions.matchAll(/^## .*\n(.*)/gm)].map(([, paragraph]) => paragraph);
+    expect(paragraphs.length).toBeGreaterThan(50);
+    expect(paragraphs.filter((paragraph) => !all.includes(paragraph))).toEqual([]);
+  });
+
   it('documents every key of the JSON Schema in a heading or a table row', () => {
     const documented = [
       ...Object.values(PAGES)

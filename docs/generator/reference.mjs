@@ -21,6 +21,9 @@ const withSource = (what, source) =>
 
 /** A key's description as sentences. The schema ends it with "(required)" or "(default X; source: Y)". */
 function describeKey(summary) {
+  const [, repeated, place] = /^((?:\w+, )+\w+): as in (\S+)$/.exec(summary) ?? [];
+  if (repeated)
+    return `These settings can be written here too, and mean the same as under ${code(place)}: ${repeated}.`;
   const plain = summary.replace(EMPTY_SOURCE, '').replace(/ \(default (\{\}|\[\])\)/, '');
   const [, doc, required, value, source] =
     /^(.*) \((?:(required)|default:? (.*?)(?:; source: (.*))?)\)$/s.exec(plain) ?? [];

@@ -21,7 +21,7 @@ export const RECORDING_PARAMETERS = {
   },
   where: {
     type: 'text',
-    doc: 'only the rows that match this filter are read. It maps columns to values or conditions, as in {status: 200}, {method: [GET, HEAD]}, {priority: ">= 9"}, {user: "!= probe"}',
+    doc: 'a filter on rows: only those that match it are read. It maps columns to values or conditions, as in {status: 200}, {method: [GET, HEAD]}, {priority: ">= 9"}, {user: "!= probe"}',
     optional: true,
   },
   start: {
