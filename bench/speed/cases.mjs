@@ -202,7 +202,7 @@ export function cases(quick) {
   });
 
   const huntRow = {
-    ...{ group: 'raft', subject: '2 cores', case: 'hunt', wanted: '250 runs/s' },
+    ...{ group: 'raft', subject: `2 cores, ${3000 * share} runs with start-up`, case: 'hunt', wanted: '250 runs/s' },
     parameters: { protocol: 'raft', jobs: 2, runs: 3000 * share, warm: false, repeats: 1 },
   };
   const besideBaseline = (group, name, parameters, wanted, earlier = HUNT_BASELINE) => {
@@ -413,7 +413,7 @@ export function cases(quick) {
     },
     {
       title: 'Tiers',
-      rows: besideBaseline('10 services, 100 machines', 'tiers', { duration: 60 * share }, '3 ×', TIERS_BASELINE),
+      rows: besideBaseline('10 services, 100 machines', 'tiers', { duration: 40 * share }, '3 ×', TIERS_BASELINE),
       rate: ({ requests, seconds }) => `${(requests / seconds / 1000).toFixed(1)} k requests a CPU-second`,
       speed: ({ requests, seconds }) => requests / seconds,
       alone: !hasCommit(TIERS_BASELINE),
@@ -448,7 +448,12 @@ export function cases(quick) {
     },
     {
       title: 'Hunted runs per CPU-second',
-      rows: besideBaseline('raft', 'hunt', { protocol: 'raft', jobs: 1, runs: 1500 * share, cpu: true }, '2 ×'),
+      rows: besideBaseline(
+        `raft, ${1500 * share} runs with start-up`,
+        'hunt',
+        { protocol: 'raft', jobs: 1, runs: 1500 * share, cpu: true },
+        '2 ×',
+      ),
       rate: ({ runs, seconds, states }) =>
         `${Math.round(runs / seconds)} runs/s, ${states.toLocaleString('en')} states`,
       speed: ({ runs, seconds }) => runs / seconds,

@@ -3,6 +3,7 @@
  * cluster as it stands. `jump`: until it shows another time, which has to be simulated. `frame`: what the page's thread has to do
  * for one while it plays, in time of its own: how many there are in a second hangs on who else uses the machine.
  */
+import '../../../dist/kinds/registry.js';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

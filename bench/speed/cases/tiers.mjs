@@ -1,6 +1,6 @@
 /**
- * Ten services on 100 machines at 1,000 requests a second, with every request simulated. `seconds` is the CPU time of the whole run,
- * with its set-up and compilation. `commit`: measures that commit instead of the working tree.
+ * Ten services on 100 machines at 1,000 requests a second, with every request simulated. `seconds` is the CPU time of a whole run,
+ * after a shorter one has warmed the compiler up. `commit`: measures that commit instead of the working tree.
  */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -38,10 +38,14 @@ export const run = ({ duration, commit }) =>
       buildStep(root, 'src/bundle.mjs');
     }
     const { parseScenario, runScenario } = await import(pathToFileURL(join(root, 'dist/program/fivenines.js')).href);
-    const parsed = parseScenario({ name: 'ten-services.yaml', text: JSON.stringify(tenServices(duration)) });
-    if (!parsed.ok) throw new Error(parsed.problems[0].message);
+    const simulate = (length) => {
+      const parsed = parseScenario({ name: 'ten-services.yaml', text: JSON.stringify(tenServices(length)) });
+      if (!parsed.ok) throw new Error(parsed.problems[0].message);
+      return runScenario(parsed.scenario, 1, { skip: false });
+    };
+    simulate(duration / 2);
     const before = process.cpuUsage();
-    const { events } = runScenario(parsed.scenario, 1, { skip: false });
+    const { events } = simulate(duration);
     const { user, system } = process.cpuUsage(before);
     return { seconds: (user + system) / 1e6, events, requests: RATE * duration };
   });

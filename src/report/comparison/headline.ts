@@ -93,7 +93,10 @@ function claim(
   const beaten = values.filter((value) => !unbeaten.includes(value));
   const who =
     beaten.length <= NAMES_MAX ? `${own('only')} ${names(beaten, 'and')}` : `${beaten.length} of ${values.length}`;
-  return { text: `${who} ${beaten.length === 1 ? 'is' : 'are'} beaten in ${metric}`, where: any };
+  return {
+    text: `${who} ${beaten.length === 1 ? 'is' : 'are'} significantly worse than others in ${metric}`,
+    where: any,
+  };
 }
 
 /** A difference that every seed shows is worth saying, even where the seeds are too few for the test. */

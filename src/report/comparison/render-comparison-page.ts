@@ -8,7 +8,7 @@ import { chartToVega } from '../chart-formats.ts';
 import { formatFigure } from '../format.ts';
 import { interpreterAsClassicScript, methodsSection, type PageAssets, renderDocument } from '../html/document.ts';
 import { renderFigure, renderStaticFigure } from '../html/figure.ts';
-import { type Html, html, type Part } from '../html/html.ts';
+import { folded, type Html, html, type Part } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
 import { scenarioText } from '../html/sections.ts';
 import { comparisonMethods } from '../methods.ts';
@@ -93,14 +93,16 @@ function fewerRankings(data: PageData): PageData {
 export function header(comparison: Comparison): Html {
   const { scenario, interrupted, until, metrics, version } = comparison;
   const unit = until === undefined ? 'number' : (metrics.find(({ name }) => name === until.metric)?.unit ?? 'number');
+  const notes = answerNotes(comparison);
+  const quiet = notes.filter(({ isWarning }) => !isWarning).map(({ text }) => html`<p class="quiet">${text}</p>`);
   return html`<header><p class="eyebrow">fivenines ${version}, a comparison</p>
 <h1>${scenario.name}</h1>
 <p class="answer">${answerSentence(comparison)}</p>
-${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}</p>`)}${answerNotes(comparison).map(({ text, isWarning }) => html`<p class="${isWarning ? 'warning' : 'quiet'}">${text}</p>`)}
+${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}</p>`)}${notes.map(({ text, isWarning }) => isWarning && html`<p class="warning">${text}</p>`)}
 <p class="quiet">${countVariants(comparison)}, with the same arrivals and faults.${interrupted && html` <strong class="bad">Interrupted: some runs are missing.</strong>`}${
     until !== undefined &&
     html` ${until.reached ? 'Every' : 'Not every'} interval of ${until.metric} is at most ± ${formatFigure(unit, until.halfWidth)}.`
-  }</p></header>`;
+  }</p>${quiet.length > 0 && folded('Notes on the method and its intervals', quiet)}</header>`;
 }
 
 /** It follows the first chart, so that a reader in a hurry gets the answer first. */

@@ -148,10 +148,12 @@ header .warning, header .repairs { max-width: none; font-size: 0.875rem; margin:
 .causes progress::-webkit-progress-value { background: var(--bad); }
 .causes progress::-moz-progress-bar { background: var(--bad); }
 section { margin-top: 2.75rem; }
-@media (min-width: 72rem) {
-  main { max-width: 78rem; }
+@media (min-width: 60rem) {
   nav { flex-wrap: wrap; gap: 0 0.8rem; padding: 0.4rem 0; font-size: 0.8125rem; }
   nav a { padding: 0.1rem; }
+}
+@media (min-width: 72rem) {
+  main { max-width: 78rem; }
   section > * { max-width: 57rem; }
   section > p { max-width: 42rem; }
   section > .scroll:has(th:nth-child(7)) { width: fit-content; min-width: 57rem; max-width: 100%; }
