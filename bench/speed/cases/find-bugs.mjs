@@ -30,7 +30,8 @@ export const run = ({ commit, bugs, runs, seed = 1 }) =>
     const { bundleMutant } = await load(built, 'bench/zoo/bundle.js');
     (await load(built, 'src/node/tune-engine.js')).tuneEngine('hunt');
     const spaceOf = await spacesOf(built, commit);
-    const modules = ['hunt-all.ts', 'hunt-worker.ts'].map((name) => join(root, 'src/campaigns/hunt', name));
+    const hunter = commit === undefined ? 'src/campaigns/hunt' : 'src/node/hunt';
+    const modules = ['hunt-all.ts', 'hunt-worker.ts'].map((name) => join(root, hunter, name));
     // Within node_modules, so that what is not bundled is found.
     const cache = join(root, 'node_modules/.cache');
     mkdirSync(cache, { recursive: true });
