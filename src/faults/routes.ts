@@ -3,7 +3,7 @@ import type { ClusterControl, LinkImpairment } from '../cluster/control.ts';
 import type { Parameter } from '../core/parameters.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { applyToEach } from './apply-to-each.ts';
-import type { FaultInjection, Heal } from './fault-kind.ts';
+import type { FaultInjection, FaultKind, Heal } from './fault-kind.ts';
 import { read } from './parameter-values.ts';
 
 export interface Route {
@@ -64,3 +64,11 @@ export const impairRoutes = (
     routes.filter(({ from, to }) => from.length > 0 && to.length > 0),
     ({ from, to }) => cluster.impair({ from, to, ...impairment }),
   );
+
+/** What the faults share that impair the links of `linkRoutes` for a while. */
+export const LINK_FAULT = {
+  targets: 'groups',
+  groups: { min: 1, max: 2 },
+  lasting: true,
+  degradation: 'network degradation',
+} as const satisfies Partial<FaultKind>;

@@ -8,6 +8,7 @@
  */
 
 import type { HistogramData } from '../core/statistics/histogram.ts';
+import type { LoadBalance } from '../core/statistics/load-balance.ts';
 import type { AlertsSummary, RunAlerts } from './alerts/alert-result.ts';
 import type {
   AvailabilityEstimate,
@@ -141,13 +142,7 @@ export interface RunResult {
 }
 
 /** Statistics of the requests that each node served. Servers of a pool are weighted by the time that they were on. */
-export interface LoadSummary {
-  readonly mean: number;
-  readonly stddev: number;
-  readonly cv: number;
-  readonly peakToMean: number;
-  readonly jain: number;
-  readonly gini: number;
+export interface LoadSummary extends LoadBalance {
   /** Share of the load that the least loaded 0, 1/60, …, 1 of the nodes carry: `core/statistics/load-balance.ts`. */
   readonly lorenz: readonly number[];
   readonly nodes: readonly NodeLoad[];

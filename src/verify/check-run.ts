@@ -136,7 +136,7 @@ export function checkRun(whole: Trace, options: RunCheckOptions): RunCheck {
     };
     const finish = invariant.watch(of, context);
     return (end) => {
-      finish(end);
+      finish?.(end);
       if (told <= TOLD_PER_PROPERTY) return;
       const count = told - TOLD_PER_PROPERTY;
       const detail = `and ${count} more of these`;

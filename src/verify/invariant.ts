@@ -71,8 +71,9 @@ export interface Invariant {
   /** Whether a run has anything that the invariant is about. Default: true. */
   appliesTo?(system: CheckedSystem): boolean;
   /**
-   * Subscribes to the trace and must not influence the run. The returned function is called once, with the simulated
-   * time at which the run ended.
+   * Subscribes to the trace and must not influence the run. If it returns a function, that is called once, with the
+   * simulated time at which the run ended.
    */
-  watch(trace: Pick<Trace, 'subscribe' | 'attempts'>, context: InvariantContext): (end: Micros) => void;
+  // biome-ignore lint/suspicious/noConfusingVoidType: most invariants return nothing.
+  watch(trace: Pick<Trace, 'subscribe' | 'attempts'>, context: InvariantContext): ((end: Micros) => void) | void;
 }

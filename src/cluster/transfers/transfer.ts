@@ -22,11 +22,6 @@ export interface TransferPlan extends TransferRoute {
   readonly finished?: () => void;
 }
 
-/** The bytes per second of a transfer that shares nothing. */
-export function rateAlone({ uses, rateMax = Number.POSITIVE_INFINITY }: TransferRoute): number {
-  return rateOver(legsOf(uses), rateMax);
-}
-
 interface Leg {
   readonly pipe: Pipe;
   share: number;

@@ -1,5 +1,6 @@
 /** Samplers: shared distributions, each bound to a named random stream. */
 
+import { getOrCreate } from '../get-or-create.ts';
 import { type RandomStream, randomStream } from '../random/random-stream.ts';
 import { createDistribution } from './create-distribution.ts';
 import type { Distribution, DistributionSpec } from './distribution.ts';
@@ -10,11 +11,7 @@ import type { Distribution, DistributionSpec } from './distribution.ts';
 export function createDistributionCache(): (spec: DistributionSpec) => Distribution {
   const bySpec = new Map<DistributionSpec, Distribution>();
   return (spec) => {
-    let distribution = bySpec.get(spec);
-    if (distribution === undefined) {
-      distribution = createDistribution(spec);
-      bySpec.set(spec, distribution);
-    }
+    const distribution = getOrCreate(bySpec, spec, () => createDistribution(spec));
     return distribution;
   };
 }

@@ -3,6 +3,7 @@
  * use for their types.
  */
 import type { ParameterType } from '../parameters.ts';
+import type { Decimal } from './decimal.ts';
 import { scaleToInteger, scaleToNumber } from './decimal.ts';
 import { messages, type Parsed } from './messages.ts';
 import { parseDuration } from './parse-duration.ts';
@@ -64,6 +65,28 @@ function readShare(text: string, max: number): Parsed<number> {
   return { ok: false, message: messages.shareTooLarge(text.trim()) };
 }
 
+/** Looks up the unit of a quantity and converts it. `0` needs no unit; for another number without one, the message suggests `usual`. */
+function parseWithUnit<Factor>(
+  text: string,
+  kind: Parameters<typeof splitQuantity>[1],
+  table: UnitTable<Factor>,
+  usual: string,
+  convert: (decimal: Decimal, factor: Factor, negative: boolean) => Parsed<number>,
+): Parsed<number> {
+  const read = splitQuantity(text, kind);
+  if (!read.ok) return read;
+  const { decimal, negative, number, unit } = read.value;
+  if (unit === '') {
+    if (decimal.digits === 0n) return { ok: true, value: 0 };
+    return { ok: false, message: messages.missingUnit(kind.what, `${negative ? '-' : ''}${number}${usual}`) };
+  }
+  const factor = lookUpUnit(kind === RATE ? unit.replace(/^\/\s+/, '/') : unit, table);
+  return factor.ok ? convert(decimal, factor.value, negative) : factor;
+}
+
+const finite = (value: number, what: string, largest: string): Parsed<number> =>
+  Number.isFinite(value) ? { ok: true, value } : { ok: false, message: messages.tooLarge(what, largest) };
+
 const PPM = { what: 'a deviation', example: '20ppm', signed: true };
 /** Power of ten against a millionth. */
 const PPM_UNITS: UnitTable<number> = {
@@ -77,20 +100,11 @@ const PPM_UNITS: UnitTable<number> = {
 /**
  * Parts per million: `20ppm`, `-50ppm`. In millionths, not in 0..1, of either sign. `0` needs no unit.
  */
-function parsePpm(text: string): Parsed<number> {
-  const read = splitQuantity(text, PPM);
-  if (!read.ok) return read;
-  const { decimal, negative, number, unit } = read.value;
-  if (unit === '') {
-    if (decimal.digits === 0n) return { ok: true, value: 0 };
-    return { ok: false, message: messages.missingUnit(PPM.what, `${negative ? '-' : ''}${number}ppm`) };
-  }
-  const power = lookUpUnit(unit, PPM_UNITS);
-  if (!power.ok) return power;
-  const size = scaleToNumber({ digits: decimal.digits, exponent: decimal.exponent + power.value });
-  if (size === Infinity) return { ok: false, message: messages.tooLarge(PPM.what, '1e308ppm') };
-  return { ok: true, value: negative ? 0 - size : size };
-}
+const parsePpm = (text: string): Parsed<number> =>
+  parseWithUnit(text, PPM, PPM_UNITS, 'ppm', ({ digits, exponent }, power, negative) => {
+    const size = scaleToNumber({ digits, exponent: exponent + power });
+    return finite(negative ? 0 - size : size, PPM.what, '1e308ppm');
+  });
 
 const RATE = { what: 'a rate', example: '500/s' };
 
@@ -120,21 +134,10 @@ const RATE_UNITS: UnitTable<readonly [over: bigint, under: number]> = {
 };
 
 /** Rates: `500/s`, `10/min`, `2/h`. Per second, ≥ 0. `0` needs no unit. */
-export function parseRate(text: string): Parsed<number> {
-  const read = splitQuantity(text, RATE);
-  if (!read.ok) return read;
-  const { decimal, number } = read.value;
-  const unit = read.value.unit.replace(/^\/\s+/, '/');
-  if (unit === '') {
-    if (decimal.digits === 0n) return { ok: true, value: 0 };
-    return { ok: false, message: messages.missingUnit(RATE.what, `${number}/s`) };
-  }
-  const factor = lookUpUnit(unit, RATE_UNITS);
-  if (!factor.ok) return factor;
-  const value = scaleToNumber(decimal, ...factor.value);
-  if (value === Infinity) return { ok: false, message: messages.tooLarge(RATE.what, '1e308/s') };
-  return { ok: true, value };
-}
+export const parseRate = (text: string): Parsed<number> =>
+  parseWithUnit(text, RATE, RATE_UNITS, '/s', (decimal, factor) =>
+    finite(scaleToNumber(decimal, ...factor), RATE.what, '1e308/s'),
+  );
 
 /** Bytes in each unit of size: SI prefixes are powers of 1000, IEC 80000-13 prefixes of 1024. */
 export const BYTE_UNITS: ReadonlyMap<string, bigint> = new Map([
@@ -169,21 +172,13 @@ const LARGEST = BigInt(Number.MAX_SAFE_INTEGER);
  * Sizes: `100B`, `4kB`, `2GiB`. Decimal units kB … PB, binary KiB … PiB. Bytes ≥ 0, rounded to whole
  * ones. `0` needs no unit.
  */
-export function parseSize(text: string): Parsed<number> {
-  const read = splitQuantity(text, SIZE);
-  if (!read.ok) return read;
-  const { decimal, number, unit } = read.value;
-  if (unit === '') {
-    if (decimal.digits === 0n) return { ok: true, value: 0 };
-    return { ok: false, message: messages.missingUnit(SIZE.what, `${number}B`) };
-  }
-  const factor = lookUpUnit(unit, SIZE_UNITS);
-  if (!factor.ok) return factor;
-  const bytes = scaleToInteger(decimal, factor.value);
-  if (bytes === 0n && decimal.digits > 0n) return { ok: false, message: messages.tooSmall(SIZE.what, '1B') };
-  if (bytes > LARGEST) return { ok: false, message: messages.tooLarge(SIZE.what, '9PB') };
-  return { ok: true, value: Number(bytes) };
-}
+export const parseSize = (text: string): Parsed<number> =>
+  parseWithUnit(text, SIZE, SIZE_UNITS, 'B', (decimal, factor) => {
+    const bytes = scaleToInteger(decimal, factor);
+    if (bytes === 0n && decimal.digits > 0n) return { ok: false, message: messages.tooSmall(SIZE.what, '1B') };
+    if (bytes > LARGEST) return { ok: false, message: messages.tooLarge(SIZE.what, '9PB') };
+    return { ok: true, value: Number(bytes) };
+  });
 
 const BANDWIDTH = { what: 'a bandwidth', example: '10MiB/s' };
 
@@ -212,20 +207,10 @@ const BANDWIDTH_UNITS: UnitTable<readonly [over: bigint, under: number]> = {
 };
 
 /** Bandwidths: `10MiB/s`, `1Gbit/s`. Bytes per second, ≥ 0. `0` needs no unit. */
-function parseBandwidth(text: string): Parsed<number> {
-  const read = splitQuantity(text, BANDWIDTH);
-  if (!read.ok) return read;
-  const { decimal, number, unit } = read.value;
-  if (unit === '') {
-    if (decimal.digits === 0n) return { ok: true, value: 0 };
-    return { ok: false, message: messages.missingUnit(BANDWIDTH.what, `${number}MB/s`) };
-  }
-  const factor = lookUpUnit(unit, BANDWIDTH_UNITS);
-  if (!factor.ok) return factor;
-  const value = scaleToNumber(decimal, ...factor.value);
-  if (value === Infinity) return { ok: false, message: messages.tooLarge(BANDWIDTH.what, '1e308B/s') };
-  return { ok: true, value };
-}
+const parseBandwidth = (text: string): Parsed<number> =>
+  parseWithUnit(text, BANDWIDTH, BANDWIDTH_UNITS, 'MB/s', (decimal, factor) =>
+    finite(scaleToNumber(decimal, ...factor), BANDWIDTH.what, '1e308B/s'),
+  );
 
 /** The parameter types that are one number. */
 export type QuantityKind = Extract<

@@ -1,17 +1,14 @@
 /** A bandwidth cap: messages queue for the link. The smallest cap in force counts. */
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
-import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
+import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 
 export const bandwidth: FaultKind = {
+  ...LINK_FAULT,
   name: 'bandwidth',
   summary:
     'limits the bandwidth of the links to `rate`, so that messages queue. When the fault ends, the queue drains at full speed',
   example: '{bandwidth: leader of store, rate: 1MiB/s, at: 1h, for: 10min}',
-  targets: 'groups',
-  groups: { min: 1, max: 2 },
-  lasting: true,
-  degradation: 'network degradation',
   simpler: 'partition',
   parameters: {
     rate: { type: 'bandwidth', doc: 'the bandwidth of each affected link', min: 1 },

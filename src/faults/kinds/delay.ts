@@ -1,17 +1,14 @@
 /** A delay spike: a congested or re-routed path adds latency to every message. */
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
-import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
+import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 
 export const delay: FaultKind = {
+  ...LINK_FAULT,
   name: 'delay',
   summary:
     'adds a random latency to each message. When the fault ends, TCP-like connections resend any message that is still more than 5 s from arriving, so that the delay does not outlast the fault by much',
   example: '{delay: [zone a, rest], by: {normal: {mean: 50ms, sd: 10ms}}, at: 1h, for: 5min}',
-  targets: 'groups',
-  groups: { min: 1, max: 2 },
-  lasting: true,
-  degradation: 'network degradation',
   byChance: true,
   parameters: {
     by: { type: 'random-duration', doc: 'added to the latency of every message' },

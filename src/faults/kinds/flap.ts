@@ -1,17 +1,14 @@
 /** A flapping link: down for a share of every period, up for the rest, until healed. It goes down at once. */
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
-import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
+import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 import { createUndoSet } from '../undo-set.ts';
 
 export const flap: FaultKind = {
+  ...LINK_FAULT,
   name: 'flap',
   summary: 'the links go down and up repeatedly, and are down for a share of each period',
   example: '{flap: n2, period: 2s, down: 50%, at: 1min, for: 1min}',
-  targets: 'groups',
-  groups: { min: 1, max: 2 },
-  lasting: true,
-  degradation: 'network degradation',
   simpler: 'partition',
   parameters: {
     period: {

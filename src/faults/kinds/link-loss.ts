@@ -2,17 +2,14 @@
 import { formatShare } from '../../core/units/format-quantity.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
-import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
+import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 
 export const linkLoss: FaultKind = {
+  ...LINK_FAULT,
   name: 'link-loss',
   summary:
     'a share of the packets is lost: on all links of the group if one is given, or on the links between two groups',
   example: '{link-loss: [zone a, zone b], share: 5%, at: 1h, for: 10min}',
-  targets: 'groups',
-  groups: { min: 1, max: 2 },
-  lasting: true,
-  degradation: 'network degradation',
   byChance: true,
   simpler: 'partition',
   parameters: {

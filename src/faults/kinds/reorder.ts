@@ -2,17 +2,14 @@
 import { formatShare } from '../../core/units/format-quantity.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
-import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
+import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 
 export const reorder: FaultKind = {
+  ...LINK_FAULT,
   name: 'reorder',
   summary: 'a share of the datagrams is delayed, so that later ones overtake them',
   example: '{reorder: all nodes, share: 20%, at: 0s}',
-  targets: 'groups',
-  groups: { min: 1, max: 2 },
-  lasting: true,
   audible: true,
-  degradation: 'network degradation',
   byChance: true,
   needs: 'datagrams',
   parameters: {

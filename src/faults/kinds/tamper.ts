@@ -8,21 +8,18 @@ import { MILLISECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
-import { impairRoutes, sentBy } from '../routes.ts';
+import { impairRoutes, LINK_FAULT, sentBy } from '../routes.ts';
 
 const ACTIONS: readonly MessageTampering['action'][] = ['drop', 'hold', 'duplicate', 'deliver'];
 /** What hunts try: with those, messages arrive at any time as well. */
 const DRAWN = ACTIONS.slice(0, 3);
 
 export const tamper: FaultKind = {
+  ...LINK_FAULT,
   name: 'tamper',
   summary:
     'drops, delays, speeds up or duplicates single messages from the first group to the second (to any node if there is no second)',
   example: '{tamper: [n1, n2], messages: raft/vote-response, action: hold, by: 300ms, skip: 1, count: 2, at: 1.2s}',
-  targets: 'groups',
-  groups: { min: 1, max: 2 },
-  lasting: true,
-  degradation: 'network degradation',
   obscurity: 4,
   parameters: {
     messages: {

@@ -42,6 +42,5 @@ export const cacheCoherence: Invariant = {
         `${service} on ${nodeName(node)} serves version ${version} of a key, although version ${missed.version} was acknowledged ${how}`,
       );
     });
-    return () => {};
   },
 };

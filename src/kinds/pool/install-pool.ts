@@ -16,7 +16,6 @@ import { CallRecords } from './caller/in-flight-calls.ts';
 import { ServerDiagnosis } from './diagnose-server.ts';
 import { poolExtrapolator } from './extrapolation/pool-extrapolator.ts';
 import type { CallCounts } from './extrapolation/pool-tally.ts';
-import { fillUp, moveServers } from './keep-size.ts';
 import {
   type ControlPlaneControls,
   controlPlaneControls,
@@ -33,6 +32,7 @@ import { AnalysisFeed } from './releases/analysis-feed.ts';
 import { isGuided, routesTraffic } from './releases/release.ts';
 import { releasedPool } from './releases/released-pool.ts';
 import { ReleasesOfPool } from './releases/schedule-releases.ts';
+import type { ServerWatcher } from './scaling/server-watcher.ts';
 import type { ServerParts } from './server.ts';
 import { type ServerJob, ServerJobs } from './server-job.ts';
 import { type PoolContext, ServerLifecycle } from './server-lifecycle.ts';
@@ -68,6 +68,39 @@ export interface Pool extends PoolView, MachineControls, ControlPlaneControls, P
   onServed(observer: (from: ProcessId, call: number, sojourn: Micros) => void): void;
   /** See `Service.extrapolator`. */
   extrapolator(context: ExtrapolatorContext): Extrapolator;
+}
+
+const freeMachines = (pool: Pool): number[] =>
+  pool.placement.machines.filter((machine) => !pool.wanted(machine) && pool.heard(machine));
+
+/**
+ * Keeps the number of servers of a pool when machines fail or are drained, as a Kubernetes ReplicaSet does. For a pool without an autoscaler:
+ * starts servers on free machines until it has its initial size again.
+ */
+function fillUp(pool: Pool): void {
+  const { placement, spec } = pool;
+  const occupied = placement.machines.filter(pool.wanted);
+  const missing = spec.initial - occupied.length;
+  for (const machine of placement.toStart(freeMachines(pool), occupied, missing)) pool.start(machine);
+}
+
+/**
+ * Moves the servers of `drained` machines to free machines, where they stay. A server with nowhere to go waits for its own machine.
+ * A drain is planned, so the free machine is taken to be provisioned in advance.
+ */
+function moveServers(pool: Pool, drained: Iterable<number>, autoscaler: ServerWatcher | undefined): void {
+  if (!pool.steered()) return;
+  const { placement } = pool;
+  for (const from of drained) {
+    if (!pool.wanted(from)) continue;
+    const free = freeMachines(pool).filter((machine) => autoscaler?.isReserved?.(machine) !== true);
+    const occupied = placement.machines.filter((machine) => machine !== from && pool.wanted(machine));
+    const [to] = placement.toStart(free, occupied, 1);
+    if (to === undefined) return;
+    autoscaler?.moved?.(from, to);
+    pool.drainAndStop(from);
+    pool.start(to);
+  }
 }
 
 /** Call before `cluster.boot`. Throws a RangeError for a call to an unknown service. */

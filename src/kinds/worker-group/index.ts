@@ -1,4 +1,8 @@
+import { electionRecipes } from '../../algorithms/election/registry.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { addServiceKind } from '../../services/registry.ts';
+import type { CheckContext, KindChecks } from '../../simulation/simulated-kind.ts';
+import type { CheckedElection } from '../../verify/checked-service.ts';
 import type { Kind } from '../kind.ts';
 import { workerGroupFormat } from './format/format.ts';
 import { electionSpace } from './hunt/election-space.ts';
@@ -6,12 +10,13 @@ import type { WorkerGroup } from './install-worker-group.ts';
 import { workerGroupKind } from './kind.ts';
 import type { ElectionSummary, RunElection } from './measure/election-metrics.ts';
 import { workerGroupReport } from './report/report.ts';
-import { workerGroupChecks } from './verify/checks.ts';
+import { electionLivenessProblems } from './verify/election-liveness.ts';
 import { fencing } from './verify/fencing.ts';
 import { leaseGap } from './verify/lease-gap.ts';
 import { leaseTakeover } from './verify/lease-takeover.ts';
 import { mutualExclusion } from './verify/mutual-exclusion.ts';
 import type { WorkerGroupSpec } from './worker-group.ts';
+import { isWorkerGroup } from './worker-group.ts';
 
 export type * from './observations.ts';
 
@@ -36,6 +41,24 @@ declare module '../../measure/result.ts' {
     readonly elections?: Readonly<Record<string, ElectionSummary>>;
   }
 }
+
+/** Describes the worker groups of a scenario to the invariants and to the liveness check. */
+function workerGroupChecks({ scenario, built }: CheckContext): KindChecks {
+  const elections = checkedElections(scenario);
+  if (scenario.verify.oneLeader !== true) return { elections };
+  const problems = (): readonly string[] => {
+    const simulation = built();
+    return simulation === undefined ? [] : electionLivenessProblems(simulation);
+  };
+  return { elections, liveness: { problems } };
+}
+
+const checkedElections = ({ services, topology }: Scenario): CheckedElection[] =>
+  services.filter(isWorkerGroup).flatMap(({ name, nodes, election, options }) => {
+    const guarantees = electionRecipes.get(election)?.guarantees?.(options);
+    const drift = Math.max(...topology.nodes.map(({ machine }) => machine.clock.drift)) / 1e6;
+    return guarantees === undefined ? [] : { name, nodes, drift, ...guarantees };
+  });
 
 export const workerGroup: Kind = {
   ...workerGroupKind,

@@ -1,14 +1,48 @@
 /** Follows what clients write and read, key by key: staleness, and, where there is no log, writes that are lost. */
 import { getOrCreate } from '../../core/get-or-create.ts';
+import type { Micros } from '../../core/time.ts';
 import { toSeconds } from '../../core/time.ts';
 import { isMeasured } from '../measured-requests.ts';
 import { subscribeToWrites } from './client-writes.ts';
-import { createWrittenKeys, hasMade, type KeyWrite } from './key-writes.ts';
+import { createWrittenKeys, hasMade, type KeyWrite, type KeyWrites, type OlderWrites } from './key-writes.ts';
 import { lostFrom } from './lost-writes-by-key.ts';
 import { createSkippedAcknowledgements } from './skipped-acknowledgements.ts';
-import { stalenessOf } from './staleness.ts';
 import type { StoreFigures } from './store-metrics.ts';
 import type { StoreWatch } from './watch-stores.ts';
+
+export interface Staleness {
+  /** How many it missed; 0 for a fresh read. */
+  readonly versions: number;
+  /** How long before the read the first of them had been acknowledged. */
+  readonly time: Micros;
+}
+
+/**
+ * How far a read is behind: a write that began after the one that it found had ended, and that was acknowledged before the read began, is a
+ * *version* that it missed. Writes that are, or may be, concurrent with the read do not count.  Source: k-staleness and t-visibility, Bailis
+ * et al., VLDB 2012.
+ */
+function stalenessOf(writes: KeyWrites, found: unknown, invokedAt: Micros, older?: OlderWrites): Staleness {
+  let versions = 0;
+  let time = 0;
+  const source = writes.findLast((write) => hasMade(write, found));
+  const archived = source === undefined ? older : undefined;
+  const endedAt = source?.endedAt ?? archived?.endedAt[lastThatMade(archived, found)] ?? Number.NEGATIVE_INFINITY;
+  const count = (acknowledgedAt: Micros, writes = 1): void => {
+    if (acknowledgedAt >= invokedAt) return;
+    versions += writes;
+    time = Math.max(time, invokedAt - acknowledgedAt);
+  };
+  for (let i = writes.length - 1; i >= 0 && writes[i].invokedAt > endedAt; i--)
+    count(writes[i].endedAt, writes[i].count);
+  if (archived !== undefined) {
+    for (let i = archived.f.length - 1; i >= 0 && archived.invokedAt[i] > endedAt; i--) count(archived.endedAt[i]);
+  }
+  return { versions, time };
+}
+
+const lastThatMade = ({ value }: OlderWrites, found: unknown): number =>
+  Array.isArray(found) ? value.findLastIndex((written) => found.includes(written)) : value.lastIndexOf(found);
 
 export const watchKeys: StoreWatch = (trace, { name, period, left, lastIndex, onWipe, steady }) => {
   const written = createWrittenKeys();

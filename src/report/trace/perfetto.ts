@@ -1,6 +1,6 @@
 /**
  * A trace in the Chrome trace-event format (Google, "Trace Event Format", 2016), which ui.perfetto.dev opens. Each node is a
- * process (`node-events.ts`, `message-events.ts`, `kind-trace.ts`). One more process shows faults, planned changes
+ * process (`node-events.ts`, `kind-trace.ts`). One more process shows faults, planned changes
  * (`cluster-events.ts`) and skipped time. Timestamps are microseconds of simulated time. The warm-up lies before time zero, so a
  * trace that includes it counts from its own start.
  *

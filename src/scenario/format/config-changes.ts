@@ -10,7 +10,7 @@ import { printRecord, Resolved, record, required, withDefault } from '../decode/
 import { text } from '../decode/scalars.ts';
 import { type Decoded, located, refine } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
-import { type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/yaml-layout.ts';
+import { byName, type Mapping, unlessEmpty, unlessSame } from '../print/yaml-layout.ts';
 import { quote, say } from '../problems/phrases.ts';
 import { alertsShape, printAlerts } from './alerts-shape.ts';
 import type { BackupContext } from './backups.ts';
@@ -129,11 +129,12 @@ export function compileConfigChanges(
 }
 
 export const printConfigChanges = (changes: readonly ConfigChangeSpec[]): Mapping =>
-  mapping(
-    ...changes.map((change): WrittenField => {
-      const analysis = change.analysis && unlessEmpty(printAlerts(change.analysis));
-      const stages = change.stages.length === 0 ? undefined : change.stages;
-      const written = { ...writtenTiming(change), analysis: new Resolved(analysis) };
-      return [change.name, printRecord(changeRecord, { ...change, stages, ...written })];
-    }),
-  );
+  byName(changes, (change) => {
+    const analysis = new Resolved(change.analysis && unlessEmpty(printAlerts(change.analysis)));
+    return printRecord(changeRecord, {
+      ...change,
+      ...writtenTiming(change),
+      stages: unlessSame(change.stages, []),
+      analysis,
+    });
+  });

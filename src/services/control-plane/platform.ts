@@ -26,15 +26,6 @@ export interface PlatformRules {
   readonly largeZone: number;
 }
 
-export interface Platform {
-  /** Kebab-case, as scenarios write it. */
-  readonly name: string;
-  /** One line for `fivenines list`. */
-  readonly summary: string;
-  readonly source: string;
-  readonly options: Parameters;
-}
-
 type Default<T> = readonly [value: T, source: string];
 
 /** What a platform says of itself; what it has no rule for is absent, and then nothing limits it. */

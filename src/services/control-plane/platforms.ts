@@ -1,8 +1,10 @@
 /** The platforms by name, each with the delays that it has unless told otherwise. */
-import { MINUTE, SECOND } from '../../core/time.ts';
-import { type Platform, platformOptions } from './platform.ts';
 
-const kubernetes: Platform = {
+import type { AlgorithmEntry } from '../../core/parameters.ts';
+import { MINUTE, SECOND } from '../../core/time.ts';
+import { platformOptions } from './platform.ts';
+
+const kubernetes: AlgorithmEntry = {
   name: 'kubernetes',
   summary:
     'a silent node leaves service discovery after 50 s, and its work is rescheduled 5 min later unless too ' +
@@ -21,7 +23,7 @@ const kubernetes: Platform = {
   }),
 };
 
-const nomad: Platform = {
+const nomad: AlgorithmEntry = {
   name: 'nomad',
   summary: 'work is rescheduled as soon as a heartbeat is 10 s late',
   source: 'Nomad, nomad/heartbeat.go',
@@ -34,7 +36,7 @@ const nomad: Platform = {
   }),
 };
 
-const swarm: Platform = {
+const swarm: AlgorithmEntry = {
   name: 'swarm',
   summary: 'a node is down after three missed heartbeats of 5 s, and its work is rescheduled 5 s later',
   source: 'moby/swarmkit, manager/dispatcher',
@@ -47,7 +49,7 @@ const swarm: Platform = {
   }),
 };
 
-const yarn: Platform = {
+const yarn: AlgorithmEntry = {
   name: 'yarn',
   summary:
     'for batch clusters: the tasks of a node are given up after 10 min of silence, or after up to 13 min 20 s because checks are infrequent',
@@ -61,7 +63,7 @@ const yarn: Platform = {
   }),
 };
 
-const hdfs: Platform = {
+const hdfs: AlgorithmEntry = {
   name: 'hdfs',
   summary: 'a node is declared dead after 10 min 30 s of silence, or up to 5 min later because checks are infrequent',
   source: 'Hadoop 3.4, HeartbeatManager and DatanodeManager',
@@ -74,6 +76,6 @@ const hdfs: Platform = {
   }),
 };
 
-export const platforms: ReadonlyMap<string, Platform> = new Map(
+export const platforms: ReadonlyMap<string, AlgorithmEntry> = new Map(
   [kubernetes, nomad, swarm, yarn, hdfs].map((platform) => [platform.name, platform]),
 );

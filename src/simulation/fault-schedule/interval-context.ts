@@ -7,13 +7,14 @@ import type { IntervalContext } from '../../measure/intervals/fault-survey.ts';
 import type { AvailabilityMeasure } from '../../measure/intervals/run-losses.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { formatOf } from '../../scenario/service-formats.ts';
+import type { CallSpec } from '../../services/egress.ts';
+import type { ServiceNeeds } from '../../services/failure-model.ts';
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { leastProbeShares } from '../probe-coverage.ts';
 import type { WeightedCaller } from './outage-of.ts';
 import { randomChanges } from './random-changes.ts';
 import type { ScheduleInput } from './schedule-model.ts';
-import { serviceNeeds } from './service-needs.ts';
 import { createSurveyor, type ScheduleSurveyor } from './survey-schedule.ts';
 
 const isRandom = (spec: DistributionSpec | undefined): boolean => spec !== undefined && spec.kind !== 'constant';
@@ -59,6 +60,23 @@ export function intervalContext(scenario: Scenario, repairSeconds?: number): Int
     unnoticedShare: (probeEvery + Math.max(0, ...clients.map(({ timeout }) => timeout))) / duration,
     survey: (measure, seeds) => (varies ? surveyorOf(inputOf(scenario, measure, repairSeconds))(seeds) : undefined),
   };
+}
+
+/**
+ * What each service needs in order to answer. These are necessary conditions: a service may fail although they hold. The services that clients
+ * depend on, directly or through others, as far as their kinds have a model of their needs.
+ */
+function serviceNeeds(scenario: Scenario, shareOf = ({ share }: CallSpec): number => share): ServiceNeeds[] {
+  const called = new Set(scenario.clients.map(({ target }) => target));
+  const all: ServiceNeeds[] = [];
+  for (const name of called) {
+    const service = scenario.services.find((each) => each.name === name);
+    const needs = service && kindOf(service).failures?.needs?.(service, scenario, shareOf);
+    if (needs === undefined) continue;
+    all.push(needs);
+    if (needs.kind === 'servers') for (const { target } of needs.calls) called.add(target);
+  }
+  return all;
 }
 
 function inputOf(scenario: Scenario, measure: AvailabilityMeasure, repairSeconds = 0): ScheduleInput {

@@ -3,7 +3,7 @@
  *
  * A *fast-forward* ends shortly before the next scheduled event: a fault, its end, an admin operation, the end of the run. The requests
  * that fall into it are extrapolated from simulated requests of the same steady state. Until enough of those were simulated
- * (`sample-size.ts`), and while services are stalled (`stalled-services.ts`), there are only *idle skips*, which end shortly before the
+ * (`sample-size.ts`), and while services are stalled, there are only *idle skips*, which end shortly before the
  * next request. Guards shorten or refuse a fast-forward that would change a result.
  */
 

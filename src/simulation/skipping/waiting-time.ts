@@ -43,23 +43,6 @@ export function residualShare({ perSecond, time }: Work, from: Micros): number {
   return doubling > 0.01 * share ? Number.POSITIVE_INFINITY : share;
 }
 
-const SLICES = 16;
-
-/**
- * An upper bound on the probability that the sum of two independent times exceeds `limit`, given their tail functions.
- * If the first time ends in some slice of the limit, the second has the time that remains after that slice.
- */
-export function sumExceeds(limit: Micros, first: Exceeds, second: Exceeds): number {
-  let chance = 0;
-  let before = 1;
-  for (let slice = 1; slice <= SLICES; slice++) {
-    const after = first((slice / SLICES) * limit);
-    chance += (before - after) * Math.min(1, second((1 - slice / SLICES) * limit));
-    before = after;
-  }
-  return chance + before;
-}
-
 export type Exceeds = (time: Micros) => number;
 
 const TERMS = [1, 2, 4, 8, 16, 32] as const;

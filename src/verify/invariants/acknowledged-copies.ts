@@ -28,7 +28,6 @@ export const acknowledgedCopies: Invariant = {
       watchStore(trace, service, context);
       watchDeadlines(trace, service, context);
     }
-    return () => {};
   },
 };
 

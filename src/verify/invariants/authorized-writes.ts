@@ -39,6 +39,5 @@ export const authorizedWrites = ({ forbiddenFrom, identityOf }: WritePermissions
       const identity = identityOf(service, Number.parseInt(command, 10));
       if (identity !== undefined) tookEffect(time, service, identity, Number.NEGATIVE_INFINITY, 'applied');
     });
-    return () => {};
   },
 });

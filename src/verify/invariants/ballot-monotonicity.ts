@@ -70,6 +70,5 @@ export const ballotMonotonicity: Invariant = {
       }
       accept(accepted, index, term);
     });
-    return () => {};
   },
 };

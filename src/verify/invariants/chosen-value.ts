@@ -56,6 +56,5 @@ export const chosenValue: Invariant = {
         }
       }
     });
-    return () => {};
   },
 };

@@ -75,6 +75,5 @@ export const commitQuorum: Invariant = {
       if (commit === undefined || isQuorum(commit.membership, holder(commit))) return;
       report(time, `${service}: committed was ${told(commit)} have now that ${nodeName(node)} is back`);
     });
-    return () => {};
   },
 };

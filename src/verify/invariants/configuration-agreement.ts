@@ -54,7 +54,6 @@ export const configurationAgreement: Invariant = {
         `${service}: ${nodeName(node)} uses the configuration ${own} at index ${index}; the committed one is ${committed} of index ${inForce.index}`,
       );
     });
-    return () => {};
   },
 };
 

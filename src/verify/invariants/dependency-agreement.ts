@@ -27,6 +27,5 @@ export const dependencyAgreement: Invariant = {
           `but ${nodeName(first.node)} had committed it as ${describeProposal(first.value, name)}`,
       );
     });
-    return () => {};
   },
 };

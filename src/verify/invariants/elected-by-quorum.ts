@@ -41,6 +41,5 @@ export const electedByQuorum: Invariant = {
         `${service}: ${nodeName(node)} began to lead in term ${event.term} with the votes of ${voters} alone`,
       );
     });
-    return () => {};
   },
 };

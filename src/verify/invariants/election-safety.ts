@@ -25,6 +25,5 @@ export const electionSafety: Invariant = {
         report(time, `${service}: ${nodeName(first.node)} and ${nodeName(node)} both led in term ${event.term}`);
       }
     });
-    return () => {};
   },
 };

@@ -42,6 +42,5 @@ export const executionOrder: Invariant = {
         `after ${each.version} ${each.version === 1 ? 'write' : 'writes'} of ${command.key}`;
       report(time, `${service}: ${tell(own)}, but ${tell(other)}`);
     });
-    return () => {};
   },
 };

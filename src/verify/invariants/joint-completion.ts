@@ -40,6 +40,5 @@ export const jointCompletion: Invariant = {
       const what = `the joint configuration of index ${index}, which is committed`;
       report(time, `${service}: ${nodeName(node)} leads on in ${what}, up to index ${committed}`);
     });
-    return () => {};
   },
 };

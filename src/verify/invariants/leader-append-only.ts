@@ -49,6 +49,5 @@ export const leaderAppendOnly: Invariant = {
         reign.last = Math.max(reign.last, index);
       }
     });
-    return () => {};
   },
 };

@@ -55,7 +55,6 @@ export const leaderCompleteness: Invariant = {
       const what = `index ${commit.index} of term ${commit.term}, which ${nodeName(commit.by)} knew to be committed`;
       report(time, `${service}: ${nodeName(node)} leads in term ${event.term} without ${what}: its log ${has}`);
     });
-    return () => {};
   },
 };
 

@@ -17,7 +17,6 @@ export const leaseReads: Invariant = {
   appliesTo: ({ services }) => services.some(({ leasedReads }) => leasedReads !== undefined),
   watch(trace, context) {
     for (const service of context.system.services) watchStore(trace, service, context);
-    return () => {};
   },
 };
 

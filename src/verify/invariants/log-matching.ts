@@ -42,6 +42,5 @@ export const logMatching: Invariant = {
         report(time, `${service}: two logs have term ${term} at index ${index}, and before it ${both}`);
       }
     });
-    return () => {};
   },
 };

@@ -39,6 +39,5 @@ export const monotonicApply: Invariant = {
       }
       last.index = index;
     });
-    return () => {};
   },
 };

@@ -28,6 +28,5 @@ export const monotonicCommit: Invariant = {
       }
       known.index = index;
     });
-    return () => {};
   },
 };

@@ -72,6 +72,5 @@ export const monotonicTerm: Invariant = {
       terms.announced = event.term;
       if (event.role === 'leader' && event.term > terms.durable) terms.durable = event.term;
     });
-    return () => {};
   },
 };

@@ -29,6 +29,5 @@ export const halted: Invariant = {
       if (change !== 'halt' || excused.has(node) || full.has(node)) return;
       report(time, `${nodeName(node)} gave up${detail === undefined ? '' : `: ${detail}`}`);
     });
-    return () => {};
   },
 };

@@ -21,6 +21,5 @@ export const oneValuePerBallot: Invariant = {
         `${service}: two values for slot ${index} in ballot ${term}, one of them accepted by ${nodeName(node)}`,
       );
     });
-    return () => {};
   },
 };

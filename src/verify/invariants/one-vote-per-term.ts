@@ -77,6 +77,5 @@ export const oneVotePerTerm: Invariant = {
         ballots.granted = vote;
       }
     });
-    return () => {};
   },
 };

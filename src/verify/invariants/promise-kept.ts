@@ -46,6 +46,5 @@ export const promiseKept: Invariant = {
       const what = `accepted slot ${index} in ballot ${term} after it had promised ballot ${promised}`;
       report(time, `${service}: ${nodeName(node)} ${what}`);
     });
-    return () => {};
   },
 };

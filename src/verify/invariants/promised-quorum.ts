@@ -36,6 +36,5 @@ export const promisedQuorum: Invariant = {
         `${service}: ${nodeName(node)} proposed for ${what}: others with ${quorum} votes may decide otherwise`,
       );
     });
-    return () => {};
   },
 };

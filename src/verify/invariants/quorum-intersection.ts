@@ -37,6 +37,5 @@ export const quorumIntersection: Invariant = {
         );
       }
     });
-    return () => {};
   },
 };

@@ -16,7 +16,6 @@ export const quorumReads: Invariant = {
   appliesTo: ({ services }) => services.some(({ keys }) => keys !== undefined),
   watch(trace, context) {
     for (const service of context.system.services) watchStore(trace, service, context);
-    return () => {};
   },
 };
 

@@ -25,7 +25,6 @@ export const replicaReads: Invariant = {
   appliesTo: ({ services }) => services.some(({ versionsAhead }) => versionsAhead !== undefined),
   watch(trace, context) {
     for (const service of context.system.services) watchStore(trace, service, context);
-    return () => {};
   },
 };
 

@@ -56,6 +56,5 @@ export const sessionExactlyOnce: Invariant = {
       life.effects.set(command, index);
       if (inSnapshot === undefined) first.set(command, index);
     });
-    return () => {};
   },
 };

@@ -111,6 +111,5 @@ export const slotQuorum: Invariant = {
           return report(time, `${service}: committed was ${few} have now that ${nodeName(node)} is back`);
       }
     });
-    return () => {};
   },
 };

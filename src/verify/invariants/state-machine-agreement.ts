@@ -31,7 +31,6 @@ export const stateMachineAgreement: Invariant = {
               `${other} had applied ${entry(differs.digest ?? 0, differs.term)}`,
       );
     });
-    return () => {};
   },
 };
 

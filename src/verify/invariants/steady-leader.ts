@@ -48,6 +48,5 @@ export const steadyLeader: Invariant = {
         report(time, `${nodeName(node)} gave up on ${whom} in term ${term}${since}, though nothing had gone wrong`);
       }
     });
-    return () => {};
   },
 };

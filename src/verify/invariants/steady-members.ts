@@ -34,7 +34,6 @@ export const steadyMembers: Invariant = {
     watchEvictions(trace, timers, context);
     // Observing every message slows a run down.
     if (context.system.verify.logs === true) watchBeacons(trace, timers, context);
-    return () => {};
   },
 };
 

@@ -80,6 +80,5 @@ export const updatePropagation: Invariant = {
       store.members = event.membership.voters;
       look(time, name, store);
     });
-    return () => {};
   },
 };

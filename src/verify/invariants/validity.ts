@@ -21,6 +21,5 @@ export const validity: Invariant = {
         `${service}: ${nodeName(node)} applied ${what} at index ${index} of term ${term} that no client proposed`,
       );
     });
-    return () => {};
   },
 };

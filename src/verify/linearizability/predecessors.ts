@@ -4,6 +4,8 @@
  * subsets of n alike operations into n + 1.
  */
 
+import { getOrCreate } from '../../core/get-or-create.ts';
+
 /**
  * By operation, in the order of calls: the last one before it that does the same and returned no later, or -1.
  * `returns` is Infinity where the outcome is unknown.
@@ -13,11 +15,7 @@ export function predecessors(labels: Int32Array, returns: Float64Array): Int32Ar
   /** The candidates by label, with ascending returns. A newer one replaces any that returned later than it. */
   const candidates = new Map<number, number[]>();
   for (let operation = 0; operation < labels.length; operation++) {
-    let stack = candidates.get(labels[operation]);
-    if (stack === undefined) {
-      stack = [];
-      candidates.set(labels[operation], stack);
-    }
+    const stack = getOrCreate(candidates, labels[operation], () => []);
     while (stack.length > 0 && returns[stack[stack.length - 1]] > returns[operation]) stack.pop();
     if (stack.length > 0) found[operation] = stack[stack.length - 1];
     stack.push(operation);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Pipe } from '../../../src/cluster/transfers/pipe.ts';
-import { rateAlone, type Transfer } from '../../../src/cluster/transfers/transfer.ts';
+import type { Transfer } from '../../../src/cluster/transfers/transfer.ts';
 import { TransferScheduler } from '../../../src/cluster/transfers/transfer-scheduler.ts';
 import { randomInteger, randomStream } from '../../../src/core/random/random-stream.ts';
 import { SECOND } from '../../../src/core/time.ts';
@@ -35,7 +35,8 @@ describe('the transfer scheduler', () => {
 
   it('adds up the shares of a pipe that is named twice', () => {
     const pipe = new Pipe(90);
-    expect(rateAlone({ uses: [{ pipe }, { pipe, share: 0.5 }] })).toBe(60);
+    const { scheduler } = setUp();
+    expect(scheduler.rateOf(scheduler.start({ bytes: 1e6, uses: [{ pipe }, { pipe, share: 0.5 }] }))).toBe(60);
   });
 
   it('waits while a pipe carries nothing, and ends a transfer without limits at once', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { createDistribution } from '../../../src/core/distributions/create-distribution.ts';
 import { exp } from '../../../src/core/maths/exp.ts';
-import { residualShare, sumExceeds, utilization, waitsLonger } from '../../../src/simulation/skipping/waiting-time.ts';
+import { residualShare, utilization, waitsLonger } from '../../../src/simulation/skipping/waiting-time.ts';
 
 const exponential = createDistribution({ kind: 'exponential', mean: 1000 });
 
@@ -27,19 +27,6 @@ describe('waiting for a server', () => {
     const bound = residualShare({ perSecond: 100, time: exponential }, 3000);
     expect(bound).toBeGreaterThanOrEqual(exact);
     expect(bound).toBeLessThan(2 * exact);
-  });
-
-  it.each([1000, 5000, 20_000])('bounds the sum of two times: Erlang’s distribution beyond %d', (limit) => {
-    const exact = (1 + limit / 1000) * exp(-limit / 1000);
-    const bound = sumExceeds(limit, exponential.survival, exponential.survival);
-    expect(bound).toBeGreaterThanOrEqual(exact);
-    expect(bound).toBeLessThan(4 * exact);
-  });
-
-  it('finds no chance where two constants fit', () => {
-    const constant = createDistribution({ kind: 'constant', value: 1000 });
-    expect(sumExceeds(2300, constant.survival, constant.survival)).toBe(0);
-    expect(sumExceeds(1900, constant.survival, constant.survival)).toBe(1);
   });
 
   it('is under way at all for the share of time that is worked', () => {

@@ -37,7 +37,6 @@ export const detectorAccuracy: Invariant = {
       if (change === 'cleared' || wereDown.has(node) || ![...timely].some(({ name }) => name === service)) return;
       report(time, `${service}: ${nodeName(by)} marked ${nodeName(node)} as ${change}, which was up and reachable`);
     });
-    return () => {};
   },
 };
 

@@ -25,7 +25,6 @@ export const heartbeatTimeout: Invariant = {
     verify.liveness !== undefined && detectors.some(({ silence }) => silence !== undefined),
   watch(trace, context) {
     for (const group of context.system.detectors) watchGroup(trace, group, context);
-    return () => {};
   },
 };
 

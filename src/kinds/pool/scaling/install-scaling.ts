@@ -1,6 +1,6 @@
 /**
  * The control loop of an autoscaled pool. At every interval the autoscaler decides from the latest report of the metric pipeline.
- * `provisioner.ts` then adds or removes servers, and `resizer.ts` changes their size.
+ * `provisioner.ts` then adds or removes servers, or they are resized.
  *
  * An abandoned server counts as missing, and is replaced on a reachable machine. Nothing changes while the control plane is down.
  * The loop runs on simulated time, not on a node.

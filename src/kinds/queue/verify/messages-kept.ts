@@ -27,6 +27,5 @@ export const messagesKept: Invariant = {
       if (describe(service)?.durable !== false)
         report(time, `${service} has lost a message that was sent at ${formatDuration(sentAt)} and acknowledged`);
     });
-    return () => {};
   },
 };

@@ -1,20 +1,42 @@
 /** The store of a plan, with work that costs no CPU time, and with all checks on. */
 
+import { raft } from '../../../algorithms/consensus/raft/raft.ts';
 import type { NodePlan, Topology } from '../../../cluster/topology.ts';
 import { constantSpec } from '../../../core/distributions/distribution.ts';
-import { defaultValues } from '../../../core/parameters.ts';
+import { defaultValues, type ParameterValues } from '../../../core/parameters.ts';
 import { USUAL_MACHINE } from '../../../hunt/draw/draw-options.ts';
-import { requiresSteadyLeader, requiresSteadyMembers } from '../../../hunt/draw/protocol-timing.ts';
+import { requiresSteadyLeader, requiresSteadyMembers, timeoutOf } from '../../../hunt/draw/protocol-timing.ts';
 import { huntedAlgorithm } from '../../../hunt/hunted-algorithm.ts';
 import type { Plan, PlannedAdminOperation } from '../../../hunt/plan.ts';
 import { KEEPER, STORE } from '../../../hunt/plan.ts';
 import { clientMachine, plannedClients, plannedLiveness, plannedTopology } from '../../../hunt/planned-system.ts';
 import type { PlannedSystem } from '../../../hunt/search-space.ts';
 import { APART } from '../../../scenario/compile/compile-machines.ts';
+import { defaultService } from '../../../scenario/print/default-values.ts';
 import { auxiliaryMachineOf } from '../../../services/registry.ts';
 import { storeKind } from '../kind.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from '../store-spec.ts';
-import { keeperServices } from './keeper-service.ts';
+
+/**
+ * The Raft store that keeps the configuration of a hunted replication scheme, on the machines after the scheme's. Empty if the plan has no
+ * keeper. `options`: the scheme's. A failover of the keeper takes about as long as one of the scheme.
+ */
+function keeperServices({ keepers, voters, spares }: Plan, options: ParameterValues): ReplicatedStoreSpec[] {
+  if (keepers === undefined) return [];
+  const heartbeatInterval = Math.ceil(timeoutOf(options).min / 4);
+  const electionTimeout = { min: 2 * heartbeatInterval, max: 4 * heartbeatInterval };
+  return [
+    {
+      ...defaultService<ReplicatedStoreSpec>(storeKind),
+      name: KEEPER,
+      consensus: raft.name,
+      options: defaultValues(raft.options, { heartbeatInterval, electionTimeout }),
+      voters: Array.from({ length: keepers }, (_, replica) => voters + spares + replica),
+      requestCost: constantSpec(0),
+      messageCost: constantSpec(0),
+    },
+  ];
+}
 
 export function storeSystem(plan: Plan): PlannedSystem {
   const servers = plan.voters + plan.spares;

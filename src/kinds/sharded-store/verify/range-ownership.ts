@@ -56,6 +56,5 @@ export const rangeOwnership: Invariant = {
       if (problem !== undefined)
         report(seen.time, `range ${seen.range} of ${seen.service} on ${nodeName(seen.node)} ${problem}`);
     });
-    return () => {};
   },
 };

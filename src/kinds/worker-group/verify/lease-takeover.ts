@@ -22,7 +22,6 @@ export const leaseTakeover: Invariant = {
     verify.oneLeader === true && verify.steadyLeader === true && elections.length > 0,
   watch(trace, context) {
     for (const group of context.system.elections) watchGroup(trace, group, context);
-    return () => {};
   },
 };
 

@@ -4,11 +4,10 @@ import { type ProtectionSpec, usesTls } from '../../../services/channels/securit
 import { either, orNone } from '../../decode/alternatives.ts';
 import { mapOf } from '../../decode/collections.ts';
 import { quantity } from '../../decode/quantity.ts';
-import { decodeDefault, record, required, withDefault } from '../../decode/record.ts';
+import { decodeDefault, printRecord, record, required, withDefault } from '../../decode/record.ts';
 import { choice } from '../../decode/scalars.ts';
 import { type Decoded, refine, type Shape } from '../../decode/shape.ts';
-import { printQuantity } from '../../print/print-quantity.ts';
-import { differing, type Mapping, mapping, type WrittenField } from '../../print/yaml-layout.ts';
+import { type Mapping, mapping, type WrittenField } from '../../print/yaml-layout.ts';
 import { securityMessages } from './messages.ts';
 import { type NamedServices, sendsMessages, shortened } from './named-services.ts';
 
@@ -17,6 +16,7 @@ const version = choice('TLS version', ['1.2', '1.3']);
 /** Without quotes, a schema validator reads a version as a number. */
 const versionShape: Shape<ProtectionSpec['version']> = {
   ...version,
+  print: String,
   schema: () => ({ enum: [1.2, 1.3, '1.2', '1.3'] }),
 };
 
@@ -83,15 +83,5 @@ export function compileTraffic(draft: Decoded<typeof trafficShape>, context: Nam
   });
 }
 
-export function printTraffic(specs: readonly ProtectionSpec[]): Mapping {
-  const usual = defaults().value;
-  return mapping(
-    ...specs.map((spec): WrittenField => {
-      const words = (['version', 'cipher', 'signature', 'resumption', 'connections'] as const).map(
-        (key) => [key, differing<unknown>(spec[key], usual[key], String)] as const,
-      );
-      const age = differing(spec.maxConnectionAge, usual.maxConnectionAge, (time) => printQuantity('duration', time));
-      return [spec.service, shortened(mapping(['protocol', spec.protocol], ...words, ['maxConnectionAge', age]))];
-    }),
-  );
-}
+export const printTraffic = (specs: readonly ProtectionSpec[]): Mapping =>
+  mapping(...specs.map((spec): WrittenField => [spec.service, shortened(printRecord(protectionRecord, { ...spec }))]));

@@ -1,4 +1,6 @@
 /** Prepares one key of a register or a key-value store as transitions between its observed states. */
+
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import { MISMATCH } from '../../history/history-event.ts';
 import type { HistoryValue } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
@@ -95,11 +97,7 @@ function kindOf(action: CellAction, unseenMatters: boolean): number {
 function memoisedAppend(states: CellStates): (state: number, element: HistoryValue, operation: number) => number {
   const known = new Map<number, Map<number, number>>();
   return (state, element, operation) => {
-    let ofOperation = known.get(operation);
-    if (ofOperation === undefined) {
-      ofOperation = new Map();
-      known.set(operation, ofOperation);
-    }
+    const ofOperation = getOrCreate(known, operation, () => new Map());
     const found = ofOperation.get(state);
     if (found !== undefined) return found;
     const after = states.appended(state, element);

@@ -26,7 +26,6 @@ export const swimRules: Invariant = {
     verify.liveness !== undefined && detectors.some(({ swim }) => swim !== undefined),
   watch(trace, context) {
     for (const detector of context.system.detectors) watchGroup(trace, detector, context);
-    return () => {};
   },
 };
 
