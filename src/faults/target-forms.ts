@@ -3,14 +3,13 @@ export const TARGET_FORMS: readonly { readonly name: string; readonly summary: s
   { name: 'n1', summary: 'the node with this name' },
   {
     name: 'n1 and n2',
-    summary:
-      'the union of two targets. `and` can join any of the forms in this table, except `rest` and those that begin with `each`',
+    summary: 'the union of two targets of any form in this table, except `rest` and the forms that begin with `each`',
   },
   { name: 'control-plane', summary: "the control plane's node, which monitors the nodes of pools and batch clusters" },
   {
     name: 'web@a',
     summary:
-      'the machine in zone a from which the client `web` sends its requests. Only network faults can target it. As an exception, the machine of a scripted client that calls a replicated store can also crash',
+      'the machine in zone a from which the client named web sends its requests. Only network faults can target it. As an exception, the machine of a scripted client that calls a replicated store can also crash',
   },
   { name: 'all nodes', summary: 'every server' },
   { name: 'zone a', summary: 'all nodes of the zone, including client machines; likewise `rack r1` and `region eu`' },

@@ -34,7 +34,7 @@ const options = {
 export const envoyLeastRequest: BalancingAlgorithm = {
   name: 'envoy-least-request',
   summary:
-    'draws two random backends, which may be the same one, and picks the less busy. If the backends have different weights, it uses weighted round robin instead, with lower weights for busy backends',
+    'picks the less busy of two random backends; with unequal weights, a weighted round robin that spares busy ones',
   source: 'Envoy LEAST_REQUEST',
   complexity: 'pick O(choices), O(n) with unequal weights; update O(n)',
   panicThreshold: 0.5,

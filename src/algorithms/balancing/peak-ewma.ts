@@ -15,8 +15,7 @@ import { leastOfSample, randomAvailable, sampleOf } from './parts/choose-availab
 
 export const peakEwma: BalancingAlgorithm = {
   name: 'peak-ewma',
-  summary:
-    'picks the less loaded of two random backends, where load is the number of in-flight requests times a moving average of latency. That average jumps up to any higher latency at once, and decays slowly',
+  summary: 'picks the better of two random backends, by in-flight requests times an average latency that rises at once',
   source: 'Finagle, PeakEwma.scala; Linkerd',
   complexity: 'pick O(d), update O(n)',
   options: {

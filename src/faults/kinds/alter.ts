@@ -39,7 +39,7 @@ export const alter: FaultKind = {
   ...MESSAGE_ATTACK,
   name: 'alter',
   summary:
-    'an attacker changes the values, votes and replies in messages from the first group to the second (to any node if there is no second)',
+    'an attacker changes values, votes and replies in messages from the first group to the second (default: all)',
   example: '{alter: [n1, n2], messages: raft/append, count: 1, at: 1min, for: 10s}',
   parameters: { messages: ATTACKED_KIND, count: ATTACK_COUNT },
   inject: ({ cluster, groups, parameters }) =>

@@ -6,8 +6,7 @@ import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 export const bandwidth: FaultKind = {
   ...LINK_FAULT,
   name: 'bandwidth',
-  summary:
-    'limits the bandwidth of the links to `rate`, so that messages queue. When the fault ends, the queue drains at full speed',
+  summary: 'limits the bandwidth of the links to `rate`, so that messages queue; the queue drains when the fault ends',
   example: '{bandwidth: leader of store, rate: 1MiB/s, at: 1h, for: 10min}',
   simpler: 'partition',
   parameters: {

@@ -11,7 +11,7 @@ import { shuffled } from '../shuffled.ts';
 export const bridge: FaultKind = {
   name: 'bridge',
   summary:
-    'a partial partition: the second and third group of nodes cannot reach each other, but both reach the first. If only the first group is given, the other two are formed by splitting the remaining servers at random',
+    'the second and third group (default: the other servers, halved) cannot reach each other, but reach the first',
   example: '{bridge: [n3, n1 and n2, n4 and n5], at: 1min, for: 30s}',
   targets: 'groups',
   groups: { min: 1, max: 3 },

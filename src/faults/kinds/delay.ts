@@ -7,7 +7,7 @@ export const delay: FaultKind = {
   ...LINK_FAULT,
   name: 'delay',
   summary:
-    'adds a random latency to each message. When the fault ends, TCP-like connections resend any message that is still more than 5 s from arriving, so that the delay does not outlast the fault by much',
+    'adds a random latency to each message; when it ends, TCP resends what would still take more than 5 s to arrive',
   example: '{delay: [zone a, rest], by: {normal: {mean: 50ms, sd: 10ms}}, at: 1h, for: 5min}',
   byChance: true,
   parameters: {

@@ -44,7 +44,7 @@ export const forge: FaultKind = {
   ...MESSAGE_ATTACK,
   name: 'forge',
   summary:
-    'an attacker forges votes or writes that seem to come from the first group, and sends them to the second group, or to any node if there is no second',
+    'an attacker sends forged votes or writes, in the name of the first group, to the second (default: all nodes)',
   example: '{forge: [n2, n1], what: vote, at: 1min, for: 10s}',
   parameters: {
     what: {

@@ -11,7 +11,7 @@ export const replay: FaultKind = {
   ...MESSAGE_ATTACK,
   name: 'replay',
   summary:
-    'an attacker records the messages from the first group to the second (to any node if there is no second), and sends them again later',
+    'an attacker records messages from the first group to the second (default: all nodes), and resends them later',
   example: '{replay: [n1, n2], messages: raft/heartbeat, by: 30s, at: 1min, for: 10s}',
   parameters: {
     messages: ATTACKED_KIND,

@@ -18,7 +18,7 @@ export const tamper: FaultKind = {
   ...LINK_FAULT,
   name: 'tamper',
   summary:
-    'drops, delays, speeds up or duplicates single messages from the first group to the second (to any node if there is no second)',
+    'drops, delays, speeds up or duplicates single messages from the first group to the second (default: all nodes)',
   example: '{tamper: [n1, n2], messages: raft/vote-response, action: hold, by: 300ms, skip: 1, count: 2, at: 1.2s}',
   obscurity: 4,
   parameters: {

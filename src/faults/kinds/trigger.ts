@@ -31,7 +31,7 @@ const MOMENTS = ['leader', 'send', 'receive'];
 export const trigger: FaultKind = {
   name: 'trigger',
   summary:
-    'waits until a node of the target becomes leader, or sends or receives a message, and then injects a fault into that node. If the target lists two groups, the first is watched and the second gets the fault',
+    'when a node of the first group becomes leader, sends or receives, faults that node or a second group if given',
   example:
     '{trigger: all nodes, on: receive, messages: raft/request-vote, with: crash, after: 1ms, lasts: 2s, at: 1min}',
   targets: 'groups',

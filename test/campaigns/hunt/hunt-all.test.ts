@@ -17,11 +17,14 @@ const STANDS = 'function startElection(raft: Raft, transfer: boolean): void {';
 
 /** The hunter with a Raft in which whoever stands for election runs `code` first. */
 async function huntWith(id: string, code: string, others: Mutant['patches'] = []): Promise<typeof huntAll> {
-  const modules = ['hunt-all.ts', 'hunt-worker.ts'].map((name) => join(root, 'src/campaigns/hunt', name));
+  const modules = ['kinds/registry.ts', 'campaigns/hunt/hunt-all.ts', 'campaigns/hunt/hunt-worker.ts'].map((name) =>
+    join(root, 'src', name),
+  );
   const file = 'algorithms/consensus/raft/election.ts';
   const patches = [{ file, find: STANDS, replace: `${STANDS}\n${code}` }, ...others];
   const about = { wrong: '', source: '', properties: [], pattern: '', decisions: 0 };
   await bundleMutant(modules, join(folder, id), { ...about, id, protocol: 'raft', patches });
+  await import(pathToFileURL(join(folder, id, 'registry.js')).href);
   return (await import(pathToFileURL(join(folder, id, 'hunt-all.js')).href)).huntAll;
 }
 
