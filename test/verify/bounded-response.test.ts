@@ -10,11 +10,15 @@ import type { Pace, WaitingCall } from '../../src/verify/invariants/bounded-resp
 import { createScript, micros, type Script } from '../measure/script.ts';
 
 /** Calls take a second at most, or longer by chance once in `once` times. */
-function told(play: (script: Script) => void, { once = Number.POSITIVE_INFINITY, waiting = [] as WaitingCall[] } = {}) {
+function told(
+  play: (script: Script) => void,
+  { once = Number.POSITIVE_INFINITY, waiting = [] as WaitingCall[], recovery = 0 } = {},
+) {
   const script = createScript();
   const pace: Pace = {
     expected: (_service, _client, waited) => (waited <= SECOND ? Number.POSITIVE_INFINITY : 1 / once),
     waiting: () => waiting,
+    keyRecoveryTime: () => recovery,
   };
   const run = checkRun(script.trace, { seed: 1, nodes: [], invariants: [], pace });
   play(script);
@@ -44,6 +48,21 @@ describe('bounded response', () => {
         call(script, 'info', 3, 5);
       }),
     ).toEqual([]);
+  });
+
+  it('applies from the start, and again once the keys that a fault blocked must have recovered', () => {
+    const hanging = (at: number, hasFault: boolean) =>
+      told(
+        (script) => {
+          if (hasFault) script.fault(1, 0, 'end', 'crash', [0]);
+          call(script, 'ok', at, at + 0.1);
+          call(script, 'info', at + 1, at + 3);
+        },
+        { recovery: 10 * SECOND },
+      );
+    expect(hanging(2, false)).toEqual(['bounded-response 5']);
+    expect(hanging(10, true)).toEqual([]);
+    expect(hanging(12, true)).toEqual(['bounded-response 15']);
   });
 
   it('is broken by an answer that comes late, and by a call that never ends', () => {

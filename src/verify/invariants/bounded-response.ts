@@ -24,6 +24,8 @@ export interface Pace {
   expected(service: string, client: NodeId, waited: Micros, load: CallLoad): number;
   /** The unanswered calls, and how long each has waited for the replica that answered last. */
   waiting(): readonly WaitingCall[];
+  /** How long after a fault single keys may stay blocked although others are served. Default: 0. */
+  keyRecoveryTime?(service: string): Micros;
 }
 
 /** Calls of a service so far. */
@@ -100,8 +102,16 @@ export const boundedResponse = (pace: Pace): Invariant => ({
       );
     };
 
-    trace.subscribe('node', disturb);
-    trace.subscribe('fault', disturb);
+    let interrupted = Number.NEGATIVE_INFINITY;
+    const interrupt = (observation: { readonly time: Micros }): void => {
+      interrupted = observation.time;
+      disturb(observation);
+    };
+    const isRecovered = (service: string, time: Micros): boolean =>
+      time > disturbed && time > interrupted + (pace.keyRecoveryTime?.(service) ?? 0);
+
+    trace.subscribe('node', (observation) => (observation.change === 'start' ? disturb : interrupt)(observation));
+    trace.subscribe('fault', interrupt);
     trace.subscribe('protocol', (observation) => {
       if (!isUpkeep(observation)) disturb(observation);
     });
@@ -119,7 +129,7 @@ export const boundedResponse = (pace: Pace): Invariant => ({
       const caller = getOrCreate(callers, node, (): Caller => ({ since: undefined, usual: 0, kinds: new Map() }));
       const { since } = caller;
       if (since === undefined) {
-        if (f !== 'read' && invokedAt > disturbed && isAnsweredOutcome(operation)) caller.since = time;
+        if (f !== 'read' && isAnsweredOutcome(operation) && isRecovered(service, invokedAt)) caller.since = time;
       } else if (invokedAt >= since) {
         if (waited > caller.usual) judge(caller, { ...operation, waited }, time);
         else if (caller.kinds.size > 0 && isAnsweredOutcome(operation)) {

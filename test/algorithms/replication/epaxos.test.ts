@@ -4,6 +4,8 @@ import { quorumsOf } from '../../../src/algorithms/replication/epaxos/options.ts
 import type { ReplicaState } from '../../../src/algorithms/replication/epaxos/replica.ts';
 import { admit, mergeSessions, record, type Sessions } from '../../../src/algorithms/replication/epaxos/sessions.ts';
 import { replicationSchemes, withReplication } from '../../../src/algorithms/replication/registry.ts';
+import { SECOND } from '../../../src/core/time.ts';
+import { runPlan } from '../../../src/hunt/run-plan.ts';
 import { metricsOf } from '../../../src/measure/metrics.ts';
 import { summarize } from '../../../src/measure/summarize.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -140,6 +142,34 @@ describe('EPaxos', () => {
     expect(skipped.result.skippedSeconds).toBeGreaterThan(200);
     for (const name of ['fastPathShare', 'commitP50', 'executionP50'])
       expect(skipped.store(name) / simulated.store(name)).toBeCloseTo(1, 1);
+  });
+
+  it('is not blamed for a key that waits for the recovery of a command from before a crash', () => {
+    const write = (seconds: number, key: string) => ({
+      at: seconds * SECOND,
+      f: 'write' as const,
+      key,
+      client: 0,
+      via: 0,
+    });
+    const answers: string[] = [];
+    const plan = {
+      ...{ seed: 1, protocol: 'epaxos', voters: 3, spares: 0, transport: 'datagram' as const, duration: 10 * SECOND },
+      options: { recoveryTimeout: { min: 6 * SECOND, max: 7 * SECOND } },
+      latency: { min: 1000, max: 1000 },
+      fsync: { min: 1000, max: 1000 },
+      backoff: { min: 60_000, max: SECOND },
+      // The proposer has its command on disk, and no reply yet.
+      faults: [{ kind: 'crash', groups: ['n1'], at: SECOND + 3000, for: 1000, parameters: {} }],
+      operations: [write(1, 'y'), write(3, 'x'), write(4, 'y')],
+      adminOperations: [],
+    };
+    const { violations } = runPlan(plan, {
+      watch: (trace) =>
+        trace.subscribe('operation', ({ type, key }) => type !== 'invoke' && answers.push(`${key} ${type}`)),
+    });
+    expect(answers).toEqual(['y info', 'x ok', 'y info']);
+    expect(violations).toEqual([]);
   });
 
   it('refuses a state machine, which would need one order of all commands', () => {

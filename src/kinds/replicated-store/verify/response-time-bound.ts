@@ -56,11 +56,20 @@ export function responseTimeBound(simulation: () => Simulation | undefined, isSt
   let busy: boolean | undefined;
   let stores: readonly ReplicatedStore[] | undefined;
   const known = new Map<string, readonly Step[]>();
+  const storeNamed = (service: string): ReplicatedStore | undefined => {
+    const world = simulation();
+    stores ??= world && storesOf(world.services);
+    return stores?.find(({ name }) => name === service);
+  };
   return {
+    keyRecoveryTime(service) {
+      // Without a leader, each interrupted command has its own timeout, and blocks only the commands that depend on it.
+      const spec = storeNamed(service)?.spec;
+      const scheme = spec && replicationSchemes.get(spec.consensus);
+      return (spec && scheme?.ordersByDependencies && scheme.equalWithin?.(spec.options, spec.voters.length)) || 0;
+    },
     expected(service, client, waited, { most, made }) {
-      const world = simulation();
-      stores ??= world && storesOf(world.services);
-      const store = stores?.find(({ name }) => name === service);
+      const [world, store] = [simulation(), storeNamed(service)];
       if (world === undefined || store === undefined || !isHealthy(world, store)) return Number.POSITIVE_INFINITY;
       busy ??= isTooBusy(world);
       if (busy) return Number.POSITIVE_INFINITY;
