@@ -111,7 +111,8 @@ export const EXAMPLES = {
     scenario: pooled('Web tier', '2min', ['healthChecks: {every: 5s}'], faults('{crash: n1, at: 30s, for: 1min}')),
   },
   'load-balancer': {
-    about: 'Two load balancers in front of four servers. One of the two crashes, and clients fail over within 10 s.',
+    about:
+      'Two load balancers in front of four servers. One of the two crashes, and clients keep sending to it for 10 s on average.',
     scenario: scenario(
       'Load balancer',
       '2min',

@@ -163,7 +163,7 @@ export const DEFAULTS = {
   defectErrors: of('100%', 'a bad release fails every affected request'),
   defectAfter: of('0s', 'the defect appears at once'),
   defectKeys: of('100%', 'the defect affects all requests'),
-  messageSize: of('1kB', 'headers and a small body; it matters only where bandwidth is limited'),
+  messageSize: of('1kB', 'application headers and a small body; it matters only where bandwidth is limited'),
   leaderWrites: of('1s', 'often enough to observe the writes of a leader that has lost its lease'),
   fence: of('true', 'no lease is safe without fencing, because its holder may be paused for longer than the lease'),
   memberTransport: of('datagram', 'a lost datagram does not delay later ones'),

@@ -42,7 +42,12 @@ const kinds: Readonly<Record<ArrivalSpec['kind'], Omit<WorkloadKind<string>, 'na
       low: { ...RATE, doc: 'the lowest request rate of the day' },
       high: { ...RATE, doc: 'the highest request rate of the day' },
       period: { type: 'duration', doc: 'the length of one cycle, normally a day', default: 86_400_000_000, min: 1 },
-      peak: { type: 'duration', doc: 'when in the period the rate is highest', default: 50_400_000_000, min: 0 },
+      peak: {
+        type: 'duration',
+        doc: 'the time from the start of each period to the highest rate; a period starts when measuring does, after the warm-up',
+        default: 50_400_000_000,
+        min: 0,
+      },
     },
     example: 'arrivals: {diurnal: {low: 20/s, high: 200/s, period: 1d, peak: 14h}}',
   },

@@ -60,14 +60,14 @@ export const ALERT_OPTIONS: Parameters = {
   },
   for: {
     type: 'duration',
-    doc: 'the alert fires once its expression has been true at every evaluation for this long',
+    doc: 'the alert fires once its condition has been true at every evaluation for this long',
     default: 0,
     source: 'Prometheus 3: for',
     min: 0,
   },
   keepFiringFor: {
     type: 'duration',
-    doc: 'the alert keeps firing for this long after its expression was last true',
+    doc: 'the alert keeps firing for this long after its condition was last true',
     default: 0,
     source: 'Prometheus 3: keep_firing_for',
     min: 0,

@@ -29,7 +29,7 @@ export const burnRate: AlertingRule = {
   options: {
     burnRate: {
       type: 'number',
-      doc: 'the alert fires when, in both windows, the share of failed requests is this many times the share that `objective` allows',
+      doc: 'the alert fires when, in both windows, the share of failed requests is more than this many times the share that `objective` allows',
       min: 0.001,
       max: 1e9,
     },

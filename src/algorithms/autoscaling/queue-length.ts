@@ -39,7 +39,7 @@ export const queueLength: AutoscalingAlgorithm = {
     },
     cooldown: {
       type: 'duration',
-      doc: 'how long the service must be idle before it is scaled to zero',
+      doc: 'how long the backlog must stay at or below `activation` before the service is scaled to zero, which needs scaling.min: 0',
       default: 5 * MINUTE,
       source: 'KEDA 2: cooldownPeriod',
       min: 0,
@@ -47,7 +47,7 @@ export const queueLength: AutoscalingAlgorithm = {
     },
     tolerance: {
       type: 'share',
-      doc: 'no scaling happens while the ratio of backlog to target is within this distance of 1',
+      doc: 'no scaling happens while the backlog per instance differs from `target` by no more than this share of it',
       default: 0.1,
       source: 'Kubernetes 1.37: --horizontal-pod-autoscaler-tolerance',
       min: 0,

@@ -14,12 +14,12 @@ export const scheduled: AutoscalingAlgorithm = {
   options: {
     plan: {
       type: 'text',
-      doc: 'the number of instances from each time on, such as "mon-fri 08:00 10; sat,sun 09:30 4; 20:00 2"',
+      doc: 'the number of instances from each time on, up to the next time. "mon-fri 08:00 10; sat,sun 09:30 4; 20:00 2" means 10 instances from 08:00 on weekdays, 4 from 09:30 at weekends, and 2 from 20:00 on every day',
       swarm: ['08:00 6; 20:00 4'],
     },
     starts: {
       type: 'text',
-      doc: 'the day of the week and the time at which the run starts',
+      doc: 'the day of the week and the time of day at which measuring starts, after the warm-up',
       default: 'mon 00:00',
       source: 'a choice',
       swarm: ['mon 00:00', 'fri 18:30'],

@@ -43,7 +43,8 @@ function stepsOf(options: ParameterValues, option: 'up' | 'down'): readonly Step
 
 export const stepScaling: AutoscalingAlgorithm = {
   name: 'step-scaling',
-  summary: 'adds or removes a fixed amount when a metric crosses a threshold, with alarms and a warm-up',
+  summary:
+    'adds or removes a set number or share of instances once a metric has been beyond a threshold for a set time',
   source: 'AWS EC2 Auto Scaling, step scaling policies',
   wakesOnCall: true,
   options: {

@@ -38,7 +38,8 @@ function policiesOf(options: ParameterValues): Policy[] {
 
 export const targetTracking: AutoscalingAlgorithm = {
   name: 'target-tracking',
-  summary: 'keeps a metric at its target with alarms and cooldowns; scales out quickly and in slowly',
+  summary:
+    'keeps a metric at its target; by default scales out after 3 min above it, and scales in after 15 min below it',
   source: 'AWS Application Auto Scaling, target tracking',
   wakesOnCall: true,
   options: {

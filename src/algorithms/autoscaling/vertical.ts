@@ -121,7 +121,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     confidenceInterval: {
       type: 'duration',
-      doc: 'how quickly the autoscaler trusts its measurements. With little history it widens the bounds: after this much history, the upper bound is twice the CPU use at upperPercentile. With more history, the bound falls towards that CPU use',
+      doc: 'how quickly the autoscaler trusts its measurements. With little history it widens the bounds: after this much history, the upper bound is twice its final value, which is the CPU use at upperPercentile plus the margin. With more history, the bound falls towards that value',
       default: DAY,
       source: 'VPA 1.5: --confidence-interval-cpu',
       min: MINUTE,

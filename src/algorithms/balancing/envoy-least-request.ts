@@ -33,8 +33,7 @@ const options = {
 
 export const envoyLeastRequest: BalancingAlgorithm = {
   name: 'envoy-least-request',
-  summary:
-    'picks the less busy of two random backends; with unequal weights, a weighted round robin that spares busy ones',
+  summary: 'picks, of two random backends, the one with fewer in-flight requests, if all backends have the same weight',
   source: 'Envoy LEAST_REQUEST',
   complexity: 'pick O(choices), O(n) with unequal weights; update O(n)',
   panicThreshold: 0.5,

@@ -12,7 +12,7 @@ import { createIdleQueue } from './parts/idle-queue.ts';
 
 export const joinIdleQueue: BalancingAlgorithm = {
   name: 'join-idle-queue',
-  summary: 'picks the backend that reported itself idle first, or a random one if none is idle',
+  summary: 'picks the backend that has been longest on the list of idle backends, or a random one if the list is empty',
   source: 'Lu et al., Performance Evaluation 68 (2011)',
   complexity: 'pick O(1), O(n) when it must skip unavailable backends; update O(n)',
   options: {},

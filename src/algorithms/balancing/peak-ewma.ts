@@ -15,7 +15,7 @@ import { leastOfSample, randomAvailable, sampleOf } from './parts/choose-availab
 
 export const peakEwma: BalancingAlgorithm = {
   name: 'peak-ewma',
-  summary: 'picks the better of two random backends, by in-flight requests times an average latency that rises at once',
+  summary: 'picks, of two random backends, the one with the lower product of average latency and in-flight requests',
   source: 'Finagle, PeakEwma.scala; Linkerd',
   complexity: 'pick O(d), update O(n)',
   options: {

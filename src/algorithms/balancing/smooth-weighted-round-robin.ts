@@ -18,7 +18,7 @@ export const smoothWeightedRoundRobin: BalancingAlgorithm = {
   options: {
     maxFails: {
       type: 'integer',
-      doc: "the number of consecutive failures that reduce a backend's effective weight to zero; 0 for no effect",
+      doc: 'each failed request lowers the weight of its backend by 1/maxFails of the full weight, and later picks gradually restore it; with 0, failures have no effect',
       default: 1,
       source: 'nginx 1.28: max_fails',
       min: 0,

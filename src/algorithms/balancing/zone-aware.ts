@@ -16,7 +16,7 @@ import { chooseZone, createZoneView, type ZoneView } from './parts/zones.ts';
 /** `inner`: the algorithms that may choose within a zone, by name. It includes `round-robin`, and may grow later. */
 export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
   name: 'zone-aware',
-  summary: "prefers the caller's zone as far as it can carry the load, then zones with spare capacity",
+  summary: "keeps requests in the caller's zone, as far as that does not load its backends more than the others",
   source: 'Envoy, zone aware routing',
   panicThreshold: 0.5,
   complexity: 'pick O(n), update O(n), each plus the cost of the algorithm that the parameter `over` names',

@@ -73,7 +73,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     example: '{pareto: {min: 1ms, shape: 2.5}}',
   },
   weibull: {
-    summary: 'lifetimes: a shape below 1 gives early failures, 1 is exponential, and above 1 gives wear-out',
+    summary: 'for lifetimes: a shape below 1 gives early failures, 1 is exponential, and above 1 gives wear-out',
     syntax: 'mapping',
     parameters: {
       scale: { type: 'duration', doc: 'the scale: 63.2 % of all values are below it', min: 1 },

@@ -38,8 +38,7 @@ function altered(message: Message): Message | undefined {
 export const alter: FaultKind = {
   ...MESSAGE_ATTACK,
   name: 'alter',
-  summary:
-    'an attacker changes values, votes and replies in messages from the first group to the second (default: all)',
+  summary: 'an attacker falsifies the contents of messages from the first group to the second (default: all nodes)',
   example: '{alter: [n1, n2], messages: raft/append, count: 1, at: 1min, for: 10s}',
   parameters: { messages: ATTACKED_KIND, count: ATTACK_COUNT },
   inject: ({ cluster, groups, parameters }) =>

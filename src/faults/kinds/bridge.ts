@@ -10,8 +10,7 @@ import { shuffled } from '../shuffled.ts';
 
 export const bridge: FaultKind = {
   name: 'bridge',
-  summary:
-    'the second and third group (default: the other servers, halved) cannot reach each other, but reach the first',
+  summary: 'the second and the third group cannot reach each other, but both reach the first group',
   example: '{bridge: [n3, n1 and n2, n4 and n5], at: 1min, for: 30s}',
   targets: 'groups',
   groups: { min: 1, max: 3 },

@@ -6,8 +6,7 @@ import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 export const delay: FaultKind = {
   ...LINK_FAULT,
   name: 'delay',
-  summary:
-    'adds a random latency to each message; when it ends, TCP resends what would still take more than 5 s to arrive',
+  summary: 'adds a fixed or random latency to each message',
   example: '{delay: [zone a, rest], by: {normal: {mean: 50ms, sd: 10ms}}, at: 1h, for: 5min}',
   byChance: true,
   parameters: {

@@ -8,7 +8,7 @@ import type { FaultKind } from '../fault-kind.ts';
 
 export const lostFsync: FaultKind = {
   name: 'lost-fsync',
-  summary: 'the disk acknowledges syncs without making the data durable; the next crash loses it',
+  summary: 'the disk acknowledges syncs without making the data durable, so a crash during the fault loses that data',
   example: '{lost-fsync: n1, at: 0s}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },

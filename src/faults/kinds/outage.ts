@@ -21,7 +21,7 @@ export const outage: FaultKind = {
     network: { type: 'boolean', doc: 'cut off its network too, client machines included', default: false },
     spread: {
       type: 'duration',
-      doc: 'each server goes down at a random time within this interval',
+      doc: 'each server goes down at a random time between the start of the fault and this much later',
       default: 0,
       min: 0,
     },

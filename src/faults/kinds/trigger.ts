@@ -30,8 +30,7 @@ const MOMENTS = ['leader', 'send', 'receive'];
 
 export const trigger: FaultKind = {
   name: 'trigger',
-  summary:
-    'when a node of the first group becomes leader, sends or receives, faults that node or a second group if given',
+  summary: 'injects another fault when a watched node becomes leader, or sends or receives a message',
   example:
     '{trigger: all nodes, on: receive, messages: raft/request-vote, with: crash, after: 1ms, lasts: 2s, at: 1min}',
   targets: 'groups',
@@ -48,7 +47,7 @@ export const trigger: FaultKind = {
     },
     messages: {
       type: 'text',
-      doc: 'the kind of message that is affected, such as raft/append, as it is named in the output of `run --trace`; by default every kind',
+      doc: 'with on: send or receive, the kind of message that triggers the fault, such as raft/append, as it is named in the output of `run --trace`; by default every kind',
       optional: true,
     },
     with: {

@@ -49,9 +49,9 @@ export const CAUSES = {
   'connection pool exhausted':
     "all of a caller's connections to the service were in use, and a call waited too long for one",
   'slow response': 'the service ran and was not saturated, but the request took longer than its caller waited',
-  clock: 'a clock was wrong',
+  clock: 'a clock fault (clock-skew, clock-drift, clock-jump or clock-rush) had disturbed a node',
   election: 'leadership changed or an election ran, although no fault had occurred shortly before',
-  unknown: 'none of the above was observed',
+  unknown: 'the simulator observed none of the other causes',
 } as const;
 
 export type Cause = keyof typeof CAUSES;

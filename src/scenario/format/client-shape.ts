@@ -92,7 +92,7 @@ type Mix = Readonly<Partial<Record<OperationName, number>>>;
 
 export const mixShape: Shape<Mix> = refine(
   record('shares by operation such as {read: 90%, write: 10%}', {
-    read: optional(share, 'share of linearizable reads'),
+    read: optional(share, 'share of reads'),
     write: optional(share, 'share of writes'),
     cas: optional(share, 'share of compare-and-set'),
     append: optional(share, 'share of appends to a list'),
@@ -123,7 +123,7 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
   every: inherited(located(positive), DEFAULTS.probeEvery, 'for a probe: the time between two requests from a zone'),
   path: optional(
     located(references('write, read, all, a service, write to db, read from db, or a list of them')),
-    'for a probe of a pool: forces each probe request to take a certain path through the services behind that pool. For example, `write` makes it cause every write to a database that a request can cause. It then skips the other calls that only some requests make (default: a probe request causes the same random calls as any other request)',
+    'for a probe of a pool: the calls to further services that every probe request causes, even if only some ordinary requests do. With `write`, these are all writes to stores; other values are `read`, `all`, the name of a service, `write to db`, `read from db`, or a list. The probe also causes the calls that lead to those and the calls that every request makes, but no others (default: a probe request causes the same random calls as any other request)',
   ),
   arrivals: optional(
     located(arrivalsShape),

@@ -55,7 +55,7 @@ export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 
   ),
   rollback: optional(
     located(quantity('duration')),
-    'the time at which the upgrade is rolled back: it stops, and upgraded replicas return to the previous version',
+    'the time, counted from the end of the warm-up, at which the upgrade is rolled back: it stops, and upgraded replicas return to the previous version',
   ),
 });
 

@@ -81,7 +81,7 @@ export const platformOptions = (defaults: PlatformDefaults): Parameters => ({
   },
   evictionRate: {
     type: 'rate',
-    doc: 'limits how fast work is moved off the silent nodes of one zone: at most this many of them per second begin their wait of evictAfter',
+    doc: 'limits how fast work is moved off the silent nodes of one zone: at most this many of them per second begin their wait of evictAfter. A platform without this value has no limit',
     min: 0,
     ...known(defaults.evictionRate),
   },
@@ -93,7 +93,7 @@ export const platformOptions = (defaults: PlatformDefaults): Parameters => ({
   },
   unhealthyZone: {
     type: 'share',
-    doc: 'a zone is unhealthy if this share of its nodes, and at least three, are silent',
+    doc: 'a zone is unhealthy if at least this share of its nodes, and at least three nodes, are silent, but not all of them',
     min: 0,
     max: 1,
     ...known(defaults.unhealthyZone),

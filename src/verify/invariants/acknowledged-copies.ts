@@ -19,7 +19,7 @@ const CLOCK_MARGIN = 0.9;
 export const acknowledgedCopies: Invariant = {
   name: 'acknowledged-copies',
   statement:
-    "An acknowledged write is on the primary's disk, and on as many backup replicas as the primary is configured to wait for, unless its timeout for them has passed.",
+    "An acknowledged write is on the primary's disk, and on as many backup replicas as the primary is configured to wait for. If the primary has a timeout for that wait and it has passed, its own disk is enough.",
   source: 'Lin et al., PacificA, Microsoft Research 2008, §2.2; MySQL 8: rpl_semi_sync_source_timeout',
   cost: 'logs',
   appliesTo: ({ services }) => services.some(({ acknowledgement }) => acknowledgement !== undefined),

@@ -16,7 +16,7 @@ import type { Invariant } from '../invariant.ts';
 export const acknowledgedKeysKept: Invariant = {
   name: 'acknowledged-writes-kept',
   statement:
-    'An acknowledged write is replaced only by later writes. This is checked only if the replication settings promise it.',
+    'In a leaderless store, once the replicas have merged their data, each key holds every acknowledged write that no later write can have replaced. This is checked only if the replication settings promise it.',
   source: 'DeCandia et al., Dynamo, SOSP 2007, §4.4',
   cost: 'logs',
   of: 'schemes',

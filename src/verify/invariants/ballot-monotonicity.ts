@@ -21,7 +21,8 @@ interface Acceptor {
 
 export const ballotMonotonicity: Invariant = {
   name: 'ballot-monotonicity',
-  statement: 'The ballots that an acceptor promises, and those in which it accepts a slot, never fall.',
+  statement:
+    'An acceptor never promises a ballot below one that it has promised, unless its disk was replaced. Between two restarts, it never accepts a value for a slot in a ballot below one in which it has accepted a value for that slot.',
   source: 'van Renesse & Altinbuken, Paxos Made Moderately Complex (2015), §2.1, invariants A1 and A2',
   cost: 'logs',
   of: 'slots',

@@ -11,7 +11,7 @@ import { describeWrite } from '../key-history.ts';
 export const writeQuorum: Invariant = {
   name: 'write-quorum',
   statement:
-    'In a quorum store, as many replicas as the write quorum W hold each acknowledged write or delete, or a version that replaces it. This is checked for as long as tombstones are kept (the option tombstoneGrace).',
+    'In a quorum store, as many replicas as the write quorum W hold each acknowledged write or delete, or a version that replaces it. Each write is checked only while it is younger than 90 % of the option tombstoneGrace, the time for which records of deletions are kept.',
   source: 'DeCandia et al., Dynamo, SOSP 2007, §4.5',
   cost: 'logs',
   appliesTo: ({ services }) => services.some(({ keys }) => keys !== undefined),

@@ -43,7 +43,7 @@ const filledIn = (value: string): string =>
 export const behaviourOptions: Parameters = {
   upWindow: {
     type: 'duration',
-    doc: 'scale-up goes no higher than the lowest recommendation in this window',
+    doc: 'scale-up goes no higher than the lowest recommendation of this much recent time',
     optional: true,
     source: filledIn('0 s'),
     min: 0,
@@ -52,7 +52,7 @@ export const behaviourOptions: Parameters = {
   },
   upPolicies: {
     type: 'text',
-    doc: 'how many instances may be added per period. If none of the options from upWindow to downSelect is set, each evaluation may double the number of instances, or raise it to 4',
+    doc: 'how many instances may be added per period. If none of the options from upWindow to downSelect is set, each evaluation may raise the number of instances to twice its value or to 4, whichever is more',
     optional: true,
     source: filledIn('100 % or 4 in 15 s'),
     swarm: ['100% per 15s, 4 per 15s', '1 per 1min'],
@@ -68,7 +68,7 @@ export const behaviourOptions: Parameters = {
   },
   downWindow: {
     type: 'duration',
-    doc: 'scale-down goes no lower than the highest recommendation in this window; 5 min by default',
+    doc: 'scale-down goes no lower than the highest recommendation of this much recent time. It is also 5 min if none of the options from upWindow to downSelect is set',
     optional: true,
     source: filledIn('5 min'),
     min: 0,

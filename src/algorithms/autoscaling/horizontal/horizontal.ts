@@ -136,7 +136,7 @@ export const horizontal: AutoscalingAlgorithm = {
     },
     tolerance: {
       type: 'share',
-      doc: 'no scaling happens while the ratio of metric to target is within this distance of 1',
+      doc: 'no scaling happens while the metric differs from its target by no more than this share of the target',
       default: 0.1,
       source: 'Kubernetes 1.37: --horizontal-pod-autoscaler-tolerance',
       min: 0,

@@ -13,7 +13,7 @@ import type { Invariant, InvariantContext } from '../../../verify/invariant.ts';
 export const detectorAccuracy: Invariant = {
   name: 'detector-accuracy',
   statement:
-    'While all messages arrive in time, a failure detector suspects no member that has never been down. Its verdicts are always about other members, and each differs from its previous verdict on that member.',
+    'While all messages arrive in time, a failure detector suspects no member that has never been down. Under any faults, a member never reports a verdict (suspected, failed or cleared) on itself, or the same verdict on a peer twice in a row.',
   source: 'Chandra & Toueg, Unreliable Failure Detectors for Reliable Distributed Systems (JACM 1996): strong accuracy',
   cost: 'always',
   appliesTo: ({ detectors, verify }) => verify.liveness !== undefined && detectors.length > 0,

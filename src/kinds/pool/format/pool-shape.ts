@@ -131,7 +131,7 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
 const messageSize = withDefault(
   quantity('size', { max: 1e9 }),
   DEFAULTS.messageSize,
-  'the size on the wire, without headers',
+  'the size of one request (requestSize) or response (responseSize), to which the simulator adds a fixed network overhead',
 );
 
 export const poolFields = (vocabulary: Vocabulary) => ({
@@ -155,7 +155,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   ),
   weights: optional(
     located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),
-    'the weight of each server, which sets its share of the requests under a weighted balancer; 1 by default',
+    'the weight of each server, which sets its share of the requests under a weighted balancer: one number for all, a list, or a mapping by node such as {n1: 5}; 1 by default',
   ),
   serviceTime: optional(
     randomDuration,

@@ -124,7 +124,7 @@ const defect = record('a fault such as {errors: 5%}', {
   ),
   revertAfter: optional(
     unlimitedOr('duration', {}),
-    `how long an operator takes to roll a bad release back, if no alert of its analysis does so first. The time counts from the start of the release plus bad.after. With unlimited, the defect stays until the next release (default unlimited, and with \`every\` ${REVERT_AFTER.text}: ${REVERT_AFTER.source})`,
+    `how long an operator takes to roll a bad release back, if no alert of its analysis does so first. The time counts from the start of the release plus bad.after. With unlimited, the defect stays until the next release (default unlimited, but ${REVERT_AFTER.text} for a release that repeats with \`every\`; source: ${REVERT_AFTER.source})`,
   ),
 });
 

@@ -41,7 +41,7 @@ export const balancersShape = record('{instances: 10, poll: 1s, propagation: 50m
   ),
   panicThreshold: optional(
     share,
-    `if less than this share of the servers is healthy, balancers ignore health and use all; 0%: never (default: 0%, and for Envoy's own balancers ${DEFAULTS.panicThreshold.text}: ${DEFAULTS.panicThreshold.source})`,
+    `if less than this share of the servers is healthy, balancers ignore health and use all; 0%: never (default: 0%, but ${DEFAULTS.panicThreshold.text} with the balancers envoy-least-request and zone-aware; source: ${DEFAULTS.panicThreshold.source})`,
   ),
 });
 

@@ -47,7 +47,7 @@ const accessRecord = record('access control such as {permissions: {web: all, rep
   ),
   revoke: optional(
     mapOf('times by name, such as {reports: 10min}', quantity('duration')),
-    'for each named client or calling service: the time at which it loses all its permissions',
+    'for each named client or calling service: the time, counted from the end of the warm-up, at which it loses all its permissions',
   ),
   via: optionalPart(
     located(text('the name of a service')),

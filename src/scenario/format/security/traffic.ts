@@ -43,7 +43,7 @@ const protectionRecord = record('protection such as {protocol: mutual-tls, versi
   resumption: withDefault(
     choice('kind of resumption', ['none', 'server', 'shared']),
     { text: 'server', source: 'an assumption: each process makes its own ticket key' },
-    'where a TLS session can be resumed, which saves the signatures of a full handshake. server: at the same server until it restarts. shared: at any server',
+    'where a TLS session can be resumed, which saves the signatures of a full handshake. none: nowhere. server: at the same server until it restarts. shared: at any server',
   ),
   connections: withDefault(
     quantity('integer', { min: 1, max: 100_000 }),
