@@ -13,17 +13,17 @@ const availability = (by: string): Definitions => ({
 
 const alerting = (alert: string): Definitions => ({
   perWeek: `how often ${alert} fires in a week`,
-  precision: `the share of the times that ${alert} fired with good reason. A firing has one if it overlaps a significant incident, or if requests are failing and have used the share monitoring.significant of the error budget since an hour before it`,
+  precision: `the share of the firings of ${alert} that were justified. A firing is justified if it overlaps a significant incident. It is also justified if a request failed during it, and the failures from an hour before its start until its end used the share monitoring.significant of the error budget`,
   recall: `the share of the significant incidents during which ${alert} fired`,
-  timeToDetect: `the time from the start of an incident until ${alert} first fires`,
-  timeToReset: `the time from the end of an incident until ${alert} stops firing`,
+  timeToDetect: `the time from the start of a significant incident until ${alert} first fires`,
+  timeToReset: `the time from the end of a significant incident until ${alert} stops firing`,
 });
 
 const rareOutages = (outages: string): Definitions => ({
   unavailability: `the share of the time in ${outages}, as estimated by importance sampling`,
   'unavailability.ci95.lo': `the lower end of the 95 % confidence interval of the share of the time in ${outages}`,
   'unavailability.ci95.hi': `the upper end of the 95 % confidence interval of the share of the time in ${outages}`,
-  'unavailability.relativeError': `the relative error of the estimated share of the time in ${outages}`,
+  'unavailability.relativeError': `the relative standard error of the estimated share of the time in ${outages}`,
   nines: `the availability as a number of nines (99.9 % is 3), counting only the time lost in ${outages}, as estimated by importance sampling`,
   downtimeSecondsPerYear: `the downtime in a year from ${outages}, as estimated by importance sampling`,
   incidentsPerYear: `the number of ${outages} in a year, as estimated by importance sampling`,
@@ -40,9 +40,9 @@ const FAILOVER = 'the time from the loss of a leader until a newly elected one w
 /** By the start of the listed name, and then by its rest. Each definition can be read without the others. */
 const BY_PREFIX: Readonly<Record<string, Definitions>> = {
   '': {
-    violations: 'violations of invariants, linearizability or liveness',
-    incidents: 'continuous periods in which probes failed',
-    errors: 'requests that failed or timed out',
+    violations: 'violations of invariants, linearizability or liveness, in all runs together',
+    incidents: 'continuous periods in which probes failed, in all runs together',
+    errors: 'requests that failed or timed out, in all runs together',
     'errors.<reason>': 'requests that failed for the reason <reason>, such as timeout',
     'windowedUserUptime.<seconds>':
       "the share of the users' active time in which their requests succeeded, in the worst time window of <seconds> seconds",
@@ -55,7 +55,7 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     'failover.<store>': `${FAILOVER}, in this store`,
     'latency.<client>.<operation>': 'the latency of successful requests at the client, including their retries',
   },
-  'latency.<client>.<operation>': { unanswered: 'requests that got no response, and so have no latency' },
+  'latency.<client>.<operation>': { unanswered: 'requests that failed or timed out; the latencies leave them out' },
   'external.<external>': {
     uptime: 'the share of the time in which the external service was up',
     outages: 'outages of the external service',
@@ -152,8 +152,8 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     memory: "the share of the cluster's memory that tasks held",
     wasted:
       "the share of the tasks' core time that was spent on attempts that did not finish, such as failed or preempted ones",
-    fairness: "Jain's fairness index of the users' dominant resource shares, which is 1 if they are equal",
-    'dominantShare.<user>': "this user's share of the cores or of the memory, whichever is larger",
+    fairness: "Jain's fairness index of the users' values of dominantShare, which is 1 if they are equal",
+    'dominantShare.<user>': "the larger of this user's shares of all cores and of all memory, averaged over time",
     'wait.<class>': "the time from a job's submission to the start of its first task",
     'response.<class>': "the time from a job's submission to its end",
   },
@@ -167,11 +167,12 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     takeover: 'the time from the crash of the leader until another worker leads',
   },
   'detection.<members>': {
-    undetected: 'crashes that not all members detected',
+    undetected: 'crashes that some healthy member had not detected when the node returned or the run ended',
     falsePositives: 'how often a member marked a healthy member as failed',
     falsePositivesByHealthy: 'how often a member that was healthy itself marked a healthy member as failed',
     flaps: 'how often a running member was marked as failed, and then as alive again by all',
-    falsePositiveSeconds: 'how long healthy members were marked as failed',
+    falsePositiveSeconds:
+      'the time for which at least one member marked a healthy member as failed, summed over the marked members',
     messages: "the rate at which each member's failure detector sent messages",
     bytes: "the rate at which each member's failure detector sent bytes",
     firstSuspicion: 'the time from a crash until the first member suspects it',
@@ -183,9 +184,9 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     staleReads: 'the share of the reads that missed a write which was acknowledged before they began',
     versionsBehind: 'the largest number of writes that one stale read missed',
     secondsBehind: 'for how long the value of a stale read had been outdated, at most',
-    singleCopySeconds: 'the time in which only one copy of the data was available',
-    catchUpBytes: 'the data that a replica had missed when it returned',
-    catchUpSeconds: 'the time that a returning replica took to catch up',
+    singleCopySeconds: 'the time in which at most one up-to-date replica of some key was running',
+    catchUpBytes: 'the mean amount of data that a replica had missed when it returned',
+    catchUpSeconds: 'the mean time that a returning replica took to catch up',
     fastPathShare: 'for epaxos: the share of the commands that were committed after one round trip',
     commitP50: 'for epaxos: the median time from the arrival of a request at a replica until its commit',
     commitP99: 'for epaxos: the p99 of the time from the arrival of a request at a replica until its commit',
@@ -203,8 +204,8 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     moves: 'how often a replica was moved to another node',
     bytesMoved: 'the total size of the replicas that were moved or replaced',
     leastBytesMoved:
-      "the least data that had to move to leave each node with the same amount as it got. It is the sum of the nodes' net gains of data, over all periods of rebalancing",
-    movedOverLeast: 'the data that was moved, divided by the least that had to move; 1 means that no move was wasted',
+      "a lower bound for bytesMoved: the nodes' net gains of data, summed over all periods of rebalancing. A node that gets 3 GB and gives away 1 GB in one period adds 2 GB, and a node with a net loss adds nothing",
+    movedOverLeast: 'bytesMoved divided by leastBytesMoved; 1 means that no move was wasted',
     timeToConverge:
       'the length of the longest period of rebalancing: from an admin operation or a change of nodes until the placement driver has nothing left to do and no range needs a split. After a node fails, the period starts only when the driver declares it lost (after driver.lostAfter, 30 min by default)',
     converged: 'the share of the runs in which rebalancing had finished at the end',
@@ -267,9 +268,9 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     attained:
       "the share of the requests of all runs that succeeded, and met the objective's latency limit if it has one",
     budgetUsed: 'the share of the error budget that was used; above 100 % the objective is missed',
-    budgetRequests: 'the error budget: how many requests of one run may be unanswered or slow',
-    badRequests: 'the requests of one run that were unanswered, or slower than the objective allows',
-    slowRequests: 'the requests of one run that were answered, but more slowly than the objective allows',
+    budgetRequests: 'the error budget: how many requests of one run may fail, time out or be too slow',
+    badRequests: 'the requests of one run that failed, timed out, or were slower than the objective allows',
+    slowRequests: 'the requests of one run that succeeded, but more slowly than the objective allows',
     met: 'the share of the runs that met the objective',
   },
   repair: {
@@ -285,19 +286,20 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     'downtime.noticing': 'the downtime during which the failure had not been detected yet',
     'downtime.deciding': 'the downtime during which the failure was known, but its repair had not started',
     'downtime.doing': 'the downtime during which the repair was in progress',
-    'downtime.otherwise': 'the downtime that did not depend on the repair of a machine',
+    'downtime.otherwise': 'the rest of the downtime, which did not wait for the repair of any machine',
   },
   'changes.<change>': {
     time: 'how long this release, maintenance or move of a store took',
-    undone: 'the share of the runs in which this planned change did not complete',
-    lostRequests: 'the requests that were lost during this planned change',
+    undone:
+      'the share of the runs in which this change was rolled back, given up, superseded or still in progress at the end',
+    lostRequests: 'the requests that failed or timed out during this planned change, for any reason',
     downtime: 'the downtime during this planned change',
     machineHours:
       'the machine hours that this planned change cost: those of extra servers, and those of machines that it took out of service',
     count: 'how often this recurring change happened',
-    bad: 'how often this recurring change went wrong',
-    rolledBack: 'how often an alert of its `analysis` rolled this change back automatically',
-    reverted: 'how often an operator rolled this change back',
+    bad: 'how often this recurring release had a defect',
+    rolledBack: 'how often this release was rolled back, by its `analysis` or by an operator',
+    reverted: 'how many of the rollbacks in rolledBack an operator made',
     skipped: 'how often this recurring change was skipped because another was still in progress',
   },
   'backups.<store>': {

@@ -128,7 +128,7 @@ const SCORES: ReadonlyMap<string, PlacementScore> = new Map([
 
 export const PLACEMENT: Parameter = {
   type: { oneOf: [...SCORES.keys()] },
-  doc: 'how a node is chosen: first fit, best fit, the emptiest, the fullest, or the most balanced',
+  doc: 'which of the nodes with enough room gets a task; in the order of the values: the first, the one with the least room left afterwards, the emptiest, the fullest, or the one whose shares of used cores and used memory the task evens out most',
   default: 'first-fit',
   source: 'Johnson 1973',
   swarm: [...SCORES.keys()],

@@ -119,7 +119,7 @@ function appended(held: Value, element: Scalar): readonly Scalar[] {
 
 export const keyValue: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot> = {
   name: 'key-value',
-  summary: 'a map of registers and lists, and the last response of each session',
+  summary: 'a map in which each key holds a single value, or a list that appends extend',
   source: 'Ongaro 2014, §6.3',
   options: {
     sessions: {

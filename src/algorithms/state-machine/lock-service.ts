@@ -96,7 +96,8 @@ function* leases({ cells }: KeyValueState): Iterable<Lease> {
 export const lockService: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot> = {
   ...keyValue,
   name: 'lock-service',
-  summary: 'key-value with sessions that expire unless renewed, and with locks and ephemeral keys that belong to them',
+  summary:
+    'a key-value store with locks and ephemeral keys, which last only while their owner keeps renewing its session',
   source: 'Hunt et al., ZooKeeper (USENIX ATC 2010), §2.2; Burrows, Chubby (OSDI 2006), §2.4',
   apply: applyLockService,
   leases,

@@ -22,7 +22,7 @@ const isLedFrom = (store: ReplicatedStore, nodes: readonly NodeId[]): boolean =>
 
 export const failOver: RepairAction = {
   name: 'fail-over',
-  summary: 'transfers the leadership of stores that this node leads to other replicas',
+  summary: 'for each store that the broken node leads, transfers the leadership to another running voter',
   findsMachine: true,
   sparesMachine: true,
   options: {},
@@ -56,7 +56,7 @@ const spareOf = (store: ReplicatedStore, { isRunning }: RepairWorld): NodeId | u
 
 export const reReplicate: RepairAction = {
   name: 're-replicate',
-  summary: "replaces this node's replica of a store with a new one on a spare node",
+  summary: "adds one of a store's `spares` as a voter, and then removes the broken node's replica from that store",
   sparesMachine: true,
   options: {},
   applies: ([node], world) =>

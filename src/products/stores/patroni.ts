@@ -33,12 +33,12 @@ export const patroni: Product = {
       default: '10',
     },
     primary_start_timeout: {
-      doc: 'with 0, Patroni fails over after a crash of PostgreSQL instead of restarting it',
+      doc: 'with 0, a crash of PostgreSQL causes a failover; with any other value, Patroni restarts it',
       default: '300',
     },
     master_start_timeout: { doc: 'the earlier name of primary_start_timeout' },
-    synchronous_mode: { doc: 'commits wait for standbys', default: 'false' },
-    synchronous_mode_strict: { doc: 'commits wait for a standby even when none is left', default: 'false' },
+    synchronous_mode: { doc: 'commits wait for standbys, if any are left', default: 'false' },
+    synchronous_mode_strict: { doc: 'with synchronous_mode: commits block while no standby is left', default: 'false' },
     synchronous_node_count: { doc: 'the number of standbys that a commit waits for', default: '1' },
     failsafe_mode: {
       doc: 'the primary keeps serving without its configuration store (DCS) while it reaches all members',

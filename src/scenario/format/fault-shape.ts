@@ -39,9 +39,9 @@ const burst = record('a burst such as {share: 37%, within: rack}', {
   share: required(quantity('share', { min: 0, max: 1 }), 'the probability that each neighbour fails too'),
   within: required(
     choice('kind of place', ['rack', 'zone', 'region']),
-    'the failure domain whose nodes are the neighbours',
+    'the failure domain whose nodes are the neighbours: rack, zone or region',
   ),
-  spread: withDefault(time, DEFAULTS.burstSpread, 'the neighbours fail within this time'),
+  spread: withDefault(time, DEFAULTS.burstSpread, 'each neighbour fails after a uniform random delay of up to this'),
 });
 
 /** The keys that every kind of fault takes. */
@@ -51,7 +51,10 @@ const COMMON = {
     'a name for `heal` and for reports (default: the kind of the fault and its position under `faults`)',
   ),
   at: optional(located(times), 'inject the fault at this time or these times, counted from the end of the warm-up'),
-  every: optional(located(randomGap), 'inject the fault repeatedly, with this time from one start to the next'),
+  every: optional(
+    located(randomGap),
+    'inject the fault repeatedly, with this time before the first start and from one start to the next',
+  ),
   mtbf: optional(
     located(randomGap),
     'mean time between failures: how long each node or failure domain of the target is up between a repair and its next failure',
@@ -67,7 +70,10 @@ const COMMON = {
   until: optional(located(time), 'with a single `at`: the time at which the fault ends, instead of `for`'),
   from: optional(located(time), 'no occurrence starts before this time'),
   to: optional(located(time), 'no occurrence starts after this time'),
-  limit: optional(quantity('integer', { min: 1, max: 1e9 }), 'the maximum number of occurrences'),
+  limit: optional(
+    quantity('integer', { min: 1, max: 1e9 }),
+    'the maximum number of occurrences, over all nodes of the target together',
+  ),
   burst: optional(located(burst), 'correlated failures: how the fault spreads to neighbouring nodes'),
 } as const satisfies Readonly<Record<(typeof TIMING_KEYS)[number], unknown>>;
 

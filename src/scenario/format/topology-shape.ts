@@ -72,7 +72,7 @@ export const linkShape = (name: keyof typeof LATENCY_DEFAULTS) =>
     bandwidth: inherited(
       unlimitedOr('bandwidth', { above: 0 }),
       DEFAULTS.unlimited,
-      'bytes per second in each direction',
+      'bytes per second in each direction, for each pair of machines',
     ),
   });
 
@@ -138,7 +138,7 @@ export const topologyShape = record('a topology: nodes, zones or regions, and li
   ),
   regions: optional(mapOrNames('regions such as {eu: {zones: {a: {nodes: 2}}}}', region), 'regions by name'),
   links: optional(linksShape, 'the latency, loss and bandwidth of links, by the distance between their ends'),
-  node: optional(machineShape, 'the hardware of every node'),
+  node: optional(machineShape, 'the hardware of every node that has no settings of its own'),
 });
 
 export type TopologyDraft = Decoded<typeof topologyShape>;

@@ -69,7 +69,8 @@ const restart: RepairAction = {
 
 const replace: RepairAction = {
   name: 'replace',
-  summary: 'replaces the node with a new one that has the same name and disk contents: ends all faults of the old one',
+  summary:
+    'a new node with the same name and disk contents takes over; this ends crashes, pauses and slow CPUs or disks',
   options: takes(constantSpec(97 * SECOND), 'Mao and Humphrey, IEEE CLOUD 2012: Linux on EC2, on average'),
   run({ nodes: [node], world: { machines }, after, done }) {
     const turnOn = machines.turnOff(node);
@@ -96,7 +97,7 @@ const evict: RepairAction = {
 
 const page: RepairAction = {
   name: 'page',
-  summary: 'pages the on-call operator, who then ends any pause, and repairs any fault that does not end by itself',
+  summary: 'pages the on-call operator, who then ends any pause, and any fault for which the scenario sets no duration',
   byPeople: true,
   options: {
     reacts: {

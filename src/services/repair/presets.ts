@@ -17,8 +17,9 @@ const presets: readonly RepairPreset[] = [
   },
   {
     name: 'automatic',
-    summary: 'a node that is gone is restarted, then replaced, and then an operator is paged',
-    source: 'Cluster API, MachineHealthCheck: its example acts after 5 min, without the restart',
+    summary:
+      'a node that is gone is restarted; if that does not help it is replaced, and as a last resort an operator is paged',
+    source: 'after MachineHealthCheck of Cluster API, which replaces a node without trying a restart first',
     example: '{dead: {when: gone, do: [restart, replace, page]}}',
   },
 ];

@@ -38,7 +38,7 @@ export const RECORDING_PARAMETERS = {
   },
   share: {
     type: 'share',
-    doc: 'the share of the recorded load that is used (default all)',
+    doc: 'the share of the recorded load that is used: each request is kept with this probability, and rates are multiplied by it (default all)',
     optional: true,
     min: 0,
     max: 1,

@@ -42,15 +42,15 @@ export const quorumOptions = {
   handoff: {
     type: { oneOf: ['sloppy', 'strict', 'off'] },
     doc:
-      'hinted handoff of a write for an unreachable replica. sloppy: a fallback replica stores the hint and ' +
-      'counts towards W; strict: the coordinator stores the hint, which does not count; off: the replica misses the write',
+      'hinted handoff of a write for an unreachable replica. sloppy: a fallback replica stores the value and a hint, and ' +
+      'counts towards W; strict: the coordinator stores both, which does not count; off: the replica misses the write',
     default: 'sloppy',
     source: 'Dynamo §4.6; strict: Cassandra 5',
     swarm: ['sloppy', 'strict', 'off'],
   },
   hintWindow: {
     type: 'duration',
-    doc: 'no more hints are stored for a replica that has been away for this long, so it gets later writes only by read repair or anti-entropy; 0 for no limit. Each coordinator counts the absence from its own first unanswered message to that replica, and forgets it on a restart. In this model a hint holds only a key, and the latest version of that key is delivered',
+    doc: 'no more hints are stored for a replica that has been away for this long, so it gets later writes only by read repair or anti-entropy; 0 for no limit. Each coordinator counts the absence from its own first unanswered message to that replica, and forgets it on a restart. When the replica returns, the holder of a hint sends it the newest value that the holder has for that key, not each missed write',
     default: 0,
     source: 'Dynamo §4.6 has no limit. Cassandra 5: max_hint_window, 3 h',
     min: 0,

@@ -136,7 +136,7 @@ export type Backfill = 'none' | 'reserve' | 'any';
 
 export const BACKFILL: Parameter = {
   type: { oneOf: ['none', 'reserve', 'any'] },
-  doc: 'what later tasks do while the first in the queue does not fit. none: they wait; reserve: they start, except on the nodes that are reserved for that first task; any: they start wherever they fit, which may starve the first task',
+  doc: 'what later tasks do while the first in the queue does not fit. none: they wait; reserve: they start, except on the nodes that this first task would get in an empty cluster; any: they start wherever they fit, which may starve the first task',
   default: 'reserve',
   source: 'Feitelson & Weil, IPPS 1998 (backfilling); reservations without estimates of runtimes',
   swarm: ['reserve', 'none', 'any'],

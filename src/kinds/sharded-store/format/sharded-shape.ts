@@ -109,7 +109,10 @@ const operation = record('an operation such as {at: 1min, drain: n2}', {
     key,
     'the range that contains this key merges with the range before it; the first range merges with the second instead',
   ),
-  move: optional(key, 'a replica of the range with this key moves to the node `to`'),
+  move: optional(
+    key,
+    'a replica of the range with this key moves to the node `to`; of those that may move there, the one on the node with the most replicas',
+  ),
   to: optional(references('the name of a node'), 'with move: the node of the new replica'),
 });
 

@@ -13,7 +13,7 @@ import type { Model } from '../model.ts';
 
 export const casRegister: Model = {
   name: 'cas-register',
-  summary: 'registers with read, write and cas [expected, new]',
+  summary: 'registers with read, write and compare-and-set (cas), whose value is the pair [expected, new]',
   source: 'the register of Jepsen (knossos.model/cas-register) and of Porcupine’s etcd histories',
   example: '{"process":0,"type":"invoke","f":"cas","value":[1,2]}',
   operations: ['read', 'write', 'cas', 'get', 'put'],

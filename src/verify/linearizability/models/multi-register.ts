@@ -48,7 +48,7 @@ function connectedKeys(
 
 export const multiRegister: Model = {
   name: 'multi-register',
-  summary: 'registers read and written together in transactions (txn)',
+  summary: 'registers that a transaction (txn) accesses atomically; its value lists reads (r) and writes (w)',
   source:
     'Jepsen (knossos.model/multi-register, Elle’s rw-register and list-append); Herlihy & Wing (1990) on locality',
   example: '{"process":0,"type":"invoke","f":"txn","value":[["r","x",null],["w","y",1]]}',

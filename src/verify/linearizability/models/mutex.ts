@@ -11,7 +11,7 @@ const HELD = 1;
 
 export const mutex: Model = {
   name: 'mutex',
-  summary: 'locks with acquire and release',
+  summary: 'locks with acquire and release; any process may release a held lock',
   source: 'Jepsen (knossos.model/mutex)',
   example: '{"process":0,"type":"invoke","f":"acquire","value":null}',
   operations: ['acquire', 'release'],
