@@ -97,7 +97,7 @@ export const lockService: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot
   ...keyValue,
   name: 'lock-service',
   summary:
-    'a key-value store with locks and ephemeral keys, which last only while their owner keeps renewing its session',
+    'a key-value store with locks and ephemeral keys, which last only while their owner keeps renewing its lease',
   source: 'Hunt et al., ZooKeeper (USENIX ATC 2010), §2.2; Burrows, Chubby (OSDI 2006), §2.4',
   apply: applyLockService,
   leases,

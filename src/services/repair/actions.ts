@@ -69,8 +69,7 @@ const restart: RepairAction = {
 
 const replace: RepairAction = {
   name: 'replace',
-  summary:
-    'a new node with the same name and disk contents takes over; this ends crashes, pauses and slow CPUs or disks',
+  summary: 'replaces the node by a new one with its name and disk contents; ends faults such as crashes and slow disks',
   options: takes(constantSpec(97 * SECOND), 'Mao and Humphrey, IEEE CLOUD 2012: Linux on EC2, on average'),
   run({ nodes: [node], world: { machines }, after, done }) {
     const turnOn = machines.turnOff(node);
