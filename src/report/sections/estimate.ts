@@ -11,6 +11,10 @@ const SENSITIVITIES = { rows: 5, least: 0.005 };
 
 const signed = (seconds: number): string => (seconds < 0 ? `−${formatSeconds(-seconds)}` : formatSeconds(seconds));
 
+/** Three incidents at once can have a negative share, since each of their pairs has counted the same outage. */
+const signedShare = (share: number): string =>
+  Math.abs(share) < NEGLIGIBLE ? '< 0.1 %' : formatShare(share).replace('-', '−');
+
 const often = (perYear: number, medium: Medium): string =>
   perYear >= 100 ? medium.count(Math.round(perYear)) : String(Number(perYear.toPrecision(perYear < 1 ? 1 : 2)));
 
@@ -21,7 +25,7 @@ export const classColumns = (medium: Medium): TableColumn<IncidentClassSummary>[
   ['down each', 'downtime each', ({ downSeconds }) => signed(downSeconds)],
   [null, 'downtime a year', ({ downtimeSecondsPerYear }) => signed(downtimeSecondsPerYear)],
   [null, 'standard error', ({ standardErrorSecondsPerYear }) => formatSeconds(standardErrorSecondsPerYear)],
-  ['share', 'share', ({ share }) => (share < NEGLIGIBLE ? '< 0.1 %' : formatShare(share))],
+  ['share', 'share', ({ share }) => signedShare(share)],
   [null, 'samples', ({ samples }) => String(samples)],
 ];
 
@@ -41,7 +45,7 @@ export function classNotes(estimate: IncidentEstimate, medium: Medium): string[]
     measure === 'requests' && 'Without a probe, downtime is the time in which as many requests are made as were lost.',
     medium.isPage &&
       classes.some(({ order }) => order > 1) &&
-      'An overlap has the downtime that it adds to that of its parts.',
+      'An overlap has the downtime that it adds to that of its parts, which is negative if they have counted the same outage.',
     `Not estimated: ${leftOut.map(({ metrics, reason }) => (medium.isPage ? `${metrics} (${reason})` : metrics)).join('; ')}. --method sequential measures them.`,
   ].filter((text) => text !== false);
 }

@@ -38,7 +38,7 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
   attempts: inherited(
     quantity('integer', { min: 1, max: 100_000 }),
     DEFAULTS.attempts,
-    'the total number of attempts; 1 means no retries',
+    'the total number of attempts; 1 means no retries. The default is for clients; calls between services make 1 attempt',
   ),
   backoff: inherited(
     quantityRange('duration'),
