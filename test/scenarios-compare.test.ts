@@ -5,7 +5,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { loadVariants } from '../src/campaigns/compare/load-variants.ts';
+import { loadVariants, overridesOfGrid } from '../src/campaigns/compare/load-variants.ts';
 import { runMetrics } from '../src/compare/run-metrics.ts';
 import { getOrCreate } from '../src/core/get-or-create.ts';
 import { builtInVocabulary } from '../src/scenario/vocabulary.ts';
@@ -42,7 +42,8 @@ describe.each(files)('%s', (name) => {
     // What to look at and what one should see, then who wrote about it, where and when.
     expect(compare?.text).toMatch(/\n\nLiterature: [\s\S]*"[\s\S]*\b(19|20)\d\d\b/);
     expect(compare?.metrics?.length).toBeGreaterThan(1);
-    const variants = loadVariants(scenarioSource(folder + name), compare?.vary ?? [], (path) => path, {});
+    const overrides = overridesOfGrid(compare?.vary ?? [], (path) => path);
+    const variants = loadVariants(scenarioSource(folder + name), overrides, {});
     expect(variants.problems).toEqual([]);
     // What it is about: said once for all variants.
     const said = name === 'weighted-servers.yaml' ? ['random ignores weights; peak-ewma ignores weights'] : [];

@@ -1,7 +1,7 @@
 /** The options of `fivenines hunt` that narrow the search: faults, cluster sizes, transports and properties. */
 
 import { HANG } from '../campaigns/hunt/hunt-threads.ts';
-import { nearestName } from '../core/nearest-name.ts';
+import { nameHint } from '../core/nearest-name.ts';
 import type { Range } from '../core/parameters.ts';
 import { faultKinds } from '../faults/registry.ts';
 import type { HuntSpace } from '../hunt/hunt-space.ts';
@@ -72,9 +72,7 @@ function names<T extends string>(option: string, text: Text, known: readonly T[]
   );
   const unknown = given.find((name) => !known.includes(name as T));
   if (unknown === undefined) return known.filter((name) => given.includes(name));
-  const nearest = unknown === '' ? undefined : nearestName(unknown, known);
-  const hint = nearest === undefined ? `it takes any of ${known.join(', ')}` : `did you mean ${nearest}?`;
-  throw new UsageError(`--${option}: unknown name "${unknown}": ${hint}`);
+  throw new UsageError(`--${option}: unknown name "${unknown}": ${nameHint(unknown, known, 'it takes any of')}`);
 }
 
 function readVoters(text: string | undefined): Range | undefined {

@@ -64,7 +64,15 @@ export function settings(pairs: readonly string[]): [path: string, value: string
   });
 }
 
-export const FAST_FORWARD_OPTION = {
+/** An option that is off unless it is given. */
+export const flag = (describe: string) => ({ boolean: true, default: false, describe }) as const;
+
+export const SKIP_OPTIONS = {
+  skip: {
+    boolean: true,
+    default: true,
+    describe: 'Skip idle time and extrapolate steady periods (--no-skip simulates every second)',
+  },
   'fast-forward': {
     boolean: true,
     describe:

@@ -2,6 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import type { HuntProgress } from '../campaigns/hunt/hunt-all.ts';
 import { formatCount, formatDuration } from '../core/units/format-quantity.ts';
+import { batchesOf } from '../node/write-file.ts';
 
 /** What kind of reader there is on the other end of a stream. */
 export const colorWanted = (stream: NodeJS.WriteStream): boolean =>
@@ -15,18 +16,9 @@ const MAX_WIDTH = 120;
 export const widthOf = (stream: NodeJS.WriteStream): number =>
   Math.max(MIN_WIDTH, Math.min(stream.columns || USUAL_WIDTH, MAX_WIDTH));
 
-const BATCH = 1 << 20;
-
 /** To standard output, what may be longer than a string, and no faster than it is read. */
 export async function printParts(parts: Iterable<string>): Promise<void> {
-  let batch = '';
-  for (const part of parts) {
-    batch += part;
-    if (batch.length < BATCH) continue;
-    await print(batch);
-    batch = '';
-  }
-  await print(batch);
+  for (const batch of batchesOf(parts)) await print(batch);
 }
 
 /** A reader that closes the pipe early is not an error. `main.ts` reports all other errors. */
@@ -79,15 +71,23 @@ export function createProgress(label: string, runs: number, stream: NodeJS.Write
 
 const SILENT = { update: () => {}, beside: () => {}, end: () => {} };
 
-/** A line of any text on a terminal's standard error; silent everywhere else. */
-export function createStatusLine(stream: NodeJS.WriteStream = process.stderr): {
-  update(text: string): void;
-  end(): void;
-} {
+/** A line of any text after `prefix`, on a terminal's standard error, rewritten in place; silent everywhere else. */
+export function createStatusLine(prefix = ''): LiveLine & { update(text: string): void } {
+  const stream = process.stderr;
   if (stream.isTTY !== true) return SILENT;
+  let now = '';
+  let end = '';
+  const update = (text: string): void => {
+    now = text;
+    stream.write(CLEAR_LINE + (prefix + now + end).slice(0, widthOf(stream) - 1));
+  };
   return {
-    update: (text) => void stream.write(CLEAR_LINE + text.slice(0, widthOf(stream) - 1)),
-    end: () => void stream.write(CLEAR_LINE),
+    update,
+    beside(text) {
+      end = ` · ${text}`;
+      update(now);
+    },
+    end: () => stream.write(CLEAR_LINE),
   };
 }
 
@@ -99,22 +99,9 @@ export interface HuntTicker extends LiveLine {
 type TickedHunt = Pick<HuntProgress, 'runs' | 'runsPerSecond' | 'failures'> & Partial<HuntProgress>;
 
 /** How a hunt goes, in one line on a terminal's standard error; silent everywhere else. */
-export function createHuntTicker(label: string, stream: NodeJS.WriteStream = process.stderr): HuntTicker {
-  if (stream.isTTY !== true) return SILENT;
-  let now = '';
-  let end = '';
-  const write = () => stream.write(CLEAR_LINE + `${label} ${now}${end}`.slice(0, widthOf(stream) - 1));
-  return {
-    update(progress) {
-      now = describeHunt(progress);
-      write();
-    },
-    beside(text) {
-      end = ` · ${text}`;
-      write();
-    },
-    end: () => stream.write(CLEAR_LINE),
-  };
+export function createHuntTicker(label: string): HuntTicker {
+  const line = createStatusLine(`${label} `);
+  return { ...line, update: (progress) => line.update(describeHunt(progress)) };
 }
 
 /** Seconds or runs per second: a whole number, but two digits below 1, so that a short or slow hunt does not show 0. */

@@ -1,3 +1,5 @@
+import { getOrCreate } from '../core/get-or-create.ts';
+
 /**
  * The order in which the runs of a grid are assigned to idle threads. Runs go seed by seed, so that an interrupted
  * comparison has the same seeds for every variant. The last quarter goes longest first, so that no thread is left with
@@ -39,9 +41,7 @@ export function createRunScheduler(missing: readonly RunAssignment[], estimates:
   const waiting = estimates.map((): number[] => []);
   const seedwise = Math.floor(missing.length * (1 - LAST_SHARE));
   missing.forEach(({ variant, seed }) => {
-    const own = bySeed.get(seed);
-    if (own === undefined) bySeed.set(seed, [variant]);
-    else own.push(variant);
+    getOrCreate(bySeed, seed, () => []).push(variant);
     waiting[variant].push(seed);
   });
   const rounds = [...bySeed.keys()].sort((a, b) => a - b);

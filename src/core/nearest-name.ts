@@ -29,3 +29,9 @@ export function nearestName(name: string, names: readonly string[]): string | un
   const begun = names.filter((candidate) => candidate.toLowerCase().startsWith(wanted));
   return begun.length === 1 ? begun[0] : undefined;
 }
+
+/** Ends a message about an unknown name: a question for the nearest of `names`, or else `lead` and all of them. */
+export function nameHint(name: string, names: readonly string[], lead: string): string {
+  const nearest = nearestName(name, names);
+  return nearest === undefined ? `${lead} ${names.join(', ')}` : `did you mean ${nearest}?`;
+}

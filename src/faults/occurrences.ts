@@ -57,13 +57,15 @@ export interface Occurrences {
    * machine, or the fault has no end and still affects the same machines, so that repeating it would have no effect.
    */
   inject(attempt: PlannedInjection): { readonly servers: readonly NodeId[]; readonly end: Heal } | undefined;
+  /** The active faults, in order of injection. */
   active(): readonly ActiveFault[];
-  /** Whether whatever is active changes nothing until it ends. */
+  /** Whether all active faults are inert: they cause no further changes until they end, like a machine that is down. */
   inert(): boolean;
   /** `listener` is called after each step that an active fault takes by itself, as when a link flaps. One at most. */
   onStep(listener: (fault: ActiveFault) => void): void;
-  /** Ends the active occurrences of a fault, or of all of them. */
+  /** Ends the active occurrences of a fault, or of all of them. Their schedules go on. */
   heal(name?: string): void;
+  /** The operations that repair rules use. */
   readonly repairs: MachineRepairs;
 }
 

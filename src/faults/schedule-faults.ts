@@ -12,12 +12,11 @@
  *   not count towards `limit`.
  * - With `mtbf`, healing by name ends the downtime but does not move the next failure.
  */
-import type { MachineRepairs } from '../cluster/control.ts';
 import type { Micros } from '../core/time.ts';
 import type { FaultSpec } from './fault.ts';
 import { createFaultTimers } from './fault-timers.ts';
 import { installFault } from './install-fault.ts';
-import { type ActiveFault, createOccurrences, type Occurrences, type PlannedInjection } from './occurrences.ts';
+import { createOccurrences, type Occurrences, type PlannedInjection } from './occurrences.ts';
 import { read } from './parameter-values.ts';
 import { prepareFault } from './prepare-fault.ts';
 import { faultKinds } from './registry.ts';
@@ -25,25 +24,13 @@ import { createStreams } from './streams.ts';
 import { targetVocabularyOf } from './target-vocabulary.ts';
 import type { FaultWorld } from './world.ts';
 
-export interface FaultEngine {
-  /** The active faults, in order of injection. */
-  active(): readonly ActiveFault[];
-  /** Whether all active faults are inert: they cause no further changes until they end, like a machine that is down. */
-  inert(): boolean;
-  /** See `Occurrences.onStep`. */
-  readonly onStep: Occurrences['onStep'];
-  /** Ends the active occurrences of one fault; its schedule goes on. */
-  heal(name: string): void;
-  /** Ends everything that is active; schedules go on. */
-  healAll(): void;
+export interface FaultEngine extends Omit<Occurrences, 'inject'> {
   /** Ends all active faults and prevents further injections. Used to check liveness after healing. */
   stop(): void;
   /**
    * The number of injections that were missed because the target selected no node or was already affected by the fault.
    */
   missed(): number;
-  /** The operations that repair rules use. */
-  readonly repairs: MachineRepairs;
 }
 
 const checkNames = (faults: readonly FaultSpec[]): void => {
@@ -101,16 +88,11 @@ export function scheduleFaults(
     });
 
   return {
-    active: occurrences.active,
-    inert: occurrences.inert,
-    onStep: occurrences.onStep,
-    heal: (name) => occurrences.heal(name),
-    healAll: () => occurrences.heal(),
+    ...occurrences,
     stop() {
       stopped = true;
       occurrences.heal();
     },
     missed: () => missed,
-    repairs: occurrences.repairs,
   };
 }

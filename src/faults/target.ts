@@ -19,7 +19,6 @@
  * `control-plane` is a NODE, which only its name and `rest` mean: it stands in a place of its own. So is the machine of a client
  * in a zone, `web@a`, for faults of the network. A scripted client of a replicated store can also be crashed by that name.
  */
-export { parseTarget } from './parse-target.ts';
 
 export type PlaceLevel = 'zone' | 'rack' | 'region';
 export type Level = 'node' | PlaceLevel;

@@ -102,11 +102,8 @@ export interface InstanceStepObservation extends OfServiceOnNode {
 }
 
 /** A replica of such a scheme has answered a command that it had proposed. */
-export interface OrderedCommandObservation extends OrderedCommand {
+export interface OrderedCommandObservation extends OrderedCommand, OfServiceOnNode {
   readonly kind: 'ordered-command';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
 }
 
 /** A replica made a decision and reports the evidence for it. */
@@ -211,7 +208,7 @@ export interface AttemptObservation extends OfServiceOnNode {
    */
   readonly outcome: 'ok' | 'refused' | 'dropped' | 'expired' | 'cancelled' | 'failed' | 'lost';
   /**
-   * For `ok`: as far as the server can tell from the request's timeout (`PoolRequest.patience`), the caller had already
+   * For `ok`: as far as the server can tell from the request's timeout (`PoolRequest.timeout`), the caller had already
    * given up. Absent: not reported.
    */
   readonly late?: boolean;

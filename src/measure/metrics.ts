@@ -25,8 +25,6 @@ export const lookUpMetric = (summary: Summary, path: string): number | undefined
 const isRepairCount = ({ repair }: Summary, path: string): boolean =>
   repair !== undefined && /^repair\.[a-z-]+\.need(ed|less)$/.test(path);
 
-export const metricNames = (summary: Summary): string[] => [...metricsOf(summary).keys()];
-
 /** All metrics by name. */
 export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   const metrics = new Map<string, number>();

@@ -10,7 +10,6 @@ import { userUptime, windowedUptime } from './availability/uptime-curve.ts';
 import { watchCosts } from './changes/cost-of-changes.ts';
 import { watchChanges } from './changes/draw-changes.ts';
 import { measureEndpoints } from './endpoint-metrics.ts';
-import type { RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { FaultLog } from './incidents/fault-log.ts';
 import { watchDowntime } from './incidents/watch-downtime.ts';
 import { watchLatency } from './latency.ts';
@@ -20,25 +19,16 @@ import { watchObjective } from './objective/watch-objective.ts';
 import type { MeasuredRun, ObservedStore, ObserveRunOptions } from './observe-options.ts';
 import { type NodeUses, observeServices } from './observe-services.ts';
 import { watchRepairs } from './repair/watch-repairs.ts';
-import type { HistoryVerdict, RunResult, Violation } from './result.ts';
+import type { RunRecord, RunResult, Violation } from './result.ts';
 import { watchThroughput } from './throughput.ts';
 import { watchTimeline } from './timeline.ts';
 import type { Timeline } from './timeline-result.ts';
 
 /** The facts of a run that are not in its trace. */
-export interface RunFacts {
-  readonly seed: number;
-  readonly fingerprint: string;
-  readonly virtualSeconds: number;
-  readonly skippedSeconds: number;
-  readonly events: number;
+export interface RunFacts extends RunRecord {
   /** By service, per node. */
   readonly load: NodeUses;
   readonly violations: readonly Violation[];
-  /** Where histories were checked. */
-  readonly histories?: readonly HistoryVerdict[];
-  /** Where the run was fast-forwarded. */
-  readonly fastForward?: RunFastForward;
 }
 
 export interface RunObserver {

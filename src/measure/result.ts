@@ -85,7 +85,8 @@ export interface WindowLatency {
   readonly max: number;
 }
 
-export interface RunResult {
+/** What identifies a run, and how it was simulated and checked. */
+export interface RunRecord {
   readonly seed: number;
   /** 16 hex digits. */
   readonly fingerprint: string;
@@ -94,6 +95,11 @@ export interface RunResult {
   /** Absent unless the run was fast-forwarded. */
   readonly fastForward?: RunFastForward;
   readonly events: number;
+  /** One for each service, where histories were checked. */
+  readonly histories?: readonly HistoryVerdict[];
+}
+
+export interface RunResult extends RunRecord {
   /** US dollars for all machines in the measured period. Absent in results of earlier releases. */
   readonly cost?: number;
   readonly availability: {
@@ -114,8 +120,6 @@ export interface RunResult {
   readonly latencyOverTime: readonly WindowLatency[];
   readonly load: Readonly<Record<string, readonly NodeLoad[]>>;
   readonly violations: readonly Violation[];
-  /** One for each service, where histories were checked. */
-  readonly histories?: readonly HistoryVerdict[];
   /** Requests that had no answer, keyed as `latency`, from which they are missing; those without any are left out. */
   readonly unanswered?: Readonly<Record<string, number>>;
   /** Reasons of failed and unknown requests, by count; in all, and by the service that they were made to. */
@@ -257,18 +261,7 @@ export interface Result {
   /** Present if the scenario is long enough for a choice, or if a method was asked for. Absent: sequential runs. */
   readonly method?: ChosenMethod;
   /** Empty in an estimate by incidents, which makes no run of the whole scenario. */
-  readonly runs: readonly {
-    readonly seed: number;
-    readonly fingerprint: string;
-    readonly virtualSeconds: number;
-    readonly skippedSeconds: number;
-    readonly fastForward?: RunFastForward;
-    readonly wallSeconds: number;
-    readonly events: number;
-    readonly incidents: readonly Incident[];
-    /** Where histories were checked for linearizability. */
-    readonly histories?: readonly HistoryVerdict[];
-  }[];
+  readonly runs: readonly (RunRecord & { readonly wallSeconds: number; readonly incidents: readonly Incident[] })[];
   readonly summary: Summary;
   /** The declarations of the sections that plug-ins added to the summary. Absent if there are none. */
   readonly metricFamilies?: readonly MetricFamily[];

@@ -1,6 +1,7 @@
 /** Reads a history from a file or standard input, with everything that is wrong with it. */
 import type { Problem } from '../scenario/problems/problem.ts';
-import { detectFormat, type HistoryFormat, parseHistory } from '../verify/history/history-formats.ts';
+import { detectFormat } from '../verify/history/detect-format.ts';
+import { type HistoryFormat, parseHistory } from '../verify/history/history-formats.ts';
 import type { HistoryProblem } from '../verify/history/history-problem.ts';
 import type { Operation } from '../verify/history/operation.ts';
 import { pairOperations } from '../verify/history/pair-operations.ts';

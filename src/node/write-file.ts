@@ -82,21 +82,24 @@ export function appendParts(file: string, parts: (size: number) => Iterable<stri
   }
 }
 
-function writeBatches(handle: number, parts: Iterable<string>): void {
+/** Joins the parts to texts of about `BATCH` characters. The last one may be empty. */
+export function* batchesOf(parts: Iterable<string>): Generator<string> {
   let batch = '';
   for (const part of parts) {
     batch += part;
     if (batch.length < BATCH) continue;
-    writeAll(handle, batch);
+    yield batch;
     batch = '';
   }
-  writeAll(handle, batch);
+  yield batch;
 }
 
 /** A single write may take less than it was given. */
-function writeAll(handle: number, text: string): void {
-  let rest = Buffer.from(text);
-  while (rest.length > 0) rest = rest.subarray(writeSync(handle, rest));
+function writeBatches(handle: number, parts: Iterable<string>): void {
+  for (const batch of batchesOf(parts)) {
+    let rest = Buffer.from(batch);
+    while (rest.length > 0) rest = rest.subarray(writeSync(handle, rest));
+  }
 }
 
 /**

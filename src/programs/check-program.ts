@@ -1,5 +1,7 @@
 /** A hunt of your own program as a test. It runs in the calling thread. */
 
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { huntAll } from '../campaigns/hunt/hunt-all.ts';
 import { INLINE_THREAD } from '../campaigns/hunt/hunt-tasks.ts';
 import { learnSpace } from '../campaigns/hunt/hunt-threads.ts';
@@ -12,7 +14,6 @@ import type { SpaceRequest } from '../hunt/search-space.ts';
 import type { Violation } from '../measure/result.ts';
 import { loadPlugins } from '../node/plugins/load-plugins.ts';
 import { printScenario } from '../scenario/print/print-scenario.ts';
-import { pluginPath } from './plugin-path.ts';
 
 export interface ProgramCheckOptions {
   /** The plug-in that registers the program: a URL, or a path relative to the working directory. */
@@ -44,6 +45,10 @@ export class BrokenProgram extends Error {
     this.scenario = scenario;
   }
 }
+
+/** The absolute path of a plug-in that is given as a file URL, or as a path from the working directory. */
+const pluginPath = (plugin: string | URL): string =>
+  String(plugin).startsWith('file:') ? fileURLToPath(plugin) : resolve(String(plugin));
 
 /** Rejects with a `BrokenProgram` at the first violation, after shrinking it. The same options always give the same runs. */
 export async function checkProgram(options: ProgramCheckOptions): Promise<void> {

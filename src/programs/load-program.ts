@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
 import { checkMembers } from '../core/add-to-registry.ts';
-import { nearestName } from '../core/nearest-name.ts';
+import { nameHint } from '../core/nearest-name.ts';
 import { addProgram } from '../services/programs.ts';
 import { ISOLATION_MODEL_NAMES } from '../verify/isolation/models.ts';
 import { MODELS } from '../verify/linearizability/models.ts';
@@ -58,8 +58,7 @@ function problemOf(adapter: ProgramAdapter): string | undefined {
   const { entry, operations = ['read'], model, transactions, translate, limits = {} } = adapter;
   const stranger = Object.keys(adapter).find((member) => !MEMBERS.includes(member));
   if (stranger !== undefined) {
-    const nearest = nearestName(stranger, MEMBERS);
-    return `has an unknown member ${stranger}: ${nearest ? `did you mean ${nearest}?` : `there are ${MEMBERS.join(', ')}`}`;
+    return `has an unknown member ${stranger}: ${nameHint(stranger, MEMBERS, 'there are')}`;
   }
   if (typeof entry !== 'string')
     return "needs an entry: the path of the file to run, such as './server.js', or of a Go package's folder";

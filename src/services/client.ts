@@ -1,7 +1,8 @@
 /** An installed client of any kind of service. */
 
+import type { ClientFactory } from '../algorithms/client-library/registry.ts';
 import type { ProcessId } from '../algorithms/environment.ts';
-import type { OperationObservation } from '../kernel/observation.ts';
+import type { NodeId, OperationObservation } from '../kernel/observation.ts';
 import type { Load } from '../workload/load.ts';
 
 export interface Client {
@@ -24,3 +25,13 @@ export interface Client {
 export type WaitingOperation = Required<
   Pick<OperationObservation, 'service' | 'client' | 'node' | 'f' | 'invokedAt' | 'waited'>
 >;
+
+/** An installed store, shard or program, as its clients see it. */
+export interface CalledService {
+  readonly name: string;
+  /** The replicas to ask. */
+  readonly processes: readonly ProcessId[];
+  /** RangeError if that node hosts none. */
+  processOn(node: NodeId): ProcessId;
+  readonly createClient: ClientFactory;
+}

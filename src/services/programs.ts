@@ -1,13 +1,12 @@
 /** The programs that plug-ins have registered: the contract between `kinds/program/` and the runtime in `programs/`, which needs `node:vm`. */
 
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
-import type { ClientFactory } from '../algorithms/client-library/registry.ts';
-import type { ProcessId } from '../algorithms/environment.ts';
 import { addToRegistry } from '../core/add-to-registry.ts';
 import type { DistributionSpec } from '../core/distributions/distribution.ts';
 import type { Parameters, ParameterValues } from '../core/parameters.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
+import type { CalledService } from './client.ts';
 import type { Service } from './service.ts';
 import type { InstallContext } from './service-kind.ts';
 
@@ -26,14 +25,6 @@ export interface ProgramSpec {
   readonly messageCost: DistributionSpec;
 }
 
-/** An installed program, as its callers see it. */
-export interface ProgramGroup {
-  readonly name: string;
-  readonly processes: readonly ProcessId[];
-  processOn(node: NodeId): ProcessId;
-  readonly createClient: ClientFactory;
-}
-
 export interface RegisteredProgram {
   readonly name: string;
   readonly summary: string;
@@ -42,7 +33,7 @@ export interface RegisteredProgram {
   readonly operations: readonly OperationName[];
   /** See `ProgramSpec.code`. */
   readonly code: string;
-  install(spec: ProgramSpec, context: InstallContext): Service<ProgramGroup>;
+  install(spec: ProgramSpec, context: InstallContext): Service<CalledService>;
 }
 
 const registry = new Map<string, RegisteredProgram>();

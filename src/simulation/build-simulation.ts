@@ -20,7 +20,7 @@ import type { KnownHistory } from '../services/monitoring/request-history.ts';
 import type { MonitoredTarget } from '../services/monitoring/service-monitor.ts';
 import { isMovable, kindOf, nodesOf } from '../services/registry.ts';
 import type { RepairWorld } from '../services/repair/actions.ts';
-import { installRepair } from '../services/repair/install-repair.ts';
+import { installRepair } from '../services/repair/repair-controller.ts';
 import type { Service, Services } from '../services/service.ts';
 import { groupsOf, membershipsOf } from '../services/service.ts';
 import type { ServiceKind } from '../services/service-kind.ts';

@@ -16,7 +16,7 @@
  * begin with the time in milliseconds, and messages are shown when they arrive.
  */
 import type { ConsensusProtocol } from '../algorithms/consensus/consensus.ts';
-import { nearestName } from '../core/nearest-name.ts';
+import { nameHint } from '../core/nearest-name.ts';
 import type { BenchWatcher } from './bench.ts';
 import { BadDirective, readArguments } from './directive-arguments.ts';
 import { DIRECTIVES } from './directives.ts';
@@ -80,6 +80,5 @@ export function carryOut(script: Script, { line, text }: Directive): void {
 
 function unknown(name: string): string {
   const names = Object.keys(DIRECTIVES);
-  const nearest = nearestName(name, names);
-  return `unknown directive "${name}": ${nearest === undefined ? `there are ${names.join(', ')}` : `did you mean ${nearest}?`}`;
+  return `unknown directive "${name}": ${nameHint(name, names, 'there are')}`;
 }

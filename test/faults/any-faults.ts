@@ -20,7 +20,7 @@ const lasting = [...faultKinds.values()].filter(({ name }) => !IRREVERSIBLE.has(
 
 /**
  * Any kinds at any times in 0..1000 units (microseconds), for up to 1000 more, some of them without a length, so that
- * they end with `healAll` only.
+ * they end with `heal` only.
  */
 export const anyFaults = (unit: number): fc.Arbitrary<FaultSpec[]> =>
   fc

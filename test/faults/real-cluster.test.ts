@@ -114,7 +114,7 @@ describe('the real cluster', () => {
     const { kernel, cluster, engine } = start([spec], 1);
     kernel.run(2 * SECOND);
     expect(cluster.isUp(1)).toBe(false);
-    engine.healAll();
+    engine.heal();
     expect(cluster.isRunning(1)).toBe(true);
   });
 

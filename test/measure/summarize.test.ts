@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createHistogram } from '../../src/core/statistics/histogram.ts';
-import { lookUpMetric, metricNames } from '../../src/measure/metrics.ts';
+import { lookUpMetric, metricsOf } from '../../src/measure/metrics.ts';
 import type { Incident, RunResult } from '../../src/measure/result.ts';
 import { summarize } from '../../src/measure/summarize.ts';
 
@@ -194,7 +194,7 @@ describe('metrics', () => {
   });
 
   it('names every figure that can be looked up', () => {
-    const names = metricNames(summary);
+    const names = [...metricsOf(summary).keys()];
     expect(new Set(names).size).toBe(names.length);
     expect(names).toContain('latency.web.read.p99');
     for (const name of names) expect(lookUpMetric(summary, name)).not.toBeNaN();

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { DISTRIBUTION_KINDS } from '../../src/core/distributions/distribution-kinds.ts';
 import { faultKinds } from '../../src/faults/registry.ts';
-import { metricNames } from '../../src/measure/metrics.ts';
+import { metricsOf } from '../../src/measure/metrics.ts';
 import type { Summary } from '../../src/measure/result.ts';
 import { knownMetrics } from '../../src/scenario/compile/known-metrics.ts';
 import { DEFAULTS, LATENCY_DEFAULTS } from '../../src/scenario/defaults.ts';
@@ -93,7 +93,7 @@ describe('known metrics', () => {
       errors: { timeout: 1 },
       violations: 0,
     };
-    expect(metricNames(summary).filter((name) => !metrics.has(name))).toEqual([]);
+    expect([...metricsOf(summary).keys()].filter((name) => !metrics.has(name))).toEqual([]);
   });
 
   it('know their units', () => {

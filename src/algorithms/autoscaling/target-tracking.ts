@@ -12,7 +12,7 @@ import { MINUTE, type Micros } from '../../core/time.ts';
 import type { AutoscalingAlgorithm } from './autoscaler.ts';
 import { type Alarm, createAlarm } from './parts/alarm.ts';
 import { decide, say } from './parts/decide.ts';
-import { inService, METRIC_WORDS, type Metric, readMetric } from './parts/metric.ts';
+import { inService, loadTargets, METRIC_WORDS, type Metric, readMetric } from './parts/metric.ts';
 
 interface Policy {
   readonly metric: Metric;
@@ -52,20 +52,7 @@ export const targetTracking: AutoscalingAlgorithm = {
       max: 1,
       swarm: [0.5, 0.8],
     },
-    requests: {
-      type: 'rate',
-      doc: 'target for the request rate of each instance',
-      optional: true,
-      min: 0.001,
-      max: 1e9,
-    },
-    queue: {
-      type: 'number',
-      doc: 'target for the requests that wait or are in progress, per instance',
-      optional: true,
-      min: 0.001,
-      max: 1e9,
-    },
+    ...loadTargets,
     outAfter: {
       type: 'duration',
       doc: 'how long the metric must have been above its target before instances are added',

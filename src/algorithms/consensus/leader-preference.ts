@@ -16,7 +16,6 @@ import type { ConsensusConfig } from './consensus.ts';
 import { readNumbers } from './votes.ts';
 
 export const LEADER_PREFERENCES = ['none', 'voter-order', 'weight', 'nearest'] as const;
-export type LeaderPreference = (typeof LEADER_PREFERENCES)[number];
 
 export const leaderPreferenceOptions = {
   leaderPreference: {

@@ -6,6 +6,7 @@ import type { ComparedRun } from '../../compare/assemble-comparison.ts';
 import { createRunScheduler, type RunAssignment } from '../../compare/run-order.ts';
 import { estimateCost } from '../../scenario/cost-estimate.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import type { SimulateOptions } from '../run/simulate-all.ts';
 import { isOwn, pieceOf, type Shard } from '../shards/shard.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
 import type { CompareAnswer, CompareTask } from './compare-worker.ts';
@@ -17,26 +18,18 @@ export interface TimedComparedRun extends ComparedRun {
   readonly wallSeconds: number;
 }
 
-export interface CompareAllOptions {
+export interface CompareAllOptions extends Pick<SimulateOptions, 'jobs' | 'plugins' | 'onProgress' | 'signal'> {
   /** By variant. */
   readonly scenarios: readonly Scenario[];
   readonly seeds: readonly number[];
   /** Which of these runs to make; default: all. */
   readonly shard?: Shard;
-  /** Worker threads at most. */
-  readonly jobs: number;
-  /** Absolute paths of modules that register algorithms, loaded in every worker. */
-  readonly plugins: readonly string[];
   /** Whether to skip idle time. */
   readonly skip: boolean;
   /** A run that is known already is not simulated again. */
   readonly known: (deal: RunAssignment) => CompareAnswer | undefined;
   /** After each run, in the order in which they finish. */
   readonly onRun?: (run: TimedComparedRun) => void;
-  /** Now and then, with the share of the work of this call done in 0..1, and the number of finished runs. */
-  readonly onProgress?: (share: number, finished: number) => void;
-  /** Aborting it discards the runs in progress and keeps the finished ones. */
-  readonly signal?: AbortSignal;
 }
 
 export interface ComparedAll {

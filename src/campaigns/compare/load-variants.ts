@@ -54,16 +54,8 @@ export const overridesOfGrid = (axes: readonly CompareAxis[], origin: (path: str
     point.map((value, axis): Override => [axes[axis].path, axes[axis].values[value], origin(axes[axis].path)]),
   );
 
-/** One variant for each combination of values. */
-export const loadVariants = (
-  source: ScenarioSource,
-  axes: readonly CompareAxis[],
-  origin: (path: string) => string,
-  options: ParseOptions,
-): Variants => loadVariantsWith(source, overridesOfGrid(axes, origin), options);
-
 /** One variant for each list of overrides. */
-export function loadVariantsWith(
+export function loadVariants(
   source: ScenarioSource,
   overridesByVariant: readonly (readonly Override[])[],
   options: ParseOptions,

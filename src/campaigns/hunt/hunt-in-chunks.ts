@@ -5,33 +5,24 @@ import type { RunTally } from '../../hunt/campaign.ts';
 import { addTallies } from '../../hunt/campaign.ts';
 import type { Finding } from '../../hunt/finding.ts';
 import { bugKeyOf } from '../../hunt/general/shrink-general-plan.ts';
-import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import type { HuntJournal } from '../journal/hunt-journal.ts';
 import type { Shard } from '../shards/shard.ts';
 import { driveRuns } from './drive-runs.ts';
 import { createFindingGroups, type FindingGroup, SHRUNK_UP_TO } from './finding-groups.ts';
-import type { Hunted, HuntProgress } from './hunt-all.ts';
+import type { Hunted, HuntOptions, HuntProgress } from './hunt-all.ts';
 import { CHUNK_RUNS, type HuntedChunk, huntChunk } from './hunt-chunk.ts';
 import type { ShrinkAnswer } from './hunt-tasks.ts';
 import type { HuntThreads } from './hunt-threads.ts';
 import { hangTimeoutOf } from './hunt-threads.ts';
 import { shrinkFinding } from './shrink-finding.ts';
 
-export interface ChunksOptions {
-  readonly space: HuntSpace;
-  readonly seed: number;
-  /** The runs of the whole hunt; undefined for no limit. */
-  readonly runs?: number;
+export interface ChunksOptions
+  extends Pick<HuntOptions, 'space' | 'seed' | 'runs' | 'shrinkSeconds' | 'jobs' | 'onProgress' | 'signal'> {
   /** After which no further chunk is begun; undefined for no limit. */
   readonly seconds?: number;
-  /** Seconds for shrinking each finding; undefined for no limit. */
-  readonly shrinkSeconds?: number;
-  readonly jobs: number;
   readonly threads: HuntThreads;
   readonly journal: HuntJournal;
-  readonly onProgress?: (progress: HuntProgress) => void;
-  readonly signal?: AbortSignal;
 }
 
 /** How many runs a chunk of the hunt has; 0 behind the last one. */

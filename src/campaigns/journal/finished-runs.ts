@@ -7,7 +7,8 @@ import type { Build } from '../../node/build.ts';
 import { ensureRoom } from '../../node/memory.ts';
 import { codeDigests } from '../../node/plugins/plugin-files.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { type ForeignWork, isWrittenBy, type JournalHeader, openJournal, readRecords } from './journal.ts';
+import type { Journal } from './journal.ts';
+import { isWrittenBy, type JournalHeader, openJournal, readRecords } from './journal.ts';
 
 export interface TimedWork {
   readonly wallSeconds: number;
@@ -32,7 +33,7 @@ export interface FinishedRunsOptions<Run> {
   readonly shards?: readonly string[];
 }
 
-export interface FinishedRuns<Run> {
+export interface FinishedRuns<Run> extends Pick<Journal, 'foreign' | 'bytes' | 'movedTo'> {
   /** By key and name: one that was taken up or appended. */
   find(key: string, name: string | number): Run | undefined;
   /** Whether the journal has it, taken up or not. */
@@ -42,12 +43,6 @@ export interface FinishedRuns<Run> {
   /** What this build had finished of the scenarios of this call, and of other scenarios. */
   readonly own: Amount;
   readonly others: Amount;
-  /** Runs of other builds. */
-  readonly foreign: readonly ForeignWork[];
-  /** Length of the journal. */
-  readonly bytes: number;
-  /** Where a file went that was in the way and is no journal. */
-  readonly movedTo?: string;
 }
 
 export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOptions<Run>): FinishedRuns<Run> {

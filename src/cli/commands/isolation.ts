@@ -10,7 +10,7 @@ import { DEFAULT_ISOLATION_MODEL, ISOLATION_MODEL_NAMES } from '../../verify/iso
 import { EXIT } from '../exit.ts';
 import { pageFileOf, refusalJson, sayRefusal, writePage } from '../history-files.ts';
 import type { ArgumentsOf } from '../options.ts';
-import { choices, isolationModelsOf, last, severalWords } from '../options.ts';
+import { choices, flag, isolationModelsOf, last, severalWords } from '../options.ts';
 import { colorWanted } from '../terminal.ts';
 
 const FORMATS = HISTORY_FORMATS.filter((format) => format !== 'etcd-log');
@@ -34,7 +34,7 @@ const OPTIONS = {
     describe:
       'Write an HTML page with the dependency cycles that violate the model to this file (one history at a time)',
   },
-  json: { boolean: true, default: false, describe: 'Print verdicts as JSON to standard output' },
+  json: flag('Print verdicts as JSON to standard output'),
 } as const;
 
 type IsolationArguments = ArgumentsOf<typeof OPTIONS> & { files: string[] };

@@ -1,6 +1,6 @@
 /** `fivenines linearizable FILE…`: is a history linearizable? And if not, why not? */
 import type { CommandModule } from 'yargs';
-import { nearestName } from '../../core/nearest-name.ts';
+import { nameHint } from '../../core/nearest-name.ts';
 import { MILLISECOND } from '../../core/time.ts';
 import { parseDuration } from '../../core/units/parse-duration.ts';
 import { packageVersion } from '../../node/package-version.ts';
@@ -18,7 +18,7 @@ import { MODELS } from '../../verify/linearizability/models.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit.ts';
 import { pageFileOf, refusalJson, sayRefusal, writePage } from '../history-files.ts';
 import type { ArgumentsOf } from '../options.ts';
-import { choices, last, loadNamedPlugins, PLUGIN_OPTION, quantityOption, severalWords } from '../options.ts';
+import { choices, flag, last, loadNamedPlugins, PLUGIN_OPTION, quantityOption, severalWords } from '../options.ts';
 import { colorWanted } from '../terminal.ts';
 
 type JudgedHistory = ExplainedHistory & Judgement;
@@ -43,7 +43,7 @@ const OPTIONS = {
   },
   html: { string: true, describe: 'Write an HTML timeline to this file (one history at a time)' },
   ...PLUGIN_OPTION,
-  json: { boolean: true, default: false, describe: 'Print verdicts as JSON to standard output' },
+  json: flag('Print verdicts as JSON to standard output'),
 } as const;
 
 type LinearizableArguments = ArgumentsOf<typeof OPTIONS> & { files: string[] };
@@ -96,9 +96,7 @@ export const linearizableCommand: CommandModule<object, LinearizableArguments> =
 function modelNamed(name: string): Model {
   const model = MODELS.get(name);
   if (model !== undefined) return model;
-  const nearest = nearestName(name, [...MODELS.keys()]);
-  const hint = nearest === undefined ? `models are ${[...MODELS.keys()].join(', ')}` : `did you mean ${nearest}?`;
-  throw new UsageError(`unknown model "${name}": ${hint}`);
+  throw new UsageError(`unknown model "${name}": ${nameHint(name, [...MODELS.keys()], 'models are')}`);
 }
 
 /** JSON or EDN, or a word as it is. */

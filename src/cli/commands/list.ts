@@ -1,6 +1,6 @@
 /** `fivenines list [topic]`: the keys, algorithms, faults and metrics that scenario files can use. */
 import type { CommandModule } from 'yargs';
-import { nearestName } from '../../core/nearest-name.ts';
+import { nameHint } from '../../core/nearest-name.ts';
 import { UsageError } from '../exit.ts';
 import { formatEntries, type ListEntry } from '../format-list.ts';
 import { allTopics } from '../list-topics.ts';
@@ -52,8 +52,7 @@ function hintFor(name: string): string {
       .some((entry) => entry.name === name),
   );
   if (owners.length > 0) return `see ${owners.map((topic) => `\`fivenines list ${topic}\``).join(' or ')}`;
-  const nearest = nearestName(name, topics);
-  return nearest === undefined ? `topics are ${topics.join(', ')}` : `did you mean ${nearest}?`;
+  return nameHint(name, topics, 'topics are');
 }
 
 function formatGroups(groups: readonly TopicGroup[]): string {

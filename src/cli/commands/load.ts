@@ -27,7 +27,7 @@ import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../wor
 import { EXIT, UsageError } from '../exit.ts';
 import { docWithChoices } from '../format-list.ts';
 import { type LoadedIncidents, loadIncidents } from '../load-incidents.ts';
-import { choices, last, oneWord } from '../options.ts';
+import { choices, flag, last, oneWord } from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { colorWanted, widthOf } from '../terminal.ts';
 
@@ -69,11 +69,7 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
           describe: `Kind of recording: ${KINDS.join(', ')} [detected from the format and the columns]`,
         },
         ...Object.fromEntries(KEYS.map((key) => [key, optionOf(key)])),
-        json: {
-          boolean: true,
-          default: false,
-          describe: 'Print summary statistics and the load over time as JSON to standard output',
-        },
+        json: flag('Print summary statistics and the load over time as JSON to standard output'),
       })
       .example('$0 load access.log', 'Read request times from an access log')
       .example(
@@ -218,9 +214,9 @@ function hintsOf(file: string, { times, rates, step = 0, reading, understood }: 
     step >= MINUTE &&
     rates.every(Number.isInteger)
   ) {
-    const flag = `--per ${printQuantity('duration', step)}`;
+    const option = `--per ${printQuantity('duration', step)}`;
     hints.push(
-      `Values without a unit are taken as requests per second. If they are request counts per ${formatDuration(step)}, add ${flag}`,
+      `Values without a unit are taken as requests per second. If they are request counts per ${formatDuration(step)}, add ${option}`,
     );
   }
   if (reading.spread !== undefined && entryOf(options, 'spread') === undefined) {

@@ -9,14 +9,14 @@ import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
 import { loadCommands } from '../load-commands.ts';
 import type { ArgumentsOf } from '../options.ts';
-import { last, severalWords } from '../options.ts';
+import { flag, last, severalWords } from '../options.ts';
 import type { Merging } from '../sharding.ts';
 
 const OPTIONS = {
   out: { string: true, describe: 'Output folder [the folder that the command uses without --shard]' },
   jobs: { string: true, describe: 'Number of worker threads for shrinking the findings of a hunt [all cores]' },
   full: { boolean: true, describe: 'Print every table and note of the summary of a run' },
-  json: { boolean: true, default: false, describe: 'Print the result as JSON to standard output' },
+  json: flag('Print the result as JSON to standard output'),
 } as const;
 
 type MergeArguments = ArgumentsOf<typeof OPTIONS> & { folders: string[] };

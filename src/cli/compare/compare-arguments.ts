@@ -3,7 +3,7 @@
 import { CHART_FORMATS } from '../../node/write-report.ts';
 import { METHOD_OPTION } from '../method-option.ts';
 import type { ArgumentsOf } from '../options.ts';
-import { FAST_FORWARD_OPTION, PAGE_OPTION, PLUGIN_OPTION } from '../options.ts';
+import { flag, PAGE_OPTION, PLUGIN_OPTION, SKIP_OPTIONS } from '../options.ts';
 import { PLOT_OPTION } from '../plot-option.ts';
 import { QUEUE_OPTION } from '../queueing.ts';
 import { SHARD_OPTION, type ShardArguments } from '../sharding.ts';
@@ -68,20 +68,11 @@ export const COMPARE_OPTIONS = {
   },
   ...PLOT_OPTION,
   ...PLUGIN_OPTION,
-  skip: {
-    boolean: true,
-    default: true,
-    describe: 'Skip idle time and extrapolate steady periods (--no-skip simulates every second)',
-  },
-  ...FAST_FORWARD_OPTION,
-  resume: { boolean: true, default: false, describe: 'Reuse the finished runs of an earlier or interrupted command' },
+  ...SKIP_OPTIONS,
+  resume: flag('Reuse the finished runs of an earlier or interrupted command'),
   ...SHARD_OPTION,
   ...QUEUE_OPTION,
-  json: { boolean: true, default: false, describe: 'Print comparison.json to standard output' },
-  csv: { boolean: true, default: false, describe: 'Print values.csv to standard output' },
-  force: {
-    boolean: true,
-    default: false,
-    describe: 'Run a scenario that would otherwise be refused as too expensive to simulate',
-  },
+  json: flag('Print comparison.json to standard output'),
+  csv: flag('Print values.csv to standard output'),
+  force: flag('Run a scenario that would otherwise be refused as too expensive to simulate'),
 } as const;

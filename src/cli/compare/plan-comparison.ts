@@ -1,6 +1,6 @@
 /** From the command line and the scenario file to the variants that are to run. Every error of input is found here. */
 
-import { loadVariantsWith, overridesOfGrid, type Variants } from '../../campaigns/compare/load-variants.ts';
+import { loadVariants, overridesOfGrid, type Variants } from '../../campaigns/compare/load-variants.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
 import type { ComparisonContext } from '../../compare/assemble-comparison.ts';
 import { axisOfChanges, mergeChanges } from '../../compare/changes.ts';
@@ -75,7 +75,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   const queue = readQueue(args, { '--shard: the queue already distributes the work': shard !== undefined });
   const metrics = metricNames(last(args.metrics)) ?? spec?.metrics ?? [];
 
-  const variants = loadVariantsWith(read.source, overrides, options);
+  const variants = loadVariants(read.source, overrides, options);
   if (variants.problems.length > 0) return void reportVariantProblems(variants);
   const unfit = checkMetrics(until === undefined ? metrics : [...metrics, until.metric], variants.metrics);
   if (unfit !== undefined) throw new UsageError(unfit);

@@ -6,7 +6,7 @@ import { type ExplorationLimits, WIDENING_SECONDS } from '../../node/explore/run
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { UsageError } from '../exit.ts';
 import type { ArgumentsOf } from '../options.ts';
-import { last, PLUGIN_OPTION, quantityOption, secondsOption, wholeNumber } from '../options.ts';
+import { flag, last, PLUGIN_OPTION, quantityOption, secondsOption, wholeNumber } from '../options.ts';
 
 export type ExploreArguments = ArgumentsOf<typeof EXPLORE_OPTIONS> & { file: string };
 
@@ -50,7 +50,7 @@ export const EXPLORE_OPTIONS = {
     string: true,
     describe: 'Instead of searching, replay a counterexample from this file, which an earlier search has written',
   },
-  json: { boolean: true, default: false, describe: 'Print explore.json to standard output' },
+  json: flag('Print explore.json to standard output'),
 } as const;
 
 export interface ExploreOptionValues {

@@ -3,7 +3,7 @@ import { STANDARD_INPUT } from '../../node/input.ts';
 import { UsageError } from '../exit.ts';
 import { RESTRICTION_OPTIONS } from '../hunt-restrictions.ts';
 import type { ArgumentsOf } from '../options.ts';
-import { jobsOption, last, PLUGIN_OPTION, secondsOption, wholeNumber } from '../options.ts';
+import { flag, jobsOption, last, PLUGIN_OPTION, secondsOption, wholeNumber } from '../options.ts';
 import { QUEUE_OPTION, readQueue } from '../queueing.ts';
 import { readShard, SHARD_OPTION, type ShardArguments } from '../sharding.ts';
 
@@ -36,15 +36,11 @@ export const HUNT_OPTIONS = {
     describe: `Wall-clock time limit for shrinking each finding; 0s turns shrinking off [${USUAL_SHRINK_TIME}]`,
   },
   ...RESTRICTION_OPTIONS,
-  beyond: {
-    boolean: true,
-    default: false,
-    describe: 'Also inject lost fsyncs, bit rot and disk wipes (outside the fault model)',
-  },
-  resume: { boolean: true, default: false, describe: 'Continue an earlier hunt with the same seed' },
+  beyond: flag('Also inject lost fsyncs, bit rot and disk wipes (outside the fault model)'),
+  resume: flag('Continue an earlier hunt with the same seed'),
   ...SHARD_OPTION,
   ...QUEUE_OPTION,
-  json: { boolean: true, default: false, describe: 'Print hunt.json to standard output' },
+  json: flag('Print hunt.json to standard output'),
 } as const;
 
 export type HuntRequest = ReturnType<typeof readHuntRequest>;

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { nextVersionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
-import { nearestName } from '../../core/nearest-name.ts';
+import { nameHint } from '../../core/nearest-name.ts';
 import type { Upgrade } from '../../hunt/hunt-space.ts';
 import { findHunted, huntedAlgorithms } from '../../hunt/hunted-algorithm.ts';
 import type { ChosenSpace } from '../../hunt/search-space.ts';
@@ -25,9 +25,7 @@ export function readUpgrade(text: string | undefined): Upgrade | undefined {
     throw new UsageError('--upgrade takes two versions of a protocol, such as raft..raft-2');
   if (!consensusProtocols.has(from)) {
     const known = [...consensusProtocols.keys()];
-    const nearest = nearestName(from, known);
-    const hint = nearest === undefined ? `protocols are ${known.join(', ')}` : `did you mean ${nearest}?`;
-    throw new UsageError(`--upgrade: unknown consensus protocol "${from}": ${hint}`);
+    throw new UsageError(`--upgrade: unknown consensus protocol "${from}": ${nameHint(from, known, 'protocols are')}`);
   }
   const next = nextVersionsOf(from, consensusProtocols);
   if (next.includes(to)) return [from, to];
@@ -45,9 +43,7 @@ export function spaceOf(scenario: Scenario, args: HuntArguments): ChosenSpace & 
     );
   if (wanted !== undefined && findHunted(wanted) === undefined) {
     const names = [...huntedAlgorithms().map(({ name }) => name), ...detectionAlgorithms.keys()];
-    const nearest = nearestName(wanted, names);
-    const hint = nearest === undefined ? `protocols are ${names.join(', ')}` : `did you mean ${nearest}?`;
-    throw new UsageError(`unknown protocol "${wanted}": ${hint}`);
+    throw new UsageError(`unknown protocol "${wanted}": ${nameHint(wanted, names, 'protocols are')}`);
   }
   const chosen =
     chooseSpace({ scenario, file, text: readFileSync(file, 'utf8'), wanted, upgrade }) ??

@@ -1,7 +1,7 @@
 /** The flags of `maelstrom test`: those of Maelstrom itself with their defaults, and a few of our own. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
-import { nearestName } from '../../core/nearest-name.ts';
+import { nameHint } from '../../core/nearest-name.ts';
 import { MILLISECOND, SECOND } from '../../core/time.ts';
 import { LATENCY_DISTRIBUTIONS, NEMESES, type TestOptions } from '../../maelstrom/test-plan.ts';
 import { TOPOLOGIES, type TopologyName } from '../../maelstrom/topologies.ts';
@@ -11,7 +11,7 @@ import { isGo } from '../../programs/load-executable.ts';
 import { DEFAULT_ISOLATION_MODEL } from '../../verify/isolation/models.ts';
 import { STEPS_MAX } from '../../verify/isolation/read-transactions.ts';
 import { UsageError } from '../exit.ts';
-import { choices, isolationModelsOf, last, wholeNumber } from '../options.ts';
+import { choices, flag, isolationModelsOf, last, wholeNumber } from '../options.ts';
 
 const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 const TOPOLOGY_NAMES = Object.keys(TOPOLOGIES) as TopologyName[];
@@ -20,7 +20,6 @@ const CLIENTS_MAX = 10_000;
 const SECONDS_MAX = 86_400;
 
 const text = (describe: string, fallback?: string) => ({ string: true, describe, default: fallback }) as const;
-const flag = (describe: string) => ({ boolean: true, default: false, describe }) as const;
 
 export const MAELSTROM_FLAGS = {
   workload: { ...text(WORKLOAD_NAMES.join(', '), 'lin-kv'), alias: 'w' },
@@ -103,9 +102,7 @@ function decimal(option: string, given: string | undefined, min: number, max: nu
 function oneOf<T extends string>(option: string, given: string | undefined, known: readonly T[]): T {
   const choice = known.find((name) => name === given);
   if (choice !== undefined) return choice;
-  const nearest = nearestName(given ?? '', known);
-  const hint = nearest === undefined ? `it takes one of ${known.join(', ')}` : `did you mean ${nearest}?`;
-  throw new UsageError(`unknown --${option} "${given}": ${hint}`);
+  throw new UsageError(`unknown --${option} "${given}": ${nameHint(given ?? '', known, 'it takes one of')}`);
 }
 
 function concurrencyOf(given: string, nodeCount: number): number {

@@ -9,13 +9,14 @@ import { METHOD_OPTION } from '../method-option.ts';
 import type { ArgumentsOf } from '../options.ts';
 import {
   choices,
-  FAST_FORWARD_OPTION,
+  flag,
   jobsOption,
   last,
   overridesOf,
   PAGE_OPTION,
   PLUGIN_OPTION,
   SET_OPTION,
+  SKIP_OPTIONS,
   wholeNumber,
 } from '../options.ts';
 import { PRECISION_OPTIONS, readPrecision } from '../precision-options.ts';
@@ -64,36 +65,16 @@ export const RUN_OPTIONS = {
     describe: "Seed of the run that is shown in the report's timeline and written by --trace [the first seed]",
   },
   ...PLUGIN_OPTION,
-  skip: {
-    boolean: true,
-    default: true,
-    describe: 'Skip idle time and extrapolate steady periods (--no-skip simulates every second)',
-  },
-  ...FAST_FORWARD_OPTION,
-  resume: {
-    boolean: true,
-    default: false,
-    describe: 'Reuse the finished runs of an earlier or interrupted command',
-  },
+  ...SKIP_OPTIONS,
+  resume: flag('Reuse the finished runs of an earlier or interrupted command'),
   ...SHARD_OPTION,
   ...QUEUE_OPTION,
-  'verify-determinism': {
-    boolean: true,
-    default: false,
-    describe:
-      'Run every seed twice and report the first difference in events, messages or results; exit code 70 if there is one',
-  },
+  'verify-determinism': flag(
+    'Run every seed twice and report the first difference in events, messages or results; exit code 70 if there is one',
+  ),
   full: { boolean: true, describe: 'Print every table and note of the summary, instead of about 30 lines' },
-  json: {
-    boolean: true,
-    default: false,
-    describe: 'Print result.json to standard output (an array for several files)',
-  },
-  force: {
-    boolean: true,
-    default: false,
-    describe: 'Run a scenario that would otherwise be refused as too expensive to simulate',
-  },
+  json: flag('Print result.json to standard output (an array for several files)'),
+  force: flag('Run a scenario that would otherwise be refused as too expensive to simulate'),
 } as const;
 
 export type RunRequest = ReturnType<typeof readRunRequest>;

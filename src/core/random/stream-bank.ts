@@ -2,6 +2,8 @@
  * Holds many named streams, which are used one at a time. Each is an index and a quarter of a cache line. As closures,
  * they would need two more objects from memory at every draw.
  */
+
+import { grown } from '../grown.ts';
 import { ALEA_STATE, drawAlea } from './alea.ts';
 import { type RandomStream, startStream } from './random-stream.ts';
 import { trackForReseed } from './reseed.ts';
@@ -21,11 +23,7 @@ export class StreamBank {
   /** Starts the stream `name`, with the draws of `randomStream(seed, name)`. Returns its number. */
   open(name: string): number {
     const at = this.streams * ALEA_STATE;
-    if (at === this.states.length) {
-      const larger = new Uint32Array(2 * at);
-      larger.set(this.states);
-      this.states = larger;
-    }
+    if (at === this.states.length) this.states = grown(this.states, 2 * at);
     startStream(this.states, at, this.seed, name);
     return this.streams++;
   }

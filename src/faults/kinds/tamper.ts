@@ -7,6 +7,7 @@ import type { MessageTampering } from '../../cluster/control.ts';
 import { MILLISECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { FaultKind } from '../fault-kind.ts';
+import { ATTACKED_KIND } from '../message-attack.ts';
 import { read } from '../parameter-values.ts';
 import { impairRoutes, LINK_FAULT, sentBy } from '../routes.ts';
 
@@ -22,11 +23,7 @@ export const tamper: FaultKind = {
   example: '{tamper: [n1, n2], messages: raft/vote-response, action: hold, by: 300ms, skip: 1, count: 2, at: 1.2s}',
   obscurity: 4,
   parameters: {
-    messages: {
-      type: 'text',
-      doc: 'the kind of message that is affected, such as raft/append, as it is named in the output of `run --trace`; by default every kind',
-      optional: true,
-    },
+    messages: ATTACKED_KIND,
     action: {
       type: { oneOf: ACTIONS },
       doc: 'what happens to a matching message. drop: it is lost, even on a TCP-like connection; hold: it is delayed, and later ones overtake it; duplicate: a copy follows it; deliver: its latency is exactly the time in `by`',

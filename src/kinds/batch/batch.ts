@@ -4,6 +4,7 @@ import type { ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { BaseSpec } from '../../services/service.ts';
+import type { JobClassSpec } from '../../workload/job-class.ts';
 
 export interface BatchSpec {
   readonly kind: 'batch';
@@ -29,17 +30,9 @@ export interface SpeculationSpec {
 }
 
 /** A job as it is submitted. */
-export interface SubmittedJob {
+export interface SubmittedJob
+  extends Pick<JobClassSpec, 'user' | 'priority' | 'cores' | 'memory' | 'gang' | 'maxFailures'> {
   readonly jobClass: string;
-  readonly user: string;
-  readonly priority: number;
-  /** The resources of each task: whole cores, and bytes of memory. */
-  readonly cores: number;
-  readonly memory: number;
-  /** All tasks start together or none. */
-  readonly gang: boolean;
-  /** The number of failures of one task that fails the job. */
-  readonly maxFailures: number;
   /** The time from now by which the job should finish; Infinity for no deadline. */
   readonly deadline: Micros;
   /** The runtime of each task on a machine of nominal speed. It is the same on every machine and in every attempt. */

@@ -3,19 +3,15 @@
 import type { Histogram } from '../../core/statistics/histogram.ts';
 import type { Micros } from '../../core/time.ts';
 import type { OfService, OfServiceOnNode } from '../../kernel/observation.ts';
+import type { TaskAttempt } from './batch-messages.ts';
 
 /** A task of a batch cluster starts or ends on a machine. */
-export interface TaskObservation extends OfServiceOnNode {
+export interface TaskObservation
+  extends OfServiceOnNode,
+    Pick<TaskAttempt, 'job' | 'task' | 'copy' | 'cores' | 'memory'> {
   readonly kind: 'task';
-  readonly job: number;
-  readonly task: number;
-  /** A speculative copy. */
-  readonly copy: boolean;
   /** `superseded`: another copy has finished first. `failed`: its machine went down. */
   readonly change: 'started' | 'finished' | 'preempted' | 'superseded' | 'failed';
-  /** Cores and bytes that it holds while it runs. */
-  readonly cores: number;
-  readonly memory: number;
 }
 
 /** A job of a batch cluster is submitted or is over. */

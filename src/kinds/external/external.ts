@@ -22,5 +22,3 @@ export interface ExternalSpec {
   /** From an attempt to its reply, the network included. */
   readonly latency: DistributionSpec;
 }
-
-export const isExternal = (spec: { readonly kind: string }): spec is ExternalSpec => spec.kind === 'external';

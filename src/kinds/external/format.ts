@@ -5,7 +5,7 @@ import { SECOND } from '../../core/time.ts';
 import { warnIfOutside } from '../../scenario/compile/run-period.ts';
 import type { DraftOf, ServiceContext } from '../../scenario/compile/service-context.ts';
 import { listOf } from '../../scenario/decode/collections.ts';
-import { quantity } from '../../scenario/decode/quantity.ts';
+import { quantity, share } from '../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../scenario/decode/random-quantity.ts';
 import { type KeyValues, longRecord, record, required, withDefault } from '../../scenario/decode/record.ts';
 import { choice } from '../../scenario/decode/scalars.ts';
@@ -19,8 +19,6 @@ import { entryOf, type MapNode } from '../../scenario/yaml/tree.ts';
 import type { ExternalSpec } from './external.ts';
 import { externalKind } from './kind.ts';
 import { recordedOutages } from './recorded-outages.ts';
-
-const share = quantity('share', { min: 0, max: 1 });
 
 const outage = record('an outage such as {at: 1h, for: 10min}', {
   at: required(located(quantity('duration')), 'when it begins, counted from the end of the warm-up'),

@@ -6,52 +6,34 @@
  */
 
 import type { ProcessId } from '../../algorithms/environment.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { World } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { murmur3 } from '../../core/hash.ts';
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
 import { ANSWERED, type Change, FAILED, INVOKED, UNKNOWN } from '../../kernel/observation-columns.ts';
-import type { Trace } from '../../kernel/trace.ts';
 import type { Client } from '../../services/client.ts';
+import type { ClientSite, InstallContext } from '../../services/service-kind.ts';
 import { createArrivals } from '../../workload/arrivals/create-arrivals.ts';
 import { startClosedLoop, startProbe, startUnbrokenLoop } from '../../workload/call-loops.ts';
-import type { ClientSpec } from '../../workload/client.ts';
 import type { ClientLoadShare } from '../../workload/client-load-share.ts';
 import { clientLoadShare } from '../../workload/client-load-share.ts';
 import { extraRequestSource } from '../../workload/extra-request-source.ts';
 import type { ExtraCaller, Load, LoadRhythm } from '../../workload/load.ts';
-import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
+import { probeKeys } from '../../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../../workload/request-source.ts';
 import type { PoolCall, PoolCallEnd, PoolOutcome } from './caller/pool-call.ts';
 import { type InstalledCaller, installCaller } from './install-caller.ts';
 import type { PoolView } from './pool-view.ts';
 
-/**
- * All of it before `cluster.boot`. `nodes`: the client machines, in the order of `spec.zones`. `firstSession`: that of user
- * 0; those of the others follow. `keySpace`: what a probe has to cover. RangeError for a script.
- */
-export function installPoolClient(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
-  spec: ClientSpec,
-  nodes: readonly NodeId[],
-  pool: PoolView,
-  seed: number,
-  firstSession = 0,
-  keySpace: KeySpace = ONE_PARTITION,
-): Client {
-  const { name, zones } = spec;
-  if (nodes.length !== zones.length) {
-    throw new RangeError(`client ${name} has ${zones.length} zones, but ${nodes.length} machines`);
-  }
+/** All of it before `cluster.boot`. RangeError for a script. */
+export function installPoolClient(site: ClientSite, pool: PoolView, context: InstallContext): Client {
+  const { name, zones } = site.spec;
   const machines = zones.map((zone, index) => {
-    const share = clientLoadShare(seed, name, zones, zone);
-    return installMachine(cluster, kernel, trace, spec, nodes[index], pool, share, firstSession, keySpace);
+    const share = clientLoadShare(context.seed, name, zones, zone);
+    return installMachine(context, site, site.nodes[index], pool, share);
   });
   return {
     name,
@@ -89,15 +71,11 @@ class ClientCall implements PoolCall {
 }
 
 function installMachine(
-  cluster: Cluster,
-  kernel: Kernel,
-  trace: Trace,
-  spec: ClientSpec,
+  { cluster, kernel, trace }: World,
+  { spec, firstSession, keySpace }: ClientSite,
   node: NodeId,
   pool: PoolView,
   share: ClientLoadShare,
-  firstSession: number,
-  keySpace: KeySpace,
 ): { readonly processes: readonly ProcessId[]; readonly load: Load; pending(): number } {
   const { client, zone, seed } = share;
   const { timeout } = spec;

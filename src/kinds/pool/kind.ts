@@ -95,15 +95,15 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
         ? egress
         : createCacheEgress(target, site, { caller, egress }, context);
     },
-    installClient(target, { spec, nodes, firstSession, keySpace }, { cluster, kernel, trace, seed, service, system }) {
+    installClient(target, site, context) {
+      const { spec } = site;
       const { name, cache, limits } = target;
       // The specialized client only sends plain requests to the servers.
       const isPlain = spec.kind !== 'scripted' && (spec.writeShare ?? 0) === 0 && !hasRecordedRequests(spec.keys);
       const needsPolicy = hasOwnLimits(spec) || limits?.maxConnections !== undefined;
-      const needsContext = spec.endpoints !== undefined || (cacheServiceOf(target) && needsRequestIds(system));
+      const needsContext = spec.endpoints !== undefined || (cacheServiceOf(target) && needsRequestIds(context.system));
       if (cache?.mode === 'look-aside' || !isPlain || needsPolicy || needsContext) return undefined;
-      const pool = groupOf(poolKind, service(name));
-      return installPoolClient(cluster, kernel, trace, spec, nodes, pool, seed, firstSession, keySpace);
+      return installPoolClient(site, groupOf(poolKind, context.service(name)), context);
     },
     failureReasons: POOL_OUTCOMES.filter((outcome) => outcome !== 'ok'),
     librariesPerClient: ({ routing }) => routing.instances,

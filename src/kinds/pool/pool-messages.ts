@@ -3,10 +3,10 @@
 import type { Message } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
-import type { RequestContext } from '../../services/egress.ts';
 import type { CacheCommand, CacheReply } from '../cache/cache-messages.ts';
+import type { PoolCall } from './caller/pool-call.ts';
 
-export interface PoolRequest extends Message {
+export interface PoolRequest extends Message, Pick<PoolCall, 'key' | 'session' | 'priority' | 'work' | 'context'> {
   readonly kind: 'pool/request';
   /** Numbers the calls of the calling process: the same in every attempt. */
   readonly call: number;
@@ -14,19 +14,10 @@ export interface PoolRequest extends Message {
   readonly slot: number;
   /** From 1; hedges count as attempts. */
   readonly attempt: number;
-  /** The hash of the request's key, an integer in [0, 2³²). */
-  readonly key: number;
-  /** −1 for none. */
-  readonly session: number;
-  /** Higher is more important. */
-  readonly priority: number;
-  /** CPU time at nominal speed. */
-  readonly work: Micros;
   /** The caller's remaining timeout for this attempt when it was sent. It is a duration because clocks differ. */
-  readonly patience: Micros;
+  readonly timeout: Micros;
   /** For the server of a cache, and from a cache to its origin. */
   readonly command?: CacheCommand;
-  readonly context?: RequestContext | undefined;
 }
 
 export interface PoolResponse extends Message {

@@ -29,7 +29,7 @@ const PREVIOUS = 2;
 const PRIORITY = 3;
 /** doubles: */
 const WORK = 3;
-const PATIENCE = 4;
+const TIMEOUT = 4;
 const ARRIVED_AT = 5;
 const STARTED_AT = 6;
 const STARTED_ON = 7;
@@ -77,7 +77,7 @@ export class ServerJobs {
     words[word + ATTEMPT] = request.attempt;
     words[word + PRIORITY] = request.priority;
     numbers[number + WORK] = request.work;
-    numbers[number + PATIENCE] = request.patience;
+    numbers[number + TIMEOUT] = request.timeout;
     numbers[number + ARRIVED_AT] = at;
     numbers[number + STARTED_ON] = NOT_STARTED;
     numbers[number + SESSION] = request.session;
@@ -176,7 +176,7 @@ export class ServerJobs {
 
   /** How much longer its caller waits, as far as the server can know; 0 or less if it has given up. */
   timeLeft(job: ServerJob, now: Micros): Micros {
-    return this.numbers[job * NUMBERS + PATIENCE] - (now - this.arrivedAt(job));
+    return this.numbers[job * NUMBERS + TIMEOUT] - (now - this.arrivedAt(job));
   }
 
   /** Neighbours in a `JobList`. */

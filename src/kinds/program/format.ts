@@ -26,8 +26,7 @@ const programChoice: Shape<AlgorithmChoice> = {
   print: (choice) => printWith(algorithmShape('program', programs), choice),
   decode(node, reporter) {
     if (programs.size > 0) return algorithmShape('program', programs).decode(node, reporter);
-    reporter.report(node, NEEDS_PLUGIN);
-    return undefined;
+    return reporter.report(node, NEEDS_PLUGIN);
   },
 };
 

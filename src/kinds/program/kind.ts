@@ -1,13 +1,14 @@
 /** The kind `program`. A program is a black box, so it is never known to be idle and its time is never skipped. */
 
+import type { CalledService } from '../../services/client.ts';
 import type { ProgramSpec } from '../../services/programs.ts';
-import { type ProgramGroup, programNamed } from '../../services/programs.ts';
+import { programNamed } from '../../services/programs.ts';
 import { groupOf } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import { installClient } from '../replicated-store/install-client.ts';
 import { createStoreEgress } from '../replicated-store/store-egress.ts';
 
-export const programKind: ServiceKind<ProgramSpec, ProgramGroup> = {
+export const programKind: ServiceKind<ProgramSpec, CalledService> = {
   name: 'program',
   hasLeader: true,
   holdsData: true,

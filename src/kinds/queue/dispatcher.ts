@@ -256,7 +256,7 @@ export class Dispatcher {
       session,
       priority,
       work,
-      patience: ackTimeout,
+      timeout: ackTimeout,
       context,
     };
     this.environment.send(consumer.process, request, ENVELOPE_BYTES + messageSize);

@@ -11,8 +11,6 @@ import type {
   StoreClient,
   StoreOperation,
 } from '../../algorithms/client-library/client-library.ts';
-import type { ClientFactory } from '../../algorithms/client-library/registry.ts';
-import type { ProcessId } from '../../algorithms/environment.ts';
 import type { World } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
@@ -20,7 +18,7 @@ import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { Client, WaitingOperation } from '../../services/client.ts';
+import type { CalledService, Client, WaitingOperation } from '../../services/client.ts';
 import type { BaseSpec, Service } from '../../services/service.ts';
 import type { Callable } from '../../services/service-kind.ts';
 import { createArrivals } from '../../workload/arrivals/create-arrivals.ts';
@@ -35,16 +33,6 @@ import { probeKeysOfShard } from './key-space.ts';
 import { shardOfKey } from './shards.ts';
 import { createStoreEgress } from './store-egress.ts';
 import { StoreEvidence } from './store-evidence.ts';
-
-/** The service as a client needs to know it. */
-export interface CalledService {
-  readonly name: string;
-  /** The replicas to ask. */
-  readonly processes: readonly ProcessId[];
-  /** RangeError if that node hosts none. */
-  processOn(node: NodeId): ProcessId;
-  readonly createClient: ClientFactory;
-}
 
 /**
  * All of it before `cluster.boot`. `nodes`: the client machines, in the order of `spec.zones`. `shards`: of the store that it

@@ -1,5 +1,6 @@
 /** The kind `sharded-store`: a key-value store whose ranges are consensus groups that split, merge and move. */
 
+import type { CalledService } from '../../services/client.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
 import { steadyStateExtrapolator } from '../../services/extrapolation/steady-state-extrapolator.ts';
 import type { Service } from '../../services/service.ts';
@@ -9,7 +10,6 @@ import type { ServiceStatus } from '../../services/service-status.ts';
 import type { SteadyState } from '../../services/steady-state.ts';
 import type { KeySpace } from '../../workload/probe-keys.ts';
 import { storeRequests } from '../replicated-store/failed-requests.ts';
-import type { CalledService } from '../replicated-store/install-client.ts';
 import { calledAsStore } from '../replicated-store/install-client.ts';
 import { calledValueBytes } from '../replicated-store/store-egress.ts';
 import { keyPositions, POSITIONS } from './key-positions.ts';

@@ -3,6 +3,8 @@
  * a bug. When a replica applies a different entry at an index than was applied there before, the history has forked, and every
  * acknowledged write from that index on is lost. Terms alone cannot show this: a cluster that has lost its disks starts again at term 1.
  */
+
+import { grown } from '../../core/grown.ts';
 import { mixIn } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Trace } from '../../kernel/trace.ts';
@@ -76,11 +78,7 @@ export function watchConsensusLosses(
 }
 
 function record(history: History, index: number, hash: number): void {
-  if (index >= history.entries.length) {
-    const grown = new Uint16Array(2 * index);
-    grown.set(history.entries);
-    history.entries = grown;
-  }
+  if (index >= history.entries.length) history.entries = grown(history.entries, 2 * index);
   history.entries[index] = hash;
   history.last = Math.max(history.last, index);
 }

@@ -5,6 +5,7 @@
  * client does not know its outcome does not count.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
+import { grown } from '../../core/grown.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { subscribeToWrites } from './client-writes.ts';
@@ -116,11 +117,7 @@ function createIndexSet(): IndexSet {
   return {
     add(index) {
       const word = index >>> 5;
-      if (word >= words.length) {
-        const grown = new Uint32Array(2 * word);
-        grown.set(words);
-        words = grown;
-      }
+      if (word >= words.length) words = grown(words, 2 * word);
       words[word] |= 1 << (index & 31);
       largest = Math.max(largest, index);
     },

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { nearestName } from '../../core/nearest-name.ts';
+import { nameHint } from '../../core/nearest-name.ts';
 import { writeFileWhole } from '../write-file.ts';
 import { ALGORITHM_KINDS, type AlgorithmKind } from './algorithm-kinds.ts';
 import { moduleClosure } from './module-closure.ts';
@@ -63,9 +63,7 @@ function find(algorithm: string): { readonly kind: AlgorithmKind; readonly origi
     throw new Error(`there is more than one ${original}: write ${choices.join(' or ')}`);
   }
   const names = ALGORITHM_KINDS.flatMap(({ algorithms }) => [...algorithms.keys()]);
-  const nearest = nearestName(original, names);
-  const hint = nearest === undefined ? `there are ${names.join(', ')}` : `did you mean ${nearest}?`;
-  throw new Error(`there is no algorithm named "${algorithm}": ${hint}`);
+  throw new Error(`there is no algorithm named "${algorithm}": ${nameHint(original, names, 'there are')}`);
 }
 
 /** After its folder, as names are written; never one that is taken. */

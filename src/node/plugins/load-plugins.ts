@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import * as nodeModule from 'node:module';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { nearestName } from '../../core/nearest-name.ts';
+import { nameHint } from '../../core/nearest-name.ts';
 import type { ProgramAdapter } from '../../programs/adapter.ts';
 import { explain } from '../input.ts';
 import { type Plugin, REGISTRIES } from './plugin.ts';
@@ -96,8 +96,7 @@ function hint(message: string): string {
   const [, called] = /^(register\w*) is not a function/.exec(message) ?? [];
   if (called !== undefined) {
     const names = Object.keys(REGISTRIES);
-    const nearest = nearestName(called, names);
-    return nearest === undefined ? `: there are ${names.join(', ')}` : `: did you mean ${nearest}?`;
+    return `: ${nameHint(called, names, 'there are')}`;
   }
   if (message.startsWith("Cannot find package 'fivenines'")) {
     return ': install it in the project of the plug-in, or import only types (import type …), which needs no package';

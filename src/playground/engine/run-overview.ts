@@ -48,7 +48,7 @@ export interface RunOverview {
   readonly events: number;
   readonly time: Micros;
   readonly fingerprint: string;
-  /** `run`: the run has ended. `patience`: it continues, but the overview has reached its event limit. */
+  /** `run`: the run has ended. `event-limit`: it continues, but the overview has reached its event limit. */
   readonly end: 'run' | 'event-limit' | undefined;
   /** The simulated time at which each segment begins. */
   readonly openings: readonly Micros[];

@@ -3,8 +3,8 @@
  * new branch and keeps this one.
  */
 import type { Micros } from '../../core/time.ts';
+import { MILLISECOND } from '../../core/time.ts';
 import { eventAt } from '../advance-playback.ts';
-import { medianLatency } from '../engine/median-latency.ts';
 import type { OverviewLine, RunOverview, ViolatedInvariant } from '../engine/run-overview.ts';
 import { SEGMENT_EVENTS, type TraceSegment } from '../engine/trace-segment.ts';
 import type { UserAction } from '../engine/user-action.ts';
@@ -28,6 +28,20 @@ export interface AppliedAction {
 }
 
 export const titleOf = ({ action }: Pick<Branch, 'action'>): string => action?.words ?? 'original';
+
+/**
+ * Measures the typical message latency, from which the page chooses a playback speed. The median latency of delivered messages, between
+ * machines that run a service if there are any. Control machines may be nearer.
+ */
+function medianLatency({ flights, views }: Pick<TraceSegment, 'flights' | 'views'>): Micros {
+  const serves = views.map(([first]) => first.value.parts.length > 0);
+  const arrived = flights.filter(({ ended, lost }) => ended !== undefined && lost === undefined);
+  const between = arrived.filter(({ from, to }) => serves[from] && serves[to]);
+  const times = (between.length > 0 ? between : arrived)
+    .map(({ sent, ended = sent }) => ended - sent)
+    .sort((a, b) => a - b);
+  return times[times.length >> 1] ?? MILLISECOND;
+}
 
 export class Branch {
   readonly script: PlayedScenario;

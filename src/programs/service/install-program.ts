@@ -4,7 +4,8 @@ import type { MessageCost } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { createDraw } from '../../core/distributions/create-draw.ts';
 import { degradedBy, type Health, sampleHealth } from '../../measure/incidents/health.ts';
-import type { ProgramGroup, ProgramSpec } from '../../services/programs.ts';
+import type { CalledService } from '../../services/client.ts';
+import type { ProgramSpec } from '../../services/programs.ts';
 import type { Service } from '../../services/service.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import type { LoadedProgram } from '../load-program.ts';
@@ -14,7 +15,7 @@ import { ProgramInstance } from './program-instance.ts';
 import { ProgramJudge } from './program-judge.ts';
 import { EVENTS_PER_ATTEMPT, type ProgramWorld } from './program-world.ts';
 
-export interface InstalledProgram extends ProgramGroup {
+export interface InstalledProgram extends CalledService {
   readonly judge: ProgramJudge;
 }
 
@@ -80,7 +81,7 @@ function addProcess({ spec, context, book }: ProgramWorld, instance: ProgramInst
 }
 
 const clientsOf =
-  (world: ProgramWorld): ProgramGroup['createClient'] =>
+  (world: ProgramWorld): CalledService['createClient'] =>
   (environment, plan, observer) => {
     world.book.add(environment.self, world.spec.name);
     return new ProgramClient(world, environment, plan, observer);

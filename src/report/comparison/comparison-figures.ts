@@ -35,7 +35,9 @@ function sweepOf(comparison: Comparison, metric: number): LoadSweep | undefined 
 }
 
 /** Marks the saturated points, and on each line the last one before the load at which saturation lasts. */
-function withSaturation(points: readonly FigurePoint[], saturated: readonly boolean[]): FigurePoint[] {
+function withSaturation(points: FigurePoint[], sweep: LoadSweep | undefined, { places }: FigureLayout): FigurePoint[] {
+  if (sweep === undefined) return points;
+  const saturated = places.map(({ variant }) => sweep.saturated[variant]);
   return points.map((point, i) => {
     const later = points.flatMap((other, j) =>
       other.panel === point.panel && other.series === point.series && other.order > point.order ? saturated[j] : [],
@@ -106,12 +108,7 @@ export function metricFigure(comparison: Comparison, data: PageData, metric: num
       row,
     };
   });
-  const points = sweep
-    ? withSaturation(
-        plain,
-        layout.places.map(({ variant }) => sweep.saturated[variant]),
-      )
-    : plain;
+  const points = withSaturation(plain, sweep, layout);
   const title = `${y.title} by ${axisName(axis)}`;
   const base = { ...layout, name, title, caption: captionOf(comparison, points, sweep), y, points };
   if (x && !isHeat) return { ...base, kind: 'lines', x, ...highlight(data, metric, layout) };
@@ -147,12 +144,7 @@ export function xyFigure(
     const order = sweep?.order.indexOf(at[along]) ?? axes[along]?.values[at[along]].number ?? 0;
     return { panel, series, x: means[across], y: means[up], order, row };
   });
-  const points = sweep
-    ? withSaturation(
-        plain,
-        layout.places.map(({ variant }) => sweep.saturated[variant]),
-      )
-    : plain;
+  const points = withSaturation(plain, sweep, layout);
   const [x, y] = [across, up].map((metric) => quantityOfMetric(comparison, metric));
   const values = axes[along]?.values ?? [];
   const order = values.map((_, i) => i).sort((a, b) => (values[a].number ?? 0) - (values[b].number ?? 0));

@@ -3,7 +3,7 @@
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import type { Micros } from '../../core/time.ts';
 import { serviceKinds } from '../../services/registry.ts';
-import { quantity } from '../decode/quantity.ts';
+import { duration } from '../decode/quantity.ts';
 import { decodeDefault, type RecordOf } from '../decode/record.ts';
 import type { Located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -15,7 +15,6 @@ import type { Span } from '../problems/source-text.ts';
 /** The kinds of caller. Their defaults differ. */
 type Caller = 'client' | 'probe' | 'call';
 
-const duration = quantity('duration');
 const client = {
   timeout: decodeDefault(duration, DEFAULTS.clientTimeout.text),
   retry: decodeDefault(

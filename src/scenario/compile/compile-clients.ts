@@ -6,7 +6,7 @@ import type { BaseSpec, ServiceSpec } from '../../services/service.ts';
 import { JOB_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
 import type { ArrivalSpec, ClientSpec } from '../../workload/client.ts';
 import type { Named } from '../decode/collections.ts';
-import { quantity } from '../decode/quantity.ts';
+import { duration, quantity } from '../decode/quantity.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../files/messages.ts';
@@ -29,7 +29,6 @@ import { selectZones, type TopologyIndex } from './topology-index.ts';
 
 type Kind = ClientSpec['kind'];
 
-const duration = quantity('duration');
 const standard = {
   every: decodeDefault(duration, DEFAULTS.probeEvery.text),
   think: decodeDefault(duration, DEFAULTS.think.text),
@@ -62,8 +61,7 @@ const inferKind = (draft: ClientDraft, node: TreeNode, reporter: Reporter): Kind
   if (has(node, 'concurrency')) return 'closed';
   if (has(node, 'operations')) return 'scripted';
   if (has(node, 'every')) return 'probe';
-  reporter.report(node.key ?? node, commonMessages.clientKindUnclear());
-  return undefined;
+  return reporter.report(node.key ?? node, commonMessages.clientKindUnclear());
 };
 
 const checkKeys = (kind: Kind, node: TreeNode, reporter: Reporter) => {

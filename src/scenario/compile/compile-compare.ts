@@ -111,10 +111,7 @@ const compileUntil = (
   reporter: Reporter,
 ): CompareUntil | undefined => {
   const match = UNTIL.exec(value);
-  if (match === null || node.type !== 'scalar') {
-    reporter.report(node, messages.badUntil(value));
-    return undefined;
-  }
+  if (match === null || node.type !== 'scalar') return reporter.report(node, messages.badUntil(value));
   const [, indent, metric, sign, width] = match;
   const unit = metrics.get(metric);
   if (unit === undefined) {

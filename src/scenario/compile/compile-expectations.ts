@@ -29,10 +29,7 @@ const compileOne = (
   reporter: Reporter,
 ): Expectation | undefined => {
   const match = FORM.exec(written.text);
-  if (match === null) {
-    reporter.report(written, messages.badExpectation(written.text));
-    return undefined;
-  }
+  if (match === null) return reporter.report(written, messages.badExpectation(written.text));
   const [, indent, metric, gap, operator, secondGap, value] = match;
   const metricAt = indent.length;
   const operatorAt = metricAt + metric.length + gap.length;
@@ -48,11 +45,10 @@ const compileOne = (
   if (unit === undefined) return undefined;
   const read = readMetricValue(unit, value);
   if ('message' in read) {
-    reporter.report(
+    return reporter.report(
       spanWithin(written, valueAt, Math.max(1, value.length)),
       messages.badExpectedValue(metric, read.message),
     );
-    return undefined;
   }
   return comparison && { expression: written.text.trim(), metric, operator: comparison, value: read.value };
 };

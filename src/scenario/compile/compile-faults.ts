@@ -3,7 +3,8 @@
 import { nearestName } from '../../core/nearest-name.ts';
 import { checkTargets } from '../../faults/check-targets.ts';
 import type { FaultSchedule, FaultSpec } from '../../faults/fault.ts';
-import { namesNode, parseTarget, type Target, type TargetVocabulary } from '../../faults/target.ts';
+import { parseTarget } from '../../faults/parse-target.ts';
+import { namesNode, type Target, type TargetVocabulary } from '../../faults/target.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { definedValues } from '../decode/algorithm-shape.ts';

@@ -4,11 +4,13 @@
  */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
+import type { FaultSpec } from '../../faults/fault.ts';
 import { detectionFamily } from '../../measure/detection/detection-metrics.ts';
 import { endpointFamily } from '../../measure/endpoint-metrics.ts';
 import { namesOf } from '../../measure/metric-family.ts';
 import { regionFamily } from '../../measure/region-metrics.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
+import type { ControlPlaneSpec } from '../../services/control-plane/platform.ts';
 import { plannedChanges } from '../../services/planned-changes.ts';
 import { auxiliaryMachineOf, isMovable, kindOf } from '../../services/registry.ts';
 import { repairActions } from '../../services/repair/actions.ts';
@@ -34,7 +36,6 @@ import { compileAlerts, monitoringFor } from './compile-alerts.ts';
 import { compileChannels } from './compile-channels.ts';
 import { compileClients } from './compile-clients.ts';
 import { type CompareContext, compileCompare } from './compile-compare.ts';
-import { canSilence, compileControlPlane } from './compile-control-plane.ts';
 import { compileExpectations } from './compile-expectations.ts';
 import { compileFaults, type PlacedFault } from './compile-faults.ts';
 import { compileGated } from './compile-gated.ts';
@@ -182,6 +183,23 @@ function checkRareEventConflicts(
 }
 
 const NOTHING: CompiledScenario = { scenario: undefined, metrics: new Map() };
+
+/**
+ * Decides whether the control plane must be simulated. It costs a message from every machine every few seconds, and has no effect if no
+ * machine can become unresponsive. Returns undefined if the control plane is off or has nothing to do. `repaired` means that repair rules ask
+ * it which machines have failed, whatever runs on them.
+ */
+const compileControlPlane = (
+  written: ControlPlaneSpec | 'off' | undefined,
+  services: readonly ServiceSpec[],
+  repaired: boolean,
+): ControlPlaneSpec | undefined => (written === 'off' || !(repaired || services.some(isMovable)) ? undefined : written);
+
+const canSilence = (faults: readonly FaultSpec[], { faults: kinds }: Vocabulary): boolean =>
+  faults.some(
+    ({ kind, targets }) =>
+      kinds.get(kind)?.audible !== true || targets.some((target) => target.split(/[\s,]+/).includes(CONTROL_PLANE)),
+  );
 
 /** Problems with one part do not keep the others from being checked. */
 export const compileScenario = (

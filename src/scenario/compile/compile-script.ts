@@ -31,8 +31,7 @@ const operationOf = ({ value, node }: Located<ScriptedCallDraft>, reporter: Repo
   }
   if (second === undefined) return value[first] === undefined ? undefined : first;
   const place = node.type === 'map' ? entryOf(node, second)?.key : undefined;
-  reporter.report(place ?? node, messages.onlyOneOf('operation', first));
-  return undefined;
+  return reporter.report(place ?? node, messages.onlyOneOf('operation', first));
 };
 
 const viaOf = ({ value: { via } }: Located<ScriptedCallDraft>, context: ScriptContext): NodeId | undefined => {

@@ -3,7 +3,7 @@
 import type { Micros } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { TippingSpec } from '../compare-spec.ts';
-import { quantity } from '../decode/quantity.ts';
+import { duration } from '../decode/quantity.ts';
 import type { AxisDraft } from '../format/compare-shape.ts';
 import { say } from '../problems/phrases.ts';
 import type { Reporter } from '../problems/reporter.ts';
@@ -33,8 +33,6 @@ const messages = {
     }),
 };
 
-const duration = quantity('duration');
-
 export const segmentsOfPath = (path: string): string[] => path.replace(/\[(\d+)\]/g, '.$1').split('.');
 
 const nodeAt = (tree: TreeNode, segments: readonly string[]): TreeNode | undefined =>
@@ -52,10 +50,7 @@ export function compileTrigger(
 ): Pick<TippingSpec, 'start' | 'lengths'> | undefined {
   const segments = segmentsOfPath(path);
   const at = segments.at(-1) === 'for' ? nodeAt(tree, segments.with(-1, 'at')) : undefined;
-  if (at?.type !== 'scalar') {
-    reporter.report(key, messages.noTrigger(path));
-    return undefined;
-  }
+  if (at?.type !== 'scalar') return reporter.report(key, messages.noTrigger(path));
   const start = duration.decode(at, reporter);
   const lengths = values.flatMap(({ node }) => duration.decode(node, reporter) ?? []);
   if (start === undefined || lengths.length === 0 || lengths.length < values.length) return undefined;

@@ -74,19 +74,17 @@ export const compileTopology = (
   const isPlaced = services.some(hasPlacement);
   if (topology === undefined && attempted(tree, ['topology'])) return undefined;
   const { value: draft, node } = topology ?? { value: emptyTopology().value, node: { ...tree, end: tree.start + 1 } };
-  if (topology === undefined && !isPlaced) {
-    reporter.report(node, placementMessages.noTopology());
-    return undefined;
-  }
+  if (topology === undefined && !isPlaced) return reporter.report(node, placementMessages.noTopology());
   const layout = layOut(draft, node, isPlaced ? zonesNamedBy(services) : undefined, reporter);
   if (layout === undefined) return undefined;
   const links = compileLinks(draft.links, layout.regions, reporter);
   const requests = isPlaced ? requestNodes(services, layout, reporter) : [];
   const count = [...layout.stands, ...requests].reduce((sum, each) => sum + each.count, 0);
-  if (count > NODES_MAX) {
-    reporter.report(node.key ?? node, messages.tooManyNodes(count, NODES_MAX, formatBytes(count * BYTES_PER_NODE)));
-    return undefined;
-  }
+  if (count > NODES_MAX)
+    return reporter.report(
+      node.key ?? node,
+      messages.tooManyNodes(count, NODES_MAX, formatBytes(count * BYTES_PER_NODE)),
+    );
   if (count === 0 && !isPlaced) return undefined;
   const nodes = expand(layout, requests, draft);
   applyOverrides(nodes, requests, draft, reporter);

@@ -2,6 +2,8 @@
  * The locations of nodes, as counts by rack. The layout is small for any node count, so sizes can be checked before it
  * is expanded.
  */
+
+import type { Place } from '../../cluster/topology.ts';
 import { attempted } from '../decode/shape.ts';
 import type { TopologyDraft, ZoneDraft } from '../format/topology-shape.ts';
 import { messages } from '../messages.ts';
@@ -9,10 +11,7 @@ import type { Reporter } from '../problems/reporter.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 
 /** The nodes of one rack. */
-export interface Stand {
-  readonly region: string;
-  readonly zone: string;
-  readonly rack: string;
+export interface Stand extends Place {
   readonly count: number;
 }
 

@@ -99,8 +99,7 @@ export const findService = (
   if (another !== undefined) reporter.report(another, messages.oneServiceOnly());
   if (written === undefined || services.includes(written.text)) return written?.text;
   const near = nearestName(written.text, services);
-  reporter.report(written, messages.unknownReference('service', written.text, near, services));
-  return undefined;
+  return reporter.report(written, messages.unknownReference('service', written.text, near, services));
 };
 
 /** The number of cores of the largest of these machines, or 1 if there is none. */

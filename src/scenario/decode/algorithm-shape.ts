@@ -121,8 +121,7 @@ export const algorithmName = (what: string, names: readonly string[]): Shape<str
       if (node.type !== 'scalar' || isNothing(node) || names.includes(node.text)) return known.decode(node, reporter);
       const near = nearestName(node.text, names);
       const replay = replayWithPlugins(node.source.text);
-      reporter.report(node, messages.unknownAlgorithm(what, node.text, near, names, { replay }));
-      return undefined;
+      return reporter.report(node, messages.unknownAlgorithm(what, node.text, near, names, { replay }));
     },
   };
 };
@@ -158,7 +157,7 @@ export const algorithmShape = (
     if (algorithm === undefined) {
       // Plug-ins may have registered more since the shape was built.
       const names = [...algorithms.keys()];
-      reporter.report(
+      return reporter.report(
         written,
         messages.unknownAlgorithm(what, written.text, nearestName(written.text, names), names, {
           topic: what.endsWith('y') ? `${what.replaceAll(' ', '-').slice(0, -1)}ies` : `${what.replaceAll(' ', '-')}s`,
@@ -166,7 +165,6 @@ export const algorithmShape = (
           pluggable,
         }),
       );
-      return undefined;
     }
     const path = childPath(written.path, written.text);
     const absent: MapNode = { ...written, type: 'map', entries: [], path, key: written };
@@ -201,10 +199,7 @@ export const algorithmShape = (
       if (node.type === 'scalar') return decode(node, undefined, reporter);
       const [entry, second] = node.entries;
       if (entry === undefined) return reportWrongType(node, expected, reporter);
-      if (second !== undefined) {
-        reporter.report(second.key, messages.onlyOneOf(what, entry.key.text));
-        return undefined;
-      }
+      if (second !== undefined) return reporter.report(second.key, messages.onlyOneOf(what, entry.key.text));
       return decode(entry.key, isNothing(entry.value) ? undefined : entry.value, reporter);
     },
   };

@@ -162,11 +162,15 @@ export const quantity = (kind: FileQuantityKind, bounds: Bounds = {}): Shape<num
       if (scalar === undefined) return undefined;
       const read = readQuantity(actual, scalar.text, bounds);
       if (typeof read === 'number') return read;
-      reporter.report(scalar, read);
-      return undefined;
+      return reporter.report(scalar, read);
     },
   };
 };
+
+export const duration = quantity('duration');
+/** A duration above 0. */
+export const positive = quantity('duration', { above: 0 });
+export const share = quantity('share', { min: 0, max: 1 });
 
 /** A range of quantities: `1s..2s`. Bounds hold for both ends; min ≤ max. */
 export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shape<Range> => {
@@ -181,25 +185,20 @@ export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shap
       const scalar = expectScalar(node, what, reporter);
       if (scalar === undefined) return undefined;
       const dots = scalar.text.indexOf('..');
-      if (dots < 0) {
-        reporter.report(scalar, messages.notARange(scalar.text, what));
-        return undefined;
-      }
+      if (dots < 0) return reporter.report(scalar, messages.notARange(scalar.text, what));
       const read = (from: number, to: number): number | undefined => {
         const written = scalar.text.slice(from, to);
         const end = readQuantity(actual, written, bounds);
         if (typeof end === 'number') return end;
         const leading = written.length - written.trimStart().length;
-        reporter.report(spanWithin(scalar, from + leading, Math.max(1, written.trim().length)), end);
-        return undefined;
+        return reporter.report(spanWithin(scalar, from + leading, Math.max(1, written.trim().length)), end);
       };
       const min = read(0, dots);
       const max = read(dots + 2, scalar.text.length);
       if (min === undefined || max === undefined) return undefined;
       if (min <= max) return { min, max };
       const swapped = `${scalar.text.slice(dots + 2).trim()}..${scalar.text.slice(0, dots).trim()}`;
-      reporter.report(scalar, messages.rangeBackwards(scalar.text, swapped));
-      return undefined;
+      return reporter.report(scalar, messages.rangeBackwards(scalar.text, swapped));
     },
   };
 };
@@ -208,9 +207,9 @@ export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shap
 export type ShareOr = { readonly share: number } | { readonly value: number };
 
 export const shareOr = (shareBounds: Bounds, kind: FileQuantityKind, bounds: Bounds): Shape<ShareOr> => {
-  const share = quantity('share', shareBounds);
+  const percentage = quantity('share', shareBounds);
   const other = quantity(kind, bounds);
-  const what = `${other.what} or ${share.what}`;
+  const what = `${other.what} or ${percentage.what}`;
   return {
     what,
     schema: () => ({ type: ['string', 'number'], pattern: '\\d' }),
@@ -220,7 +219,7 @@ export const shareOr = (shareBounds: Bounds, kind: FileQuantityKind, bounds: Bou
       const scalar = expectScalar(node, what, reporter);
       if (scalar === undefined) return undefined;
       if (scalar.text.trim().endsWith('%')) {
-        const read = share.decode(scalar, reporter);
+        const read = percentage.decode(scalar, reporter);
         return read === undefined ? undefined : { share: read };
       }
       const read = other.decode(scalar, reporter);

@@ -62,19 +62,12 @@ const empirical = (what: string, value: Shape<number>): Shape<DistributionSpec> 
     if (failed) return undefined;
     quantiles.sort((a, b) => a.p - b.p);
     for (const [index, { p, value: high, node: where }] of quantiles.entries()) {
-      if (index > 0 && quantiles[index - 1].p === p) {
-        reporter.report(where.key ?? where, messages.sameQuantile());
-        return undefined;
-      }
-      if (index > 0 && quantiles[index - 1].value > high) {
-        reporter.report(where, messages.quantilesDescend());
-        return undefined;
-      }
+      if (index > 0 && quantiles[index - 1].p === p)
+        return reporter.report(where.key ?? where, messages.sameQuantile());
+      if (index > 0 && quantiles[index - 1].value > high) return reporter.report(where, messages.quantilesDescend());
     }
-    if (quantiles.length < 2 || quantiles[0].p !== 0 || quantiles[quantiles.length - 1].p !== 1) {
-      reporter.report(map.key ?? map, messages.quantileEndsMissing());
-      return undefined;
-    }
+    if (quantiles.length < 2 || quantiles[0].p !== 0 || quantiles[quantiles.length - 1].p !== 1)
+      return reporter.report(map.key ?? map, messages.quantileEndsMissing());
     return { kind: 'empirical', quantiles: quantiles.map(({ p, value: high }) => ({ p, value: high })) };
   },
 });
@@ -87,10 +80,8 @@ const mixture = (self: Shape<DistributionSpec>): Shape<DistributionSpec> => {
   return refine(listOf('a list of parts such as {weight: 90%, of: 1ms}', part), (parts, node, reporter: Reporter) => {
     if (node.type !== 'list' || parts.length < node.items.length) return undefined;
     const total = parts.reduce((sum, { weight }) => sum + weight, 0);
-    if (Math.abs(total - 1) > SUM_TOLERANCE) {
-      reporter.report(node.key ?? node, messages.weightsOff('the weights of the mixture', total));
-      return undefined;
-    }
+    if (Math.abs(total - 1) > SUM_TOLERANCE)
+      return reporter.report(node.key ?? node, messages.weightsOff('the weights of the mixture', total));
     return { kind: 'mixture', parts };
   });
 };
@@ -109,8 +100,7 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
       }),
       ({ mean, sd }, node, reporter): Of<'normal'> | undefined => {
         if (mean >= -TRUNCATED_MAX * sd) return { kind: 'normal', mean, standardDeviation: sd };
-        reporter.report(node.key ?? node, messages.normalBelowZero(TRUNCATED_MAX));
-        return undefined;
+        return reporter.report(node.key ?? node, messages.normalBelowZero(TRUNCATED_MAX));
       },
     ),
     lognormal: refine(
@@ -120,8 +110,7 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
       }),
       ({ median, p99 }, node, reporter): Of<'lognormal'> | undefined => {
         if (p99 >= median) return { kind: 'lognormal', median, p99 };
-        reporter.report(node.key ?? node, messages.p99BelowMedian());
-        return undefined;
+        return reporter.report(node.key ?? node, messages.p99BelowMedian());
       },
     ),
     pareto: refine(
@@ -170,8 +159,7 @@ export const randomGap = randomQuantity('randomGap', 'duration', { above: 0 });
 export const randomInterval: Shape<DistributionSpec> = refine(randomDuration, (spec, node, reporter) => {
   if (createDistribution(spec).mean >= MILLISECOND) return spec;
   const written = node.type === 'scalar' ? messages.tooSmall(node.text, 'at least 1 ms') : MEAN_TOO_SMALL;
-  reporter.report(node, written);
-  return undefined;
+  return reporter.report(node, written);
 });
 /** A random shift in time, either way. */
 export const randomOffset = randomQuantity('randomOffset', 'duration', { min: -YEAR, max: YEAR });

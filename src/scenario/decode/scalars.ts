@@ -26,8 +26,7 @@ export const truth: Shape<boolean> = {
     if (scalar === undefined) return undefined;
     if (/^(?:true|True|TRUE)$/.test(scalar.text)) return true;
     if (/^(?:false|False|FALSE)$/.test(scalar.text)) return false;
-    reporter.report(scalar, messages.notTrueOrFalse(scalar.text));
-    return undefined;
+    return reporter.report(scalar, messages.notTrueOrFalse(scalar.text));
   },
 };
 

@@ -44,8 +44,7 @@ const describe = (node: TreeNode): string => {
 /** Reports that `node` is not the expected `what`. */
 export const reportWrongType = (node: TreeNode, what: string, reporter: Reporter): undefined => {
   const span = node.end > node.start ? node : (node.key ?? node);
-  reporter.report(span, messages.wrongType(describe(node), node.path, what));
-  return undefined;
+  return reporter.report(span, messages.wrongType(describe(node), node.path, what));
 };
 
 export const expectMap = (node: TreeNode, what: string, reporter: Reporter): MapNode | undefined =>
@@ -124,3 +123,6 @@ export const attempted = (node: TreeNode, keys: readonly string[], others: reado
   node.entries.some(
     ({ key: { text } }) => keys.includes(text) || (!others.includes(text) && nearestName(text, keys) !== undefined),
   );
+
+/** Any value: decoded once the algorithm is known. */
+export const later: Shape<TreeNode> = { what: 'options', schema: () => ({ type: 'object' }), decode: (node) => node };

@@ -136,15 +136,9 @@ export const readArrivals = (draft: RecordingDraft, context: ArrivalsContext): A
   const { kind, file, reading } = draft;
   const { readFile, reporter } = context;
   const path = file.text;
-  if (!isSafePath(path)) {
-    reporter.report(file, messages.unsafePath(path));
-    return undefined;
-  }
+  if (!isSafePath(path)) return reporter.report(file, messages.unsafePath(path));
   const text = readFile?.(path) ?? { ok: false, message: 'there are no files here' };
-  if (!text.ok) {
-    reporter.report(file, messages.unreadableFile(path, text.message));
-    return undefined;
-  }
+  if (!text.ok) return reporter.report(file, messages.unreadableFile(path, text.message));
   const recording = readOnce(draft, text, context);
   if (recording === undefined) return undefined;
   // A user who sets `start` knows that the run uses only a part of the recording.

@@ -9,7 +9,7 @@ import type { AlertSpec, MonitoringSpec } from '../../services/monitoring/monito
 import { definedValues, parameterFields, reportConflict } from '../decode/algorithm-shape.ts';
 import { either } from '../decode/alternatives.ts';
 import { mapOf } from '../decode/collections.ts';
-import { quantity } from '../decode/quantity.ts';
+import { positive, quantity } from '../decode/quantity.ts';
 import { record, withDefault } from '../decode/record.ts';
 import { choice } from '../decode/scalars.ts';
 import { expectMap, type Shape } from '../decode/shape.ts';
@@ -20,7 +20,6 @@ import { type Mapping, mapping, type WrittenField } from '../print/yaml-layout.t
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type MapNode } from '../yaml/tree.ts';
 
-const positive = quantity('duration', { above: 0 });
 /** With a shorter interval, monitoring would dominate the run. */
 const interval = quantity('duration', { min: 100 * MILLISECOND });
 
@@ -67,10 +66,8 @@ const findRule = (map: MapNode, reporter: Reporter): AlertingRule | undefined =>
   const known = (rule: AlertingRule): number =>
     own.filter(({ text }) => nearestName(text, Object.keys(rule.options)) !== undefined || text in rule.options).length;
   const chosen = names.filter((name) => entryOf(map, name) !== undefined);
-  if (chosen.length > 1) {
-    reporter.report(entryOf(map, chosen[1])?.key ?? map, messages.onlyOneOf('rule', chosen[0]));
-    return undefined;
-  }
+  if (chosen.length > 1)
+    return reporter.report(entryOf(map, chosen[1])?.key ?? map, messages.onlyOneOf('rule', chosen[0]));
   const [best] = [...alertingRules.values()].sort((a, b) => known(b) - known(a));
   const rule = alertingRules.get(chosen[0]) ?? (known(best) > 0 ? best : undefined);
   if (rule === undefined) reporter.report(map.key ?? map, messages.alertWithoutRule(names));

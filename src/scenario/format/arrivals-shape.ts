@@ -35,8 +35,7 @@ const kinds: Readonly<Record<ArrivalSpec['kind'], Shape<ArrivalDraft>>> = {
   'on-off': refine(onOffShape, (value): ArrivalDraft => ({ kind: 'on-off', ...value })),
   diurnal: refine(diurnal, (value, node, reporter): ArrivalDraft | undefined => {
     if (value.low <= value.high) return { kind: 'diurnal', ...value };
-    reporter.report(node.key ?? node, messages.lowAboveHigh());
-    return undefined;
+    return reporter.report(node.key ?? node, messages.lowAboveHigh());
   }),
   timestamps: recordingShape('timestamps'),
   rates: recordingShape('rates'),

@@ -136,10 +136,7 @@ function defaultZone(store: ServiceSpec, nodes: readonly NodePlan[], zones: Zone
 
 function zoneOf({ value, node }: Located<string>, { places, reporter }: BackupContext): string | undefined {
   const [, level, name] = /^(region|zone)\s+(\S+)$/.exec(value.trim()) ?? [];
-  if (name === undefined) {
-    reporter.report(node, messages.badPlace(value));
-    return undefined;
-  }
+  if (name === undefined) return reporter.report(node, messages.badPlace(value));
   const zone = places.zones.find((each) => (level === 'zone' ? each.name : each.region) === name);
   const known = level === 'zone' ? places.zones.map((each) => each.name) : places.regions;
   if (zone === undefined)

@@ -4,14 +4,12 @@ import { type HedgeSpec, RETRY_CONDITIONS, type RetrySpec } from '../../algorith
 import { SECOND } from '../../core/time.ts';
 import { either, optionalPart, orNone } from '../decode/alternatives.ts';
 import { listOf } from '../decode/collections.ts';
-import { quantity, quantityRange, type ShareOr, shareOr, unlimitedOr } from '../decode/quantity.ts';
+import { positive, quantity, quantityRange, type ShareOr, share, shareOr, unlimitedOr } from '../decode/quantity.ts';
 import { inherited, optional, record, withDefault } from '../decode/record.ts';
 import { choice, truth } from '../decode/scalars.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { printQuantity } from '../print/print-quantity.ts';
-
-const share = quantity('share', { min: 0, max: 1 });
 
 const budgetInFull = record('a budget such as {share: 20%, minimum: 10/s, ttl: 10s}', {
   share: withDefault(
@@ -110,8 +108,6 @@ export const hedgeShape = record('hedging such as {after: 95%, budget: 5%}', {
     'the maximum share of requests that are hedged',
   ),
 });
-
-const positive = quantity('duration', { above: 0 });
 
 const inARow = quantity('integer', { min: 1, max: 1e6 });
 

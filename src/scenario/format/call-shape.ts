@@ -3,7 +3,7 @@
 import type { CallSpec } from '../../services/egress.ts';
 import { either, optionalPart } from '../decode/alternatives.ts';
 import { listOf, listOfParts } from '../decode/collections.ts';
-import { quantity } from '../decode/quantity.ts';
+import { quantity, share } from '../decode/quantity.ts';
 import { decodeDefault, inherited, optional, record, required, withDefault } from '../decode/record.ts';
 import { choice, references, truth } from '../decode/scalars.ts';
 import { attempted, type Decoded, type Located, located, refine } from '../decode/shape.ts';
@@ -36,7 +36,6 @@ const messages = {
     say('missing-key', 'oneOf has no alternatives', { expected: 'oneOf: [{target: a}, {target: b}]' }),
 };
 
-const share = quantity('share', { min: 0, max: 1 });
 const count = quantity('integer', { min: 1, max: 10_000 });
 const serviceName = references('the name of a pool, a store or an external service');
 
@@ -175,10 +174,7 @@ function flatten(draft: EntryDraft, node: TreeNode, reporter: Reporter): CallDra
   const { value: alternatives, node: list } = oneOf;
   // An alternative that did not decode has been reported, and its share is missing.
   if (list.type === 'list' && list.items.length > alternatives.length) return undefined;
-  if (alternatives.length === 0) {
-    reporter.report(list.key ?? list, messages.noAlternatives());
-    return undefined;
-  }
+  if (alternatives.length === 0) return reporter.report(list.key ?? list, messages.noAlternatives());
   const shares = completeShares(
     alternatives.map(({ value }) => value.share),
     'the shares of oneOf',

@@ -6,7 +6,7 @@ import type { OperationName } from '../../algorithms/client-library/client-libra
 import type { ClientSpec } from '../../workload/client.ts';
 import { optionalPart } from '../decode/alternatives.ts';
 import { listOf } from '../decode/collections.ts';
-import { quantity } from '../decode/quantity.ts';
+import { positive, quantity, share } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
 import { inherited, longRecord, optional, record, required } from '../decode/record.ts';
 import { choice, references, scalarOrNothing, scalarValue, text } from '../decode/scalars.ts';
@@ -29,7 +29,6 @@ type Priorities = NonNullable<ClientSpec['priorities']>;
 const WHAT = 'shares by priority such as {0: 90%, 1: 10%}';
 const SUM_TOLERANCE = 1e-9;
 const priority = quantity('integer', { min: -1000, max: 1000 });
-const share = quantity('share', { min: 0, max: 1 });
 
 /** Ascending by priority; shares add up to 1. */
 const prioritiesShape: Shape<Priorities> = {
@@ -52,8 +51,7 @@ const prioritiesShape: Shape<Priorities> = {
     if (whole.length < decoded.length) return undefined;
     const total = whole.reduce((sum, entry) => sum + entry.share, 0);
     if (Math.abs(total - 1) <= SUM_TOLERANCE) return whole.toSorted((a, b) => a.priority - b.priority);
-    reporter.report(node.key ?? node, messages.weightsOff('the shares of the priorities', total));
-    return undefined;
+    return reporter.report(node.key ?? node, messages.weightsOff('the shares of the priorities', total));
   },
 };
 
@@ -86,8 +84,6 @@ const scriptShape = listOf('a list of operations such as {at: 1.2s, write: k1}',
 export type ScriptedCallDraft = Decoded<typeof call>;
 export type ScriptDraft = Decoded<typeof scriptShape>;
 
-const positive = quantity('duration', { above: 0 });
-
 type Mix = Readonly<Partial<Record<OperationName, number>>>;
 
 export const mixShape: Shape<Mix> = refine(
@@ -103,8 +99,7 @@ export const mixShape: Shape<Mix> = refine(
     const total = present.reduce((sum, [, value]) => sum + value, 0);
     if (node.type === 'map' && present.length < node.entries.length) return undefined;
     if (Math.abs(total - 1) <= SUM_TOLERANCE) return Object.fromEntries(present);
-    reporter.report(node.key ?? node, messages.weightsOff('the shares of the mix', total));
-    return undefined;
+    return reporter.report(node.key ?? node, messages.weightsOff('the shares of the mix', total));
   },
 );
 

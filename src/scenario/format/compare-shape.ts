@@ -140,8 +140,7 @@ const changesShape: Shape<readonly ChangeDraft[]> = {
 const oneAxis = (example: string): Shape<AxisDraft> =>
   refine({ ...varyShape, what: `one path with its values, such as ${example}` }, (axes, node, reporter) => {
     if (node.type !== 'map' || node.entries.length === 1) return axes[0];
-    reporter.report(node, say('conflict', `${node.path} takes exactly one path`, { expected: example }));
-    return undefined;
+    return reporter.report(node, say('conflict', `${node.path} takes exactly one path`, { expected: example }));
   });
 
 const tippingShape = record('a map with the keys load and trigger', {

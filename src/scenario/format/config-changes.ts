@@ -5,7 +5,7 @@ import { kindOf } from '../../services/registry.ts';
 import { compileAlerts } from '../compile/compile-alerts.ts';
 import { optionalPart, orNone } from '../decode/alternatives.ts';
 import { listOf, mapOf } from '../decode/collections.ts';
-import { quantity } from '../decode/quantity.ts';
+import { duration, quantity, share } from '../decode/quantity.ts';
 import { printRecord, Resolved, record, required, withDefault } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
 import { type Decoded, located, refine } from '../decode/shape.ts';
@@ -35,9 +35,6 @@ const messages = {
     }),
 };
 
-const duration = quantity('duration');
-const share = quantity('share', { min: 0, max: 1 });
-
 const stagesShape = refine(
   listOf(
     'stages such as [{share: 10%, for: 5min}]',
@@ -54,8 +51,7 @@ const stagesShape = refine(
   ),
   (stages, node, reporter) => {
     if (stages.every((stage, i) => i === 0 || stage.share > stages[i - 1].share)) return stages;
-    reporter.report(node, messages.stagesShrink());
-    return undefined;
+    return reporter.report(node, messages.stagesShrink());
   },
 );
 

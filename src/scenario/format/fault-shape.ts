@@ -125,8 +125,7 @@ const findKind = (
   if (kind !== undefined && second === undefined) return kind;
   if (kind !== undefined) {
     if (second.key.text in kind.parameters) return kind;
-    reporter.report(second.key, messages.onlyOneOf('kind of fault', first.key.text));
-    return undefined;
+    return reporter.report(second.key, messages.onlyOneOf('kind of fault', first.key.text));
   }
   const strangers = map.entries.filter(({ key }) => !(key.text in COMMON));
   const similar = strangers.find(({ key }) => nearestName(key.text, names) !== undefined) ?? strangers[0];

@@ -51,13 +51,9 @@ export const keysShape: Shape<KeySpec> = refine(written, (value, node, reporter)
   }
   const { uniform, zipf, sequential, 'hot-set': hotSet } = value;
   if (zipf !== undefined) return { kind: 'zipf', exponent: zipf, count: value.count ?? DEFAULT_COUNT };
-  if (value.count !== undefined) {
-    reporter.report(node.key ?? node, messages.countBesideZipfOnly(given[0]));
-    return undefined;
-  }
+  if (value.count !== undefined) return reporter.report(node.key ?? node, messages.countBesideZipfOnly(given[0]));
   if (sequential !== undefined) return { kind: 'sequential', count: sequential };
   if (uniform !== undefined) return { kind: 'uniform', count: typeof uniform === 'number' ? uniform : uniform.count };
   if (hotSet === undefined || hotSet.hot <= hotSet.count) return hotSet && { kind: 'hot-set', ...hotSet };
-  reporter.report(node.key ?? node, messages.moreHotThanKeys());
-  return undefined;
+  return reporter.report(node.key ?? node, messages.moreHotThanKeys());
 });

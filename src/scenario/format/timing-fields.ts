@@ -23,8 +23,7 @@ const messages = {
 
 const period = refine(randomDuration, (spec, node, reporter) => {
   if (createDistribution(spec).mean >= SECOND) return spec;
-  reporter.report(node, messages.tooOften());
-  return undefined;
+  return reporter.report(node, messages.tooOften());
 });
 
 export const timingFields = {

@@ -3,7 +3,8 @@ import type { Problem, Sentence } from './problem.ts';
 import { lineText, positionAt, type Span } from './source-text.ts';
 
 export interface Reporter {
-  report(span: Span, sentence: Sentence): void;
+  /** Returns undefined, which is also what a decode or compile step returns for a value that it refuses. */
+  report(span: Span, sentence: Sentence): undefined;
   warn(span: Span, sentence: Sentence): void;
   /** A problem that another reporter has found. */
   adopt(problem: Problem): void;
@@ -48,7 +49,7 @@ export const createReporter = (): Reporter => {
   return {
     problems,
     warnings,
-    report: (span, sentence) => add(problems, locate(span, sentence)),
+    report: (span, sentence) => void add(problems, locate(span, sentence)),
     warn: (span, sentence) => add(warnings, locate(span, sentence)),
     adopt: (problem) => add(problems, problem),
   };

@@ -47,8 +47,7 @@ export class SettingsFiles {
     } catch (error) {
       // The message of any other error, such as that of a parser, may quote the file.
       const { message, line } = error instanceof SettingsError ? error : new SettingsError('it is malformed');
-      reporter.report(lineSpan(path, line ?? 1), productMessages.malformed(product.name, message));
-      return undefined;
+      return reporter.report(lineSpan(path, line ?? 1), productMessages.malformed(product.name, message));
     }
   }
 

@@ -36,17 +36,11 @@ const place = (
   }
   if (node.type === 'list') {
     const index = Number(segment);
-    if (!(index < node.items.length)) {
-      reporter.report(at, messages.noSuchIndex(node.path, node.items.length));
-      return undefined;
-    }
+    if (!(index < node.items.length)) return reporter.report(at, messages.noSuchIndex(node.path, node.items.length));
     const placed = place(node.items[index], rest, value, at, reporter);
     return placed && { ...node, items: node.items.with(index, placed) };
   }
-  if (node.type === 'scalar' && !isNothing(node)) {
-    reporter.report(at, messages.overrideThroughScalar(node.path));
-    return undefined;
-  }
+  if (node.type === 'scalar' && !isNothing(node)) return reporter.report(at, messages.overrideThroughScalar(node.path));
   const map = node.type === 'map' ? node : emptyMap(node);
   if (segment === '*' && map.entries.length > 0) {
     return map.entries.reduce<TreeNode | undefined>(
@@ -74,8 +68,7 @@ export const placeValue = (
 ): TreeNode | undefined => {
   const segments = segmentsOf(at.text);
   if (segments !== undefined) return place(tree, segments, value, at, reporter);
-  reporter.report(at, messages.badOverridePath(at.text));
-  return undefined;
+  return reporter.report(at, messages.badOverridePath(at.text));
 };
 
 /** In order; an override that cannot be applied is reported and skipped. */

@@ -151,15 +151,10 @@ const lastScalarStart = (node: ParsedNode | null): number | undefined => {
 
 /** The tree of the (single) document, or undefined when there is none to speak of. Reports what is wrong. */
 export const readYaml = (source: SourceText, reporter: Reporter, path = '', key?: ScalarNode): TreeNode | undefined => {
-  if (source.text.length > YAML_LIMITS.length) {
-    reporter.report(startOf(source), messages.fileTooLarge(source.text.length, YAML_LIMITS.length));
-    return undefined;
-  }
+  if (source.text.length > YAML_LIMITS.length)
+    return reporter.report(startOf(source), messages.fileTooLarge(source.text.length, YAML_LIMITS.length));
   const tokens: CST.Token[] = [...new Parser().parse(source.text)];
-  if (depthOf(tokens) > YAML_LIMITS.depth) {
-    reporter.report(startOf(source), messages.tooDeep(YAML_LIMITS.depth));
-    return undefined;
-  }
+  if (depthOf(tokens) > YAML_LIMITS.depth) return reporter.report(startOf(source), messages.tooDeep(YAML_LIMITS.depth));
   const documents = [...new Composer(COMPOSER_OPTIONS).compose(tokens, true, source.text.length)];
   const [document, second] = documents;
   for (const error of document.errors.slice(0, YAML_LIMITS.syntaxErrors)) {

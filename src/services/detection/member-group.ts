@@ -15,6 +15,7 @@ import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { CheckedMember } from '../../verify/checked-service.ts';
 
 /** A failure detector, and how its messages travel. */
 export interface DetectorSpec {
@@ -32,16 +33,6 @@ export interface MemberGroupSpec extends DetectorSpec {
   readonly nodes: readonly NodeId[];
 }
 
-/** One incarnation of a member, as observers see it. */
-export interface RunningMember {
-  /** 0 at the first start. */
-  readonly incarnation: number;
-  /** The reading of `now` at its start. */
-  readonly startedAt: Micros;
-  /** Its monotonic clock, which drifts and does not count skipped time. */
-  now(): Micros;
-}
-
 /** A membership group as faults and observers see it. It is also a `ServiceView` (faults/world.ts). */
 export interface MembershipGroup {
   readonly name: string;
@@ -54,7 +45,7 @@ export interface MembershipGroup {
   /** Whether the member on `by` has marked the member on `node` as failed. */
   convicts(by: NodeId, node: NodeId): boolean;
   /** Undefined if no member runs on that node. */
-  memberOn(node: NodeId): RunningMember | undefined;
+  memberOn(node: NodeId): CheckedMember | undefined;
   /** The node of a member, once the group has started; undefined for any other process. */
   nodeOfMember(process: ProcessId): NodeId | undefined;
   /** Calls `sent` for every message that a member sends, with its size. The callback must not influence the run. */
@@ -87,7 +78,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
   if (algorithm === undefined) throw new RangeError(`unknown failure detector: ${spec.detector}`);
   let sent: (time: Micros, bytes: number) => void = () => {};
   const living = new Map<NodeId, Detector>();
-  const running = new Map<NodeId, RunningMember>();
+  const running = new Map<NodeId, CheckedMember>();
   /** By member: the peers that it has marked failed. */
   const failed = new Map<NodeId, Set<NodeId>>();
   /** Counted here and not by the host, because a control plane restarts its detector within one process. */

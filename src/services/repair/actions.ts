@@ -52,33 +52,31 @@ const takes = (standard: DistributionSpec, source: string): Parameters => ({
   takes: { type: 'random-duration', doc: 'how long the repair action takes', default: standard, source },
 });
 
+function powerCycle(
+  { nodes: [node], world: { machines }, after, done }: RepairOrder,
+  cure: 'restart' | 'replacement',
+): void {
+  const turnOn = machines.turnOff(node);
+  after(() => {
+    const cured = machines.cure(node, cure);
+    turnOn();
+    done(cured);
+  });
+}
+
 const restart: RepairAction = {
   name: 'restart',
   summary:
     'power-cycles the node: this ends any pause, and a crash for which the scenario sets no duration. It does not cure slowness',
   options: takes(constantSpec(MINUTE), 'a choice: firmware, kernel and services are up within about a minute'),
-  run({ nodes: [node], world: { machines }, after, done }) {
-    const turnOn = machines.turnOff(node);
-    after(() => {
-      const cured = machines.cure(node, 'restart');
-      turnOn();
-      done(cured);
-    });
-  },
+  run: (context) => powerCycle(context, 'restart'),
 };
 
 const replace: RepairAction = {
   name: 'replace',
   summary: 'replaces the node by a new one with its name and disk contents; ends faults such as crashes and slow disks',
   options: takes(constantSpec(97 * SECOND), 'Mao and Humphrey, IEEE CLOUD 2012: Linux on EC2, on average'),
-  run({ nodes: [node], world: { machines }, after, done }) {
-    const turnOn = machines.turnOff(node);
-    after(() => {
-      const cured = machines.cure(node, 'replacement');
-      turnOn();
-      done(cured);
-    });
-  },
+  run: (context) => powerCycle(context, 'replacement'),
 };
 
 const evict: RepairAction = {

@@ -8,7 +8,7 @@
  *
  * Every pending step is a scheduled event, so time skipping never passes one.
  */
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster, World } from '../../cluster/cluster.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { EventHandle } from '../../kernel/event-queue.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
@@ -17,6 +17,7 @@ import type { Trace } from '../../kernel/trace.ts';
 import type { RepairAction, RepairWorld } from './actions.ts';
 import { type RepairRule, SIGNALS } from './repair.ts';
 import type { RepairPolicy, RepairStep } from './repair-policy.ts';
+import { createRepairPolicy } from './repair-policy.ts';
 import { type Signals, type Witnesses, watchSignals } from './signals.ts';
 
 /** How long until automation tries again to reach a machine. */
@@ -41,7 +42,7 @@ interface Ticket {
 const keyOf = ({ node, policy }: Pick<Ticket, 'node' | 'policy'>): NodeId | string => node ?? policy.rule.name;
 const nodesOf = ({ node, policy }: Ticket): readonly NodeId[] => (node === undefined ? policy.rule.nodes : [node]);
 
-export class RepairController {
+class RepairController {
   private readonly cluster: Cluster;
   private readonly kernel: Kernel;
   private readonly trace: Trace;
@@ -232,4 +233,22 @@ export class RepairController {
       ...(cured === undefined ? {} : { cured }),
     });
   }
+}
+
+/** Call after the faults are scheduled and before `cluster.boot`. Throws a RangeError for an unknown action. */
+export function installRepair(
+  { cluster, kernel, trace }: World,
+  rules: readonly RepairRule[],
+  world: RepairWorld,
+  seed: number,
+): void {
+  const policies = rules.map((rule) => createRepairPolicy(rule, cluster.topology, seed));
+  const controller = new RepairController(cluster, kernel, trace, policies, world);
+  trace.subscribe('maintenance', ({ node, change }) => {
+    if (change === 'off') controller.maintenanceBegan(node);
+    else if (change === 'on') controller.maintenanceEnded(node);
+  });
+  trace.subscribe('node', ({ node, change }) => {
+    if (node === world.controlPlane.node && (change === 'restart' || change === 'resume')) controller.reviewBlocked();
+  });
 }

@@ -152,11 +152,6 @@ export class Estimation {
     return [...new Set(runs.flatMap(({ outcome }) => Object.keys(outcome.amounts)))];
   }
 
-  /** The downtime that one failed probe stands for, in seconds. */
-  get resolution(): number {
-    return toSeconds(probeInterval(this.scenario));
-  }
-
   get strata(): Stratum[] {
     return [this.steady, ...this.classes.values()];
   }

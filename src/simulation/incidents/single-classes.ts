@@ -9,23 +9,19 @@ import { type RandomStream, randomStream } from '../../core/random/random-stream
 import { MINUTE, type Micros } from '../../core/time.ts';
 import { constantLengths, type Lengths } from './lengths.ts';
 import { names, obstacles } from './messages.ts';
-import type { Disturbance, DisturbanceSource, FaultReach, SourcePart } from './sources.ts';
+import type { Disturbance, DisturbanceSource, SourcePart } from './sources.ts';
 
-export interface SingleClass {
+export interface SingleClass
+  extends Pick<DisturbanceSource, 'origin' | 'services' | 'lengths' | 'hasSetLength' | 'reach'> {
   /** The same in all variants of a comparison. */
   readonly key: string;
   readonly name: string;
   readonly type: string;
-  readonly origin: string;
-  readonly services: readonly string[];
   /** The expected incidents of a run, on all members together. */
   readonly count: number;
   readonly members: number;
   /** Whether a member can have a second incident during its first. */
   readonly repeats: boolean;
-  readonly lengths: Lengths;
-  readonly hasSetLength: boolean;
-  readonly reach: FaultReach;
   /** For a periodic class: the times at which it can happen. They decide its load. */
   readonly times?: readonly Micros[];
   /** Classes with the same source exclude each other, as a good and a bad release do. */

@@ -192,18 +192,13 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
     affected && lasting ? (occurrences.active().at(-1)?.until ?? Number.POSITIVE_INFINITY) : kernel.now;
 
   return {
-    active: occurrences.active,
-    inert: occurrences.inert,
-    onStep: occurrences.onStep,
-    heal: (name) => occurrences.heal(name),
-    healAll: () => occurrences.heal(),
+    ...occurrences,
     stop() {
       if (pending !== undefined) agenda.cancel(pending);
       pending = undefined;
       occurrences.heal();
     },
     missed: () => missed,
-    repairs: occurrences.repairs,
     quiet: () => stillBroken().length === 0 && occurrences.active().length === 0,
     beginCycle() {
       history = [];

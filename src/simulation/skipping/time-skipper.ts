@@ -119,11 +119,6 @@ export class TimeSkipper {
     });
   }
 
-  /** An upper bound on the chance that something happened in the skipped time, 0..1. */
-  get chance(): number {
-    return this.risk.spent;
-  }
-
   /** The name of an alert that is too close to its threshold for a fast-forward. */
   get undecidedAlert(): string | undefined {
     return this.alerts.undecided;

@@ -1,3 +1,5 @@
+import type { HistoryProblem } from './history-problem.ts';
+
 /**
  * Cuts a text in EDN (github.com/edn-format/edn) into its top-level forms, or, if it is one vector or list of forms, into
  * those: what stands where is then known for messages, and brackets that do not match are found, which edn-data lets
@@ -11,11 +13,7 @@ export interface EdnForm {
   readonly column: number;
 }
 
-export interface EdnFault {
-  readonly line: number;
-  readonly column: number;
-  readonly message: string;
-}
+export type EdnFault = Pick<HistoryProblem, 'line' | 'column' | 'message'>;
 
 export const EDN_DEPTH_MAX = 64;
 

@@ -4,15 +4,13 @@ import { ednValue } from './edn-value.ts';
 import type { HistoryProblem } from './history-problem.ts';
 import { parseEtcdLog } from './parse-etcd-log.ts';
 import { type FormSyntax, scanForms } from './parse-forms.ts';
-import { parseJepsenText, scanJepsenText } from './parse-jepsen-text.ts';
-import { parseJsonl, scanJsonl } from './parse-jsonl.ts';
+import { scanJepsenText } from './parse-jepsen-text.ts';
+import { scanJsonl } from './parse-jsonl.ts';
 import type { ParsedHistory } from './parsed-history.ts';
 import type { HistoryScanner, TakeRecord } from './scan-history.ts';
 import { collectEvents } from './scan-history.ts';
 import { timeProblems } from './time-order.ts';
 import { untuple, untupleJson } from './untuple.ts';
-
-export { detectFormat } from './detect-format.ts';
 
 export const HISTORY_FORMATS = ['jsonl', 'json', 'edn', 'jepsen-text', 'etcd-log'] as const;
 export type HistoryFormat = (typeof HISTORY_FORMATS)[number];
@@ -31,11 +29,6 @@ const EDN: FormSyntax = {
  */
 const scanEdn: HistoryScanner = (text, take) => scanForms(text, EDN, take);
 
-function parseEdn(text: string): ParsedHistory {
-  const parsed = collectEvents(text, scanEdn);
-  return { ...parsed, events: untuple(parsed.events) };
-}
-
 const JSON_FORMS: FormSyntax = {
   name: 'JSON',
   read: JSON.parse,
@@ -46,22 +39,14 @@ const JSON_FORMS: FormSyntax = {
 /** Histories as JSON that is not one object a line: an array of operations, or objects written over several lines. */
 const scanJson: HistoryScanner = (text, take) => scanForms(text, JSON_FORMS, take);
 
-function parseJson(text: string): ParsedHistory {
-  const { events, problems, ignored } = collectEvents(text, scanJson);
+/** `format` undefined: it is none that is known, which is the problem. */
+export function parseHistory(text: string, format: HistoryFormat | undefined): ParsedHistory {
+  if (format === undefined) return { events: [], problems: [unknownFormat(text)], ignored: 0 };
+  if (format === 'etcd-log') return parseEtcdLog(text);
+  const { events, problems, ignored } = collectEvents(text, SCANNERS[format]);
+  if (format === 'edn' || format === 'jepsen-text') return { events: untuple(events), problems, ignored };
   return { events: untupleJson(events), problems: problems.length > 0 ? problems : timeProblems(events), ignored };
 }
-
-const PARSERS: Readonly<Record<HistoryFormat, (text: string) => ParsedHistory>> = {
-  jsonl: parseJsonl,
-  json: parseJson,
-  edn: parseEdn,
-  'jepsen-text': parseJepsenText,
-  'etcd-log': parseEtcdLog,
-};
-
-/** `format` undefined: it is none that is known, which is the problem. */
-export const parseHistory = (text: string, format: HistoryFormat | undefined): ParsedHistory =>
-  format === undefined ? { events: [], problems: [unknownFormat(text)], ignored: 0 } : PARSERS[format](text);
 
 /** The `etcd-log` format is one of Jepsen's logs. */
 const SCANNERS: Readonly<Record<HistoryFormat, HistoryScanner>> = {

@@ -5,17 +5,11 @@
 import { type HistoryProblem, PROBLEMS_MAX } from './history-problem.ts';
 import { linesOf, type TextLine } from './lines-of.ts';
 import { type OperationLine, readOperationLine } from './operation-line.ts';
-import { LINE_LENGTH_MAX, type ParsedHistory } from './parsed-history.ts';
+import { LINE_LENGTH_MAX } from './parsed-history.ts';
 import type { EventFault } from './read-event.ts';
-import { collectEvents, type TakeRecord } from './scan-history.ts';
-import { untuple } from './untuple.ts';
+import type { TakeRecord } from './scan-history.ts';
 
 const LOGGER = /^.*?\bjepsen\.util\b:?\s+(?:-\s+)?/;
-
-export function parseJepsenText(text: string): ParsedHistory {
-  const parsed = collectEvents(text, scanJepsenText);
-  return { ...parsed, events: untuple(parsed.events) };
-}
 
 export function scanJepsenText(text: string, take: TakeRecord): HistoryProblem[] {
   const problems: HistoryProblem[] = [];

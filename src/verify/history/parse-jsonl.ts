@@ -4,16 +4,9 @@
  */
 import { type HistoryProblem, PROBLEMS_MAX } from './history-problem.ts';
 import { linesOf, type TextLine } from './lines-of.ts';
-import { LINE_LENGTH_MAX, type ParsedHistory } from './parsed-history.ts';
+import { LINE_LENGTH_MAX } from './parsed-history.ts';
 import type { EventFault, Members } from './read-event.ts';
-import { collectEvents, type TakeRecord } from './scan-history.ts';
-import { timeProblems } from './time-order.ts';
-import { untupleJson } from './untuple.ts';
-
-export function parseJsonl(text: string): ParsedHistory {
-  const { events, problems, ignored } = collectEvents(text, scanJsonl);
-  return { events: untupleJson(events), problems: problems.length > 0 ? problems : timeProblems(events), ignored };
-}
+import type { TakeRecord } from './scan-history.ts';
 
 export function scanJsonl(text: string, take: TakeRecord): HistoryProblem[] {
   const problems: HistoryProblem[] = [];

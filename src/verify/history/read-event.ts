@@ -1,16 +1,14 @@
 /** An event from the members of a JSON object or an EDN map, checked: both formats have the same ones. */
 import { nearestName } from '../../core/nearest-name.ts';
 import { EVENT_TYPES, type EventType, type HistoryEvent } from './history-event.ts';
+import type { HistoryProblem } from './history-problem.ts';
 import { type HistoryValue, isList, valueFault, valueText } from './history-value.ts';
 
 export interface Members {
   readonly [name: string]: HistoryValue | undefined;
 }
 
-export interface EventFault {
-  readonly message: string;
-  readonly expected?: string;
-  readonly suggestion?: string;
+export interface EventFault extends Pick<HistoryProblem, 'message' | 'expected' | 'suggestion'> {
   /** The member that is wrong. */
   readonly member?: string;
   /** Reading stops here. */

@@ -1,5 +1,6 @@
 /** Within one incarnation, the commit index never decreases. It is volatile, so a new incarnation may start lower. */
 import type { ProcessId } from '../../algorithms/environment.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
 import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
@@ -18,11 +19,7 @@ export const monotonicCommit: Invariant = {
     });
     trace.subscribe('log', ({ time, service, process, node, change, index }) => {
       if (change !== 'commit') return;
-      const known = committed.get(process);
-      if (known === undefined) {
-        committed.set(process, { node, index });
-        return;
-      }
+      const known = getOrCreate(committed, process, () => ({ node, index }));
       if (index < known.index) {
         report(time, `${service}: ${nodeName(node)} took its commit index from ${known.index} back to ${index}`);
       }

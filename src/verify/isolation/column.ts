@@ -1,5 +1,7 @@
 /** A growing array of 32-bit integers. A million transactions as objects would not fit into the memory that a check may take. */
 
+import { grown } from '../../core/grown.ts';
+
 /** Stands for no transaction, step, version or edge. */
 export const NONE = -1;
 
@@ -15,11 +17,7 @@ export class IntColumn {
 
   /** Returns the position of the value. */
   push(value: number): number {
-    if (this.length === this.values.length) {
-      const larger = new Int32Array(2 * this.length);
-      larger.set(this.values);
-      this.values = larger;
-    }
+    if (this.length === this.values.length) this.values = grown(this.values, 2 * this.length);
     this.values[this.length] = value;
     return this.length++;
   }

@@ -1,5 +1,5 @@
 /** The isolation models and their anomalies, under Elle's names (jepsen-io/elle, consistency_model.clj). */
-import { nearestName } from '../../core/nearest-name.ts';
+import { nameHint } from '../../core/nearest-name.ts';
 
 /** Classes of dependency cycles. Each includes those before it: ww edges; wr edges too; rw edges, but no two in a row; any. */
 export const CYCLE_LEVELS = ['G0', 'G1c', 'G-nonadjacent', 'G2-item'] as const;
@@ -79,10 +79,7 @@ function modelNamed(given: string): IsolationModel {
   const name = given.trim();
   const model = findIsolationModel(name);
   if (model !== undefined) return model;
-  const nearest = nearestName(name, ISOLATION_MODEL_NAMES);
-  const hint =
-    nearest === undefined ? `the models are ${ISOLATION_MODEL_NAMES.join(', ')}` : `did you mean ${nearest}?`;
-  throw new RangeError(`unknown isolation model "${name}": ${hint}`);
+  throw new RangeError(`unknown isolation model "${name}": ${nameHint(name, ISOLATION_MODEL_NAMES, 'the models are')}`);
 }
 
 /** The models that forbid an anomaly, without those that imply another of them. */

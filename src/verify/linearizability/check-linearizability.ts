@@ -8,6 +8,8 @@
  * Horn & Kroening, "Faster linearizability checking via P-compositionality", 2015), so each of the model's partitions
  * is checked separately.
  */
+
+import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Assumptions, NilReads, Start } from './assumptions.ts';
 import { explainFailure } from './explain-failure.ts';
@@ -121,9 +123,7 @@ function partitionsOf(
   const byKey = new Map<string, Operation[]>();
   for (const operation of telling) {
     const key = operation.key ?? '';
-    const members = byKey.get(key);
-    if (members === undefined) byKey.set(key, [operation]);
-    else members.push(operation);
+    getOrCreate(byKey, key, () => []).push(operation);
   }
   return byKey;
 }

@@ -1,7 +1,9 @@
 /** The library's entry point for linearizability checks. It accepts a history as text, events or operations. */
-import { nearestName } from '../../core/nearest-name.ts';
+
+import { nameHint } from '../../core/nearest-name.ts';
+import { detectFormat } from '../history/detect-format.ts';
 import type { HistoryEvent } from '../history/history-event.ts';
-import { detectFormat, type HistoryFormat, parseHistory } from '../history/history-formats.ts';
+import { type HistoryFormat, parseHistory } from '../history/history-formats.ts';
 import { refuseProblems } from '../history/history-problem.ts';
 import type { HistoryValue } from '../history/history-value.ts';
 import type { Operation } from '../history/operation.ts';
@@ -45,9 +47,7 @@ function modelNamed(name: string): Model {
   const model = MODELS.get(name);
   if (model !== undefined) return model;
   const names = [...MODELS.keys()];
-  const nearest = nearestName(name, names);
-  const hint = nearest === undefined ? `models are ${names.join(', ')}` : `did you mean ${nearest}?`;
-  throw new RangeError(`no model is called "${name}": ${hint}`);
+  throw new RangeError(`no model is called "${name}": ${nameHint(name, names, 'models are')}`);
 }
 
 function operationsOf(history: History, format: HistoryFormat | undefined): readonly Operation[] {

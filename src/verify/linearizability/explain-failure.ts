@@ -3,6 +3,8 @@
  * search gets past every return but one; there the beginning ends. Where other means than search decided, the end is
  * found by halving, and the search looks at that beginning only.
  */
+
+import { firstIndex } from '../../core/first-index.ts';
 import type { Operation } from '../history/operation.ts';
 import { type Given, ILLEGAL, type Model, type PreparedModel } from './model.ts';
 import { operationSpans } from './operation-spans.ts';
@@ -85,14 +87,7 @@ function shortestUndone(operations: readonly Operation[], model: Model, given: G
     return model.prepare(cut, given).decide?.(operationSpans(cut));
   };
   if (ends.length === 0 || decide(ends[ends.length - 1]) !== false) return undefined;
-  let low = 0;
-  let high = ends.length - 1;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (decide(ends[middle]) === false) high = middle;
-    else low = middle + 1;
-  }
-  return ends[high];
+  return ends[firstIndex(ends.slice(0, -1), (end) => decide(end) === false)];
 }
 
 function prefixOf(

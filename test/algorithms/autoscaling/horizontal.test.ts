@@ -2,11 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { horizontal } from '../../../src/algorithms/autoscaling/horizontal/horizontal.ts';
-import {
-  parsePolicies,
-  scaleDownLimit,
-  scaleUpLimit,
-} from '../../../src/algorithms/autoscaling/horizontal/scaling-policies.ts';
+import { parsePolicies, scaleLimit } from '../../../src/algorithms/autoscaling/horizontal/scaling-policies.ts';
 import { defaultValues, type ParameterValues } from '../../../src/core/parameters.ts';
 import { MINUTE, SECOND } from '../../../src/core/time.ts';
 import { instance, NOON, observed } from './observations.ts';
@@ -199,7 +195,7 @@ describe('scaling policies', () => {
     [10, 'min', 14],
     [10, 'disabled', 10],
   ] as const)('from %d, %s: at most %d', (current, selection, most) => {
-    expect(scaleUpLimit(current, standard, selection, [], NOON)).toBe(most);
+    expect(scaleLimit('up', current, standard, selection, [], NOON)).toBe(most);
   });
 
   it.each([
@@ -210,7 +206,7 @@ describe('scaling policies', () => {
     ['10% per 1min', 'disabled', 80],
   ] as const)('from 80, %s, %s: at least %d', (text, selection, fewest) => {
     // Kubernetes documentation, "Scaling policies": 10 % of 80 are 8.
-    expect(scaleDownLimit(80, policies(text), selection, [], NOON)).toBe(fewest);
+    expect(scaleLimit('down', 80, policies(text), selection, [], NOON)).toBe(fewest);
   });
 
   it('count what happened within the period', () => {
@@ -218,9 +214,9 @@ describe('scaling policies', () => {
       { time: NOON - 20 * SECOND, change: 5 },
       { time: NOON - 10 * SECOND, change: 2 },
     ];
-    expect(scaleUpLimit(12, policies('4 per 15s'), 'max', events, NOON)).toBe(14);
-    expect(scaleUpLimit(12, policies('4 per 30s'), 'max', events, NOON)).toBe(12);
-    expect(scaleDownLimit(12, policies('4 per 15s'), 'max', events, NOON)).toBe(6);
+    expect(scaleLimit('up', 12, policies('4 per 15s'), 'max', events, NOON)).toBe(14);
+    expect(scaleLimit('up', 12, policies('4 per 30s'), 'max', events, NOON)).toBe(12);
+    expect(scaleLimit('down', 12, policies('4 per 15s'), 'max', events, NOON)).toBe(6);
   });
 
   it('slow down what the metrics ask for', () => {

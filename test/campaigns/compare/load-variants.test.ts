@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadVariants } from '../../../src/campaigns/compare/load-variants.ts';
+import { loadVariants, overridesOfGrid } from '../../../src/campaigns/compare/load-variants.ts';
 
 const text = `name: Retries
 duration: 1min
@@ -9,9 +9,11 @@ clients: {users: {target: web, concurrency: 1, attemptTimeout: 100ms, retry: non
 `;
 
 const warnings = (path: string, ...values: string[]) =>
-  loadVariants({ name: 'a.yaml', text, sha256: '' }, [{ path, values }], () => '--vary', {}).warnings.map(
-    ({ file, message }) => `${file}: ${message}`,
-  );
+  loadVariants(
+    { name: 'a.yaml', text, sha256: '' },
+    overridesOfGrid([{ path, values }], () => '--vary'),
+    {},
+  ).warnings.map(({ file, message }) => `${file}: ${message}`);
 
 describe('loadVariants', () => {
   it('warns of what has no effect in any variant, or is varied in vain', () => {

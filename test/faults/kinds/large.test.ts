@@ -8,7 +8,7 @@ describe('outage', () => {
     expect(cluster.calls).toEqual(['crash n1', 'crash n2']);
     expect(cluster.impairments()).toEqual([]);
     expect(observations[0]).toMatchObject({ description: 'outage of zone a', nodes: [0, 1, 6] });
-    engine.healAll();
+    engine.heal();
     expect(cluster.calls).toEqual(['crash n1', 'crash n2', 'restart n1', 'restart n2']);
   });
 
@@ -17,7 +17,7 @@ describe('outage', () => {
     expect(cluster.blocked(6, 2)).toBe(true);
     expect(cluster.blocked(2, 6)).toBe(true);
     expect(cluster.blocked(7, 2)).toBe(false);
-    engine.healAll();
+    engine.heal();
     expect(cluster.impairments()).toEqual([]);
   });
 
@@ -27,7 +27,7 @@ describe('outage', () => {
     const crashed = cluster.calls.length;
     expect(crashed).toBeGreaterThan(0);
     expect(crashed).toBeLessThan(5);
-    engine.healAll();
+    engine.heal();
     runFor(2000);
     expect(cluster.calls).toHaveLength(2 * crashed);
     expect(cluster.state()).toMatchObject({ down: [] });
@@ -62,7 +62,7 @@ describe('rolling-restart', () => {
   it('healed halfway, starts the node that is down and stops no other', () => {
     const { cluster, engine, runFor } = injectKind('rolling-restart', ['n1 and n2 and n3'], parameters);
     runFor(16 * SECOND);
-    engine.healAll();
+    engine.heal();
     runFor(60 * SECOND);
     expect(cluster.calls).toEqual(['stop n1', 'restart n1', 'stop n2', 'restart n2']);
   });
@@ -79,7 +79,7 @@ describe('bad-release', () => {
     runFor(100 * SECOND);
     expect(cluster.calls).toEqual(['stop n1', 'restart n1', 'stop n2', 'restart n2']);
     expect(cluster.state()).toMatchObject({ speeds: [{ node: 0 }, { node: 1 }] });
-    engine.healAll();
+    engine.heal();
     expect(cluster.state()).toMatchObject({ down: [], speeds: [] });
   });
 
@@ -93,7 +93,7 @@ describe('bad-release', () => {
     runFor(9.5 * SECOND);
     expect(cluster.calls).toEqual(['stop n2', 'restart n2', 'crash n2', 'restart n2', 'crash n2', 'restart n2']);
     runFor(12.5 * SECOND);
-    engine.healAll();
+    engine.heal();
     const calls = [...cluster.calls];
     expect(calls.slice(6)).toEqual(['crash n2', 'restart n2']);
     runFor(100 * SECOND);

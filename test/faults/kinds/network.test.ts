@@ -45,7 +45,7 @@ describe('partitions', () => {
     const { blockedPairs, cluster, engine, observations } = injectKind(kind, targets);
     expect(sorted(blockedPairs())).toEqual(sorted(pairs));
     expect(observations[0].description).toBe(description);
-    engine.healAll();
+    engine.heal();
     expect(cluster.impairments()).toEqual([]);
   });
 
@@ -77,7 +77,7 @@ describe('partitions', () => {
     for (const view of views) expect(view).toHaveLength(3);
     expect(new Set(views.map((view) => view.join(' '))).size).toBe(5);
     for (const pair of pairs) expect(pairs).toContain(pair.split('→').reverse().join('→'));
-    engine.healAll();
+    engine.heal();
     expect(cluster.impairments()).toEqual([]);
   });
 
@@ -102,7 +102,7 @@ describe('link faults', () => {
     for (const each of one.cluster.impairments()) expect(each).toMatchObject(impairment);
     const pairs = covered(one.cluster.impairments());
     expect(pairs.toSorted()).toEqual(sorted(between(['n1', 'n2'], ALL)));
-    one.engine.healAll();
+    one.engine.heal();
     expect(one.cluster.impairments()).toEqual([]);
 
     const two = injectKind(kind, ['zone a', 'n3'], parameters);
@@ -130,7 +130,7 @@ describe('link faults', () => {
     expect(one.cluster.impairments()[0].messages).toEqual(hold);
     expect(one.observations[0].description).toBe('tampering (hold raft/x by 300 ms): n1 → zone b');
     expect(one.engine.inert()).toBe(false);
-    one.engine.healAll();
+    one.engine.heal();
     expect(one.cluster.impairments()).toEqual([]);
   });
 
@@ -143,7 +143,7 @@ describe('link faults', () => {
     }
     expect(downAt.map((down) => (down ? '#' : '.')).join('')).toBe('###.......###.......###.......');
     runFor(310);
-    engine.healAll();
+    engine.heal();
     expect(cluster.impairments()).toEqual([]);
     runFor(1000);
     expect(cluster.impairments()).toEqual([]);

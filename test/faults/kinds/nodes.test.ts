@@ -16,7 +16,7 @@ describe('faults that take nodes down', () => {
     expect(cluster.isUp(0)).toBe(false);
     expect(observations).toMatchObject([{ phase: 'start', fault: kind, nodes: [0], time: 1000 }]);
     expect(observations[0].description).toContain('n1 (leader of store)');
-    engine.healAll();
+    engine.heal();
     expect(cluster.calls).toEqual([call, 'restart n1']);
     expect(cluster.state()).toEqual(NOTHING);
   });
@@ -24,7 +24,7 @@ describe('faults that take nodes down', () => {
   it('wipe crashes the node and blanks its disk', () => {
     const { cluster, engine } = injectKind('wipe', ['n2']);
     expect(cluster.calls).toEqual(['crash n2', 'wipe n2']);
-    engine.healAll();
+    engine.heal();
     expect(cluster.calls).toEqual(['crash n2', 'wipe n2', 'restart n2']);
   });
 
@@ -38,7 +38,7 @@ describe('faults that take nodes down', () => {
   it('pause stops and resumes', () => {
     const { cluster, engine } = injectKind('pause', ['n1 and n3']);
     expect(cluster.calls).toEqual(['pause n1', 'pause n3']);
-    engine.healAll();
+    engine.heal();
     expect(cluster.calls).toEqual(['pause n1', 'pause n3', 'resume n1', 'resume n3']);
   });
 });
@@ -55,7 +55,7 @@ describe('faults of CPU and disk', () => {
   ])('%s %j changes n3 and is undone', (kind, parameters, change) => {
     const { cluster, engine } = injectKind(kind, ['n3'], parameters);
     expect(cluster.state()).toEqual({ ...NOTHING, ...change });
-    engine.healAll();
+    engine.heal();
     expect(cluster.state()).toEqual(NOTHING);
     expect(cluster.calls).toEqual([]);
   });
@@ -63,7 +63,7 @@ describe('faults of CPU and disk', () => {
   it('disk-full restarts a node that gave up over it', () => {
     const { cluster, engine } = injectKind('disk-full', ['n3']);
     cluster.halt(2);
-    engine.healAll();
+    engine.heal();
     expect(cluster.calls).toEqual(['restart n3']);
   });
 
@@ -83,7 +83,7 @@ describe('faults of CPU and disk', () => {
   it('clock-jump is for good', () => {
     const { cluster, engine } = injectKind('clock-jump', ['n3'], { by: 7000 });
     expect(engine.active()).toEqual([]);
-    engine.healAll();
+    engine.heal();
     expect(cluster.state()).toEqual({ ...NOTHING, clocks: [[2, 7000]] });
   });
 });

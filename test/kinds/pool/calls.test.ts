@@ -92,15 +92,15 @@ describe('a server that calls other services', () => {
     expect(arrivals(run([call('a'), call('b', { parallel: true })], broken), 'b')).not.toEqual([]);
   });
 
-  it('passes deadlines on: no call outlives the patience of its caller', () => {
+  it('passes deadlines on: no call outlives the timeout of its caller', () => {
     const slow = { a: { serviceTime: constantSpec(300 * MILLISECOND) } };
     const w = run([call('a', { required: false }), call('a', { required: false }), call('b')], slow, 2);
-    const patience = w
+    const timeouts = w
       .of('message')
       .filter(({ type, message }) => type === 'deliver' && message.kind === 'pool/request')
-      .map(({ toNode, message }) => `n${toNode + 1} ${(message as PoolRequest).patience / MILLISECOND}`);
+      .map(({ toNode, message }) => `n${toNode + 1} ${(message as PoolRequest).timeout / MILLISECOND}`);
     // 500 ms of the client, less 1 ms of work; then less the first call, which takes 300.2 ms; nothing is left for b.
-    expect(new Set(patience)).toEqual(new Set(['n1 500', 'n2 499', 'n2 198.8']));
+    expect(new Set(timeouts)).toEqual(new Set(['n1 500', 'n2 499', 'n2 198.8']));
     expect(arrivals(w, 'b')).toEqual([]);
   });
 

@@ -20,7 +20,7 @@ function jobOf(number: number, priority = 0, arrivedAt = 0): ServerJob {
     session: -1,
     priority,
     work: 1,
-    patience: 1,
+    timeout: 1,
   };
   return jobs.take(0, 0, request, arrivedAt, arrivedAt);
 }

@@ -4,7 +4,7 @@ import { type ServerJob, ServerJobs } from '../../../src/kinds/pool/server-job.t
 
 const REQUEST: PoolRequest = {
   ...{ kind: 'pool/request', call: 11, slot: 12, attempt: 13, key: 2 ** 32 - 1 },
-  ...{ session: 3e9, priority: -14, work: 15, patience: 3.6e9 },
+  ...{ session: 3e9, priority: -14, work: 15, timeout: 3.6e9 },
 };
 
 /** A request that arrives at a server at a time. */

@@ -11,7 +11,7 @@ export interface ServerWorld extends World {
   readonly client: Actor;
   /** One line per message that came back and per observation of an instance or attempt, in order, times in ms. */
   readonly lines: string[];
-  /** Sends request number `call` at `at` ms to a server. `work` and `patience` in ms. */
+  /** Sends request number `call` at `at` ms to a server. `work` and `timeout` in ms. */
   request(at: number, call: number, changes?: Partial<PoolRequest>, server?: number): void;
   /** Runs until `at` ms and gives the lines that are new. */
   until(at: number): string[];
@@ -54,7 +54,7 @@ export function serverWorld(
     client,
     lines,
     when: (at, act) => w.at(at * MILLISECOND, act),
-    request(at, call, { work = 10, patience = 1e6, ...rest } = {}, server = 0) {
+    request(at, call, { work = 10, timeout = 1e6, ...rest } = {}, server = 0) {
       const message: PoolRequest = {
         kind: 'pool/request',
         call,
@@ -65,7 +65,7 @@ export function serverWorld(
         priority: 0,
         ...rest,
         work: work * MILLISECOND,
-        patience: patience * MILLISECOND,
+        timeout: timeout * MILLISECOND,
       };
       w.at(at * MILLISECOND, () => client.env.send(pool.servers[server].process, message, 100));
     },

@@ -79,8 +79,8 @@ describe('a server', () => {
     for (const dropExpired of [true, false]) {
       const w = serverWorld({ dropExpired });
       w.request(1, 1, { work: 20 });
-      w.request(2, 2, { patience: 19 });
-      w.request(2, 3, { patience: 20 });
+      w.request(2, 2, { timeout: 19 });
+      w.request(2, 3, { timeout: 20 });
       const lines = w.until(100);
       if (dropExpired)
         expect(lines).toMatchInlineSnapshot(`

@@ -1,7 +1,7 @@
 /** Histories whose verdicts are looked at as text and as a page. */
 import type { ExplainedHistory } from '../../../src/report/history/explain-history.ts';
+import { parseHistory } from '../../../src/verify/history/history-formats.ts';
 import { pairOperations } from '../../../src/verify/history/pair-operations.ts';
-import { parseJsonl } from '../../../src/verify/history/parse-jsonl.ts';
 import { checkLinearizability } from '../../../src/verify/linearizability/check-linearizability.ts';
 import { kv } from '../../../src/verify/linearizability/models/kv.ts';
 
@@ -63,7 +63,7 @@ export const EXAMPLES: Readonly<Record<string, { readonly events: readonly Event
 
 export function checked(name: string): ExplainedHistory {
   const { events, steps } = EXAMPLES[name];
-  const parsed = parseJsonl(jsonl(events));
+  const parsed = parseHistory(jsonl(events), 'jsonl');
   const { operations, problems } = pairOperations(parsed.events);
   if (parsed.problems.length + problems.length > 0) throw new Error(`${name} is no history`);
   const verdict = checkLinearizability(operations, kv, steps === undefined ? {} : { budget: { steps } });

@@ -1,4 +1,4 @@
-/** A history as JSON Lines, which `parseJsonl` reads back. */
+/** A history as JSON Lines, which `parseHistory` reads back. */
 import type { HistoryEvent } from '../../../src/verify/history/history-event.ts';
 
 export function formatJsonl(events: readonly HistoryEvent[]): string {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { detectFormat } from '../../../src/verify/history/detect-format.ts';
 import type { HistoryEvent } from '../../../src/verify/history/history-event.ts';
-import { detectFormat, parseHistory } from '../../../src/verify/history/history-formats.ts';
+import { parseHistory } from '../../../src/verify/history/history-formats.ts';
 import { pairOperations } from '../../../src/verify/history/pair-operations.ts';
 import { formatJsonl } from './format-jsonl.ts';
 

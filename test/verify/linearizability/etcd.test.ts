@@ -2,7 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { detectFormat, parseHistory } from '../../../src/verify/history/history-formats.ts';
+import { detectFormat } from '../../../src/verify/history/detect-format.ts';
+import { parseHistory } from '../../../src/verify/history/history-formats.ts';
 import { pairOperations } from '../../../src/verify/history/pair-operations.ts';
 import { checkLinearizability } from '../../../src/verify/linearizability/check-linearizability.ts';
 import { casRegister } from '../../../src/verify/linearizability/models/cas-register.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { parseHistory } from '../../../src/verify/history/history-formats.ts';
 import { pairOperations } from '../../../src/verify/history/pair-operations.ts';
-import { parseJsonl } from '../../../src/verify/history/parse-jsonl.ts';
 import { checkLinearizability } from '../../../src/verify/linearizability/check-linearizability.ts';
 import type { Model } from '../../../src/verify/linearizability/model.ts';
 import { MODELS } from '../../../src/verify/linearizability/models.ts';
@@ -202,7 +202,7 @@ describe.each(EXAMPLES)('%s: %s', (model, _name, yes, no) => {
 describe('every model', () => {
   it('has an example that it understands', () => {
     for (const model of MODELS.values()) {
-      const { operations } = pairOperations(parseJsonl(model.example!).events);
+      const { operations } = pairOperations(parseHistory(model.example!, 'jsonl').events);
       expect(operations).toHaveLength(1);
       expect(operationFaults(operations, model)).toEqual([]);
     }

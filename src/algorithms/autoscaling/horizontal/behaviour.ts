@@ -18,8 +18,7 @@ import {
   type ScaleEvent,
   type ScalingPolicy,
   SELECTIONS,
-  scaleDownLimit,
-  scaleUpLimit,
+  scaleLimit,
 } from './scaling-policies.ts';
 
 const EXAMPLE = 'policies such as "100% per 15s, 4 per 15s"';
@@ -166,8 +165,8 @@ function createGivenBehaviour(options: ParameterValues): Behaviour {
     restrain(now, current, wanted) {
       const stable = stabilize(now, current, wanted);
       events = events.filter(({ time }) => time > now - LONGEST_PERIOD);
-      const most = scaleUpLimit(current, up, options.upSelect as PolicySelection, events, now);
-      const fewest = scaleDownLimit(current, down, options.downSelect as PolicySelection, events, now);
+      const most = scaleLimit('up', current, up, options.upSelect as PolicySelection, events, now);
+      const fewest = scaleLimit('down', current, down, options.downSelect as PolicySelection, events, now);
       const replicas = Math.max(fewest, Math.min(most, stable));
       const because: string[] = [];
       if (stable !== wanted) {

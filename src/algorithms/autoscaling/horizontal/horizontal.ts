@@ -11,6 +11,7 @@ import type { ParameterValues } from '../../../core/parameters.ts';
 import { MINUTE, SECOND } from '../../../core/time.ts';
 import type { AutoscalingAlgorithm, ScalingObservation } from '../autoscaler.ts';
 import { decide, say } from '../parts/decide.ts';
+import { loadTargets } from '../parts/metric.ts';
 import { behaviourOptions, checkBehaviour, createBehaviour } from './behaviour.ts';
 import {
   type ReadinessRules,
@@ -114,20 +115,7 @@ export const horizontal: AutoscalingAlgorithm = {
       swarm: [0.5, 0.8],
     },
     cores: { type: 'number', doc: 'target for the cores in use by an instance', optional: true, min: 0.001, max: 1e6 },
-    requests: {
-      type: 'rate',
-      doc: 'target for the request rate of each instance',
-      optional: true,
-      min: 0.001,
-      max: 1e9,
-    },
-    queue: {
-      type: 'number',
-      doc: 'target for the requests that wait or are in progress, per instance',
-      optional: true,
-      min: 0.001,
-      max: 1e9,
-    },
+    ...loadTargets,
     latency: {
       type: 'duration',
       doc: 'target for the 99th percentile of the time that a request spends at a server',

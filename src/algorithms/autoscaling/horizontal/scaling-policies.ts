@@ -51,8 +51,9 @@ export function parsePolicies(text: string): Parsed<readonly ScalingPolicy[]> {
 const atPeriodStart = (current: number, events: readonly ScaleEvent[], since: Micros): number =>
   events.reduce((replicas, { time, change }) => (time > since ? replicas - change : replicas), current);
 
-/** The highest number of instances allowed now; at least `current`. */
-export function scaleUpLimit(
+/** The number of instances that the policies allow now: the highest for `up`, the lowest for `down`. It may be `current`. */
+export function scaleLimit(
+  direction: 'up' | 'down',
   current: number,
   policies: readonly ScalingPolicy[],
   selection: PolicySelection,
@@ -62,23 +63,9 @@ export function scaleUpLimit(
   if (selection === 'disabled') return current;
   const limits = policies.map(({ kind, value, period }) => {
     const start = atPeriodStart(current, events, now - period);
-    return kind === 'instances' ? start + value : Math.ceil(start * (1 + value / 100));
-  });
-  return Math.max(current, selection === 'max' ? Math.max(...limits) : Math.min(...limits));
-}
-
-/** The lowest number of instances allowed now; at most `current`. */
-export function scaleDownLimit(
-  current: number,
-  policies: readonly ScalingPolicy[],
-  selection: PolicySelection,
-  events: readonly ScaleEvent[],
-  now: Micros,
-): number {
-  if (selection === 'disabled') return current;
-  const limits = policies.map(({ kind, value, period }) => {
-    const start = atPeriodStart(current, events, now - period);
+    if (direction === 'up') return kind === 'instances' ? start + value : Math.ceil(start * (1 + value / 100));
     return kind === 'instances' ? start - value : Math.trunc(start * (1 - value / 100));
   });
-  return Math.min(current, selection === 'max' ? Math.min(...limits) : Math.max(...limits));
+  const [furthest, nearest] = direction === 'up' ? [Math.max, Math.min] : [Math.min, Math.max];
+  return furthest(current, selection === 'max' ? furthest(...limits) : nearest(...limits));
 }

@@ -1,4 +1,5 @@
 /** The metrics that scaling rules use. Each except latency is per instance, so it falls when instances are added. */
+import type { Parameters } from '../../../core/parameters.ts';
 import { toSeconds } from '../../../core/time.ts';
 import type { Parsed } from '../../../core/units/messages.ts';
 import { parseDuration } from '../../../core/units/parse-duration.ts';
@@ -67,3 +68,21 @@ export function parseLevel(metric: Metric, text: string): Parsed<number> {
   if (match === null) return { ok: false, message: `cannot read "${text}" as a share: expected one such as 70%` };
   return { ok: true, value: Number(match[1]) / 100 };
 }
+
+/** The targets for request rate and queue length, as the autoscalers that track a target declare them. */
+export const loadTargets: Parameters = {
+  requests: {
+    type: 'rate',
+    doc: 'target for the request rate of each instance',
+    optional: true,
+    min: 0.001,
+    max: 1e9,
+  },
+  queue: {
+    type: 'number',
+    doc: 'target for the requests that wait or are in progress, per instance',
+    optional: true,
+    min: 0.001,
+    max: 1e9,
+  },
+};

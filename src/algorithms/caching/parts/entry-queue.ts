@@ -1,5 +1,7 @@
 /** Doubly linked queues of cache entries. All operations take constant time and allocate nothing. */
 
+import { grown } from '../../../core/grown.ts';
+
 export const NO_ENTRY = -1;
 
 /** The neighbours of each entry, side by side. Queues may share them, since an entry is in one queue at most. */
@@ -8,9 +10,7 @@ export class EntryLinks {
 
   reserve(entry: number): void {
     if (2 * entry < this.links.length) return;
-    const larger = new Int32Array(4 * entry);
-    larger.set(this.links);
-    this.links = larger;
+    this.links = grown(this.links, 4 * entry);
   }
 }
 

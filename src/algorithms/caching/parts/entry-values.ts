@@ -1,3 +1,5 @@
+import { grown } from '../../../core/grown.ts';
+
 /** A number for each entry of a cache, in an array that grows with the entries. */
 export class EntryValues {
   private values = new Float64Array(16);
@@ -8,11 +10,7 @@ export class EntryValues {
   }
 
   set(entry: number, value: number): void {
-    if (entry >= this.values.length) {
-      const larger = new Float64Array(2 * entry);
-      larger.set(this.values);
-      this.values = larger;
-    }
+    if (entry >= this.values.length) this.values = grown(this.values, 2 * entry);
     this.values[entry] = value;
   }
 }

@@ -23,6 +23,7 @@ import type {
   StateMachine,
 } from '../consensus.ts';
 import { createPreference } from '../leader-preference.ts';
+import { BUSY, REFUSED } from '../replica-state.ts';
 import { TIMER } from '../timers.ts';
 import { firstMembership } from '../votes.ts';
 import { handleAccept, handlePrePrepare, handlePrepare, hearLeader, ignoresPrepare } from './acceptor.ts';
@@ -107,9 +108,6 @@ function createReplica(
     state: self.state,
   };
 }
-
-/** What a halted replica answers. */
-const REFUSED: Proposal = { status: 'not-leader', leader: undefined };
 
 /**
  * Runs a handler and settles what follows from it. A callback may call back in: that handler runs at once, and the
@@ -308,8 +306,6 @@ function proposeCommand(paxos: Paxos, command: Command): Proposal {
   proposeSoon(paxos, leadership);
   return { status: 'accepted', position };
 }
-
-const BUSY: Proposal = { status: 'busy' };
 
 /** Busy until the last change is in force; also if no voter would be left. */
 function changeMembership(paxos: Paxos, change: MembershipChange): Proposal {

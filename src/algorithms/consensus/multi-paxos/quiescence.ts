@@ -5,13 +5,14 @@
 import { leastCommonMultiple } from '../../../core/least-common-multiple.ts';
 import type { ProcessId } from '../../environment.ts';
 import type { Quiescence } from '../consensus.ts';
+import { OUTSIDER } from '../replica-state.ts';
 import { allMembers, isChanging, lastConfiguration } from './membership.ts';
 import { lastAssigned } from './phase2.ts';
 import type { Leadership, Paxos } from './state.ts';
 
 export function quiescenceOf(paxos: Paxos, alive: (process: ProcessId) => boolean): Quiescence | undefined {
   const { state, options } = paxos;
-  if (isOutsider(paxos)) return IDLE;
+  if (isOutsider(paxos)) return OUTSIDER;
   const { commitIndex, appliedIndex, lastInBallot, durable, heardCommit, leadership } = state;
   const caughtUp = appliedIndex === commitIndex && durable === commitIndex && heardCommit === commitIndex;
   if (state.halted || !caughtUp || lastInBallot > commitIndex || isBusy(paxos)) return undefined;
@@ -43,13 +44,6 @@ const isBusy = ({ state }: Paxos): boolean =>
 /** Whether the replica is in no active configuration, and so neither receives nor sends. */
 const isOutsider = ({ state, environment }: Paxos): boolean =>
   state.role === 'follower' && !state.halted && !allMembers(state).includes(environment.self);
-
-const IDLE: Quiescence = {
-  period: 1,
-  keepAliveInterval: Number.POSITIVE_INFINITY,
-  toleratedSilence: Number.POSITIVE_INFINITY,
-  readsAppend: false,
-};
 
 const betterLeaders = (paxos: Paxos): readonly ProcessId[] =>
   paxos.betterLeaders(lastConfiguration(paxos.state).membership.voters);

@@ -5,10 +5,10 @@
  */
 import type { Micros } from '../../../core/time.ts';
 import type { Environment, ProcessId } from '../../environment.ts';
-import type { Membership, Role } from '../../protocol-event.ts';
+import type { Membership } from '../../protocol-event.ts';
 import { type Ballot, NO_BALLOT } from '../ballot.ts';
-import type { Grounds, LogObserver, StateMachine } from '../consensus.ts';
-import type { BetterLeaders } from '../leader-preference.ts';
+import type { LogObserver } from '../consensus.ts';
+import type { IssuedSync, LeaderState, ReplicaContext, VolatileState } from '../replica-state.ts';
 import type { Configuration } from './membership.ts';
 import type { PaxosMessage } from './messages.ts';
 import type { PaxosOptions } from './options.ts';
@@ -18,23 +18,9 @@ import type { Acceptors } from './quorum.ts';
 import { createSlots, type Slots, type SlotValue } from './slots.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** A sync that storage has not answered. */
-export interface PendingSync {
-  readonly token: number;
-  /** What failing means: `log` is fatal, the others leave the old content in place. */
-  readonly purpose: 'log' | 'snapshot' | 'install';
-  /** Storage operations issued before it: they are durable once it is answered. */
-  readonly operations: number;
+export interface PendingSync extends IssuedSync {
   /** `received` at the time; lowered when a new ballot begins meanwhile. */
   received: number;
-}
-
-/** A message that may leave only when everything that was written before it is durable. */
-export interface DeferredMessage {
-  readonly operations: number;
-  readonly to: ProcessId;
-  readonly message: PaxosMessage;
-  readonly bytes: number;
 }
 
 /** A value with the ballot in which some acceptor accepted it. */
@@ -73,8 +59,7 @@ export interface Commander {
   chosen: boolean;
 }
 
-/** What only a leader has; gone when it steps down. */
-export interface Leadership {
+export interface Leadership extends LeaderState<PendingRead> {
   readonly phase1: Phase1;
   /** The first slot that was not known to be chosen when the ballot was won. */
   readonly firstSlot: number;
@@ -87,26 +72,9 @@ export interface Leadership {
   configurationSlot: number;
   /** Every other member of a configuration that counts. */
   readonly peers: Map<ProcessId, Peer>;
-  uncommittedBytes: number;
-  /** The last heartbeat round that was started. */
-  round: number;
-  /** Reads whose round is not confirmed, oldest first. */
-  readonly reads: PendingRead[];
-  /** Reads whose no-op is not applied, oldest first. */
-  readonly logReads: PendingRead[];
-  transfer: { readonly to: ProcessId; sent: boolean } | undefined;
-  /** A replica was told to start a ballot, so promises may ignore the lease from now on. */
-  leaseForfeited: boolean;
-  /** The preferred replica that was caught up at the last check. */
-  preferred: ProcessId | undefined;
-  /**
-   * The commit index at the last check. A replica that has reached it by the next check is keeping up, however distant.
-   */
-  committedAtLook: number;
-  flushArmed: boolean;
 }
 
-export interface PaxosState {
+export interface PaxosState extends VolatileState<PaxosMessage, Snapshot, PendingSync> {
   /** Persistent: the highest ballot promised, and what was accepted. */
   ballot: Ballot;
   slots: Slots;
@@ -114,35 +82,17 @@ export interface PaxosState {
   /** Everything up to this slot is known to be chosen. Written along with what is accepted. */
   commitIndex: number;
 
-  /** Volatile. */
-  role: Role;
-  leader: ProcessId | undefined;
-  appliedIndex: number;
-  halted: boolean;
-  /** When this incarnation began, on the local clock. Ticks are counted from here. */
-  startedAt: Micros;
-  /** The one in force at the commit index and those that are known and come after it. */
+  /** Volatile, like all that follow. The configuration in force at the commit index, and those that are known and come after it. */
   readonly configurations: Configuration[];
 
-  /** Durability: what has been handed to storage and what it has confirmed. */
-  operations: number;
-  durableOperations: number;
   /** Every slot up to here is known to be chosen, or accepted in `ballot`; `durable`: and is on disk. */
   received: number;
   durable: number;
   /** The highest slot accepted in `ballot`, or the commit index at its beginning. */
   lastInBallot: number;
-  lastToken: number;
-  readonly syncs: PendingSync[];
-  readonly deferred: DeferredMessage[];
   /** The storage operation that wrote `ballot`, and the last ballot that observers were told of. */
   promiseOperation: number;
   toldPromise: Ballot;
-  /** The snapshot that is being written to disk: `saving` if it was taken here, `installing` if it was received. */
-  saving: Snapshot | undefined;
-  installing: Snapshot | undefined;
-  /** Snapshots are not retried before this slot, once one could not be saved. */
-  nextSnapshotIndex: number;
 
   /** As a learner: everything up to here is chosen, as the leader says. */
   heardCommit: number;
@@ -152,13 +102,6 @@ export interface PaxosState {
   receiving: { readonly index: number; readonly origin: Ballot; offset: number } | undefined;
   /** Snapshots that are being sent, by receiver. */
   readonly lent: Map<ProcessId, Snapshot>;
-  /** When a leader was last heard. Undefined if none was in this incarnation. */
-  lastContact: Micros | undefined;
-
-  electionTimeout: Micros;
-  electionDeadline: Micros;
-  /** When the armed election timer fires; undefined if none is. It may fire early and is then armed again. */
-  electionTimerAt: Micros | undefined;
 
   /** As a pre-candidate: the acceptors that would promise. */
   readonly prePromises: Set<ProcessId>;
@@ -169,16 +112,11 @@ export interface PaxosState {
 }
 
 /** What the functions of this folder are given. */
-export interface Paxos {
+export interface Paxos extends ReplicaContext {
   readonly state: PaxosState;
   readonly environment: Environment<PaxosMessage, PaxosRecord>;
-  readonly machine: StateMachine;
   readonly options: PaxosOptions;
   readonly log: LogObserver | undefined;
-  readonly why: ((grounds: Grounds) => void) | undefined;
-  readonly betterLeaders: BetterLeaders;
-  /** A handler is running: what it calls may call back in, and must not settle twice. */
-  running: boolean;
 }
 
 export const createState = (membership: Membership): PaxosState => ({

@@ -14,7 +14,6 @@ import { leaderPreferenceOptions } from '../leader-preference.ts';
 import { readNumbers, votesOption } from '../votes.ts';
 
 export const READ_MODES = ['read-index', 'lease', 'log', 'stale'] as const;
-export type ReadMode = (typeof READ_MODES)[number];
 
 const MEBIBYTE = 1024 * 1024;
 

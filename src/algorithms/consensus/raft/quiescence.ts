@@ -5,6 +5,7 @@
 import { leastCommonMultiple } from '../../../core/least-common-multiple.ts';
 import type { ProcessId } from '../../environment.ts';
 import type { Quiescence } from '../consensus.ts';
+import { OUTSIDER } from '../replica-state.ts';
 import { lastIndex } from './log.ts';
 import { currentMembership, membersOf } from './membership.ts';
 import { inflightCount } from './progress.ts';
@@ -13,7 +14,7 @@ import type { Leadership, Raft } from './state.ts';
 export function quiescenceOf(raft: Raft, alive: (process: ProcessId) => boolean): Quiescence | undefined {
   const { state, options } = raft;
   const last = lastIndex(state.log);
-  if (isOutsider(raft)) return IDLE;
+  if (isOutsider(raft)) return OUTSIDER;
   const caughtUp = state.commitIndex === last && state.appliedIndex === last && state.stableIndex === last;
   const busy = state.syncs.length + state.deferred.length > 0 || state.saving !== undefined;
   if (state.halted || !caughtUp || busy || state.installing !== undefined || state.receiving !== undefined) {
@@ -42,13 +43,6 @@ const isOutsider = ({ state, environment }: Raft): boolean =>
   state.role === 'follower' &&
   !state.halted &&
   state.configurations.every(({ membership }) => !membersOf(membership).includes(environment.self));
-
-const IDLE: Quiescence = {
-  period: 1,
-  keepAliveInterval: Number.POSITIVE_INFINITY,
-  toleratedSilence: Number.POSITIVE_INFINITY,
-  readsAppend: false,
-};
 
 const betterLeaders = (raft: Raft): readonly ProcessId[] => raft.betterLeaders(currentMembership(raft.state).voters);
 

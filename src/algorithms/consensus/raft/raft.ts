@@ -19,6 +19,7 @@ import type {
   StateMachine,
 } from '../consensus.ts';
 import { createPreference } from '../leader-preference.ts';
+import { BUSY, REFUSED } from '../replica-state.ts';
 import { TIMER } from '../timers.ts';
 import { firstMembership } from '../votes.ts';
 import { applyAndSync } from './apply-and-sync.ts';
@@ -98,9 +99,6 @@ function createReplica(
     state: self.state,
   };
 }
-
-/** What a halted replica answers. */
-const REFUSED: Proposal = { status: 'not-leader', leader: undefined };
 
 /**
  * Runs a handler and settles what follows from it. A callback may call back in: that handler runs at once, and the
@@ -293,8 +291,6 @@ function propose(raft: Raft, command: Command): Proposal {
   if (leadership.transfer !== undefined || (full && leadership.uncommittedBytes > 0)) return BUSY;
   return { status: 'accepted', position: appendAsLeader(raft, leadership, command, undefined) };
 }
-
-const BUSY: Proposal = { status: 'busy' };
 
 /** Busy until the last change is committed, and an entry of this term; also if no voter would be left. */
 function changeMembership(raft: Raft, change: MembershipChange): Proposal {

@@ -4,7 +4,6 @@ import { SECOND } from '../../../core/time.ts';
 import { checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
 
 export const ACKNOWLEDGEMENTS = ['synchronous', 'semi-synchronous', 'asynchronous'] as const;
-export type Acknowledgement = (typeof ACKNOWLEDGEMENTS)[number];
 
 const step = (doc: string) =>
   ({

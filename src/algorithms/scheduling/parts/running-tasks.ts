@@ -1,4 +1,6 @@
 /** The running tasks of a cluster, by id and by gang. Starting and stopping a task updates its machine's free resources. */
+
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { RunningTask, WaitingTask } from '../scheduler.ts';
 import { type MachineAllocation, startOn, stopOn } from './machine-allocations.ts';
 
@@ -45,9 +47,7 @@ export class RunningTasks {
     this.byId.set(task.id, task);
     startOn(this.machines[task.machine], task);
     if (task.gang < 0) return;
-    const members = this.byGang.get(task.gang);
-    if (members === undefined) this.byGang.set(task.gang, [task]);
-    else members.push(task);
+    getOrCreate(this.byGang, task.gang, () => []).push(task);
   }
 
   stop(task: RunningTask): void {

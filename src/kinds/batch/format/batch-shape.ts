@@ -3,15 +3,13 @@
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { forNodes } from '../../../scenario/decode/collections.ts';
-import { quantity } from '../../../scenario/decode/quantity.ts';
+import { quantity, share } from '../../../scenario/decode/quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
-
-const share = quantity('share', { min: 0, max: 1 });
 
 const speculation = record('speculation such as {slowerThan: 3, finishedShare: 90%, maxShare: 10%}', {
   slowerThan: withDefault(

@@ -2,7 +2,7 @@
 
 import { WRITE_MODES } from '../../../algorithms/caching/cache-client.ts';
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
-import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { duration, quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomQuantity } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
@@ -16,7 +16,6 @@ export const ENTRIES_MAX = 1e8;
 
 const entries = quantity('integer', { min: 0, max: ENTRIES_MAX });
 const bytes = quantity('size', { max: 1e15 });
-const duration = quantity('duration');
 
 /** A size ends in a letter B, and anything else is a number of entries. */
 const capacityShape: Shape<Pick<CacheSpec, 'capacity' | 'unit'>> = {

@@ -1,7 +1,7 @@
 /** The preset `kind: cache`: a pool whose servers hold a cache, and whose only call is to the origin. It is decoded to the draft of a pool. */
 
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
-import { quantity } from '../../../scenario/decode/quantity.ts';
+import { positive, quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references } from '../../../scenario/decode/scalars.ts';
@@ -20,8 +20,6 @@ export const ORIGIN_TIMEOUT = {
   text: '2s',
   source: "an assumption; below a client's default timeout, so that time is left to serve an expired entry instead",
 };
-
-const positive = quantity('duration', { above: 0 });
 
 function cacheRecord(vocabulary: Vocabulary) {
   const {

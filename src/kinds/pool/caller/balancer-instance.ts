@@ -8,7 +8,7 @@ import type { Environment, Message, ProcessId } from '../../../algorithms/enviro
 import type { Micros } from '../../../core/time.ts';
 import type { HealthCheckSpec, RoutingSpec } from '../pool.ts';
 import { ENVELOPE_BYTES } from '../pool-messages.ts';
-import type { PoolView } from '../pool-view.ts';
+import type { PoolView, ServerPlace } from '../pool-view.ts';
 import {
   type Availability,
   createAvailability,
@@ -26,7 +26,6 @@ import { countCheck, createHealthChecks, forgetChecks, type HealthChecks, takeAn
 import { awaken, createLoadView, isAwake, type LoadView, loadOf, poll, takeReports } from './load-view.ts';
 import type { PoolOutcome } from './pool-call.ts';
 import { hasOwnSchedules, ServerChecks } from './server-checks.ts';
-import { serverIndexLookup } from './server-index-lookup.ts';
 import { createSlowStart, type SlowStart } from './slow-start.ts';
 import { createSplitBalancer } from './split-balancer.ts';
 
@@ -40,6 +39,20 @@ const RETURN = 3;
 /** Health checks with a schedule for each server use further timers, from this one on. */
 export const INSTANCE_TIMERS = 4;
 const NEVER = Number.POSITIVE_INFINITY;
+
+/**
+ * Returns a function from a process id to its server number, or −1. It uses a table, since the process ids of a pool
+ * are close together.
+ */
+export function serverIndexLookup(servers: readonly ServerPlace[]): (process: ProcessId) => number {
+  const first = servers.reduce((least, { process }) => Math.min(least, process), Number.POSITIVE_INFINITY);
+  const last = servers.reduce((most, { process }) => Math.max(most, process), Number.NEGATIVE_INFINITY);
+  const table = new Int32Array(Math.max(0, last - first + 1)).fill(-1);
+  servers.forEach(({ process }, server) => {
+    table[process - first] = server;
+  });
+  return (process) => table[process - first] ?? -1;
+}
 
 export class BalancerInstance {
   /** −1 if the process is none. */

@@ -308,7 +308,7 @@ export class PoolCaller implements Process {
       session: fields.session[flight],
       priority: fields.priority[flight],
       work: fields.work[flight],
-      patience: fields.expiresAt[flight] - now,
+      timeout: fields.expiresAt[flight] - now,
       command: exchange?.command,
       context: this.contexts?.[slot],
     };

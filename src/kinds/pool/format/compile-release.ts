@@ -5,7 +5,7 @@ import type { Micros } from '../../../core/time.ts';
 import { formatShare } from '../../../core/units/format-quantity.ts';
 import { compileAlerts } from '../../../scenario/compile/compile-alerts.ts';
 import type { ServiceContext } from '../../../scenario/compile/service-context.ts';
-import { quantity } from '../../../scenario/decode/quantity.ts';
+import { duration } from '../../../scenario/decode/quantity.ts';
 import { decodeDefault } from '../../../scenario/decode/record.ts';
 import type { Decoded } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
@@ -21,7 +21,6 @@ import type { releaseShape } from './release-shape.ts';
 
 /** Kubernetes: maxUnavailable, maxSurge. */
 const USUAL_SHARE = 0.25;
-const duration = quantity('duration');
 export const usualTimes = {
   minReady: decodeDefault(duration, DEFAULTS.minReady.text),
   progressDeadline: decodeDefault(duration, DEFAULTS.progressDeadline.text),

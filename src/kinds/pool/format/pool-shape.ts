@@ -3,7 +3,7 @@
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { either, optionalPart, orNone } from '../../../scenario/decode/alternatives.ts';
 import { forNodes, listOfParts } from '../../../scenario/decode/collections.ts';
-import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { duration, quantity, share, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import type { KeyValues } from '../../../scenario/decode/record.ts';
 import {
@@ -90,8 +90,6 @@ const queueShape: Shape<QueueSpec> = {
 };
 
 const count = (max = 1e6) => quantity('integer', { min: 1, max });
-const share = quantity('share', { min: 0, max: 1 });
-const duration = quantity('duration');
 
 const hiccup = record('a hiccup such as {chance: 1%, time: 100ms}', {
   chance: required(share, 'the probability that a request gets the extra time; each retry draws again'),
@@ -253,11 +251,10 @@ const needingTime = <T>(shape: Shape<T>): Shape<T> => ({
     const endpoints = entryOf(node, 'endpoints')?.value;
     const own = endpoints?.type === 'map' ? endpoints.entries : [];
     if (own.length > 0 && own.every(({ value }) => attempted(value, TIMES))) return draft;
-    reporter.report(
+    return reporter.report(
       node.key ?? node,
       messages.missingKey(TIMES[0], node.path, `${TIMES.join(', ')} or both: ${randomDuration.what}`),
     );
-    return undefined;
   },
 });
 

@@ -2,7 +2,7 @@
 
 import { either, oneKey, optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
-import { quantity, shareOr, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { duration, quantity, share, shareOr, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import {
   decodeDefault,
   optional,
@@ -23,8 +23,6 @@ import type { CanaryStep } from '../../../services/rollouts/rollout-spec.ts';
 import type { ReleaseStrategy } from '../releases/release.ts';
 import { poolMessages } from './messages.ts';
 
-const duration = quantity('duration');
-const share = quantity('share', { min: 0, max: 1 });
 const amount = shareOr({ min: 0, max: 1 }, 'integer', { min: 0, max: 1e6 });
 
 const limits = {
@@ -55,8 +53,7 @@ const steps: Shape<readonly CanaryStep[]> = refine(
   (value, node, reporter) => {
     const isLess = value.some((step, index) => index > 0 && step.share <= value[index - 1].share);
     if (value.length > 0 && !isLess) return value;
-    reporter.report(node, poolMessages.canarySteps());
-    return undefined;
+    return reporter.report(node, poolMessages.canarySteps());
   },
 );
 

@@ -1,6 +1,6 @@
 /** The shapes of a pool's routing: how its balancers get their view, and which servers they avoid. */
 import { type Micros, SECOND } from '../../../core/time.ts';
-import { quantity } from '../../../scenario/decode/quantity.ts';
+import { duration, positive, quantity, share } from '../../../scenario/decode/quantity.ts';
 import {
   decodeDefault,
   inherited,
@@ -17,10 +17,7 @@ import { mapping, unlessSame } from '../../../scenario/print/yaml-layout.ts';
 import { entryOf } from '../../../scenario/yaml/tree.ts';
 import type { HealthCheckSpec, MaxFailsSpec, OutlierEjectionSpec } from '../pool.ts';
 
-const duration = quantity('duration');
-const positive = quantity('duration', { above: 0 });
 const inARow = quantity('integer', { min: 1, max: 1e6 });
-const share = quantity('share', { min: 0, max: 1 });
 
 export const balancersShape = record('{instances: 10, poll: 1s, propagation: 50ms, discovery: 1s}', {
   instances: withDefault(

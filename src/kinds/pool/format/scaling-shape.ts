@@ -1,6 +1,6 @@
 /** `services.<pool>.scaling`: the bounds of its autoscaler, what it knows and when, and what machines cost. */
 import { listOf } from '../../../scenario/decode/collections.ts';
-import { quantity } from '../../../scenario/decode/quantity.ts';
+import { positive, quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { text } from '../../../scenario/decode/scalars.ts';
@@ -9,7 +9,6 @@ import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { nodesShape } from '../../../scenario/format/service-fields.ts';
 
 const instances = located(quantity('integer', { min: 0, max: 1e6 }));
-const positive = quantity('duration', { above: 0 });
 
 const metrics = record('metrics such as {every: 15s, window: 30s, delay: 10s}', {
   every: withDefault(positive, DEFAULTS.metricsEvery, 'the interval at which servers report their metrics'),

@@ -12,18 +12,16 @@ import { HistogramMixture } from '../../../core/statistics/histogram-mixture.ts'
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import type { NodeId, RoutingObservation } from '../../../kernel/observation.ts';
 import { OK, OUTCOMES } from '../../../kernel/observation-columns.ts';
+import type { TimesOfWindow } from '../../../measure/windows.ts';
 import { splitOver, type Windows } from '../../../measure/windows.ts';
 import type { ExtrapolatedAttemptsObservation } from '../observations.ts';
 import { countFailedAttempts } from './failed-attempts.ts';
 import type { PoolCounts } from './pool-result.ts';
 
 /** The data of one window. Times are seconds at the server. */
-export interface AttemptWindow {
+export interface AttemptWindow extends TimesOfWindow {
   readonly failed: number;
   readonly retries: number;
-  readonly p50: number;
-  readonly p99: number;
-  readonly max: number;
 }
 
 /** What is counted in calls, not in attempts: `call-log.ts`. */

@@ -7,7 +7,7 @@
 import { HOUR, type Micros, toSeconds } from '../../../core/time.ts';
 import type { InstanceObservation, NodeObservation, ScalingDecisionObservation } from '../../../kernel/observation.ts';
 import { createWindowedSteps, type Windows } from '../../../measure/windows.ts';
-import type { ScalingStep } from './pool-result.ts';
+import type { RunPool, ScalingStep } from './pool-result.ts';
 
 /** Decisions kept of a run; further ones are counted. */
 export const POOL_DECISIONS = 1000;
@@ -18,13 +18,9 @@ export interface InstanceLog {
   node(observation: NodeObservation, server: number): void;
   scaling(observation: ScalingDecisionObservation): void;
   /** To be called once, at the end of the period. */
-  finish(): {
+  finish(): Pick<RunPool, 'cost' | 'serverHours' | 'decisions' | 'decisionCount'> & {
     readonly ready: { readonly means: readonly number[]; readonly mean: number };
     readonly wanted: { readonly means: readonly number[]; readonly mean: number };
-    readonly cost: number;
-    readonly serverHours: number;
-    readonly decisions: readonly ScalingStep[];
-    readonly decisionCount: number;
   };
 }
 

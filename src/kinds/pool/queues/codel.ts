@@ -7,15 +7,12 @@
  * queue: the last request is never dropped. `count` starts anew as in the paper, not as in RFC 8289.
  */
 import type { Micros } from '../../../core/time.ts';
+import type { QueueSpec } from '../pool.ts';
 import { NO_JOB, type ServerJob, type ServerJobs } from '../server-job.ts';
 import { JobList } from './job-list.ts';
 import type { RequestQueue } from './request-queue.ts';
 
-export interface CodelOptions {
-  readonly limit: number;
-  readonly target: Micros;
-  readonly interval: Micros;
-}
+export type CodelOptions = Omit<QueueSpec, 'discipline'>;
 
 /** `drop` is told of the requests that are dropped; they have left the queue. */
 export function createCodel(

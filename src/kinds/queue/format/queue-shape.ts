@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from '../../../core/time.ts';
 import { algorithmName } from '../../../scenario/decode/algorithm-shape.ts';
 import { optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
-import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { duration, quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { longRecord, optional, record, withDefault } from '../../../scenario/decode/record.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
@@ -14,8 +14,6 @@ import { nodesShape, serviceKindField } from '../../../scenario/format/service-f
 import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { replicaFields } from '../../replicated-store/format/store-shape.ts';
-
-const duration = quantity('duration');
 
 const poison = record('poison messages such as {share: 0.01%} or {at: [5min]}', {
   share: withDefault(quantity('share'), { text: '0%', source: 'none' }, 'the share of all messages that are poison'),

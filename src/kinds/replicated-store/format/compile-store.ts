@@ -21,11 +21,7 @@ import type { OperationDraft, StoreDraft } from './store-shape.ts';
 /** More voters than this are valid, but unusual enough for a warning. */
 const VOTERS_MAX = 9;
 
-interface ReplicaNodes {
-  readonly voters: readonly NodeId[];
-  readonly learners: readonly NodeId[];
-  readonly spares: readonly NodeId[];
-}
+type ReplicaNodes = Pick<ReplicatedStoreSpec, 'voters' | 'learners' | 'spares'>;
 
 export const compileOptions = (
   draft: Pick<StoreDraft, 'consensus' | 'options'>,
@@ -149,11 +145,10 @@ const compileOperation = (
   if (keys.length !== 1) {
     const what = 'kind of operation';
     const second = node.type === 'map' && keys[1] !== undefined ? entryOf(node, keys[1])?.key : undefined;
-    reporter.report(
+    return reporter.report(
       second ?? node,
       keys.length === 0 ? messages.oneOfNeeded(what, OPERATION_KEYS) : messages.onlyOneOf(what, keys[0]),
     );
-    return undefined;
   }
   const { at, replace, finalize, version, order } = value;
   if (version !== undefined && value.restart === undefined) {

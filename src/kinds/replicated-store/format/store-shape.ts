@@ -8,13 +8,7 @@ import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, text } from '../../../scenario/decode/scalars.ts';
-import {
-  type Decoded,
-  type Definitions,
-  type JsonSchema,
-  located,
-  type Shape,
-} from '../../../scenario/decode/shape.ts';
+import { type Decoded, type Definitions, type JsonSchema, later, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField, transportField } from '../../../scenario/format/service-fields.ts';
@@ -78,9 +72,6 @@ const cpu = record('CPU costs: request, message', {
     'the CPU time for a message between replicas; a replica handles one message at a time',
   ),
 });
-
-/** Any value: decoded once the protocol is known. */
-const later: Shape<TreeNode> = { what: 'options', schema: () => ({ type: 'object' }), decode: (node) => node };
 
 /** The keys that every service with a replicated log has. */
 export const replicaFields = {

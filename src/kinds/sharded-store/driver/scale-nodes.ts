@@ -1,17 +1,12 @@
 /** Asks an autoscaler how many nodes the store should have, and chooses the nodes that join or are drained. */
 import type { Autoscaler, ObservedInstance } from '../../../algorithms/autoscaling/autoscaler.ts';
-import { type Micros, toSeconds } from '../../../core/time.ts';
-import type { StoreWorld } from '../store-world.ts';
-import type { Catalog, CatalogCommand, NodeMembership } from './catalog.ts';
-import type { ClusterReports } from './cluster-reports.ts';
+import { toSeconds } from '../../../core/time.ts';
+import type { CatalogCommand, NodeMembership } from './catalog.ts';
+import type { RoundInput } from './scheduling-round.ts';
 
-export interface ScalingInput {
-  readonly world: StoreWorld;
-  readonly catalog: Catalog;
-  readonly reports: ClusterReports;
+export interface ScalingInput extends Pick<RoundInput, 'world' | 'catalog' | 'reports' | 'now'> {
   /** The cores of each node. */
   readonly cores: readonly number[];
-  readonly now: Micros;
 }
 
 /** Domains stay as equal in size as possible. A node is not drained if the others could not hold a range's replicas. */

@@ -7,13 +7,12 @@ import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, text, truth } from '../../../scenario/decode/scalars.ts';
-import { type Decoded, located, type Shape } from '../../../scenario/decode/shape.ts';
+import { type Decoded, later, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField, transportField } from '../../../scenario/format/service-fields.ts';
 import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
-import type { TreeNode } from '../../../scenario/yaml/tree.ts';
 import { RANGES_MAX } from '../sharded-spec.ts';
 
 /** The default of `replicas`. */
@@ -115,9 +114,6 @@ const operation = record('an operation such as {at: 1min, drain: n2}', {
   ),
   to: optional(references('the name of a node'), 'with move: the node of the new replica'),
 });
-
-/** Any value. It is decoded once the protocol is known. */
-const later: Shape<TreeNode> = { what: 'options', schema: () => ({ type: 'object' }), decode: (node) => node };
 
 export const shardedShape = (vocabulary: Vocabulary) =>
   record('a service such as {kind: sharded-store, ranges: 30}', {

@@ -1,10 +1,9 @@
 /** Turns collected rates, counts or counters into a piecewise-constant rate per second. */
 import { type Micros, SECOND } from '../../../core/time.ts';
-import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import { messages } from '../messages.ts';
 import { RecordingError, spanOfLine, type Table } from '../table/table.ts';
 import { orderOf } from './arrange-requests.ts';
-import type { CollectedRows } from './collect-rows.ts';
+import type { CollectContext, CollectedRows } from './collect-rows.ts';
 import { GAP_STEPS, stepOf } from './step.ts';
 
 /** Three lists of equal length. Each rate holds until the next time. */
@@ -32,12 +31,8 @@ export interface ArrangedRates extends RateSteps {
   readonly lead: Micros;
 }
 
-export interface RatesContext {
-  readonly table: Table;
-  readonly reading: RecordingOptions;
-  /** The file has the plain form: a second rate for the same time from the start is a vertical edge. */
-  readonly plain: boolean;
-}
+/** In the `plain` form, a second rate for the same time from the start is a vertical edge. */
+export type RatesContext = Pick<CollectContext, 'table' | 'reading' | 'plain'>;
 
 const noSteps = (): RateSteps => ({ times: [], rates: [], lines: [] });
 

@@ -100,10 +100,8 @@ export const findColumns = (
   );
   const ends = reading.counts === undefined ? [] : endsOf(reading.counts).map((name) => find(name, 'counts'));
   if (!complete) return undefined;
-  if (ends.length > 0 && ends[1] < ends[0]) {
-    reporter.report(at('counts'), messages.countsBackwards(reading.counts ?? ''));
-    return undefined;
-  }
+  if (ends.length > 0 && ends[1] < ends[0])
+    return reporter.report(at('counts'), messages.countsBackwards(reading.counts ?? ''));
   const counts = ends.length === 0 ? undefined : { first: ends[0], length: ends[1] - ends[0] + 1 };
   const used = [
     ...time,

@@ -188,7 +188,6 @@ export const readRecording = (request: ReadingRequest, context: RecordingContext
     return collected.kind === 'timestamps' ? ofRequests(collected) : ofRates(collected, request, reporter);
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
-    reporter.report(error.span, sentenceOf(error, request.syntax));
-    return undefined;
+    return reporter.report(error.span, sentenceOf(error, request.syntax));
   }
 };

@@ -1,4 +1,6 @@
 /** The spans of distributed traces in columns, at 39 bytes each. Ids are kept as hashes of 53 bits, and attributes not at all. */
+
+import { grown } from '../../../core/grown.ts';
 import { mix32 } from '../../../core/hash.ts';
 import type { Micros } from '../../../core/time.ts';
 import { OperationNames } from './operation-names.ts';
@@ -59,12 +61,6 @@ function hashOf(traceId: string, id: string): number {
 }
 
 export const isId = (value: unknown): value is string => typeof value === 'string' && /[^0]/.test(value);
-
-function grown<Column extends Float64Array | Float32Array | Uint16Array | Uint8Array>(column: Column): Column {
-  const larger = new (column.constructor as new (length: number) => Column)(Math.min(SPANS_MAX, 2 * column.length));
-  larger.set(column);
-  return larger;
-}
 
 const INITIAL = 1024;
 
@@ -145,6 +141,6 @@ export class SpanTable {
       'peer',
       'flags',
     ] as const)
-      this[name] = grown(this[name]) as never;
+      this[name] = grown(this[name], Math.min(SPANS_MAX, 2 * this[name].length)) as never;
   }
 }

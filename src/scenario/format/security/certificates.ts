@@ -5,7 +5,7 @@ import type { CertificateSpec } from '../../../services/channels/security-spec.t
 import { type RunPeriod, warnIfOutside } from '../../compile/run-period.ts';
 import { optionalPart, orNone } from '../../decode/alternatives.ts';
 import { listOfParts } from '../../decode/collections.ts';
-import { quantity } from '../../decode/quantity.ts';
+import { duration, quantity } from '../../decode/quantity.ts';
 import { decodeDefault, optional, printRecord, record, required, withDefault } from '../../decode/record.ts';
 import { choice } from '../../decode/scalars.ts';
 import { type Decoded, located } from '../../decode/shape.ts';
@@ -13,8 +13,6 @@ import { printQuantity } from '../../print/print-quantity.ts';
 import type { Mapping } from '../../print/yaml-layout.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import { securityMessages } from './messages.ts';
-
-const duration = quantity('duration');
 
 const rotationShape = record('a rotation such as {at: 1h, order: safe}', {
   at: required(located(duration), 'the start time, counted from the end of the warm-up'),

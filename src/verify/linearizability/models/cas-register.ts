@@ -4,14 +4,11 @@
  */
 import { MISMATCH } from '../../history/history-event.ts';
 import { pairFault } from '../arguments.ts';
-import { isNilRead } from '../cells/classify-operations.ts';
-import { cellInitialValues } from '../cells/initial-values.ts';
-import { prepareCell } from '../cells/prepare-cell.ts';
-import { replayCell } from '../cells/replay-cell.ts';
-import { describeCall } from '../describe-call.ts';
 import type { Model } from '../model.ts';
+import { register } from './register.ts';
 
 export const casRegister: Model = {
+  ...register,
   name: 'cas-register',
   summary: 'registers with read, write and compare-and-set (cas), whose value is the pair [expected, new]',
   source: 'the register of Jepsen (knossos.model/cas-register) and of Porcupine’s etcd histories',
@@ -19,10 +16,4 @@ export const casRegister: Model = {
   operations: ['read', 'write', 'cas', 'get', 'put'],
   fault: (operation) => (operation.f === 'cas' ? pairFault(operation, '[expected, new]') : undefined),
   speaks: ({ f, reason }) => f === 'cas' && reason === MISMATCH,
-  isKnossos: true,
-  silentInKnossos: isNilRead,
-  start: cellInitialValues('none'),
-  prepare: (operations, given) => prepareCell(operations, 'none', given),
-  describe: describeCall,
-  stateAfter: (order, given) => replayCell(order, 'none', given),
 };

@@ -3,6 +3,8 @@
  * `["append", key, element]` (Elle's list-append), which take effect one after the other and all at once. Registers hold
  * nothing (null) at first. In an invocation what is to be read is null.
  */
+
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type HistoryValue, isList, valueText } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
 import { short } from '../arguments.ts';
@@ -39,9 +41,7 @@ function connectedKeys(
   const groups = new Map<string, Operation[]>();
   for (const [i, operation] of operations.entries()) {
     const name = touched[i].length === 0 ? '' : find(touched[i][0]);
-    const group = groups.get(name);
-    if (group === undefined) groups.set(name, [operation]);
-    else group.push(operation);
+    getOrCreate(groups, name, () => []).push(operation);
   }
   return groups;
 }

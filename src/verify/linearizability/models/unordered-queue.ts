@@ -2,6 +2,8 @@
  * A queue without an order, as in Knossos: a `dequeue` takes any value that is there, and names it; one of unknown outcome
  * names none and took nothing. How often a value is there has nothing to do with other values, so each is checked by itself.
  */
+
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import { isList, valueText } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
 import { describeCall } from '../describe-call.ts';
@@ -22,9 +24,7 @@ export const unorderedQueue: Model = {
     for (const operation of operations) {
       const value = valueText(namedBy(operation));
       const name = operation.key === undefined ? value : `${value} at ${operation.key}`;
-      const group = groups.get(name);
-      if (group === undefined) groups.set(name, [operation]);
-      else group.push(operation);
+      getOrCreate(groups, name, () => []).push(operation);
     }
     return groups;
   },

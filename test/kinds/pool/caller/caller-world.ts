@@ -156,7 +156,7 @@ export function createCallerWorld(script: Script, options: WorldOptions = {}) {
           before: lastServer.get(message.call) ?? -1,
         });
         lastServer.set(message.call, server);
-        log(`→ s${server} #${message.call} attempt ${message.attempt} (${message.patience / 1000} ms)`);
+        log(`→ s${server} #${message.call} attempt ${message.attempt} (${message.timeout / 1000} ms)`);
         schedule(MILLISECOND, () => {
           const reply = silent.has(server) ? undefined : script(message, server, now / 1000);
           if (reply === undefined) return;

@@ -184,8 +184,8 @@ const LAWS: Readonly<Record<string, (world: CallerWorld, drawn: Case, balancer: 
     if (hedge === undefined) expect(count('hedge')).toBe(0);
     expect(world.requests.length).toBe(world.ends.reduce((sum, { attempts }) => sum + attempts, 0));
     for (const { request } of world.requests) {
-      expect(request.patience).toBeGreaterThanOrEqual(0);
-      expect(request.patience).toBeLessThanOrEqual(timeout);
+      expect(request.timeout).toBeGreaterThanOrEqual(0);
+      expect(request.timeout).toBeLessThanOrEqual(timeout);
     }
   },
 

@@ -9,8 +9,8 @@ import {
   UNHEALTHY,
   UNLISTED,
 } from '../../../../src/kinds/pool/caller/availability.ts';
+import { serverIndexLookup } from '../../../../src/kinds/pool/caller/balancer-instance.ts';
 import { countCheck, createHealthChecks } from '../../../../src/kinds/pool/caller/health-checks.ts';
-import { serverIndexLookup } from '../../../../src/kinds/pool/caller/server-index-lookup.ts';
 
 describe('availability', () => {
   it('panics while fewer than half of the listed servers are available', () => {

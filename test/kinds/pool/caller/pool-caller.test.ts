@@ -47,7 +47,7 @@ describe('a call', () => {
       session: 5,
       priority: 2,
       work: 1234,
-      patience: 150_000,
+      timeout: 150_000,
     });
   });
 
