@@ -89,9 +89,16 @@ function readersFolder(page: string): string {
 /** The first call of each command gets a new process, where it cannot rely on a module that another command has loaded. */
 const calledCommands = new Set<string>();
 
-describe.each(PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) => {
+/** A hunt of a shipped example does the same on every page, so it runs only for the first page that has it. */
+const ownCommandsOf = (page: string): string[] =>
+  commandsOf(page).filter(
+    (command) =>
+      !command.startsWith('hunt examples/') || PAGES.find((each) => commandsOf(each).includes(command)) === page,
+  );
+
+describe.each(PAGES.filter((page) => ownCommandsOf(page).length > 0))('%s', (page) => {
   const cwd = readersFolder(page);
-  const commands = commandsOf(page);
+  const commands = ownCommandsOf(page);
   const shownFiles = filesOf(page).map(([name]) => name);
   // Drawing a report takes a second, and other tests look at reports.
   const hasPage = page === 'README.md';

@@ -1,11 +1,8 @@
 import '../../examples/vsr/vsr.test.ts';
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { vsr } from '../../examples/vsr/vsr.ts';
-import { withConsensus } from '../../src/algorithms/consensus/registry.ts';
 import { MILLISECOND, SECOND } from '../../src/core/time.ts';
 import type { PlannedFault } from '../../src/hunt/plan.ts';
-import { parseScenario, runScenario } from '../../src/index.ts';
 import { planOf, runCluster } from '../../src/testing/run-cluster.ts';
 
 const fault = (kind: string, node: string, at: number, length?: number): PlannedFault => ({
@@ -41,18 +38,5 @@ describe('the recovery of Viewstamped Replication', () => {
     expect(violationsAfterWipe('recover', [fault('crash', 'n2', 1800, 50), fault('crash', 'n2', 3500, 50)])).toEqual(
       [],
     );
-  });
-
-  it('runs the example scenario without a violation', () => {
-    const result = withConsensus(vsr, () => {
-      const parsed = parseScenario({
-        text: readFileSync(new URL('../../examples/vsr/failover.yaml', import.meta.url), 'utf8'),
-        name: 'scenario.yaml',
-        sha256: '',
-      });
-      if (!parsed.ok) throw new Error(JSON.stringify(parsed));
-      return runScenario(parsed.scenario, 1);
-    });
-    expect(result.violations).toEqual([]);
   });
 });
