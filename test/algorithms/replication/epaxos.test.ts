@@ -163,6 +163,7 @@ describe('EPaxos', () => {
       faults: [{ kind: 'crash', groups: ['n1'], at: SECOND + 3000, for: 1000, parameters: {} }],
       operations: [write(1, 'y'), write(3, 'x'), write(4, 'y')],
       adminOperations: [],
+      healing: undefined,
     };
     const { violations } = runPlan(plan, {
       watch: (trace) =>
