@@ -51,7 +51,7 @@ export function drawOptions(protocol: HuntedAlgorithm, rules: OptionRules, draw:
     const usual = type === 'duration-range' ? VARIED_DURATIONS : share;
     // Drawn in any case, so that fixing one option leaves the draws of the others.
     const varied = draw.chance(usual);
-    const wish = (hinted[name] ?? []).filter((value) => swarm.includes(value));
+    const wish = (hinted[name] ?? []).filter((value) => swarm.some((each) => deepEqual(each, value)));
     const other = draw.pick(wish.length > 0 ? wish : swarm.length > 1 ? swarm.slice(1) : swarm);
     const value = varied || wish.length > 0 ? other : swarm[0];
     if (value !== undefined && !deepEqual(value, standard)) drawn[name] = value;

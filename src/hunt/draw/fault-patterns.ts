@@ -5,7 +5,7 @@ import { addedFaults } from '../../faults/registry.ts';
 import type { HuntSpace } from '../hunt-space.ts';
 import { kindSpaceOf } from '../search-space.ts';
 import type { FaultPattern } from './fault-pattern.ts';
-import { badDisk } from './fault-patterns/bad-disk.ts';
+import { badDisk, brieflyFullDisk } from './fault-patterns/bad-disk.ts';
 import { blankDisk } from './fault-patterns/blank-disk.ts';
 import { chainedFailovers } from './fault-patterns/chained-failovers.ts';
 import { clientRestart } from './fault-patterns/client-restart.ts';
@@ -28,6 +28,7 @@ import { flakyNetwork } from './fault-patterns/flaky-network.ts';
 import { forgottenWrite } from './fault-patterns/forgotten-write.ts';
 import { handover } from './fault-patterns/handover.ts';
 import { interruptedLeader } from './fault-patterns/interrupted-leader.ts';
+import { interruptedRepair } from './fault-patterns/interrupted-repair.ts';
 import { laggard } from './fault-patterns/laggard.ts';
 import { lateFsync } from './fault-patterns/late-fsync.ts';
 import { leaderChurn } from './fault-patterns/leader-churn.ts';
@@ -43,7 +44,7 @@ import { partialWrite } from './fault-patterns/partial-write.ts';
 import { pluginFault } from './fault-patterns/plugin-fault.ts';
 import { powerFailure } from './fault-patterns/power-failure.ts';
 import { preferredLeader } from './fault-patterns/preferred-leader.ts';
-import { previousIncarnation } from './fault-patterns/previous-incarnation.ts';
+import { outlivedRequests, previousIncarnation } from './fault-patterns/previous-incarnation.ts';
 import { readsDuringWrites } from './fault-patterns/reads-during-writes.ts';
 import { reelectedLeader } from './fault-patterns/reelected-leader.ts';
 import { rejoin } from './fault-patterns/rejoin.ts';
@@ -58,12 +59,12 @@ import { restarts } from './fault-patterns/restarts.ts';
 import { rivalChanges } from './fault-patterns/rival-changes.ts';
 import { rollingUpgrade } from './fault-patterns/rolling-upgrade.ts';
 import { singleVoter } from './fault-patterns/single-voter.ts';
-import { snapshotTransfer } from './fault-patterns/snapshot-transfer.ts';
+import { overtakingSnapshot, snapshotTransfer } from './fault-patterns/snapshot-transfer.ts';
 import { split } from './fault-patterns/split.ts';
 import { splitConfiguration } from './fault-patterns/split-configuration.ts';
 import { staleConfiguration } from './fault-patterns/stale-configuration.ts';
 import { staleIncarnation } from './fault-patterns/stale-incarnation.ts';
-import { staleLease } from './fault-patterns/stale-lease.ts';
+import { driftingLease, staleLease } from './fault-patterns/stale-lease.ts';
 import { staleRound } from './fault-patterns/stale-round.ts';
 import { supersededOperations } from './fault-patterns/superseded-operations.ts';
 import { withTriggeredFaults } from './fault-patterns/triggered-faults.ts';
@@ -91,7 +92,14 @@ export const FAULT_PATTERNS: readonly FaultPattern[] = [
   ...[split, partialMesh, lostMessages, lostAnswers, flakyNetwork],
   ...[membershipChanges, rivalChanges, exchangedVoters, replacedMajority, relocation, clocks, faultFreePeriod],
   ...[previousIncarnation, unflushedWrites, singleVoter, clientRestart, logGaps, unnoticedChange],
-  ...[supersededOperations, restartedSenders(true)],
+  ...[
+    supersededOperations,
+    restartedSenders(true),
+    overtakingSnapshot,
+    brieflyFullDisk,
+    interruptedRepair,
+    driftingLease,
+  ],
   ...chainedFailovers(true),
   ...withTriggeredFaults([snapshotTransfer, replacedTail, membershipChanges]),
   ...withReplayedMessages([
@@ -128,7 +136,7 @@ const OF_CONFIGURED: readonly FaultPattern[] = [
   ...[deposedLeader, { ...staleLease, weight: 8 }, { ...delayedReplies, weight: 6 }, leaderChurn, newLeader, handover],
   ...[disturbedElection, interruptedLeader, laggard, snapshotTransfer, staleIncarnation, lateFsync, replacedTail],
   ...chainedFailovers(true),
-  restartedSenders(true),
+  ...[restartedSenders(true), overtakingSnapshot, outlivedRequests],
   ...withTriggeredFaults([rejoin]),
   ...withReplayedMessages([handover, leaderChurn, rejoin]),
   ...withFailedFirstAttempts([handover, newLeader, rejoin]),

@@ -1,4 +1,5 @@
 /** A disk that is slow or full for a while, with writes to it, and perhaps a loss of power before it is done, or after. */
+import { machineName } from '../../shrink/machine-names.ts';
 import { writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import { LEADER } from '../plan-builder.ts';
@@ -25,5 +26,34 @@ export const badDisk: FaultPattern = {
       builder.fault(at + builder.mediumDelay(), draw.pick(['crash', 'isolate']), [LEADER], builder.longDelay());
     if (draw.chance(0.4)) builder.fault(at + builder.mediumDelay(), 'crash', [target], builder.mediumDelay());
     return at + (draw.chance(0.5) ? span : builder.mediumDelay());
+  },
+};
+
+/**
+ * A follower's disk refuses the writes of a moment, while commands overlap and snapshots are frequent. Later writes succeed. A restart
+ * exposes the gap before the next snapshot covers it.
+ */
+export const brieflyFullDisk: FaultPattern = {
+  name: 'briefly-full-disk',
+  weight: 3,
+  hints: { quick: true, steadyLinks: true, steadyDisk: true, options: { snapshotEvery: [3] } },
+  fits: ({ voters }) => voters > 1,
+  inject(builder, at) {
+    const { draw, voters, timing, latency, fsync, clientProfile } = builder;
+    const { timeout, heartbeat, roundTrip } = timing;
+    const leader = draw.integer(voters);
+    builder.admin(at, 'transfer-leadership', [leader], timeout.max);
+    const period = heartbeat + 16 * roundTrip;
+    const over = at + (3 + draw.integer(4)) * period;
+    for (let from = at + period; from < over; from += period) {
+      const follower = machineName((leader + 1 + draw.integer(voters - 1)) % voters);
+      const [gap, count] = [draw.between(roundTrip / 2, roundTrip), 4 + draw.integer(3)];
+      for (let i = 0; i < count; i++) builder.call(from + i * gap, draw.pick(clientProfile.writes), { via: leader });
+      // The last command reaches the follower after two message trips. The disk refuses the one before it.
+      const last = from + (count - 1) * gap + 2 * latency.max;
+      builder.fault(last - 1.5 * gap, 'disk-full', [follower], gap);
+      builder.fault(last + fsync.max + draw.integer(roundTrip), 'crash', [follower], builder.shortDelay());
+    }
+    return over;
   },
 };

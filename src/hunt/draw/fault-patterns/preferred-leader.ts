@@ -1,8 +1,9 @@
 /**
  * Leadership moves to a node that is not the preferred leader, so the cluster starts a transfer by itself. Meanwhile
- * clients make calls and one machine may be unavailable.
+ * clients make calls, one machine may be unavailable, and the leader's first message of each kind may be lost.
  */
 import { MILLISECOND } from '../../../core/time.ts';
+import { machineName } from '../../shrink/machine-names.ts';
 import { reads, writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 
@@ -23,8 +24,12 @@ export const preferredLeader: FaultPattern = {
   fits: ({ voters, options }) => voters > 1 && options.leaderPreference !== undefined,
   inject(builder, at) {
     const { draw, voters } = builder;
-    builder.admin(at, 'transfer-leadership', [draw.integer(voters)]);
+    const leader = draw.pick([voters - 1, draw.integer(voters)]);
+    builder.admin(at, 'transfer-leadership', [leader]);
     const over = at + 3 * DELAY;
+    // No operator repeats this transfer, so the protocol must recover from the loss of any step.
+    for (const messages of draw.chance(0.5) ? builder.knownKinds : [])
+      builder.fault(at + DELAY, 'tamper', [machineName(leader)], 2 * DELAY, { messages });
     if (draw.chance(0.4)) {
       const kind = draw.pick(['crash', 'isolate', 'pause']);
       builder.fault(at + DELAY + draw.integer(DELAY), kind, [builder.node()], builder.mediumDelay());

@@ -47,3 +47,36 @@ export const previousIncarnation: FaultPattern = {
     return at + period + down + active + builder.shortDelay();
   },
 };
+
+/**
+ * For schemes with a configuration. The replies to a write, and to a read that follows it, are late and not duplicated. They arrive
+ * in the next incarnation, during the same calls.
+ */
+export const outlivedRequests: FaultPattern = {
+  ...previousIncarnation,
+  name: 'outlived-requests',
+  fits: ({ voters }) => voters > 2,
+  inject(builder, at) {
+    const { draw, voters, timing, clientProfile } = builder;
+    const { roundTrip, heartbeat } = timing;
+    // A restart of the first member would begin a new epoch, in which all earlier replies are ignored.
+    const machine = 1 + draw.integer(voters - 2);
+    const [name, key] = [machineName(machine), draw.pick(clientProfile.keys)];
+    // Updates travel towards the later members of a configuration, and replies come from them.
+    const later = machineNames(Array.from({ length: voters - 1 - machine }, (_, i) => machine + 1 + i));
+    const [written, read] = [2 * heartbeat + 4 * roundTrip, draw.between(2 * roundTrip, 8 * roundTrip)];
+    const period = written + read + 4 * roundTrip;
+    builder.suppressLoad(at, at + 2 * period);
+    for (const start of [at, at + period]) {
+      builder.fault(start, 'crash', [name], 1 + draw.integer(roundTrip));
+      builder.fault(start + written, 'tamper', [later, name], period - written, {
+        action: 'hold',
+        by: period,
+        count: ALL,
+      });
+      builder.call(start + written, draw.pick(clientProfile.writes), { key, via: 0 });
+      builder.call(start + written + read, 'read', { key, via: machine });
+    }
+    return at + 2 * period;
+  },
+};

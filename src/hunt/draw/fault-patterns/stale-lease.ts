@@ -1,5 +1,5 @@
 /** A leader whose lease should have run out, or should never have begun, reads while another one writes. */
-import { MILLISECOND } from '../../../core/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/time.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import { changedVoters } from '../stale-leader/changed-voters.ts';
 import { electionAtTimeout } from '../stale-leader/election-at-timeout.ts';
@@ -16,7 +16,7 @@ const NARROW = 0.55;
 
 export const staleLease: FaultPattern = {
   name: 'stale-lease',
-  weight: 22,
+  weight: 20,
   hints: {
     quick: true,
     options: {
@@ -46,4 +46,26 @@ export const staleLease: FaultPattern = {
           ]
         : [lateAnswers, handedOver, gradualIsolation, partitionedLeader, changedVoters],
     ),
+};
+
+/** A failover fits into the margin of a lease only with the largest drift, a long timeout and steady delays. */
+export const driftingLease: FaultPattern = {
+  ...staleLease,
+  name: 'drifting-lease',
+  weight: 3,
+  hints: {
+    voters: [3],
+    isSmall: false,
+    quick: true,
+    steadyLinks: true,
+    steadyDisk: true,
+    options: {
+      electionTimeout: [{ min: SECOND, max: 2 * SECOND }],
+      readMode: ['lease'],
+      electionTick: [0],
+      leaseDriftBound: [100_000],
+    },
+  },
+  fits: ({ voters, driftBound }) => voters > 2 && driftBound > 0,
+  inject: (builder, at) => readFromOldLeader(builder, at, [electionAtTimeout]),
 };
