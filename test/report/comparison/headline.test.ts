@@ -172,7 +172,9 @@ describe('the answer of a comparison', () => {
   it('names many by the few that are beaten', () => {
     const axes = [{ path: 'services.web.balancer', values: ['a', 'b', 'c', 'd', 'e'] }];
     const alike = [0, 1, 2, 3].map((variant) => seeds((seed) => 0.1 + common(seed) + own(seed, variant + 1)));
-    expect(answer([...alike, slow], { axes })).toMatch(/^Only e is significantly worse than others in latency\.web\.call\.p99; \d+ more seeds/);
+    expect(answer([...alike, slow], { axes })).toMatch(
+      /^Only e is significantly worse than others in latency\.web\.call\.p99; \d+ more seeds/,
+    );
   });
 
   it('says that little is told where the near are told apart and the far are not', () => {
