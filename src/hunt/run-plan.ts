@@ -182,7 +182,7 @@ export function stormOf(plan: Plan): number {
   const own = searchSpaceOf(plan).limits?.(plan).events;
   if (own !== undefined) return Math.max(STORM, own);
   const options = defaultValues(huntedAlgorithm(plan.protocol).options, plan.options);
-  return Math.max(STORM, (EVENTS_A_BEAT * plan.duration) / timingOf(options, plan).heartbeat);
+  return Math.max(STORM, Math.floor((EVENTS_A_BEAT * plan.duration) / timingOf(options, plan).heartbeat));
 }
 
 /** To the end, to the first violation or to what the protocol threw. */

@@ -24,8 +24,8 @@ function fingerprintOf(scenario: Scenario, until: number): string {
 const planOf = (protocol: string, seed: number): Plan =>
   buildPlan({ protocol, options: {}, messageKinds: [], beyond: false }, { seed });
 
-function scenarioOfFile(plan: Plan): Scenario {
-  const text = printFinding({ plan, command: '', version: '' }, { property: 'p', detail: '', atSeconds: 0 });
+function scenarioOfFile(plan: Plan, property = 'p'): Scenario {
+  const text = printFinding({ plan, command: '', version: '' }, { property, detail: '', atSeconds: 0 });
   const parsed = parseScenario({ name: 'finding.yaml', text, sha256: '' });
   if (!parsed.ok) throw new Error(`seed ${plan.seed}: ${parsed.problems[0].message}`);
   return parsed.scenario;
@@ -44,6 +44,11 @@ describe('the file of a finding', () => {
     for (let seed = 0; seed < SEEDS; seed++) {
       expectSameRun(planOf(protocol, seed));
     }
+  });
+
+  it('limits a storm to a whole number of events, also if the limit grows with the number of heartbeats', () => {
+    const plan = { ...planOf('raft', 0), options: {}, duration: 10 * MINUTE + 1 };
+    expect(scenarioOfFile(plan, 'message-storm').verify.maxEvents).toBe(1_800_000);
   });
 
   it('does not let `run` skip the idle time that the hunt simulated', () => {
