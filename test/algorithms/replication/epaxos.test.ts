@@ -83,6 +83,17 @@ describe('EPaxos', () => {
     expect(store('commitP50')).toBeLessThan(0.06);
   });
 
+  it('stops aborting commands when round trips are longer than recoveryTimeout', () => {
+    const { availability } = run({
+      nodes: 5,
+      latency: '400ms',
+      options: 'recoveryTimeout: 300ms..600ms, heartbeatInterval: 50ms',
+      load: `${writes(5, 1e6)}, timeout: 10s`,
+      duration: '30s',
+    });
+    expect(availability).toBe(1);
+  });
+
   it('executes later than it commits with one hot key, but not ever later', () => {
     const [short, long] = ['3s', '12s'].map((duration) =>
       run({ nodes: 5, latency: '20ms', load: writes(200, 1), duration, more: 'verify: {logs: true}' }),

@@ -6,6 +6,7 @@
 import type { Micros } from '../../../core/time.ts';
 import type { KeyValueCommand } from '../../state-machine/key-value-command.ts';
 import type { InstanceValue } from '../instance-events.ts';
+import { adjustBackoff } from './backoff.ts';
 import { advance, exceeds, type Instance, idOf, include, instanceAt } from './instances.ts';
 import { conflictsOf, keyState, note } from './key-states.ts';
 import type { AcceptOk, AcceptValue, PreAccept, PreAcceptOk } from './messages.ts';
@@ -178,6 +179,7 @@ function commit(replica: EpaxosReplica, instance: Instance, value: InstanceValue
   save(replica, instance);
   advance(replica.instances, instance.row);
   replica.ready.push(instance);
+  adjustBackoff(replica, value);
 }
 
 /** Later commands of the key will depend on this one. */

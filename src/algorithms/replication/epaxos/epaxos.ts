@@ -14,6 +14,7 @@ import type { Environment, Message } from '../../environment.ts';
 import type { InstanceValue } from '../instance-events.ts';
 import type { Clients, ReplicationConfig, ReplicationScheme } from '../replication.ts';
 import { storageFailure } from '../update-log.ts';
+import { BACKOFF_MAX, drawRecoveryDelay } from './backoff.ts';
 import {
   askForProgress,
   fetchIfBehind,
@@ -37,8 +38,6 @@ import { abandonRequests, onRequest } from './requests.ts';
 import { compact, isSnapshotDue, restore } from './snapshot.ts';
 
 const TICK = 1;
-/** Each failed ballot adds one timeout to the next wait, up to this many. Recoveries then end although round trips are slow. */
-const BACKOFF_MAX = 4;
 
 export const epaxos: ReplicationScheme = {
   name: 'epaxos',
@@ -125,10 +124,8 @@ function tick(replica: EpaxosReplica): void {
 
 /** The paper lets a failure detector choose one replica to recover an instance. Random timeouts do that here, as in Raft. */
 function checkTimeout(replica: EpaxosReplica, instance: Instance): void {
-  const { environment, options, size } = replica;
-  const { min, max } = options.recoveryTimeout;
-  const backoff = Math.min(BACKOFF_MAX, 1 + Math.floor(instance.promised / size));
-  instance.deadline ??= environment.now() + backoff * (min + Math.floor(environment.random() * (max - min)));
+  const { environment } = replica;
+  instance.deadline ??= environment.now() + drawRecoveryDelay(replica, instance);
   if (instance.round?.stage === 'pre-accept') choosePath(replica, instance, instance.round);
   if (environment.now() >= (instance.deadline ?? Number.POSITIVE_INFINITY)) startRecovery(replica, instance);
 }

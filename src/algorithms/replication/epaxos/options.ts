@@ -9,7 +9,7 @@ export const epaxosOptions = {
   recoveryTimeout: {
     type: 'duration-range',
     doc:
-      'how long a command may stay uncommitted before a replica starts the recovery protocol for it. The time is drawn uniformly from this range, and grows after a failed recovery. ' +
+      'how long a command may stay uncommitted before a replica starts the recovery protocol for it. The time is drawn uniformly from this range, and grows to four times as much while recoveries fail or abort commands. ' +
       'A replica refuses requests once it has not heard from a majority for the lower end of this range',
     default: { min: SECOND, max: 2 * SECOND },
     source: 'a choice: the election timeout of raft, so that the two are comparable',

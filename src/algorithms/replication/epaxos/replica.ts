@@ -35,6 +35,8 @@ export interface EpaxosReplica extends ReplicaState {
   /** The instances whose recovery may be waiting for rivals. */
   readonly waiting: Set<Instance>;
   executedSinceSnapshot: number;
+  /** How many timeouts the replica waits before the first recovery of an instance. */
+  backoff: number;
   /** False after a restart with a blank disk, until the replica knows its own earlier commands. */
   hasJoined: boolean;
   readonly environment: Environment<Message, unknown>;
@@ -75,6 +77,7 @@ export function createReplica(
     ready: [],
     waiting: new Set(),
     executedSinceSnapshot: 0,
+    backoff: 1,
     hasJoined: false,
   };
 }
