@@ -66,6 +66,7 @@ import { staleConfiguration } from './fault-patterns/stale-configuration.ts';
 import { staleIncarnation } from './fault-patterns/stale-incarnation.ts';
 import { driftingLease, staleLease } from './fault-patterns/stale-lease.ts';
 import { staleRound } from './fault-patterns/stale-round.ts';
+import { staleVoters } from './fault-patterns/stale-voters.ts';
 import { supersededOperations } from './fault-patterns/superseded-operations.ts';
 import { withTriggeredFaults } from './fault-patterns/triggered-faults.ts';
 import { unequalQuorums } from './fault-patterns/unequal-quorums.ts';
@@ -91,7 +92,7 @@ export const FAULT_PATTERNS: readonly FaultPattern[] = [
   ...[crashAfterAppend, powerFailure, laggard, snapshotTransfer, staleIncarnation, badDisk, lateFsync, replacedTail],
   ...[split, partialMesh, lostMessages, lostAnswers, flakyNetwork],
   ...[membershipChanges, rivalChanges, exchangedVoters, replacedMajority, relocation, clocks, faultFreePeriod],
-  ...[previousIncarnation, unflushedWrites, singleVoter, clientRestart, logGaps, unnoticedChange],
+  ...[previousIncarnation, unflushedWrites, singleVoter, clientRestart, logGaps, unnoticedChange, staleVoters],
   ...[
     supersededOperations,
     restartedSenders(true),
