@@ -65,7 +65,8 @@ describe('chained faults', () => {
   it('let a membership change commit without the old leader knowing, while clients call both sides', () => {
     const losesOneWay = ({ faults, adminOperations }: Plan): boolean =>
       faults.some(({ kind }) => kind === 'one-way-partition') && adminOperations.some(changesVoters);
-    const plans = Array.from({ length: 800 }, (_, seed) => drawPlan(RAFT, seed)).filter(losesOneWay);
+    const plans = Array.from({ length: 1600 }, (_, seed) => drawPlan(RAFT, seed)).filter(losesOneWay);
+    // About one drawn plan in 200 does.
     expect(plans.filter(hasUnnoticedChange).length).toBeGreaterThanOrEqual(3);
   });
 

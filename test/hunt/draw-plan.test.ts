@@ -95,11 +95,11 @@ describe('drawPlan', () => {
 
   it('draws disks that lie off unless the scenario enables it, and owes no liveness then', () => {
     const kinds = (beyond: boolean) =>
-      Array.from({ length: 150 }, (_, seed) => drawPlan({ ...RAFT, beyond }, seed)).filter(({ faults }) =>
+      Array.from({ length: 600 }, (_, seed) => drawPlan({ ...RAFT, beyond }, seed)).filter(({ faults }) =>
         faults.some(({ kind }) => ['wipe', 'lost-fsync', 'bit-rot'].includes(kind)),
       );
     expect(kinds(false)).toEqual([]);
-    expect(kinds(true).length).toBeGreaterThan(5);
+    expect(kinds(true).length).toBeGreaterThan(20);
     expect(kinds(true).every(({ healing }) => healing === undefined)).toBe(true);
   });
 
