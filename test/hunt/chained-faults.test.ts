@@ -65,9 +65,9 @@ describe('chained faults', () => {
   it('let a membership change commit without the old leader knowing, while clients call both sides', () => {
     const losesOneWay = ({ faults, adminOperations }: Plan): boolean =>
       faults.some(({ kind }) => kind === 'one-way-partition') && adminOperations.some(changesVoters);
-    const plans = Array.from({ length: 1600 }, (_, seed) => drawPlan(RAFT, seed)).filter(losesOneWay);
+    const plans = Array.from({ length: 4000 }, (_, seed) => drawPlan(RAFT, seed)).filter(losesOneWay);
     // About one drawn plan in 200 does.
-    expect(plans.filter(hasUnnoticedChange).length).toBeGreaterThanOrEqual(3);
+    expect(plans.filter(hasUnnoticedChange).length).toBeGreaterThanOrEqual(15);
   });
 
   it('inject only the kinds of faults that a hunt allows', () => {
