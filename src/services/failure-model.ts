@@ -26,6 +26,8 @@ export interface FailureModel<Spec> {
   only?(spec: Spec, occurrences: readonly PlannedOccurrence[]): Spec;
   /** Absent: a scenario that has it is sampled with its whole load. */
   readonly reduction?: LoadReduction<Spec>;
+  /** For how long past requests and disturbances affect its state, as they affect an autoscaler. Absent: for seconds at most. */
+  memory?(spec: Spec): Micros;
   /** Why a short run cannot stand for any moment of a long one, as a clause; undefined if it can. */
   historyDependence?(spec: Spec): string | undefined;
 }
