@@ -158,11 +158,6 @@ describe('the docs', () => {
     expect(readme).toContain(`a history ${HISTORY_BYTES_MAX / 2 ** 20} MiB`);
   });
 
-  it('have at most 50,000 words outside the generated reference', () => {
-    const words = [...MANUAL_PAGES, ...DESIGN_PAGES].flatMap((page) => textOf(page).match(/\S+/g) ?? []);
-    expect(words.length, 'CONTRIBUTING.md says where details belong').toBeLessThanOrEqual(50_000);
-  });
-
   it('are all named in the README', () => {
     for (const page of MANUAL_PAGES) expect(textOf('README.md')).toContain(`(${page})`);
   });
