@@ -18,7 +18,10 @@ describe('the engine id of this checkout', () => {
   it('covers every module and library that the bundler finds in the engine', async () => {
     const bundled: string[] = [];
     const bundle = await rolldown({
-      ...{ input: ENGINE_ROOTS, cwd: PROJECT, platform: 'node', logLevel: 'silent' },
+      input: ENGINE_ROOTS,
+      cwd: PROJECT,
+      platform: 'node',
+      logLevel: 'silent',
       plugins: [{ name: 'list', moduleParsed: ({ id }) => void bundled.push(relative(PROJECT, id)) }],
     });
     await bundle.generate().finally(() => bundle.close());
@@ -44,7 +47,10 @@ describe('the engine id of a small project', () => {
     ...Object.fromEntries(ENGINE_ROOTS.map((root: string) => [root, ''])),
     'src/index.ts': `import type { A } from './types.ts';\nexport {\n  b,\n} from './b.ts';\nawait import('./lazy.ts');\n`,
     'src/b.ts': `import 'node:fs';\nimport * as dice from '@games/dice/six';\nimport './effect.ts';\n`,
-    ...{ 'src/lazy.ts': '', 'src/effect.ts': '', 'src/types.ts': '', 'src/report.ts': '' },
+    'src/lazy.ts': '',
+    'src/effect.ts': '',
+    'src/types.ts': '',
+    'src/report.ts': '',
     'node_modules/@games/dice/package.json': '{"name":"@games/dice","version":"1.0.0","dependencies":{"bits":"1"}}',
     'node_modules/bits/package.json': '{"name":"bits","version":"1.0.0"}',
   };

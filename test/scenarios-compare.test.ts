@@ -152,7 +152,9 @@ describe('copies', () => {
     const faults = '[{outage: region west, at: 5s, for: 5s, network: true}]';
     const of = (acknowledge: string) =>
       measure('acknowledged-or-kept', {
-        ...{ duration: '10s', warmup: '5s', faults },
+        duration: '10s',
+        warmup: '5s',
+        faults,
         'services.store.options.acknowledge': acknowledge,
       });
     const [early, later, last] = ['asynchronous', 'semi-synchronous', 'synchronous'].map(of);

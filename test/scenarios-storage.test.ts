@@ -13,8 +13,10 @@ const folder = fileURLToPath(new URL('../scenarios/storage/', import.meta.url));
 /** Each gets one run, unless it expects totals or shares of the runs. Some end early, after what they show. */
 const OVERRIDES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'bad-configuration.yaml': {
-    ...{ runs: '2', duration: '4min' },
-    ...{ 'clients.users-1.arrivals': '{poisson: 10/s}', 'clients.users-2.arrivals': '{poisson: 10/s}' },
+    runs: '2',
+    duration: '4min',
+    'clients.users-1.arrivals': '{poisson: 10/s}',
+    'clients.users-2.arrivals': '{poisson: 10/s}',
   },
   'copysets-in-a-power-failure.yaml': { runs: '2' },
   'file-system-failures.yaml': { 'clients.users.arrivals': '{poisson: 1/s}' },

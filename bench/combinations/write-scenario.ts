@@ -16,9 +16,16 @@ export function writeScenario({ conditions, seed, system }: Experiment, reversed
   const reorder = (mapping: unknown): Mapping | undefined =>
     mapping === undefined ? undefined : Object.fromEntries(inOrder(Object.entries(mapping as Mapping)));
   const file = {
-    ...{ name: conditions, duration, warmup, runs: 1, seed, topology: { ...topology, ...(hardware as Mapping) } },
+    name: conditions,
+    duration,
+    warmup,
+    runs: 1,
+    seed,
+    topology: { ...topology, ...(hardware as Mapping) },
     services: reorder(Object.fromEntries(system.services.map(({ name, entry }) => [name, entry]))),
-    ...{ clients: reorder(clients), jobs: reorder(jobs), ...others },
+    clients: reorder(clients),
+    jobs: reorder(jobs),
+    ...others,
   };
   const named = JSON.stringify(file).replace(/<\d+\.\d+>/g, (node) => names.get(node) as string);
   const readFile = (name: string) => ({ ok: true, text: system.recordings[name] }) as const;

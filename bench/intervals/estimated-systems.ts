@@ -29,7 +29,10 @@ services:
 clients:
   users: {target: web, arrivals: {poisson: 5/s}, timeout: 20s}
   probes: {kind: probe, target: web, every: 20s, timeout: 1s, path: pay, ${ONCE}}`),
-  ...{ measure: 'time', loss: exp(-1), runs: 5, trials: 40 },
+  measure: 'time',
+  loss: exp(-1),
+  runs: 5,
+  trials: 40,
 });
 
 const smallClient = (): EstimatedSystem => ({
@@ -43,7 +46,10 @@ services:
 clients:
   browse: {target: catalog, arrivals: {poisson: 5/s}}
   checkout: {target: pay, arrivals: {poisson: 0.03/s}, timeout: 20s, ${ONCE}}`),
-  ...{ measure: 'objective', loss: exp(-1.5), runs: 1, trials: 200 },
+  measure: 'objective',
+  loss: exp(-1.5),
+  runs: 1,
+  trials: 200,
 });
 
 /** The smallest sample has two failures on average. An external service would ask for a larger one. */
@@ -54,7 +60,10 @@ fastForward: always
 services:
   web: {kind: pool, instances: 1, serviceTime: 100us, endpoints: {pay: {errors: 0.1%}}}
 clients: {users: {target: web, arrivals: {poisson: 5/s}, ${ONCE}}}`),
-  ...{ measure: 'requests', loss: 0.001, runs: 10, trials: 20 },
+  measure: 'requests',
+  loss: 0.001,
+  runs: 10,
+  trials: 20,
 });
 
 const DNS_UP = 0.98;
@@ -70,7 +79,10 @@ services:
   pay: {kind: external, latency: 1ms${source.pay ?? ''}}
 clients: {probes: {kind: probe, target: web, every: 5min, ${ONCE}}}
 ${source.rest ?? ''}`),
-    ...{ measure: 'time', loss: 1 - DNS_UP * (1 - loss), runs: isRare ? 4 : 5, trials: isRare ? 100 : 40 },
+    measure: 'time',
+    loss: 1 - DNS_UP * (1 - loss),
+    runs: isRare ? 4 : 5,
+    trials: isRare ? 100 : 40,
     ...(isRare && { isRare }),
   };
 }

@@ -82,10 +82,19 @@ function syntheticRun(seed: number, downtimes: readonly number[]): RunResult {
   const counts = { attempted: 0, ok: 0, failed: 0, unknown: 0 };
   const incident = { startSeconds: 0, endSeconds: 0, zones: [], cause: 'unknown', segments: [], censored: false };
   return {
-    ...{ seed, fingerprint: '', virtualSeconds: YEAR_SECONDS, skippedSeconds: 0, events: 0 },
+    seed,
+    fingerprint: '',
+    virtualSeconds: YEAR_SECONDS,
+    skippedSeconds: 0,
+    events: 0,
     availability: { time, timeByZone: {}, requests: undefined, counts, userUptime: undefined, windowedUserUptime: [] },
     incidents: downtimes.map((downSeconds) => ({ ...incident, downSeconds })),
-    ...{ failovers: [], latency: {}, latencyOverTime: [], load: {}, violations: [], errors: {} },
+    failovers: [],
+    latency: {},
+    latencyOverTime: [],
+    load: {},
+    violations: [],
+    errors: {},
   };
 }
 

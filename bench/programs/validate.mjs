@@ -62,8 +62,11 @@ const ROWS = [
   },
   { name: 'raft', folder: RAFT, file: 'raft.yaml' },
   ...['stale-read', 'long-lease', 'missing-sync'].map((bug) => ({
-    ...{ name: `go-${bug}`, folder: GO_RAFT, file: `${bug}.yaml` },
-    ...{ expected: /^linearizability is violated/, seconds: 600 },
+    name: `go-${bug}`,
+    folder: GO_RAFT,
+    file: `${bug}.yaml`,
+    expected: /^linearizability is violated/,
+    seconds: 600,
   })),
   { name: 'go-raft', folder: GO_RAFT, file: 'correct.yaml', runs: '300' },
 ];

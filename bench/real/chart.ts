@@ -12,12 +12,16 @@ function panel(comparisons: readonly Comparison[], products: readonly string[]):
   const [{ metric, unit }] = comparisons;
   const top = 1.4 * Math.max(...comparisons.flatMap(({ trials, current }) => [...trials, current.mean]));
   const axis = (field: string, title: string) => ({
-    ...{ field, type: 'quantitative', scale: { type: 'symlog', domain: [-0.3, top], nice: false } },
+    field,
+    type: 'quantitative',
+    scale: { type: 'symlog', domain: [-0.3, top], nice: false },
     axis: { title, values: TICKS.filter((tick) => tick < top), format: 'd' },
   });
   const [x, y] = [(field: string) => axis(field, 'real'), (field: string) => axis(field, 'predicted')];
   const byProduct = (range: readonly string[]) => ({
-    ...{ field: 'product', type: 'nominal', scale: { domain: products, range } },
+    field: 'product',
+    type: 'nominal',
+    scale: { domain: products, range },
     legend: { title: null, orient: 'top', direction: 'horizontal' },
   });
   const band = Array.from({ length: 101 }, (_, step) => {
@@ -29,7 +33,9 @@ function panel(comparisons: readonly Comparison[], products: readonly string[]):
   const point = { x: x('real'), y: y('predicted') };
   const color = byProduct(CATEGORY_COLOURS);
   return {
-    ...{ title: unit === 's' ? `${metric} in seconds` : metric, width: SIZE, height: SIZE },
+    title: unit === 's' ? `${metric} in seconds` : metric,
+    width: SIZE,
+    height: SIZE,
     layer: [
       {
         data: { values: band },

@@ -25,7 +25,11 @@ const thousands = (count, seconds) => `${Math.round(count / seconds / 1000)} k`;
 /** The wanted speeds are multiples of that of the first row, or of the row that they stand beside. */
 function longScenarioRows(quick) {
   const row = (group, subject, wanted, parameters) => ({
-    ...{ group: 'long scenarios', subject: `${group}: ${subject}`, wanted, case: 'long-scenario', once: true },
+    group: 'long scenarios',
+    subject: `${group}: ${subject}`,
+    wanted,
+    case: 'long-scenario',
+    once: true,
     parameters: { command: 'run', warm: false, repeats: 1, ...parameters },
   });
   const shop = (subject, wanted, more) => row('shop', subject, wanted, { file: 'scenarios/shop.yaml', ...more });
@@ -202,12 +206,18 @@ export function cases(quick) {
   });
 
   const huntRow = {
-    ...{ group: 'raft', subject: `2 cores, ${3000 * share} runs with start-up`, case: 'hunt', wanted: '250 runs/s' },
+    group: 'raft',
+    subject: `2 cores, ${3000 * share} runs with start-up`,
+    case: 'hunt',
+    wanted: '250 runs/s',
     parameters: { protocol: 'raft', jobs: 2, runs: 3000 * share, warm: false, repeats: 1 },
   };
   const besideBaseline = (group, name, parameters, wanted, earlier = HUNT_BASELINE) => {
     const row = (subject, commit) => ({
-      ...{ group, subject, case: name, once: true },
+      group,
+      subject,
+      case: name,
+      once: true,
       parameters: { ...parameters, commit, warm: false, repeats: 1 },
     });
     const baseline = row(`commit ${earlier}`, earlier);
@@ -291,7 +301,11 @@ export function cases(quick) {
   }));
 
   const commandsRow = (group, subject, parameters, wanted) => ({
-    ...{ group, subject, wanted, case: 'commands', once: true },
+    group,
+    subject,
+    wanted,
+    case: 'commands',
+    once: true,
     parameters: { replication: 'epaxos', keys: 10_000, duration: 30 * share, repeats: 1, ...parameters },
   });
   const hotKey = (times, wanted) =>
@@ -528,7 +542,10 @@ export function cases(quick) {
         ['maelstrom', '5 broadcast nodes in Go', 20, '15 × real time', true],
         ['restarts', 'restarts by a panic in Go', 1000 * share, 'flat memory', true],
       ].map(([subject, group, count, wanted, go]) => ({
-        ...{ group, subject: 'fivenines', case: 'program', wanted },
+        group,
+        subject: 'fivenines',
+        case: 'program',
+        wanted,
         skipped: go && spawnSync('go', ['version']).status !== 0 ? 'Go is not installed' : undefined,
         parameters: { subject, count, go, ...(subject === 'restarts' && { warm: false, repeats: 1 }) },
       })),
@@ -547,8 +564,11 @@ export function cases(quick) {
         ['a queue and a pool', 'message', 30, '0.5 ×'],
         ['the same, 4 times as long', 'message', 120, 'the same memory'],
       ].map(([subject, of, duration, wanted]) => ({
-        ...{ group: '500 requests/s', subject, wanted },
-        ...{ case: 'messages', parameters: { subject: of, duration: duration * share } },
+        group: '500 requests/s',
+        subject,
+        wanted,
+        case: 'messages',
+        parameters: { subject: of, duration: duration * share },
       })),
       rate: ({ events, seconds, mebibytes }) =>
         `${Math.round((seconds / events) * 1e6)} µs a request, ${mebibytes} MiB`,
@@ -556,7 +576,10 @@ export function cases(quick) {
     {
       title: 'Eviction policies',
       rows: ['lru-cache', 'lru', 'sieve', 's3-fifo', 'w-tinylfu'].map((subject) => ({
-        ...{ group: '1,000,000 entries', subject, case: 'cache', parameters: { subject, lookups: 2e6 * share } },
+        group: '1,000,000 entries',
+        subject,
+        case: 'cache',
+        parameters: { subject, lookups: 2e6 * share },
         wanted: subject === 'lru' ? '5 M lookups/s, 1 ×' : undefined,
       })),
       rate: ({ events, seconds, hitRate }) =>

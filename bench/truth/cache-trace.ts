@@ -42,7 +42,10 @@ function belady(trace: readonly number[], position: () => number): CachePolicy {
     seen.set(trace[i], i);
   }
   return {
-    ...{ name: 'optimum', summary: '', source: 'Bélády 1966', options: {} },
+    name: 'optimum',
+    summary: '',
+    source: 'Bélády 1966',
+    options: {},
     create({ capacity }) {
       const nextUse = new Int32Array(capacity);
       const use = (entry: number): void => {

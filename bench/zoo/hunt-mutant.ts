@@ -100,7 +100,14 @@ async function campaign(
   const enough = new AbortController();
   let first: Omit<FirstFinding, 'decisions'> | undefined;
   const hunted = await huntAll({
-    ...{ space: spaceOf(mutant), seed, seconds, runs, jobs, plugins: [], stopAfter: 1, signal: enough.signal },
+    space: spaceOf(mutant),
+    seed,
+    seconds,
+    runs,
+    jobs,
+    plugins: [],
+    stopAfter: 1,
+    signal: enough.signal,
     onFinding({ violation, run, plan }) {
       first ??= {
         runs: run + 1,

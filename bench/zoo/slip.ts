@@ -18,6 +18,13 @@ export interface SlipWriter {
 export const slipsIn = (protocol: Mutant['protocol']): SlipWriter => ({
   patch: (file, find, replace) => ({ file: `algorithms/consensus/${protocol}/${file}`, find, replace }),
   slip: (id, wrong, source, properties, pattern, decisions, ...patches) => ({
-    ...{ id, protocol, wrong, source, properties, pattern, decisions, patches },
+    id,
+    protocol,
+    wrong,
+    source,
+    properties,
+    pattern,
+    decisions,
+    patches,
   }),
 });

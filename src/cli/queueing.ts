@@ -96,7 +96,13 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
   const begin = performance.now();
   const repeats = { same: 0, differing: [] as string[] };
   return {
-    ...{ connection, id, work, resume, repeats, page, ...(twice ? { twice } : {}) },
+    connection,
+    id,
+    work,
+    resume,
+    repeats,
+    page,
+    ...(twice ? { twice } : {}),
     note: { schema: 2, ...build, of: work.of, label, plugins: describePlugins(plugins) },
     owner: `${hostname()}, ${resolve(folder)}`,
     onProgress: page.update,

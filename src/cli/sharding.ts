@@ -60,7 +60,11 @@ export function noteShard(
 ): void {
   const words = commonArguments(process.argv.slice(2));
   writeShardManifest(folder, {
-    ...{ schema: 2, ...currentBuild(), ...about, shard, words },
+    schema: 2,
+    ...currentBuild(),
+    ...about,
+    shard,
+    words,
     args: { ...args, shard: undefined },
   });
 }

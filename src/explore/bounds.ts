@@ -54,8 +54,15 @@ export function completeBounds(given: Partial<ExplorationBounds>): ExplorationBo
   const { replicas = 3, terms, heartbeats = 0, writes = 1, crashes = 0, disconnects = 0, duplicates = 0 } = given;
   const { timeouts = Math.min(Math.max(terms ?? 0, TIMEOUTS_MIN), BUDGET_MAX), slowSyncs = 0 } = given;
   return {
-    ...{ replicas, ...(terms === undefined ? {} : { terms }) },
-    ...{ timeouts, heartbeats, writes, crashes, slowSyncs, disconnects, duplicates },
+    replicas,
+    ...(terms === undefined ? {} : { terms }),
+    timeouts,
+    heartbeats,
+    writes,
+    crashes,
+    slowSyncs,
+    disconnects,
+    duplicates,
   };
 }
 

@@ -209,7 +209,11 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
     (kind, groups, length = Number.POSITIVE_INFINITY, over) => {
       const named = (node: NodeId): Target => ({ type: 'node', name: cluster.topology.nodes[node].name });
       return occurrences.inject({
-        ...{ kind, over, choices, effects, name: isDefaultName(parent) ? kind.name : parent.name },
+        kind,
+        over,
+        choices,
+        effects,
+        name: isDefaultName(parent) ? kind.name : parent.name,
         targets: groups.map((group): Target => ({ type: 'union', parts: group.map(named) })),
         parameters: withDefaults(kind.name, kind.parameters, {}),
         length: Math.min(length, (parent.until ?? Number.POSITIVE_INFINITY) - kernel.now),

@@ -127,7 +127,15 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
     ? drawMachineOptions(space.stateMachine ?? USUAL_MACHINE, draw)
     : undefined;
   const plan: Plan = {
-    ...{ seed, protocol: name, options, voters, spares, transport, latency, fsync, duration: end },
+    seed,
+    protocol: name,
+    options,
+    voters,
+    spares,
+    transport,
+    latency,
+    fsync,
+    duration: end,
     ...(space.stateMachine === undefined ? {} : { stateMachine: space.stateMachine }),
     ...(machineOptions === undefined ? {} : { machineOptions }),
     ...(space.clientLibrary === undefined ? {} : { clientLibrary: space.clientLibrary }),

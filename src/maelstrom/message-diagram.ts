@@ -60,8 +60,10 @@ export function messageDiagram(run: TestRun, plan: TestPlan, failure: TestFailur
   if (failure !== undefined) events.push({ time: run.end, lane: undefined, text: failure.detail, tone: 'violation' });
   const faults = plan.faults
     .map((fault) => ({
-      ...{ lanes: fault.nodes.map((node) => 1 + node), text: describeFault(fault) },
-      ...{ from: Math.max(from, run.start + fault.from), to: Math.min(until, run.start + fault.to) },
+      lanes: fault.nodes.map((node) => 1 + node),
+      text: describeFault(fault),
+      from: Math.max(from, run.start + fault.from),
+      to: Math.min(until, run.start + fault.to),
     }))
     .filter((span) => span.from <= span.to);
   const isCut = operations.length < all.length || messages.length < inWindow.length;
@@ -69,7 +71,10 @@ export function messageDiagram(run: TestRun, plan: TestPlan, failure: TestFailur
     operations.length === all.length ? 'all' : `the ${failure === undefined ? 'first' : 'last'} ${operations.length}`;
   return {
     lanes: names.map((name) => ({ name, kind: name === CLIENTS ? 'client' : 'replica' })),
-    ...{ states: [], calls: [], faults, events },
+    states: [],
+    calls: [],
+    faults,
+    events,
     messages: messages.map((message) => arrowOf(message, names, run.end)),
     omission: isCut
       ? `The diagram shows ${which} operations, and ${messages.length} of the run's ${run.messages.length} messages: those that follow a request or a fault most closely.`
@@ -94,7 +99,11 @@ function arrowOf(
   // A service whose request is not shown has no lane, and shares that of the clients.
   const [sender, receiver] = [from, to].map(({ name }) => Math.max(0, lanes.indexOf(name)));
   return {
-    ...{ from: sender, to: receiver, sent, ended: Math.min(arrives, end), routine: false },
+    from: sender,
+    to: receiver,
+    sent,
+    ended: Math.min(arrives, end),
+    routine: false,
     kind: excerpt(String(envelope.body.type), 30).replace(/_(ok|res)$/, ''),
     text: `${describeBody(envelope.body)}, from ${from.name} to ${to.name}`,
     fate: fate === 'in flight' ? 'under way' : fate,

@@ -153,7 +153,9 @@ class TestRunner {
     const setUp = this.workload.setUp?.(names, this.options);
     const send = (body: Body, next: Body | undefined): void =>
       this.clients[this.options.concurrency + index].call({
-        ...{ node: name, timeout: INIT_TIMEOUT, begin: () => body },
+        node: name,
+        timeout: INIT_TIMEOUT,
+        begin: () => body,
         end: (reply) => {
           if (mustAnswer && reply?.type !== `${body.type}_ok`)
             this.fail('initialization', describeMissingReply(name, body, reply));

@@ -14,7 +14,9 @@ export const endpointFamily: MetricFamily<RunEndpoint> = {
   position: 1000,
   metrics: {
     availability: {
-      ...{ ...titled('answered', 'share', 'higher'), most: 1, coversSkippedTime: true },
+      ...titled('answered', 'share', 'higher'),
+      most: 1,
+      coversSkippedTime: true,
       estimated: { sum: 'lost', of: (lost, { requests }) => 1 - lost / requests },
     },
     requests: { ...titled('requests', 'count', 'neither'), coversSkippedTime: true, estimated: { sum: 'requests' } },

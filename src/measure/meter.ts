@@ -104,7 +104,11 @@ export class MetricMeter {
     if (isHistogram !== (over === 'quantiles'))
       this.refuse(name, isHistogram ? "needs over: 'quantiles'" : 'has quantiles: use record');
     const instrument = {
-      ...{ type, sums: new Float64Array(this.windows.count), level: 0, since: this.windows.start, peak: -Infinity },
+      type,
+      sums: new Float64Array(this.windows.count),
+      level: 0,
+      since: this.windows.start,
+      peak: -Infinity,
       histogram: isHistogram ? createHistogram() : undefined,
       windowed: isHistogram && series ? createWindowedTimes(this.windows) : undefined,
     };

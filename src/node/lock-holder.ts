@@ -34,8 +34,12 @@ export function parseHolder(text: string): LockHolder | undefined {
 }
 
 export const describeSelf = (command: string, lease: LockLease): LockHolder => ({
-  ...{ process: process.pid, host: hostname(), began: stateOf(process.pid)?.began, system: systemId() },
-  ...{ command, lease },
+  process: process.pid,
+  host: hostname(),
+  began: stateOf(process.pid)?.began,
+  system: systemId(),
+  command,
+  lease,
 });
 
 /** Whether the holder's process id means the same here as it did to the holder. */

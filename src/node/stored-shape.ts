@@ -61,8 +61,13 @@ const RESULT = record({
     record({ seed: number, fingerprint: text, virtualSeconds: number, events: number, incidents: list(object) }),
   ),
   summary: record({
-    ...{ availability: object, failover: object, latency: object, load: object, errors: object },
-    ...{ windowedUserUptime: list(object), downtime: list(record({ cause: text, seconds: number })) },
+    availability: object,
+    failover: object,
+    latency: object,
+    load: object,
+    errors: object,
+    windowedUserUptime: list(object),
+    downtime: list(record({ cause: text, seconds: number })),
   }),
   violations: list(object),
   expectations: list(record({ expression: text, pass: flag })),
@@ -86,14 +91,18 @@ export function resultDamage(stored: unknown): string | undefined {
 const DESIGN = record({
   schema: oneOf(1),
   scenario: record({ ...SCENARIO, description: text }),
-  ...{ text, interrupted: flag, seeds: list(number, 'some') },
+  text,
+  interrupted: flag,
+  seeds: list(number, 'some'),
   axes: list(
     record({ path: text, label: text, values: list(record({ text, value: text, number: orNull(number) }), 'some') }),
     'some',
   ),
   metrics: list(
     record({
-      ...{ name: text, asked: flag, better: oneOf('lower', 'higher', 'neither') },
+      name: text,
+      asked: flag,
+      better: oneOf('lower', 'higher', 'neither'),
       unit: oneOf('seconds', 'share', 'bytes', 'count', 'per second', 'money', 'number'),
     }),
     'some',
@@ -110,8 +119,10 @@ export function comparisonDamage(stored: unknown): string | undefined {
     list(number, axes.length)(value, path) ??
     first(axes.entries(), ([i, { values }]) => index(values.length)((value as number[])[i], `${path}[${i}]`));
   const ranking = record({
-    ...{ metric: oneOf(...metrics.flatMap(({ name, asked }) => (asked ? name : []))), axis: index(axes.length) },
-    ...{ at: list(number, axes.length), order: list(record({ variant }), 'some') },
+    metric: oneOf(...metrics.flatMap(({ name, asked }) => (asked ? name : []))),
+    axis: index(axes.length),
+    at: list(number, axes.length),
+    order: list(record({ variant }), 'some'),
     pairs: list(record({ a: variant, b: variant, difference: INTERVAL, distinguishable: flag })),
   });
   return record({

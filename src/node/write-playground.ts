@@ -75,7 +75,11 @@ export function readScene(source: ScenarioSource, parts: SceneParts = {}): ReadS
   return {
     ok: true,
     scene: {
-      ...{ name: basename(source.name), text: source.text, files, title, description },
+      name: basename(source.name),
+      text: source.text,
+      files,
+      title,
+      description,
       ...(parts.preview === true ? { preview: previewOf(scenario) } : {}),
       ...(planned === undefined ? {} : { lesson: { seed, steps: planned.steps } }),
     },

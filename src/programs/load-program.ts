@@ -48,7 +48,12 @@ export async function loadProgram(adapter: ProgramAdapter, plugin: string): Prom
   const program = { adapter, plugin, server, client };
   const code = createHash('sha256').update(`${server.digest} ${client.digest} ${guestScript().digest}`).digest('hex');
   addProgram({
-    ...{ name, options, operations, code, summary: entry, hunt: programHunt(adapter, operations) },
+    name,
+    options,
+    operations,
+    code,
+    summary: entry,
+    hunt: programHunt(adapter, operations),
     install: (spec, context) => installProgram(program, spec, context),
   });
   loaded.set(name, program);

@@ -181,8 +181,19 @@ export class NodeProcess extends GuestProcess {
   private systemCalls(): SystemCalls {
     const { environment, hostname, args = [], env = {}, globals, sockets, files } = this.options;
     return {
-      ...{ hostname, args, env, sockets, files, builtin, entry: this.code.entry, errors: HOST_ERRORS },
-      ...{ membersOf, forEachMissing, hasGlobal, realGlobal, packageFile: (path) => this.code.files.read(path) },
+      hostname,
+      args,
+      env,
+      sockets,
+      files,
+      builtin,
+      entry: this.code.entry,
+      errors: HOST_ERRORS,
+      membersOf,
+      forEachMissing,
+      hasGlobal,
+      realGlobal,
+      packageFile: (path) => this.code.files.read(path),
       followPromises: (hooks) => {
         installPromiseHooks();
         this.promiseHooks = hooks;

@@ -21,9 +21,25 @@ function deterministicBuffer(): unknown {
 
 export const SHARED_GLOBALS: Readonly<Record<string, unknown>> = {
   Buffer: deterministicBuffer(),
-  ...{ URL, URLSearchParams, TextEncoder, TextDecoder, atob, btoa },
-  ...{ ArrayBuffer, DataView, Uint8Array, Uint8ClampedArray, Uint16Array, Uint32Array, BigUint64Array },
-  ...{ Int8Array, Int16Array, Int32Array, BigInt64Array, Float32Array, Float64Array },
+  URL,
+  URLSearchParams,
+  TextEncoder,
+  TextDecoder,
+  atob,
+  btoa,
+  ArrayBuffer,
+  DataView,
+  Uint8Array,
+  Uint8ClampedArray,
+  Uint16Array,
+  Uint32Array,
+  BigUint64Array,
+  Int8Array,
+  Int16Array,
+  Int32Array,
+  BigInt64Array,
+  Float32Array,
+  Float64Array,
 };
 
 export const HOST_ERRORS = { Error, TypeError, RangeError, SyntaxError, URIError } as Record<string, ErrorConstructor>;

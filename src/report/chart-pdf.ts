@@ -57,7 +57,9 @@ export async function chartToPdf(chart: Chart, { width, fontFiles }: PdfOptions)
   document.addPage({ size: [width, Math.ceil(drawn.height * scale)], margin: 0 });
   document.translate((width - drawn.width * scale) / 2, 0).scale(scale);
   drawSvg(document, convertible(drawn.svg), 0, 0, {
-    ...{ width: drawn.width, height: drawn.height, assumePt: true },
+    width: drawn.width,
+    height: drawn.height,
+    assumePt: true,
     fontCallback: (_family, isBoldText) => (isBoldText ? bold : regular),
   });
   // PDFKit has no public way to ask a font for a glyph.

@@ -158,7 +158,10 @@ export const parseScenario = (source: ScenarioSource, options: ParseOptions = {}
     const { scenario, metrics, lesson, products } = compiled;
     const extracts = context.files.extracts();
     return {
-      ...{ ok: true, scenario, warnings, metrics },
+      ok: true,
+      scenario,
+      warnings,
+      metrics,
       ...(lesson === undefined ? {} : { lesson }),
       ...(products.length === 0 ? {} : { products }),
       ...(extracts.size === 0 ? {} : { extracts }),

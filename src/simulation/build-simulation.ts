@@ -112,7 +112,13 @@ export function assembleSimulation(
   const gates = createGates(scenario, kernel);
   channels?.start(gates, { cluster, kernel, trace, seed, end: scenario.duration });
   const { services, callCounters, meters, service, install, installClients, connectDaemon } = createServiceInstaller({
-    ...{ cluster, kernel, trace, seed, gates, system: scenario, hasControlPlane: watcher !== undefined },
+    cluster,
+    kernel,
+    trace,
+    seed,
+    gates,
+    system: scenario,
+    hasControlPlane: watcher !== undefined,
     period: { start: 0, end: scenario.duration },
     host: channels && ((name, plain) => channels.host(name, plain)),
     callEnded: scenario.monitoring && ((name, answered, took) => monitoring?.countCall(name, answered, took)),

@@ -10,8 +10,13 @@ import type { GateRule, RequestGate } from '../services/request-gate/request-gat
 const NO_OCCURRENCE = -1;
 
 const asFault = ({ description, health }: GateRule, since: number): ActiveFault => ({
-  ...{ id: NO_OCCURRENCE, name: description, description, kind: health.source?.kind ?? 'config-change' },
-  ...{ nodes: [], since, inert: false },
+  id: NO_OCCURRENCE,
+  name: description,
+  description,
+  kind: health.source?.kind ?? 'config-change',
+  nodes: [],
+  since,
+  inert: false,
 });
 
 export function withGates(engine: FaultEngine, gates: readonly RequestGate[], now: () => number): FaultEngine {

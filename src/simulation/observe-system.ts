@@ -52,8 +52,11 @@ function operationsOf(spec: BaseSpec, access: AccessSpec | undefined): ActingSou
   const service = spec.name;
   const where = { service, nodes: new Set<number>(), isPlanned: true };
   const operations = (kindOf(spec).adminOperations?.(spec) ?? []).map(({ type, at }) => ({
-    ...{ ...where, kind: 'admin-operation', description: `admin operation ${type} of ${service}` },
-    ...{ start: at, end: at },
+    ...where,
+    kind: 'admin-operation',
+    description: `admin operation ${type} of ${service}`,
+    start: at,
+    end: at,
   }));
   const revocations = (access?.grants ?? []).flatMap(({ identity, until }) => {
     const description = `revocation of ${identity} at ${service}`;

@@ -167,7 +167,8 @@ export function createBench(
     leader: () => leaderOf(replicas),
   };
   const host: ReplicaHost = {
-    ...{ protocol, nextOrder },
+    protocol,
+    nextOrder,
     voters: Array.from({ length: setup.voters }, (_, id) => id),
     learners: Array.from({ length: setup.learners }, (_, i) => setup.voters + i),
     options: defaultValues(protocol.options, setup.options),

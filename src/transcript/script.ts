@@ -28,8 +28,16 @@ export function createScript(
   watcher?: BenchWatcher,
 ): Script {
   return {
-    ...{ protocol, options, print, watcher, bench: undefined },
-    ...{ configuration: {}, seed: 1, latency: 'hand', fsync: 0, hasSeparateClocks: false },
+    protocol,
+    options,
+    print,
+    watcher,
+    bench: undefined,
+    configuration: {},
+    seed: 1,
+    latency: 'hand',
+    fsync: 0,
+    hasSeparateClocks: false,
   };
 }
 

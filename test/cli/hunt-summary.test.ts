@@ -9,8 +9,18 @@ it.each([
   [30_000, 60.4, '60 s (497 runs/s)'],
 ])('gives the pace of %i runs in %d s without rounding it to 0', async (runs, seconds, pace) => {
   const result: HuntResult = {
-    ...{ schema: 1, version: '0', scenario: 'short', protocol: 'raft', seed: 1, states: 9, interrupted: false },
-    ...{ runs, seconds, runsPerSecond: runs / seconds, failures: {}, findings: [] },
+    schema: 1,
+    version: '0',
+    scenario: 'short',
+    protocol: 'raft',
+    seed: 1,
+    states: 9,
+    interrupted: false,
+    runs,
+    seconds,
+    runsPerSecond: runs / seconds,
+    failures: {},
+    findings: [],
   };
   expect(await huntSummary(result, [], RAFT)).toContain(` in ${pace},`);
 });

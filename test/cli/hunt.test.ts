@@ -102,7 +102,8 @@ describe('fivenines hunt', () => {
     let one = huntWith(3, 1);
     while ((one.failures['monotonic-term'] ?? 0) < 2 && one.runs < 64) one = huntWith(2 * one.runs, 1);
     const essence = ({ failures, findings, states }: HuntResult) => ({
-      ...{ failures, states },
+      failures,
+      states,
       findings: findings.map(({ property, shape, decisions }) => [property, shape, decisions].join()).sort(),
     });
     expect(one.failures['monotonic-term']).toBeGreaterThan(1);

@@ -20,11 +20,13 @@ describe('what shards make', () => {
 
   it('is a run, byte for byte but for wall times, once all are there', () => {
     expect(shard(run, 1, 2)).toEqual({
-      ...{ status: 0, stderr: '' },
+      status: 0,
+      stderr: '',
       stdout: 'Shard 1/2: 2 runs in reports/small-1-of-2; pass all 2 to `fivenines merge`\n',
     });
     expect(merge('reports/small-1-of-2')).toEqual({
-      ...{ status: 2, stdout: '' },
+      status: 2,
+      stdout: '',
       stderr: 'fivenines: shard 2/2 is missing: run npx fivenines run small.yaml --shard 2/2\n',
     });
     shard(run, 2, 2);
@@ -129,7 +131,8 @@ describe('the recipes of docs/campaigns.md', () => {
     mkdirSync(join(cwd, 'reports'));
     const sh = (text: string, env: Readonly<Record<string, string>>) => {
       const { status, stderr } = spawnSync('sh', ['-c', text], {
-        ...{ cwd, encoding: 'utf8' },
+        cwd,
+        encoding: 'utf8',
         env: { ...process.env, ...env, PATH: `${path}:${process.env.PATH}` },
       });
       return { status, stderr };

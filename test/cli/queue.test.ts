@@ -164,7 +164,9 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     expect(chunk).toContain('"type":"chunk"');
     expect(fileOf('reports/hunts/mine/hunt.jsonl').split('\n')[1]).toBe(chunk);
     expect(JSON.parse(readFileSync(join(cwd, 'reports/hunts/mine/campaign.json'), 'utf8'))).toMatchObject({
-      ...{ state: 'finished', runs: 4, canary: true },
+      state: 'finished',
+      runs: 4,
+      canary: true,
     });
   });
 
@@ -179,7 +181,8 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     const address = `redis://:${encodeURIComponent(PASSWORD)}@127.0.0.1:${await freePort()}`;
     const nobody = await start(['worker', '--queue', address], cwd).ended;
     expect(nobody).toEqual({
-      ...{ status: 2, stdout: '' },
+      status: 2,
+      stdout: '',
       stderr: `fivenines: no connection to redis://127.0.0.1:${address.split(':').at(-1)}: connection refused\n`,
     });
   });

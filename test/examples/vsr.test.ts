@@ -6,7 +6,10 @@ import type { PlannedFault } from '../../src/hunt/plan.ts';
 import { planOf, runCluster } from '../../src/testing/run-cluster.ts';
 
 const fault = (kind: string, node: string, at: number, length?: number): PlannedFault => ({
-  ...{ kind, groups: [node], at: at * MILLISECOND, parameters: {} },
+  kind,
+  groups: [node],
+  at: at * MILLISECOND,
+  parameters: {},
   ...(length === undefined ? {} : { for: length * MILLISECOND }),
 });
 

@@ -56,7 +56,9 @@ function type(command: string, cwd: string): Finished {
   };
   for (const name of Object.keys(env)) if (name.startsWith('VITEST')) delete env[name];
   const { status, stdout, stderr } = spawnSync(process.execPath, [join(PROJECT, TOOLS[tool]), ...args], {
-    ...{ cwd, env: { ...env, NO_COLOR: '1' }, encoding: 'utf8' },
+    cwd,
+    env: { ...env, NO_COLOR: '1' },
+    encoding: 'utf8',
   });
   return { failed: status !== 0, output: `${stdout}${stderr}` };
 }

@@ -18,7 +18,11 @@ function statesOf(play: (trace: Trace) => void): readonly number[] {
 
 const role = (trace: Trace, process: number, at: number, term: number): void =>
   trace.publish({
-    ...{ kind: 'protocol', time: 0, service: 'store', process, node: process },
+    kind: 'protocol',
+    time: 0,
+    service: 'store',
+    process,
+    node: process,
     event: { type: 'role', role: ROLES[at], term },
   });
 const append = (trace: Trace, process: number, index: number, term: number): void =>

@@ -8,7 +8,10 @@ import { huntedRunOptions } from '../../src/hunt/restrictions.ts';
 import { runPlan } from '../../src/hunt/run-plan.ts';
 
 const spaceOf = (args: RestrictionArguments, protocol = 'raft'): HuntSpace => ({
-  ...{ protocol, options: {}, messageKinds: [], beyond: false },
+  protocol,
+  options: {},
+  messageKinds: [],
+  beyond: false,
   ...readRestrictions(args),
 });
 

@@ -72,7 +72,10 @@ describe('branches of an algorithm', () => {
     };
     const environment: Environment<Message, unknown> = {
       ...clock,
-      ...{ storage, send: nothing, observe: nothing, halt: nothing },
+      storage,
+      send: nothing,
+      observe: nothing,
+      halt: nothing,
     };
     /** Answers a question, and writes down what it is to remember. */
     const parrot = {

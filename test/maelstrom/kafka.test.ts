@@ -41,8 +41,14 @@ describe('the kafka check', () => {
   ])('finds %s', (property, calls) => {
     const operations = calls.map(
       ([request, reply, outcome = 'ok' as const], i): ClientOperation => ({
-        ...{ client: 'c1', node: 'n0', isFinal: false, start: 2 * i, end: 2 * i + 1 },
-        ...{ request, reply: { type: `${request.type}_ok`, ...reply }, outcome },
+        client: 'c1',
+        node: 'n0',
+        isFinal: false,
+        start: 2 * i,
+        end: 2 * i + 1,
+        request,
+        reply: { type: `${request.type}_ok`, ...reply },
+        outcome,
       }),
     );
     expect(checkLogs(operations).failure?.property).toBe(property.startsWith('nothing') ? undefined : property);

@@ -59,9 +59,23 @@ lines.on('line', async (line) => {
 });
 
 const optionsOf = (workload: TestOptions['workload'], node: string, more: Partial<TestOptions> = {}): TestOptions => ({
-  ...{ workload, bin: '', args: [node], nodeCount: 3, concurrency: 3, timeLimit: 6 * SECOND, rate: 10, keyCount: 1 },
-  ...{ latency: 0, latencyDistribution: 'constant', nemeses: [], nemesisInterval: SECOND, topology: 'grid' },
-  ...{ availability: 0, maxWritesPerKey: 16, maxTxnLength: 4, consistencyModels: ['strict-serializable'] },
+  workload,
+  bin: '',
+  args: [node],
+  nodeCount: 3,
+  concurrency: 3,
+  timeLimit: 6 * SECOND,
+  rate: 10,
+  keyCount: 1,
+  latency: 0,
+  latencyDistribution: 'constant',
+  nemeses: [],
+  nemesisInterval: SECOND,
+  topology: 'grid',
+  availability: 0,
+  maxWritesPerKey: 16,
+  maxTxnLength: 4,
+  consistencyModels: ['strict-serializable'],
   ...more,
 });
 

@@ -71,7 +71,13 @@ describe('the cost of a change', () => {
     trace.publish({ ...kernel, time: 130 * SECOND, change: 'over' });
     request(140 * SECOND, SECOND, 'fail');
     const place = (zone: string, ...runs: ProbePlace['runs']): ProbePlace => ({
-      ...{ client: 'probes', service: 'store', node: 8, zone, every: SECOND, timeout: SECOND, runs },
+      client: 'probes',
+      service: 'store',
+      node: 8,
+      zone,
+      every: SECOND,
+      timeout: SECOND,
+      runs,
     });
     const places = [
       place('a', { outcome: 'fail', start: 5 * SECOND, end: 20 * SECOND }),

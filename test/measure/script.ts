@@ -52,7 +52,14 @@ export function createScript(service = 'store') {
     fault(at: number, id: number, phase: 'start' | 'end', fault: string, nodes: number[], description = fault) {
       const losesData = faultKinds.get(fault)?.losesData;
       const observation: FaultObservation = {
-        ...{ kind: 'fault', time: micros(at), id, phase, fault, description, nodes, losesData },
+        kind: 'fault',
+        time: micros(at),
+        id,
+        phase,
+        fault,
+        description,
+        nodes,
+        losesData,
       };
       trace.publish(observation);
     },

@@ -51,7 +51,11 @@ describe('a user action', () => {
   const vote = written.flights.find(({ kind }) => kind === 'raft/vote-response')!;
   const machines = layoutOf(scenarioOf(text)).layout.machines.map(({ name }) => name);
   const meansOf = ({ from, to, kind, before, sent }: SentMessage) => ({
-    ...{ from: machines[from], to: machines[to], kind, before, at: sent },
+    from: machines[from],
+    to: machines[to],
+    kind,
+    before,
+    at: sent,
   });
   const means = meansOf(vote);
   const findAgain = ({ flights }: TraceSegment, { kind, from, to, sent }: SentMessage): SentMessage =>
@@ -139,7 +143,10 @@ describe('a user action', () => {
     ['regions', 'topology:\n  regions:\n    eu: {zones: {a: {racks: {r1: {nodes: 3}}}}}', 'r1: {nodes: 4}'],
   ])('finds the place of another machine in %s', (_, topology, found) => {
     const edited = addAction(`${topology}\nservices: {s: {kind: replicated-store}}\n`, {
-      ...{ do: 'add-replica', store: 's', machine: 'n4', at: 5 },
+      do: 'add-replica',
+      store: 's',
+      machine: 'n4',
+      at: 5,
     });
     expect(edited.ok && edited.text).toContain(found);
     expect(edited.ok && edited.text).toContain('spares: n4');

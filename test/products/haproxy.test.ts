@@ -32,8 +32,11 @@ backend app from base
 describe('haproxy', () => {
   it('by default has no checks, and retries a failed connection at the same server after a second', () => {
     expect(keysOf('product: haproxy')).toMatchObject({
-      ...{ healthChecks: 'none', 'retry.attempts': '4', 'retry.on': '[refused]' },
-      ...{ 'retry.server': 'same', 'retry.backoff': '1s..1s' },
+      healthChecks: 'none',
+      'retry.attempts': '4',
+      'retry.on': '[refused]',
+      'retry.server': 'same',
+      'retry.backoff': '1s..1s',
     });
   });
 
@@ -57,14 +60,18 @@ describe('haproxy', () => {
     ['with CRLF and a byte order mark', `\uFEFF${CONFIG.replaceAll('\n', '\r\n')}`],
   ])('reads a file %s', (_, text) => {
     expect(read(text)).toMatchObject({
-      ...{ balancer: 'least-connections', maxConnections: '4000', connectTimeout: '500ms', attemptTimeout: '60s' },
-      ...{ 'retry.attempts': '4', 'retry.on': '[refused, overload]', 'retry.server': 'other' },
-      ...{
-        'healthChecks.every': '1500ms',
-        'healthChecks.timeout': '1500ms',
-        'healthChecks.everyInTransition': '250ms',
-      },
-      ...{ 'healthChecks.unhealthyAfter': '2', 'healthChecks.connectOnly': 'false' },
+      balancer: 'least-connections',
+      maxConnections: '4000',
+      connectTimeout: '500ms',
+      attemptTimeout: '60s',
+      'retry.attempts': '4',
+      'retry.on': '[refused, overload]',
+      'retry.server': 'other',
+      'healthChecks.every': '1500ms',
+      'healthChecks.timeout': '1500ms',
+      'healthChecks.everyInTransition': '250ms',
+      'healthChecks.unhealthyAfter': '2',
+      'healthChecks.connectOnly': 'false',
     });
     expect(messages(text)).toBe('');
   });

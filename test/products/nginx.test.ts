@@ -25,13 +25,16 @@ http {
 describe('nginx', () => {
   it('reads an upstream with the settings of its location and of the blocks around that', () => {
     expect(read(CONFIG)).toMatchObject({
-      ...{ balancer: 'least-connections', healthChecks: 'none', connectTimeout: '2s', attemptTimeout: '500ms' },
-      ...{
-        'outlierEjection.nginx.maxFails': '3',
-        'outlierEjection.nginx.failTimeout': '90s',
-        'outlierEjection.nginx.http503': 'true',
-      },
-      ...{ 'retry.on': '[refused, reset, timeout, overload]', 'retry.attempts': '3', 'retry.server': 'untried' },
+      balancer: 'least-connections',
+      healthChecks: 'none',
+      connectTimeout: '2s',
+      attemptTimeout: '500ms',
+      'outlierEjection.nginx.maxFails': '3',
+      'outlierEjection.nginx.failTimeout': '90s',
+      'outlierEjection.nginx.http503': 'true',
+      'retry.on': '[refused, reset, timeout, overload]',
+      'retry.attempts': '3',
+      'retry.server': 'untried',
     });
     expect(messages(CONFIG)).toBe('');
   });

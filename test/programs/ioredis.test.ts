@@ -37,7 +37,8 @@ const CLIENT = `const Redis = require(${JSON.stringify(IOREDIS)});
 it('sends commands and pipelines, and reconnects to a server that has restarted', async () => {
   const code = await codeOf({
     'main.cjs': "if (process.env.HOSTNAME === 'n1') require('./server.cjs'); else require('./client.cjs');",
-    ...{ 'server.cjs': SERVER, 'client.cjs': CLIENT },
+    'server.cjs': SERVER,
+    'client.cjs': CLIENT,
   });
   const { instances, cluster, runFor } = startProgram(code, { nodes: 2 });
   runFor(1);

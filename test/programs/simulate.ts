@@ -57,7 +57,10 @@ export function startProgram(code: Executable, { nodes = 1, seed = 1, ...options
     };
     let journal: JournalHistory | undefined;
     const process = cluster.addProcess({
-      ...{ name: hostname, service: 'app', node, transport: 'stream' },
+      name: hostname,
+      service: 'app',
+      node,
+      transport: 'stream',
       create: (environment) => ({
         start(recovered) {
           const disk = mountDisk(environment, recovered, {}, journal);

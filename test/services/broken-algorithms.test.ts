@@ -55,7 +55,9 @@ it.each([
   const create = (): Scheduler => {
     const waiting: number[] = [];
     return {
-      ...{ machine() {}, withdraw() {}, ended() {} },
+      machine() {},
+      withdraw() {},
+      ended() {},
       submit: (tasks) => void waiting.push(...tasks.map(({ id }) => id)),
       next(): Placement | undefined {
         const task = waiting.shift();

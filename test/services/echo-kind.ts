@@ -53,7 +53,10 @@ function connect({ name: target }: EchoSpec, { name, service, node }: CallerSite
     done?.(ok);
   };
   const process = context.cluster.addProcess({
-    ...{ name, service, node, transport: 'datagram' },
+    name,
+    service,
+    node,
+    transport: 'datagram',
     create(created) {
       environment = created;
       return { ...PASSIVE, receive: (_, ping) => end((ping as Ping).id, true), timeout: (id) => end(id, false) };
@@ -105,7 +108,10 @@ const echoKind: ServiceKind<EchoSpec, Echo> = {
     const meter = context.meter(spec);
     const { name, nodes, delay } = spec;
     const process = cluster.addProcess({
-      ...{ name, service: name, node: nodes[0], transport: 'datagram' },
+      name,
+      service: name,
+      node: nodes[0],
+      transport: 'datagram',
       create(environment) {
         let waiting = 0;
         const received: [ProcessId, Message][] = [];
@@ -132,7 +138,8 @@ const echoKind: ServiceKind<EchoSpec, Echo> = {
       steadyState: { idle: () => (cluster.isRunning(nodes[0]) ? idleState(spec) : undefined) },
       health: (context) => [
         sampleHealth(context, {
-          ...{ name, nodes },
+          name,
+          nodes,
           health: () => (cluster.isRunning(nodes[0]) ? SERVING : { state: 'down', cause: 'leader crash' }),
         }),
       ],

@@ -4,8 +4,13 @@ import { laggingReplicas } from '../../src/kinds/replicated-store/replicated-sto
 
 const MEMBERSHIP = { voters: [10, 11, 12], outgoing: [], learners: [13] };
 const status = (appliedIndex: number): ConsensusStatus => ({
-  ...{ role: 'follower', term: 1, leader: 10, membership: MEMBERSHIP },
-  ...{ commitIndex: appliedIndex, appliedIndex, lastIndex: appliedIndex },
+  role: 'follower',
+  term: 1,
+  leader: 10,
+  membership: MEMBERSHIP,
+  commitIndex: appliedIndex,
+  appliedIndex,
+  lastIndex: appliedIndex,
 });
 
 /** Node i hosts process 10 + i, and has applied so much; undefined: it is down. */

@@ -157,7 +157,9 @@ describe('clusterProperty', () => {
   it('works under fc.assert, by seed and path', () => {
     const property = clusterProperty(planted, SMALL);
     const { failed, seed, counterexamplePath, counterexample, errorInstance } = fc.check(property, {
-      ...{ seed: 0, numRuns: 400, endOnFailure: true },
+      seed: 0,
+      numRuns: 400,
+      endOnFailure: true,
     });
     expect(failed).toBe(true);
     expect((errorInstance as Error).message).toContain('view-log breaks');

@@ -31,7 +31,11 @@ import type { Invariant } from '../../src/verify/invariant.ts';
 
 describe('a balancer', () => {
   const picking = (pick: (environment: BalancerEnvironment, count: number) => number): BalancingAlgorithm => ({
-    ...{ name: 'mine', summary: '', source: '', complexity: '', options: {} },
+    name: 'mine',
+    summary: '',
+    source: '',
+    complexity: '',
+    options: {},
     create(environment) {
       let count = 0;
       return {

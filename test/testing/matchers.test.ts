@@ -104,7 +104,9 @@ describe('toHoldInvariants', () => {
   it('tells the story where one is broken', async () => {
     const planted = await toy('planted');
     const plan = planOf(planted, {
-      ...{ seed: 3_279_965_561, fsync: { min: 0, max: 0 }, duration: 790_000 },
+      seed: 3_279_965_561,
+      fsync: { min: 0, max: 0 },
+      duration: 790_000,
       operations: [{ at: 400_000, f: 'write', key: 'x', client: 0 }],
       faults: [{ kind: 'pause', groups: ['n1'], at: 370_000, for: 400_000, parameters: {} }],
     });

@@ -28,7 +28,11 @@ export function addCache(draw: Draw, system: System, name: string, { redundant }
   if (origin === undefined) return;
   const { nodes, keys } = placeService(draw, system.machines, name, draw.integer(redundant ? 3 : 1, 3), false);
   const entry = {
-    ...{ kind: 'cache', ...keys, origin: origin.name, timeout: '4s', ...drawCacheKeys(draw) },
+    kind: 'cache',
+    ...keys,
+    origin: origin.name,
+    timeout: '4s',
+    ...drawCacheKeys(draw),
     ...draw.maybe(0.4, () => ({
       mode: 'look-aside',
       lookupTimeout: '1s',

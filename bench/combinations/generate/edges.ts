@@ -10,7 +10,10 @@ export function addLoadBalancer(draw: Draw, system: System, { redundant }: Const
   const size = draw.integer(redundant ? 3 : 1, 3);
   const { nodes, keys } = placeService(draw, system.machines, 'lb', size, false);
   const entry = {
-    ...{ kind: 'load-balancer', ...keys, target: backends.name, failover: draw.pick(['3s', '10s']) },
+    kind: 'load-balancer',
+    ...keys,
+    target: backends.name,
+    failover: draw.pick(['3s', '10s']),
     healthChecks: draw.maybe(backends.entry.healthChecks === undefined ? 0.5 : 0, () =>
       draw.pick(['none', { every: '2s' }]),
     ),
@@ -33,7 +36,9 @@ export function addExternal(draw: Draw, system: System, { harsh }: Constraints):
   if (callers.length === 0) return;
   const required = draw.chance(0.5);
   const failures = {
-    ...{ availability: '80%', meanOutage: '10s', errors: '5%' },
+    availability: '80%',
+    meanOutage: '10s',
+    errors: '5%',
     outages: draw.maybe(0.5, () => [{ at: draw.seconds(0, 40), for: '20s' }]),
     duringOutage: draw.pick(['error', 'timeout']),
   };

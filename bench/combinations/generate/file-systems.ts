@@ -9,7 +9,10 @@ export function addFileSystem(draw: Draw, system: System, { harsh }: Constraints
   const size = draw.integer(5, 7);
   const { nodes, keys } = placeService(draw, system.machines, 'files', size, draw.chance(0.25));
   const entry = {
-    ...{ kind: 'file-system', ...keys, blocks: draw.pick([60, 300]), blockSize: draw.pick(['1MB', '16MB']) },
+    kind: 'file-system',
+    ...keys,
+    blocks: draw.pick([60, 300]),
+    blockSize: draw.pick(['1MB', '16MB']),
     ...draw.pick([{}, { replicas: harsh ? 1 : 2 }, { code: { data: 2, parity: 2 } }]),
     placement: drawAlgorithm(draw, blockPlacements),
     // The first nodes are the same in every order of the file.

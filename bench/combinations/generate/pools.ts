@@ -63,12 +63,10 @@ const OWN_SCHEDULES = [
 const drawConnections = (draw: Draw): Mapping => ({
   connectTimeout: '300ms',
   retry: {
-    ...{
-      attempts: 3,
-      jitter: draw.chance(0.5),
-      limitLast: draw.chance(0.5),
-      backoffAfter: draw.pick(['any', 'refusal']),
-    },
+    attempts: 3,
+    jitter: draw.chance(0.5),
+    limitLast: draw.chance(0.5),
+    backoffAfter: draw.pick(['any', 'refusal']),
     on: draw.pick([['refused'], ['refused', 'reset', 'error']]),
     server: draw.pick(['other', 'same', 'untried']),
   },

@@ -11,7 +11,9 @@ export function addQueue(draw: Draw, system: System, constraints: Constraints): 
   const { nodes, keys } = placeService(draw, system.machines, 'jobs', size, draw.chance(0.25));
   const replication = draw.pick([...consensusProtocols.keys(), 'primary-backup', 'chain']);
   const entry = {
-    ...{ kind: 'queue', ...keys, replication },
+    kind: 'queue',
+    ...keys,
+    replication,
     options: consensusProtocols.has(replication)
       ? { heartbeatInterval: '300ms', ...draw.maybe(0.5, () => ({ snapshotEvery: 50, snapshotKeep: 10 })) }
       : draw.maybe(0.5, () => ({ snapshotEvery: 50, logKept: 10 })),

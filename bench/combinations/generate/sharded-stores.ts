@@ -12,7 +12,9 @@ export function addShardedStore(draw: Draw, system: System, name: string, { hars
   const isScaled = draw.chance(0.15);
   const ranges = draw.pick([1, 4, 12]);
   const entry: Mapping = {
-    ...{ kind: 'sharded-store', ...placement, ranges },
+    kind: 'sharded-store',
+    ...placement,
+    ranges,
     consensus: draw.pick(['raft', 'multi-paxos']),
     options: draw.maybe(0.3, () => ({ readMode: draw.pick(['lease', 'log']), snapshotEvery: 20, snapshotKeep: 5 })),
     partitioning: draw.maybe(0.4, () => 'hash'),

@@ -95,7 +95,9 @@ function add(draw: Draw, system: System, name: string, size: number, keys: Mappi
   const kind = 'replicated-store';
   const { nodes, keys: placement } = placeService(draw, system.machines, name, size, draw.chance(0.25));
   const entry = {
-    ...{ kind, ...placement, ...keys },
+    kind,
+    ...placement,
+    ...keys,
     transport: draw.maybe(0.25, () => 'datagram'),
     restartInPlace: draw.maybe(0.1, () => ({ uniform: '1s..5s' })),
     ...draw.maybe(0.1, () => ({

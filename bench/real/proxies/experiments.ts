@@ -45,7 +45,13 @@ const withFile = (
     const configuration = `${FOLDER}/scenarios/configs/${file}`;
     const faultSeconds = fault === 'restart' ? RESTART_SECONDS : system.faultSeconds;
     return {
-      ...{ id, product: program.command, program, configuration, fault, metric: 'lost requests', unit: 'requests' },
+      id,
+      product: program.command,
+      program,
+      configuration,
+      fault,
+      metric: 'lost requests',
+      unit: 'requests',
       scenario: `${FOLDER}/scenarios/${id}.yaml`,
       trialCount: TRIALS,
       runTrial: (index) => runProxyTrial({ ...system, command, configuration, fault, faultSeconds }, index / TRIALS),

@@ -16,7 +16,12 @@ export const STORE_GROUP: ExperimentGroup = {
     const { id, product, fault, metric, trials } = experiment;
     const configuration = `${FOLDER}/scenarios/configs/${experiment.configuration}`;
     return {
-      ...{ id, product, configuration, fault, metric, unit: metric === 'downtime' ? 's' : 'writes' },
+      id,
+      product,
+      configuration,
+      fault,
+      metric,
+      unit: metric === 'downtime' ? 's' : 'writes',
       scenario: `${FOLDER}/scenarios/${id}.yaml`,
       program: PRODUCTS[product].program,
       trialCount: trials,

@@ -71,7 +71,11 @@ async function timeToFind(huntAll, options) {
   const start = cpuSeconds();
   let first;
   await huntAll({
-    ...{ ...options, jobs: 1, plugins: [], stopAfter: 1, signal: stop.signal },
+    ...options,
+    jobs: 1,
+    plugins: [],
+    stopAfter: 1,
+    signal: stop.signal,
     onFinding({ run }) {
       first ??= { found: true, runs: run + 1, seconds: cpuSeconds() - start };
       stop.abort();

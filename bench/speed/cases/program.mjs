@@ -32,16 +32,18 @@ const SUBJECTS = {
   async maelstrom({ count, go }) {
     const flooding = await example(go ? 'go-broadcast' : 'broadcast.ts');
     const options = {
-      ...{
-        workload: 'broadcast',
-        args: [],
-        nodeCount: 5,
-        concurrency: 5,
-        timeLimit: count * 1e6,
-        rate: 10,
-        topology: 'grid',
-      },
-      ...{ latency: 0, latencyDistribution: 'constant', nemeses: ['partition'], nemesisInterval: 1e7, availability: 0 },
+      workload: 'broadcast',
+      args: [],
+      nodeCount: 5,
+      concurrency: 5,
+      timeLimit: count * 1e6,
+      rate: 10,
+      topology: 'grid',
+      latency: 0,
+      latencyDistribution: 'constant',
+      nemeses: ['partition'],
+      nemesisInterval: 1e7,
+      availability: 0,
     };
     const seeds = go ? [1, 2, 3] : [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
     const isValid = (seed) =>

@@ -15,7 +15,10 @@ function tenServices(duration) {
   const backend = { ...pool, instances: 11, healthChecks, calls: [{ target: 'db', share: '10%' }] };
   const calls = [{ target: 'cache', share: '50%' }, ...BACKENDS.map((target) => ({ target, share: '33%' }))];
   return {
-    ...{ name: 'ten services', duration: `${duration}s`, warmup: '0s', topology: { zones: ['a', 'b', 'c'] } },
+    name: 'ten services',
+    duration: `${duration}s`,
+    warmup: '0s',
+    topology: { zones: ['a', 'b', 'c'] },
     services: {
       lb: { kind: 'load-balancer', instances: 2, target: 'web' },
       web: { ...pool, instances: 26, calls },

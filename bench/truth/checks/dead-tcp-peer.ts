@@ -37,7 +37,10 @@ function sentAgain(times: number): number {
   const peer = add(1, () => silent);
   let begin = 0;
   cluster.addProcess({
-    ...{ name: 'p0', service: 'tcp', node: 0, transport: 'stream' },
+    name: 'p0',
+    service: 'tcp',
+    node: 0,
+    transport: 'stream',
     create: (environment) => ({
       ...silent,
       start: () => environment.setTimer(1, 1000),

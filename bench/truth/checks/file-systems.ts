@@ -198,7 +198,8 @@ const rebalancing: Check = {
   exercised: 'the block layer',
   nullModel: 'nothing moves',
   figures: ['rack-aware', 'random'].map((name) => ({
-    ...{ quantity: `moved ÷ least, ${name}`, expected: 1 },
+    quantity: `moved ÷ least, ${name}`,
+    expected: 1,
     nullValue: 0,
     tolerance: { kind: 'relative', by: 0.01 },
   })),

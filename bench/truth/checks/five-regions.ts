@@ -57,7 +57,10 @@ const check = (
   nullValues: readonly number[],
   simulate: Check['simulate'],
 ): Check => ({
-  ...{ name, title, nullModel, simulate },
+  name,
+  title,
+  nullModel,
+  simulate,
   source: 'closed form, with the round trips of fantoch’s latency_gcp',
   exercised: 'whole simulator: five-regions.yaml',
   figures: SITES.map((site, at) => ({

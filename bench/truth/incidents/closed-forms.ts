@@ -13,7 +13,10 @@ const probe = (target: string, more: object = {}): object => ({
 const FAILS_OVER = { attemptTimeout: '100ms' };
 const server = (more: object = {}): object => ({ kind: 'pool', instances: 1, serviceTime: '1ms', ...more });
 const year = (parts: object): object => ({
-  ...{ duration: '1y', warmup: '5s', controlPlane: 'off', topology: { zones: ['a', 'b', 'c'] } },
+  duration: '1y',
+  warmup: '5s',
+  controlPlane: 'off',
+  topology: { zones: ['a', 'b', 'c'] },
   ...parts,
 });
 const crashes = (hoursUp: number, repair: unknown): object => ({

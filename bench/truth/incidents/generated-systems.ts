@@ -25,7 +25,8 @@ export function drawSystem(number: number): object {
   const probes = { kind: 'probe', target: 'web', every: '2s', timeout: '2s', from: 'zone a', retry: 'none' };
   if (isNearSaturation(number)) {
     return {
-      ...{ ...common, controlPlane: 'off' },
+      ...common,
+      controlPlane: 'off',
       services: {
         web: {
           kind: 'pool',
@@ -38,7 +39,10 @@ export function drawSystem(number: number): object {
       },
       clients: {
         users: {
-          ...{ target: 'web', arrivals: { poisson: `${pick(9, 9.5)}/s` }, timeout: '6s', attemptTimeout: '1500ms' },
+          target: 'web',
+          arrivals: { poisson: `${pick(9, 9.5)}/s` },
+          timeout: '6s',
+          attemptTimeout: '1500ms',
           retry: { attempts: 2, budget: { share: '30%', minimum: '0/s' } },
         },
         probes,
@@ -55,7 +59,8 @@ export function drawSystem(number: number): object {
     [{ every: '2d', batch: 1 }],
     [
       {
-        ...{ every: '3d', strategy: { rolling: { surge: 1, unavailable: 0 } } },
+        every: '3d',
+        strategy: { rolling: { surge: 1, unavailable: 0 } },
         bad: { chance: '100%', errors: '10%', revertAfter: '2min' },
       },
     ],
@@ -63,14 +68,16 @@ export function drawSystem(number: number): object {
   const arrivals = pick<object>({ poisson: '1/s' }, { diurnal: { low: '0.5/s', high: '1.5/s' } });
   const repair = pick<unknown>('2min', { uniform: '1min..4min' });
   return {
-    ...{ ...common, controlPlane: pick('off', 'kubernetes') },
+    ...common,
+    controlPlane: pick('off', 'kubernetes'),
     services: {
       web: {
-        ...{ kind: 'pool', instances: pick(2, 3), serviceTime: { exponential: '20ms' }, healthChecks },
-        ...{
-          calls: [{ target: 'backend', write: 'replication' in backend }],
-          ...(releases.length > 0 && { releases }),
-        },
+        kind: 'pool',
+        instances: pick(2, 3),
+        serviceTime: { exponential: '20ms' },
+        healthChecks,
+        calls: [{ target: 'backend', write: 'replication' in backend }],
+        ...(releases.length > 0 && { releases }),
       },
       backend,
     },

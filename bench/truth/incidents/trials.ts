@@ -57,7 +57,10 @@ export function generatedTrials(number: number): Trial[] {
 const tier = { kind: 'pool', concurrency: 200, serviceTime: { exponential: '10ms' }, healthChecks: { every: '3s' } };
 
 const BUSY_SYSTEM = {
-  ...{ name: 'busy', duration: '1y', warmup: '10s', topology: { zones: ['a', 'b', 'c'] } },
+  name: 'busy',
+  duration: '1y',
+  warmup: '10s',
+  topology: { zones: ['a', 'b', 'c'] },
   services: {
     web: { ...tier, instances: 8, calls: [{ target: 'api', share: '50%' }, { target: 'cache' }] },
     api: { ...tier, instances: 8, calls: [{ target: 'db', share: '20%' }] },

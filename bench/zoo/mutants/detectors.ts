@@ -11,7 +11,14 @@ const inSwim = (
   decisions: number,
   patch: Patch,
 ): Mutant => ({
-  ...{ id, protocol: 'swim', wrong, source, properties: ['liveness'], pattern, decisions, patches: [patch] },
+  id,
+  protocol: 'swim',
+  wrong,
+  source,
+  properties: ['liveness'],
+  pattern,
+  decisions,
+  patches: [patch],
 });
 
 export const detectors: readonly Mutant[] = [

@@ -27,7 +27,10 @@ export async function findColumns(options: TippingOptions): Promise<TippingColum
   const columns: TippingColumn[] = [];
   let [dealt, finished] = [0, 0];
   await runOnWorkers<number, TippingTask, TippingColumn>({
-    ...{ module: new URL('./tipping-worker.js', import.meta.url), threads: Math.min(jobs, count), plugins, signal },
+    module: new URL('./tipping-worker.js', import.meta.url),
+    threads: Math.min(jobs, count),
+    plugins,
+    signal,
     next: () => (dealt < count ? dealt++ : undefined),
     nameOf: (column) => `column ${column + 1} of the map`,
     taskOf: (column) => ({

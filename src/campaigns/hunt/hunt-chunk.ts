@@ -59,7 +59,10 @@ export async function huntChunk(
     getOrCreate(findings, bugKeyOf(finding) ?? property, () => finding);
   };
   await driveRuns<Trial>({
-    ...{ lanes: lanes ?? hangLimit.threads, limit: runs, handful: () => HANDFUL, next: campaign.next },
+    lanes: lanes ?? hangLimit.threads,
+    limit: runs,
+    handful: () => HANDFUL,
+    next: campaign.next,
     async run(trials) {
       feedCampaign(campaign, trials, await runTrials(threads, space, trials, hangLimit), note);
       onRuns?.(campaign.completed - firstRun);
@@ -69,7 +72,12 @@ export async function huntChunk(
   if (campaign.completed < firstRun + runs) return undefined;
   const states = new Set(campaign.stage.met.flatMap((met) => met.states.map(nameOf)));
   return {
-    ...{ chunk, runs, seconds: (performance.now() - begin) / 1000 },
-    ...{ states: [...states].sort((a, b) => a - b), failures, findings: [...findings.values()], ...campaign.tally },
+    chunk,
+    runs,
+    seconds: (performance.now() - begin) / 1000,
+    states: [...states].sort((a, b) => a - b),
+    failures,
+    findings: [...findings.values()],
+    ...campaign.tally,
   };
 }

@@ -282,8 +282,16 @@ export function huntResult(
     const file = findingFile(folder, group);
     const replayProblem = replayProblems.get(file);
     return {
-      ...{ property, shape: describeShape(plan, property), file, detail, atSeconds, run, decisions, count },
-      ...{ fullyShrunk: group.best.complete, replayed: replayProblem === undefined },
+      property,
+      shape: describeShape(plan, property),
+      file,
+      detail,
+      atSeconds,
+      run,
+      decisions,
+      count,
+      fullyShrunk: group.best.complete,
+      replayed: replayProblem === undefined,
       ...(replayProblem !== undefined && { replayProblem }),
     };
   });

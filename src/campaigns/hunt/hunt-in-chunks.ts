@@ -122,7 +122,11 @@ export async function concludeChunks(
   signal?.addEventListener('abort', stop, { once: true });
   const hangLimit = { hangTimeoutMs: hangTimeoutOf(space), threads: jobs };
   await driveRuns<Finding>({
-    ...{ lanes: jobs, limit: worthy.length, handful: () => 1, next: () => left.shift(), isOver: () => false },
+    lanes: jobs,
+    limit: worthy.length,
+    handful: () => 1,
+    next: () => left.shift(),
+    isOver: () => false,
     async run([finding]) {
       options.onProgress?.({ ...sum, shrinking: worthy.length - answers.size });
       const task = { finding, fromScratch: isFirst(finding), seconds: options.shrinkSeconds };

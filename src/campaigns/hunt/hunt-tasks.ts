@@ -129,7 +129,9 @@ function shrinkFinding(task: ShrinkTask, watch: TaskWatch): ShrinkAnswer {
       satisfiesRestrictions(candidate, space.restrictions) &&
       satisfiesFaultModel(candidate, space, protocol),
     shouldStop: () => watch.stopped() || Date.now() >= deadline,
-    ...{ fromScratch, endless, run },
+    fromScratch,
+    endless,
+    run,
     onTried: () => watch.report(++begun),
     ...(budget === undefined ? {} : { budget }),
   });

@@ -32,8 +32,13 @@ export function openReplayer(plugins: readonly string[], hangLimit: HangLimit): 
           : `the file is no valid scenario: ${loaded.problems[0].message}`;
       const { scenario } = loaded;
       const task: SimulateTask = {
-        ...{ scenario, seed: scenario.seed, timeline: false, skip: true },
-        ...{ trace: undefined, traceFullAt: new Float64Array(1), slowRuns: undefined },
+        scenario,
+        seed: scenario.seed,
+        timeline: false,
+        skip: true,
+        trace: undefined,
+        traceFullAt: new Float64Array(1),
+        slowRuns: undefined,
       };
       pool ??= openWorkerPool(simulateModule, { threads: 1, plugins });
       try {

@@ -80,7 +80,10 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
     has: (key, name) => known.has(`${key} ${name}`),
     find: (key, name) => known.get(`${key} ${name}`),
     append,
-    ...{ own, others, foreign: journal.foreign, bytes: journal.bytes },
+    own,
+    others,
+    foreign: journal.foreign,
+    bytes: journal.bytes,
     ...(journal.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
   };
 }

@@ -72,7 +72,12 @@ export interface HuntJournal {
 const OUTDATED_MAX = 1 << 25;
 
 const NOTHING: HuntPast = {
-  ...{ runs: 0, seconds: 0, failures: {}, campaign: { firstRun: 0, past: [] }, findings: [], answers: new Map() },
+  runs: 0,
+  seconds: 0,
+  failures: {},
+  campaign: { firstRun: 0, past: [] },
+  findings: [],
+  answers: new Map(),
 };
 
 /** `shards`: journals whose chunks are written here as well. */
@@ -129,7 +134,11 @@ export function openHuntJournal(
     }
   };
   return {
-    ...{ there, past: resume ? there : NOTHING, foreign: journal.foreign, hasOtherHunts, bytes: journal.bytes },
+    there,
+    past: resume ? there : NOTHING,
+    foreign: journal.foreign,
+    hasOtherHunts,
+    bytes: journal.bytes,
     ...(journal.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
     isOfOthers: (property) => before.get(property) !== true,
     progress(totals, { firstRun, met }) {

@@ -41,7 +41,8 @@ export function openRunJournal(options: RunJournalOptions): RunJournal {
     keys: [key],
     // A run with its timeline is stored separately from the same run without one, because the report needs the timeline.
     nameOf: ({ result }) => nameOf(result.seed, result.timeline !== undefined),
-    ...{ resume, shards },
+    resume,
+    shards,
   });
   const known = new Map<number, FinishedRun>();
   let there = 0;

@@ -26,19 +26,19 @@ export function openCampaignPage(folder: string, about: CampaignAbout, resume: b
   const begin = Date.now();
   const past = resume ? readStatus(folder, about.id) : undefined;
   let status: CampaignStatus = {
-    ...{
-      schema: 1,
-      began: begin,
-      runs: 0,
-      workers: [],
-      refusals: {},
-      repeated: 0,
-      differing: [],
-      course: [],
-      findings: [],
-    },
+    schema: 1,
+    began: begin,
+    runs: 0,
+    workers: [],
+    refusals: {},
+    repeated: 0,
+    differing: [],
+    course: [],
+    findings: [],
     ...past,
-    ...{ ...about, now: begin, state: 'under way' },
+    ...about,
+    now: begin,
+    state: 'under way',
   };
   const times = new Map(status.findings.map(({ run, at }) => [run, at]));
   let apart = 1;

@@ -96,7 +96,11 @@ export async function connectToQueue(address: RedisAddress, warn: (text: string)
 /** The client never sees the URL: its own parser reads some URLs differently, such as `REDISS://` without TLS. */
 function endpointOptions({ host, port, db, family, username, password, tls }: RedisAddress): RedisOptions {
   return {
-    ...{ host, port, db, family, username },
+    host,
+    port,
+    db,
+    family,
+    username,
     // As in redis-cli, this variable keeps the password off the command line.
     password: password ?? process.env.REDISCLI_AUTH,
     // Node sends the name of the server (SNI) only when asked to, and an IP address is not allowed there.

@@ -40,7 +40,9 @@ export async function estimateAll(scenarios: readonly Scenario[], options: Estim
   const journal =
     options.journal &&
     openFinishedRuns<TimedSample & { readonly sample: string }>({
-      ...{ file: join(options.journal.folder, 'samples.jsonl'), resume: options.journal.resume, keys: [key] },
+      file: join(options.journal.folder, 'samples.jsonl'),
+      resume: options.journal.resume,
+      keys: [key],
       about: { fivenines: 'samples', version, engine },
       nameOf: ({ sample }) => sample,
     });

@@ -87,7 +87,11 @@ async function estimateVariants(call: CompareCall): Promise<RanVariants | Chosen
   const { args, plan, label, folder, signal } = call;
   const { scenarios, context, jobs, plugins, precision = USUAL_GOAL.precision } = plan;
   const estimations = await estimateWithProgress(label, args, scenarios, {
-    ...{ ...currentBuild(), jobs, plugins, signal, skip: true },
+    ...currentBuild(),
+    jobs,
+    plugins,
+    signal,
+    skip: true,
     goal: { ...USUAL_GOAL, precision, hasBaseline: context.changes !== undefined },
     journal: { folder, resume: args.resume },
   });

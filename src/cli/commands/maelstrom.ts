@@ -120,7 +120,10 @@ async function runSeeds(
   const ticker = setInterval(show, PROGRESS_MS);
   try {
     await driveRuns<number>({
-      ...{ lanes: threads, limit: count, handful: () => 1, next: () => next++ },
+      lanes: threads,
+      limit: count,
+      handful: () => 1,
+      next: () => next++,
       async run([test]) {
         const running = perform(first + test, test === 0 ? 'record' : 'judge');
         inFlight.add(running);

@@ -87,13 +87,12 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     args,
     variants.scenarios,
     {
-      ...{
-        '--runs': runs !== undefined,
-        until: until !== undefined,
-        tipping: spec?.tipping !== undefined,
-        '--no-skip': !args.skip,
-      },
-      ...{ '--shard': shard !== undefined || args.merging !== undefined, '--queue': queue !== undefined },
+      '--runs': runs !== undefined,
+      until: until !== undefined,
+      tipping: spec?.tipping !== undefined,
+      '--no-skip': !args.skip,
+      '--shard': shard !== undefined || args.merging !== undefined,
+      '--queue': queue !== undefined,
     },
     [...metrics, ...expect.map(({ metric }) => metric), ...plots.flat()].find(
       (metric) => !isComparedByIncidents(metric),
@@ -107,7 +106,10 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   reportWarnings(variants.warnings);
 
   const scenario = {
-    ...{ name, description, sha256, text: read.source.text },
+    name,
+    description,
+    sha256,
+    text: read.source.text,
     overrides: common.map(([path, value]) => `${path}=${value}`),
     plugins: usedPlugins(args.plugin),
   };

@@ -50,7 +50,10 @@ function openJournal({ args, plan, folder }: CompareCall): OpenJournal {
   if (shard !== undefined) noteShard(folder, shard, { command: 'compare', keys, args });
   if (merging !== undefined) checkMerging(merging, args.file, keys, folder);
   const journal = openFinishedRuns<JournaledRun>({
-    ...{ file, keys, resume, shards: merging?.shards.map((each) => join(each.folder, 'runs.jsonl')) },
+    file,
+    keys,
+    resume,
+    shards: merging?.shards.map((each) => join(each.folder, 'runs.jsonl')),
     about: { fivenines: 'compare', ...build },
     nameOf: ({ seed }) => seed,
   });
@@ -76,7 +79,13 @@ export async function runShard(call: CompareCall, shard: Shard): Promise<ExitCod
   const { journal, keys, seeds, wanted } = openJournal(call);
   const progress = createProgress(label, wanted);
   const { runs, needed, interrupted } = await compareAll({
-    ...{ scenarios, seeds, shard, jobs, plugins, skip: args.skip, signal },
+    scenarios,
+    seeds,
+    shard,
+    jobs,
+    plugins,
+    skip: args.skip,
+    signal,
     ...throughJournal(journal, keys),
     onProgress: withRunTime(call, wanted, progress),
   }).finally(progress.end);
@@ -112,7 +121,12 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
     tellCampaign(
       { of: 'compare', scenarios, skip },
       {
-        ...{ connection, label, folder, plugins, resume, line: () => progress },
+        connection,
+        label,
+        folder,
+        plugins,
+        resume,
+        line: () => progress,
         ...(context.until === undefined ? { wanted } : {}),
         commandOf({ by }) {
           const { seed = scenarios[0].seed, variant = 0 } = 'seed' in by ? by : {};
@@ -122,7 +136,14 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
     );
   const ran = await runComparison({
     ...(campaign && { all: (options) => followed(campaign, collectVariants(options, campaign)) }),
-    ...{ scenarios, context, keys, journal, jobs, plugins, skip, signal },
+    scenarios,
+    context,
+    keys,
+    journal,
+    jobs,
+    plugins,
+    skip,
+    signal,
     onLook(needed) {
       progress?.end();
       progress = createProgress(label, needed);

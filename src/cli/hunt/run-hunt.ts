@@ -69,8 +69,17 @@ export async function runHunt(request: ChosenHunt): Promise<ExitCode> {
     const hunt: OpenHunt = { ...request, build, label, folder, ticker, replayer, connection };
     const journal = openJournal(hunt, space);
     const how = {
-      ...{ space, seed, runs, seconds, shrinkSeconds, jobs, threads, plugins, journal },
-      ...{ onProgress: ticker.update, signal },
+      space,
+      seed,
+      runs,
+      seconds,
+      shrinkSeconds,
+      jobs,
+      threads,
+      plugins,
+      journal,
+      onProgress: ticker.update,
+      signal,
     };
     if (shard === undefined) return await huntToEnd(hunt, how);
     const made = await huntShard({ ...how, shard });
@@ -112,8 +121,11 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
   const { space, journal } = how;
   const { version } = build;
   const files = openFindingFiles(folder, {
-    ...{ version, plugins: args.plugin, isOfOthers: journal.isOfOthers },
-    ...{ replayer, run: huntedRunOptions(space.restrictions) },
+    version,
+    plugins: args.plugin,
+    isOfOthers: journal.isOfOthers,
+    replayer,
+    run: huntedRunOptions(space.restrictions),
     onMoved(from, to) {
       ticker.end();
       process.stderr.write(`${from} belongs to another hunt: renamed it to ${to}\n`);
@@ -124,7 +136,12 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
     tellCampaign(
       { of: 'hunt', space, seed },
       {
-        ...{ connection, label, folder, plugins, resume: args.resume, line: () => ticker },
+        connection,
+        label,
+        folder,
+        plugins,
+        resume: args.resume,
+        line: () => ticker,
         ...(runs === undefined ? {} : { wanted: runs }),
         commandOf: ({ by }) =>
           'plan' in by ? replayCommand(writeFound(folder, by, version, args.plugin), args.plugin) : '',
@@ -152,8 +169,12 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
   const result = huntResult(hunted, about, folder, files.replayProblems);
   campaign?.page.conclude(
     result.findings.map(({ property, shape, detail, run, file }) => ({
-      ...{ property, shape, detail },
-      ...{ run: `run ${run}`, count: hunted.failures[property], command: replayCommand(file, args.plugin) },
+      property,
+      shape,
+      detail,
+      run: `run ${run}`,
+      count: hunted.failures[property],
+      command: replayCommand(file, args.plugin),
     })),
   );
   await campaign?.page.end(hunted.interrupted ? 'interrupted' : 'finished');

@@ -75,7 +75,11 @@ export function testOptionsOf(flags: MaelstromArguments): TestOptions {
   const stepsMax = Math.floor(STEPS_MAX / Math.max(1000, rate * seconds));
   const availability = last(flags.availability) ?? '0';
   return {
-    ...{ workload, nodeCount, rate, bin: entryFile(last(flags.bin)), args: flags.args.map(String) },
+    workload,
+    nodeCount,
+    rate,
+    bin: entryFile(last(flags.bin)),
+    args: flags.args.map(String),
     concurrency: concurrencyOf(last(flags.concurrency) ?? '', nodeCount),
     timeLimit: Math.round(seconds * SECOND),
     latency: Math.round(decimal('latency', last(flags.latency), 0, 60_000) * MILLISECOND),

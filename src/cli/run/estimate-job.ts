@@ -16,7 +16,12 @@ export async function estimateJob(job: Job): Promise<JobOutcome | ChosenMethod> 
   const goal = job.precision ? { precision: job.precision.wanted, samplesMax: job.precision.maxRuns } : USUAL_GOAL;
   const build = currentBuild();
   const estimations = await estimateWithProgress(job.label, args, [scenario], {
-    ...{ ...build, goal, jobs, plugins, signal, skip: true },
+    ...build,
+    goal,
+    jobs,
+    plugins,
+    signal,
+    skip: true,
     ...(args.report && { journal: { folder, resume: args.resume } }),
   });
   if (estimations === undefined) return { exit: EXIT.interrupted };

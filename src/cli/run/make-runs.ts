@@ -78,7 +78,11 @@ export async function makeRuns(job: Job, connection: QueueConnection | undefined
       tellCampaign(
         { of: 'run', scenarios: [scenario], skip: args.skip, ...(args.verifyDeterminism && { contents: true }) },
         {
-          ...{ ...job, connection, resume: args.resume, twice: args.verifyDeterminism, wanted: seeds.length },
+          ...job,
+          connection,
+          resume: args.resume,
+          twice: args.verifyDeterminism,
+          wanted: seeds.length,
           commandOf: ({ by }) => commandOfRun('seed' in by ? by.seed : scenario.seed),
           line: () => progress,
         },

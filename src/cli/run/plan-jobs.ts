@@ -93,8 +93,23 @@ export async function planJobs(
     });
     return [
       {
-        ...{ scenario, source, label, folder, timelineSeed, jobs, plugins, used, overrides, values },
-        ...{ trace, args, formats, signal, shard, precision, method },
+        scenario,
+        source,
+        label,
+        folder,
+        timelineSeed,
+        jobs,
+        plugins,
+        used,
+        overrides,
+        values,
+        trace,
+        args,
+        formats,
+        signal,
+        shard,
+        precision,
+        method,
       },
     ];
   });

@@ -52,7 +52,13 @@ function arrowOf(rows: readonly ReplayedStep[], flight: MessageInFlight): Arrow 
   const ended = rows.findLastIndex(({ inFlight }) => inFlight.includes(flight)) + 1;
   const fate = ended === rows.length ? 'under way' : rows[ended].delivered.includes(flight) ? 'delivered' : 'lost';
   return {
-    ...{ from, to, sent: sent * STEP, ended: ended * STEP, kind: message.kind, fate, routine: fate === 'under way' },
+    from,
+    to,
+    sent: sent * STEP,
+    ended: ended * STEP,
+    kind: message.kind,
+    fate,
+    routine: fate === 'under way',
     text: `${nameOfMessage(flight)}, from ${replicaName(from)} to ${replicaName(to)}`,
   };
 }

@@ -31,7 +31,10 @@ export function faultArbitrary(
     fc
       .tuple(at, length, groupsOf(kind, machines), parametersOf(kind, limits))
       .map(([start, lasts, groups, parameters]) => ({
-        ...{ kind, groups, at: start, parameters },
+        kind,
+        groups,
+        at: start,
+        parameters,
         ...(faultKinds.get(kind)?.lasting === true ? { for: lasts } : {}),
       }));
   return withShrinker(fc.oneof(...limits.faultKinds.map(ofKind)), {

@@ -31,7 +31,11 @@ interface Log {
 }
 
 const newLog = (): Log => ({
-  ...{ entries: new Map(), gone: new Map(), time: 0, committed: new Map(), applied: new Map() },
+  entries: new Map(),
+  gone: new Map(),
+  time: 0,
+  committed: new Map(),
+  applied: new Map(),
   fresh: new Set(),
 });
 

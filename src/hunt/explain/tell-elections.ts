@@ -42,7 +42,11 @@ export function tellElections(run: RecordedRun): TraceLine[] {
 
 function tellElectionsOf(run: RecordedRun, store: string): TraceLine[] {
   const known: Known = {
-    ...{ run, who: processNames(run), records: new Map(), roles: new Map(), leaders: new Map() },
+    run,
+    who: processNames(run),
+    records: new Map(),
+    roles: new Map(),
+    leaders: new Map(),
     noticed: new Set(ofKind(run, 'protocol').flatMap(({ event }) => votedFor(event))),
     arrivals: new Map(),
   };
@@ -86,7 +90,12 @@ function tellEvent(known: Known, observation: ProtocolObservation): TraceLine[] 
       ? []
       : [
           {
-            ...{ time, about: observation, node, subject: 'election', text: `${nameOf(run, node)} ${text}`, routine },
+            time,
+            about: observation,
+            node,
+            subject: 'election',
+            text: `${nameOf(run, node)} ${text}`,
+            routine,
             election: stepOf(event, text),
           },
         ];

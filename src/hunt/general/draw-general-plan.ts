@@ -183,7 +183,8 @@ interface Episode {
 }
 
 const isolatedLeader: Episode = {
-  ...{ kinds: ['partition'], needs: 'followers' },
+  kinds: ['partition'],
+  needs: 'followers',
   groups: ({ name }) => [`leader of ${name}`, `followers of ${name}`],
 };
 
@@ -210,7 +211,8 @@ const EPISODES: readonly Episode[] = [
   },
   { kinds: ['crash', 'crash', 'kill', 'torn-write', 'stop'] },
   {
-    ...{ kinds: ['crash', 'torn-write'], isBrief: true },
+    kinds: ['crash', 'torn-write'],
+    isBrief: true,
     groups: ({ name, hasLeader }, { draw }) => [`${hasLeader && draw.chance(0.5) ? 'a majority' : 'nodes'} of ${name}`],
   },
   { kinds: ['slow-disk'], crashes: 0.5, parameters: (draft) => ({ stall: MILLISECOND + draft.upTo(draft.timeScale) }) },
@@ -231,10 +233,8 @@ function plainEpisode(kind: FaultKind): Episode[] {
   if (kind.groups.min > 2 || values.some(([, choices]) => choices.length === 0)) return [];
   return [
     {
-      ...{
-        kinds: [kind.name],
-        ...(kind.groups.min === 2 && { needs: 'peers', groups: (service, draft) => draft.halves(service) }),
-      },
+      kinds: [kind.name],
+      ...(kind.groups.min === 2 && { needs: 'peers', groups: (service, draft) => draft.halves(service) }),
       parameters: ({ draw }) => Object.fromEntries(values.map(([name, choices]) => [name, draw.pick(choices)])),
     },
   ];

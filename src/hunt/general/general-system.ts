@@ -34,7 +34,9 @@ export function generalSystem(plan: Plan, run: PlannedRun): PlannedSystem {
   const { base, subject, recoversWithin } = scenarioOf(plan);
   const isScripted = subject.script !== undefined;
   const scenario: Scenario = {
-    ...{ ...base, ...run, ...(isScripted && scripted(plan)) },
+    ...base,
+    ...run,
+    ...(isScripted && scripted(plan)),
     // Healing nothing would get a warning.
     faults: plan.faults.length > 0 ? run.faults : [],
     verify: { ...base.verify, ...((isScripted || recoversWithin !== undefined) && plannedLiveness(plan)) },
@@ -88,8 +90,20 @@ export function emptyPlan(protocol: string, scenario: HuntedScenario, seed: numb
   const delay = { min: MILLISECOND, max: MILLISECOND };
   const voters = scenarioOf({ scenario }).subject.nodes.length;
   return {
-    ...{ seed, protocol, scenario, options: {}, voters, spares: 0, transport: 'stream', latency: delay, fsync: delay },
-    ...{ duration: 0, operations: [], adminOperations: [], faults: [], healing: undefined },
+    seed,
+    protocol,
+    scenario,
+    options: {},
+    voters,
+    spares: 0,
+    transport: 'stream',
+    latency: delay,
+    fsync: delay,
+    duration: 0,
+    operations: [],
+    adminOperations: [],
+    faults: [],
+    healing: undefined,
   };
 }
 

@@ -105,8 +105,21 @@ function withoutEvents(scenario: Scenario, { name: target }: BaseSpec, { script 
     SECOND,
   );
   return {
-    ...{ name, description: '', sha256: '', duration, warmup: 0, runs: 1, seed: 1, faults: [], expect: [] },
-    ...{ topology, services, jobs, controlPlane, compression, security },
+    name,
+    description: '',
+    sha256: '',
+    duration,
+    warmup: 0,
+    runs: 1,
+    seed: 1,
+    faults: [],
+    expect: [],
+    topology,
+    services,
+    jobs,
+    controlPlane,
+    compression,
+    security,
     ...(script === undefined
       ? { clients, verify: { ...verify, logs: true }, fastForward: 'never', skipIdle: false }
       : {

@@ -42,7 +42,8 @@ export function shrinkGeneralPlan(
   if (first === undefined) return { plan: found, tried: 1, complete: false };
   let time = first.atSeconds * 1e6;
   const search = createSearch(found, {
-    ...{ budget: Math.min(BUDGET, options.budget ?? BUDGET), shouldStop: options.shouldStop },
+    budget: Math.min(BUDGET, options.budget ?? BUDGET),
+    shouldStop: options.shouldStop,
     admits: ({ faults }) => withinTolerance(faults, scenario).length === faults.length,
     fails(candidate) {
       const violation = violationOf(candidate);

@@ -68,7 +68,9 @@ function tamperFor(
   const skip = times.length - sentThere.recent;
   times.push(sent);
   const tamper = (parameters: PlannedFault['parameters']): PlannedFault => ({
-    ...{ kind: 'tamper', groups: [machineName(from), machineName(to)], at },
+    kind: 'tamper',
+    groups: [machineName(from), machineName(to)],
+    at,
     parameters: { messages: kind, ...parameters, ...(skip === 0 ? {} : { skip }) },
   });
   const [first, second] = arrived;

@@ -75,8 +75,19 @@ export function isSimplerFault(a: PlannedFault, b: PlannedFault): boolean {
 }
 
 const BARE: Plan = {
-  ...{ seed: 0, protocol: '', options: {}, voters: 1, spares: 0, transport: 'stream', duration: 0, healing: undefined },
-  ...{ latency: { min: 0, max: 0 }, fsync: { min: 0, max: 0 }, operations: [], adminOperations: [], faults: [] },
+  seed: 0,
+  protocol: '',
+  options: {},
+  voters: 1,
+  spares: 0,
+  transport: 'stream',
+  duration: 0,
+  healing: undefined,
+  latency: { min: 0, max: 0 },
+  fsync: { min: 0, max: 0 },
+  operations: [],
+  adminOperations: [],
+  faults: [],
 };
 
 /** Everything that is set and need not be. */

@@ -163,7 +163,9 @@ function searchFrom(
 ): Search {
   const { liveness = false, admits = () => true } = options;
   return createSearch(original, {
-    ...{ ...options, fails, cost: planCost },
+    ...options,
+    fails,
+    cost: planCost,
     admits: (candidate) => preservesFaultModel(candidate, original, liveness) && admits(candidate),
     adjust: (candidate) => (liveness ? withAdjustedLivenessBound(candidate, original) : candidate),
   });

@@ -168,7 +168,12 @@ export function readKubernetes(all: readonly Resource[], source: string): Deploy
       scaledBy,
       zone: zoneOf(template.at('spec')),
       workload: {
-        ...{ kind, name, namespace, replicas, autoscaler, ...network.factsOf(resource) },
+        kind,
+        name,
+        namespace,
+        replicas,
+        autoscaler,
+        ...network.factsOf(resource),
         ...readPodTemplate(resource, notes.ignored),
         rollout: rolloutOf(resource, notes),
         disruptionBudget: budget && readDisruptionBudget(budget, autoscaler?.min ?? replicas ?? 1),

@@ -65,7 +65,12 @@ export function installBatch(
     transport: 'stream',
     create(environment) {
       living = new BatchManager(environment, {
-        ...{ executors, scheduler, machines, speculation, observer, hasControlPlane },
+        executors,
+        scheduler,
+        machines,
+        speculation,
+        observer,
+        hasControlPlane,
         algorithm: algorithm.name,
       });
       return living;

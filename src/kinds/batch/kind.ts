@@ -59,7 +59,9 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
   metrics: batchFamily,
   observe(groups, { trace, names, period, timeline, cluster }) {
     const batches = groups.map(({ spec: { name, nodes, memory } }) => ({
-      ...{ name, nodes, cores: nodes.map((node) => cluster.topology.nodes[node].machine.cores) },
+      name,
+      nodes,
+      cores: nodes.map((node) => cluster.topology.nodes[node].machine.cores),
       memory: memory.reduce((sum, bytes) => sum + bytes, 0),
     }));
     const watch = watchBatches(trace, { batches, names, period, heat: timeline });

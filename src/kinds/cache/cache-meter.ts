@@ -90,7 +90,9 @@ export class CacheMeter {
     const timeline = Array.from({ length: hasTimeline ? windows.count : 0 }, (_, i) => ({
       seconds: toSeconds(windows.bound(i) + windows.bound(i + 1)) / 2,
       length: toSeconds(windows.bound(i + 1) - windows.bound(i)),
-      ...{ reads: of('reads')[i], hits: of('hits')[i], originCalls: of('originCalls')[i] },
+      reads: of('reads')[i],
+      hits: of('hits')[i],
+      originCalls: of('originCalls')[i],
     }));
     return {
       counts: Object.fromEntries(CACHE_COUNTS.map((name) => [name, sum(of(name))])) as RunCache['counts'],

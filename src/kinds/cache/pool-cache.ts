@@ -110,7 +110,9 @@ export class PoolCache {
     const policy = cachePolicies.get(spec.policy.name);
     if (policy === undefined) throw new RangeError(`no cache policy named ${spec.policy.name}`);
     const node = new CacheNode(spec, {
-      ...{ now: world.now, random, newLease: world.newLease },
+      now: world.now,
+      random,
+      newLease: world.newLease,
       sizeOf: spec.unit === 'bytes' ? this.sizeOf : () => 1,
       createKeys: () => new BoundedCache(policy, spec.policy.options, { capacity: spec.capacity, random }),
     });

@@ -238,8 +238,12 @@ export class TrafficReplay {
     const balancer = algorithm.create(
       {
         // The balancer only places keys. The time of a replay can lie before the start of a machine's clock.
-        ...{ zone, now: () => 0, random: this.random, distance: distancesFrom(cluster.topology, zone) },
-        ...{ available: (backend) => isUp[backend], reportedLoad: () => 0 },
+        zone,
+        now: () => 0,
+        random: this.random,
+        distance: distancesFrom(cluster.topology, zone),
+        available: (backend) => isUp[backend],
+        reportedLoad: () => 0,
       },
       options,
     );

@@ -52,8 +52,12 @@ export function connectCustom(
   servers: () => readonly ProcessId[],
 ): Egress {
   const evidence = ({ server, since }: Attempt, symptom: Symptom): CallFailure => ({
-    ...{ service: target, symptom, caller: node },
-    ...{ node: nodes[server], since, until: kernel.now },
+    service: target,
+    symptom,
+    caller: node,
+    node: nodes[server],
+    since,
+    until: kernel.now,
   });
   const silence = (attempt: Attempt): CallFailure => {
     const to = nodes[attempt.server];
@@ -92,7 +96,10 @@ export function connectCustom(
       return attempt;
     };
     return {
-      ...{ start() {}, synced() {}, storageFailed() {}, timeout: (timer) => timers.timeout(timer) },
+      start() {},
+      synced() {},
+      storageFailed() {},
+      timeout: (timer) => timers.timeout(timer),
       receive(_, message) {
         const { id, ok, reason = 'error', downstream } = message as CustomReply;
         const attempt = attempts.get(id);

@@ -75,7 +75,8 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
       view: { name: spec.name, replicas: () => [], leader: () => undefined },
       health: (context) => [
         sampleHealth(context, {
-          ...{ name: spec.name, nodes: [] },
+          name: spec.name,
+          nodes: [],
           health: () => (outages.isDown ? down : SERVING),
           onChange: (listener) => outages.listeners.push(() => listener(kernel.now)),
         }),
@@ -107,7 +108,10 @@ function connect(spec: ExternalSpec, { name, service, node }: CallerSite, contex
   let timers: TimerProcess | undefined;
   let outages: Outages;
   const process = cluster.addProcess({
-    ...{ name, service, node, transport: 'datagram' },
+    name,
+    service,
+    node,
+    transport: 'datagram',
     create(environment) {
       outages = groupOf(externalKind, context.service(spec.name));
       timers = new TimerProcess(environment);

@@ -45,7 +45,9 @@ export function installFileSystem(spec: FileSystemSpec, world: BlockWorld): File
   const leases = new WriteLeases(spec.lease, () => kernel.now);
   const processes = spec.nodes.map((node, server) =>
     cluster.addProcess({
-      ...{ name: `${name}/data@${cluster.topology.nodes[node].name}`, service: `${name}/data`, node },
+      name: `${name}/data@${cluster.topology.nodes[node].name}`,
+      service: `${name}/data`,
+      node,
       transport: 'stream',
       create: (environment) => new DataServerProcess(environment, server, blocks.current),
     }),

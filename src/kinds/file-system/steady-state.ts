@@ -63,9 +63,18 @@ export function fileSteadyState(files: FileSystem, context: InstallContext): Fil
   const free = { kind: 'constant', value: 0 } as const;
   const pipeline = widestPipeline(spec, context);
   const dataServers: IdleServers = {
-    ...{ ...costsOf(metadata), name: `${spec.name}/data`, requestCost: free, messageCost: free, peers: 0 },
-    ...{ running: pipeline, runningVoters: pipeline.length, spareVoters: 1, syncs: 'none', order: 'chain' },
-    ...{ deadline: DATA_SHARE * timeout, delay },
+    ...costsOf(metadata),
+    name: `${spec.name}/data`,
+    requestCost: free,
+    messageCost: free,
+    peers: 0,
+    running: pipeline,
+    runningVoters: pipeline.length,
+    spareVoters: 1,
+    syncs: 'none',
+    order: 'chain',
+    deadline: DATA_SHARE * timeout,
+    delay,
   };
   const unsettled = (layer: BlockLayer): string | undefined => {
     if (layer.suspects.size > 0) return `clients of ${spec.name} still try a data server that is silent`;

@@ -30,8 +30,13 @@ export const membershipFormat: ServiceFormat<MembershipSpec, Decoded<ReturnType<
   minimal: 'members: {kind: membership, detector: swim}',
   shape: membershipShape,
   compile: ({ name, key, draft: { kind, nodes, detector, transport, messageCost } }, { places, reporter }) => ({
-    ...{ kind, name, nodes: serviceNodes(name, key, nodes, places, reporter) },
-    ...{ detector: detector.name, options: detector.options, transport, messageCost },
+    kind,
+    name,
+    nodes: serviceNodes(name, key, nodes, places, reporter),
+    detector: detector.name,
+    options: detector.options,
+    transport,
+    messageCost,
   }),
   refusal: (service) =>
     say('conflict', `${service} is a membership group: it cannot be called`, {

@@ -37,7 +37,9 @@ function poolAsDisrupted(pool: Pool, now: () => Micros): readonly Disrupted[] {
     return !pool.wanted(machine) || pool.state(machine) === 'ready';
   };
   const machines: Disrupted = {
-    ...{ name: pool.name, nodes, isWell },
+    name: pool.name,
+    nodes,
+    isWell,
     isHopeless: (node) => now() - (failing.get(node) ?? now()) >= HOPELESS_AFTER,
     look() {
       for (const node of nodes) {
@@ -47,7 +49,9 @@ function poolAsDisrupted(pool: Pool, now: () => Micros): readonly Disrupted[] {
     },
   };
   const servers: Disrupted = {
-    ...{ name: pool.name, isWell, isHopeless: machines.isHopeless },
+    name: pool.name,
+    isWell,
+    isHopeless: machines.isHopeless,
     get nodes() {
       return nodes.filter((_, machine) => pool.wanted(machine));
     },

@@ -63,7 +63,11 @@ function releaseSeries(spec: PoolSpec, release: ReleaseSpec, index: number): Cha
   const { at, recurrence, bad } = release;
   const steps = isGuided(release) && release.strategy.kind === 'canary' ? release.strategy.steps : [];
   return {
-    ...{ id: releaseId(spec, index), type: 'release', subject: spec.name, at, recurrence },
+    id: releaseId(spec, index),
+    type: 'release',
+    subject: spec.name,
+    at,
+    recurrence,
     length: steps.reduce((sum, step) => sum + step.for, 5 * MINUTE),
     defect: bad && {
       chance: bad.chance ?? 1,

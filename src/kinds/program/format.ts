@@ -57,8 +57,14 @@ export const programFormat: ServiceFormat<ProgramSpec, Decoded<ReturnType<typeof
   distinctiveKeys: ['program'],
   shape: programShape,
   compile: ({ name, key, draft: { kind, program, nodes, restartAfter, messageCost } }, { places, reporter }) => ({
-    ...{ kind, name, nodes: serviceNodes(name, key, nodes, places, reporter), restartAfter, messageCost },
-    ...{ program: program.name, options: program.options, code: programNamed(program.name).code },
+    kind,
+    name,
+    nodes: serviceNodes(name, key, nodes, places, reporter),
+    restartAfter,
+    messageCost,
+    program: program.name,
+    options: program.options,
+    code: programNamed(program.name).code,
   }),
   checkClient({ program }, { kind, mix, hedge }, node, { reporter }) {
     const { operations } = programNamed(program);

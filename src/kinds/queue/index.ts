@@ -38,7 +38,8 @@ function queueChecks({ scenario, built }: CheckContext): KindChecks {
     // The invariants of its protocol apply to the log. It has no history of reads and writes.
     services: scenario.services.filter(isQueue).map((spec) => ({
       ...checkedStore(scenario, logOf(spec), () => queueOf(spec.name)?.log),
-      ...{ linearizable: false, machine: { type: queueMachine(spec, UNOBSERVED), options: {} } },
+      linearizable: false,
+      machine: { type: queueMachine(spec, UNOBSERVED), options: {} },
     })),
   };
 }

@@ -120,12 +120,10 @@ function idleGroup(store: ShardedStore, range: CatalogRange): IdleServers | unde
   const { keepAliveInterval: interval, toleratedSilence, readsAppend } = quiescence;
   return {
     ...costsOf(spec, (range.end - range.start) / POSITIONS),
-    ...{
-      name: `${spec.name}/${range.id}`,
-      leader: nodeOf(leader),
-      running: running.map(nodeOf),
-      runningVoters: running.length,
-    },
+    name: `${spec.name}/${range.id}`,
+    leader: nodeOf(leader),
+    running: running.map(nodeOf),
+    runningVoters: running.length,
     spareVoters: running.length - Math.floor(range.replicas.length / 2),
     keepAlives: spec.hibernate && range.id !== DRIVER_GROUP ? undefined : { interval, toleratedSilence },
     syncs: readsAppend ? 'all' : 'writes',

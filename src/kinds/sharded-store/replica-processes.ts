@@ -111,8 +111,12 @@ export class ReplicaProcesses implements AddressBook {
     this.byNode[place.node].set(place.id, hosted);
     const process = cluster.addProcess({
       name: `${this.nameOn(place.node)}/${origin.range}.${place.id}`,
-      ...{ service: spec.name, node: spec.nodes[place.node], transport: spec.transport },
-      ...{ cost: this.costs[place.node], queueLimit: spec.queueLimit, refuse: refuseRequest },
+      service: spec.name,
+      node: spec.nodes[place.node],
+      transport: spec.transport,
+      cost: this.costs[place.node],
+      queueLimit: spec.queueLimit,
+      refuse: refuseRequest,
       create: (environment) => this.incarnate(hosted, environment),
       ended() {
         hosted.running?.ended();

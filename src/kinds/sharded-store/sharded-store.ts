@@ -151,7 +151,10 @@ export class ShardedStore {
     const { heartbeatInterval = HEARTBEAT, electionTimeout = ELECTION } = spec.options;
     const machineOf = (replica: ReplicaId): number => spec.nodes[this.processes.nodeOf(replica) as number];
     return {
-      ...{ spec, protocol, addresses: this.processes, spread: failureDomains(spec, cluster.topology.nodes) },
+      spec,
+      protocol,
+      addresses: this.processes,
+      spread: failureDomains(spec, cluster.topology.nodes),
       timing: { heartbeat: heartbeatInterval as number, election: electionTimeout as Range },
       positionOf: keyPositions(spec, system),
       copy: (from, to, bytes, finished) => this.copies.start(machineOf(from), machineOf(to), bytes, finished),
@@ -220,7 +223,10 @@ export class ShardedStore {
     const { spec, processes, world } = this;
     const { cluster } = this.context;
     const agent = cluster.addProcess({
-      ...{ name: processes.nameOn(node), service: spec.name, node: spec.nodes[node], transport: spec.transport },
+      name: processes.nameOn(node),
+      service: spec.name,
+      node: spec.nodes[node],
+      transport: spec.transport,
       create: (environment) =>
         createNodeAgent(environment, world, node, {
           running: () => processes.runningOn(node),

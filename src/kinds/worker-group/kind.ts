@@ -28,7 +28,9 @@ function workerSteadyState(cluster: Cluster, group: WorkerGroup): SteadyState {
     if (!workers.every(group.isAnswered)) return undefined;
     const { timeout, every, standby } = renewals;
     const calls = workers.map((node) => ({
-      ...{ target: store, node, timeout },
+      target: store,
+      node,
+      timeout,
       perSecond: SECOND / (node === leader ? every : standby.every),
       readShare: node === leader || standby.writes ? 0 : 1,
     }));

@@ -77,9 +77,15 @@ function summarizeRestores(restores: readonly RunRestore[]): BackupSummary {
   if (restores.length === 0) return {};
   const mean = (key: keyof RunRestore): number => sum(restores, (restore) => restore[key]) / restores.length;
   return {
-    ...{ rpo: mean('rpo'), maxRpo: most(restores, ({ rpo }) => rpo), rolledBack: mean('rolledBack') },
-    ...{ rto: mean('rto'), detecting: mean('detecting'), deciding: mean('deciding') },
-    ...{ transferring: mean('transferring'), replaying: mean('replaying'), maxRto: most(restores, ({ rto }) => rto) },
+    rpo: mean('rpo'),
+    maxRpo: most(restores, ({ rpo }) => rpo),
+    rolledBack: mean('rolledBack'),
+    rto: mean('rto'),
+    detecting: mean('detecting'),
+    deciding: mean('deciding'),
+    transferring: mean('transferring'),
+    replaying: mean('replaying'),
+    maxRto: most(restores, ({ rto }) => rto),
   };
 }
 
@@ -88,9 +94,13 @@ function summarizeJobs(jobs: readonly RunBackupJob[]): BackupSummary {
   const total = (key: keyof RunBackupJob): number => sum(jobs, (job) => job[key]);
   const completed = total('completed');
   return {
-    ...{ completed, skipped: total('skipped'), ...(completed > 0 && { duration: total('busySeconds') / completed }) },
-    ...{ meanAge: total('meanAge') / jobs.length, maxAge: most(jobs, ({ maxAge }) => maxAge) },
-    ...{ transferredBytes: total('transferredBytes'), storedBytes: most(jobs, ({ storedBytes }) => storedBytes) },
+    completed,
+    skipped: total('skipped'),
+    ...(completed > 0 && { duration: total('busySeconds') / completed }),
+    meanAge: total('meanAge') / jobs.length,
+    maxAge: most(jobs, ({ maxAge }) => maxAge),
+    transferredBytes: total('transferredBytes'),
+    storedBytes: most(jobs, ({ storedBytes }) => storedBytes),
   };
 }
 
@@ -121,12 +131,12 @@ export const backupFamily: MetricFamily<RunBackups, BackupSummary> = {
     const restores = runs.flatMap((run) => run.restores);
     const total = (key: 'damages' | 'lostForGood' | 'unresolved' | 'unusable'): number => sum(runs, (run) => run[key]);
     return {
-      ...{ damages: total('damages'), lostForGood: total('lostForGood'), unresolved: total('unresolved') },
-      ...{
-        restores: restores.length,
-        unusable: total('unusable'),
-        lackedRoom: sum(runs, (run) => run.lackedRoom ?? 0),
-      },
+      damages: total('damages'),
+      lostForGood: total('lostForGood'),
+      unresolved: total('unresolved'),
+      restores: restores.length,
+      unusable: total('unusable'),
+      lackedRoom: sum(runs, (run) => run.lackedRoom ?? 0),
       ...summarizeRestores(restores),
       ...summarizeJobs(runs.flatMap(({ job }) => job ?? [])),
     };

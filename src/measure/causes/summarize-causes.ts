@@ -53,14 +53,22 @@ export function causeTable(entries: readonly (Attribution & { readonly amount: n
   const total = sum(entries.map(({ amount }) => amount));
   const shareOf = (amount: number): number => Math.min(1, amount / total);
   const rows = addUp(entries, attributionKey).map(({ entry: { service, cause, source, sourceKind }, amount }) => ({
-    ...{ service, cause, source, sourceKind },
-    ...{ amount, share: shareOf(amount) },
+    service,
+    cause,
+    source,
+    sourceKind,
+    amount,
+    share: shareOf(amount),
   }));
   const by = (field: keyof Attribution): CauseGroup[] =>
     addUp(rows, (row) => row[field]).map(({ key, amount }) => ({ name: key, amount, share: shareOf(amount) }));
   return {
-    ...{ total, rows, byService: by('service'), byCause: by('cause') },
-    ...{ bySource: by('source'), bySourceKind: by('sourceKind') },
+    total,
+    rows,
+    byService: by('service'),
+    byCause: by('cause'),
+    bySource: by('source'),
+    bySourceKind: by('sourceKind'),
   };
 }
 

@@ -48,8 +48,16 @@ function isDuring({ stretches }: Entry, time: Micros): boolean {
 const isOpen = (entry: Entry | undefined): entry is Entry => entry?.stretches.at(-1)?.end === Number.POSITIVE_INFINITY;
 
 const newEntry = (what: string): Entry => ({
-  ...{ what, stretches: [], outcome: 'done', waitsFor: undefined },
-  ...{ parts: new Set(), machines: new Map(), machineTime: 0, countedUntil: 0, made: 0, answered: 0 },
+  what,
+  stretches: [],
+  outcome: 'done',
+  waitsFor: undefined,
+  parts: new Set(),
+  machines: new Map(),
+  machineTime: 0,
+  countedUntil: 0,
+  made: 0,
+  answered: 0,
 });
 
 /** The name of the release that a failure is charged to. */
@@ -168,10 +176,15 @@ export function watchCosts(
       // A series is as planned unless its last occurrence is blocked. Its counts tell the rest.
       const outcome = record === undefined || waitsFor !== undefined ? entry.outcome : 'done';
       changes[id] = {
-        ...{ what, outcome, startSeconds: toSeconds(stretches[0]?.start ?? 0), seconds: toSeconds(length) },
+        what,
+        outcome,
+        startSeconds: toSeconds(stretches[0]?.start ?? 0),
+        seconds: toSeconds(length),
         ...(record === undefined ? {} : { occurrences: countOccurrences(record) }),
         ...(waitsFor === undefined ? {} : { waitsFor }),
-        ...{ requests: made, lostRequests: made - answered, machineHours: entry.machineTime / HOUR },
+        requests: made,
+        lostRequests: made - answered,
+        machineHours: entry.machineTime / HOUR,
         ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeOf(id, stretches, places, causes)) }),
       };
     }

@@ -44,8 +44,11 @@ export const configFamily: MetricFamily<RunConfigChanges, ConfigSummary> = {
     const rollbacks = runs.flatMap((run) => run.rollbacks);
     const caught = rollbacks.filter(({ by }) => by === 'analysis').length;
     return {
-      ...{ begun: count('begun'), skipped: count('skipped'), bad: count('bad') },
-      ...{ caught, reverted: rollbacks.length - caught },
+      begun: count('begun'),
+      skipped: count('skipped'),
+      bad: count('bad'),
+      caught,
+      reverted: rollbacks.length - caught,
       ...(rollouts.length > 0 && { rolloutTime: mean(rollouts) }),
       ...(rollbacks.length > 0 && {
         timeToRollBack: mean(rollbacks.map(({ seconds }) => seconds)),

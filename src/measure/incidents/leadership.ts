@@ -178,7 +178,12 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
 
   const { episodes, conditions, cuts } = history;
   return {
-    ...{ name: service, episodes, conditions, cuts, settle, isInferred: true },
+    name: service,
+    episodes,
+    conditions,
+    cuts,
+    settle,
+    isInferred: true,
     get nodes() {
       return voters.nodes();
     },

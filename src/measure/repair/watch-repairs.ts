@@ -76,8 +76,14 @@ export function watchRepairs(
   const patients = new Map<NodeId, Patient>();
   const patientOf = (node: NodeId): Patient =>
     getOrCreate(patients, node, () => ({
-      ...{ down: false, paused: false, known: false, moved: false, treatments: 0 },
-      ...{ faults: new Set<number>(), own: new Set<number>(), breakages: [] },
+      down: false,
+      paused: false,
+      known: false,
+      moved: false,
+      treatments: 0,
+      faults: new Set<number>(),
+      own: new Set<number>(),
+      breakages: [],
     }));
 
   const runs = ({ down, paused }: Patient): boolean => !down && !paused;

@@ -13,7 +13,14 @@ import {
 import { readNginx } from './read-nginx.ts';
 
 const UNITS: Readonly<Record<string, Micros>> = {
-  ...{ ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR, d: DAY, w: 7 * DAY, M: 30 * DAY, y: 365 * DAY },
+  ms: MILLISECOND,
+  s: SECOND,
+  m: MINUTE,
+  h: HOUR,
+  d: DAY,
+  w: 7 * DAY,
+  M: 30 * DAY,
+  y: 365 * DAY,
 };
 const PART = /(\d{1,9})(ms|[smhdwMy]|$) */g;
 

@@ -61,8 +61,16 @@ export class GoFiles {
     const nothing = (): void => {};
     const refuse = (): never => host.refuse('a link between files');
     const calls: Record<string, Call> = {
-      ...{ chmod: nothing, fchmod: nothing, chown: nothing, fchown: nothing, lchown: nothing, utimes: nothing },
-      ...{ link: refuse, symlink: refuse, lstat: (path) => this.stat(path), stat: (path) => this.stat(path) },
+      chmod: nothing,
+      fchmod: nothing,
+      chown: nothing,
+      fchown: nothing,
+      lchown: nothing,
+      utimes: nothing,
+      link: refuse,
+      symlink: refuse,
+      lstat: (path) => this.stat(path),
+      stat: (path) => this.stat(path),
       fstat: (fd) => statusForGo(isOnDisk(fd) ? this.needDisk().status(fd) : undefined),
       open: (path, flags) => this.open(this.resolve(path), flags),
       close: (fd) => {
@@ -134,8 +142,12 @@ export class GoFiles {
     const disk = this.needDisk(`reading the file ${path}`);
     if (has(FLAGS.O_DIRECTORY) && !disk.status(path).isDirectory) throw failure('ENOTDIR');
     const fd = disk.open(path, {
-      ...{ read, write, create: has(FLAGS.O_CREAT), exclusive: has(FLAGS.O_EXCL) },
-      ...{ truncate: has(FLAGS.O_TRUNC), append: has(FLAGS.O_APPEND) },
+      read,
+      write,
+      create: has(FLAGS.O_CREAT),
+      exclusive: has(FLAGS.O_EXCL),
+      truncate: has(FLAGS.O_TRUNC),
+      append: has(FLAGS.O_APPEND),
     });
     if (has(FLAGS.O_SYNC)) this.synchronous.add(fd);
     return fd;
@@ -205,9 +217,19 @@ export class GoFiles {
 function statusForGo(status: FileStatus | undefined): object {
   const { inode = 0, size = 0, modified = 0, isDirectory = false } = status ?? {};
   return {
-    ...{ dev: 1, ino: inode, nlink: 1, uid: 1000, gid: 1000, rdev: 0 },
-    ...{ size, blksize: 4096, blocks: Math.ceil(size / 512) },
-    ...{ atimeMs: modified, mtimeMs: modified, ctimeMs: modified, isDirectory: () => isDirectory },
+    dev: 1,
+    ino: inode,
+    nlink: 1,
+    uid: 1000,
+    gid: 1000,
+    rdev: 0,
+    size,
+    blksize: 4096,
+    blocks: Math.ceil(size / 512),
+    atimeMs: modified,
+    mtimeMs: modified,
+    ctimeMs: modified,
+    isDirectory: () => isDirectory,
     mode: status === undefined ? MODES.pipe : isDirectory ? MODES.directory : MODES.file,
   };
 }

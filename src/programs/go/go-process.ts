@@ -168,8 +168,18 @@ export class GoProcess extends GuestProcess implements GoHost {
       console: { log: ignore, warn: ignore, error: ignore },
       fs: Object.assign(fs, { writeSync: (fd: number, bytes: Uint8Array) => this.writeDirectly(fd, bytes) }),
       process: {
-        ...{ cwd, chdir, hostname, argv0: 'node', pid: 100 + Math.floor(environment.random() * 30_000), ppid: 1 },
-        ...{ getuid: user, getgid: user, geteuid: user, getegid: user, getgroups: () => [1000], umask: () => 0o22 },
+        cwd,
+        chdir,
+        hostname,
+        argv0: 'node',
+        pid: 100 + Math.floor(environment.random() * 30_000),
+        ppid: 1,
+        getuid: user,
+        getgid: user,
+        geteuid: user,
+        getegid: user,
+        getgroups: () => [1000],
+        umask: () => 0o22,
       },
       crypto: {
         getRandomValues(bytes: Uint8Array) {

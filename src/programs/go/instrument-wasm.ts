@@ -11,12 +11,32 @@ const STEPS_EXPORT = 'steps';
 
 const SECTION = { custom: 0, import: 2, global: 6, export: 7, code: 10 };
 const OP = {
-  ...{ unreachable: 0x00, block: 0x02, loop: 0x03, if: 0x04, end: 0x0b },
-  ...{ br: 0x0c, brIf: 0x0d, brTable: 0x0e, call: 0x10, callIndirect: 0x11 },
-  ...{ localGet: 0x20, localSet: 0x21, globalGet: 0x23, globalSet: 0x24 },
-  ...{ firstLoad: 0x28, lastStore: 0x3e, memorySize: 0x3f },
-  ...{ i32Const: 0x41, i64Const: 0x42, f32Const: 0x43, f64Const: 0x44 },
-  ...{ i32Eqz: 0x45, i64LtS: 0x53, i64Sub: 0x7d, lastNumeric: 0xc4, extended: 0xfc },
+  unreachable: 0x00,
+  block: 0x02,
+  loop: 0x03,
+  if: 0x04,
+  end: 0x0b,
+  br: 0x0c,
+  brIf: 0x0d,
+  brTable: 0x0e,
+  call: 0x10,
+  callIndirect: 0x11,
+  localGet: 0x20,
+  localSet: 0x21,
+  globalGet: 0x23,
+  globalSet: 0x24,
+  firstLoad: 0x28,
+  lastStore: 0x3e,
+  memorySize: 0x3f,
+  i32Const: 0x41,
+  i64Const: 0x42,
+  f32Const: 0x43,
+  f64Const: 0x44,
+  i32Eqz: 0x45,
+  i64LtS: 0x53,
+  i64Sub: 0x7d,
+  lastNumeric: 0xc4,
+  extended: 0xfc,
 };
 const [VOID, I64, MUTABLE, GLOBAL_KIND, MEMORY_COPY, MEMORY_FILL] = [0x40, 0x7e, 1, 3, 10, 11];
 /** −2²⁰ as a signed LEB128. Go's runtime may overdraw the counter by that much, so that the trap happens in the program's own code. */

@@ -24,7 +24,14 @@ function createConsole(writeOut: Write, writeError: Write) {
     indent += '  ';
   };
   return {
-    ...{ log, info: log, debug: log, table: log, error, warn: error, group, groupCollapsed: group },
+    log,
+    info: log,
+    debug: log,
+    table: log,
+    error,
+    warn: error,
+    group,
+    groupCollapsed: group,
     groupEnd(): void {
       indent = indent.slice(2);
     },
@@ -36,9 +43,14 @@ function createConsole(writeOut: Write, writeError: Write) {
     count: (label = 'default') => log(`${label}: ${counts.set(label, (counts.get(label) ?? 0) + 1).get(label)}`),
     countReset: (label = 'default') => void counts.delete(label),
     time: (label = 'default') => void starts.set(label, uptime()),
-    ...{ timeLog, timeEnd: timeLog, dirxml: log, clear() {} },
+    timeLog,
+    timeEnd: timeLog,
+    dirxml: log,
+    clear() {},
     // These do nothing without an inspector.
-    ...{ profile() {}, profileEnd() {}, timeStamp() {} },
+    profile() {},
+    profileEnd() {},
+    timeStamp() {},
     createTask: () => ({ run: (work: () => unknown) => work() }),
   };
 }

@@ -47,7 +47,12 @@ export const webcrypto = Object.defineProperties({ getRandomValues, randomUUID }
 
 export const crypto = {
   ...pure,
-  ...{ randomBytes, pseudoRandomBytes: randomBytes, randomFillSync, randomUUID, getRandomValues, webcrypto },
+  randomBytes,
+  pseudoRandomBytes: randomBytes,
+  randomFillSync,
+  randomUUID,
+  getRandomValues,
+  webcrypto,
   randomInt: optionalCallback(randomInt),
   randomFill: withCallback(randomFillSync),
   pbkdf2: withCallback(pure.pbkdf2Sync as Callback),

@@ -56,16 +56,21 @@ function resolverOf(resolve: Callback): new () => object {
 }
 
 export const promises = {
-  ...{ lookup: promised(lookupNow), resolve: promised(resolveNow), resolve4: promised(resolveNow) },
-  ...{ Resolver: resolverOf(promised(resolveNow)), setDefaultResultOrder() {} },
+  lookup: promised(lookupNow),
+  resolve: promised(resolveNow),
+  resolve4: promised(resolveNow),
+  Resolver: resolverOf(promised(resolveNow)),
+  setDefaultResultOrder() {},
 };
 
 export const dns = {
-  ...{
-    Resolver: resolverOf(withCallback(resolveNow)),
-    resolve: withCallback(resolveNow),
-    resolve4: withCallback(resolveNow),
-  },
+  Resolver: resolverOf(withCallback(resolveNow)),
+  resolve: withCallback(resolveNow),
+  resolve4: withCallback(resolveNow),
   lookup: Object.assign(lookup, { [Symbol.for('nodejs.util.promisify.custom')]: promises.lookup }),
-  ...{ setDefaultResultOrder() {}, ADDRCONFIG: 32, V4MAPPED: 8, ALL: 16, NOTFOUND: 'ENOTFOUND' },
+  setDefaultResultOrder() {},
+  ADDRCONFIG: 32,
+  V4MAPPED: 8,
+  ALL: 16,
+  NOTFOUND: 'ENOTFOUND',
 };

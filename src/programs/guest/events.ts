@@ -90,8 +90,10 @@ function monitorErrors(): symbol {
 
 Object.defineProperty(NpmEmitter, 'errorMonitor', { get: () => (errorMonitor ??= monitorErrors()) });
 Object.assign(NpmEmitter, {
-  ...{ once, on },
-  ...{ usingDomains: false, captureRejections: false },
+  once,
+  on,
+  usingDomains: false,
+  captureRejections: false,
   getMaxListeners: (source: Source) => ('on' in source ? source.getMaxListeners() : NpmEmitter.defaultMaxListeners),
   addAbortListener(signal: AbortSignal, listener: Listener): object {
     if (signal.aborted) queueMicrotask(listener);

@@ -137,7 +137,11 @@ function installGlobals(): void {
 installGlobals();
 
 export const control: GuestControl = {
-  ...{ run, runTicks, runImmediate, signal: deliverSignal, input: receiveInput },
+  run,
+  runTicks,
+  runImmediate,
+  signal: deliverSignal,
+  input: receiveInput,
   immediates: () => (loop.hasEnded ? 0 : immediates.length),
   isAlive: () => loop.references > 0,
   main(program) {

@@ -108,8 +108,10 @@ export class Socket extends Duplex {
     };
     const { connected, data, end, error } = events;
     connection.events = {
-      ...{ connected: keepContext(connected), data: keepContext(data) },
-      ...{ end: keepContext(end), error: keepContext(error) },
+      connected: keepContext(connected),
+      data: keepContext(data),
+      end: keepContext(end),
+      error: keepContext(error),
     };
   }
 

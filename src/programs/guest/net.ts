@@ -126,7 +126,11 @@ export const callable = <Type extends new (...args: never[]) => object>(type: Ty
 
 export const net = {
   ...pick('net', 'isIP isIPv4 isIPv6'),
-  ...{ Server: callable(TcpServer), Socket: callable(Socket), Stream: Socket, connect, createConnection: connect },
+  Server: callable(TcpServer),
+  Socket: callable(Socket),
+  Stream: Socket,
+  connect,
+  createConnection: connect,
   createServer: (options?: ServerOptions | Callback, listener?: Callback) => new TcpServer(options, listener),
   setDefaultAutoSelectFamily() {},
   setDefaultAutoSelectFamilyAttemptTimeout() {},

@@ -42,7 +42,12 @@ function measure(name: string, first?: string | Span, endMark?: string): Entry {
 }
 
 const own = {
-  ...{ timeOrigin, now, measure, getEntries, clearMarks: clear('mark'), clearMeasures: clear('measure') },
+  timeOrigin,
+  now,
+  measure,
+  getEntries,
+  clearMarks: clear('mark'),
+  clearMeasures: clear('measure'),
   mark: (name: string, { startTime = now(), detail = null }: Partial<Entry> = {}) =>
     add({ name, entryType: 'mark', startTime, duration: 0, detail }),
   getEntriesByType: (type: string) => getEntries().filter(({ entryType }) => entryType === type),

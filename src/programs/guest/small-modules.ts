@@ -11,16 +11,33 @@ const GIB = 2 ** 30;
 const CODECS = 'gzip gunzip deflate inflate deflateRaw inflateRaw unzip brotliCompress brotliDecompress';
 
 const ipv4 = (address: string, internal: boolean) => ({
-  ...{ address, internal, family: 'IPv4', netmask: '255.0.0.0', mac: '00:00:00:00:00:00', cidr: `${address}/8` },
+  address,
+  internal,
+  family: 'IPv4',
+  netmask: '255.0.0.0',
+  mac: '00:00:00:00:00:00',
+  cidr: `${address}/8`,
 });
 
 export const createOs = () => ({
   ...pick('os', 'constants'),
-  ...{ EOL: '\n', devNull: '/dev/null', hostname: () => host.hostname, tmpdir: () => '/tmp' },
-  ...{ platform: () => 'linux', type: () => 'Linux', arch: () => 'x64', release: () => '6.1.0' },
-  ...{ endianness: () => 'LE', totalmem: () => 8 * GIB, freemem: () => 4 * GIB, loadavg: () => [0, 0, 0] },
-  ...{ homedir: () => process.env.HOME, uptime: () => host.now() / 1e6, availableParallelism: () => 1 },
-  ...{ machine: () => 'x86_64', version: () => '#1 SMP' },
+  EOL: '\n',
+  devNull: '/dev/null',
+  hostname: () => host.hostname,
+  tmpdir: () => '/tmp',
+  platform: () => 'linux',
+  type: () => 'Linux',
+  arch: () => 'x64',
+  release: () => '6.1.0',
+  endianness: () => 'LE',
+  totalmem: () => 8 * GIB,
+  freemem: () => 4 * GIB,
+  loadavg: () => [0, 0, 0],
+  homedir: () => process.env.HOME,
+  uptime: () => host.now() / 1e6,
+  availableParallelism: () => 1,
+  machine: () => 'x86_64',
+  version: () => '#1 SMP',
   userInfo: () => ({ uid: 1000, gid: 1000, username: 'node', homedir: process.env.HOME, shell: '/bin/sh' }),
   cpus: () => [{ model: 'simulated', speed: 1000, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
   networkInterfaces: () => ({
@@ -47,6 +64,8 @@ export function createUrl(): object {
 
 export const createBuffer = () => ({
   ...pick('buffer', 'constants kMaxLength kStringMaxLength INSPECT_MAX_BYTES isUtf8 isAscii transcode atob btoa'),
-  ...{ Buffer, Blob, File },
+  Buffer,
+  Blob,
+  File,
   SlowBuffer: Buffer,
 });

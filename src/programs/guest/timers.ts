@@ -98,8 +98,12 @@ export function clearImmediate(immediate: unknown): void {
 }
 
 export const timers = {
-  ...{ setTimeout, setInterval, setImmediate },
-  ...{ clearTimeout, clearInterval: clearTimeout, clearImmediate },
+  setTimeout,
+  setInterval,
+  setImmediate,
+  clearTimeout,
+  clearInterval: clearTimeout,
+  clearImmediate,
 };
 
 Object.defineProperty(setTimeout, PROMISIFIED, { get: () => require('./timer-promises.ts').setTimeout });

@@ -50,8 +50,12 @@ function getCallSites(count?: unknown): object[] {
   return [...stack.matchAll(/at (?:(.*) \()?(.*):(\d+):(\d+)/g)]
     .slice(0, typeof count === 'number' ? count : 10)
     .map(([, functionName = '', file, line, column]) => ({
-      ...{ functionName, scriptId: '0', scriptName: require('./path.ts').path.resolve(host.entry, '..', file) },
-      ...{ lineNumber: Number(line), column: Number(column), columnNumber: Number(column) },
+      functionName,
+      scriptId: '0',
+      scriptName: require('./path.ts').path.resolve(host.entry, '..', file),
+      lineNumber: Number(line),
+      column: Number(column),
+      columnNumber: Number(column),
     }));
 }
 
@@ -61,7 +65,9 @@ export const util = {
   ...pick('util', 'stripVTControlCharacters toUSVString getSystemErrorName isArray isBoolean isBuffer isDate isError'),
   ...pick('util', 'isFunction isNull isNullOrUndefined isNumber isObject isPrimitive isRegExp isString isUndefined'),
   ...pick('util', 'isSymbol getSystemErrorMap MIMEType MIMEParams parseEnv'),
-  ...{ promisify, callbackify, parseArgs },
+  promisify,
+  callbackify,
+  parseArgs,
   isDeepStrictEqual: comparing(hostModule<typeof Util>('util').isDeepStrictEqual),
   deprecate: (original: Callback) => original,
   debuglog: () => Object.assign(() => {}, { enabled: false }),

@@ -78,7 +78,8 @@ export class ProgramAddresses {
       const relay = { process: -1, environment: undefined as Environment | undefined };
       relay.process = this.cluster.addProcess({
         ...(this.relayPlans.get(owner) as RelayPlan),
-        ...{ node: this.cluster.nodeOf(owner), transport: 'datagram' },
+        node: this.cluster.nodeOf(owner),
+        transport: 'datagram',
         create: (environment) => {
           relay.environment = environment;
           const receive = (_: ProcessId, message: Message): void => {

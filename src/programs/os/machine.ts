@@ -54,7 +54,10 @@ export class GuestMachine {
     this.disk = disk;
     this.udp = new PortTable(addressOf(self), environment.random());
     this.tcp = new TcpStack({
-      ...{ self, incarnation, book, random: () => environment.random() },
+      self,
+      incarnation,
+      book,
+      random: () => environment.random(),
       send: (to, segment, bytes) => {
         if (this.outbox.length === 0) environment.send(to, segment, bytes);
         else this.outbox.push(() => environment.send(to, segment, bytes));

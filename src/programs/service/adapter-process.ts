@@ -74,7 +74,10 @@ export class AdapterProcess {
       done: (attempt, outcome) => this.finish(attempt, JSON.parse(outcome)),
     };
     this.guest = this.machine.spawn(program.client, {
-      ...{ hostname: 'client', globals: { __client: host }, limits: program.adapter.limits, staysAlive: true },
+      hostname: 'client',
+      globals: { __client: host },
+      limits: program.adapter.limits,
+      staysAlive: true,
       output: splitLines((stream, text) => publishOutput(world, node, stream, text)).write,
       ended: (end) => this.ended(end),
     });

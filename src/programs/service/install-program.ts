@@ -30,7 +30,12 @@ export function installProgram(
   const processes: ProcessId[] = [];
   let operations = 0;
   const world: ProgramWorld = {
-    ...{ program, spec, context, judge, processes, book: addressBookOf(cluster) },
+    program,
+    spec,
+    context,
+    judge,
+    processes,
+    book: addressBookOf(cluster),
     hostnames: nodes.map((node) => system.topology.nodes[node].name),
     nextOperation: () => ++operations,
     allowEvents() {
@@ -55,7 +60,9 @@ export function installProgram(
     },
     health: (healthContext) => [
       sampleHealth(healthContext, {
-        ...{ name, nodes, health: () => healthOf(world, instances) },
+        name,
+        nodes,
+        health: () => healthOf(world, instances),
         onChange(listener) {
           for (const instance of instances) instance.onChange = () => listener(kernel.now);
         },
@@ -70,7 +77,11 @@ function addProcess({ spec, context, book }: ProgramWorld, instance: ProgramInst
   const draw = createDraw(createDistribution(spec.messageCost), context.seed, `message-cost/${name}`);
   const cost = (): MessageCost => ({ time: draw(), thread: 'serial' });
   const process = context.cluster.addProcess({
-    ...{ name, service: spec.name, node: instance.node, transport: 'stream', cost },
+    name,
+    service: spec.name,
+    node: instance.node,
+    transport: 'stream',
+    cost,
     create: (environment) => instance.create(environment),
     ended() {
       instance.machine = undefined;

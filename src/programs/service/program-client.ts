@@ -78,17 +78,15 @@ export class ProgramClient implements StoreClient {
     const expected = (demand.expected === undefined ? this.lastSeen.get(key) : demand.expected) as HistoryValue;
     const plain: ProgramOperation = f === 'cas' ? { f, key, value: written, expected } : { f, key, value: written };
     const operation: InFlight = {
-      ...{
-        id,
-        user,
-        f,
-        key,
-        value: argumentOf(plain) as Value,
-        attempts: 1,
-        waited: 0,
-        redirects: 0,
-        attempt: undefined,
-      },
+      id,
+      user,
+      f,
+      key,
+      value: argumentOf(plain) as Value,
+      attempts: 1,
+      waited: 0,
+      redirects: 0,
+      attempt: undefined,
       request: this.requestOf(plain),
       timer: -++this.serial,
       deadline: environment.now() + Math.min(plan.timeout, demand.timeout ?? plan.timeout),

@@ -95,8 +95,12 @@ export class ProgramInstance {
     };
     const env = Object.fromEntries(Object.entries(start.env ?? {}).map(([name, value]) => [name, String(value)]));
     const guest = machine.spawn(program.server, {
-      ...{ hostname: world.hostnames[this.index], args: start.args?.map(String), env, limits: program.adapter.limits },
-      ...{ output: lines.write, ended },
+      hostname: world.hostnames[this.index],
+      args: start.args?.map(String),
+      env,
+      limits: program.adapter.limits,
+      output: lines.write,
+      ended,
     });
     judge.started(node);
     this.onChange?.();

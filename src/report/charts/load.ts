@@ -30,7 +30,11 @@ export const loadChart: ChartMaker = (result) => {
   // With more services than colours and shapes, a legend would be ambiguous. The axis names their nodes.
   const isKeyed = several && names.length <= CATEGORY_COLOURS.length;
   const markers = seriesMarkers({
-    ...{ field: 'service', domain: names, styles: [...names.keys()], panel: 'measure', most: MAX_MARKERS },
+    field: 'service',
+    domain: names,
+    styles: [...names.keys()],
+    panel: 'measure',
+    most: MAX_MARKERS,
     legend: isKeyed ? { title: null, columns: legendColumns(names) } : null,
   });
   return {

@@ -33,7 +33,10 @@ export const suspicionsChart: ChartMaker = (_result, runs) => {
   if (rows.length === 0) return undefined;
   const shown = [...TRUTH, ...BELIEFS].filter(([state]) => rows.some((row) => row.state === state));
   const { x, x2, y, ...encodings } = timetableEncodings({
-    ...{ lanes, states: shown, unit, virtualSeconds: run.virtualSeconds },
+    lanes,
+    states: shown,
+    unit,
+    virtualSeconds: run.virtualSeconds,
     columns: 'width < 420 ? 2 : 5',
   });
   const color = { ...encodings.color, legend: { ...encodings.color.legend, symbolOpacity: 1 } };

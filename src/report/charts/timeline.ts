@@ -68,7 +68,10 @@ export const timelineChart: ChartMaker = (_result, runs) => {
     ['unknown', OUTCOME_COLOURS.info] as const,
   ].filter(([state]) => spans.some((span) => span.state === state));
   const { x, x2, y, color } = timetableEncodings({
-    ...{ lanes, states, unit, virtualSeconds: run.virtualSeconds },
+    lanes,
+    states,
+    unit,
+    virtualSeconds: run.virtualSeconds,
     columns: 'width < 260 ? 2 : width < 420 ? 3 : 8',
   });
   const tooltip = spanTooltip('lane', 'detail');

@@ -91,12 +91,17 @@ export function metricFigure(comparison: Comparison, data: PageData, metric: num
     const { at, means } = variants[variant];
     const value = at[along];
     const row: Row = {
-      ...{ x_text: axis.values[value].text, x: x?.settings[value] ?? null },
+      x_text: axis.values[value].text,
+      x: x?.settings[value] ?? null,
       series: seriesAxis?.values[series].text ?? '',
       ...meanColumns('', means[metric]),
       // Released columns that described the drawing.
-      ...{ shown: true, colour: seriesStyle(series).colour, place: null },
-      ...{ metric: metrics[metric].name, unit: metrics[metric].unit, ...columnsOf(variant) },
+      shown: true,
+      colour: seriesStyle(series).colour,
+      place: null,
+      metric: metrics[metric].name,
+      unit: metrics[metric].unit,
+      ...columnsOf(variant),
     };
     const position = x && !isHeat ? x.settings[value] : value;
     return {
@@ -138,8 +143,12 @@ export function xyFigure(
     const { at, means } = variants[variant];
     const row = {
       ...columnsOf(variant),
-      ...{ x_metric: metrics[across].name, x_unit: metrics[across].unit, ...meanColumns('x_', means[across]) },
-      ...{ y_metric: metrics[up].name, y_unit: metrics[up].unit, ...meanColumns('y_', means[up]) },
+      x_metric: metrics[across].name,
+      x_unit: metrics[across].unit,
+      ...meanColumns('x_', means[across]),
+      y_metric: metrics[up].name,
+      y_unit: metrics[up].unit,
+      ...meanColumns('y_', means[up]),
     };
     const order = sweep?.order.indexOf(at[along]) ?? axes[along]?.values[at[along]].number ?? 0;
     return { panel, series, x: means[across], y: means[up], order, row };
@@ -152,7 +161,12 @@ export function xyFigure(
   const joined =
     along < 0 ? '' : ` Each line follows ${axisTitle(axes[along]).toLowerCase()} from ${texts[0]} to ${texts.at(-1)}.`;
   return {
-    ...{ ...layout, name, x, y, points, kind: along < 0 ? 'scatter' : 'lines' },
+    ...layout,
+    name,
+    x,
+    y,
+    points,
+    kind: along < 0 ? 'scatter' : 'lines',
     ...(along < 0 ? {} : highlight(data, up, layout)),
     title: `${y.title} against ${x.title.charAt(0).toLowerCase()}${x.title.slice(1)}`,
     caption: `${captionOf(comparison, points, sweep)}${joined}`,
@@ -199,8 +213,12 @@ export function differencesFigure(
       const ci95 = row.low === null ? null : ([Number(row.low), Number(row.high)] as const);
       const { name, unit } = comparison.metrics[metric];
       return {
-        ...{ panel, series: 0, order: 0, isMuted: !row.told },
-        ...{ x: { mean: others.indexOf(value) }, y: { mean: Number(row.difference), ci95 } },
+        panel,
+        series: 0,
+        order: 0,
+        isMuted: !row.told,
+        x: { mean: others.indexOf(value) },
+        y: { mean: Number(row.difference), ci95 },
         row: { ...row, metric: name, unit, ...columnsOf(variant) },
       };
     });
@@ -208,7 +226,12 @@ export function differencesFigure(
   const quantity = quantityOfMetric(comparison, metric);
   const title = `${quantity.title}: difference to ${valueLabel(axis, base)}`;
   return {
-    ...{ ...layout, name, title, points, kind: 'dots', categoryTitle: axisTitle(axis) },
+    ...layout,
+    name,
+    title,
+    points,
+    kind: 'dots',
+    categoryTitle: axisTitle(axis),
     note: [title, layout.note ?? []].flat().join('. '),
     categories: others.map((value) => valueLabel(axis, value)),
     y: { ...quantity, title: 'Difference', ...(quantity.unit === 'share' && { unitName: 'percentage points' }) },

@@ -124,7 +124,9 @@ function specOf(map: TippingMap, longest: number, width: number): TopLevelSpec {
         axis: { ...axis, title: map.load.label },
       },
       y: {
-        ...{ field: 'trigger_seconds', type: 'ordinal', scale: { domain: map.triggerSeconds.toReversed() } },
+        field: 'trigger_seconds',
+        type: 'ordinal',
+        scale: { domain: map.triggerSeconds.toReversed() },
         axis: { ...axis, title: 'length of the trigger, seconds' },
       },
     },

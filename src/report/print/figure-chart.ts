@@ -44,7 +44,9 @@ export function figureChart(figure: PrintFigure, width = WIDTH + AXIS): Chart {
         }),
   };
   return {
-    ...{ name, title, caption },
+    name,
+    title,
+    caption,
     spec: spec as unknown as TopLevelSpec,
     columns: Object.keys(points[0]?.row ?? {}),
     rows: points.map((point): Row => ({ ...point.row, ...panel.fieldsOf(point), panel_index: point.panel })),
@@ -80,13 +82,25 @@ function legendColumnsFor(entries: readonly LegendEntry[], width: number): numbe
 function legendLayer({ legend: entries }: Panel, width: number): object[] {
   if (entries.length === 0) return [];
   const legend = {
-    ...{ title: null, orient: 'top', direction: 'horizontal', offset: 6, gridAlign: 'each' },
-    ...{ columns: legendColumnsFor(entries, width), columnPadding: LEGEND_GAP + LEGEND_SYMBOL_WIDTH / 2 - 6 },
-    ...{ rowPadding: 0, labelOffset: LEGEND_SYMBOL_WIDTH / 2 - 2, labelLimit: Math.min(220, width - 2 * AXIS) },
-    ...{ symbolSize: PIXEL_SIZE, symbolStrokeWidth: 1.3, symbolOpacity: 1, symbolFillColor: 'transparent' },
+    title: null,
+    orient: 'top',
+    direction: 'horizontal',
+    offset: 6,
+    gridAlign: 'each',
+    columns: legendColumnsFor(entries, width),
+    columnPadding: LEGEND_GAP + LEGEND_SYMBOL_WIDTH / 2 - 6,
+    rowPadding: 0,
+    labelOffset: LEGEND_SYMBOL_WIDTH / 2 - 2,
+    labelLimit: Math.min(220, width - 2 * AXIS),
+    symbolSize: PIXEL_SIZE,
+    symbolStrokeWidth: 1.3,
+    symbolOpacity: 1,
+    symbolFillColor: 'transparent',
   };
   const by = (range: readonly string[]) => ({
-    ...{ field: 'legend_entry', type: 'nominal', legend },
+    field: 'legend_entry',
+    type: 'nominal',
+    legend,
     scale: { domain: entries.map(({ text }) => text), range },
   });
   const encoding = {

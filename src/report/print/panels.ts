@@ -32,8 +32,12 @@ const OPACITY = { expr: 'datum.draw_opacity' };
 const valid = (...fields: string[]) => [{ filter: fields.map((field) => `isValid(datum.${field})`).join(' && ') }];
 
 const symbols = (field: string) => ({
-  ...{ type: 'point', shape: { expr: `datum.${field}` }, size: PIXEL_SIZE },
-  ...{ stroke: COLOUR, strokeWidth: 1.3, opacity: OPACITY },
+  type: 'point',
+  shape: { expr: `datum.${field}` },
+  size: PIXEL_SIZE,
+  stroke: COLOUR,
+  strokeWidth: 1.3,
+  opacity: OPACITY,
 });
 
 /** A title that is longer than its axis gets two lines. */
@@ -46,10 +50,15 @@ function wrapped(title: string, pixels: number): string | string[] {
 
 /** `pixels`: the length of the axis. `step`: about how many of them lie between two ticks. */
 const channel = (field: string, scale: QuantityScale, pixels: number, step: number, axis: object = {}) => ({
-  ...{ field, type: 'quantitative', scale: { ...scale.scale, nice: false } },
+  field,
+  type: 'quantitative',
+  scale: { ...scale.scale, nice: false },
   axis: {
-    ...{ title: wrapped(scale.title, pixels), titleFontSize: 11, titlePadding: 5 },
-    ...{ ...scale.axis(Math.max(3, Math.round(pixels / step))), ...axis },
+    title: wrapped(scale.title, pixels),
+    titleFontSize: 11,
+    titlePadding: 5,
+    ...scale.axis(Math.max(3, Math.round(pixels / step))),
+    ...axis,
   },
 });
 
@@ -122,7 +131,8 @@ function xyPanel(figure: XyFigure, width: number): Panel {
     return arrow(6.5 + 12 * Math.min(2, below.length), 10);
   };
   const entry = (text: string, style: SeriesStyle): LegendEntry => ({
-    ...{ text, colour: style.colour },
+    text,
+    colour: style.colour,
     symbol: figure.kind === 'lines' ? legendSymbol(style) : style.marker,
   });
   const others = series.length - highlighted.length;
@@ -170,7 +180,12 @@ function xyLayers(encoding: Readonly<Record<'x' | 'y', { readonly field: string 
 
 /** The labels of an axis whose values are indices. */
 const indexAxis = (texts: readonly string[], title: string | null) => ({
-  ...{ title, titleFontSize: 11, titlePadding: 5, ticks: false, labelPadding: 5, labelLimit: 150 },
+  title,
+  titleFontSize: 11,
+  titlePadding: 5,
+  ticks: false,
+  labelPadding: 5,
+  labelLimit: 150,
   labelExpr: `${JSON.stringify(texts)}[datum.value]`,
 });
 
@@ -223,7 +238,9 @@ function heatPanel({ y: quantity, categories, categoryTitle, series, points }: C
     x: { field: 'draw_category', type: 'ordinal', axis: across },
     y: { field: 'draw_series', type: 'ordinal', axis: indexAxis(series, null) },
     color: {
-      ...{ field: 'draw_y', type: 'quantitative', scale: { ...scale.scale, scheme: 'blues' } },
+      field: 'draw_y',
+      type: 'quantitative',
+      scale: { ...scale.scale, scheme: 'blues' },
       legend: { title: scale.title, titleLimit: 300, gradientLength: 160, gradientThickness: 8, labelExpr },
     },
   };

@@ -36,8 +36,11 @@ export function byServiceAndCause({ rows }: CauseTable): ServiceCause[] {
     const plain = `${service}: ${cause}`;
     const before = entries.get(plain);
     entries.set(plain, {
-      ...{ service, cause, name: before === undefined ? describeAttribution(row) : plain },
-      ...{ amount: amount + (before?.amount ?? 0), share: Math.min(1, share + (before?.share ?? 0)) },
+      service,
+      cause,
+      name: before === undefined ? describeAttribution(row) : plain,
+      amount: amount + (before?.amount ?? 0),
+      share: Math.min(1, share + (before?.share ?? 0)),
     });
   }
   return [...entries.values()].sort((a, b) => b.amount - a.amount);

@@ -79,7 +79,8 @@ const groupings = (table: CauseTable): string[] =>
 function downtimeRows({ runs }: Result, table: CauseTable): Row[] {
   const all = runs.flatMap(({ incidents }) => incidents);
   return byServiceAndCause(table).map(({ name, amount, service, cause }) => ({
-    ...{ name, amount },
+    name,
+    amount,
     incidents: all.filter(({ segments }) => segments.some((part) => part.service === service && part.cause === cause)),
   }));
 }

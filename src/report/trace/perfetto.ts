@@ -129,7 +129,10 @@ function createTranslator(
   const kindEvents = Object.assign({}, ...ofKinds.map(({ events }) => events));
   let ids = 0;
   const parts: TraceParts = {
-    ...{ tracks, open, nextId: () => ids++, start: () => clock.start ?? 0 },
+    tracks,
+    open,
+    nextId: () => ids++,
+    start: () => clock.start ?? 0,
     serviceThread(node, service) {
       const tid = tracks.serviceTid(service);
       return { tid, names: tracks.nameThread(node, tid, service) };

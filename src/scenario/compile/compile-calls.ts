@@ -37,7 +37,12 @@ export function compileCalls(
     if (waitFor !== undefined && waitFor.value > count)
       reporter.report(waitFor.node, messages.waitsForMore(waitFor.value, count));
     return {
-      ...{ target, share, write: write.value && takesWrites, parallel, required, ...policy },
+      target,
+      share,
+      write: write.value && takesWrites,
+      parallel,
+      required,
+      ...policy,
       ...(onEndpoint !== undefined && { onEndpoint }),
       ...(draft.endpoint && { endpoints: mixOf(draft.endpoint) }),
       ...(draft.correlated && { correlated: true as const }),

@@ -140,14 +140,16 @@ const idleControlPlane = ({ services, repair }: Scenario): readonly Ineffective[
 
 /** The metrics of a service that receives no calls. */
 const UNCALLED: MonitoredService = {
-  ...{
-    name: '',
-    errors: () => Number.NaN,
-    requests: () => 0,
-    latency: () => Number.NaN,
-    utilization: () => Number.NaN,
-  },
-  ...{ queue: () => 0, ready: () => 0, silent: () => [], answering: () => [], nameOf: String },
+  name: '',
+  errors: () => Number.NaN,
+  requests: () => 0,
+  latency: () => Number.NaN,
+  utilization: () => Number.NaN,
+  queue: () => 0,
+  ready: () => 0,
+  silent: () => [],
+  answering: () => [],
+  nameOf: String,
 };
 
 /** Alerts that can never fire, and monitoring settings without alerts. */

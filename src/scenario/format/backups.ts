@@ -171,7 +171,10 @@ export function compileBackups(draft: Decoded<typeof backupsShape>, context: Bac
     }
     if (zone === undefined) return [];
     const spec = {
-      ...{ service: name, ...rest, ...(incremental && { incremental: incremental.value }), zone },
+      service: name,
+      ...rest,
+      ...(incremental && { incremental: incremental.value }),
+      zone,
       ...(compression && { compression }),
       restore: { ...restore, bandwidth: restore.bandwidth ?? rest.bandwidth },
     };

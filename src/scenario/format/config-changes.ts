@@ -114,7 +114,12 @@ export function compileConfigChanges(
     const watched = analysis && compileAlerts(analysis.value, undefined, [target], reporter);
     return [
       {
-        ...{ name, target, ...compileTiming(value, runPeriod, reporter), stages, propagation, bake },
+        name,
+        target,
+        ...compileTiming(value, runPeriod, reporter),
+        stages,
+        propagation,
+        bake,
         ...(watched && {
           analysis: { every: watched.evaluationInterval, objective: watched.objective, alerts: watched.alerts },
         }),

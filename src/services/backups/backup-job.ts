@@ -111,14 +111,13 @@ export class BackupJob {
     const ratio = this.spec.compression?.ratio ?? 1;
     const { completed, skipped, bytes, busy, ageIntegral, ageMax, storedMax } = this.totals;
     return {
-      ...{
-        completed,
-        skipped,
-        transferredBytes: bytes / ratio,
-        storedBytes: storedMax / ratio,
-        busySeconds: toSeconds(busy),
-      },
-      ...{ meanAge: toSeconds(ageIntegral / Math.max(1, this.time)), maxAge: toSeconds(ageMax) },
+      completed,
+      skipped,
+      transferredBytes: bytes / ratio,
+      storedBytes: storedMax / ratio,
+      busySeconds: toSeconds(busy),
+      meanAge: toSeconds(ageIntegral / Math.max(1, this.time)),
+      maxAge: toSeconds(ageMax),
     };
   }
 

@@ -24,7 +24,10 @@ export function installCertificates(
     traffic.filter(usesTls).map(({ service, protocol, maxConnectionAge }) => {
       const servers = system.services.filter(({ name }) => name === service).flatMap(nodesOf);
       const guard = new CertificateGuard({
-        ...{ kernel, certificates, servers, maxConnectionAge },
+        kernel,
+        certificates,
+        servers,
+        maxConnectionAge,
         gate: gates.get(service) as RequestGate,
         holders: protocol === 'mutual-tls' ? all : servers,
         judges: () => all.map(judge),

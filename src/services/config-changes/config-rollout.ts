@@ -76,7 +76,8 @@ export class ConfigRollout {
     this.step = kernel.register((_a, _b, action) => (action as () => void)(), { name: `a step of ${what}` });
     const monitored = { name: target, calledAs: [target], nodes: nodesOf(service.spec) };
     this.analyse = createAnalyst(cluster, kernel, {
-      ...{ ...monitored, machines: () => service.view.replicas() },
+      ...monitored,
+      machines: () => service.view.replicas(),
       ...service.monitored,
     });
     // The observers of the run's trace would take the occurrences for releases or maintenance.
@@ -85,7 +86,11 @@ export class ConfigRollout {
       if (time < end && (change === 'begun' || change === 'skipped')) this.measured[change]++;
     });
     scheduleSeries(kernel, occurrences, seed, {
-      ...{ id: `config/${name}`, what, at, recurrence, chance: bad?.chance ?? 0 },
+      id: `config/${name}`,
+      what,
+      at,
+      recurrence,
+      chance: bad?.chance ?? 0,
       isBusy: () => kernel.now < this.busyUntil,
       begin: (_number, isBad) => {
         if (kernel.now >= end) return;

@@ -50,7 +50,8 @@ export const limitsOf = (
   { orders = DEFAULT_LIMITS.adminOperations, orderTypes = DEFAULT_LIMITS.adminOperationTypes, ...bounds }: PlanBounds,
 ): PlanLimits => ({
   ...DEFAULT_LIMITS,
-  ...{ adminOperations: orders, adminOperationTypes: orderTypes },
+  adminOperations: orders,
+  adminOperationTypes: orderTypes,
   ...bounds,
   protocol: name,
   parameters: options,

@@ -119,7 +119,13 @@ function minimized(
   const { protocol } = plan;
   const title = `${protocol}: ${property} is violated`;
   return {
-    ...{ protocol, property, detail, ...found, original, plan: withAlias(plan), shrinkRuns: tried },
+    protocol,
+    property,
+    detail,
+    ...found,
+    original,
+    plan: withAlias(plan),
+    shrinkRuns: tried,
     narrative: narrate(run).map(formatLine),
     scenario: printScenario({ ...planToScenario(plan), name: title }, { comment: `${title}.\n${detail}` }),
   };

@@ -110,9 +110,13 @@ function play(
     const { after, instances: seen, ...told } = look;
     now += after * SECOND;
     const observation: ScalingObservation = {
-      ...{ now, replicas, ...told },
+      now,
+      replicas,
+      ...told,
       instances: seen.map(({ age, cores, ...rest }, index) => ({
-        ...{ name: `i${index}`, ...rest, startedAt: now - age * SECOND },
+        name: `i${index}`,
+        ...rest,
+        startedAt: now - age * SECOND,
         readinessChangedAt: now - Math.floor(age / 2) * SECOND,
         ...(cores === undefined ? {} : { usage: { cores, sampledAt: now - 15 * SECOND, window: MINUTE } }),
       })),

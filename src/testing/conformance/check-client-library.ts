@@ -198,7 +198,11 @@ function play(library: ClientLibrary, options: ParameterValues, script: readonly
     halt() {},
   };
   const plan: ClientPlan = {
-    ...{ replicas: REPLICAS, first: 0, timeout: TIMEOUT, attemptTimeout: ATTEMPT, valueBytes: 10 },
+    replicas: REPLICAS,
+    first: 0,
+    timeout: TIMEOUT,
+    attemptTimeout: ATTEMPT,
+    valueBytes: 10,
     retry: { attempts: 5, backoff: { min: MILLISECOND, max: 20 * MILLISECOND }, budget: Number.POSITIVE_INFINITY },
     random: randomStream(1, 'retry'),
   };

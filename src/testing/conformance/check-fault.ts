@@ -46,9 +46,16 @@ export const checkFault = (kind: FaultKind, options: Omit<ConformanceOptions, 'o
 function lawsOf(kind: FaultKind): ConformanceTests {
   const { name } = kind;
   const limits: PlanLimits = {
-    ...{ ...DEFAULT_LIMITS, protocol: raft.name, parameters: {}, duration: DURATION },
-    ...{ latency: { min: 100, max: MILLISECOND }, fsync: { min: 100, max: MILLISECOND } },
-    ...{ faultKinds: [name], faults: 4, adminOperations: 0, operations: 10 },
+    ...DEFAULT_LIMITS,
+    protocol: raft.name,
+    parameters: {},
+    duration: DURATION,
+    latency: { min: 100, max: MILLISECOND },
+    fsync: { min: 100, max: MILLISECOND },
+    faultKinds: [name],
+    faults: 4,
+    adminOperations: 0,
+    operations: 10,
   };
   const space = { protocol: raft.name, options: {}, messageKinds: [], beyond: false };
   return {

@@ -85,7 +85,11 @@ function perform<State extends HistoryValue>(
     // An operation that is impossible in this state never returns.
     const told = heard && effect !== undefined;
     return {
-      ...{ process: i, f, key: undefined, value, outcome: told ? 'ok' : 'info' },
+      process: i,
+      f,
+      key: undefined,
+      value,
+      outcome: told ? 'ok' : 'info',
       result: told ? (effect.answer ?? null) : undefined,
       // Positions are all different.
       call: (i - before) * 100 + i,

@@ -29,7 +29,12 @@ interface Calls {
 }
 
 const PLURALS: Readonly<Record<string, string>> = {
-  ...{ read: 'reads', write: 'writes', append: 'appends', delete: 'deletes', cas: 'compare-and-sets', call: 'calls' },
+  read: 'reads',
+  write: 'writes',
+  append: 'appends',
+  delete: 'deletes',
+  cas: 'compare-and-sets',
+  call: 'calls',
 };
 
 /** The replicas as they are when asked. */

@@ -14,7 +14,10 @@ export function modelOf<State extends HistoryValue>(specification: SequentialSpe
   const answers = ({ f, value }: Operation): boolean =>
     Object.hasOwn(queries, f) || 'answer' in (operations[f](initial, value) ?? {});
   return {
-    ...{ name, summary, source, example },
+    name,
+    summary,
+    source,
+    example,
     operations: [...Object.keys(operations), ...Object.keys(queries)],
     fault: (operation) => fault?.(operation),
     start: {

@@ -84,7 +84,8 @@ describe('a client operation', () => {
         return { answer: replica === 11 ? OK : { status: 'not-leader', leader: 0 } };
       },
       {
-        ...{ replicas, timeout: 20_000_000 },
+        replicas,
+        timeout: 20_000_000,
         retry: { attempts: 1000, backoff: { min: 200_000, max: 200_000 }, budget: Number.POSITIVE_INFINITY },
       },
     );

@@ -7,7 +7,13 @@ it('the exponential estimate recovers after a burst of heartbeats has filled its
   let [now, timeout] = [0, 0];
   const detector = phiAccrual.create(
     {
-      ...{ self: 0, peers: [1], now: () => now, random: () => 0, send() {}, cancelTimer() {}, judge() {} },
+      self: 0,
+      peers: [1],
+      now: () => now,
+      random: () => 0,
+      send() {},
+      cancelTimer() {},
+      judge() {},
       setTimer(timer, delay) {
         if (timer === 1) timeout = delay;
       },

@@ -17,7 +17,13 @@ it.each([
   const tokens: number[] = [];
   const candidate = recipe.create(
     {
-      ...{ identity: 'me', lock: 'lock', now: () => 0, wallClock: () => 0, random: () => 0, watch() {}, stop() {} },
+      identity: 'me',
+      lock: 'lock',
+      now: () => 0,
+      wallClock: () => 0,
+      random: () => 0,
+      watch() {},
+      stop() {},
       setTimer: (timer, delay) => timers.set(timer, delay),
       cancelTimer: (timer) => timers.delete(timer),
       ask: (call, { op }) => calls.set(op, call),

@@ -165,7 +165,12 @@ describe('EPaxos', () => {
     });
     const answers: string[] = [];
     const plan = {
-      ...{ seed: 1, protocol: 'epaxos', voters: 3, spares: 0, transport: 'datagram' as const, duration: 10 * SECOND },
+      seed: 1,
+      protocol: 'epaxos',
+      voters: 3,
+      spares: 0,
+      transport: 'datagram' as const,
+      duration: 10 * SECOND,
       options: { recoveryTimeout: { min: 6 * SECOND, max: 7 * SECOND } },
       latency: { min: 1000, max: 1000 },
       fsync: { min: 1000, max: 1000 },

@@ -147,11 +147,19 @@ it('lets no late datagram take from a returning backup what it has acknowledged'
     return { at: Number(at), f: f as 'write' | 'cas' | 'delete', key: 'x', client: Number(client) };
   });
   const { violations } = runPlan({
-    ...{ seed: 13, protocol: 'primary-backup', voters: 5, spares: 0, duration: 4_100_000 },
+    seed: 13,
+    protocol: 'primary-backup',
+    voters: 5,
+    spares: 0,
+    duration: 4_100_000,
     options: { heartbeatInterval: 100_000, failureTimeout: 500_000 },
     transport: 'datagram',
-    ...{ latency: { min: 25_000, max: 250_000 }, fsync: { min: 12_500, max: 62_500 } },
-    ...{ operations, faults: [], adminOperations: [], healing: undefined },
+    latency: { min: 25_000, max: 250_000 },
+    fsync: { min: 12_500, max: 62_500 },
+    operations,
+    faults: [],
+    adminOperations: [],
+    healing: undefined,
   });
   expect(violations).toEqual([]);
 });

@@ -35,7 +35,12 @@ describe('a run that never ends', () => {
     const hunt = await huntWith('always', 'while (raft.state.term > 4);');
     const ran: string[] = [];
     const hunted = await hunt({
-      ...{ space: RAFT, seed: 1, runs: 5, jobs: 1, plugins: [], hangTimeoutMs: 1000 },
+      space: RAFT,
+      seed: 1,
+      runs: 5,
+      jobs: 1,
+      plugins: [],
+      hangTimeoutMs: 1000,
       onFinding: ({ violation }) => ran.push(violation.property),
     });
     expect(hunted.runs).toBe(5);
@@ -52,7 +57,12 @@ describe('a run that never ends', () => {
     const hunt = await huntWith('default', 'while (raft.options.electionTimeout.min === 1_000_000);', miscounts);
     const shrunk = new AbortController();
     const { groups } = await hunt({
-      ...{ space: RAFT, seed: 1, runs: 2000, jobs: 1, plugins: [], signal: shrunk.signal },
+      space: RAFT,
+      seed: 1,
+      runs: 2000,
+      jobs: 1,
+      plugins: [],
+      signal: shrunk.signal,
       // A run that is merely slow, on a busy machine, may be taken for one that hangs.
       hangTimeoutMs: 1500,
       async onGroup({ property }) {

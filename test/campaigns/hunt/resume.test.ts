@@ -49,7 +49,7 @@ async function hunt({ file, runs }: Call, stopAt = Number.POSITIVE_INFINITY) {
     // Shrinking takes long, and how depends on nothing but this.
     const { violation, plan } = task.finding;
     const shape = `${violation.property}, ${task.fromScratch ? 'from scratch' : 'as it is'}`;
-    return { ...{ plan, shape, tried: 0, complete: true }, detail: violation.detail, atSeconds: violation.atSeconds };
+    return { plan, shape, tried: 0, complete: true, detail: violation.detail, atSeconds: violation.atSeconds };
   };
   const threads: HuntThreads = {
     run: (task) => ({ answer: Promise.resolve(task).then(answer), progress: () => 0 }),
@@ -58,7 +58,14 @@ async function hunt({ file, runs }: Call, stopAt = Number.POSITIVE_INFINITY) {
   };
   const journal = openHuntJournal(file, KEY, true);
   const hunted = await huntAll({
-    ...{ space: RAFT, seed: KEY.seed, runs, jobs: 1, threads, plugins: [], journal, signal: interrupt.signal },
+    space: RAFT,
+    seed: KEY.seed,
+    runs,
+    jobs: 1,
+    threads,
+    plugins: [],
+    journal,
+    signal: interrupt.signal,
   });
   return { seeds, hunted };
 }

@@ -13,15 +13,19 @@ import type { Plan } from '../../../src/hunt/plan.ts';
 
 const KEY = { version: '1', engine: 'e', protocol: 'raft', settings: '{}', seed: 1, code: 'a' };
 const PLAN = {
-  ...{ seed: 1, protocol: 'raft', options: {}, voters: 3, spares: 0, transport: 'stream', duration: 1_000_000 },
-  ...{
-    latency: { min: 1, max: 1 },
-    fsync: { min: 1, max: 1 },
-    operations: [],
-    adminOperations: [],
-    faults: [],
-    healing: undefined,
-  },
+  seed: 1,
+  protocol: 'raft',
+  options: {},
+  voters: 3,
+  spares: 0,
+  transport: 'stream',
+  duration: 1_000_000,
+  latency: { min: 1, max: 1 },
+  fsync: { min: 1, max: 1 },
+  operations: [],
+  adminOperations: [],
+  faults: [],
+  healing: undefined,
 } satisfies Plan;
 const finding = (run: number, property = 'liveness'): Finding => ({
   run,
@@ -29,7 +33,12 @@ const finding = (run: number, property = 'liveness'): Finding => ({
   violation: { property, seed: 1, atSeconds: 1, detail: 'stuck' },
 });
 const answer = (shape: string, voters = 3): ShrinkAnswer => ({
-  ...{ plan: { ...PLAN, voters }, shape, detail: 'stuck', atSeconds: 1, tried: 1, complete: true },
+  plan: { ...PLAN, voters },
+  shape,
+  detail: 'stuck',
+  atSeconds: 1,
+  tried: 1,
+  complete: true,
 });
 
 describe('the journal of a hunt', () => {

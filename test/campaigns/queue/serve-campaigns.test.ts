@@ -23,7 +23,12 @@ describe.skipIf(!redisInstalled)('a worker (redis-server, if it is on the PATH)'
     const events: string[] = [];
     const stop = new AbortController();
     const serving = serveCampaigns({
-      ...{ connection, build, installedBuild: () => build, plugins: [], threads: 1, signal: stop.signal },
+      connection,
+      build,
+      installedBuild: () => build,
+      plugins: [],
+      threads: 1,
+      signal: stop.signal,
       onEvent: ({ type }) => events.push(type),
     });
     const reasons = async () => Object.values((await store.crowd()).refusals);

@@ -13,8 +13,13 @@ import { readShard } from '../../../src/cli/sharding.ts';
 
 const BUILD = { version: '1', engine: 'e' };
 const NOTE: ShardManifest = {
-  ...{ schema: 2, ...BUILD, command: 'run', shard: { index: 1, of: 2 } },
-  ...{ words: ['run', 'a.yaml'], args: { runs: '7' }, keys: ['k'] },
+  schema: 2,
+  ...BUILD,
+  command: 'run',
+  shard: { index: 1, of: 2 },
+  words: ['run', 'a.yaml'],
+  args: { runs: '7' },
+  keys: ['k'],
 };
 const shard = (folder: string, index: number, of: number, other: Partial<ShardManifest> = {}) => ({
   folder,

@@ -22,7 +22,10 @@ const newFolder = (): string => mkdtempSync(join(tmpdir(), 'fivenines-'));
 describe('finished runs of shards', () => {
   const runsIn = (file: string, keys: readonly string[], shards?: readonly string[]) =>
     openFinishedRuns<{ seed: number; wallSeconds: number; found: string }>({
-      ...{ file, keys, shards, resume: true },
+      file,
+      keys,
+      shards,
+      resume: true,
       about: { fivenines: 'compare', version: '1', engine: 'e' },
       nameOf: ({ seed }) => seed,
     });
@@ -124,7 +127,8 @@ describe('a hunt in shards', () => {
     }
     const journal = openHuntJournal(join(folder, 'merged.jsonl'), KEY, true, files);
     const { seconds, runsPerSecond, ...result } = await concludeChunks(journal.chunks(), {
-      ...{ ...how, journal },
+      ...how,
+      journal,
       onGroup: async () => {},
     });
     return result;

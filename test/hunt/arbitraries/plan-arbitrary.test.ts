@@ -13,7 +13,10 @@ import { comparePlans } from '../../../src/hunt/shrink/plan-cost.ts';
 
 const limits: PlanLimits = {
   ...DEFAULT_LIMITS,
-  ...{ protocol: 'raft', parameters: raft.options, spares: 1, messages: ['raft/append', 'raft/vote-response'] },
+  protocol: 'raft',
+  parameters: raft.options,
+  spares: 1,
+  messages: ['raft/append', 'raft/vote-response'],
   adminOperationTypes: ['transfer-leadership', 'add-voter', 'remove', 'replace'],
 };
 

@@ -29,7 +29,10 @@ const election = (time: number, term: number): Observation[] => [
 
 const request = (operation: number, command: object) => ({ kind: 'store/request', operation, attempt: 1, command });
 const response = (operation: number, value: unknown) => ({
-  ...{ kind: 'store/response', operation, attempt: 1, answer: { status: 'ok', value } },
+  kind: 'store/response',
+  operation,
+  attempt: 1,
+  answer: { status: 'ok', value },
 });
 
 describe('an annotated trace', () => {
@@ -74,7 +77,8 @@ describe('an annotated trace', () => {
 
   it('has a handoff whose acknowledgement comes after a newer version', () => {
     const write = (token: number, value: number) => ({
-      ...{ kind: 'quorum/write', token },
+      kind: 'quorum/write',
+      token,
       entries: [['k1', [{ writer: 77, time: 1000 * value, value, deleted: false, bytes: 1 }]]],
     });
     const lines = told(

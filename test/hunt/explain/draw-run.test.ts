@@ -72,7 +72,9 @@ describe('drawRun', () => {
 
   it('ends with the violation, across all lanes', () => {
     expect(diagram.events.at(-1)).toEqual({
-      ...{ time: 1_591_000, lane: undefined, tone: 'violation' },
+      time: 1_591_000,
+      lane: undefined,
+      tone: 'violation',
       text: 'election-safety is violated: two',
     });
   });

@@ -110,7 +110,10 @@ describe('narrate', () => {
     const command = { op: 'write', key: 'k1', value: 3 };
     const sent = (time: number, attempt: number, to: number) =>
       message(time, 'send', time, [3, to], {
-        ...{ kind: 'store/request', operation: 1, attempt, command },
+        kind: 'store/request',
+        operation: 1,
+        attempt,
+        command,
       } as { kind: string });
     const recorded = run('liveness', 'store: nobody leads', [
       call(10, 'invoke', { id: 1, f: 'write', value: 3 }),

@@ -10,7 +10,12 @@ const MS = 1000;
 
 /** Processes 0 to 2 are the replicas on n1 to n3; node 3 is the client c1. Times in milliseconds. */
 export const protocol = (time: number, node: number, event: ProtocolObservation['event']): Observation => ({
-  ...{ kind: 'protocol', time: time * MS, service: 'store', process: node, node, event },
+  kind: 'protocol',
+  time: time * MS,
+  service: 'store',
+  process: node,
+  node,
+  event,
 });
 
 export const log = (
@@ -21,31 +26,69 @@ export const log = (
   term = 0,
   digest = term,
 ): Observation => ({
-  ...{ kind: 'log', time: time * MS, service: 'store', process: node, node, change, index, term, digest },
+  kind: 'log',
+  time: time * MS,
+  service: 'store',
+  process: node,
+  node,
+  change,
+  index,
+  term,
+  digest,
 });
 
 export const apply = (time: number, node: number, index: number, term: number): Observation => ({
-  ...{ kind: 'apply', time: time * MS, service: 'store', process: node, node, index, term, digest: term },
-  ...{ effect: 'new', command: '4/0/1' },
+  kind: 'apply',
+  time: time * MS,
+  service: 'store',
+  process: node,
+  node,
+  index,
+  term,
+  digest: term,
+  effect: 'new',
+  command: '4/0/1',
 });
 
 export const machine = (time: number, node: number, change: 'crash' | 'restart' | 'pause' | 'resume'): Observation => ({
-  ...{ kind: 'node', time: time * MS, node, change },
+  kind: 'node',
+  time: time * MS,
+  node,
+  change,
 });
 
 export const unsynced = (time: number, node: number, records: number): Observation => ({
-  ...{ kind: 'disk', time: time * MS, node, change: 'lost-unsynced', records },
+  kind: 'disk',
+  time: time * MS,
+  node,
+  change: 'lost-unsynced',
+  records,
 });
 
 export const because = (time: number, node: number, grounds: GroundsObservation['grounds']): Observation => ({
-  ...{ kind: 'grounds', time: time * MS, service: 'store', process: node, node, grounds },
+  kind: 'grounds',
+  time: time * MS,
+  service: 'store',
+  process: node,
+  node,
+  grounds,
 });
 
 type Call = Pick<OperationObservation, 'id' | 'f' | 'value'> & Partial<OperationObservation>;
 
 export const call = (time: number, type: OperationObservation['type'], rest: Call): Observation => ({
-  ...{ kind: 'operation', time: time * MS, type, service: 'store', client: 'c1', probe: false, node: 3, zone: 'a' },
-  ...{ user: 0, key: 'k1', invokedAt: time * MS, attempts: 1 },
+  kind: 'operation',
+  time: time * MS,
+  type,
+  service: 'store',
+  client: 'c1',
+  probe: false,
+  node: 3,
+  zone: 'a',
+  user: 0,
+  key: 'k1',
+  invokedAt: time * MS,
+  attempts: 1,
   ...rest,
 });
 
@@ -57,7 +100,16 @@ export const message = (
   content: { readonly kind: string; readonly term?: number },
   reason?: string,
 ): Observation => ({
-  ...{ kind: 'message', time: time * MS, type, id, from, to, fromNode: from, toNode: to, message: content, bytes: 64 },
+  kind: 'message',
+  time: time * MS,
+  type,
+  id,
+  from,
+  to,
+  fromNode: from,
+  toNode: to,
+  message: content,
+  bytes: 64,
   ...(reason === undefined ? {} : { reason }),
 });
 

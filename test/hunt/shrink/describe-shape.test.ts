@@ -5,7 +5,10 @@ import { inOrderOfMention } from '../../../src/hunt/shrink/rename-machines.ts';
 import { emptyPlan, noisyPlan } from './sample-plan.ts';
 
 const hold = (from: string, to: string, messages: string): Plan['faults'][number] => ({
-  ...{ kind: 'tamper', groups: [from, to], at: 1, parameters: { messages, action: 'hold', by: 300_000 } },
+  kind: 'tamper',
+  groups: [from, to],
+  at: 1,
+  parameters: { messages, action: 'hold', by: 300_000 },
 });
 
 describe('describeShape', () => {

@@ -8,7 +8,10 @@ import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { emptyPlan } from './sample-plan.ts';
 
 const fault = (kind: string, at: number, parameters: PlannedFault['parameters'] = {}): PlannedFault => ({
-  ...{ kind, groups: ['n1'], at, parameters },
+  kind,
+  groups: ['n1'],
+  at,
+  parameters,
 });
 const drift = (rate: number): PlannedFault => fault('clock-drift', 1000, { rate });
 const plan: Plan = { ...emptyPlan, options: { leaseDriftBound: 100_000 }, faults: [drift(50_000)] };

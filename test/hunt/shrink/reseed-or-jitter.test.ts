@@ -13,7 +13,11 @@ describe('reseedOrJitter', () => {
       expect(other).toEqual(reseedOrJitter(plan, attempt));
       expect(decisionsOf(other)).toHaveLength(times.length);
       expect({ ...other, seed: 0, faults: [], adminOperations: [], operations: [] }).toEqual({
-        ...{ ...plan, seed: 0, faults: [], adminOperations: [], operations: [] },
+        ...plan,
+        seed: 0,
+        faults: [],
+        adminOperations: [],
+        operations: [],
       });
       if (other.seed !== plan.seed) reseeded++;
       if (decisionsOf(other).some((decision, i) => timeOf(decision) !== times[i])) moved++;

@@ -32,27 +32,34 @@ export function noisyPlan(seed: number, faults = 60): Plan {
     const parameters: ParameterValues =
       kind === 'link-loss' ? { share: random() } : kind === 'slow-disk' ? { factor: 1 + 50 * random() } : {};
     return {
-      ...{ kind, at: time(), for: 10_000 + randomInteger(random, 900_000), parameters },
+      kind,
+      at: time(),
+      for: 10_000 + randomInteger(random, 900_000),
+      parameters,
       groups: kind === 'partition' ? [group(), 'rest'] : [group()],
     };
   };
   const byTime = (a: { at: number }, b: { at: number }): number => a.at - b.at;
   return {
     ...emptyPlan,
-    ...{ seed: 1000 + seed, voters: 5, spares: 1, transport: 'datagram', duration: 8 * SECOND },
+    seed: 1000 + seed,
+    voters: 5,
+    spares: 1,
+    transport: 'datagram',
+    duration: 8 * SECOND,
     options: { preVote: false, heartbeatInterval: 20_000, electionTimeout: { min: 100_000, max: 200_000 } },
     latency: { min: 312, max: 23_456 },
     fsync: { min: 12, max: 3456 },
     faults: Array.from({ length: faults }, fault).sort(byTime),
     adminOperations: Array.from({ length: 4 }, () => ({
-      ...{ at: time(), type: pick(random, ['add-voter', 'remove'] as const), nodes: [randomInteger(random, 6)] },
+      at: time(),
+      type: pick(random, ['add-voter', 'remove'] as const),
+      nodes: [randomInteger(random, 6)],
     })).sort(byTime),
     operations: Array.from({ length: 30 }, () => ({
-      ...{
-        at: time(),
-        f: pick(random, ['read', 'write', 'append', 'cas'] as const),
-        key: pick(random, ['k1', 'k2', 'k3']),
-      },
+      at: time(),
+      f: pick(random, ['read', 'write', 'append', 'cas'] as const),
+      key: pick(random, ['k1', 'k2', 'k3']),
       client: randomInteger(random, 3),
     })).sort(byTime),
     healing: { at: 7_200_000, without: [1], within: 700_000 },

@@ -66,7 +66,12 @@ describe('a manager', () => {
       { placement: 'first-fit', backfill: 'reserve' },
     );
     const manager = new BatchManager(environment, {
-      ...{ executors: [5], scheduler, machines, speculation: undefined, observer, algorithm: 'mine' },
+      executors: [5],
+      scheduler,
+      machines,
+      speculation: undefined,
+      observer,
+      algorithm: 'mine',
     });
     const hello = (life: number): void => manager.receive(5, { kind: 'batch/hello', life } as BatchMessage);
     hello(1);

@@ -3,8 +3,15 @@ import type { PoolRequest } from '../../../src/kinds/pool/pool-messages.ts';
 import { type ServerJob, ServerJobs } from '../../../src/kinds/pool/server-job.ts';
 
 const REQUEST: PoolRequest = {
-  ...{ kind: 'pool/request', call: 11, slot: 12, attempt: 13, key: 2 ** 32 - 1 },
-  ...{ session: 3e9, priority: -14, work: 15, timeout: 3.6e9 },
+  kind: 'pool/request',
+  call: 11,
+  slot: 12,
+  attempt: 13,
+  key: 2 ** 32 - 1,
+  session: 3e9,
+  priority: -14,
+  work: 15,
+  timeout: 3.6e9,
 };
 
 /** A request that arrives at a server at a time. */

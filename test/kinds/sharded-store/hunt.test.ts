@@ -38,7 +38,10 @@ describe('a hunt of a sharded store', () => {
 
   it('writes a finding that replays', async () => {
     const noAdoption: Invariant = {
-      ...{ name: 'no-adoption', statement: 'No range adopts keys.', source: 'own', cost: 'always' },
+      name: 'no-adoption',
+      statement: 'No range adopts keys.',
+      source: 'own',
+      cost: 'always',
       watch(trace, { report }) {
         trace.subscribe('range', ({ time, change }) => change === 'adopt' && report(time, 'it does'));
         return () => {};

@@ -43,7 +43,9 @@ const clientGoWith = (wrong: Partial<CandidateEnvironment>): ElectionRecipe => (
 
 const struck = (kind: string, groups: string[], parameters: PlannedFault['parameters'] = {}): Plan => ({
   ...drawPlan(spaceOf('client-go'), 0),
-  ...{ options: HASTY, voters: 2, duration: 100 * SECOND },
+  options: HASTY,
+  voters: 2,
+  duration: 100 * SECOND,
   faults: [{ kind, groups, at: 15 * SECOND, parameters }],
   healing: { at: 50 * SECOND, within: 50 * SECOND, without: [] },
 });

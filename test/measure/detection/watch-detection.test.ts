@@ -67,7 +67,9 @@ describe('a false positive', () => {
       say(75, 1, 'failed', 3);
     });
     expect({ falsePositives, falsePositivesByHealthy, flaps }).toEqual({
-      ...{ falsePositives: 3, falsePositivesByHealthy: 1, flaps: 1 },
+      falsePositives: 3,
+      falsePositivesByHealthy: 1,
+      flaps: 1,
     });
   });
 

@@ -93,7 +93,11 @@ const OWN: Kinds = {
   registerAlertingRule: fewerServers,
   registerRepairAction: { ...restart, name: 'own-action' },
   registerProduct: {
-    ...{ name: 'own-product', summary: 'a web server', source: 'own', example: '', kinds: ['pool'] },
+    name: 'own-product',
+    summary: 'a web server',
+    source: 'own',
+    example: '',
+    kinds: ['pool'],
     settings: { workers: { doc: 'requests in progress', default: '8' } },
     read: (text) => [{ name: '', settings: [{ name: 'workers', value: text.trim(), line: 1 }] }],
     expand: (settings) => [{ key: 'concurrency', value: `${settings.get('workers')}`, from: ['workers'] }],
@@ -180,7 +184,10 @@ describe('a kind of one’s own', () => {
 
 describe('a hunt', () => {
   const SPACE: HuntSpace = {
-    ...{ protocol: 'own-consensus', options: {}, messageKinds: [], beyond: false },
+    protocol: 'own-consensus',
+    options: {},
+    messageKinds: [],
+    beyond: false,
     stateMachine: { name: 'own-machine', options: { sessions: 100 } },
     clientLibrary: { name: 'own-client', options: {} },
   };

@@ -12,7 +12,10 @@ it('of too many lanes chooses those to which something happened, in the order of
 
 it('draws whoever led, though there are a hundred workers', () => {
   const span = (node: string, state: LeaderSpan['state']): LeaderSpan => ({
-    ...{ node, state, startSeconds: 0, endSeconds: 60 },
+    node,
+    state,
+    startSeconds: 0,
+    endSeconds: 60,
   });
   const spans = Array.from({ length: 100 }, (_, i) => span(`n${i}`, i === 77 ? 'leads' : 'waits'));
   const run = { seed: 1, virtualSeconds: 60, elections: { workers: { timeline: { spans, writes: [] } } } };

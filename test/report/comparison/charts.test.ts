@@ -65,7 +65,11 @@ function sweep(
     return { variant, seed, metrics };
   });
   return assembleComparison(runs, {
-    ...{ version: '1.2.3', engine: 'e1', text: '', metrics: [P50], interrupted: false },
+    version: '1.2.3',
+    engine: 'e1',
+    text: '',
+    metrics: [P50],
+    interrupted: false,
     scenario: { name: 'Sweep', description: '', sha256: 'abc', text: '', overrides: [], targets: { app: 'store' } },
     axes: [
       { path, label: 'load', values: LOADS.map((load) => (path.endsWith('poisson') ? `${load}/s` : `${load}`)) },

@@ -135,7 +135,10 @@ describe('what is not told', () => {
         const comparison = assembleComparison(
           values.flatMap((row, variant) => row.map((value, seed) => ({ variant, seed, metrics: { [metric]: value } }))),
           {
-            ...{ version: '', text: '', interrupted: false, metrics: [metric] },
+            version: '',
+            text: '',
+            interrupted: false,
+            metrics: [metric],
             scenario: { name: '', description: '', sha256: '', text: '', overrides: [] },
             axes: [{ path: 'services.web.balancer', values: values.map((_, i) => `v${i}`) }],
           },

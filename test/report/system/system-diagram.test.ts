@@ -27,7 +27,10 @@ const finished = [{ result: runScenario(scenario, 1), wallSeconds: 0 }];
 const result = assembleResult(scenario, finished, { version: '', interrupted: false, text: '', overrides: [] });
 
 const service = (...targets: string[]): ServiceSummary => ({
-  ...{ kind: 'pool', availability: 1, downtimeShare: 0, lostShare: 0 },
+  kind: 'pool',
+  availability: 1,
+  downtimeShare: 0,
+  lostShare: 0,
   calls: targets.map((target) => ({ target, share: 1, required: true })),
 });
 

@@ -260,11 +260,21 @@ describe('pools and jobs', () => {
 
 describe('alerts and repairs', () => {
   const alert = (time: number, change: 'firing' | 'resolved', node: number): Observation => ({
-    ...{ kind: 'alert', time, alert: 'down', service: 'store', change, nodes: [node] },
+    kind: 'alert',
+    time,
+    alert: 'down',
+    service: 'store',
+    change,
+    nodes: [node],
     reason: `n${node + 1} does not answer`,
   });
   const repair = (time: number, change: 'begun' | 'done'): Observation => ({
-    ...{ kind: 'repair', time, rule: 'dead', action: 'restart', nodes: [1], change },
+    kind: 'repair',
+    time,
+    rule: 'dead',
+    action: 'restart',
+    nodes: [1],
+    change,
   });
   const seen: readonly Observation[] = [
     ...[alert(1, 'firing', 0), alert(2, 'firing', 1), repair(3, 'begun'), alert(4, 'resolved', 0)],

@@ -15,7 +15,12 @@ export interface TestSpan {
 }
 
 export const span = (trace: string, id: string, keys: Partial<TestSpan>): TestSpan => ({
-  ...{ trace, id, service: 'web', name: 'GET /', start: 0, duration: 10 },
+  trace,
+  id,
+  service: 'web',
+  name: 'GET /',
+  start: 0,
+  duration: 10,
   ...keys,
 });
 
@@ -36,9 +41,15 @@ export const otlp = (spans: readonly TestSpan[]): string =>
   groups(spans, 'service')
     .map(([service, own]) => {
       const written = own.map(({ trace, id, parent = '', name, kind, start, duration, failed, tags }) => ({
-        ...{ traceId: trace, spanId: id, parentSpanId: parent, name, kind: KINDS.indexOf(kind) },
-        ...{ startTimeUnixNano: `${micros(start)}000`, endTimeUnixNano: `${micros(start + duration)}000` },
-        ...{ attributes: attributes(tags), status: failed ? { code: 2 } : {} },
+        traceId: trace,
+        spanId: id,
+        parentSpanId: parent,
+        name,
+        kind: KINDS.indexOf(kind),
+        startTimeUnixNano: `${micros(start)}000`,
+        endTimeUnixNano: `${micros(start + duration)}000`,
+        attributes: attributes(tags),
+        status: failed ? { code: 2 } : {},
       }));
       const resource = { attributes: attributes({ 'service.name': service }) };
       return `${JSON.stringify({ resourceSpans: [{ resource, scopeSpans: [{ spans: written }] }] })}\n`;
@@ -49,8 +60,12 @@ export function jaeger(spans: readonly TestSpan[]): string {
   const data = groups(spans, 'trace').map(([traceID, own]) => ({
     traceID,
     spans: own.map(({ id, parent, service, name, kind, start, duration, failed, tags }) => ({
-      ...{ traceID, spanID: id, operationName: name, processID: `p-${service}` },
-      ...{ startTime: micros(start), duration: micros(start + duration) - micros(start) },
+      traceID,
+      spanID: id,
+      operationName: name,
+      processID: `p-${service}`,
+      startTime: micros(start),
+      duration: micros(start + duration) - micros(start),
       references: parent === undefined ? [] : [{ refType: 'CHILD_OF', traceID, spanID: parent }],
       tags: Object.entries({ ...tags, 'span.kind': kind, error: failed }).map(([key, value]) => ({ key, value })),
     })),
@@ -62,15 +77,14 @@ export function jaeger(spans: readonly TestSpan[]): string {
 export const zipkin = (spans: readonly TestSpan[]): string =>
   JSON.stringify(
     spans.map(({ trace, id, parent, service, name, kind, start, duration, failed, tags }) => ({
-      ...{
-        traceId: trace,
-        id,
-        parentId: parent,
-        name,
-        kind: kind?.toUpperCase(),
-        localEndpoint: { serviceName: service },
-      },
-      ...{ timestamp: micros(start), duration: micros(start + duration) - micros(start) },
+      traceId: trace,
+      id,
+      parentId: parent,
+      name,
+      kind: kind?.toUpperCase(),
+      localEndpoint: { serviceName: service },
+      timestamp: micros(start),
+      duration: micros(start + duration) - micros(start),
       tags: { ...tags, ...(failed && { error: '' }) },
     })),
   );

@@ -24,8 +24,16 @@ const WEB = { kind: 'pool', instances: 1, serviceTime: '1ms' };
 const PROBES = { kind: 'probe', target: 'web', every: '10s', timeout: '1s', from: 'zone a', retry: 'none' };
 const system = (more: object = {}) =>
   scenarioOf({
-    ...{ name: 'web', duration: '1y', runs: 1, warmup: '5s', controlPlane: 'off', topology: { zones: ['a', 'b'] } },
-    ...{ services: { web: WEB }, clients: { probes: PROBES }, faults: [CRASH], ...more },
+    name: 'web',
+    duration: '1y',
+    runs: 1,
+    warmup: '5s',
+    controlPlane: 'off',
+    topology: { zones: ['a', 'b'] },
+    services: { web: WEB },
+    clients: { probes: PROBES },
+    faults: [CRASH],
+    ...more,
   });
 const classesOf = (more: object) => listIncidents(system(more)) as SingleClass[];
 const estimate = (scenario = system()) => followPlan(planEstimates([scenario], USUAL_GOAL)) as readonly Estimation[];
@@ -153,7 +161,11 @@ describe('the choice of the method', () => {
   it('gives up if a burst alone can start a retry storm once in a long time', () => {
     const web = { ...WEB, serviceTime: { exponential: '100ms' }, concurrency: 1, queue: { limit: 1000 } };
     const users = {
-      ...{ target: 'web', arrivals: { poisson: '4/s' }, from: 'zone a', timeout: '9s', attemptTimeout: '2s' },
+      target: 'web',
+      arrivals: { poisson: '4/s' },
+      from: 'zone a',
+      timeout: '9s',
+      attemptTimeout: '2s',
       retry: { attempts: 4, budget: 'unlimited' },
     };
     expect(estimate(system({ services: { web }, clients: { users } }))).toMatch(/can tip web into a retry storm/);
@@ -176,7 +188,11 @@ describe('the choice of the method', () => {
   it('gives up if a sample ends in a retry storm', () => {
     const web = { ...WEB, serviceTime: '200ms', concurrency: 1, queue: { limit: 1000 } };
     const users = {
-      ...{ target: 'web', arrivals: { constant: '3/s' }, from: 'zone a', timeout: '4s', attemptTimeout: '1s' },
+      target: 'web',
+      arrivals: { constant: '3/s' },
+      from: 'zone a',
+      timeout: '4s',
+      attemptTimeout: '1s',
       retry: { attempts: 3, budget: 'unlimited' },
     };
     const faults = [{ pause: 'each node', mtbf: { exponential: '30d' }, repair: '30s' }];
@@ -209,7 +225,8 @@ describe('a sample', () => {
   function samplesOf(name: RegExp, services: object, fault: object = { crash: 'each node of web' }) {
     const keys = { uniform: 200 };
     const scenario = system({
-      ...{ controlPlane: 'kubernetes', services },
+      controlPlane: 'kubernetes',
+      services,
       clients: { users: { target: 'web', arrivals: { constant: '12/s' }, keys, timeout: '1s', retry: 'none' } },
       faults: [{ ...fault, mtbf: { exponential: '30d' }, repair: '7min' }],
     });

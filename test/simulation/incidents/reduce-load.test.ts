@@ -22,7 +22,11 @@ function busySystem({
   outcome = {},
 }: Partial<Record<'api' | 'fault' | 'outcome', object> & { rate: number }>) {
   const scenario = scenarioOf({
-    ...{ name: 'busy', duration: '1y', warmup: '2s', controlPlane: 'off', topology: { zones: ['a', 'b'] } },
+    name: 'busy',
+    duration: '1y',
+    warmup: '2s',
+    controlPlane: 'off',
+    topology: { zones: ['a', 'b'] },
     services: {
       web: { ...POOL, instances: 12, calls: [{ target: 'api', retry: 'none' }] },
       api: { ...POOL, instances: 4, ...api },
@@ -61,7 +65,10 @@ describe('reduced samples', () => {
 
   it('miss a cache as often as the whole system, if few keys are popular', () => {
     const scenario = scenarioOf({
-      ...{ name: 'cached', duration: '1y', warmup: '1s', controlPlane: 'off' },
+      name: 'cached',
+      duration: '1y',
+      warmup: '1s',
+      controlPlane: 'off',
       services: {
         cache: { kind: 'cache', instances: 1, origin: 'api', capacity: 2000 },
         api: { ...POOL, instances: 1 },

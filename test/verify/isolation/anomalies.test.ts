@@ -22,7 +22,12 @@ const strong = (model: string): string => (model === SER ? 'strict-serializable'
 
 /** The models that each model implies directly, after Elle. */
 const IMPLIED: Readonly<Record<string, readonly string[]>> = {
-  ...{ [RC]: [RU], [RA]: [RC], [CS]: [RC], [SI]: [RA, CS], [RR]: [RA, CS], [SER]: [SI, RR] },
+  [RC]: [RU],
+  [RA]: [RC],
+  [CS]: [RC],
+  [SI]: [RA, CS],
+  [RR]: [RA, CS],
+  [SER]: [SI, RR],
   ...Object.fromEntries(
     [RU, RC, SI, SER].flatMap((model, i, all) => [
       [session(model), [model, ...all.slice(0, i).map(session)]],

@@ -73,7 +73,9 @@ describe('a specification', () => {
 
   it('is taken in place of a name', () => {
     const counter: SequentialSpecification<number> = {
-      ...{ name: 'counter', summary: 'counters', initial: 0 },
+      name: 'counter',
+      summary: 'counters',
+      initial: 0,
       operations: { add: (sum, value) => ({ state: sum + Number(value) }) },
       queries: { get: (sum) => sum },
     };

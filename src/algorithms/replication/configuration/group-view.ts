@@ -123,8 +123,16 @@ export class GroupView {
     this.addresses = addresses;
     const { demoteAfter = 0, selfFencing = true, closedTimeout = 0, forcedSwitchover = false } = options;
     this.options = {
-      ...{ heartbeatInterval, failureTimeout, automatic, failsafeMode, memberLeases },
-      ...{ demoteAfter, selfFencing, closedTimeout, forcedSwitchover, delays: options.delays ?? NO_DELAYS },
+      heartbeatInterval,
+      failureTimeout,
+      automatic,
+      failsafeMode,
+      memberLeases,
+      demoteAfter,
+      selfFencing,
+      closedTimeout,
+      forcedSwitchover,
+      delays: options.delays ?? NO_DELAYS,
     };
     this.member = member;
     this.state = initialState(firstId(environment));

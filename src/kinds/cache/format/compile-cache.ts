@@ -75,8 +75,21 @@ export function compileCache(
   if (mode === 'look-aside' && servers > 1 && !hashes)
     reporter.report(at('balancer'), cacheMessages.needsHashing(name, balancer));
   return {
-    ...{ mode, origin: origin ?? '', ...capacity, entrySize, policy: { name: policy.name, options: policy.options } },
-    ...{ ttl, jitter, staleWhileRevalidate, staleIfError, coalesce, writes, leases, rejoin, start, lookupTimeout },
+    mode,
+    origin: origin ?? '',
+    ...capacity,
+    entrySize,
+    policy: { name: policy.name, options: policy.options },
+    ttl,
+    jitter,
+    staleWhileRevalidate,
+    staleIfError,
+    coalesce,
+    writes,
+    leases,
+    rejoin,
+    start,
+    lookupTimeout,
     leaseInterval: mode === 'look-aside' ? leaseInterval : 0,
   };
 }

@@ -50,6 +50,8 @@ export function cacheServices(plan: Plan): readonly [PoolSpec, ExternalSpec] {
 /** A scripted client of a store, turned to the cache. */
 export const asCacheClient = (client: ClientSpec): ClientSpec => ({
   ...client,
-  ...{ target: cacheProtocol.name, timeout: CALL_TIMEOUT, attemptTimeout: CALL_TIMEOUT / 2 },
+  target: cacheProtocol.name,
+  timeout: CALL_TIMEOUT,
+  attemptTimeout: CALL_TIMEOUT / 2,
   retry: { ...client.retry, attempts: 2 },
 });

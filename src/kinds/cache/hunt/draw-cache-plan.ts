@@ -47,11 +47,19 @@ function drawConfiguration(space: HuntSpace, seed: number, draw: Draw): Plan {
   const upTo = (max: Micros): Range => ({ min: Math.ceil(max / draw.pick([1, 2, 10])), max });
   const voters = 1 + draw.integer(3);
   return {
-    ...{ seed, protocol: space.protocol, voters, spares: 0, transport: draw.chance(0.5) ? 'stream' : 'datagram' },
+    seed,
+    protocol: space.protocol,
+    voters,
+    spares: 0,
+    transport: draw.chance(0.5) ? 'stream' : 'datagram',
     options: drawOptions(cacheProtocol, { fixed: space.options, wished: {}, voters }, draw),
     latency: upTo(draw.between(MILLISECOND, 10 * MILLISECOND)),
     fsync: upTo(draw.between(MILLISECOND, 80 * MILLISECOND)),
-    ...{ duration: 0, operations: [], adminOperations: [], faults: [], healing: undefined },
+    duration: 0,
+    operations: [],
+    adminOperations: [],
+    faults: [],
+    healing: undefined,
   };
 }
 
@@ -68,7 +76,9 @@ function drawFault(draw: Draw, { voters }: Plan, at: Micros): PlannedFault {
   if (kind !== 'tamper') return { parameters: {}, ...fault };
   const action = draw.pick(['drop', 'hold', 'duplicate']);
   const parameters = {
-    ...{ messages: draw.pick(['pool/request', 'pool/response']), action, count: 1 + draw.integer(3) },
+    messages: draw.pick(['pool/request', 'pool/response']),
+    action,
+    count: 1 + draw.integer(3),
     ...(action === 'drop' ? {} : { by: draw.between(10 * MILLISECOND, SECOND) }),
   };
   return { parameters, ...fault };

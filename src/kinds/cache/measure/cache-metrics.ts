@@ -53,18 +53,17 @@ function summarize(runs: readonly RunCache[], lengths: readonly number[]): Cache
   const share = (name: CacheCount, of = reads): number => Math.min(1, total(name) / of);
   return {
     ...(reads > 0 && { hitRate: share('hits'), offload: 1 - share('sourceCalls', reads + total('writes')) }),
-    ...{
-      readRate: reads / seconds,
-      originRate: total('originCalls') / seconds,
-      originPeak: most((run) => run.originPeak),
-    },
+    readRate: reads / seconds,
+    originRate: total('originCalls') / seconds,
+    originPeak: most((run) => run.originPeak),
     evictionRate: total('evictions') / seconds,
     ...(reads > 0 && {
       coalesced: share('coalesced'),
       expiredReads: share('expiredReads'),
       staleReads: share('staleReads'),
     }),
-    ...{ staleAge: stale > 0 ? total('staleSeconds') / stale : 0, maxStaleAge: most((run) => run.maxStaleAge) },
+    staleAge: stale > 0 ? total('staleSeconds') / stale : 0,
+    maxStaleAge: most((run) => run.maxStaleAge),
     coldStarts: coldStarts / runs.length,
     warmUp: coldStarts > 0 ? sum((run) => run.warmUpSeconds) / coldStarts : 0,
     stillCold: sum((run) => run.stillCold) / runs.length,
@@ -77,13 +76,17 @@ function charts({ timeline = [] }: RunCache): DeclaredChart[] {
   if (used.length === 0) return [];
   return [
     {
-      ...{ name: 'cache-hit-rate', title: 'Hit rate', yTitle: 'hit rate (%)' },
+      name: 'cache-hit-rate',
+      title: 'Hit rate',
+      yTitle: 'hit rate (%)',
       caption:
         'The share of the reads that were answered without waiting for the origin. It drops when a server comes back empty.',
       points: used.map(({ seconds, reads, hits }) => ({ series: 'hit rate', seconds, value: (100 * hits) / reads })),
     },
     {
-      ...{ name: 'cache-origin-load', title: 'Load on the origin', yTitle: 'requests per second' },
+      name: 'cache-origin-load',
+      title: 'Load on the origin',
+      yTitle: 'requests per second',
       caption:
         'The reads that reach the cache, and its calls to the origin, writes included. Retries of those calls are not counted.',
       points: timeline.flatMap(({ seconds, length, reads, originCalls }) => [

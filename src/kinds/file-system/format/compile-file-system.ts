@@ -60,15 +60,18 @@ function compileMetadata(
     reporter.report(servers.node, fileMessages.tooManyMetadataServers(servers.value, data.length));
   const plans = data.map((id) => places.nodes[id]);
   return {
-    ...{
-      kind: storeKind.name,
-      name,
-      consensus,
-      options: defaultValues(vocabulary.consensus.get(consensus)?.options ?? {}),
-    },
+    kind: storeKind.name,
+    name,
+    consensus,
+    options: defaultValues(vocabulary.consensus.get(consensus)?.options ?? {}),
     voters: nodes ? serviceNodes(name, key, nodes.value, places, reporter) : metadataNodes(plans, servers?.value),
-    ...{ learners: [], spares: [], operations: [], transport: 'stream' },
-    ...{ requestCost: requestCost().value, messageCost: messageCost().value, queueLimit: queueLimit().value },
+    learners: [],
+    spares: [],
+    operations: [],
+    transport: 'stream',
+    requestCost: requestCost().value,
+    messageCost: messageCost().value,
+    queueLimit: queueLimit().value,
   };
 }
 
@@ -135,14 +138,27 @@ export function compileFileSystem(written: Written, context: ServiceContext): Fi
   const joins = compileJoins(written, nodes, context);
   const disks = nodes.map((id) => places.nodes[id].machine.disk);
   const spec: FileSystemSpec = {
-    ...{ kind, name, nodes, joins, metadata: compileMetadata(written, nodes, context) },
-    ...{ blocks: draft.blocks.value, blockSize, width: widthOf(draft), needed: draft.code?.value.data ?? 1, placement },
+    kind,
+    name,
+    nodes,
+    joins,
+    metadata: compileMetadata(written, nodes, context),
+    blocks: draft.blocks.value,
+    blockSize,
+    width: widthOf(draft),
+    needed: draft.code?.value.data ?? 1,
+    placement,
     server: {
       ...draft.server,
       capacity: disks.reduce((least, { capacity }) => Math.min(least, capacity), draft.server.capacity),
       diskBandwidth: disks.reduce((least, { bandwidth }) => Math.min(least, bandwidth), draft.server.diskBandwidth),
     },
-    ...{ heartbeat, repair, rebalance, scrub, lease, replaceLostAfter },
+    heartbeat,
+    repair,
+    rebalance,
+    scrub,
+    lease,
+    replaceLostAfter,
     ...compileLimits(draft, draft.circuitBreaker),
   };
   if (nodes.length > 0) checkSize(spec, written, context);

@@ -32,7 +32,10 @@ export function measureFiles(
   const count = () => ({ lost: layer.blocksLost, found: layer.corruptionsFound, ...copies.bytes });
   const step = (end - start) / SAMPLES;
   const samples = Array.from({ length: timeline ? SAMPLES : 0 }, (_, i) => ({
-    ...{ seconds: toSeconds(start + i * step), underReplicated: 0, unreadable: 0, copyRate: 0 },
+    seconds: toSeconds(start + i * step),
+    underReplicated: 0,
+    unreadable: 0,
+    copyRate: 0,
   }));
   const sums = { unread: 0, unwritten: 0, underReplicated: 0, stretch: 0, longest: 0, peak: 0, full: 0, losses: 0 };
   let [levels, counts, since, lastLoss] = [read(), count(), start, Number.NaN];

@@ -62,13 +62,11 @@ export function enforceForDetector(plan: Plan, end: number, space: HuntSpace, pr
   const without = minorityOf(plan.healing?.without ?? [], { ...plan, adminOperations: [] }, options);
   return {
     ...plan,
-    ...{
-      latency,
-      faults,
-      adminOperations: [],
-      operations: [],
-      healing: { at: end, without, within },
-      duration: end + within,
-    },
+    latency,
+    faults,
+    adminOperations: [],
+    operations: [],
+    healing: { at: end, without, within },
+    duration: end + within,
   };
 }

@@ -57,14 +57,12 @@ const checkedDetectors = (scenario: Scenario, built: CheckContext['built']): Che
     const group = (): MembershipGroup | undefined =>
       (found ??= membershipsOf(built()?.services ?? new Map()).find((each) => each.name === name));
     return {
-      ...{
-        name,
-        nodes,
-        ...guarantees,
-        usesStreams: transport === 'stream',
-        longestDelay: longestDelay(scenario, spec),
-        drift: Math.max(...nodes.map((node) => scenario.topology.nodes[node].machine.clock.drift)) / 1e6,
-      },
+      name,
+      nodes,
+      ...guarantees,
+      usesStreams: transport === 'stream',
+      longestDelay: longestDelay(scenario, spec),
+      drift: Math.max(...nodes.map((node) => scenario.topology.nodes[node].machine.clock.drift)) / 1e6,
       nodeOfMember: (process: number) => group()?.nodeOfMember(process),
       memberOn: (node: number) => group()?.memberOn(node),
     };

@@ -96,7 +96,10 @@ function writtenKeys(pool: PoolSpec, { servers, scope, vocabulary }: PrintContex
       ['releases', releases.length === 0 ? undefined : { rows: releases.map((each) => printRelease(each, discovery)) }],
     ]),
     // `printPool` puts these last.
-    ...{ consumes: undefined, calls: undefined, endpoints: undefined, cache: undefined },
+    consumes: undefined,
+    calls: undefined,
+    endpoints: undefined,
+    cache: undefined,
     // Those of the routing are balancers, and `printService` prints those of the pool.
     instances: undefined,
     concurrency: unlessSame(pool.concurrency, cores),

@@ -13,7 +13,10 @@ export function observePools(
   const byName = new Map(pools.map((pool) => [pool.name, pool]));
   const poolOf = (name: string): Pool => byName.get(name) as Pool;
   const watch = watchPools(trace, {
-    ...{ pools: pools.map(({ spec }) => spec), names, period, heat: timeline },
+    pools: pools.map(({ spec }) => spec),
+    names,
+    period,
+    heat: timeline,
     watchCalls: (name, watcher) => poolOf(name).watchCalls(watcher),
     arrivals: (name, server) => poolOf(name).arrivals(server),
     use(name, server) {

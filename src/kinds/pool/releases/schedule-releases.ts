@@ -104,7 +104,9 @@ export class ReleasesOfPool {
   private schedule(release: ReleaseSpec, position: number, seed: number): void {
     const { at, recurrence, bad } = release;
     scheduleSeries(this.kernel, this.trace, seed, {
-      ...{ ...this.seriesOf(position), at, recurrence },
+      ...this.seriesOf(position),
+      at,
+      recurrence,
       chance: bad === undefined ? 0 : (bad.chance ?? 1),
       isBusy: () => this.inProgress() !== undefined,
       nextVersion: () => (recurrence === undefined ? position : this.takeVersion()),

@@ -44,8 +44,21 @@ function compileQueue({ name, key, draft }: DraftOf<QueueDraft>, context: Servic
     reporter.report(draft.replication.node, queueMessages.needsOneLeader(replication));
   for (const { value, node } of poison.at) warnIfOutside(value, node, runPeriod, reporter);
   return {
-    ...{ kind, name, nodes, replication, options, cpu, queueLimit, capacity, retention, messageSize },
-    ...{ ackTimeout, retryDelay, maxDeliveries, sessionTimeout, rebalance },
+    kind,
+    name,
+    nodes,
+    replication,
+    options,
+    cpu,
+    queueLimit,
+    capacity,
+    retention,
+    messageSize,
+    ackTimeout,
+    retryDelay,
+    maxDeliveries,
+    sessionTimeout,
+    rebalance,
     poison: { share: poison.share, at: poison.at.map(({ value }) => value).sort((a, b) => a - b) },
     ...(partitions !== undefined && { partitions }),
     ...compileLimits(draft, draft.circuitBreaker),

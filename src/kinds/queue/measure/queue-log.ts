@@ -33,8 +33,15 @@ class QueueLog implements MessageWatcher {
   private readonly queue: Queue;
   private readonly windows: Windows;
   private readonly counts: Record<Fate | QueueEvent | 'enqueued', number> = {
-    ...{ enqueued: 0, processed: 0, dead: 0, expired: 0, lost: 0 },
-    ...{ redelivery: 0, duplicate: 0, rejection: 0, rebalance: 0 },
+    enqueued: 0,
+    processed: 0,
+    dead: 0,
+    expired: 0,
+    lost: 0,
+    redelivery: 0,
+    duplicate: 0,
+    rejection: 0,
+    rebalance: 0,
   };
   private readonly latency = createHistogram();
   private readonly backlog: WindowedSteps;
@@ -116,15 +123,20 @@ class QueueLog implements MessageWatcher {
     this.mixture.moveTo(this.latency);
     const overTime = means.map((backlog, i) => ({ seconds: toSeconds(windows.bound(i)), backlog, age: ages[i] }));
     return {
-      ...{ enqueued: counts.enqueued, processed: counts.processed, deadLetters: counts.dead, expired: counts.expired },
-      ...{
-        lost: counts.lost,
-        rejected: counts.rejection,
-        redeliveries: counts.redelivery,
-        duplicates: counts.duplicate,
-      },
-      ...{ initialBacklog, finalBacklog: this.backlog.value, meanBacklog: mean, maxBacklog: peak.backlog },
-      ...{ maxAge: Math.max(...ages), latency: this.latency.toData() },
+      enqueued: counts.enqueued,
+      processed: counts.processed,
+      deadLetters: counts.dead,
+      expired: counts.expired,
+      lost: counts.lost,
+      rejected: counts.rejection,
+      redeliveries: counts.redelivery,
+      duplicates: counts.duplicate,
+      initialBacklog,
+      finalBacklog: this.backlog.value,
+      meanBacklog: mean,
+      maxBacklog: peak.backlog,
+      maxAge: Math.max(...ages),
+      latency: this.latency.toData(),
       ...(peak.drainedAt !== undefined && { drainTime: toSeconds(peak.drainedAt - peak.time) }),
       ...(this.queue.spec.partitions !== undefined && { rebalances: counts.rebalance }),
       ...(this.objective && { objective: this.objective.finish() }),

@@ -87,7 +87,9 @@ const metrics: MetricFamily<RunQueue, QueueSummary>['metrics'] = {
   rejected: counted('rejected', 'rejected while full', 'lower'),
   rebalances: counted('rebalances', 'rebalances', 'lower'),
   attained: {
-    ...{ ...titled('objective attained', 'share', 'higher'), most: 1, ranks: true },
+    ...titled('objective attained', 'share', 'higher'),
+    most: 1,
+    ranks: true,
     estimated: { sum: 'missed', of: (missed, { judged }) => 1 - missed / judged },
     of(run) {
       const missed = missedShare(run);
@@ -95,7 +97,8 @@ const metrics: MetricFamily<RunQueue, QueueSummary>['metrics'] = {
     },
   },
   budgetUsed: {
-    ...{ ...titled('error budget used', 'share', 'lower'), unbounded: true },
+    ...titled('error budget used', 'share', 'lower'),
+    unbounded: true,
     estimated: { sum: 'missed', of: (missed, { budget }) => missed / budget },
     of(run) {
       const missed = missedShare(run);
@@ -137,8 +140,11 @@ function sums(run: RunQueue, seconds: number): Sums {
   if (objective === undefined) return all;
   const { messages, misses, share } = objective;
   return {
-    ...{ ...all, judged: messages, simulated: messages - extrapolated },
-    ...{ missed: total(misses), budget: (1 - share) * messages },
+    ...all,
+    judged: messages,
+    simulated: messages - extrapolated,
+    missed: total(misses),
+    budget: (1 - share) * messages,
     ...Object.fromEntries(misses.map((each) => [CAUSE + attributionKey(each), each.count])),
   };
 }
@@ -177,17 +183,30 @@ function charts({ overTime = [] }: RunQueue): DeclaredChart[] {
     overTime.map((each) => ({ series, seconds: each.seconds, value: each[series] }));
   return [
     {
-      ...{ name: 'queue-backlog', title: 'Backlog', yTitle: 'messages', points: points('backlog') },
+      name: 'queue-backlog',
+      title: 'Backlog',
+      yTitle: 'messages',
+      points: points('backlog'),
       caption: 'The messages that wait or are being processed: the mean in each interval of one run.',
     },
     {
-      ...{ name: 'queue-age', title: 'Age of the oldest message', yTitle: 'age (s)', points: points('age') },
+      name: 'queue-age',
+      title: 'Age of the oldest message',
+      yTitle: 'age (s)',
+      points: points('age'),
       caption: 'The largest age of an unprocessed message in each interval of one run.',
     },
   ];
 }
 
 export const queueFamily: MetricFamily<RunQueue, QueueSummary> = {
-  ...{ section: 'queues', position: 150, title: 'Queues' },
-  ...{ metrics, summarize, sums, describeSums, notes, charts },
+  section: 'queues',
+  position: 150,
+  title: 'Queues',
+  metrics,
+  summarize,
+  sums,
+  describeSums,
+  notes,
+  charts,
 };

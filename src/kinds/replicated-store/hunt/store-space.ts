@@ -23,12 +23,11 @@ export const storeSpace: SearchSpace = {
     if (store === undefined) return `${file} has no replicated store, which a hunt of ${wanted} needs`;
     const { stateMachine, clientLibrary } = store;
     return {
-      ...{ protocol: algorithm.name, options: fixedOptions(text, store, algorithm) },
-      ...{
-        ...(upgrade && { upgrade }),
-        ...(stateMachine && { stateMachine }),
-        ...(clientLibrary && { clientLibrary }),
-      },
+      protocol: algorithm.name,
+      options: fixedOptions(text, store, algorithm),
+      ...(upgrade && { upgrade }),
+      ...(stateMachine && { stateMachine }),
+      ...(clientLibrary && { clientLibrary }),
     };
   },
   owns: ({ protocol }) => algorithmNamed(protocol) !== undefined,

@@ -58,7 +58,11 @@ export function scheduleReconfigurations(
     detail?: string,
   ): void {
     trace.publish({
-      ...{ kind: 'reconfiguration', time: kernel.now, service: store.name, order: number, change },
+      kind: 'reconfiguration',
+      time: kernel.now,
+      service: store.name,
+      order: number,
+      change,
       running: store.replicas().filter(store.isStarted),
       surplus: Math.max(0, mover.countStarted() - operation.nodes.length),
       ...(detail === undefined ? {} : { detail }),

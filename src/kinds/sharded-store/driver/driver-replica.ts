@@ -280,8 +280,16 @@ export class DriverReplica extends GroupReplica {
     const { world, catalog, reports, placer, limits, transfers, host } = this;
     this.isRoundDue = false;
     const round = new SchedulingRound({
-      ...{ world, catalog, reports, placer, limits, transfers, routes: this.routes().routes },
-      ...{ adminDue: host.adminDue(), now: this.now(), random: () => this.environment.random() },
+      world,
+      catalog,
+      reports,
+      placer,
+      limits,
+      transfers,
+      routes: this.routes().routes,
+      adminDue: host.adminDue(),
+      now: this.now(),
+      random: () => this.environment.random(),
     }).decide();
     for (const move of round.transfers) {
       const { replicas } = rangeOf(catalog, move.range);

@@ -49,9 +49,13 @@ function observedNode(node: number, { world, reports, cores, now }: ScalingInput
   const ready = reports.isUp(node);
   const usage = report && { cores: report.cores, sampledAt: report.at, window: world.spec.driver.interval };
   return {
-    ...{ name: `${world.spec.name}-${node + 1}`, terminating: false, ready, request: cores[node] },
+    name: `${world.spec.name}-${node + 1}`,
+    terminating: false,
+    ready,
+    request: cores[node],
     phase: since === undefined ? 'pending' : 'running',
-    ...{ startedAt: since ?? now, readinessChangedAt: since ?? now },
+    startedAt: since ?? now,
+    readinessChangedAt: since ?? now,
     ...(ready && usage !== undefined ? { usage } : {}),
   };
 }

@@ -123,13 +123,22 @@ function drawConfiguration(space: HuntSpace, seed: number, draw: Draw): Configur
   const { min } = timeoutOf(defaultValues(protocol.options, options));
   const upTo = (max: Micros): Range => ({ min: Math.ceil(max / draw.pick([1, 2, 10])), max });
   const ranges = {
-    ...{ count: 1 + draw.integer(3), hibernate: draw.chance(0.8) },
-    ...{ placement: draw.pick(space.rangePlacements ?? []), reshapes: draw.chance(0.25), repairs: draw.chance(0.5) },
+    count: 1 + draw.integer(3),
+    hibernate: draw.chance(0.8),
+    placement: draw.pick(space.rangePlacements ?? []),
+    reshapes: draw.chance(0.25),
+    repairs: draw.chance(0.5),
   };
   return {
-    ...{ seed, protocol: space.protocol, options, voters: 3 + draw.integer(3), spares: draw.integer(2), ranges },
+    seed,
+    protocol: space.protocol,
+    options,
+    voters: 3 + draw.integer(3),
+    spares: draw.integer(2),
+    ranges,
     transport: draw.chance(0.5) ? 'stream' : 'datagram',
-    ...{ latency: upTo(draw.between(min / 1000, min / 25)), fsync: upTo(draw.between(min / 1000, min / 25)) },
+    latency: upTo(draw.between(min / 1000, min / 25)),
+    fsync: upTo(draw.between(min / 1000, min / 25)),
   };
 }
 
@@ -152,7 +161,10 @@ function drawAdminOperation(
 }
 
 const drawCall = ({ draw }: Scene, at: Micros, key: string): PlannedOperation => ({
-  ...{ at, f: draw.chance(0.45) ? 'read' : draw.pick(WRITES), key, client: draw.integer(3) },
+  at,
+  f: draw.chance(0.45) ? 'read' : draw.pick(WRITES),
+  key,
+  client: draw.integer(3),
 });
 
 /** At most one disk is replaced in a run, which three replicas tolerate. */

@@ -26,9 +26,18 @@ export function shardedService(
   const operations = plan.adminOperations.map(toOperation);
   return {
     ...usual,
-    ...{ name: STORE, nodes, ranges: count, keyCount: RANGE_KEYS.length, data: DATA, operations },
+    name: STORE,
+    nodes,
+    ranges: count,
+    keyCount: RANGE_KEYS.length,
+    data: DATA,
+    operations,
     replicas: Math.min(REPLICAS, initialNodes({ nodes, operations }).length),
-    ...{ consensus: plan.protocol, options, hibernate, placement, transport: plan.transport },
+    consensus: plan.protocol,
+    options,
+    hibernate,
+    placement,
+    transport: plan.transport,
     // One request in a period of the driver is too few to split, and two are enough.
     split: reshapes ? { ...usual.split, load: Math.ceil(SECOND / (2 * heartbeat)) } : usual.split,
     merge: reshapes ? { ...usual.merge, after: 4 * heartbeat } : usual.merge,
@@ -39,7 +48,8 @@ export function shardedService(
       copyRate: COPY_RATE,
       ...(repairs ? { lostAfter: 4 * heartbeat } : {}),
     },
-    ...{ requestCost: constantSpec(0), messageCost: constantSpec(0) },
+    requestCost: constantSpec(0),
+    messageCost: constantSpec(0),
   };
 }
 

@@ -116,20 +116,16 @@ export function observeRanges(
     const total = onMembers.reduce((sum, each) => sum + each, 0);
     const least = log.leastBytes();
     const values = {
-      ...{
-        count,
-        nodes: members.length,
-        ...counts,
-        moves: log.moves,
-        bytesMoved: log.bytesMoved,
-        leastBytesMoved: least,
-      },
+      count,
+      nodes: members.length,
+      ...counts,
+      moves: log.moves,
+      bytesMoved: log.bytesMoved,
+      leastBytesMoved: least,
       ...(least > 0 ? { movedOverLeast: log.bytesMoved / least } : {}),
-      ...{
-        timeToConverge: toSeconds(log.longestEpisode(period.end)),
-        converged: Number(log.isConverged()),
-        thrashing: log.thrashing,
-      },
+      timeToConverge: toSeconds(log.longestEpisode(period.end)),
+      converged: Number(log.isConverged()),
+      thrashing: log.thrashing,
       ...(total > 0 ? { replicaImbalance: (Math.max(...onMembers) * members.length) / total } : {}),
       ...diskMetrics(store, withoutRoom),
       ...loadMetrics(windows.closed),

@@ -320,8 +320,13 @@ export abstract class GroupReplica implements Process {
   private reportSettled(voters: readonly ReplicaId[]): void {
     this.phase = 'settled';
     const message: RangeMessage = {
-      ...{ kind: 'range/settled', range: this.origin.range, leader: this.place.id, term: this.term },
-      ...{ intent: this.intent.id, voters, generation: this.generation() },
+      kind: 'range/settled',
+      range: this.origin.range,
+      leader: this.place.id,
+      term: this.term,
+      intent: this.intent.id,
+      voters,
+      generation: this.generation(),
     };
     for (const driver of this.world.addresses.drivers()) this.environment.send(driver, message, CONTROL_BYTES);
   }

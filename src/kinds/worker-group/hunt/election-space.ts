@@ -63,7 +63,9 @@ export const electionSpace: SearchSpace = {
     const checks = { oneLeader: true, ...(plan.healing && { steadyLeader: true }), ...plannedLiveness(plan) };
     return {
       topology: plannedTopology(plan, workers.nodes.length + store.voters.length, storage),
-      ...{ services: [store, workers], clients: [], verify: { ...defaultScenario().verify, ...checks } },
+      services: [store, workers],
+      clients: [],
+      verify: { ...defaultScenario().verify, ...checks },
     };
   },
   cover: ({ trace }, note) => watchStates(trace, note),
@@ -75,7 +77,9 @@ export const electionSpace: SearchSpace = {
   },
   observes: ['storage-write'],
   explain: (run, { voters: workers }) => ({
-    ...{ ...run, workers: WORKERS, tellers: [tellWorkers, tellLocks] },
+    ...run,
+    workers: WORKERS,
+    tellers: [tellWorkers, tellLocks],
     // The workers have the first machines. Messages within the lock store are left out.
     observations: run.observations.filter(
       (each) => each.kind !== 'message' || each.fromNode < workers || each.toNode < workers,

@@ -48,7 +48,10 @@ export const leadersChart: ChartMaker = (_result, runs) => {
   const lanes = [...new Set(faults.map(({ fault }) => `fault: ${fault}`)), ...workers];
   const shown = STATES.filter(([state]) => rows.some((each) => each.state === state));
   const { x, x2, y, color } = timetableEncodings({
-    ...{ lanes, states: shown, unit, virtualSeconds: run.virtualSeconds },
+    lanes,
+    states: shown,
+    unit,
+    virtualSeconds: run.virtualSeconds,
     columns: 'width < 420 ? 2 : 6',
   });
   const tooltip = spanTooltip('lane');

@@ -42,16 +42,26 @@ export function readFlags(flags: string | number): OpenMode & { readonly isSynch
     const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DSYNC } = constants;
     const has = (bits: number): boolean => (flags & bits) !== 0;
     return {
-      ...{ read: !has(O_WRONLY), write: has(O_WRONLY | O_RDWR), create: has(O_CREAT), exclusive: has(O_EXCL) },
-      ...{ truncate: has(O_TRUNC), append: has(O_APPEND), isSynchronous: has(O_DSYNC) },
+      read: !has(O_WRONLY),
+      write: has(O_WRONLY | O_RDWR),
+      create: has(O_CREAT),
+      exclusive: has(O_EXCL),
+      truncate: has(O_TRUNC),
+      append: has(O_APPEND),
+      isSynchronous: has(O_DSYNC),
     };
   }
   if (!/^(?:s?r|rs|x?[wa]|[wa]x|sa|as)\+?$/.test(flags))
     throw codedError('ERR_INVALID_ARG_VALUE', `The argument 'flags' is invalid. Received '${flags}'`, TypeError);
   const has = (letter: string): boolean => flags.includes(letter);
   return {
-    ...{ read: has('r') || has('+'), write: !has('r') || has('+'), create: !has('r'), exclusive: has('x') },
-    ...{ truncate: has('w'), append: has('a'), isSynchronous: has('s') },
+    read: has('r') || has('+'),
+    write: !has('r') || has('+'),
+    create: !has('r'),
+    exclusive: has('x'),
+    truncate: has('w'),
+    append: has('a'),
+    isSynchronous: has('s'),
   };
 }
 

@@ -47,9 +47,13 @@ export class IncomingMessage extends Readable {
     if (head === undefined) return;
     const { headers, versionMajor, versionMinor, method } = head;
     Object.assign(this, {
-      ...{ httpVersionMajor: versionMajor, httpVersionMinor: versionMinor, rawHeaders: headers },
-      ...{ httpVersion: `${versionMajor}.${versionMinor}`, url: head.url ?? '' },
-      ...{ statusCode: head.statusCode ?? null, statusMessage: head.statusMessage ?? null },
+      httpVersionMajor: versionMajor,
+      httpVersionMinor: versionMinor,
+      rawHeaders: headers,
+      httpVersion: `${versionMajor}.${versionMinor}`,
+      url: head.url ?? '',
+      statusCode: head.statusCode ?? null,
+      statusMessage: head.statusMessage ?? null,
       method: method === undefined ? null : HTTPParser.methods[method],
     });
     for (let i = 0; i < headers.length; i += 2) addHeader(this.headers, headers[i].toLowerCase(), headers[i + 1]);

@@ -10,8 +10,13 @@ import { HttpServer, ServerResponse } from './server.ts';
 
 export const http = {
   ...pick('http', 'METHODS STATUS_CODES maxHeaderSize validateHeaderName validateHeaderValue'),
-  ...{ Agent: callable(Agent), Server: callable(HttpServer), globalAgent },
-  ...{ ClientRequest: HttpRequest, IncomingMessage, OutgoingMessage, ServerResponse },
+  Agent: callable(Agent),
+  Server: callable(HttpServer),
+  globalAgent,
+  ClientRequest: HttpRequest,
+  IncomingMessage,
+  OutgoingMessage,
+  ServerResponse,
   createServer: (options?: object | Callback, listener?: Callback) => new HttpServer(options, listener),
   request: (...args: unknown[]) => new HttpRequest(...args),
   get: (...args: unknown[]) => new HttpRequest(...args).end(),

@@ -144,7 +144,8 @@ export function exposeFields(type: { prototype: object; name: string }, names: r
   Object.defineProperty(type.prototype, Symbol.toStringTag, { value: type.name, configurable: true });
   for (const name of names) {
     Object.defineProperty(type.prototype, name, {
-      ...{ configurable: true, enumerable: true },
+      configurable: true,
+      enumerable: true,
       get() {
         return this[FIELDS][name];
       },

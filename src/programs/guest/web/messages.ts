@@ -14,16 +14,18 @@ export interface RequestOptions {
 
 /** Apart from `redirect`, these are only stored. */
 const REQUEST_DEFAULTS = {
-  ...{
-    redirect: 'follow',
-    mode: 'cors',
-    credentials: 'same-origin',
-    cache: 'default',
-    integrity: '',
-    keepalive: false,
-  },
-  ...{ referrer: 'about:client', referrerPolicy: '', destination: '', duplex: 'half' },
-  ...{ isReloadNavigation: false, isHistoryNavigation: false },
+  redirect: 'follow',
+  mode: 'cors',
+  credentials: 'same-origin',
+  cache: 'default',
+  integrity: '',
+  keepalive: false,
+  referrer: 'about:client',
+  referrerPolicy: '',
+  destination: '',
+  duplex: 'half',
+  isReloadNavigation: false,
+  isHistoryNavigation: false,
 };
 
 type RequestFields = typeof REQUEST_DEFAULTS & { url: string; method: string; headers: Headers; signal: AbortSignal };

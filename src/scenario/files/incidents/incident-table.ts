@@ -97,7 +97,9 @@ export const incidentTableShape = record('a table of incidents such as {file: in
       optional: true,
     },
     ...INCIDENT_PARAMETERS,
-    ...{ unit, dates, separator },
+    unit,
+    dates,
+    separator,
   }),
   where: optional(whereShape, where.doc),
 });

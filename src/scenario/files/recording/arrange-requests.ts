@@ -71,7 +71,9 @@ const keysOf = (rows: CollectedRows, order: readonly number[], kept: readonly nu
   const pick = <Value>(values: readonly Value[]): Value[] => kept.map((index) => values[index]);
   const sequence = pick(rows.keys);
   return {
-    ...{ kind: 'recorded', count: new Set(sequence).size, sequence },
+    kind: 'recorded',
+    count: new Set(sequence).size,
+    sequence,
     ...(rows.sizes.length > 0 && { sizes: pick(rows.sizes) }),
     ...(rows.operations.length > 0 && { operations: pick(rows.operations) }),
     ...(rows.ttls.length > 0 && { ttls: pick(ttlsOf(rows, order)) }),

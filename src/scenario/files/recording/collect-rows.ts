@@ -69,9 +69,22 @@ class RowCollector {
     this.context = context;
     this.cells = new CellReader(context.table.separator, context.reading, context.reporter);
     this.found = {
-      ...{ clock: undefined, earliest: Number.POSITIVE_INFINITY, rows: 0, emptyCells: 0, omitted: new Map() },
-      ...{ lines: [], times: [], values: [], series: [], runtimes: [], tasks: [], keys: [], sizes: [] },
-      ...{ operations: [], ttls: [], unused: new UnusedColumns(context.table, context.columns, context.reading) },
+      clock: undefined,
+      earliest: Number.POSITIVE_INFINITY,
+      rows: 0,
+      emptyCells: 0,
+      omitted: new Map(),
+      lines: [],
+      times: [],
+      values: [],
+      series: [],
+      runtimes: [],
+      tasks: [],
+      keys: [],
+      sizes: [],
+      operations: [],
+      ttls: [],
+      unused: new UnusedColumns(context.table, context.columns, context.reading),
       counts: new Float64Array(context.columns.counts?.length ?? 0),
     };
   }

@@ -174,8 +174,19 @@ export const arrivalScore = (name: string): number => {
 };
 
 const UNIT_WORDS: Readonly<Record<string, TimeUnit>> = {
-  ...{ ns: 'ns', us: 'us', ms: 'ms', millis: 'ms', milliseconds: 'ms', min: 'min', minute: 'min', minutes: 'min' },
-  ...{ h: 'h', hour: 'h', hours: 'h', day: 'd', days: 'd' },
+  ns: 'ns',
+  us: 'us',
+  ms: 'ms',
+  millis: 'ms',
+  milliseconds: 'ms',
+  min: 'min',
+  minute: 'min',
+  minutes: 'min',
+  h: 'h',
+  hour: 'h',
+  hours: 'h',
+  day: 'd',
+  days: 'd',
 };
 
 /** The unit in a name such as `time_ms`, `Time (min)` or `hour`. */

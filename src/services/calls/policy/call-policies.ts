@@ -53,12 +53,19 @@ export class CallPolicies {
       return () => egress.inspect?.(handle) ?? { ...evidence('no-answer', since), timedOut: true };
     };
     const evidence: PolicyHost['evidence'] = (symptom, since, suspect) => ({
-      ...{ service: target.name, symptom, caller: node },
-      ...{ since, until: kernel.now, suspect },
+      service: target.name,
+      symptom,
+      caller: node,
+      since,
+      until: kernel.now,
+      suspect,
     });
     let send: SendCall | undefined;
     const process = cluster.addProcess({
-      ...{ name: `${name}/policy`, service, node, transport: 'datagram' },
+      name: `${name}/policy`,
+      service,
+      node,
+      transport: 'datagram',
       create(environment) {
         const host = { timers: new TimerProcess(environment), simulatedClock: kernel, evidence };
         send = layers.reduce((next, layer) => layer(next, host), direct);

@@ -408,7 +408,10 @@ describe('Figure 2, "updated on stable storage before responding to RPCs"', () =
     expect(termsOf(after)).toEqual([1, 3]);
     expect(after.state.term).toBe(3);
     expect(after.events[0]).toEqual({
-      ...{ type: 'recovered', integrity: 'torn', term: 3, lastIndex: 2 },
+      type: 'recovered',
+      integrity: 'torn',
+      term: 3,
+      lastIndex: 2,
       votedFor: null,
     });
   });

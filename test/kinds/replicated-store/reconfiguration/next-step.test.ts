@@ -33,7 +33,10 @@ function createWorld(voters: readonly number[]): World & { now(): StoreNow } {
   const isRunning = (node: number): boolean => world.started.has(node) && !world.down.has(node);
   return Object.assign(world, {
     now: (): StoreNow => ({
-      ...{ voters: world.voters, learners: world.learners, leader: world.leader, changing: false },
+      voters: world.voters,
+      learners: world.learners,
+      leader: world.leader,
+      changing: false,
       isStarted: (node) => world.started.has(node),
       isRunning,
       isWell: (node) => isRunning(node) && world.caughtUp.has(node),

@@ -19,16 +19,14 @@ function observe(act: (script: Script) => void) {
 
 const write = ({ trace }: Script, at: number, node: number, token: number, taken = true): void =>
   trace.publish({
-    ...{
-      kind: 'storage-write',
-      time: micros(at),
-      service: 'workers',
-      process: node,
-      node,
-      token,
-      taken,
-      fence: !taken,
-    },
+    kind: 'storage-write',
+    time: micros(at),
+    service: 'workers',
+    process: node,
+    node,
+    token,
+    taken,
+    fence: !taken,
   });
 
 it('counts time without an acting leader and with two, and from a crash to the next', () => {

@@ -78,9 +78,18 @@ export interface SwimGroup {
 
 export function createMemberView(node: NodeId, nodes: readonly NodeId[]): MemberView {
   const peerOn = (other: NodeId): PeerView => ({
-    ...{ node: other, standing: 'cleared', since: 0, alive: 0, highest: 0, justifiedAt: {} },
-    ...{ accusers: new Set(), groupSize: nodes.length, isUntold: false, passedOver: 0 },
-    ...{ sureAccusers: new Set(), confirmedAt: 0 },
+    node: other,
+    standing: 'cleared',
+    since: 0,
+    alive: 0,
+    highest: 0,
+    justifiedAt: {},
+    accusers: new Set(),
+    groupSize: nodes.length,
+    isUntold: false,
+    passedOver: 0,
+    sureAccusers: new Set(),
+    confirmedAt: 0,
   });
   const peers = new Map(nodes.filter((other) => other !== node).map((other) => [other, peerOn(other)]));
   return {
