@@ -1,7 +1,9 @@
 /** Writes playgrounds: pages with the engine in them, whose scripts were built beside the program. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { getOrCreate } from '../core/get-or-create.ts';
 import { type Micros, SECOND } from '../core/time.ts';
 import type { Result } from '../measure/result.ts';
 import { drawPreview } from '../playground/draw-preview.ts';
@@ -10,7 +12,8 @@ import { layoutOf } from '../playground/engine/run-layout.ts';
 import { createOverviewBuilder } from '../playground/engine/run-overview.ts';
 import { planLesson } from '../playground/lesson/plan-lesson.ts';
 import { renderPlayground } from '../playground/render-playground.ts';
-import type { ReadFile, ScenarioSource } from '../scenario/files/scenario-source.ts';
+import { printExtract } from '../scenario/files/extract.ts';
+import type { Extract, ReadFile, ScenarioSource } from '../scenario/files/scenario-source.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import type { Problem } from '../scenario/problems/problem.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -52,20 +55,19 @@ export interface SceneParts {
   readonly lesson?: boolean;
 }
 
-/** A scenario with the files that it names: a page cannot read them. */
+/** A scenario with extracts of the files that it names. A page cannot read the files, and must not hold their secrets. */
 export function readScene(source: ScenarioSource, parts: SceneParts = {}): ReadScene {
-  const files: Record<string, string> = {};
+  const extracts = new Map<string, Extract>();
   const readFile: ReadFile = (path) => {
     const found = source.readFile?.(path) ?? { ok: false, message: 'cannot be read' };
-    if (!found.ok) return found;
-    files[path] ??= 'text' in found ? found.text : [...found.pieces].join('');
-    return { ok: true, text: files[path] };
+    return found.ok ? { ...found, collect: getOrCreate(extracts, path, () => ({})) } : found;
   };
   const parsed = parseScenario({ ...source, readFile });
   if (!parsed.ok) return parsed;
   const { scenario, lesson, warnings } = parsed;
-  // A configuration file may hold secrets.
-  for (const [path, extract] of parsed.extracts ?? []) files[path] = extract;
+  const files = Object.fromEntries(
+    [...extracts].map(([path, extract]) => [path, parsed.extracts?.get(path) ?? printExtract(extract)]),
+  );
   const { name: title, description, seed } = scenario;
   const planned =
     parts.lesson === true && lesson !== undefined

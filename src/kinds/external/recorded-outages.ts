@@ -1,6 +1,8 @@
 /** `outages: {file: …}` of an external service. */
+
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { ServiceContext } from '../../scenario/compile/service-context.ts';
+import { readOrExtract } from '../../scenario/files/extract.ts';
 import {
   fitOutages,
   type IncidentHistory,
@@ -65,7 +67,11 @@ export function recordedOutages(
     if (!isSafePath(file)) throw new RecordingError(at('file'), fileMessages.unsafePath(file));
     const text = readFile?.(file) ?? { ok: false, message: 'there are no files here' };
     if (!text.ok) throw new UnreadableRest(text.message);
-    const { history } = readIncidentTable(recordedFile(file, text), reading, { at, reporter });
+    const history = readOrExtract(
+      text,
+      { ...reading, use: undefined },
+      () => readIncidentTable(recordedFile(file, text), reading, { at, reporter }).history,
+    );
     if (reading.use !== 'fit') return { outages: replay(history, at('file'), context) };
     const rates = fitOutages(history);
     if (rates === undefined) throw new RecordingError(at('use'), messages.tooShortToFit());

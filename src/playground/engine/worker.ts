@@ -2,6 +2,7 @@
  * The engine, which runs in a web worker of the page. It opens a scenario, records it, computes its overview, and
  * writes user actions into its text.
  */
+import { openEmbedded } from '../../scenario/files/extract.ts';
 import '../../kinds/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import type { FileText } from '../../scenario/files/scenario-source.ts';
@@ -22,7 +23,7 @@ export interface PlayedScenario {
   /** The file's name, for messages. */
   readonly name: string;
   readonly text: string;
-  /** The contents of the files that the scenario names. */
+  /** The extracts of the files that the scenario names. */
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -80,7 +81,7 @@ const once = <T>(make: () => T): (() => T) => {
 
 function parse({ name, text, files }: PlayedScenario): ParsedScenario {
   const readFile = (path: string): FileText | { ok: false; message: string } =>
-    Object.hasOwn(files, path) ? { ok: true, text: files[path] } : { ok: false, message: 'is not in this page' };
+    Object.hasOwn(files, path) ? openEmbedded(files[path]) : { ok: false, message: 'is not in this page' };
   return parseScenario({ name, text, sha256: '', readFile });
 }
 

@@ -1,6 +1,8 @@
 /** Messages about the files that a scenario names and that `fivenines load` reads. */
+
 import type { RecordingKind } from '../../workload/arrivals/recording-options.ts';
 import { count, list, oneOf, quote, say } from '../problems/phrases.ts';
+import { shownCell } from './table/redact.ts';
 import type { Omission } from './table/table.ts';
 
 export const CUT_OFF: Omission = {
@@ -28,6 +30,8 @@ export const MEANINGS = {
   dayNumbers: 'dates',
   seconds: 'seconds from the start',
 } as const;
+
+export const quoteCell = (cell: string): string => quote(shownCell(cell));
 
 const TIME_COLUMN = 'a time in seconds or with a unit';
 
@@ -66,7 +70,9 @@ export const messages = {
   },
   csvColumns: (found: number, expected: string) =>
     say('bad-csv', `this row has ${found === 1 ? 'one column' : `${found} columns`}`, { expected }),
-  csvValue: (message: string) => say('bad-csv', message),
+  /** `message` may quote parts of the cell. */
+  csvValue: (cell: string, what: string, message: string) =>
+    say('bad-csv', shownCell(cell) === cell ? message : `cannot read ${quoteCell(cell)} as ${what}`),
   csvBeyondEnd: (rows: number, end: string) =>
     say(
       'questionable',
@@ -86,7 +92,7 @@ export const messages = {
     }),
   notJsonLine: () => say('bad-csv', 'this line holds no JSON object', { expected: 'one object on each line' }),
   lineTooLong: () => say('bad-csv', 'this line has more than 8 million characters'),
-  tooLarge: (text: string) => say('bad-csv', `${quote(text)} is too large`),
+  tooLarge: (text: string) => say('bad-csv', `${quoteCell(text)} is too large`),
   noColumn: (file: string, name: string, nearest: string | undefined, names: readonly string[]) =>
     say('bad-csv', `${file} has no column ${quote(name)}`, oneOf(names.map(quote), nearest)),
   noHeader: (file: string, name: string) =>
@@ -96,13 +102,13 @@ export const messages = {
   countsBackwards: (counts: string) =>
     say('bad-csv', `the columns ${quote(counts)} run backwards`, { expected: 'the first one first, such as 1..1440' }),
   notSuchTime: (text: string, expected: string) =>
-    say('bad-csv', text === '' ? 'there is no time here' : `cannot read ${quote(text)} as a time`, { expected }),
+    say('bad-csv', text === '' ? 'there is no time here' : `cannot read ${quoteCell(text)} as a time`, { expected }),
   unclearDate: (text: string) =>
-    say('bad-csv', `${quote(text)} can be meant in two ways`, {
+    say('bad-csv', `${quoteCell(text)} can be meant in two ways`, {
       expected: 'dates: day-first, or dates: month-first, beside the file; or dates such as 2026-03-02',
     }),
   unclearSerial: (text: string) =>
-    say('bad-csv', `${quote(text)} can be seconds, or a date as spreadsheets count them`, {
+    say('bad-csv', `${quoteCell(text)} can be seconds, or a date as spreadsheets count them`, {
       expected: 'unit: d for dates, or unit: s for seconds, beside the file',
     }),
   /** `short`: what the scenario has instead of a mapping, `rates: load.csv`. */
@@ -110,28 +116,28 @@ export const messages = {
     const whole = text.replace(/[.,]/, '');
     const decimals = text.replace(/[.,]\d{3}/, (part) => part.replace(/^.0+$|0+$/, '').replace(',', '.'));
     const [forWhole, forDecimals] = text.includes('.') ? ['comma', 'point'] : ['point', 'comma'];
-    return say('bad-csv', `${quote(text)} can be ${whole} or ${decimals}`, {
+    return say('bad-csv', `${quoteCell(text)} can be ${whole} or ${decimals}`, {
       expected: `${short === undefined ? `decimal: ${forWhole}` : `{${short.kind}: {file: ${short.file}, decimal: ${forWhole}}}`} for ${whole}, or decimal: ${forDecimals} for ${decimals}`,
     });
   },
   mixedMarks: (text: string) =>
-    say('bad-csv', `${quote(text)} has another mark before its decimals than the rest of the file`, {
+    say('bad-csv', `${quoteCell(text)} has another mark before its decimals than the rest of the file`, {
       expected: 'decimal: comma, or decimal: point, beside the file, and numbers that keep to it',
     }),
   notACount: (text: string) =>
-    say('bad-csv', `${quote(text)} is no number of requests`, { expected: 'a whole number' }),
+    say('bad-csv', `${quoteCell(text)} is no number of requests`, { expected: 'a whole number' }),
   noKey: () =>
     say('bad-csv', 'this request has no key', { expected: 'a key, or a filter that leaves such requests out' }),
   notASize: (written: string) =>
-    say('bad-csv', written === '' ? 'this request has no size' : `${quote(written)} is no size`, {
+    say('bad-csv', written === '' ? 'this request has no size' : `${quoteCell(written)} is no size`, {
       expected: 'a whole number of bytes, or a filter that leaves such requests out',
     }),
   notAnOperation: (written: string) =>
-    say('bad-csv', written === '' ? 'this request has no operation' : `${quote(written)} is no known operation`, {
+    say('bad-csv', written === '' ? 'this request has no operation' : `${quoteCell(written)} is no known operation`, {
       expected: 'a word such as get, set, delete, GET or PUT, or a filter that leaves such requests out',
     }),
   notATtl: (written: string) =>
-    say('bad-csv', `${quote(written)} is no TTL`, { expected: 'a whole number of seconds, or 0 for none' }),
+    say('bad-csv', `${quoteCell(written)} is no TTL`, { expected: 'a whole number of seconds, or 0 for none' }),
   withoutKey: (key: 'size' | 'operation' | 'ttl') =>
     say('conflict', `${{ size: 'a size', operation: 'an operation', ttl: 'a TTL' }[key]} belongs to a key`, {
       expected: 'key: the column with the keys',
@@ -187,7 +193,7 @@ export const messages = {
     say('bad-csv', `${file} gives no load: ${why}`, { expected }),
   perOfCounter: () => say('conflict', 'per does not apply to a counter', { expected: 'no per' }),
   rateAmongCounts: (text: string, values: string) =>
-    say('bad-csv', `${quote(text)} is a rate, but values is ${values}`, { expected: 'a number without a unit' }),
+    say('bad-csv', `${quoteCell(text)} is a rate, but values is ${values}`, { expected: 'a number without a unit' }),
 
   // What the rows mean.
   noTimeColumn: (names: readonly string[] | undefined) =>

@@ -1,4 +1,3 @@
-/** Recorded arrivals from the file that a client or a class of jobs names. */
 import type { Micros } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { ArrivalSpec } from '../../workload/client.ts';
@@ -7,12 +6,12 @@ import type { RecordingDraft } from '../format/recording-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 import { entryOf } from '../yaml/tree.ts';
+import { readOrExtract } from './extract.ts';
 import { messages } from './messages.ts';
 import { type Recording, readRecording } from './recording/read-recording.ts';
 import type { ReadingRequest } from './recording/resolve-reading.ts';
 import { type FileText, isSafePath, type ReadFile, type ScenarioSource, UnreadableRest } from './scenario-source.ts';
-import { lineAt } from './table/recorded-file.ts';
-import { lineSource } from './table/table.ts';
+import { wholeLine } from './table/table.ts';
 
 export interface ArrivalsContext {
   readonly readFile: ReadFile | undefined;
@@ -63,7 +62,6 @@ const reportNoLoad = (recording: Recording, draft: RecordingDraft, { runPeriod, 
 const warnIfBeyondEnd = (
   { times, lines, understood }: Recording,
   { file }: RecordingDraft,
-  text: FileText,
   { runPeriod: { end }, reporter }: ArrivalsContext,
 ) => {
   const late = times.findIndex((time) => time > end);
@@ -72,14 +70,7 @@ const warnIfBeyondEnd = (
     reporter.warn(file, messages.longerThanRun(file.text, formatDuration(end)));
     return;
   }
-  const line = lineAt(text, lines[late]);
-  const field = /^\s*[^,;\t|]*/.exec(line)?.[0] ?? '';
-  const source = lineSource(file.text, line, lines[late]);
-  const start = field.length - field.trimStart().length;
-  reporter.warn(
-    { source, start, end: Math.max(start + 1, field.trimEnd().length) },
-    messages.csvBeyondEnd(times.length - late, formatDuration(end)),
-  );
+  reporter.warn(wholeLine(file.text, lines[late]), messages.csvBeyondEnd(times.length - late, formatDuration(end)));
 };
 
 /**
@@ -131,21 +122,31 @@ const readOnce = (draft: RecordingDraft, text: FileText, context: ArrivalsContex
   return recording;
 };
 
+const arrivalsIn = (draft: RecordingDraft, text: FileText, context: ArrivalsContext): ArrivalSpec | undefined => {
+  const { kind, file, reading } = draft;
+  const recording = readOnce(draft, text, context);
+  if (recording === undefined) return undefined;
+  // A user who sets `start` knows that the run uses only a part of the recording.
+  if (reading.start === undefined) warnIfBeyondEnd(recording, draft, context);
+  const { times, rates, jobs, keys } = recording;
+  const common = { source: file.text, ...(Object.keys(reading).length === 0 ? {} : { reading }) };
+  if (kind === 'timestamps')
+    return { kind, times, ...common, ...(jobs === undefined ? {} : { jobs }), ...(keys && { keys }) };
+  return { kind, steps: times.map((at, index) => ({ at, rate: rates?.[index] ?? 0 })), ...common };
+};
+
 /** Undefined after reporting what is wrong, with line and column in the file where it has one. */
 export const readArrivals = (draft: RecordingDraft, context: ArrivalsContext): ArrivalSpec | undefined => {
   const { kind, file, reading } = draft;
   const { readFile, reporter } = context;
   const path = file.text;
   if (!isSafePath(path)) return reporter.report(file, messages.unsafePath(path));
-  const text = readFile?.(path) ?? { ok: false, message: 'there are no files here' };
-  if (!text.ok) return reporter.report(file, messages.unreadableFile(path, text.message));
-  const recording = readOnce(draft, text, context);
-  if (recording === undefined) return undefined;
-  // A user who sets `start` knows that the run uses only a part of the recording.
-  if (reading.start === undefined) warnIfBeyondEnd(recording, draft, text, context);
-  const { times, rates, jobs, keys } = recording;
-  const common = { source: path, ...(Object.keys(reading).length === 0 ? {} : { reading }) };
-  if (kind === 'timestamps')
-    return { kind, times, ...common, ...(jobs === undefined ? {} : { jobs }), ...(keys && { keys }) };
-  return { kind, steps: times.map((at, index) => ({ at, rate: rates?.[index] ?? 0 })), ...common };
+  try {
+    const text = readFile?.(path) ?? { ok: false, message: 'there are no files here' };
+    if (!text.ok) throw new UnreadableRest(text.message);
+    return readOrExtract(text, { kind, reading }, () => arrivalsIn(draft, text, context));
+  } catch (error) {
+    if (!(error instanceof UnreadableRest)) throw error;
+    return reporter.report(file, messages.unreadableFile(path, error.message));
+  }
 };

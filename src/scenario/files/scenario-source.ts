@@ -2,10 +2,17 @@
 
 export type ReadFile = (relativePath: string) => FileText | { readonly ok: false; readonly message: string };
 
+/** What was read from a file, by the options that it was read with: see `extract.ts`. */
+export type Extract = Record<string, unknown>;
+
 /** A long file is read in chunks with arbitrary boundaries. Each iteration restarts at the beginning of the file. */
-export type FileText =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: true; readonly pieces: Iterable<string> };
+export type FileText = ({ readonly text: string } | { readonly pieces: Iterable<string> }) & {
+  readonly ok: true;
+  /** Stands in for the text. */
+  readonly extract?: Extract;
+  /** Receives what is read from the text. */
+  readonly collect?: Extract;
+};
 
 /** Thrown between two pieces: what follows cannot be read. The message says why, as `is not a text file`. */
 export class UnreadableRest extends Error {}

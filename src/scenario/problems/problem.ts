@@ -53,6 +53,9 @@ export type Sentence = Pick<Problem, 'code' | 'message' | 'expected' | 'suggesti
 /** Columns of a quoted line that are shown; longer lines are cut around the mark. */
 const WIDTH = 110;
 
+/** These problems may point at a line of a recording or a configuration file without quoting it. */
+const ABOUT_OTHER_FILES: readonly ProblemCode[] = ['bad-file', 'bad-csv', 'questionable', 'conflict', 'too-large'];
+
 const paint = (on: boolean, code: string, text: string): string => (on ? `\u001b[${code}m${text}\u001b[0m` : text);
 
 /** Control and bidirectional characters would move the cursor or reorder the line: a scenario is untrusted. */
@@ -82,7 +85,7 @@ export const formatProblem = (problem: Problem, options: { readonly color: boole
   const margin = ' '.repeat(gutter.length);
   const rule = paint(color, '2', '|');
   const lines = [`${paint(color, '1', place)} ${paint(color, '31', harmless(problem.message))}`];
-  if (problem.code !== 'bad-file' || line !== '') {
+  if (line !== '' || !ABOUT_OTHER_FILES.includes(problem.code)) {
     lines.push(` ${paint(color, '2', gutter)} ${rule} ${line}`.trimEnd());
     lines.push(` ${margin} ${rule} ${' '.repeat(indent)}${paint(color, '31', '^'.repeat(length))}`);
   }

@@ -8,7 +8,7 @@ import { CUT_OFF, messages } from '../messages.ts';
 import { delimitedTable } from '../table/delimited-table.ts';
 import { layoutWith, layoutWithoutHeader } from '../table/layout.ts';
 import { padded } from '../table/line-table.ts';
-import { lineAt, type RecordedFile } from '../table/recorded-file.ts';
+import type { RecordedFile } from '../table/recorded-file.ts';
 import { columnOf, RecordingError, spanOfRow, type Table, type TableRow, wholeLine } from '../table/table.ts';
 import type { OpenedFile, RecordingFormat } from './format.ts';
 
@@ -81,7 +81,7 @@ const FORBIDDEN = /[^\t\n\r -\ufffd]/g;
 const XML_PIECE = 65_536;
 
 function* xmlSamples(file: RecordedFile): Generator<TableRow> {
-  const locate: TableRow['locate'] = ({ line }) => wholeLine(file.name, lineAt(file, line), line);
+  const locate: TableRow['locate'] = ({ line }) => wholeLine(file.name, line);
   const parser = new SaxesParser();
   const here = (fields: readonly string[] = []): TableRow => ({ fields, line: parser.line, locate });
   const open: { readonly row: TableRow; isParent: boolean }[] = [];

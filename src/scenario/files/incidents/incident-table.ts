@@ -9,10 +9,10 @@ import { parameterFields } from '../../decode/algorithm-shape.ts';
 import { optional, record, required } from '../../decode/record.ts';
 import { text } from '../../decode/scalars.ts';
 import { whereShape } from '../../format/recording-shape.ts';
-import { count, list, quote, say } from '../../problems/phrases.ts';
+import { count, list, say } from '../../problems/phrases.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Span } from '../../problems/source-text.ts';
-import { messages as fileMessages } from '../messages.ts';
+import { messages as fileMessages, quoteCell } from '../messages.ts';
 import { AmbiguousReading, way } from '../recording/ambiguous-reading.ts';
 import { isMissing } from '../recording/cell-value.ts';
 import { unitInName } from '../recording/column-names.ts';
@@ -41,11 +41,11 @@ const messages = {
       expected: 'a row with a start and a later end that passes where, since and until',
     }),
   onlyTimeOfDay: (cell: string) =>
-    say('bad-csv', `${quote(cell)} has no date`, {
+    say('bad-csv', `${quoteCell(cell)} has no date`, {
       expected: 'dates such as 2026-03-02 09:30, or two columns joined, as in time: date+start, end: date+end',
     }),
   badLength: (cell: string) =>
-    say('bad-csv', `cannot read ${quote(cell)} as the length of an incident`, {
+    say('bad-csv', `cannot read ${quoteCell(cell)} as the length of an incident`, {
       expected: 'a duration such as 45min or 01:30:00, or a number with lengthUnit, such as lengthUnit: min',
     }),
   endsBeforeStart: () => say('bad-csv', 'this incident ends before it starts'),

@@ -87,7 +87,7 @@ export class CellReader {
     if (cell === undefined || cell.unit === 'other') {
       const bare = WITHOUT_UNIT.test(text);
       const parsed = parseRate(bare ? `${text}/s` : text);
-      if (!parsed.ok) return this.report(row, field, messages.csvValue(parsed.message));
+      if (!parsed.ok) return this.report(row, field, messages.csvValue(text, 'a rate', parsed.message));
       cell = bare ? { number: parsed.value } : { number: parsed.value, unit: 1 };
     }
     if (!(cell.number < VALUE_MAX)) return this.report(row, field, messages.tooLarge(text));

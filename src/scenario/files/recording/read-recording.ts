@@ -3,6 +3,7 @@
  *
  *   text → table and complete reading (resolve-reading.ts) → columns → numbers (collect-rows.ts) → arrivals (arrange-*.ts)
  */
+
 import { nearestName } from '../../../core/nearest-name.ts';
 import type { Micros } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
@@ -13,6 +14,7 @@ import type { Span } from '../../problems/source-text.ts';
 import { messages } from '../messages.ts';
 import type { FileText } from '../scenario-source.ts';
 import { recordedFile } from '../table/recorded-file.ts';
+import { shownValue } from '../table/redact.ts';
 import { RecordingError, spanOfLine } from '../table/table.ts';
 import { sentenceOf } from './ambiguous-reading.ts';
 import { arrangeRates, type SeriesGaps, stepsFrom } from './arrange-rates.ts';
@@ -110,7 +112,7 @@ const collect = (
   const filter = columns.filters.findLast(({ left }) => left > 0);
   if (filter !== undefined && columns.filters.reduce((sum, { left }) => sum + left, 0) === rows.rows) {
     const wanted = reading.where?.[filter.column] ?? [];
-    const seen = [...filter.seen].filter((value) => value !== '');
+    const seen = [...new Set([...filter.seen].map(shownValue))].filter((value) => value !== '');
     const nearest = wanted.length === 1 ? nearestName(wanted[0], seen) : undefined;
     throw new RecordingError(
       at(`where.${filter.column}`),

@@ -123,7 +123,7 @@ const startColumn = (unit: TimeUnit): TimeColumn => ({
   },
   why(text) {
     const parsed = parseDuration(BARE.test(text) ? `${text}s` : text);
-    return parsed.ok ? messages.tooLarge(text) : messages.csvValue(parsed.message);
+    return parsed.ok ? messages.tooLarge(text) : messages.csvValue(text, 'a time', parsed.message);
   },
 });
 

@@ -3,7 +3,7 @@
  * within quotes does not end a record. Line breaks become LF, and a byte order mark is dropped.
  */
 
-import { type TableRow, wholeLine } from './table.ts';
+import { cellSpan, type TableRow, wholeLine } from './table.ts';
 
 export interface Block {
   readonly text: string;
@@ -96,7 +96,6 @@ export const locatorIn =
   (name: string, block: Block): TableRow['locate'] =>
   (row, field) => {
     const text = block.text.split('\n', row.line - block.line + 1)[row.line - block.line] ?? '';
-    const whole = wholeLine(name, text, row.line);
     const range = field === undefined ? undefined : rangeOf(text, row.fields, field);
-    return range === undefined ? whole : { ...whole, start: range[0], end: range[1] };
+    return range === undefined ? wholeLine(name, row.line) : cellSpan(name, row.line, text, ...range);
   };

@@ -53,7 +53,7 @@ function* rowsOf(file: RecordedFile, layout: TableLayout, logged: boolean): Gene
 /** `logged`: a program wrote the file row by row, so an incomplete last line means that the file was cut off. */
 export const delimitedTable = (file: RecordedFile, layout: TableLayout, logged = false): Table => ({
   names: layout.names,
-  header: wholeLine(file.name, layout.top.text, layout.top.number),
+  header: wholeLine(file.name, layout.top.number),
   separator: layout.separator,
   ragged: layout.separator === ' ',
   rows: () => rowsOf(file, layout, logged),

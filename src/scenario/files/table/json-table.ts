@@ -3,7 +3,7 @@ import type { Span } from '../../problems/source-text.ts';
 import { messages } from '../messages.ts';
 import { lineTable } from './line-table.ts';
 import type { RecordedFile } from './recorded-file.ts';
-import { lineSource, RecordingError, type Table, type TableRow } from './table.ts';
+import { cellSpan, RecordingError, type Table, type TableRow } from './table.ts';
 
 export type JsonRecord = Readonly<Record<string, unknown>>;
 
@@ -86,8 +86,7 @@ const spanAt = (name: string, text: string, offset: number, length: number): Spa
   }
   // The whole document may be one line.
   const rest = /^[^\r\n]*/.exec(text.slice(offset, offset + 200))?.[0] ?? '';
-  const source = lineSource(name, text.slice(begin, offset + rest.length), line);
-  return { source, start: offset - begin, end: offset - begin + length };
+  return cellSpan(name, line, text.slice(begin, offset + rest.length), offset - begin, offset - begin + length);
 };
 
 /** V8 gives a position, or else quotes the ten characters on either side of an unexpected token. */
@@ -106,7 +105,8 @@ export const readJsonDocument = (file: RecordedFile): JsonDocument => {
     if (joined.length > DOCUMENT_LENGTH_MAX) throw new RecordingError(file.start, messages.documentTooLarge());
   }
   const text = joined.replace(/^\uFEFF/, '').trimEnd();
-  const find = (wanted: string): Span => spanAt(file.name, text, Math.max(0, text.indexOf(wanted)), wanted.length);
+  const find = (wanted: string): Span =>
+    text.includes(wanted) ? spanAt(file.name, text, text.indexOf(wanted), wanted.length) : file.start;
   try {
     return { value: JSON.parse(text), find };
   } catch (error) {

@@ -48,18 +48,5 @@ export const recordedFile = (name: string, text: FileText): RecordedFile => {
     .map((line, index) => ({ text: withoutComments(line), number: index + 1 }))
     .filter((line) => /[^\s,;|"]/.test(line.text));
   const [first = { text: '', number: 1 }] = lines;
-  return { name, pieces, head, lines, start: wholeLine(name, first.text, first.number) };
-};
-
-/** Reads the file again up to a line. For messages only. */
-export const lineAt = (text: FileText | RecordedFile, line: number): string => {
-  let number = 1;
-  let rest = '';
-  for (const piece of 'text' in text ? [text.text] : text.pieces) {
-    const lines = (rest + piece).split(/\r\n|\n|\r(?!\n|$)/);
-    if (number + lines.length - 1 > line) return lines[line - number].replace(/^\uFEFF/, '');
-    rest = lines[lines.length - 1];
-    number += lines.length - 1;
-  }
-  return line === number ? rest : '';
+  return { name, pieces, head, lines, start: wholeLine(name, first.number) };
 };

@@ -1,6 +1,8 @@
 /** Every recording is read as a table, whatever its syntax: delimited text, log lines, JSON or XML. */
+
 import type { Sentence } from '../../problems/problem.ts';
-import type { SourceText, Span } from '../../problems/source-text.ts';
+import type { Span } from '../../problems/source-text.ts';
+import { redact, shownCell } from './redact.ts';
 
 export interface Table {
   /** Undefined if the file has no header and no known format. */
@@ -58,19 +60,20 @@ export const spanOfLine = (table: Table, line: number): Span => {
   return table.header;
 };
 
-/** One line of a file as a source of its own, for messages that point into it. */
-export const lineSource = (name: string, text: string, line: number): SourceText => ({
-  name,
-  text,
-  lineStarts: [0],
-  firstLine: line,
+/** Points at a cell of a line of the file `name`. The rest of the line is redacted. */
+export const cellSpan = (name: string, line: number, text: string, start: number, end: number): Span => ({
+  source: {
+    name,
+    text: redact(text.slice(0, start)) + shownCell(text.slice(start, end)) + redact(text.slice(end)),
+    lineStarts: [0],
+    firstLine: line,
+  },
+  start,
+  end,
 });
 
-export const wholeLine = (name: string, text: string, line: number): Span => ({
-  source: lineSource(name, text, line),
-  start: text.length - text.trimStart().length,
-  end: Math.max(1, text.trimEnd().length),
-});
+/** Points at a line without quoting it. */
+export const wholeLine = (name: string, line: number): Span => cellSpan(name, line, '', 0, 0);
 
 /** Tools and people respell names: `metric_name`, `Metric Name` and `metricName` are the same column. */
 export const plainName = (name: string): string => name.toLowerCase().replace(/(?<=\p{L})[ _](?=\p{L})/gu, '');
