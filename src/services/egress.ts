@@ -8,9 +8,9 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { EndpointMix } from '../workload/client.ts';
 import type { RecordedRequest } from '../workload/keys/recorded-requests.ts';
 
-/** What travels with a request through all tiers. Only scenarios with endpoints or a `oneOf` by share have it. */
+/** What travels with a request through all tiers. */
 export interface RequestContext {
-  /** The same in every attempt, also if a tier further up has made the retry. */
+  /** The same in every attempt, also if a tier further up has made the retry. See `calls/request-draws.ts`. */
   readonly id?: number | undefined;
   readonly endpoint?: string | undefined;
 }

@@ -20,8 +20,9 @@ import { recordedRequests } from '../workload/keys/recorded-requests.ts';
 import type { ExtraCaller, Load, LoadRhythm } from '../workload/load.ts';
 import { probeKeys } from '../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../workload/request-source.ts';
-import { needsRequestIds, processesOf } from './calls/connect-calls.ts';
+import { processesOf } from './calls/connect-calls.ts';
 import { pickEndpoint } from './calls/endpoints.ts';
+import { drawRequestId } from './calls/request-draws.ts';
 import type { Client } from './client.ts';
 import type { CallerSite, Egress, FailedCallEnd, RequestContext } from './egress.ts';
 import type { ClientSite, InstallContext } from './service-kind.ts';
@@ -49,14 +50,9 @@ const endOf = (failure: CallFailure | undefined, isLate: boolean): FailedCallEnd
 });
 
 /** Returns the function that draws the context of the next request, from the stream `context/<client>/<zone>`. */
-function requestContexts(
-  { endpoints }: ClientSpec,
-  { seed, client, zone }: ClientLoadShare,
-  needsIds: boolean,
-): () => RequestContext | undefined {
-  if (endpoints === undefined && !needsIds) return () => undefined;
+function requestContexts({ endpoints }: ClientSpec, { seed, client, zone }: ClientLoadShare): () => RequestContext {
   const random = randomStream(seed, `context/${client}/${zone}`);
-  return () => ({ id: randomInteger(random, 1 << 30), endpoint: endpoints && pickEndpoint(endpoints, random()) });
+  return () => ({ id: drawRequestId(random), endpoint: endpoints && pickEndpoint(endpoints, random()) });
 }
 
 /** Before `cluster.boot`. The stream `writes/<client>/<zone>` decides which requests are writes. */
@@ -90,7 +86,7 @@ function startCalls(
   { spec, nodes, firstSession, keySpace }: ClientSite,
   egresses: readonly Egress[],
   share: ClientLoadShare,
-  { kernel, trace, system }: InstallContext,
+  { kernel, trace }: InstallContext,
 ): { readonly loads: readonly Load[]; pending(): number } {
   const { client, zone } = share;
   const source = new RequestSource(spec, share, { kind: 'constant', value: 0 });
@@ -106,7 +102,7 @@ function startCalls(
   const [{ process }] = egresses;
   const deal = randomStream(share.seed, `deal/${client}/${zone}`);
   const nextEgress = (): Egress => egresses[egresses.length === 1 ? 0 : randomInteger(deal, egresses.length)];
-  const nextContext = requestContexts(spec, share, needsRequestIds(system));
+  const nextContext = requestContexts(spec, share);
   // A probe is one series of ticks, whatever endpoints they have.
   const isMixed = !self.probe && (spec.endpoints?.length ?? 0) > 1;
   const nextRecorded = recordedRequests(spec.keys, share);
@@ -125,7 +121,7 @@ function startCalls(
     const operation = {
       kind: 'operation',
       ...self,
-      f: isMixed ? callName(context?.endpoint) : self.f,
+      f: isMixed ? callName(context.endpoint) : self.f,
       id,
       user,
       key,

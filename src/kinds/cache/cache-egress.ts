@@ -107,7 +107,8 @@ function remoteAccess(cache: PoolCache, egress: Egress, place: CallingProcess): 
     const timeout =
       command.op === 'get' ? Math.max(1, Math.min(lookupTimeout, call.deadline - place.now() - delay)) : lookupTimeout;
     const since = place.simulatedClock.now;
-    const handle = egress.call({ key, session, priority, timeout, exchange }, (ok, failure) => {
+    const context = command.op === 'get' ? call.context : undefined;
+    const handle = egress.call({ key, session, priority, timeout, exchange, context }, (ok, failure) => {
       if (done === undefined) return;
       call.waitsFor = undefined;
       const unanswered = {

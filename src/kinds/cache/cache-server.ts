@@ -2,7 +2,7 @@
 import { ABSENT, type Lookup, NO_LEASE } from '../../algorithms/caching/cache-node.ts';
 import type { Environment } from '../../algorithms/environment.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
-import { DownstreamCalls } from '../../services/calls/downstream-calls.ts';
+import { DownstreamCalls, requestIdOf } from '../../services/calls/downstream-calls.ts';
 import type { CallSpec, Egress } from '../../services/egress.ts';
 import type { PoolSpec } from '../pool/pool.ts';
 import type { PoolRequest, ServerFailure } from '../pool/pool-messages.ts';
@@ -125,7 +125,7 @@ class CacheServerCalls implements ServerCalls {
       priority: jobs.priority(job),
       timeout,
       recorded,
-      context: jobs.context(job),
+      context: jobs.context(job) ?? { id: requestIdOf(jobs, job) },
     };
     let name: string | undefined;
     let isOver = false;

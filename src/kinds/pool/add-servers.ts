@@ -23,7 +23,7 @@ import type { PoolLedger } from './pool-ledger.ts';
 import type { ServerFailure } from './pool-messages.ts';
 import { DefectiveServer } from './releases/defective-server.ts';
 import { PoolServer, type ServerParts } from './server.ts';
-import type { CallsOver, ServerCallsPlan } from './server-calls.ts';
+import type { CallsOver } from './server-calls.ts';
 import type { PoolContext, ServerLifecycle } from './server-lifecycle.ts';
 import { BEFORE_THE_RUN, initialState } from './server-slot.ts';
 import { hasWaitTime } from './service-time.ts';
@@ -34,7 +34,6 @@ export interface CalledServices extends Pick<InstallContext, 'connect'> {
   balancerZones(pool: string): readonly string[];
   /** The calls that probes with a `path` make. Absent: there are no such probes. */
   readonly paths?: readonly SessionPath[];
-  readonly passes?: ServerCallsPlan['passes'];
   /** Required if the pool has a cache. */
   readonly cache?: PoolCache;
 }
@@ -95,8 +94,8 @@ function processFactory(
 ): (server: number, node: NodeId, name: string) => ProcessId[] {
   const { name: service } = spec;
   const { jobs } = parts;
-  const { cache, paths, passes } = services;
-  const steps = callSteps(spec.calls, service, seed);
+  const { cache, paths } = services;
+  const steps = callSteps(spec.calls, seed);
   const readinessTime = createDistribution(spec.startUp.readiness);
   const waits = hasWaitTime(spec) ? waitTimes(spec, steps, jobs, seed) : undefined;
   return (server, node, name) => {
@@ -116,7 +115,7 @@ function processFactory(
       node,
       simulatedClock: kernel,
       paths,
-      passes,
+      passesEndpoint: spec.endpoints === undefined,
       degraded,
     };
     const process = cluster.addProcess({

@@ -6,7 +6,6 @@ import { mixIn } from '../../core/hash.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { SlotUse } from '../../measure/causes/watch-system.ts';
 import { regionFamily } from '../../measure/region-metrics.ts';
-import { needsRequestIds, passedContext } from '../../services/calls/connect-calls.ts';
 import { hasOwnLimits } from '../../services/calls/service-limits.ts';
 import type { ManagedService } from '../../services/control-plane/managed-service.ts';
 import type { RequestProtocol } from '../../services/request-gate/request-gate.ts';
@@ -101,7 +100,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       // The specialized client only sends plain requests to the servers.
       const isPlain = spec.kind !== 'scripted' && (spec.writeShare ?? 0) === 0 && !hasRecordedRequests(spec.keys);
       const needsPolicy = hasOwnLimits(spec) || limits?.maxConnections !== undefined;
-      const needsContext = spec.endpoints !== undefined || (cacheServiceOf(target) && needsRequestIds(context.system));
+      const needsContext = spec.endpoints !== undefined;
       if (cache?.mode === 'look-aside' || !isPlain || needsPolicy || needsContext) return undefined;
       return installPoolClient(site, groupOf(poolKind, context.service(name)), context);
     },
@@ -143,7 +142,6 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       connect: cacheWorldOf(context).connect,
       cache,
       paths: context.probePaths(spec),
-      passes: passedContext(spec, context.system),
       balancerZones: () => balancerZones(spec, context),
     });
     return {

@@ -16,6 +16,7 @@ import type { TimerProcess } from '../../services/calls/policy/timer-process.ts'
 import type { PoolOutcome } from '../pool/caller/pool-call.ts';
 import type { Pool } from '../pool/install-pool.ts';
 import { ENVELOPE_BYTES, type PoolMessage, type PoolRequest, type PoolResponse } from '../pool/pool-messages.ts';
+import { requestWork } from '../pool/request-work.ts';
 import { type Consumer, ConsumerGroup } from './consumer-group.ts';
 import { FifoList } from './fifo-list.ts';
 import type { MessageLedger } from './message-ledger.ts';
@@ -23,16 +24,13 @@ import type { Obstacle } from './obstacle.ts';
 import type { QueueServiceSpec } from './queue.ts';
 import { decodeMessage, type RemovalReason } from './queue-machine.ts';
 
-export type MessageWork = Pick<PoolRequest, 'work' | 'context'> & { readonly pool: Pool };
-
 /** What the brokers of a queue share. */
 export interface DispatchPlan {
   readonly spec: QueueServiceSpec;
   readonly pools: readonly Pool[];
   readonly ledger: MessageLedger;
   readonly simulatedClock: { readonly now: Micros };
-  /** Draws what a message costs a server of the pool. */
-  draw(pool: Pool): MessageWork;
+  readonly seed: number;
   /** Numbers the deliveries of all brokers, so that none takes an answer to another's for its own. */
   nextDelivery(): number;
   /** Counts a delivery as a call to the pool. The returned function takes its outcome. */
@@ -48,7 +46,7 @@ interface Entry {
   /** `delayed`: it waits for `retryDelay`. A `gone` entry may still be in a list, which then skips it. */
   state: 'waiting' | 'delivered' | 'delayed' | 'gone';
   failures: number;
-  work: MessageWork | undefined;
+  wasDelivered: boolean;
 }
 
 interface Delivery {
@@ -153,7 +151,7 @@ export class Dispatcher {
       addedAt: this.plan.simulatedClock.now,
       state: 'waiting',
       failures: 0,
-      work: undefined,
+      wasDelivered: false,
     };
     this.entries.set(id, entry);
     partition?.push(entry);
@@ -232,9 +230,9 @@ export class Dispatcher {
     const { plan } = this;
     const { ackTimeout, messageSize } = plan.spec;
     const { pool } = consumer;
-    const { key, session, priority, isPoison } = decodeMessage(entry.message);
-    if (entry.work === undefined) plan.ledger.waited(plan.simulatedClock.now - entry.addedAt);
-    if (entry.work?.pool !== pool) entry.work = plan.draw(pool);
+    const { key, session, priority, isPoison, requestId } = decodeMessage(entry.message);
+    if (!entry.wasDelivered) plan.ledger.waited(plan.simulatedClock.now - entry.addedAt);
+    entry.wasDelivered = true;
     if (entry.failures > 0) plan.ledger.happened('redelivery');
     entry.state = 'delivered';
     const serial = plan.nextDelivery();
@@ -246,7 +244,8 @@ export class Dispatcher {
     const since = plan.simulatedClock.now;
     const delivery: Delivery = { serial, entry, attempt, isPoison, since, counted: plan.count(pool), timer };
     consumer.deliveries.set(serial, delivery);
-    const { work, context } = entry.work;
+    const { endpointOf, workOf } = requestWork(pool.spec, plan.seed);
+    const context = { id: requestId, endpoint: endpointOf(requestId) };
     const request: PoolRequest = {
       kind: 'pool/request',
       call: entry.id,
@@ -255,7 +254,7 @@ export class Dispatcher {
       key,
       session,
       priority,
-      work,
+      work: workOf(requestId, context.endpoint),
       timeout: ackTimeout,
       context,
     };

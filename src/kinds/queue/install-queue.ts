@@ -1,20 +1,17 @@
 /** Assembles a queue from its replicated log, a broker beside each replica, and the ledger of its messages. */
 
 import type { ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
-import { createDistribution } from '../../core/distributions/create-distribution.ts';
-import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { needsRequestIds } from '../../services/calls/connect-calls.ts';
-import { pickEndpoint } from '../../services/calls/endpoints.ts';
+import { requestDraws } from '../../services/calls/request-draws.ts';
 import { groupOf } from '../../services/service.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import type { Pool } from '../pool/install-pool.ts';
 import { poolKind } from '../pool/kind.ts';
 import { installReplicatedStore, type ReplicatedStore } from '../replicated-store/replicated-store.ts';
 import { Broker } from './broker.ts';
-import type { DispatchPlan, MessageWork } from './dispatcher.ts';
+import type { DispatchPlan } from './dispatcher.ts';
 import { MessageLedger } from './message-ledger.ts';
 import type { Obstacle } from './obstacle.ts';
 import { consumingPools, logOf, type QueueServiceSpec } from './queue.ts';
@@ -29,7 +26,7 @@ export interface Queue {
   /** The broker beside the leader of the log, once it has taken over. */
   leader(): Broker | undefined;
   /** Decides whether the message that is sent now is poison. */
-  isNextPoison(): boolean;
+  isPoison(requestId: number): boolean;
   /** What holds up the backlog now. */
   obstacle(): Obstacle;
   /** A failure of the queue itself, from this time until now. */
@@ -108,39 +105,21 @@ export function installQueue(spec: QueueServiceSpec, context: InstallContext): Q
   };
   return {
     ...{ spec, log, ledger, pools: plan.pools, simulatedClock: kernel, leader },
-    isNextPoison: poisonSource(spec, context),
+    isPoison: poisonSource(spec, context),
     slots: () => leader()?.dispatcher?.slots ?? 0,
     obstacle: () => leader()?.dispatcher?.obstacle(about) ?? { failure: about(spec, 'no-answer') },
     evidence: (since) => ({ ...about(spec, 'no-answer'), since }),
   };
 }
 
-/** The work of messages comes from the stream `service-time/<queue>→<pool>`. */
 function dispatchPlan(spec: QueueServiceSpec, ledger: MessageLedger, context: InstallContext): DispatchPlan {
   const { kernel, seed, system } = context;
   const pools = consumingPools(spec, system.services).map(({ name }) => groupOf(poolKind, context.service(name)));
-  const hasIds = needsRequestIds(system);
-  const drawOf = (pool: Pool): (() => MessageWork) => {
-    const { name, serviceTime, endpoints } = pool.spec;
-    const random = randomStream(seed, `service-time/${spec.name}→${name}`);
-    const standard = createDistribution(serviceTime);
-    const times = new Map(endpoints?.map((each) => [each.name, createDistribution(each.serviceTime)]));
-    return () => {
-      const endpoint = endpoints && pickEndpoint(endpoints, random());
-      const work = Math.round((times.get(endpoint ?? '') ?? standard).sample(random));
-      return {
-        pool,
-        work,
-        context: hasIds || endpoints ? { id: randomInteger(random, 1 << 30), endpoint } : undefined,
-      };
-    };
-  };
-  const draws = new Map(pools.map((pool) => [pool, drawOf(pool)]));
   const counters = new Map(pools.map((pool) => [pool, context.countCalls(pool.name)]));
   let deliveries = 0;
   return {
     ...{ spec, pools, ledger, simulatedClock: kernel },
-    draw: (pool) => draws.get(pool)!(),
+    seed,
     nextDelivery: () => (deliveries = (deliveries + 1) | 0),
     count(pool) {
       const madeAt = pool.called();
@@ -154,16 +133,15 @@ function dispatchPlan(spec: QueueServiceSpec, ledger: MessageLedger, context: In
   };
 }
 
-/** Uses the stream `poison/<queue>`. */
+/** A producer that sends a poison message again sends poison again. */
 function poisonSource(
   { name, poison: { share, at } }: QueueServiceSpec,
   { kernel, seed }: InstallContext,
-): () => boolean {
-  const random = randomStream(seed, `poison/${name}`);
-  let next = 0;
-  return () => {
-    const isDue = next < at.length && at[next] <= kernel.now;
-    if (isDue) next++;
-    return isDue || (share > 0 && random() < share);
+): Queue['isPoison'] {
+  const draws = requestDraws(`poison/${name}`, seed);
+  const dated = new Set<number>();
+  return (requestId) => {
+    if (dated.size < at.length && at[dated.size] <= kernel.now) dated.add(requestId);
+    return dated.has(requestId) || draws(requestId)() < share;
   };
 }

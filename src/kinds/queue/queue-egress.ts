@@ -48,12 +48,14 @@ export function createQueueEgress(
   return {
     process,
     handles: ['retry'],
-    call({ key, session, priority, timeout }, done): OpenCall | undefined {
+    call({ key, session, priority, timeout, context }, done): OpenCall | undefined {
       if (caller === undefined) return undefined;
       const { ledger } = queue;
       const since = kernel.now;
       const id = ledger.nextId();
-      const message = encodeMessage({ sentAt: since, key, session, priority, isPoison: queue.isNextPoison() });
+      const requestId = context?.id ?? id;
+      const isPoison = queue.isPoison(requestId);
+      const message = encodeMessage({ sentAt: since, key, session, priority, isPoison, requestId });
       const operation = caller.call('append', message, { value: id, timeout }, ({ type, reason = 'failed' }, ended) => {
         if (type === 'ok') {
           ledger.acknowledged(id, message);

@@ -28,14 +28,23 @@ export interface QueuedMessage {
   readonly session: number;
   readonly priority: number;
   readonly isPoison: boolean;
+  /** See `RequestContext.id`. */
+  readonly requestId: number;
 }
 
-export const encodeMessage = ({ sentAt, key, session, priority, isPoison }: QueuedMessage): string =>
-  [sentAt, key, session, priority, Number(isPoison)].join();
+export const encodeMessage = ({ sentAt, key, session, priority, isPoison, requestId }: QueuedMessage): string =>
+  [sentAt, key, session, priority, Number(isPoison), requestId].join();
 
 export function decodeMessage(text: string): QueuedMessage {
-  const [sentAt, key, session, priority, poison] = text.split(',');
-  return { sentAt: +sentAt, key: +key, session: +session, priority: +priority, isPoison: poison === '1' };
+  const [sentAt, key, session, priority, poison, requestId] = text.split(',');
+  return {
+    sentAt: +sentAt,
+    key: +key,
+    session: +session,
+    priority: +priority,
+    isPoison: poison === '1',
+    requestId: +requestId,
+  };
 }
 
 export type RemovalReason = 'acknowledged' | 'dead' | 'expired';

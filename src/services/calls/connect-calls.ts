@@ -4,10 +4,9 @@ import type { Environment, ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { CallerSite, CallSpec, Egress, EgressCall } from '../egress.ts';
-import { dependenciesOf } from '../registry.ts';
 import type { BaseSpec } from '../service.ts';
-import type { InstallContext, SystemSpec } from '../service-kind.ts';
-import { type CallsPlan, callSteps, DownstreamCalls, type RequestFields } from './downstream-calls.ts';
+import type { InstallContext } from '../service-kind.ts';
+import { callSteps, DownstreamCalls, type RequestFields } from './downstream-calls.ts';
 import { fanOut } from './fan-out.ts';
 
 /** `name` is that of the server's process. */
@@ -43,16 +42,6 @@ export function connectEach(
 export const processesOf = (egresses: readonly Egress[]): ProcessId[] =>
   egresses.flatMap(({ process, helpers = [] }) => [process, ...helpers]);
 
-/** Whether requests carry an id. */
-export const needsRequestIds = ({ services }: Pick<SystemSpec, 'services'>): boolean =>
-  services.some((service) => dependenciesOf(service).some(({ choice }) => choice?.by === 'share'));
-
-export function passedContext(caller: BaseSpec, system: Pick<SystemSpec, 'services'>): CallsPlan<unknown>['passes'] {
-  const id = needsRequestIds(system);
-  const endpoint = caller.endpoints === undefined && system.services.some((each: BaseSpec) => each.endpoints);
-  return id || endpoint ? { id, endpoint } : undefined;
-}
-
 interface WaitingRequest {
   readonly request: EgressCall;
   readonly done: Parameters<MakeCalls>[1];
@@ -86,9 +75,9 @@ export function connectCalls(
   const { node } = server;
   const egresses = connectEach(calls, { ...server, service }, context.connect);
   const paths = context.probePaths(spec);
-  const passes = passedContext(spec, context.system);
-  const steps = callSteps(calls, service, seed);
-  const plan = { passes, jobs: fieldsOn(node), calls, egresses, steps, node, simulatedClock: kernel, paths };
+  const passesEndpoint = spec.endpoints === undefined;
+  const steps = callSteps(calls, seed);
+  const plan = { passesEndpoint, jobs: fieldsOn(node), calls, egresses, steps, node, simulatedClock: kernel, paths };
   let serial = 0;
   return {
     processes: processesOf(egresses),

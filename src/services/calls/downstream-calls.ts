@@ -1,13 +1,12 @@
 /**
  * The calls of a server to other services on behalf of a request: one after the other, or together with the one before
- * it. Which of them a request makes follows from the request alone, so that every attempt makes the same, under every
+ * it. Which of them a request makes follows from the request's id, so that every attempt makes the same, under every
  * balancer. None may take longer than the caller of the request still waits; with no time left, a call fails unmade.
- * A `oneOf` by share goes by the request's id, which retries further up keep as well.
  * A failed required call ends the request when those that were made together with it are over.
  */
 
 import type { Environment } from '../../algorithms/environment.ts';
-import { mix32, mixIn, murmur3 } from '../../core/hash.ts';
+import { mix32, mixIn } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -15,6 +14,7 @@ import type { CallSpec, Egress, RequestContext } from '../../services/egress.ts'
 import type { SessionPath } from '../../services/probe-path.ts';
 import { type CallEntry, type CallOption, entriesOf, keySaltOf, pickOption, placeOf } from './call-entries.ts';
 import { isMadeOn } from './endpoints.ts';
+import { saltOf } from './request-draws.ts';
 
 /** An attempt of a request, as its caller identifies it. */
 export interface AttemptName {
@@ -55,8 +55,8 @@ export interface CallsPlan<Job> {
   readonly node: NodeId;
   readonly simulatedClock: { readonly now: Micros };
   readonly paths?: readonly SessionPath[];
-  /** Which parts of a request's context the calls pass on. Absent: none. */
-  readonly passes?: { readonly id: boolean; readonly endpoint: boolean };
+  /** Whether the calls pass on the endpoint of their request. */
+  readonly passesEndpoint: boolean;
   /** Told of each request that is answered in time although an optional call has failed. */
   degraded?(): void;
 }
@@ -78,13 +78,14 @@ export interface CallSteps {
   readonly byEndpoint: ReadonlyMap<string | undefined, readonly Step[]> | undefined;
 }
 
-/** `service` and `seed` make the choice of calls the service's and the run's own. */
-export function callSteps(calls: readonly CallSpec[], service: string, seed: number): CallSteps {
+/** A call is salted with its target, so a request that needs that target also needs it at a service that it falls back to. */
+export function callSteps(calls: readonly CallSpec[], seed: number): CallSteps {
   const lastSalts = new Map<string | undefined, number>();
   const steps = entriesOf(calls).map((entry): Step => {
     const [{ call, index }] = entry;
     const by = call.choice?.by;
-    const own = by === 'key' ? keySaltOf(entry) : murmur3(`${service}/${index}`, mix32(seed));
+    const earlier = calls.slice(0, index).filter(({ target }) => target === call.target).length;
+    const own = by === 'key' ? keySaltOf(entry) : saltOf(`call/${call.target}/${earlier}`, seed);
     const salt = (call.correlated && lastSalts.get(call.onEndpoint)) ?? own;
     if (by === undefined && call.share < 1) lastSalts.set(call.onEndpoint, salt);
     return { entry, parallel: call.parallel, by, salt };
@@ -97,9 +98,13 @@ export function callSteps(calls: readonly CallSpec[], service: string, seed: num
   };
 }
 
+/** The first tier knows a request without a context by its client's number for it. */
+export const requestIdOf = <Job>(jobs: RequestFields<Job>, job: Job): number =>
+  jobs.context(job)?.id ?? mixIn(mix32(jobs.from(job)), jobs.call(job));
+
 /** The number in [0, 1) that decides whether a request makes a call: it does if the number is below the call's share. */
 export const drawOf = <Job>(jobs: CallsPlan<Job>['jobs'], job: Job, salt: number): number =>
-  placeOf(mix32(jobs.call(job) ^ salt), jobs.from(job));
+  placeOf(requestIdOf(jobs, job), salt);
 
 /** The salt of the first call with a share in the list of an endpoint or of the service, if that call is `correlated`. */
 export function leadingSalt({ all, byEndpoint }: CallSteps, endpoint?: string): number | undefined {
@@ -189,21 +194,16 @@ export class DownstreamCalls<Job> {
       const session = jobs.session(job);
       if (session >= paths[i].first && session < paths[i].end) shares = paths[i].shares;
     }
-    if (by === undefined) return pickOption(entry, drawOf(jobs, job, salt), shares);
-    return pickOption(entry, placeOf(by === 'key' ? jobs.key(job) : this.idOf(job), salt), shares);
+    return pickOption(entry, by === 'key' ? placeOf(jobs.key(job), salt) : drawOf(jobs, job, salt), shares);
   }
 
-  /** The first tier knows a request by its caller's number for it. */
-  private idOf(job: Job): number {
-    const { jobs } = this.plan;
-    return jobs.context(job)?.id ?? mixIn(mix32(jobs.from(job)), jobs.call(job));
-  }
-
-  private contextOf(job: Job, index: number): RequestContext | undefined {
-    const { jobs, passes } = this.plan;
-    if (passes === undefined) return undefined;
-    const endpoint = passes.endpoint ? jobs.context(job)?.endpoint : undefined;
-    return { id: passes.id ? mixIn(this.idOf(job), index) : undefined, endpoint };
+  /** Each call has an id of its own, except that a fallback repeats the call that has failed. */
+  private contextOf(job: Job, index: number): RequestContext {
+    const { jobs, calls, passesEndpoint } = this.plan;
+    return {
+      id: mixIn(requestIdOf(jobs, job), calls[index].isFallback ? index - 1 : index),
+      endpoint: passesEndpoint ? jobs.context(job)?.endpoint : undefined,
+    };
   }
 
   private goOn(progress: Progress<Job>): void {
