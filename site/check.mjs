@@ -1,5 +1,5 @@
 /**
- * `npm run validate:site [-- --screenshots FOLDER]`: serves reports/site under a sub-path and uses it in headless Chromium, at
+ * `npm run validate -- site [--screenshots FOLDER]`: serves reports/site under a sub-path and uses it in headless Chromium, at
  * the width of a phone and of a desktop. Search must work, no page may overflow sideways, and no request may leave the site.
  */
 import assert from 'node:assert/strict';

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 // @ts-expect-error: a plain module
-import { importsOf, reachable } from '../src/import-graph.mjs';
+import { importsOf, reachable } from '../scripts/import-graph.mjs';
 
 /** A thread's module, named as it will be in dist/. */
 const THREAD = /new URL\('(\.[^']+)\.js', import\.meta\.url\)/g;

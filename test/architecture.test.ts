@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 
 const SRC = resolve(import.meta.dirname, '../src');
 
-/** Floor numbers as in ARCHITECTURE.md; imports go to the same folder or to a lower floor. */
+/** Layer numbers as in ARCHITECTURE.md; imports go to the same folder or to a lower layer. */
 const LAYERS: Record<string, number> = {
   core: 0,
   algorithms: 1,
@@ -26,18 +26,16 @@ const LAYERS: Record<string, number> = {
   explore: 6.5,
   kinds: 6.6,
   playground: 6.75,
-  node: 7.5,
-  programs: 7.5,
-  maelstrom: 7.5,
-  campaigns: 7.5,
+  programs: 7,
+  node: 7.2,
+  campaigns: 7.4,
+  maelstrom: 7.6,
   testing: 7.75,
   cli: 8,
 };
 /** Folders of one layer that may import each other. */
-const PEERS = [
-  ['measure', 'verify'],
-  ['node', 'programs', 'maelstrom', 'campaigns'],
-];
+const PEERS = [['measure', 'verify']];
+const MAY_USE_NODE = ['programs', 'node', 'campaigns', 'maelstrom', 'cli'];
 
 interface Import {
   readonly file: string;
@@ -59,12 +57,12 @@ const importsOf = (file: string): Import[] =>
 const imports = files.flatMap(importsOf);
 const layerOf = (file: string): string => file.split('/')[0];
 
-describe('the floors of the house', () => {
+describe('the layers', () => {
   it('has files to look at', () => {
     expect(imports.length).toBeGreaterThan(100);
   });
 
-  it('every folder has a floor', () => {
+  it('every folder has a layer', () => {
     const unknown = files
       .map((file) => relative(SRC, file))
       .filter((file) => file.includes('/') && !(layerOf(file) in LAYERS));
@@ -88,7 +86,7 @@ describe('the floors of the house', () => {
 
   it('only the top layer knows Node', () => {
     const leaks = imports.filter(
-      ({ file, specifier }) => specifier.startsWith('node:') && !['cli', ...PEERS[1]].includes(layerOf(file)),
+      ({ file, specifier }) => specifier.startsWith('node:') && !MAY_USE_NODE.includes(layerOf(file)),
     );
     expect(leaks).toEqual([]);
   });

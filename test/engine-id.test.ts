@@ -3,9 +3,9 @@ import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } f
 import { dirname, join, relative } from 'node:path';
 import { rolldown } from 'rolldown';
 import { describe, expect, it } from 'vitest';
-import { currentBuild } from '../src/cli/command-line.ts';
 // @ts-expect-error: the scripts of the build are plain JavaScript.
-import { ENGINE_ROOTS, engineId, engineParts } from '../src/engine-id.mjs';
+import { ENGINE_ROOTS, engineId, engineParts } from '../scripts/engine-id.mjs';
+import { currentBuild } from '../src/cli/command-line.ts';
 import { PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
 describe('the engine id of this checkout', () => {

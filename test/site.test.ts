@@ -1,4 +1,4 @@
-/** The parts of the site's build that need none of its tools. `npm run site` and `npm run validate:site` check the rest. */
+/** The parts of the site's build that need none of its tools. `npm run site` and `npm run validate -- site` check the rest. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * `npm run validate:explore [-- counts | bugs]`: compares explorations with the results of an independent prototype. It
+ * `npm run validate -- explore [counts | bugs]`: compares explorations with the results of an independent prototype. It
  * ends with exit code 1 if a count differs, or if a planted bug is missed or needs a longer trace.
  */
 import { join } from 'node:path';

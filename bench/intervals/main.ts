@@ -1,5 +1,5 @@
 /**
- * `npm run validate:intervals [time|requests|precision|simulated|estimates|SYSTEM]...`: prints the coverage of the availability intervals
+ * `npm run validate -- intervals [time|requests|precision|simulated|estimates|SYSTEM]...`: prints the coverage of the availability intervals
  * as Markdown tables. A system is one of `estimated-systems.ts`, all of which make the part `estimates`. The exit code is 1 if a cell
  * covers the truth in less than 90 % of the trials that report an interval, or if a mean estimate is more than 5 % off.
  */

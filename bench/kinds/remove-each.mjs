@@ -1,5 +1,5 @@
 /**
- * `npm run validate:kinds [-- KIND …]`
+ * `npm run validate -- kinds [KIND …]`
  *
  * Shows that a kind of service is one folder. For each kind that no other kind imports, it removes the folder and its line in
  * `kinds/registry.ts` from a copy of the project. That copy must pass the type checker, build and run a scenario. Exit code 1 otherwise.
@@ -20,7 +20,7 @@ expect: [availability.requests == 1]
 `;
 const STEPS = [
   'npx tsc -p src --noCheck false',
-  'node src/bundle.mjs',
+  'node scripts/bundle.mjs',
   'node dist/program/main.js run scenario.yaml --no-report --jobs 1',
 ];
 
@@ -41,7 +41,7 @@ function importedKinds() {
 function problemWithout(kind) {
   const copy = mkdtempSync(join(tmpdir(), 'fivenines-kinds-'));
   try {
-    for (const name of ['src', 'package.json', 'tsconfig.json'])
+    for (const name of ['src', 'scripts', 'package.json', 'tsconfig.json'])
       cpSync(join(PROJECT, name), join(copy, name), { recursive: true });
     symlinkSync(join(PROJECT, 'node_modules'), join(copy, 'node_modules'));
     writeFileSync(join(copy, 'scenario.yaml'), SCENARIO);

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:mutation [-- --sites 320] [--seed 1] [--runs 1000] [--tries 300] [--only replication] [--retry]`: mutation
+ * `npm run bench -- mutation [--sites 320] [--seed 1] [--runs 1000] [--tries 300] [--only replication] [--retry]`: mutation
  * testing of the algorithms, with a short hunt as the only test. See docs/zoo.md.
  *
  * Each drawn plan runs on the original code first. It is repeated only for the living mutants that it reaches, since it cannot

@@ -1,5 +1,5 @@
 /**
- * `npm run validate:programs [-- NAME…] [--jobs N] [--seed N] [--runs N]`: hunts three published packages, the Raft example and
+ * `npm run validate -- programs [NAME…] [--jobs N] [--seed N] [--runs N]`: hunts three published packages, the Raft example and
  * hashicorp/raft (which needs Go and Debian's golang-github-hashicorp-raft-dev, or the library on the GOPATH) with the
  * command line, replays each finding from its file, and prints a table. It also compares servers on four frameworks and Go's HTTP
  * with real processes, and hunts an application that retries its store. The exit code is 1 if a row misses what is expected of it.

@@ -1,5 +1,5 @@
 /**
- * `npm run bench [-- --quick] [-- --only <text>] [-- --rounds <n>] [-- --write-docs]`: measures, prints a table, writes
+ * `npm run bench -- speed [--quick] [--only <text>] [--rounds <n>] [--write-docs]`: measures, prints a table, writes
  * reports/bench.json and, if asked to, what was measured into docs/speed.md and its data file. A section that fails
  * is reported and keeps its old values, and the exit code is 1.
  *

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:shares`: profiles some of the cases of `npm run bench`, and writes into docs/design/performance.md which part
+ * `npm run bench -- shares`: profiles some of the cases of `npm run bench -- speed`, and writes into docs/design/performance.md which part
  * of the simulator has which share of the CPU time that the run loop takes. Takes some minutes; another process on the same
  * machine changes the speed and hardly the shares.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run validate:traces -- PATH...`: drafts a scenario from the traces in each file or folder, simulates it without faults, and
+ * `npm run validate -- traces PATH...`: drafts a scenario from the traces in each file or folder, simulates it without faults, and
  * compares the median and the 90th percentile of each endpoint with the recorded ones. Exit code 1 if one is off by more than 20 %.
  */
 import { parse, stringify } from 'yaml';
@@ -49,7 +49,7 @@ function simulate(draft, endpoints) {
 }
 
 if (process.argv.length < 3) {
-  console.error('Name files or folders with traces: npm run validate:traces -- PATH...');
+  console.error('Name files or folders with traces: npm run validate -- traces PATH...');
   process.exitCode = 2;
 }
 for (const path of process.argv.slice(2)) {

@@ -1,5 +1,5 @@
 /**
- * `npm run validate:truth`: runs every check in full, prints each value, records it in measured.tsv, and writes the pages and
+ * `npm run validate -- references`: runs every check in full, prints each value, records it in measured.tsv, and writes the pages and
  * reports/truth.json. `exitCodeOf` has the exit codes; wrong usage exits with 2.
  *
  * Arguments select checks by a part of their name. Then nothing is written, except that `--write-docs` updates their rows.

@@ -34,7 +34,7 @@ export async function bundleMutant(
         },
       },
     ],
-    // As the program is bundled: see src/bundle.mjs.
+    // As the program is bundled: see scripts/bundle.mjs.
     optimization: { inlineConst: { mode: 'all', pass: 3 } },
     output: {
       minify: { mangle: false, compress: true, codegen: { removeWhitespace: false } },

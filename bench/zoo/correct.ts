@@ -1,5 +1,5 @@
 /**
- * `npm run bench:correct [-- --runs 100000] [--seed 1] [--only raft,chain] [--jobs 2] [--resume]`: hunts the built-in protocols,
+ * `npm run bench -- correct [--runs 100000] [--seed 1] [--only raft,chain] [--jobs 2] [--resume]`: hunts the built-in protocols,
  * schemes, election recipes and failure detectors as they are. Every finding is a bug, in the algorithm or in a check. It prints
  * them and exits with 1 if there is one.
  *

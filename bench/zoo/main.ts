@@ -1,5 +1,5 @@
 /**
- * `npm run bench:hunt [-- --only R1,Q3] [--seeds 5] [--time 60] [--runs N] [--jobs 2] [--no-shrink] [--trace] [--write-docs]`: campaigns
+ * `npm run bench -- hunt [--only R1,Q3] [--seeds 5] [--time 60] [--runs N] [--jobs 2] [--no-shrink] [--trace] [--write-docs]`: campaigns
  * against every mutant. Prints a line each and, if asked, updates its row of docs/validation/mutants.tsv and the score in docs/zoo.md.
  * Exits with 1 if one was not found, and named rightly, by most of its campaigns. `--only`: ids, protocols or themes, which are the
  * files in `mutants/`. `--runs`: a campaign is given up after so many, however busy the machine is. `--trace`: prints the annotated

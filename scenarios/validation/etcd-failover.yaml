@@ -1,7 +1,7 @@
 name: etcd 3.4.23 on one machine
 description: >-
   Three members that share a machine, heartbeat 100 ms, election timeout 1000 ms (drawn from 10 to 19 ticks of 100 ms),
-  no pre-vote. validate:truth kills the leader again and again and compares with what a real cluster did.
+  no pre-vote. The validation kills the leader again and again and compares with what a real cluster did.
 duration: 10d
 runs: 1
 seed: 1

@@ -1,7 +1,7 @@
 name: A fan-out
 description: >-
   Each request calls 20 servers at once. Each call needs an exponential service time with a mean of 10 ms, and never
-  waits for a core. The latency of a request is therefore an order statistic of 20 exponential times. validate:truth
+  waits for a core. The latency of a request is therefore an order statistic of 20 exponential times. The validation
   sets how many answers it waits for. The network takes no time.
 duration: 1min
 warmup: 1s

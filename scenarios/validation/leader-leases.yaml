@@ -1,7 +1,7 @@
 name: Take-overs of a lease
 description: >-
   One worker leads with client-go's lease and its default options, and one is a candidate. The checks (npm run
-  validate:truth) crash the leader repeatedly, or isolate it while the candidate's clock runs fast, and measure when
+  validate -- references) crash the leader repeatedly, or isolate it while the candidate's clock runs fast, and measure when
   each worker leads.
 duration: 1min
 runs: 1

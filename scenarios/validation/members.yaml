@@ -1,6 +1,6 @@
 name: Members that watch over each other
 description: >-
-  SWIM runs on nodes whose messages cost no CPU time. The checks (npm run validate:truth) crash members repeatedly and
+  SWIM runs on nodes whose messages cost no CPU time. The checks (npm run validate -- references) crash members repeatedly and
   count the protocol periods until the first detection.
 duration: 2min
 runs: 1

@@ -2,7 +2,7 @@ name: A pool of servers
 description: >-
   Requests arrive at a pool as a Poisson process, and each needs an exponential service time with a mean of 10 ms. One
   server is an M/M/c queue, servers behind a random balancer are independent M/M/1 queues, and the least loaded of d
-  servers is the supermarket model. validate:truth sets the servers, cores, balancer and rate, and measures the
+  servers is the supermarket model. The validation sets the servers, cores, balancer and rate, and measures the
   clients' latencies. The network takes no time.
 duration: 1h
 warmup: 30s

@@ -1,7 +1,7 @@
 name: A queue with one machine
 description: >-
   Requests arrive at a store with one replica as a Poisson process, and each needs an exponential service time with a
-  mean of 10 ms. This is an M/M/c queue, whose waiting time has a closed form. validate:truth sets the cores and the
+  mean of 10 ms. This is an M/M/c queue, whose waiting time has a closed form. The validation sets the cores and the
   rate, and measures the clients' latencies. The network takes no time.
 duration: 1h
 warmup: 30s

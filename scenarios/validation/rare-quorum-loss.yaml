@@ -2,7 +2,7 @@ name: The loss of a quorum, seldom
 description: >-
   Five machines fail and recover independently, with exponential up times of over a year and repair times of ten
   hours. Each is down for a thousandth of the time, and three are down at once for a hundred-millionth. They run real
-  replicas, with heartbeats infrequent enough that outages of hours simulate quickly. validate:truth varies the sizes
+  replicas, with heartbeats infrequent enough that outages of hours simulate quickly. The validation varies the sizes
   and rates.
 duration: 1d
 warmup: 5min

@@ -1,7 +1,7 @@
 name: Three of five
 description: >-
   Five machines fail and recover independently, with exponential up times of 99 h and repair times of 1 h. Each is up
-  99 % of the time, and a quorum needs three. validate:truth observes them for thousands of years, so the replicas
+  99 % of the time, and a quorum needs three. The validation observes them for thousands of years, so the replicas
   send a heartbeat only every hundred days.
 duration: 10y
 warmup: 0s

@@ -1,7 +1,7 @@
 name: Raft elections over a wide area
 description: >-
   Ongaro's dissertation, chapter 9: five servers, one-way latencies uniform in 30 to 40 ms, election timeouts uniform in
-  300 to 600 ms, no time spent in CPUs and disks, no pre-vote and no quorum check. validate:truth boots them again and
+  300 to 600 ms, no time spent in CPUs and disks, no pre-vote and no quorum check. The validation boots them again and
   again and measures the time until a candidate has its majority.
 duration: 1min
 warmup: 0s

@@ -25,7 +25,7 @@
  * takes no slot and no entry. It waits in `front` until it fires or an event arrives that is not later.
  *
  * Nothing is allocated except when an array doubles. This is a hot path: it uses plain loops, and rare cases have their
- * own functions so that the rest can be inlined. `npm run bench` measures it (hold model).
+ * own functions so that the rest can be inlined. `npm run bench -- speed` measures it (hold model).
  */
 import { cacheAlignedArray, enlarged, integersOf } from '../core/cache-aligned-array.ts';
 import type { Micros } from '../core/time.ts';

@@ -2,7 +2,7 @@
 export interface Build {
   /** The package's version. */
   readonly version: string;
-  /** Hash of the code that results depend on: see `src/engine-id.mjs`. */
+  /** Hash of the code that results depend on: see `scripts/engine-id.mjs`. */
   readonly engine: string;
 }
 

@@ -2,10 +2,10 @@
 
 import '../kinds/registry.ts';
 
+export { BrokenProgram, checkProgram, type ProgramCheckOptions } from '../campaigns/hunt/check-program.ts';
 export type { ExplorationBounds } from '../explore/bounds.ts';
 export type { Exploration } from '../explore/exploration.ts';
 export type { ClusterPredicate, ClusterView, ExploredReplica } from '../explore/properties/cluster-view.ts';
-export { BrokenProgram, checkProgram, type ProgramCheckOptions } from '../programs/check-program.ts';
 export { runTranscript, TRANSCRIPT_HELP } from '../transcript/run-transcript.ts';
 export type { TranscriptOptions } from '../transcript/transcript-options.ts';
 export { TranscriptError } from '../transcript/transcript-options.ts';

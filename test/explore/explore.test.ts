@@ -1,4 +1,4 @@
-/** Explorations through `fivenines/testing`. `npm run validate:explore` has the larger counts and the planted bugs. */
+/** Explorations through `fivenines/testing`. `npm run validate -- explore` has the larger counts and the planted bugs. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

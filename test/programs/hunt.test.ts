@@ -1,4 +1,4 @@
-/** The short version of `npm run validate:programs`: the Raft example, simulated and for real. */
+/** The short version of `npm run validate -- programs`: the Raft example, simulated and for real. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';

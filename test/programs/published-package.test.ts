@@ -1,4 +1,4 @@
-/** The short version of `npm run validate:programs`: one published package, installed unmodified. It is skipped without a registry. */
+/** The short version of `npm run validate -- programs`: one published package, installed unmodified. It is skipped without a registry. */
 import { spawnSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';

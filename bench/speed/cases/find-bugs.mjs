@@ -24,8 +24,9 @@ function cpuSeconds() {
 
 export const run = ({ commit, bugs, runs, seed = 1 }) =>
   withTree(commit, async (root) => {
-    buildStep(root, TSC, '-p', 'bench/zoo', '--noCheck');
-    const built = join(root, 'bench/zoo/dist');
+    const project = commit === undefined ? 'bench' : 'bench/zoo';
+    buildStep(root, TSC, '-p', project, '--noCheck');
+    const built = join(root, project, 'dist');
     const { MUTANTS } = await load(built, 'bench/zoo/mutants.js');
     const { bundleMutant } = await load(built, 'bench/zoo/bundle.js');
     (await load(built, 'src/node/tune-engine.js')).tuneEngine('hunt');

@@ -1,5 +1,5 @@
 /**
- * `npm run validate:etcd [-- --count 60 --etcd /path/to/etcd --minutes 10]`: measures a real etcd beside the simulation.
+ * `npm run validate -- etcd [--count 60 --etcd /path/to/etcd --minutes 10]`: measures a real etcd beside the simulation.
  *
  * Exits with 0 if the distributions agree or etcd is not installed (which it says), 1 if they do not, 2 on wrong usage,
  * 3 if too little could be measured, 130 on Ctrl-C.

@@ -5,8 +5,8 @@
  */
 import type { Worker } from 'node:worker_threads';
 import { isOutOfMemory, OutOfMemory } from '../../node/memory.ts';
+import { takeThread } from '../../node/prestart-worker.ts';
 import { type Order, PROGRESS, type Reply, STOP, type ThreadData } from './answer-tasks.ts';
-import { takeThread } from './prestart-worker.ts';
 
 export interface WorkerPool<Task, Answer> {
   /**

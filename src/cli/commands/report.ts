@@ -3,7 +3,6 @@ import { existsSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { drawComparison } from '../../campaigns/compare/write-comparison.ts';
-import { packageVersion } from '../../node/package-version.ts';
 import {
   damaged,
   readStoredReport,
@@ -11,7 +10,8 @@ import {
   type StoredReport,
   storedRuns,
   UnreadableReport,
-} from '../../node/stored-report.ts';
+} from '../../campaigns/stored/stored-report.ts';
+import { packageVersion } from '../../node/package-version.ts';
 import { CHART_FORMATS, type ChartFormat, drawResult } from '../../node/write-report.ts';
 import { explainFailure, UsageError } from '../exit.ts';
 import type { ArgumentsOf } from '../options.ts';

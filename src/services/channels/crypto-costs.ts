@@ -1,4 +1,4 @@
-/** The CPU time of cryptography on one core, the median of three runs of `npm run bench:crypto`. docs/reference/file.md names the machine. */
+/** The CPU time of cryptography on one core, the median of three runs of `npm run bench -- crypto`. docs/reference/file.md names the machine. */
 import type { RecordCost } from '../../cluster/channels/channel.ts';
 import type { Micros } from '../../core/time.ts';
 

@@ -1,6 +1,6 @@
 /**
  * A fast reader for the EDN that nearly all operations are written in: maps with keywords as keys, vectors, keywords, integers and
- * nil. It gives the same values as `ednValue`, which reads everything else several times more slowly (`npm run bench`, Isolation).
+ * nil. It gives the same values as `ednValue`, which reads everything else several times more slowly (`npm run bench -- speed`, Isolation).
  */
 import type { HistoryValue } from './history-value.ts';
 

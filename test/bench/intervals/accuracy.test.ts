@@ -1,4 +1,4 @@
-/** A short version of `npm run validate:intervals -- estimates`. */
+/** A short version of `npm run validate -- intervals estimates`. */
 import { describe, expect, it } from 'vitest';
 import { accuracyOf } from '../../../bench/intervals/accuracy.ts';
 import { ESTIMATED_SYSTEMS } from '../../../bench/intervals/estimated-systems.ts';

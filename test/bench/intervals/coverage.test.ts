@@ -1,4 +1,4 @@
-/** A short version of `npm run validate:intervals`. */
+/** A short version of `npm run validate -- intervals`. */
 import { describe, expect, it } from 'vitest';
 import { coverageOf, fixedRuns, toPrecision } from '../../../bench/intervals/coverage.ts';
 import { grayFailure, REPAIRS, singleNode, threeReplicas } from '../../../bench/intervals/systems.ts';

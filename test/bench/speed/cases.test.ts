@@ -1,4 +1,4 @@
-/** The cases of `npm run bench` that have a model: ours and its peers simulate the same one. Speeds are not looked at. */
+/** The cases of `npm run bench -- speed` that have a model: ours and its peers simulate the same one. Speeds are not looked at. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';

@@ -89,7 +89,7 @@ describe('the recorded values', () => {
       expect(new Set(figures.map(({ quantity }) => quantity)).size, name).toBe(figures.length);
   });
 
-  it('are those of the pages (`npm run validate:truth -- --recorded` writes them)', () => {
+  it('are those of the pages (`npm run validate -- references --recorded` writes them)', () => {
     for (const [path, text] of filesOf(results))
       expect(readFileSync(join(projectRoot(), path), 'utf8'), path).toBe(text);
   });

@@ -1,6 +1,6 @@
 /**
  * Every check of `bench/truth/checks`, with fewer trials where they are many: tolerances grow by the root of how many
- * fewer. `npm run validate:truth` runs them in full.
+ * fewer. `npm run validate -- references` runs them in full.
  */
 import { describe, expect, it } from 'vitest';
 import { allChecks } from '../../../bench/truth/checks/all-checks.ts';

@@ -1,7 +1,7 @@
 /**
  * Queueing theory, from the whole simulator: clients, balancers, network, servers, CPUs. Closed forms as in TRUTH.md's
  * sources: M/M/1, M/M/c (Erlang C), n M/M/1 under random dispatch, the supermarket model of Mitzenmacher (2001). The full
- * sizes are run by `npm run validate:truth`; here runs are as short as tolerances of 3 to 6 % allow.
+ * sizes are run by `npm run validate -- references`; here runs are as short as tolerances of 3 to 6 % allow.
  */
 import { describe, expect, it } from 'vitest';
 import type { PoolSpec } from '../../../src/kinds/pool/pool.ts';

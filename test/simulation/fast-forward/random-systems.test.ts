@@ -1,4 +1,4 @@
-/** The short version of `npm run validate:truth -- fast-forward/agreement`. */
+/** The short version of `npm run validate -- references fast-forward/agreement`. */
 import { describe, expect, it } from 'vitest';
 import { compareRuns, extrapolatedShare, runPairs, scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
 import { drawSystem } from '../../../bench/truth/fast-forward/draw-system.ts';

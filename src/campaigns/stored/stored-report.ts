@@ -2,14 +2,14 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { readRecords } from '../campaigns/journal/journal.ts';
-import type { Comparison } from '../compare/comparison.ts';
-import { withPlaces } from '../compare/rank.ts';
-import { addMetricFamily, measurementsOf, metricFamilies } from '../measure/metric-families.ts';
-import type { Result, RunResult } from '../measure/result.ts';
-import { isSameBuild } from './build.ts';
-import { decodeText, explain } from './input.ts';
-import { parseJson } from './json.ts';
+import type { Comparison } from '../../compare/comparison.ts';
+import { withPlaces } from '../../compare/rank.ts';
+import { addMetricFamily, measurementsOf, metricFamilies } from '../../measure/metric-families.ts';
+import type { Result, RunResult } from '../../measure/result.ts';
+import { isSameBuild } from '../../node/build.ts';
+import { decodeText, explain } from '../../node/input.ts';
+import { parseJson } from '../../node/json.ts';
+import { readRecords } from '../journal/journal.ts';
 import { comparisonDamage, resultDamage } from './stored-shape.ts';
 
 export const STORED_NAMES = ['result.json', 'comparison.json'] as const;

@@ -58,7 +58,7 @@ const APART = [
 const inPackages = (path) => fileURLToPath(new URL(`../node_modules/${path}`, import.meta.url));
 /** One copy instead of yargs' two older ones, whose regular expressions take longer than the command line itself; modules instead of CommonJS. */
 const ALIAS = {
-  'string-width': fileURLToPath(new URL('cli/string-width.mjs', import.meta.url)),
+  'string-width': fileURLToPath(new URL('../src/cli/string-width.mjs', import.meta.url)),
   yaml: inPackages('yaml/browser/index.js'),
 };
 
@@ -68,9 +68,12 @@ const LICENCES = join(OUTPUT, 'LICENCES.txt');
 /** `npm ci` builds, and so does whatever is called next. Folders count too: they change when a file goes. */
 function isUpToDate() {
   const changed = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs;
-  const sources = readdirSync('src', { recursive: true }).map((name) => join('src', name));
+  const sources = ['src', 'scripts'].flatMap((folder) => [
+    folder,
+    ...readdirSync(folder, { recursive: true }).map((name) => join(folder, name)),
+  ]);
   const built = changed(LICENCES);
-  return ['src', ...sources, 'package.json', 'node_modules/.package-lock.json'].every((path) => changed(path) < built);
+  return [...sources, 'package.json', 'node_modules/.package-lock.json'].every((path) => changed(path) < built);
 }
 if (isUpToDate()) exit();
 

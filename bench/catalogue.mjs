@@ -1,0 +1,75 @@
+/** The programs of `npm run bench` and `npm run validate`. Paths start at the project's root. */
+export const CATALOGUE = {
+  bench: {
+    speed: {
+      file: 'bench/speed/main.mjs',
+      summary: 'speed of the simulator, beside other simulators and earlier versions',
+    },
+    shares: {
+      file: 'bench/speed/shares.mjs',
+      summary: 'CPU time by part of the simulator',
+    },
+    crypto: {
+      file: 'bench/crypto/main.mjs',
+      summary: 'CPU time of real ciphers and signatures, beside the defaults',
+    },
+    hunt: {
+      file: 'bench/zoo/main.ts',
+      summary: 'how soon hunts find planted bugs',
+    },
+    mutation: {
+      file: 'bench/mutation/main.ts',
+      summary: 'the share of random code mutations that hunts find',
+    },
+    correct: {
+      file: 'bench/zoo/correct.ts',
+      summary: 'false alarms of hunts on the unchanged algorithms',
+    },
+  },
+  validate: {
+    references: {
+      file: 'bench/truth/truth.ts',
+      summary: 'results against closed forms and published measurements',
+    },
+    intervals: {
+      file: 'bench/intervals/main.ts',
+      summary: 'coverage of confidence intervals',
+    },
+    estimates: {
+      file: 'bench/estimates/main.ts',
+      summary: 'estimates of long scenarios against sequential runs',
+    },
+    combinations: {
+      file: 'bench/combinations/main.ts',
+      summary: 'properties of generated whole scenarios',
+    },
+    explore: {
+      file: 'bench/explore/main.ts',
+      summary: 'the model checker against reference state counts and planted bugs',
+    },
+    real: {
+      file: 'bench/real/main.ts',
+      summary: 'predictions against real proxies and stores on loopback',
+    },
+    etcd: {
+      file: 'bench/truth/etcd/measure.ts',
+      summary: 'simulated failovers against a real etcd',
+    },
+    programs: {
+      file: 'bench/programs/validate.mjs',
+      summary: 'published packages and frameworks on the virtual clock',
+    },
+    traces: {
+      file: 'bench/traces/validate.mjs',
+      summary: 'scenarios drafted from traces against the traced latencies',
+    },
+    kinds: {
+      file: 'bench/kinds/remove-each.mjs',
+      summary: 'the project without each kind of service',
+    },
+    site: {
+      file: 'site/check.mjs',
+      summary: 'the built site in Chromium',
+    },
+  },
+};
