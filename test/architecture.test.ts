@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
+// @ts-expect-error: the scripts of the build are plain JavaScript.
+import { reachable } from '../scripts/import-graph.mjs';
 
 const SRC = resolve(import.meta.dirname, '../src');
 
@@ -119,6 +121,16 @@ describe('kinds of services', () => {
     const importers = local.filter(({ target }) => target === 'kinds/registry.ts').map(({ file }) => file);
     expect(importers).toContain('index.ts');
     expect(importers.filter((file) => file.startsWith('kinds/'))).toEqual([]);
+  });
+
+  it('import each other without a cycle', () => {
+    const kindOf = (file: string) => /^kinds\/([^/]+)\//.exec(file)?.[1];
+    const edges = local
+      .map(({ file, target }) => ({ from: kindOf(file), to: kindOf(target) }))
+      .filter(({ from, to }) => from !== undefined && to !== undefined && from !== to);
+    const importedBy = (kind: string) => edges.filter(({ from }) => from === kind).map(({ to }) => to);
+    expect(importedBy('pool')).toContain('cache');
+    expect(edges.filter(({ from, to }) => reachable([to], importedBy).has(from))).toEqual([]);
   });
 
   it('are imported by the layers above only where those are about one kind', () => {

@@ -16,8 +16,8 @@ import {
 } from '../../services/calls/downstream-calls.ts';
 import type { SessionPath } from '../../services/probe-path.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
-import { cachedServerCalls, callsOfServer } from '../cache/cache-server.ts';
-import type { PoolCache } from '../cache/pool-cache.ts';
+import { cachedServerCalls, callsOfServer } from './caching/cache-server.ts';
+import type { PoolCache } from './caching/pool-cache.ts';
 import type { PoolSpec } from './pool.ts';
 import type { PoolLedger } from './pool-ledger.ts';
 import type { ServerFailure } from './pool-messages.ts';

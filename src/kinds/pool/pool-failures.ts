@@ -10,7 +10,7 @@ import type {
   PoolNeeds,
 } from '../../services/failure-model.ts';
 import type { SystemSpec } from '../../services/service-kind.ts';
-import { isCached } from '../cache/miss-share.ts';
+import { isCached } from './caching/miss-share.ts';
 import type { PoolSpec } from './pool.ts';
 import { poolReduction } from './pool-reduction.ts';
 import type { ReleaseSpec } from './releases/release.ts';

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure, Symptom } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { PoolCache } from '../cache/pool-cache.ts';
+import type { PoolCache } from './caching/pool-cache.ts';
 import type { CallRecords } from './caller/in-flight-calls.ts';
 import type { PoolOutcome } from './caller/pool-call.ts';
 import type { PoolSpec } from './pool.ts';

@@ -30,7 +30,10 @@ export function createQueueEgress(
   let caller: StoreCaller | undefined;
   let evidence: StoreEvidence;
   const process = cluster.addProcess({
-    ...{ name, service, node, transport: 'stream' },
+    name,
+    service,
+    node,
+    transport: 'stream',
     create(environment) {
       queue = find();
       const { timeout, attemptTimeout, retry } = call;

@@ -3,7 +3,7 @@ import { NO_MESSAGES } from '../../../src/hunt/discover-message-kinds.ts';
 import { buildPlan } from '../../../src/hunt/plan-source.ts';
 import { planToScenario } from '../../../src/hunt/plan-to-scenario.ts';
 import { runPlan } from '../../../src/hunt/run-plan.ts';
-import { cacheSpace } from '../../../src/kinds/cache/hunt/cache-space.ts';
+import { cacheSpace } from '../../../src/kinds/pool/caching/hunt/cache-space.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { compiled } from '../../scenario/describe-system.ts';

@@ -8,7 +8,7 @@ import type { LoadContext, OfferedLoad } from '../../../scenario/service-format.
 import { entriesOf } from '../../../services/calls/call-entries.ts';
 import { isMadeOn } from '../../../services/calls/endpoints.ts';
 import type { CallSpec } from '../../../services/egress.ts';
-import { isCached } from '../../cache/miss-share.ts';
+import { isCached } from '../caching/miss-share.ts';
 import type { EndpointSpec, PoolSpec } from '../pool.ts';
 import { hasWaitTime } from '../service-time.ts';
 import { poolMessages } from './messages.ts';

@@ -13,13 +13,13 @@ import {
 } from '../../../scenario/compile/service-context.ts';
 import { compileLimits } from '../../../scenario/format/service-limits.ts';
 import { highestPrice } from '../../../scenario/machine-price.ts';
-import { compileCache } from '../../cache/format/compile-cache.ts';
-import { withEdge } from '../../load-balancer/edge.ts';
-import { isLoadBalancer } from '../../load-balancer/load-balancer.ts';
+import { compileCache } from '../caching/format/compile-cache.ts';
 import type { PoolSpec, RoutingSpec } from '../pool.ts';
 import { checkReleases, compileRelease } from './compile-release.ts';
 import { compileScaling } from './compile-scaling.ts';
+import { withEdge } from './edge.ts';
 import { compileEndpoints } from './endpoints.ts';
+import { isLoadBalancer } from './load-balancer.ts';
 import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
 import { initialServers } from './pool-size.ts';

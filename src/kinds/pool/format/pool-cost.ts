@@ -5,7 +5,7 @@ import { SECOND } from '../../../core/time.ts';
 import type { CostContext, ServiceCost } from '../../../scenario/service-format.ts';
 import type { ServiceSpec } from '../../../services/service.ts';
 import type { ClientSpec } from '../../../workload/client.ts';
-import { REPLAYED_MAX } from '../../cache/replay-traffic.ts';
+import { REPLAYED_MAX } from '../caching/replay-traffic.ts';
 import type { PoolSpec } from '../pool.ts';
 import { isPool } from '../pool.ts';
 

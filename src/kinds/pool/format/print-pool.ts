@@ -21,13 +21,13 @@ import {
   unlessSame,
 } from '../../../scenario/print/yaml-layout.ts';
 import type { PrintContext } from '../../../scenario/service-format.ts';
-import { printCacheService, printLocalCache } from '../../cache/format/print-cache.ts';
-import { withoutEdge } from '../../load-balancer/edge.ts';
+import { printCacheService, printLocalCache } from '../caching/format/print-cache.ts';
 import type { PoolSpec, ScalingSpec } from '../pool.ts';
 import type { ReleaseSpec } from '../releases/release.ts';
 import { isGuided } from '../releases/release.ts';
 import { preStopFor, ROLLING, revertAfterFor, usualTimes } from './compile-release.ts';
 import { standardNodePool } from './compile-scaling.ts';
+import { withoutEdge } from './edge.ts';
 import { printEndpoints } from './endpoints.ts';
 import { poolShape } from './pool-shape.ts';
 import { releaseShape } from './release-shape.ts';

@@ -4,28 +4,28 @@
  * control denies them.
  */
 
-import { balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
-import { createDistribution } from '../../core/distributions/create-distribution.ts';
-import { getOrCreate } from '../../core/get-or-create.ts';
-import { murmur3 } from '../../core/hash.ts';
-import { type RandomStream, randomInteger, randomStream } from '../../core/random/random-stream.ts';
-import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
-import { permissionsOf } from '../../services/access/access-spec.ts';
-import { type CallEntry, entriesOf, keySaltOf, pickOption, placeOf } from '../../services/calls/call-entries.ts';
-import { arrivingMix, isMadeOn, NO_ENDPOINT, pickEndpoint, sentMix } from '../../services/calls/endpoints.ts';
-import { branchKey } from '../../services/calls/fan-out.ts';
-import type { CallSpec } from '../../services/egress.ts';
-import type { InstallContext } from '../../services/service-kind.ts';
-import type { ClientSpec, EndpointMix, KeySpec } from '../../workload/client.ts';
-import { createKeyChooser } from '../../workload/keys/create-key-chooser.ts';
-import { rateCurveOf } from '../../workload/rate-curve.ts';
-import { keyName } from '../../workload/request-source.ts';
-import { distancesFrom } from '../pool/distances.ts';
-import type { Pool } from '../pool/install-pool.ts';
-import { isPool } from '../pool/pool.ts';
+import { balancingAlgorithms } from '../../../algorithms/balancing/registry.ts';
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import { murmur3 } from '../../../core/hash.ts';
+import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
+import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
+import { permissionsOf } from '../../../services/access/access-spec.ts';
+import { type CallEntry, entriesOf, keySaltOf, pickOption, placeOf } from '../../../services/calls/call-entries.ts';
+import { arrivingMix, isMadeOn, NO_ENDPOINT, pickEndpoint, sentMix } from '../../../services/calls/endpoints.ts';
+import { branchKey } from '../../../services/calls/fan-out.ts';
+import type { CallSpec } from '../../../services/egress.ts';
+import type { InstallContext } from '../../../services/service-kind.ts';
+import type { ClientSpec, EndpointMix, KeySpec } from '../../../workload/client.ts';
+import { createKeyChooser } from '../../../workload/keys/create-key-chooser.ts';
+import { rateCurveOf } from '../../../workload/rate-curve.ts';
+import { keyName } from '../../../workload/request-source.ts';
+import { Settling } from '../../cache/settling.ts';
+import { distancesFrom } from '../distances.ts';
+import type { Pool } from '../install-pool.ts';
+import { isPool } from '../pool.ts';
 import type { CacheWorld } from './cache-world.ts';
 import type { PoolCache } from './pool-cache.ts';
-import { Settling } from './settling.ts';
 
 /** About a second of CPU time. */
 export const REPLAYED_MAX = 2_000_000;

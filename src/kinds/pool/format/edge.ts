@@ -1,15 +1,15 @@
 /** The key `edge` of pools and caches. It stands for the balancer `nearest`, with health checks that take as long as the failover. */
 
-import { deepEqual } from '../../core/deep-equal.ts';
-import { defaultValues } from '../../core/parameters.ts';
-import type { DraftOf, ServiceContext } from '../../scenario/compile/service-context.ts';
-import { decodeDefault } from '../../scenario/decode/record.ts';
-import type { Vocabulary } from '../../scenario/vocabulary.ts';
-import { keyIn } from '../../scenario/yaml/tree.ts';
-import { cacheMessages } from '../cache/format/messages.ts';
-import type { PoolDraft } from '../pool/format/pool-shape.ts';
-import { balancersShape, failoverChecks } from '../pool/format/routing-shapes.ts';
-import type { RoutingSpec } from '../pool/pool.ts';
+import { deepEqual } from '../../../core/deep-equal.ts';
+import { defaultValues } from '../../../core/parameters.ts';
+import type { DraftOf, ServiceContext } from '../../../scenario/compile/service-context.ts';
+import { decodeDefault } from '../../../scenario/decode/record.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import { keyIn } from '../../../scenario/yaml/tree.ts';
+import { cacheMessages } from '../../cache/format/messages.ts';
+import type { RoutingSpec } from '../pool.ts';
+import type { PoolDraft } from './pool-shape.ts';
+import { balancersShape, failoverChecks } from './routing-shapes.ts';
 
 export function withEdge(service: DraftOf<PoolDraft>, { reporter, vocabulary }: ServiceContext): DraftOf<PoolDraft> {
   const { node, draft } = service;

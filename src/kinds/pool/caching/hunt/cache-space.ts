@@ -1,16 +1,16 @@
 /** The search space of caches. */
 
-import { mixIn, murmur3 } from '../../../core/hash.ts';
-import { MILLISECOND } from '../../../core/time.ts';
-import { nameOf, ofKind, type RecordedRun } from '../../../hunt/explain/recorded-run.ts';
-import type { TraceLine } from '../../../hunt/explain/trace-line.ts';
-import { writtenKeys } from '../../../hunt/fixed-options.ts';
-import { plannedClients, plannedTopology } from '../../../hunt/planned-system.ts';
-import type { SearchSpace } from '../../../hunt/search-space.ts';
-import type { Trace } from '../../../kernel/trace.ts';
-import { isPool } from '../../pool/pool.ts';
-import { cacheServiceOf, isCoherent } from '../cache.ts';
-import type { CacheObservation } from '../observations.ts';
+import { mixIn, murmur3 } from '../../../../core/hash.ts';
+import { MILLISECOND } from '../../../../core/time.ts';
+import { nameOf, ofKind, type RecordedRun } from '../../../../hunt/explain/recorded-run.ts';
+import type { TraceLine } from '../../../../hunt/explain/trace-line.ts';
+import { writtenKeys } from '../../../../hunt/fixed-options.ts';
+import { plannedClients, plannedTopology } from '../../../../hunt/planned-system.ts';
+import type { SearchSpace } from '../../../../hunt/search-space.ts';
+import type { Trace } from '../../../../kernel/trace.ts';
+import { cacheServiceOf, isCoherent } from '../../../cache/cache.ts';
+import type { CacheObservation } from '../../../cache/observations.ts';
+import { isPool } from '../../pool.ts';
 import { cacheProtocol } from './cache-protocol.ts';
 import { asCacheClient, cacheServices } from './cache-services.ts';
 import { drawCachePlan } from './draw-cache-plan.ts';

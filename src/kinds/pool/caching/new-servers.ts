@@ -3,9 +3,9 @@
  * each to warm up. The number of *new* servers, which joined less than a warm-up time ago, and the stage of the newest are part of
  * the regime instead. The samples of such a regime hold the additional misses, and what they cause at the origin and for the clients.
  */
-import { type Micros, SECOND } from '../../core/time.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
-import type { NodeId } from '../../kernel/observation.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
+import type { Kernel } from '../../../kernel/kernel.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
 import type { PoolCache } from './pool-cache.ts';
 
 /**

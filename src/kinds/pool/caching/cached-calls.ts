@@ -1,12 +1,12 @@
 /** Runs the reads and writes of one process through a cache (`CacheClient`): it calls the origin, keeps deadlines and counts. */
 
-import { CacheClient, type CachePaths, type Outcome } from '../../algorithms/caching/cache-client.ts';
-import type { Micros } from '../../core/time.ts';
-import type { CallFailure } from '../../kernel/call-failure.ts';
-import type { NodeId } from '../../kernel/observation.ts';
-import type { Egress, EgressCall } from '../../services/egress.ts';
-import type { RecordedRequest } from '../../workload/keys/recorded-requests.ts';
-import { exchangeOf } from './cache-messages.ts';
+import { CacheClient, type CachePaths, type Outcome } from '../../../algorithms/caching/cache-client.ts';
+import type { Micros } from '../../../core/time.ts';
+import type { CallFailure } from '../../../kernel/call-failure.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { Egress, EgressCall } from '../../../services/egress.ts';
+import type { RecordedRequest } from '../../../workload/keys/recorded-requests.ts';
+import { exchangeOf } from '../../cache/cache-messages.ts';
 import { isHit, type PoolCache } from './pool-cache.ts';
 
 export interface OriginLink {

@@ -5,16 +5,16 @@
  * such a gap. It runs ahead while traffic is replayed (`replay-traffic.ts`): before the first request, and after a gap in which the load
  * has changed.
  */
-import { getOrCreate } from '../../core/get-or-create.ts';
-import type { Micros } from '../../core/time.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
-import type { CallerSite, Egress } from '../../services/egress.ts';
-import type { InstallContext } from '../../services/service-kind.ts';
-import { isPool } from '../pool/pool.ts';
-import { sourceOf } from './cache.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import type { Micros } from '../../../core/time.ts';
+import type { Kernel } from '../../../kernel/kernel.ts';
+import type { CallerSite, Egress } from '../../../services/egress.ts';
+import type { InstallContext } from '../../../services/service-kind.ts';
+import { sourceOf } from '../../cache/cache.ts';
+import { WriteLog } from '../../cache/write-log.ts';
+import { isPool } from '../pool.ts';
 import type { PoolCache } from './pool-cache.ts';
 import { TrafficReplay } from './replay-traffic.ts';
-import { WriteLog } from './write-log.ts';
 
 const worlds = new WeakMap<Kernel, CacheWorld>();
 

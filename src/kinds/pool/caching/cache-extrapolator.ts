@@ -1,9 +1,9 @@
 /** Adds a pool's cache to the pool's part in the statistical fast-forward. Its counts follow those of the pool in each tally. */
-import { HOUR, toSeconds } from '../../core/time.ts';
-import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
-import type { InstallContext, SystemSpec } from '../../services/service-kind.ts';
-import type { PoolSpec } from '../pool/pool.ts';
-import { CACHE_COUNTS } from './measure/cache-metrics.ts';
+import { HOUR, toSeconds } from '../../../core/time.ts';
+import type { Extrapolator, ExtrapolatorContext } from '../../../services/extrapolation/extrapolator.ts';
+import type { InstallContext, SystemSpec } from '../../../services/service-kind.ts';
+import { CACHE_COUNTS } from '../../cache/measure/cache-metrics.ts';
+import type { PoolSpec } from '../pool.ts';
 import { NewServers } from './new-servers.ts';
 import type { PoolCache } from './pool-cache.ts';
 

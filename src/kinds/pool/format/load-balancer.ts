@@ -3,27 +3,27 @@
  * draft of a pool, so everything that works with pools works with it. `fivenines validate --print` shows that pool.
  */
 
-import { SECOND } from '../../core/time.ts';
-import type { DraftOf } from '../../scenario/compile/service-context.ts';
-import { algorithmShape } from '../../scenario/decode/algorithm-shape.ts';
-import { orNone } from '../../scenario/decode/alternatives.ts';
-import { listOfParts } from '../../scenario/decode/collections.ts';
-import { quantity } from '../../scenario/decode/quantity.ts';
-import { randomDuration } from '../../scenario/decode/random-quantity.ts';
-import { decodeDefault, longRecord, optional, required, withDefault } from '../../scenario/decode/record.ts';
-import { references } from '../../scenario/decode/scalars.ts';
-import { type Decoded, located, refine, type Shape } from '../../scenario/decode/shape.ts';
-import { attemptTimeoutField, connectTimeoutField, retryShape } from '../../scenario/format/call-policy-shape.ts';
-import { placementFields } from '../../scenario/format/placement-fields.ts';
-import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
-import { limitFields } from '../../scenario/format/service-limits.ts';
-import type { Reporter } from '../../scenario/problems/reporter.ts';
-import type { Vocabulary } from '../../scenario/vocabulary.ts';
-import { entryOf } from '../../scenario/yaml/tree.ts';
-import { poolMessages } from '../pool/format/messages.ts';
-import { type PoolDraft, poolShape } from '../pool/format/pool-shape.ts';
-import { releaseShape } from '../pool/format/release-shape.ts';
-import { failoverChecks, healthChecksShape, outlierEjectionShape } from '../pool/format/routing-shapes.ts';
+import { SECOND } from '../../../core/time.ts';
+import type { DraftOf } from '../../../scenario/compile/service-context.ts';
+import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
+import { orNone } from '../../../scenario/decode/alternatives.ts';
+import { listOfParts } from '../../../scenario/decode/collections.ts';
+import { quantity } from '../../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
+import { decodeDefault, longRecord, optional, required, withDefault } from '../../../scenario/decode/record.ts';
+import { references } from '../../../scenario/decode/scalars.ts';
+import { type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
+import { attemptTimeoutField, connectTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
+import { placementFields } from '../../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { limitFields } from '../../../scenario/format/service-limits.ts';
+import type { Reporter } from '../../../scenario/problems/reporter.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import { entryOf } from '../../../scenario/yaml/tree.ts';
+import { poolMessages } from './messages.ts';
+import { type PoolDraft, poolShape } from './pool-shape.ts';
+import { releaseShape } from './release-shape.ts';
+import { failoverChecks, healthChecksShape, outlierEjectionShape } from './routing-shapes.ts';
 
 export const LOAD_BALANCER = 'load-balancer';
 

@@ -1,26 +1,26 @@
 /** The cache of a pool while it runs: the contents of each server, and what all its servers and callers share. */
-import { BoundedCache } from '../../algorithms/caching/bounded-cache.ts';
-import { CacheNode, type Lookup } from '../../algorithms/caching/cache-node.ts';
-import { cachePolicies } from '../../algorithms/caching/registry.ts';
-import { createDistribution } from '../../core/distributions/create-distribution.ts';
-import type { DistributionSpec } from '../../core/distributions/distribution.ts';
-import { mix32, murmur3 } from '../../core/hash.ts';
-import { randomStream } from '../../core/random/random-stream.ts';
-import type { Micros } from '../../core/time.ts';
-import type { NodeId } from '../../kernel/observation.ts';
-import type { InstallContext } from '../../services/service-kind.ts';
-import type { ClientSpec } from '../../workload/client.ts';
-import { keyName } from '../../workload/request-source.ts';
-import type { Pool } from '../pool/install-pool.ts';
-import { type CacheSpec, isCoherent, sourceOf } from './cache.ts';
-import { CacheMeter } from './cache-meter.ts';
+import { BoundedCache } from '../../../algorithms/caching/bounded-cache.ts';
+import { CacheNode, type Lookup } from '../../../algorithms/caching/cache-node.ts';
+import { cachePolicies } from '../../../algorithms/caching/registry.ts';
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import type { DistributionSpec } from '../../../core/distributions/distribution.ts';
+import { mix32, murmur3 } from '../../../core/hash.ts';
+import { randomStream } from '../../../core/random/random-stream.ts';
+import type { Micros } from '../../../core/time.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { InstallContext } from '../../../services/service-kind.ts';
+import type { ClientSpec } from '../../../workload/client.ts';
+import { keyName } from '../../../workload/request-source.ts';
+import { type CacheSpec, isCoherent, sourceOf } from '../../cache/cache.ts';
+import { CacheMeter } from '../../cache/cache-meter.ts';
+import { ColdStart } from '../../cache/cold-start.ts';
+import type { CacheObservation } from '../../cache/observations.ts';
+import type { Settling } from '../../cache/settling.ts';
+import type { WriteLog } from '../../cache/write-log.ts';
+import type { Pool } from '../install-pool.ts';
 import { CacheSteadiness } from './cache-steadiness.ts';
 import { type CacheWorld, cacheWorldOf } from './cache-world.ts';
-import { ColdStart } from './cold-start.ts';
 import type { NewServers } from './new-servers.ts';
-import type { CacheObservation } from './observations.ts';
-import type { Settling } from './settling.ts';
-import type { WriteLog } from './write-log.ts';
 
 interface HeldEntries {
   readonly node: CacheNode;

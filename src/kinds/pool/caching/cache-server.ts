@@ -1,15 +1,15 @@
 /** What a server with a cache does with a request after its CPU work. */
-import { ABSENT, type Lookup, NO_LEASE } from '../../algorithms/caching/cache-node.ts';
-import type { Environment } from '../../algorithms/environment.ts';
-import type { CallFailure } from '../../kernel/call-failure.ts';
-import { DownstreamCalls, requestIdOf } from '../../services/calls/downstream-calls.ts';
-import type { CallSpec, Egress } from '../../services/egress.ts';
-import type { PoolSpec } from '../pool/pool.ts';
-import type { PoolRequest, ServerFailure } from '../pool/pool-messages.ts';
-import type { FailedAttempt } from '../pool/pool-view.ts';
-import type { CallsOver, ServerCalls, ServerCallsPlan } from '../pool/server-calls.ts';
-import type { ServerJob } from '../pool/server-job.ts';
-import type { CacheCommand, CacheReply } from './cache-messages.ts';
+import { ABSENT, type Lookup, NO_LEASE } from '../../../algorithms/caching/cache-node.ts';
+import type { Environment } from '../../../algorithms/environment.ts';
+import type { CallFailure } from '../../../kernel/call-failure.ts';
+import { DownstreamCalls, requestIdOf } from '../../../services/calls/downstream-calls.ts';
+import type { CallSpec, Egress } from '../../../services/egress.ts';
+import type { CacheCommand, CacheReply } from '../../cache/cache-messages.ts';
+import type { PoolSpec } from '../pool.ts';
+import type { PoolRequest, ServerFailure } from '../pool-messages.ts';
+import type { FailedAttempt } from '../pool-view.ts';
+import type { CallsOver, ServerCalls, ServerCallsPlan } from '../server-calls.ts';
+import type { ServerJob } from '../server-job.ts';
 import {
   type CachedCall,
   CachedCalls,

@@ -1,9 +1,9 @@
 /** Whether a cache is in a steady state that a fast-forward may extrapolate. */
-import type { CacheNode } from '../../algorithms/caching/cache-node.ts';
-import { MINUTE, type Micros, SECOND, toSeconds } from '../../core/time.ts';
-import { fastForwardMessages } from '../../services/extrapolation/messages.ts';
+import type { CacheNode } from '../../../algorithms/caching/cache-node.ts';
+import { MINUTE, type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import { fastForwardMessages } from '../../../services/extrapolation/messages.ts';
+import { Settling } from '../../cache/settling.ts';
 import type { PoolCache } from './pool-cache.ts';
-import { Settling } from './settling.ts';
 
 /** After this many failed fills in a row, the origin counts as down. Entries have then expired without being replaced. */
 const OUTAGE_FAILURES = 5;
