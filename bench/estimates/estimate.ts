@@ -1,0 +1,14 @@
+/** The only file of the campaign that calls the estimator. */
+import type { Result } from '../../src/measure/result.ts';
+import type { Scenario } from '../../src/scenario/scenario.ts';
+import { assembleEstimate } from '../../src/simulation/assemble-result.ts';
+import { whyNoEstimate } from '../../src/simulation/incidents/choose-method.ts';
+import { followPlan, planEstimates, USUAL_GOAL } from '../../src/simulation/incidents/plan-estimates.ts';
+
+/** The contents of result.json, or why the estimator refuses the scenario. */
+export function estimate(scenario: Scenario): Result | string {
+  const estimations = whyNoEstimate(scenario) ?? followPlan(planEstimates([scenario], USUAL_GOAL));
+  if (typeof estimations === 'string') return estimations;
+  const context = { version: '', interrupted: false, text: '', overrides: [] };
+  return assembleEstimate(estimations[0], USUAL_GOAL.precision, context);
+}

@@ -1,0 +1,44 @@
+/** The time scales of generated scenarios. The simpler a system is, the longer a run can be simulated in full. */
+import type { Draw, Mapping } from '../../combinations/generate/draw.ts';
+
+export interface Scale {
+  /** `whole`: any services. `tiers`: pools, caches and load balancers. `month`: pools without timers, for the chance of a month. */
+  readonly name: 'whole' | 'tiers' | 'month';
+  readonly durationSeconds: number;
+  /** The mean time between two occurrences of one source of disturbances. */
+  readonly gapSeconds: number;
+  /** The usual length of a fault. */
+  readonly faultSeconds: number;
+  /** The mean time between two requests of a client. */
+  readonly requestSeconds: number;
+}
+
+export const MONTH_SECONDS = 30 * 86_400;
+
+const WHOLE: Scale = { name: 'whole', durationSeconds: 3600, gapSeconds: 1500, faultSeconds: 60, requestSeconds: 3 };
+const TIERS: Scale = { name: 'tiers', durationSeconds: 21_600, gapSeconds: 3300, faultSeconds: 150, requestSeconds: 6 };
+const MONTH: Scale = {
+  name: 'month',
+  durationSeconds: MONTH_SECONDS,
+  gapSeconds: 2 * 86_400,
+  faultSeconds: 7200,
+  requestSeconds: 360,
+};
+
+export const scaleOf = (number: number): Scale => [MONTH, WHOLE, TIERS, WHOLE, TIERS][number % 5];
+
+export const seconds = (value: number): string => `${Math.max(1, Math.round(value * 1000))}ms`.replace(/000ms$/, 's');
+
+/** A multiple of the usual rate of a client. */
+export const rate = ({ requestSeconds }: Scale, factor = 1): string =>
+  `${Math.round((86_400 * factor) / requestSeconds)}/d`;
+
+/** A distribution with this mean. It is mostly narrow, since a reference has time for only a few dozen faults. */
+export function drawAround(draw: Draw, meanSeconds: number): string | Mapping {
+  if (draw.chance(0.15)) return { exponential: seconds(meanSeconds) };
+  return draw.chance(0.4)
+    ? seconds(meanSeconds)
+    : { uniform: `${seconds(0.6 * meanSeconds)}..${seconds(1.4 * meanSeconds)}` };
+}
+
+export const drawDate = (draw: Draw, { durationSeconds }: Scale): string => draw.seconds(60, durationSeconds - 60);

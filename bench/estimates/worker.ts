@@ -1,0 +1,15 @@
+/** A thread of the campaign: makes the reference of a scenario, or checks its estimate against a given one. */
+import '../../src/kinds/registry.ts';
+import { answerTasks } from '../../src/campaigns/threads/answer-tasks.ts';
+import { checkScenario } from './check-scenario.ts';
+import type { LongScenario } from './generate/long-scenarios.ts';
+import { makeReference, type Reference } from './reference.ts';
+
+export type Task = { readonly generated: LongScenario } & (
+  | { readonly effort: number }
+  | { readonly reference: Reference }
+);
+
+answerTasks(async (task: Task) =>
+  'effort' in task ? makeReference(task.generated, task.effort) : checkScenario(task.generated, task.reference),
+);
