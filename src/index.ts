@@ -2,6 +2,7 @@
 import './kinds/registry.ts';
 
 export type { FaultInjection, FaultKind, Strike } from './faults/fault-kind.ts';
+export type { FaultEffects } from './kernel/fault-effects.ts';
 export type { RequestServer, ServerHost, ServerRequest, ServiceKindDefinition } from './kinds/custom/definition.ts';
 export type { Result, RunResult, Summary } from './measure/result.ts';
 export type { Plugin, PluginRegistries } from './node/plugins/plugin.ts';

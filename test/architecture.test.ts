@@ -14,7 +14,7 @@ const LAYERS: Record<string, number> = {
   measure: 2.5,
   verify: 2.5,
   cluster: 3,
-  faults: 4,
+  faults: 3.75,
   workload: 3.5,
   services: 4,
   products: 4.5,
@@ -145,6 +145,14 @@ describe('kinds of services', () => {
       'playground → replicated-store',
       'testing → custom',
     ]);
+  });
+});
+
+describe('kinds of faults', () => {
+  it('are known to invariants by their declared effects, and not by their names', () => {
+    const readsName = /subscribe\('fault', \(\{[^}]*\bfault\b/;
+    const checkers = files.filter((file) => /\bverify\//.test(relative(SRC, file)));
+    expect(checkers.filter((file) => readsName.test(readFileSync(file, 'utf8')))).toEqual([]);
   });
 });
 

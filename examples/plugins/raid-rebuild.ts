@@ -8,6 +8,7 @@ export const raidRebuild: FaultKind = {
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,
+  effects: { disk: 'slowed', cpu: 'slowed' },
   degradation: 'disk stall',
   strains: { what: 'disk', parameter: 'factor' },
   needs: 'disk',

@@ -5,6 +5,7 @@ import type { DataEffect } from '../cluster/data-damage.ts';
 import type { Parameters, ParameterValues } from '../core/parameters.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
+import type { FaultEffects } from '../kernel/fault-effects.ts';
 import type { MessageObservation, NodeId, ProtocolObservation } from '../kernel/observation.ts';
 import type { Cause } from '../measure/incidents/causes.ts';
 import type { OutageHolds } from './overlapping-outages.ts';
@@ -63,6 +64,16 @@ export interface FaultKind {
   /** False for an instantaneous fault, for which a duration has no meaning. */
   readonly lasting: boolean;
   readonly parameters: Parameters;
+  /**
+   * All that the fault does to its targets. A function gets the fault's parameters, or only their defaults where no single fault is
+   * meant. Absent: the effects are unknown.
+   */
+  readonly effects?: FaultEffects | ((parameters: ParameterValues) => FaultEffects);
+  /**
+   * A hunt of a whole scenario injects it into every service that does not list its faults. A fault of the disk needs a service that
+   * holds data, and `losesData` needs `--beyond`.
+   */
+  readonly huntedByDefault?: true;
   /**
    * The cause that is reported when the fault degrades a service whose leader stays in office. Absent for kinds that
    * take nodes down, which is detected directly.

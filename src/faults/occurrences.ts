@@ -10,8 +10,10 @@ import type { ParameterValues } from '../core/parameters.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
 import type { EventHandle } from '../kernel/event-queue.ts';
+import type { FaultEffects } from '../kernel/fault-effects.ts';
 import type { NodeId, NodeObservation, ObservationKind } from '../kernel/observation.ts';
 import { servicesNamedBy } from './data-fault.ts';
+import { effectsOf } from './declared-effects.ts';
 import { describeGroup } from './describe-group.ts';
 import type { FaultInjection, FaultKind, Heal } from './fault-kind.ts';
 import type { FaultTimers } from './fault-timers.ts';
@@ -28,6 +30,7 @@ export interface ActiveFault {
   /** The fault's name in the scenario. */
   readonly name: string;
   readonly kind: string;
+  readonly effects?: FaultEffects;
   readonly description: string;
   readonly nodes: readonly NodeId[];
   /** Simulated times. Without `until`, the fault lasts until it is healed. */
@@ -101,7 +104,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
   let stepped: ((fault: ActiveFault) => void) | undefined;
 
   const publish = (entry: Entry, phase: 'start' | 'end'): void => {
-    const { id, kind: fault, description, nodes, until, losesData } = entry;
+    const { id, kind: fault, description, nodes, until, effects, losesData } = entry;
     const observation = {
       kind: 'fault',
       time: kernel.now,
@@ -111,6 +114,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       description,
       nodes,
       until,
+      effects,
       losesData,
     } as const;
     trace.publish(isDefaultName(entry) ? observation : { ...observation, name: entry.name });
@@ -246,6 +250,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         timers: new Set(),
         watchers: new Map(),
         inert: kind.inert?.(parameters) ?? false,
+        effects: effectsOf(kind, parameters),
         losesData: kind.losesData,
         endedBy: kind.endedBy,
         endsWithProcess: kind.endsWithProcess,

@@ -1,7 +1,10 @@
 /** The kinds of faults by name. Plug-ins add theirs before a scenario is read. */
 
 import { addToRegistry, checkMembers, whileInRegistry } from '../core/add-to-registry.ts';
+import type { ParameterValues } from '../core/parameters.ts';
+import type { FaultEffects } from '../kernel/fault-effects.ts';
 import { CAUSES } from '../measure/incidents/causes.ts';
+import { checkEffects, effectsOf } from './declared-effects.ts';
 import { TIMING_KEYS } from './fault.ts';
 import type { FaultKind } from './fault-kind.ts';
 import { alter } from './kinds/alter.ts';
@@ -61,6 +64,15 @@ const kinds = new Map(builtIn.map((kind) => [kind.name, kind]));
 
 export const faultKinds: ReadonlyMap<string, FaultKind> = kinds;
 
+/** The declared effects of a fault of a scenario or a plan. */
+export function effectsOfFault(fault: {
+  readonly kind: string;
+  readonly parameters?: ParameterValues;
+}): FaultEffects | undefined {
+  const kind = kinds.get(fault.kind);
+  return kind && effectsOf(kind, fault.parameters);
+}
+
 /** Makes `kind` known by its name. Throws if the name is taken, or if something is missing in it. */
 export function registerFault(kind: FaultKind): void {
   const inject = kind?.strike === undefined ? 'inject(injection)' : 'strike(injection)';
@@ -79,6 +91,7 @@ export function registerFault(kind: FaultKind): void {
     throw new TypeError(`${known} does not say whether it is lasting: false for an instantaneous fault`);
   const taken = [name, ...Object.keys(parameters)].find((key) => (TIMING_KEYS as readonly string[]).includes(key));
   if (taken !== undefined) throw new TypeError(`${known}: every fault has a key ${taken}, which says something else`);
+  if (kind.effects !== undefined) checkEffects(kind, effectsOf(kind) as FaultEffects);
   addToRegistry(kinds, kind, { called, needs });
 }
 

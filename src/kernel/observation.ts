@@ -13,6 +13,7 @@ import type { Micros } from '../core/time.ts';
 import type { CallFailure } from './call-failure.ts';
 import type { CallName } from './call-name.ts';
 import type { ExtrapolationObservation } from './extrapolation.ts';
+import type { FaultEffects } from './fault-effects.ts';
 import type { SecurityObservations } from './security-observation.ts';
 
 export type NodeId = number;
@@ -55,6 +56,8 @@ export interface FaultObservation {
   readonly description: string;
   /** The nodes that it touches. */
   readonly nodes: readonly NodeId[];
+  /** What its kind declares. Absent: unknown. */
+  readonly effects?: FaultEffects;
   /** The fault loses or corrupts durable data. */
   readonly losesData?: true;
   /** The simulated time at which the fault ends, if that is known at its start. */

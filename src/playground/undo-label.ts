@@ -1,10 +1,11 @@
-/** The verb on the button that ends a fault, by the kind of the fault. */
-const VERBS: ReadonlyMap<string, string> = new Map([
-  ['crash', 'Restart'],
-  ['kill', 'Restart'],
-  ['stop', 'Restart'],
-  ['pause', 'Resume'],
-  ['isolate', 'Reconnect'],
-]);
+import { ENDS_PROCESSES, type FaultEffects, hasAnyEffect } from '../kernel/fault-effects.ts';
 
-export const undoLabel = (kind: string): string | undefined => VERBS.get(kind);
+export const isolatesNodes = (effects: FaultEffects | undefined): boolean =>
+  hasAnyEffect(effects, { links: ['isolated', 'isolated-from-servers'] });
+
+/** The verb on the button that ends a fault. */
+export function undoLabel(effects: FaultEffects | undefined): string | undefined {
+  if (hasAnyEffect(effects, ENDS_PROCESSES)) return 'Restart';
+  if (effects?.processes === 'paused') return 'Resume';
+  return isolatesNodes(effects) ? 'Reconnect' : undefined;
+}

@@ -3,7 +3,7 @@
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
 import { MILLISECOND } from '../core/time.ts';
 import { createDraw } from '../hunt/draw/draw.ts';
-import { FAULTS_WITHOUT_RESTARTS } from '../hunt/general/general-fault-model.ts';
+import { faultsWithoutRestarts } from '../hunt/general/general-fault-model.ts';
 import type { CallScript, ServiceHunt } from '../hunt/kind-hunt.ts';
 import type { ProgramAdapter } from './adapter.ts';
 import type { InstalledProgram } from './service/install-program.ts';
@@ -12,7 +12,7 @@ import { drawTransaction, isolationModelOf, keysIn } from './transactions.ts';
 
 export const programHunt = (adapter: ProgramAdapter, operations: readonly OperationName[]): ServiceHunt => ({
   title: adapter.name,
-  ...(adapter.durable === false && { faults: FAULTS_WITHOUT_RESTARTS }),
+  ...(adapter.durable === false && { faults: faultsWithoutRestarts() }),
   script: { operations, ...(isolationModelOf(adapter) !== undefined && transactionsOf(adapter)) },
   unusable: [ADAPTER_ERROR, 'unsupported-module'],
   usesVm: true,

@@ -1,5 +1,6 @@
 /** What a service tells of the data that it has lost together with its disks, so that a backup can bring it back. */
 import type { Micros } from '../core/time.ts';
+import { effectsOfFault } from '../faults/registry.ts';
 import { type Kernel, PRIORITY } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { SystemSpec } from './service-kind.ts';
@@ -24,7 +25,7 @@ export interface ServiceDisks {
 }
 
 export const mayLoseDisks = ({ faults = [] }: Pick<SystemSpec, 'faults'>): boolean =>
-  faults.some(({ kind }) => kind === 'wipe');
+  faults.some((fault) => effectsOfFault(fault)?.disk === 'erased');
 
 /** Returns a function that has `check` called once, after the other faults of this instant. */
 export function afterThisInstant(kernel: Kernel, check: () => void): () => void {

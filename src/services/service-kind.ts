@@ -5,6 +5,7 @@
 
 import type { Cluster, World } from '../cluster/cluster.ts';
 import type { Topology } from '../cluster/topology.ts';
+import type { ParameterValues } from '../core/parameters.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { MetricMeter } from '../measure/meter.ts';
@@ -181,7 +182,7 @@ export interface SystemSpec {
   readonly jobs?: readonly JobClassSpec[];
   readonly monitoring?: MonitoringSpec;
   readonly maintenance?: readonly MaintenanceSpec[];
-  readonly faults?: readonly { readonly kind: string; readonly parameters?: Readonly<Record<string, unknown>> }[];
+  readonly faults?: readonly { readonly kind: string; readonly parameters?: ParameterValues }[];
   readonly repair?: readonly unknown[];
   readonly security?: { readonly access: readonly AccessSpec[] };
   readonly verify?: { readonly logs: boolean; readonly linearizability: boolean };

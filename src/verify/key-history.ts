@@ -82,9 +82,10 @@ export class KeyHistory {
     trace.subscribe('node', ({ node, change }) => {
       if (change === 'wipe' && voters.includes(node)) this.wiped.add(node);
     });
-    trace.subscribe('fault', ({ fault, losesData }) => {
+    trace.subscribe('fault', ({ effects, losesData }) => {
       // A wrong clock ends a short grace period early.
-      if ((losesData && fault !== 'wipe') || (fault.startsWith('clock-') && keys.grace < DAY)) this.grace = 0;
+      if ((losesData && effects?.disk !== 'erased') || (effects?.clock !== undefined && keys.grace < DAY))
+        this.grace = 0;
     });
     for (const kind of ['skipped-writes', 'extrapolation'] as const) {
       trace.subscribe(kind, () => {

@@ -1,5 +1,6 @@
 /** Tells how far a timer of a node may differ from simulated time, for invariants that bound timeouts. */
 import type { Micros } from '../core/time.ts';
+import { CHANGES_TIMERS, hasAnyEffect } from '../kernel/fault-effects.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 
@@ -19,8 +20,8 @@ export function watchTimers(trace: Pick<Trace, 'subscribe'>, drift: number): Tim
   let areClocksRight = true;
   let skippedUntil: Micros = -1;
   const pausedUntil = new Map<NodeId, Micros>();
-  trace.subscribe('fault', ({ fault }) => {
-    areClocksRight &&= fault !== 'clock-drift' && fault !== 'clock-rush';
+  trace.subscribe('fault', ({ effects }) => {
+    areClocksRight &&= !hasAnyEffect(effects, CHANGES_TIMERS);
   });
   trace.subscribe('skip', ({ time }) => {
     skippedUntil = time;

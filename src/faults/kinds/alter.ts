@@ -40,6 +40,7 @@ export const alter: FaultKind = {
   name: 'alter',
   summary: 'an attacker falsifies the contents of messages from the first group to the second (default: all nodes)',
   example: '{alter: [n1, n2], messages: raft/append, count: 1, at: 1min, for: 10s}',
+  effects: { links: 'impaired' },
   parameters: { messages: ATTACKED_KIND, count: ATTACK_COUNT },
   inject: ({ cluster, groups, parameters }) =>
     impairRoutes(cluster, sentBy(cluster, groups), {

@@ -8,6 +8,7 @@ export const bandwidth: FaultKind = {
   name: 'bandwidth',
   summary: 'limits the bandwidth of the links to `rate`, so that messages queue; the queue drains when the fault ends',
   example: '{bandwidth: leader of store, rate: 1MiB/s, at: 1h, for: 10min}',
+  effects: { links: 'throttled' },
   simpler: 'partition',
   parameters: {
     rate: { type: 'bandwidth', doc: 'the bandwidth of each affected link', min: 1 },

@@ -9,6 +9,8 @@ export const bitRot: FaultKind = {
   name: 'bit-rot',
   summary: 'a bit of a durable record flips permanently; the process detects it at its next restart',
   example: '{bit-rot: a follower of store, record: tail, at: 5min}',
+  effects: { disk: 'damaged' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: false,

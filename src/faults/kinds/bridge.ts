@@ -12,6 +12,7 @@ export const bridge: FaultKind = {
   name: 'bridge',
   summary: 'the second and the third group cannot reach each other, but both reach the first group',
   example: '{bridge: [n3, n1 and n2, n4 and n5], at: 1min, for: 30s}',
+  effects: { links: 'impaired' },
   targets: 'groups',
   groups: { min: 1, max: 3 },
   lasting: true,

@@ -8,6 +8,7 @@ export const clockDrift: FaultKind = {
   name: 'clock-drift',
   summary: 'the clocks of the node, and with them its timers, run fast by `rate`, or slow if it is negative',
   example: '{clock-drift: n1, rate: 10000ppm, at: 1h, for: 1h}',
+  effects: { clock: 'drifting' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

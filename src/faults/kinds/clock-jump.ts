@@ -7,6 +7,7 @@ export const clockJump: FaultKind = {
   name: 'clock-jump',
   summary: 'the wall clock jumps by `by`, permanently',
   example: '{clock-jump: leader of store, by: -2s, every: {exponential: 1d}}',
+  effects: { clock: 'offset' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: false,

@@ -11,6 +11,7 @@ export const clockRush: FaultKind = {
   name: 'clock-rush',
   summary: 'all clocks of the node advance by `by` at once, so timers that are due by then fire now',
   example: '{clock-rush: a follower of store, by: 500ms, at: 2s}',
+  effects: { clock: 'advanced' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: false,

@@ -9,6 +9,7 @@ export const clockSkew: FaultKind = {
   name: 'clock-skew',
   summary: 'the wall clock is off by `by` until healed',
   example: '{clock-skew: n1, by: 500ms, at: 1min, for: 5min}',
+  effects: { clock: 'offset' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -11,6 +11,7 @@ export const corruptBackup: FaultKind = {
   name: 'corrupt-backup',
   summary: 'a backup of a store becomes unusable, which is found only during a restore',
   example: '{corrupt-backup: nodes of store, which: latest-full, at: 1d}',
+  effects: { data: 'backup-corrupted' },
   parameters: {
     which: { type: { oneOf: WHICH }, doc: 'which of the finished backups become unusable', default: 'latest' },
   },

@@ -8,6 +8,8 @@ export const crash: FaultKind = {
   name: 'crash',
   summary: 'power failure: volatile state and unsynced data are lost; restarts when healed',
   example: '{crash: each node, mtbf: {exponential: 30d}, repair: {lognormal: {median: 5min, p99: 1h}}}',
+  effects: { processes: 'killed' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -8,6 +8,8 @@ export const delay: FaultKind = {
   name: 'delay',
   summary: 'adds a fixed or random latency to each message',
   example: '{delay: [zone a, rest], by: {normal: {mean: 50ms, sd: 10ms}}, at: 1h, for: 5min}',
+  effects: { links: 'impaired' },
+  huntedByDefault: true,
   byChance: true,
   parameters: {
     by: { type: 'random-duration', doc: 'added to the latency of every message' },

@@ -7,6 +7,7 @@ export const diskFull: FaultKind = {
   name: 'disk-full',
   summary: 'writes to the disk fail; when the fault heals, a process that halted because of it is restarted',
   example: '{disk-full: n3, at: 10min, for: 5min}',
+  effects: { disk: 'full' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -9,6 +9,8 @@ export const duplicate: FaultKind = {
   name: 'duplicate',
   summary: 'a share of the datagrams arrives twice',
   example: '{duplicate: all nodes, share: 10%, at: 0s}',
+  effects: { links: 'impaired' },
+  huntedByDefault: true,
   audible: true,
   byChance: true,
   needs: 'datagrams',

@@ -9,6 +9,7 @@ export const flap: FaultKind = {
   name: 'flap',
   summary: 'the links go down and up repeatedly, and are down for a share of each period',
   example: '{flap: n2, period: 2s, down: 50%, at: 1min, for: 1min}',
+  effects: { links: 'impaired' },
   simpler: 'partition',
   parameters: {
     period: {

@@ -5,6 +5,7 @@ export const flush: FaultKind = {
   name: 'flush',
   summary: 'empties the caches on the nodes at once; their servers keep running and keep their connections',
   example: '{flush: zone a, at: 10min}',
+  effects: { data: 'cache-flushed' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: false,

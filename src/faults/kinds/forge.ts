@@ -46,6 +46,7 @@ export const forge: FaultKind = {
   summary:
     'an attacker sends forged votes or writes, in the name of the first group, to the second (default: all nodes)',
   example: '{forge: [n2, n1], what: vote, at: 1min, for: 10s}',
+  effects: { links: 'impaired' },
   parameters: {
     what: {
       type: { oneOf: ['vote', 'write'] },

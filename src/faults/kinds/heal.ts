@@ -8,6 +8,7 @@ export const heal: FaultKind = {
   name: 'heal',
   summary: 'ends the active occurrences of a named fault, or of all faults',
   example: '{heal: split, at: 50s}',
+  effects: {},
   targets: 'none',
   groups: { min: 0, max: 0 },
   subject: 'fault',

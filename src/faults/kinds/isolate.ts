@@ -9,6 +9,8 @@ export const isolate: FaultKind = {
   name: 'isolate',
   summary: 'each node of the target is cut off from every other machine',
   example: '{isolate: leader of store, every: {exponential: 7d}, for: 30s}',
+  effects: ({ clients }) => ({ links: clients ? 'isolated' : 'isolated-from-servers' }),
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -7,6 +7,8 @@ export const kill: FaultKind = {
   name: 'kill',
   summary: 'SIGKILL: connections are reset and new ones are refused; written data survives; restarts when healed',
   example: '{kill: n2, at: 1h, for: 30s}',
+  effects: { processes: 'killed' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

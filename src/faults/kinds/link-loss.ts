@@ -10,6 +10,8 @@ export const linkLoss: FaultKind = {
   summary:
     'a share of the packets is lost: on all links of the group if one is given, or on the links between two groups',
   example: '{link-loss: [zone a, zone b], share: 5%, at: 1h, for: 10min}',
+  effects: { links: 'impaired' },
+  huntedByDefault: true,
   byChance: true,
   simpler: 'partition',
   parameters: {

@@ -10,6 +10,8 @@ export const lostFsync: FaultKind = {
   name: 'lost-fsync',
   summary: 'the disk acknowledges syncs without making the data durable, so a crash during the fault loses that data',
   example: '{lost-fsync: n1, at: 0s}',
+  effects: { disk: 'damaged' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -11,6 +11,7 @@ export const majoritiesRing: FaultKind = {
   name: 'majorities-ring',
   summary: 'a partial partition in which every server of the target reaches a different majority',
   example: '{majorities-ring: nodes of store, at: 1min, for: 1min}',
+  effects: { links: 'impaired' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -6,6 +6,8 @@ export const oneWayPartition: FaultKind = {
   name: 'one-way-partition',
   summary: 'messages from the first group to the second (or to all other nodes) are lost; the opposite direction works',
   example: '{one-way-partition: [leader of store, followers of store], at: 1min, for: 20s}',
+  effects: { links: 'partitioned' },
+  huntedByDefault: true,
   targets: 'groups',
   groups: { min: 1, max: 2 },
   lasting: true,

@@ -11,6 +11,7 @@ export const outage: FaultKind = {
   name: 'outage',
   summary: 'the servers of a rack, zone or region crash together; with `network`, its network is cut off too',
   example: '{outage: each zone, network: true, mtbf: {exponential: 1y}, repair: {lognormal: {median: 30min, p99: 6h}}}',
+  effects: ({ network }) => (network ? { processes: 'killed', links: 'partitioned' } : { processes: 'killed' }),
   targets: 'groups',
   groups: { min: 1, max: 1 },
   lasting: true,

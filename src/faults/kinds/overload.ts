@@ -11,6 +11,7 @@ export const overload: FaultKind = {
   name: 'overload',
   summary: 'another program takes a share of the CPU',
   example: '{overload: each node in zone a, share: 90%, every: {exponential: 7d}, for: 10min}',
+  effects: { cpu: 'slowed' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

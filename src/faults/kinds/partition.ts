@@ -6,6 +6,8 @@ export const partition: FaultKind = {
   name: 'partition',
   summary: 'no message passes between the groups. If only one group is given, it is cut off from all other machines',
   example: '{partition: [zone a, rest], at: 40d, for: 90s}',
+  effects: { links: 'partitioned' },
+  huntedByDefault: true,
   targets: 'groups',
   groups: { min: 1, max: 64 },
   lasting: true,

@@ -8,6 +8,8 @@ export const pause: FaultKind = {
   summary:
     'the process is frozen, as in garbage collection or a VM migration, and resumes without noticing when healed',
   example: '{pause: leader of store, every: {exponential: 10d}, for: 4s}',
+  effects: { processes: 'paused' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

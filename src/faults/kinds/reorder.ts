@@ -9,6 +9,8 @@ export const reorder: FaultKind = {
   name: 'reorder',
   summary: 'a share of the datagrams is delayed, so that later ones overtake them',
   example: '{reorder: all nodes, share: 20%, at: 0s}',
+  effects: { links: 'impaired' },
+  huntedByDefault: true,
   audible: true,
   byChance: true,
   needs: 'datagrams',

@@ -13,6 +13,7 @@ export const replay: FaultKind = {
   summary:
     'an attacker records messages from the first group to the second (default: all nodes), and resends them later',
   example: '{replay: [n1, n2], messages: raft/heartbeat, by: 30s, at: 1min, for: 10s}',
+  effects: { links: 'impaired' },
   parameters: {
     messages: ATTACKED_KIND,
     by: { type: 'duration', doc: 'the time from a message to the arrival of its copy', default: 5 * SECOND, min: 0 },

@@ -10,6 +10,8 @@ export const reset: FaultKind = {
   name: 'reset',
   summary: 'resets the connections between two groups, or all those of one group; in-flight messages are lost',
   example: '{reset: [leader of store, n2], at: 1min}',
+  effects: { links: 'impaired' },
+  huntedByDefault: true,
   targets: 'groups',
   groups: { min: 1, max: 2 },
   lasting: false,

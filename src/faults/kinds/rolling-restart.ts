@@ -8,6 +8,7 @@ export const rollingRestart: FaultKind = {
   name: 'rolling-restart',
   summary: 'stops and restarts each node in turn, and ends after the last one',
   example: '{rolling-restart: nodes of store, down: 5s, gap: 30s, every: 7d}',
+  effects: { processes: 'restarted' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -8,6 +8,7 @@ export const slowCpu: FaultKind = {
   name: 'slow-cpu',
   summary: 'everything on the CPU takes `factor` times as long',
   example: '{slow-cpu: n1, factor: 10, at: 30s, for: 2min}',
+  effects: { cpu: 'slowed' },
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -8,6 +8,8 @@ export const slowDisk: FaultKind = {
   name: 'slow-disk',
   summary: 'every disk operation takes `factor` times as long, plus `stall`',
   example: '{slow-disk: leader of store, factor: 50, at: 1min, for: 30s}',
+  effects: { disk: 'slowed' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -7,6 +7,8 @@ export const stop: FaultKind = {
   name: 'stop',
   summary: 'orderly stop, with everything synced; restarts when healed',
   example: '{stop: n2, at: 1h, for: 10min}',
+  effects: { processes: 'stopped' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

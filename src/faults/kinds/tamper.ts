@@ -21,6 +21,7 @@ export const tamper: FaultKind = {
   summary:
     'drops, delays, speeds up or duplicates single messages from the first group to the second (default: all nodes)',
   example: '{tamper: [n1, n2], messages: raft/vote-response, action: hold, by: 300ms, skip: 1, count: 2, at: 1.2s}',
+  effects: { links: 'impaired' },
   obscurity: 4,
   parameters: {
     messages: ATTACKED_KIND,

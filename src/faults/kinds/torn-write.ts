@@ -7,6 +7,8 @@ export const tornWrite: FaultKind = {
   name: 'torn-write',
   summary: 'a crash that leaves the first unsynced write half written on the disk; restarts when healed',
   example: '{torn-write: leader of store, at: 20s, for: 5s}',
+  effects: { processes: 'killed', disk: 'torn' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -7,6 +7,8 @@ export const wipe: FaultKind = {
   name: 'wipe',
   summary: 'a crash after which the node restarts with a blank disk; its data is lost permanently',
   example: '{wipe: n2, at: 1d, for: 30min}',
+  effects: { processes: 'killed', disk: 'erased' },
+  huntedByDefault: true,
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

@@ -1,23 +1,26 @@
 /** The faults that the services of a scenario tolerate, from the `faults` and `tolerates` of their kinds. */
 
-import { faultKinds } from '../../faults/registry.ts';
+import { effectsOfFault, faultKinds } from '../../faults/registry.ts';
+import { ENDS_PROCESSES, hasAnyEffect, MAKES_UNREACHABLE } from '../../kernel/fault-effects.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { PlannedFault } from '../plan.ts';
 import { partsOf } from '../shrink/machine-names.ts';
 import type { HuntedService, HuntedSystem } from './hunted-scenario.ts';
 
-const USUAL_FAULTS = [
-  ...['crash', 'kill', 'stop', 'pause', 'isolate', 'partition', 'one-way-partition'],
-  ...['reset', 'link-loss', 'duplicate', 'reorder', 'delay'],
-];
-const DISK_FAULTS = ['torn-write', 'slow-disk'];
-const DATA_LOSS = ['lost-fsync', 'bit-rot', 'wipe'];
-/** The faults that end processes. */
-export const RESTARTS: ReadonlySet<string> = new Set(['crash', 'kill', 'torn-write', 'stop', 'wipe']);
-const OUTAGES: ReadonlySet<string> = new Set([...RESTARTS, 'pause', 'isolate', 'partition', 'one-way-partition']);
+const huntedByDefault = (losesData: boolean): string[] =>
+  [...faultKinds.values()]
+    .filter((kind) => kind.huntedByDefault && Boolean(kind.losesData) === losesData)
+    .map(({ name }) => name);
 
-/** The usual faults without those of disks and without restarts: for a service that keeps its state in memory. */
-export const FAULTS_WITHOUT_RESTARTS = USUAL_FAULTS.filter((kind) => !RESTARTS.has(kind));
+/** The faults that a service must tolerate unless its kind lists others. */
+export const defaultFaults = (holdsData: boolean): string[] =>
+  huntedByDefault(false).filter((kind) => holdsData || effectsOfFault({ kind })?.disk === undefined);
+
+export const endsProcesses = (fault: Parameters<typeof effectsOfFault>[0]): boolean =>
+  hasAnyEffect(effectsOfFault(fault), ENDS_PROCESSES);
+
+/** The default faults for a service that keeps its state in memory. */
+export const faultsWithoutRestarts = (): string[] => defaultFaults(false).filter((kind) => !endsProcesses({ kind }));
 
 const sharedNodes = (a: HuntedService, b: HuntedService): number =>
   a.nodes.filter((node) => b.nodes.includes(node)).length;
@@ -26,10 +29,10 @@ const sharedNodes = (a: HuntedService, b: HuntedService): number =>
 export function faultsFor(service: HuntedService, { services }: HuntedSystem, beyond: boolean): readonly string[] {
   const neighbours = services.filter((other) => sharedNodes(service, other) > 0);
   const hasDisk = kindOf(service.spec).holdsData === true;
-  const own = service.faults ?? [...USUAL_FAULTS, ...(hasDisk ? DISK_FAULTS : [])];
+  const own = service.faults ?? defaultFaults(hasDisk);
   const isTolerated = (kind: string): boolean =>
     neighbours.every(({ faults }) => faults?.includes(kind) ?? !faultKinds.get(kind)?.losesData);
-  return [...own.filter(isTolerated), ...(beyond && hasDisk ? DATA_LOSS : [])];
+  return [...own.filter(isTolerated), ...(beyond && hasDisk ? huntedByDefault(true) : [])];
 }
 
 /** Leaves out each fault that could take down more nodes of a service than it tolerates. `faults`: ascending in time. */
@@ -54,8 +57,8 @@ export function withinTolerance(faults: readonly PlannedFault[], scenario: Hunte
 }
 
 /** At most this many. Of a partition, the smaller side counts. */
-function nodesDown({ kind, groups }: PlannedFault, service: HuntedService, { base, services }: HuntedSystem): number {
-  if (!OUTAGES.has(kind)) return 0;
+function nodesDown(fault: PlannedFault, service: HuntedService, { base, services }: HuntedSystem): number {
+  if (!hasAnyEffect(effectsOfFault(fault), MAKES_UNREACHABLE)) return 0;
   const sizeOf = (part: string): number => {
     const [role, name] = part.split(' of ');
     const owner = services.find(({ spec }) => spec.name === name);
@@ -64,5 +67,5 @@ function nodesDown({ kind, groups }: PlannedFault, service: HuntedService, { bas
     const size = { nodes: all, followers: all - 1, 'a majority': (all >> 1) + 1 }[role] ?? 1;
     return Math.min(size, sharedNodes(service, owner));
   };
-  return Math.min(...groups.map((group) => partsOf(group).reduce((sum, part) => sum + sizeOf(part), 0)));
+  return Math.min(...fault.groups.map((group) => partsOf(group).reduce((sum, part) => sum + sizeOf(part), 0)));
 }

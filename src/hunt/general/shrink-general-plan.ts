@@ -8,7 +8,7 @@ import type { Finding } from '../finding.ts';
 import type { Plan } from '../plan.ts';
 import { createSearch, leaveOut } from '../shrink/search.ts';
 import type { ShrinkOptions, Shrunk } from '../shrink/shrink-plan.ts';
-import { RESTARTS, withinTolerance } from './general-fault-model.ts';
+import { endsProcesses, withinTolerance } from './general-fault-model.ts';
 import { operationTimeout, withHealing } from './general-system.ts';
 import { scenarioOf } from './hunted-scenario.ts';
 
@@ -22,7 +22,7 @@ const BUDGET = 150;
 export function bugKeyOf({ plan, violation }: Omit<Finding, 'run'>): string | undefined {
   if (plan.scenario === undefined) return undefined;
   const signature = signatureOf(violation);
-  const restarts = signature === violation.property && plan.faults.some(({ kind }) => RESTARTS.has(kind));
+  const restarts = signature === violation.property && plan.faults.some(endsProcesses);
   return restarts ? `${signature} after a restart` : signature;
 }
 

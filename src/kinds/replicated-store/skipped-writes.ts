@@ -11,6 +11,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
+import { effectsOfFault } from '../../faults/registry.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import type { SkippedWrites } from '../../services/steady-state.ts';
@@ -46,7 +47,8 @@ export function createWriteSkipper(
   const random = randomStream(seed, `skipped-writes/${shards[0].name}`);
   const drawKeys = createKeyDraws(random);
   const shares = new Map<KeySpec | undefined, number[]>();
-  const mayLoseDisks = system.repair !== undefined || system.faults?.some(({ kind }) => kind === 'wipe') === true;
+  const mayLoseDisks =
+    system.repair !== undefined || system.faults?.some((fault) => effectsOfFault(fault)?.disk === 'erased') === true;
   let [skippedBefore, length]: Micros[] = [0, 0];
 
   return (writes) => {

@@ -157,9 +157,10 @@ function faultStateOf(
     }
   }
   return {
-    faults: active.map(({ name, kind, description, nodes: affected }) => ({
+    faults: active.map(({ name, kind, effects, description, nodes: affected }) => ({
       name,
       kind,
+      effects,
       text: description,
       at: affected.flatMap((node) => placeOf(node) ?? []),
     })),

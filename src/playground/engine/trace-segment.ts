@@ -6,6 +6,7 @@
  */
 
 import type { Micros } from '../../core/time.ts';
+import type { FaultEffects } from '../../kernel/fault-effects.ts';
 import type { ServiceStatus } from '../../services/service-status.ts';
 
 /**
@@ -96,6 +97,7 @@ export interface FaultState {
   readonly faults: readonly {
     readonly name: string;
     readonly kind: string;
+    readonly effects?: FaultEffects;
     readonly text: string;
     readonly at: readonly number[];
   }[];

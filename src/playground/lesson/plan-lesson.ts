@@ -114,7 +114,11 @@ function resolveAction(
     const node = heal.value;
     const fault = valueAt(segment.faultState, event).faults.findLast((one) => one.at.includes(placeOf(node)));
     if (fault === undefined) return messages.noFault(node);
-    return { action: { do: 'heal', fault: fault.name, at }, label: `${undoLabel(fault.kind) ?? 'Heal'} ${node}`, node };
+    return {
+      action: { do: 'heal', fault: fault.name, at },
+      label: `${undoLabel(fault.effects) ?? 'Heal'} ${node}`,
+      node,
+    };
   }
   if (set !== undefined) {
     return { action: { do: 'set', settings: set, at }, label: `Try ${set.map(([, to]) => to).join(', ')}` };

@@ -5,7 +5,7 @@ import type { ServiceStatus } from '../../services/service-status.ts';
 import type { FaultState, SentMessage } from '../engine/trace-segment.ts';
 import type { MessageAction, UserAction } from '../engine/user-action.ts';
 import type { Frame, VisibleMessage } from '../frame-at.ts';
-import { undoLabel } from '../undo-label.ts';
+import { isolatesNodes, undoLabel } from '../undo-label.ts';
 import { isAnswer, kindColour, shortKind } from './colours.ts';
 import { answerOf, shortName, stateOf, timeoutLeft } from './describe-view.ts';
 import { fireTimer, interfere } from './fork.ts';
@@ -103,7 +103,7 @@ function faults(show: Show, { views, faultState }: Frame, place: number): Templa
   const { power } = views[place];
   if (power === 'down' || power === 'off') return nothing;
   const target = { machine: show.current!.opened.layout.machines[place].name, at: show.now() };
-  const isCutOff = faultState.faults.some(({ kind, at }) => kind === 'isolate' && at.includes(place));
+  const isCutOff = faultState.faults.some(({ effects, at }) => isolatesNodes(effects) && at.includes(place));
   return html`${actionButton(show, 'Crash', { do: 'crash', ...target }, 'power failure: unsynced data is lost')}
     ${power === 'paused' ? nothing : actionButton(show, 'Pause', { do: 'pause', ...target }, 'the process freezes without noticing')}
     ${isCutOff ? nothing : actionButton(show, 'Cut off', { do: 'isolate', ...target }, 'no message reaches the node or leaves it')}`;
@@ -154,8 +154,8 @@ function everything(show: Show, place: number): TemplateResult {
 const undo = (show: Show, { faults }: FaultState, place: number): unknown[] =>
   faults
     .filter(({ at }) => at.includes(place))
-    .map(({ name, kind, text }) =>
-      actionButton(show, undoLabel(kind) ?? `End the ${text}`, {
+    .map(({ name, effects, text }) =>
+      actionButton(show, undoLabel(effects) ?? `End the ${text}`, {
         do: 'heal',
         fault: name,
         at: show.now(),

@@ -1,5 +1,6 @@
 /** Compiles `compression` and `security`, and finds the settings of theirs that have no effect. */
 
+import { effectsOfFault } from '../../faults/registry.ts';
 import { compressionFamily, securityFamily } from '../../measure/channels/channel-metrics.ts';
 import { namesOf } from '../../measure/metric-family.ts';
 import { usesTls } from '../../services/channels/security-spec.ts';
@@ -63,7 +64,7 @@ export function idleInChannels({ topology, services, faults, compression = [], s
   const { regionPairs, ...links } = topology.links;
   const isLimited =
     [...Object.values(links), ...Object.values(regionPairs)].some(({ bandwidth }) => Number.isFinite(bandwidth)) ||
-    faults.some(({ kind }) => kind === 'bandwidth');
+    faults.some((fault) => effectsOfFault(fault)?.links === 'throttled');
   const holdsData = (name: string): boolean => services.some((spec) => spec.name === name && kindOf(spec).holdsData);
   const idle = compression.flatMap(({ service, messages }): Ineffective[] => {
     if (!isLimited)

@@ -1,6 +1,7 @@
 /** Which keys a deletion or a corruption affects, and the keys with which a probe measures their share. */
 import { mix32, mixIn, murmur3 } from '../../core/hash.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
+import { effectsOfFault } from '../../faults/registry.ts';
 import type { KeySpace } from '../../workload/probe-keys.ts';
 import type { SystemSpec } from '../service-kind.ts';
 
@@ -28,7 +29,7 @@ export function drawDamagedKeys(random: RandomStream, share: number): (key: stri
 /** Adds keys to the space if a fault deletes a part of the data: one key would be deleted or not, whatever the share. */
 export function coveringDeletions(space: KeySpace, { faults = [] }: Pick<SystemSpec, 'faults'>): KeySpace {
   const shares = faults
-    .flatMap(({ kind, parameters }) => (kind === 'delete-data' ? Number(parameters?.share ?? 1) : []))
+    .flatMap((fault) => (effectsOfFault(fault)?.data === 'deleted' ? Number(fault.parameters?.share ?? 1) : []))
     .filter((share) => share > 0 && share < 1);
   if (shares.length === 0) return space;
   return {

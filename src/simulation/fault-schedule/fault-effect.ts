@@ -1,6 +1,8 @@
 /** What a fault does to machines and links, for the kinds that take machines down or cut links. */
 import type { Topology } from '../../cluster/topology.ts';
+import { effectsOf } from '../../faults/declared-effects.ts';
 import type { PreparedFault } from '../../faults/prepare-fault.ts';
+import { hasAnyEffect, hasOnlyEffects, MAKES_UNREACHABLE } from '../../kernel/fault-effects.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 
 export interface FaultEffect {
@@ -12,42 +14,43 @@ export interface FaultEffect {
 }
 
 type Groups = readonly (readonly NodeId[])[];
-type EffectOf = (groups: Groups, parameters: PreparedFault['parameters'], topology: Topology) => FaultEffect;
+type Cuts = NonNullable<FaultEffect['cuts']>;
 
 const serversIn = (group: readonly NodeId[], { nodes }: Topology): NodeId[] =>
   group.filter((node) => nodes[node].role !== 'client');
 
-const takesDown: EffectOf = ([group], _, topology) => ({ down: serversIn(group, topology) });
-
 /** A single group is cut off from all other machines. With several groups, machines in none of them reach every machine. */
-const partitions: EffectOf = (groups) => {
+function partition(groups: Groups): Cuts {
   const sides = new Map(groups.flatMap((group, side) => group.map((node) => [node, side] as const)));
-  if (groups.length === 1) return { down: [], cuts: (a, b) => sides.has(a) !== sides.has(b) };
-  return { down: [], cuts: (a, b) => sides.has(a) && sides.has(b) && sides.get(a) !== sides.get(b) };
-};
+  if (groups.length === 1) return (a, b) => sides.has(a) !== sides.has(b);
+  return (a, b) => sides.has(a) && sides.has(b) && sides.get(a) !== sides.get(b);
+}
 
-const isolates: EffectOf = ([group], { clients }, topology) => {
-  const isolated = new Set(serversIn(group, topology));
-  const isAffected = (node: NodeId): boolean => clients === true || topology.nodes[node].role !== 'client';
-  return { down: [], cuts: (a, b) => (isolated.has(a) && isAffected(b)) || (isolated.has(b) && isAffected(a)) };
-};
+function isolation(servers: readonly NodeId[], fromClients: boolean, topology: Topology): Cuts {
+  const isolated = new Set(servers);
+  const isAffected = (node: NodeId): boolean => fromClients || topology.nodes[node].role !== 'client';
+  return (a, b) => (isolated.has(a) && isAffected(b)) || (isolated.has(b) && isAffected(a));
+}
 
-const EFFECTS: ReadonlyMap<string, EffectOf> = new Map<string, EffectOf>([
-  ...['crash', 'kill', 'stop', 'pause', 'torn-write', 'wipe'].map((kind) => [kind, takesDown] as const),
-  ['partition', partitions],
-  ['one-way-partition', partitions],
-  ['isolate', isolates],
-  [
-    'outage',
-    (groups, parameters, topology) => ({
-      ...(parameters.network === true ? partitions(groups, parameters, topology) : {}),
-      down: serversIn(groups[0], topology),
-    }),
-  ],
-]);
+type Fault = Pick<PreparedFault, 'kind' | 'parameters'>;
 
-export const hasKnownEffect = ({ kind }: PreparedFault): boolean => EFFECTS.has(kind.name);
+/** Whether `effectOf` describes all that the fault does while it lasts. A torn or erased disk matters only after the restart. */
+export function hasKnownEffect({ kind, parameters }: Fault): boolean {
+  const effects = effectsOf(kind, parameters);
+  return (
+    hasAnyEffect(effects, MAKES_UNREACHABLE) &&
+    hasOnlyEffects(effects, { ...MAKES_UNREACHABLE, disk: ['torn', 'erased'] })
+  );
+}
 
-/** `groups` are the fault's resolved targets. Other kinds of fault have no effect here. */
-export const effectOf = ({ kind, parameters }: PreparedFault, groups: Groups, topology: Topology): FaultEffect =>
-  EFFECTS.get(kind.name)?.(groups, parameters, topology) ?? { down: [] };
+/** `groups` are the fault's resolved targets. */
+export function effectOf({ kind, parameters }: Fault, groups: Groups, topology: Topology): FaultEffect {
+  const { processes, links } = effectsOf(kind, parameters) ?? {};
+  const servers = (): NodeId[] => serversIn(groups.flat(), topology);
+  const down = hasAnyEffect({ processes }, MAKES_UNREACHABLE) ? servers() : [];
+  if (!hasAnyEffect({ links }, MAKES_UNREACHABLE)) return { down };
+  return {
+    down,
+    cuts: links === 'partitioned' ? partition(groups) : isolation(servers(), links === 'isolated', topology),
+  };
+}

@@ -15,6 +15,7 @@ import { summarize } from '../../measure/summarize.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
+import { demandDeclaredEffects } from './demand-declared-effects.ts';
 import {
   type ConformanceOptions,
   type ConformanceTests,
@@ -31,6 +32,7 @@ const RUNS = 20;
  * unless `numRuns` asks for more:
  *
  * - `example`: the kind's example is valid in a scenario;
+ * - `effects`: the fault takes down, erases and cuts off what its `effects` say, if it declares them;
  * - `repeatability`: the same seed gives the same run;
  * - `undoing`: after the fault ends, the store recovers and has violated no guarantee (skipped for kinds that lose
  *   data);
@@ -40,10 +42,10 @@ const RUNS = 20;
  * it('conforms', () => checkFault(raidRebuild));
  */
 export const checkFault = (kind: FaultKind, options: Omit<ConformanceOptions, 'options'> = {}): void =>
-  withFault(kind, () => runConformanceTests(kind.name, lawsOf(kind), { numRuns: RUNS, ...options }));
+  withFault(kind, () => runConformanceTests(kind.name, testsOf(kind), { numRuns: RUNS, ...options }));
 
 /** `kind` is registered while the tests are built and while they run. */
-function lawsOf(kind: FaultKind): ConformanceTests {
+function testsOf(kind: FaultKind): ConformanceTests {
   const { name } = kind;
   const limits: PlanLimits = {
     ...DEFAULT_LIMITS,
@@ -60,6 +62,9 @@ function lawsOf(kind: FaultKind): ConformanceTests {
   const space = { protocol: raft.name, options: {}, messageKinds: [], beyond: false };
   return {
     example: () => void scenarioWith(`faults: [${kind.example}]`),
+    effects: fc.property(faultArbitrary(limits, 3), ({ parameters }) =>
+      demandDeclaredEffects(kind, withDefaults(name, kind.parameters, parameters), scenarioWith('')),
+    ),
     repeatability: fc.property(planArbitrary(limits), (plan) => {
       const [once, again] = [1, 2].map(() => runPlan(plan).fingerprint);
       demand(once === again, 'a second run with the same seed was different');

@@ -4,6 +4,7 @@
  * while a fault lasts, after a disk was lost, or if hints may have expired.
  */
 import type { Micros } from '../../core/time.ts';
+import { type EffectSet, hasAnyEffect } from '../../kernel/fault-effects.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { CheckedService } from '../checked-service.ts';
@@ -11,7 +12,7 @@ import type { Invariant, InvariantContext } from '../invariant.ts';
 import { describeWrite, type HandledWrite } from '../key-history.ts';
 
 /** After one of these faults, a coordinator may take any time to store its hints. */
-const STALLS = new Set(['pause', 'slow-disk', 'disk-full', 'slow-cpu', 'overload', 'clock-drift']);
+const STALLS: EffectSet = { processes: ['paused'], cpu: ['slowed'], disk: ['slowed', 'full'], clock: ['drifting'] };
 
 export const hintedHandoff: Invariant = {
   name: 'hinted-handoff',
@@ -50,10 +51,10 @@ function watchStore(
   history.onAnswer.push((time, node, { write }) => {
     if (write?.acknowledged === history.step && time <= healed) required.set(write, { node, time });
   });
-  trace.subscribe('fault', ({ id, phase, fault, nodes }) => {
+  trace.subscribe('fault', ({ id, phase, effects, nodes }) => {
     if (phase === 'start') faults.add(id);
     else faults.delete(id);
-    if (STALLS.has(fault)) for (const node of nodes) stalled.add(node);
+    if (hasAnyEffect(effects, STALLS)) for (const node of nodes) stalled.add(node);
   });
   trace.subscribe('node', ({ time, node, change }) => {
     if (change !== 'crash' && change !== 'stop' && change !== 'halt') return;

@@ -4,6 +4,7 @@
  */
 import { isStoreRequest, isStoreResponse } from '../../algorithms/client-library/store-messages.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
+import { CHANGES_TIMERS, hasAnyEffect } from '../../kernel/fault-effects.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { CheckedService } from '../checked-service.ts';
 import type { Invariant, InvariantContext } from '../invariant.ts';
@@ -31,8 +32,8 @@ function watchStore(
   let areClocksRight = true;
   /** The read that a replica without the right to answer is handling at this moment. */
   let unleased: { readonly replica: ProcessId; readonly operation: number; readonly key: string } | undefined;
-  trace.subscribe('fault', ({ fault }) => {
-    areClocksRight &&= fault !== 'clock-drift' && fault !== 'clock-rush';
+  trace.subscribe('fault', ({ effects }) => {
+    areClocksRight &&= !hasAnyEffect(effects, CHANGES_TIMERS);
   });
   trace.subscribe('protocol', ({ service, event }) => {
     if (service !== name || event.type !== 'membership' || event.index <= epoch) return;

@@ -5,6 +5,7 @@
  * Under any faults, a verdict must also keep the contract of `DetectorEnvironment.judge`: it is about a peer, and it is a change.
  */
 import type { Standing } from '../../../algorithms/detection/detector.ts';
+import { ENDS_PROCESSES, hasOnlyEffects } from '../../../kernel/fault-effects.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { CheckedDetector } from '../../../verify/checked-service.ts';
@@ -27,7 +28,7 @@ export const detectorAccuracy: Invariant = {
     const disturb = (isCrash: boolean): void => {
       for (const group of timely) if (!isCrash || group.usesStreams) timely.delete(group);
     };
-    trace.subscribe('fault', ({ fault }) => disturb(['crash', 'kill', 'stop', 'heal'].includes(fault)));
+    trace.subscribe('fault', ({ effects }) => disturb(hasOnlyEffects(effects, ENDS_PROCESSES)));
     trace.subscribe('node', ({ node, change }) => {
       if (change === 'start') return;
       wereDown.add(node);

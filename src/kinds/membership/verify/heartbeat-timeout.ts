@@ -78,8 +78,8 @@ function watchGroup(
     `after ${toSeconds(silence)} s of silence` +
     (estimate ? `, at φ = ${estimate.phiAfter(silence).toFixed(3)} with a threshold of ${options?.threshold}` : '');
 
-  trace.subscribe('fault', ({ fault }) => {
-    hasClockRushed ||= fault === 'clock-rush';
+  trace.subscribe('fault', ({ effects }) => {
+    hasClockRushed ||= effects?.clock === 'advanced';
   });
   trace.subscribe('node', ({ node, change }) => {
     const view = change === 'resume' ? viewOf(node) : undefined;

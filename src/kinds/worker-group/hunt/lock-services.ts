@@ -5,9 +5,11 @@ import { lockService } from '../../../algorithms/state-machine/lock-service.ts';
 import { constantSpec } from '../../../core/distributions/distribution.ts';
 import { defaultValues } from '../../../core/parameters.ts';
 import { MILLISECOND } from '../../../core/time.ts';
+import { effectsOfFault } from '../../../faults/registry.ts';
 import { huntedAlgorithm } from '../../../hunt/hunted-algorithm.ts';
 import { type Plan, type PlannedFault, STORE } from '../../../hunt/plan.ts';
 import { partsOf } from '../../../hunt/shrink/machine-names.ts';
+import { hasOnlyEffects } from '../../../kernel/fault-effects.ts';
 import { defaultService } from '../../../scenario/print/default-values.ts';
 import { storeKind } from '../../replicated-store/kind.ts';
 import type { ReplicatedStoreSpec } from '../../replicated-store/store-spec.ts';
@@ -32,28 +34,20 @@ export const needsFence = (plan: Plan): boolean => !leaseTerms(plan).exclusive |
 function sparesWrites({ kind, groups, parameters }: PlannedFault): boolean {
   const parts = groups.flatMap(partsOf);
   const onlyStore = parts.every((part) => part.endsWith(`of ${STORE}`));
-  switch (kind) {
-    case 'crash':
-    case 'kill':
-    case 'slow-disk':
-    case 'clock-jump':
-    case 'heal':
-      return true;
+  if (kind === 'tamper') return onlyStore || String(parameters.messages).startsWith('store/');
+  // The storage stands on a client machine, and so is among the rest.
+  const sparesStorage = groups.length > 1 && !parts.includes('rest');
+  return hasOnlyEffects(effectsOfFault({ kind, parameters }), {
     // A worker that is stopped releases its lock at once, while its last write may still be in flight.
-    case 'stop':
-    case 'pause':
-      return onlyStore;
-    // The storage stands on a client machine, and so is among the rest.
-    case 'isolate':
-      return onlyStore || parameters.clients === false;
-    case 'partition':
-    case 'one-way-partition':
-      return groups.length > 1 && !parts.includes('rest');
-    case 'tamper':
-      return onlyStore || String(parameters.messages).startsWith('store/');
-    default:
-      return false;
-  }
+    processes: onlyStore ? ['killed', 'stopped', 'paused'] : ['killed'],
+    links: [
+      'isolated-from-servers',
+      ...(onlyStore ? (['isolated'] as const) : []),
+      ...(sparesStorage ? (['partitioned'] as const) : []),
+    ],
+    disk: ['slowed'],
+    clock: ['offset'],
+  });
 }
 
 export function lockServices(plan: Plan): readonly [ReplicatedStoreSpec, WorkerGroupSpec] {

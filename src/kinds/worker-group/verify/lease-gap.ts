@@ -3,6 +3,7 @@
  * so both are checked on the workers' own roles. A worker that was paused may act on old answers for one takeover time.
  */
 import { MILLISECOND, type Micros, toSeconds } from '../../../core/time.ts';
+import { CHANGES_TIMERS, hasAnyEffect } from '../../../kernel/fault-effects.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { CheckedElection } from '../../../verify/checked-service.ts';
@@ -76,8 +77,8 @@ function watchGroup(
     judge(time);
   };
 
-  trace.subscribe('fault', ({ fault, losesData }) => {
-    areClocksRight &&= fault !== 'clock-drift' && fault !== 'clock-rush' && losesData !== true;
+  trace.subscribe('fault', ({ effects, losesData }) => {
+    areClocksRight &&= !hasAnyEffect(effects, CHANGES_TIMERS) && losesData !== true;
   });
   trace.subscribe('node', ({ time, node, change }) => {
     if (!nodes.includes(node)) return;

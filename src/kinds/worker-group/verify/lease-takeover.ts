@@ -4,6 +4,7 @@
  * timeouts, which `verify.steadyLeader` asserts.
  */
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import { ENDS_PROCESSES, hasOnlyEffects } from '../../../kernel/fault-effects.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { CheckedElection } from '../../../verify/checked-service.ts';
 import type { Invariant, InvariantContext } from '../../../verify/invariant.ts';
@@ -32,8 +33,8 @@ function watchGroup(
 ): void {
   let isHealthy = true;
   let changedAt: Micros = 0;
-  trace.subscribe('fault', ({ fault }) => {
-    isHealthy &&= ['crash', 'kill', 'stop', 'heal', 'clock-jump'].includes(fault);
+  trace.subscribe('fault', ({ effects }) => {
+    isHealthy &&= hasOnlyEffects(effects, { ...ENDS_PROCESSES, clock: ['offset'] });
   });
   trace.subscribe('skip', ({ time }) => {
     changedAt = time;
