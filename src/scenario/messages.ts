@@ -346,7 +346,10 @@ export const messages = {
     }),
   nothingToBreak: (kind: string, needs: NonNullable<FaultKind['needs']>) => {
     const [reason, expected] = {
-      disk: [' here: only replicated stores write to disks', 'a machine that runs a replica'],
+      disk: [
+        ' here: no service on it holds data',
+        'a machine that runs a replica, or a plug-in kind with holdsData: true',
+      ],
       cache: [' here: the target has no cache', 'the nodes of a cache, or of a pool with a local cache'],
       datagrams: [
         ': only datagrams are duplicated or reordered, and every service here uses streams',

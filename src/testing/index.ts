@@ -39,7 +39,7 @@ export { checkModel, type ModelConformanceOptions, type ModelLawOptions } from '
 export { checkRangePlacement } from './conformance/check-range-placement.ts';
 export { checkRepairAction } from './conformance/check-repair-action.ts';
 export { checkScheduler } from './conformance/check-scheduler.ts';
-export { checkServiceKind } from './conformance/check-service-kind.ts';
+export { checkServiceKind, type ServiceKindOptions } from './conformance/check-service-kind.ts';
 export { checkStateMachine } from './conformance/check-state-machine.ts';
 export type { ConformanceOptions, LawOptions } from './conformance/run-conformance-tests.ts';
 export { type ClusterMatchers, matchers } from './matchers/matchers.ts';

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { rateLimiter as example } from '../../examples/plugins/rate-limiter.ts';
-import type { ServiceKindDefinition } from '../../src/kinds/custom/definition.ts';
+import { resolver as resolverExample } from '../../examples/plugins/resolver.ts';
+import { faultKinds } from '../../src/faults/registry.ts';
+import type { ServerRequest, ServiceKindDefinition } from '../../src/kinds/custom/definition.ts';
 import { withServiceKind } from '../../src/kinds/custom/register-service-kind.ts';
 import { metricsOf } from '../../src/measure/metrics.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -12,6 +14,7 @@ import { problemsOf } from '../services/run-text.ts';
 
 /** The example is typed against the built package. */
 const rateLimiter = example as unknown as ServiceKindDefinition;
+const resolver = resolverExample as unknown as ServiceKindDefinition;
 
 const plain: ServiceKindDefinition = {
   name: 'plain',
@@ -107,6 +110,7 @@ faults: [{crash: gate-1, at: 10s, for: 1s}]`,
     [{ name: 'cache' }, 'registered already'],
     [{ name: 'Plain' }, 'lower-case'],
     [{ name: 'latency' }, 'is taken'],
+    [{ holdsData: 'yes' }, 'true or false'],
     [{ server: undefined }, 'has no server(host)'],
     [{ options: { nodes: { type: 'integer', doc: '' } } }, 'has an option nodes'],
   ])('is refused with %j', (change, message) => {
@@ -114,7 +118,175 @@ faults: [{crash: gate-1, at: 10s, for: 1s}]`,
   });
 });
 
+const blamed = ({ causes }: ReturnType<typeof summaryOf>) => [
+  ...new Set(causes?.lostRequests.rows.map(({ service, cause }) => `${service}: ${cause}`)),
+];
+
+describe('a server with calls', () => {
+  const ONLY_MAIN = '{target: main}';
+  const BOTH = '{target: main, timeout: 200ms}, {target: spare}';
+  const withOutage = (kind: ServiceKindDefinition, calls: string, entry = 'gate') =>
+    summaryOf(
+      kind,
+      `services:
+  front: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: gate}]}
+  gate: {kind: ${kind.name}, instances: 1, calls: [${calls}]}
+  main: {kind: pool, instances: 1, serviceTime: 1ms}
+  spare: {kind: pool, instances: 1, serviceTime: 1ms}
+clients: {users: {target: ${entry}, ${USERS}}}
+controlPlane: off
+faults: [{crash: main-1, at: 60s}]`,
+    );
+  const serving = (request: (request: ServerRequest) => void): ServiceKindDefinition => ({
+    ...plain,
+    server: () => ({ request }),
+  });
+  const coalescing: ServiceKindDefinition = {
+    ...plain,
+    name: 'coalescing',
+    server() {
+      const waiting: ServerRequest[] = [];
+      const answerAll = (ok: boolean) => {
+        for (const each of waiting.splice(0)) ok ? each.reply() : each.fail('dependency');
+      };
+      return { request: (request) => waiting.push(request) === 1 && request.call('main', answerAll) };
+    },
+  };
+
+  it('answers from its cache until the TTL ends', () => {
+    // The answer is cached at the start of the warm-up, and again at 25 s and 55 s.
+    expect(withOutage(resolver, ONLY_MAIN).metrics.get('availability.requests')).toBeCloseTo(0.85, 2);
+  });
+
+  describe.each(['gate', 'front'])('with users at the %s', (entry) => {
+    it.each([plain, resolver, coalescing])(
+      'blames the dependency, although the caller times out first: $name',
+      (kind) => {
+        expect(blamed(withOutage(kind, ONLY_MAIN, entry))).toEqual(['main: too few replicas']);
+      },
+    );
+  });
+
+  it.each([
+    ['tries the next call', resolver],
+    [
+      'makes only the call that it names',
+      serving(({ call, reply, fail }) => call('spare', (ok) => (ok ? reply() : fail()))),
+    ],
+  ])('%s', (_, kind) => {
+    expect(withOutage(kind, BOTH).metrics.get('availability.requests')).toBe(1);
+  });
+
+  it('makes a call after its answer', () => {
+    const outcomes = new Set<boolean>();
+    const kind = serving(({ reply, call }) => {
+      reply();
+      call('main', (ok) => outcomes.add(ok));
+    });
+    expect(withOutage(kind, ONLY_MAIN).metrics.get('availability.requests')).toBe(1);
+    expect(outcomes).toEqual(new Set([true, false]));
+  });
+
+  it('takes the blame for its own errors', () => {
+    expect(
+      blamed(
+        withOutage(
+          serving(({ call, fail }) => call('spare', () => fail())),
+          BOTH,
+        ),
+      ),
+    ).toEqual(['gate: application error']);
+  });
+
+  it('takes the blame if it leaves its call no time', () => {
+    const late: ServiceKindDefinition['server'] = ({ setTimer }) => {
+      const waiting: ServerRequest[] = [];
+      let answered = 0;
+      return {
+        request: (request) => setTimer(waiting.push(request) % 32, 999_500),
+        timeout: () => waiting[answered++].succeed(),
+      };
+    };
+    expect(blamed(withOutage({ ...plain, server: late }, '{target: spare}'))).toEqual(['gate: slow response']);
+  });
+
+  it.each(['other', 2, -1])('is told that it has no call %s', (which) => {
+    expect(() =>
+      withOutage(
+        serving(({ call }) => call(which)),
+        BOTH,
+      ),
+    ).toThrow('its calls go to main, spare');
+  });
+});
+
+/** It answers each request once it is durable, and refuses to work without its records. */
+const journal: ServiceKindDefinition = {
+  ...plain,
+  holdsData: true,
+  server({ storage, incarnation }) {
+    const waiting: ServerRequest[] = [];
+    let isDamaged = false;
+    return {
+      start({ records, integrity }) {
+        isDamaged = integrity === 'corrupt' || (incarnation !== 0 && records.length === 0);
+        storage.append('boot', 100);
+        storage.sync(0);
+      },
+      request(request) {
+        if (isDamaged) return request.fail();
+        waiting.push(request);
+        storage.append(request.key, 100);
+        storage.sync(1);
+      },
+      synced: (token) => token === 1 && waiting.shift()?.reply(),
+      storageFailed: (token) => token === 1 && waiting.shift()?.fail('storage'),
+    };
+  },
+};
+
+describe('a kind that holds data', () => {
+  const textWith = (fault: string) => `services: {gate: {kind: plain, instances: 1}}
+clients: {users: {target: gate, ${USERS}}}
+faults: [{${fault}, at: 80s}]`;
+
+  it('gets no warning that a disk fault has no effect', () => {
+    const text = `name: test\nduration: 100s\n${textWith('slow-disk: gate-1')}`;
+    const outcome = (kind: ServiceKindDefinition) =>
+      withServiceKind(kind, () => JSON.stringify(parseScenario({ name: 'test.yaml', text, sha256: '' })));
+    expect(outcome(plain)).toContain('has no effect');
+    expect(outcome(journal)).not.toContain('has no effect');
+  });
+
+  it.each([
+    ['slow-disk: gate-1, stall: 2s', 'gate: disk stall'],
+    ['disk-full: gate-1', 'gate: disk full'],
+  ])('loses requests to %s', (fault, cause) => {
+    expect(blamed(summaryOf(journal, textWith(fault)))).toEqual([cause]);
+  });
+});
+
 describe('the conformance test of kinds', () => {
+  it('passes kinds with calls and with data', () => {
+    checkServiceKind(resolver, { numRuns: 2 });
+    checkServiceKind(journal, { numRuns: 2 });
+  });
+
+  it.each(['wipe', 'bit-rot'])('injects the declared fault %s', (fault) => {
+    expect(() => checkServiceKind({ ...journal, hunt: { faults: [fault] } })).toThrow(`{${fault}: n1`);
+  });
+
+  it.each([...faultKinds.values()].filter(({ targets, needsBackup }) => targets !== 'none' && !needsBackup))(
+    'can inject $name',
+    ({ name }) => {
+      checkServiceKind({ ...plain, hunt: { faults: [name] } }, { numRuns: 1 });
+    },
+  );
+
+  it('refuses an unknown fault', () => {
+    expect(() => checkServiceKind({ ...plain, hunt: { faults: ['crush'] } })).toThrow('"crush" in hunt.faults');
+  });
+
   let requests = 0;
   it.each<[string, ServiceKindDefinition['server']]>([
     ['answers', () => ({ request() {} })],

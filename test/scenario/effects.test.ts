@@ -164,7 +164,7 @@ describe('a fault', () => {
   it('needs something to break', () => {
     const slow = (target: string, services: string) =>
       warnings({ services, rest: `faults: [{slow-disk: ${target}, factor: 2, at: 1s, for: 1s}]` });
-    const idle = (target: string) => [`${target}: slow-disk has no effect here: only replicated stores write to disks`];
+    const idle = (target: string) => [`${target}: slow-disk has no effect here: no service on it holds data`];
     const both = `${POOL}, store: {kind: replicated-store, consensus: raft, nodes: n1}`;
     expect(slow('n1', POOL)).toEqual(idle('n1'));
     expect(slow('n2', both)).toEqual(idle('n2'));

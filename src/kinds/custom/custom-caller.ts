@@ -1,47 +1,28 @@
 /** The client library of a plug-in's kind. It makes one attempt; `services/calls/policy/` adds retries and the rest of the policy. */
 
-import type { Environment, Message, Process, ProcessId, TimerId } from '../../algorithms/environment.ts';
+import type { Environment, Process, TimerId } from '../../algorithms/environment.ts';
 import { firstId } from '../../algorithms/incarnation.ts';
 import { areConnected } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
 import { SECOND } from '../../core/time.ts';
 import type { CallFailure, Symptom } from '../../kernel/call-failure.ts';
+import type { CallsFailure } from '../../services/calls/downstream-calls.ts';
 import { TimerProcess } from '../../services/calls/policy/timer-process.ts';
-import type { CallerSite, Egress, EgressCall, EgressDone } from '../../services/egress.ts';
+import type { CallerSite, Egress, EgressDone } from '../../services/egress.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
-import type { CustomSpec, RefusalReason, ServiceKindDefinition } from './definition.ts';
+import { type CustomCall, type CustomReply, type CustomServers, MESSAGE_BYTES, SYMPTOMS } from './custom-messages.ts';
+import type { CustomSpec, ServiceKindDefinition } from './definition.ts';
 
 /** How long a caller passes over a server that did not answer: `fail_timeout` of nginx. */
 const AVOID_TIME = 10 * SECOND;
-export const MESSAGE_BYTES = 200;
-
-export interface CustomCall extends Message {
-  readonly kind: 'service-call';
-  readonly id: number;
-  readonly request: EgressCall;
-}
-
-export interface CustomReply extends Message {
-  readonly kind: 'service-reply';
-  readonly id: number;
-  readonly ok: boolean;
-  readonly reason?: RefusalReason;
-  /** The evidence of a failed call to another service. */
-  readonly downstream?: CallFailure;
-}
 
 interface Attempt {
+  readonly message: CustomCall;
   readonly server: number;
   readonly since: Micros;
   readonly timer: TimerId;
   readonly done: EgressDone;
 }
-
-export const SYMPTOMS: Readonly<Record<RefusalReason, Symptom>> = {
-  error: 'error',
-  overload: 'slots',
-  'rate-limit': 'rate-limit',
-};
 
 /** `servers` is filled by the time that processes start. */
 export function connectCustom(
@@ -49,7 +30,7 @@ export function connectCustom(
   route: ServiceKindDefinition['route'],
   { name, service, node, index }: CallerSite,
   { cluster, kernel }: InstallContext,
-  servers: () => readonly ProcessId[],
+  servers: () => CustomServers,
 ): Egress {
   const evidence = ({ server, since }: Attempt, symptom: Symptom): CallFailure => ({
     service: target,
@@ -59,10 +40,17 @@ export function connectCustom(
     since,
     until: kernel.now,
   });
+  /** The failure is that of a downstream service if the request failed there, or spent most of its time there. */
+  const explain = (attempt: Attempt, { downstream, delay }: CallsFailure): CallFailure =>
+    delay === undefined
+      ? (downstream ?? evidence(attempt, SYMPTOMS.dependency))
+      : { ...evidence(attempt, 'no-answer'), timedOut: true, suspect: downstream };
   const silence = (attempt: Attempt): CallFailure => {
     const to = nodes[attempt.server];
-    if (!cluster.isRunning(to)) return evidence(attempt, 'instance-down');
-    return evidence(attempt, areConnected(cluster, node, to) ? 'no-answer' : 'cut-off');
+    const held = servers().inspect(attempt.message);
+    if (!cluster.isRunning(to) || held === 'lost') return evidence(attempt, 'instance-down');
+    if (!areConnected(cluster, node, to)) return evidence(attempt, 'cut-off');
+    return held === undefined ? evidence(attempt, 'no-answer') : explain(attempt, held);
   };
   let send: Egress['call'] | undefined;
 
@@ -84,15 +72,16 @@ export function connectCustom(
       const attempt = attempts.get(id) as Attempt;
       attempts.delete(id);
       avoidUntil[attempt.server] = timers.now() + AVOID_TIME;
-      attempt.done(false, { ...silence(attempt), timedOut: reason === 'timeout' }, { reason, isUnknown: true });
+      const failure = reason === 'timeout' ? { timedOut: true, ...silence(attempt) } : silence(attempt);
+      attempt.done(false, failure, { reason, isUnknown: true });
     };
     send = (request, done) => {
       const [id, server] = [nextId++, choose(request.key >>> 0)];
       const timer = timers.after(request.timeout, () => giveUp(id, 'timeout'));
-      const attempt = { server, since: kernel.now, timer, done };
-      attempts.set(id, attempt);
       const message: CustomCall = { kind: 'service-call', id, request };
-      environment.send(servers()[server], message, MESSAGE_BYTES);
+      const attempt = { message, server, since: kernel.now, timer, done };
+      attempts.set(id, attempt);
+      environment.send(servers().addresses[server], message, MESSAGE_BYTES);
       return attempt;
     };
     return {
@@ -101,18 +90,22 @@ export function connectCustom(
       storageFailed() {},
       timeout: (timer) => timers.timeout(timer),
       receive(_, message) {
-        const { id, ok, reason = 'error', downstream } = message as CustomReply;
+        const { id, ok, reason = 'error', failure } = message as CustomReply;
         const attempt = attempts.get(id);
         if (attempt === undefined) return;
         attempts.delete(id);
         timers.cancel(attempt.timer);
         avoidUntil[attempt.server] = Number.NEGATIVE_INFINITY;
         if (ok) attempt.done(true);
-        else attempt.done(false, downstream ?? evidence(attempt, SYMPTOMS[reason]), { reason, isUnknown: false });
+        else
+          attempt.done(false, failure ? explain(attempt, failure) : evidence(attempt, SYMPTOMS[reason]), {
+            reason,
+            isUnknown: false,
+          });
       },
       disconnected(peer) {
         for (const [id, { server, timer }] of [...attempts]) {
-          if (servers()[server] !== peer) continue;
+          if (servers().addresses[server] !== peer) continue;
           timers.cancel(timer);
           giveUp(id, 'reset');
         }

@@ -21,6 +21,8 @@ export interface ServiceKindDefinition {
   readonly options?: Parameters;
   /** Finds a conflict between options that are valid on their own. */
   check?(options: ParameterValues): OptionConflict | undefined;
+  /** Its servers keep data in `host.storage`, so disk settings, disk faults and hunts for them apply. Default: false. */
+  readonly holdsData?: boolean;
   /** Creates the server of one node, at every start of that node. Only synced storage outlasts it. */
   server(host: ServerHost): RequestServer;
   /**
@@ -42,6 +44,8 @@ export interface ServerHost extends Environment {
   readonly options: ParameterValues;
   /** The addresses of all servers of the service, this one included. */
   readonly servers: readonly ProcessId[];
+  /** The target of each entry of the service's `calls`; for a `oneOf`, that of its first alternative. */
+  readonly calls: readonly string[];
   /** Shared by all servers of the service. */
   readonly meter: Pick<MetricMeter, 'add' | 'set' | 'record'>;
   /** Publishes plain data as a `service-event`. It never influences the run. */
@@ -63,11 +67,21 @@ export interface ServerRequest {
   readonly key: number;
   /** Makes the service's `calls`, and then answers with their outcome. `ended` is told of that outcome. */
   succeed(ended?: (ok: boolean) => void): void;
-  /** Answers with an error. The reason names the cause in reports. Default: `error`. */
+  /** Answers with success, and makes no call. */
+  reply(): void;
+  /**
+   * Makes one entry of the service's `calls`, with its policy, and does not answer. `which` is a position or a name in `ServerHost.calls`;
+   * RangeError for any other. `done` may be called at once. Before the answer, the call ends by the request's deadline.
+   */
+  call(which: string | number, done?: (ok: boolean) => void): void;
+  /**
+   * Answers with an error. The reason names the cause in reports. `dependency` blames the failed call of this request, or else the
+   * server's latest one. Default: `dependency` if a call of this request has failed, and otherwise `error`.
+   */
   fail(reason?: RefusalReason): void;
 }
 
-export type RefusalReason = 'error' | 'overload' | 'rate-limit';
+export type RefusalReason = 'error' | 'overload' | 'rate-limit' | 'dependency' | 'storage';
 
 export interface CustomSpec {
   readonly kind: string;

@@ -20,8 +20,8 @@ import { groupOf } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import type { Kind } from '../kind.ts';
 import { connectCustom } from './custom-caller.ts';
+import type { CustomServers } from './custom-messages.ts';
 import type { CustomSpec, ServiceKindDefinition } from './definition.ts';
-import type { CustomServers } from './install-custom.ts';
 import { installCustom } from './install-custom.ts';
 
 const CALLED = 'a kind of service';
@@ -55,10 +55,11 @@ const sectionNameOf = (kind: string): string => kind.replace(/-(\w)/g, (_, lette
 
 function customKind(definition: ServiceKindDefinition): Kind {
   checkDefinition(definition);
-  const { name, metrics = {}, route, invariants, hunt } = definition;
+  const { name, metrics = {}, route, holdsData, invariants, hunt } = definition;
   const kind: ServiceKind<CustomSpec, CustomServers> = {
     name,
     hasLoad: true,
+    holdsData,
     callable: {
       connect: (spec, caller, context) =>
         connectCustom(spec, route, caller, context, () => groupOf(kind, context.service(spec.name))),
@@ -113,6 +114,7 @@ function checkDefinition(definition: ServiceKindDefinition): void {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) refuse('needs a name of lower-case words joined by hyphens');
   if (writtenKinds().has(name)) refuse('is registered already: it needs another name');
   if (typeof summary !== 'string') refuse('has no summary: a line that says what it is');
+  if (!['boolean', 'undefined'].includes(typeof definition.holdsData)) refuse('needs true or false as holdsData');
   const taken = Object.keys(options).find(
     (key) => key in sharedFields(definition) || ['name', 'product', 'settings'].includes(key),
   );

@@ -6,23 +6,39 @@ import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { CallerSite, CallSpec, Egress, EgressCall } from '../egress.ts';
 import type { BaseSpec } from '../service.ts';
 import type { InstallContext } from '../service-kind.ts';
-import { callSteps, DownstreamCalls, type RequestFields } from './downstream-calls.ts';
+import { type CallsFailure, callSteps, DownstreamCalls, type RequestFields } from './downstream-calls.ts';
 import { fanOut } from './fan-out.ts';
 
 /** `name` is that of the server's process. */
 type ServerSite = Omit<CallerSite, 'call'>;
 
-/**
- * Makes the calls of one request. `done` may be called at once, and is never called if the machine goes down first. A server that
- * fails its own request should pass `failure` on, so that the downtime is attributed to the service that caused it.
- */
-export type MakeCalls = (request: EgressCall, done: (ok: boolean, failure?: CallFailure) => void) => void;
+/** Why the calls have not succeeded so far. */
+export type InspectCalls = () => CallsFailure | undefined;
+
+export interface CallSelection {
+  /** The position of one entry of `calls`. Absent: all entries. */
+  readonly entry?: number;
+  /** When the request reached the server, in simulated time. */
+  readonly arrivedOn: Micros;
+}
+
+export interface ServerCalls {
+  /** The target of each entry of `calls`; for a `oneOf`, that of its first alternative. */
+  readonly targets: readonly string[];
+  /**
+   * Makes calls for a request. `done` may be called at once, and is never called if the machine goes down first. A server that
+   * fails its own request should pass `failure` on, so that the downtime is attributed to the service that caused it.
+   */
+  make(request: EgressCall, selection: CallSelection, done: (failure: CallsFailure | undefined) => void): InspectCalls;
+  /** Why the oldest call in flight has no answer yet. */
+  inspectOldest(): CallFailure | undefined;
+}
 
 export interface ConnectedCalls {
   /** The client libraries, for a kind that starts and stops its servers itself. */
   readonly processes: readonly ProcessId[];
   /** Call it in the `create` of the server's process: calls in flight end with the incarnation. */
-  create(environment: Pick<Environment, 'now'>): MakeCalls;
+  create(environment: Pick<Environment, 'now'>): ServerCalls;
 }
 
 /** In the order of `calls`. RangeError for a target that cannot be called. */
@@ -44,7 +60,7 @@ export const processesOf = (egresses: readonly Egress[]): ProcessId[] =>
 
 interface WaitingRequest {
   readonly request: EgressCall;
-  readonly done: Parameters<MakeCalls>[1];
+  readonly done: Parameters<ServerCalls['make']>[2];
   readonly serial: number;
   /** On the server's clock. */
   readonly deadline: Micros;
@@ -82,12 +98,16 @@ export function connectCalls(
   return {
     processes: processesOf(egresses),
     create(environment) {
-      const downstream = new DownstreamCalls(environment, plan, ({ done }, failure) =>
-        done(failure === undefined, failure?.downstream),
-      );
-      return (request, done) => {
-        const deadline = environment.now() + request.timeout;
-        downstream.start({ request, done, serial: serial++, deadline, since: kernel.now });
+      const downstream = new DownstreamCalls(environment, plan, ({ done }, failure) => done(failure));
+      return {
+        targets: steps.all.map(({ entry }) => entry[0].call.target),
+        make(request, { entry, arrivedOn }, done) {
+          const deadline = environment.now() + request.timeout;
+          const job = { request, done, serial: serial++, deadline, since: arrivedOn };
+          downstream.start(job, entry === undefined ? undefined : [steps.all[entry]]);
+          return () => downstream.inspect({ from: node, call: job.serial, attempt: 1 });
+        },
+        inspectOldest: () => downstream.inspectOldest(),
       };
     },
   };

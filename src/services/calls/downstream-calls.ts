@@ -165,9 +165,10 @@ export class DownstreamCalls<Job> {
     this.byEndpoint = plan.steps.byEndpoint;
   }
 
-  start(job: Job): void {
+  /** `only`: the steps to make, for a server that chooses them itself. */
+  start(job: Job, only?: readonly Step[]): void {
     this.requests++;
-    const steps = this.byEndpoint?.get(this.plan.jobs.context(job)?.endpoint) ?? this.steps;
+    const steps = only ?? this.byEndpoint?.get(this.plan.jobs.context(job)?.endpoint) ?? this.steps;
     this.goOn({ job, steps, failure: undefined, next: 0, open: 0, slowest: undefined });
   }
 

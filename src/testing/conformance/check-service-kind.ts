@@ -13,53 +13,47 @@ import { buildChecked } from '../../simulation/run-scenario.ts';
 import { optionValues } from './option-values.ts';
 import type { ConformanceOptions } from './run-conformance-tests.ts';
 import { demand, runConformanceTests } from './run-conformance-tests.ts';
+import { declaredFaults, type FaultyCluster, faultyClusters, healthyClusters } from './service-faults.ts';
 
 /** Each case is a whole run, or two. */
 const RUNS = 10;
 const SECONDS = 30;
-/** Faults end before this time, and only later requests show whether the service has recovered. */
-const HEALED_AT = 10;
+/** Faults end within 10 s, and only requests from this second on show whether the service has recovered. */
 const JUDGED_FROM = 25;
-const DEFAULT_FAULTS = ['crash', 'pause', 'isolate'];
 
-interface DrawnCase {
+export interface ServiceKindOptions extends ConformanceOptions {
+  /** The targets of the service's `calls`. Each is an external service that always answers. Default: one, named `dependency`. */
+  readonly calls?: readonly string[];
+}
+
+interface DrawnCase extends FaultyCluster {
   readonly options: ParameterValues;
-  readonly servers: number;
-  readonly faults: readonly { readonly kind: string; readonly server: number; readonly at: number }[];
+  readonly calls: readonly string[];
 }
 
 /**
- * Checks a kind of service. Throws an Error that names the failed test and shows a small case. Each test tries 10 cases
- * unless `numRuns` asks for more. One client sends two requests a second, with a timeout of 2 s.
+ * Checks a kind of service. Throws an Error that names the failed test and shows a small case. Each test tries 10 cases, or `numRuns`,
+ * for each fault in `hunt.faults` (default: the faults of a hunt).
+ * One client sends two requests a second, with a timeout of 2 s.
  *
  * - `answers`: without faults, every request gets an answer or an error, and some succeed;
- * - `recovery`: the same holds 15 s after servers have crashed, paused or been cut off, as far as `hunt.faults` allows that;
+ * - `recovery`: the same holds 15 s after the faults have ended;
  * - `invariants`: no invariant is violated in such runs;
  * - `repeatability`: the same seed gives the same run, which fails if servers keep state outside themselves.
  *
  * @example
  * it('conforms', () => checkServiceKind(rateLimiter, { options: { rate: [5, 100] } }));
  */
-export function checkServiceKind(definition: ServiceKindDefinition, options: ConformanceOptions = {}): void {
-  const { name, hunt } = definition;
-  const kinds = DEFAULT_FAULTS.filter((kind) => hunt?.faults?.includes(kind) ?? true);
-  const fault = fc.record({
-    kind: fc.constantFrom(...(kinds.length === 0 ? DEFAULT_FAULTS : kinds)),
-    server: fc.nat(2),
-    at: fc.integer({ min: 1, max: HEALED_AT - 2 }),
-  });
+export function checkServiceKind(definition: ServiceKindDefinition, options: ServiceKindOptions = {}): void {
+  const { name } = definition;
+  const { calls = ['dependency'] } = options;
   const values = optionValues(definition.options ?? {}, options.options).filter(
     (each) => definition.check?.(each) === undefined,
   );
-  const cases = (faults: number): fc.Arbitrary<DrawnCase> =>
-    fc.record({
-      options: values,
-      servers: fc.integer({ min: 1, max: 3 }),
-      faults: fc.array(fault, { minLength: Math.min(1, faults), maxLength: faults }),
-    });
-  const faulty = cases(kinds.length === 0 ? 0 : 2);
-  const tests = {
-    answers: fc.property(cases(0), (drawn) => demandAnswers(simulate(definition, drawn).requests)),
+  const cases = (clusters: fc.Arbitrary<FaultyCluster>): fc.Arbitrary<DrawnCase> =>
+    fc.tuple(clusters, values).map(([cluster, chosen]) => ({ ...cluster, options: chosen, calls }));
+  const answers = fc.property(cases(healthyClusters), (drawn) => demandAnswers(simulate(definition, drawn).requests));
+  const testsOf = (faulty: fc.Arbitrary<DrawnCase>) => ({
     recovery: fc.property(faulty, (drawn) =>
       demandAnswers(simulate(definition, drawn).requests.filter(({ invokedAt }) => invokedAt >= JUDGED_FROM * SECOND)),
     ),
@@ -71,8 +65,12 @@ export function checkServiceKind(definition: ServiceKindDefinition, options: Con
       const [once, again] = [1, 2].map(() => simulate(definition, drawn).digest);
       demand(once === again, 'a second run with the same seed was different');
     }),
+  });
+  const clusters = [healthyClusters, ...declaredFaults(definition).map((kind) => faultyClusters(definition, kind))];
+  const run = (): void => {
+    for (const tests of [{ answers }, ...clusters.map(cases).map(testsOf)])
+      runConformanceTests(name, tests, { numRuns: RUNS, ...options });
   };
-  const run = (): void => runConformanceTests(name, tests, { numRuns: RUNS, ...options });
   if (isRegistered(definition)) run();
   else withServiceKind(definition, run);
 }
@@ -86,17 +84,26 @@ function demandAnswers(requests: readonly OperationObservation[]): void {
   );
 }
 
-function simulate({ name, options: declared = {} }: ServiceKindDefinition, { options, servers, faults }: DrawnCase) {
-  const keys = inBrackets(mapping(['kind', name], ...printParameters(declared, options)));
-  const injected = faults.map(({ kind, server, at }) => `{${kind}: n${1 + (server % servers)}, at: ${at}s, for: 2s}`);
+function simulate(
+  { name, options: declared = {} }: ServiceKindDefinition,
+  { options, servers, faults, calls }: DrawnCase,
+) {
+  const keys = inBrackets(
+    mapping(
+      ['kind', name],
+      ['calls', JSON.stringify(calls.map((target) => ({ target })))],
+      ...printParameters(declared, options),
+    ),
+  );
+  const dependencies = [...new Set(calls)].map((target) => `${JSON.stringify(target)}: {kind: external, latency: 1ms}`);
   const text = `
 name: conformance
 duration: ${SECONDS}s
 warmup: 0s
 topology: {nodes: ${servers}}
-services: {tested: ${keys}}
+services: {${[`tested: ${keys}`, ...dependencies].join(', ')}}
 clients: {users: {target: tested, arrivals: {constant: 2/s}, timeout: 2s, retry: {attempts: 1}}}
-faults: [${injected.join(', ')}]`;
+faults: [${faults.join(', ')}]`;
   const parsed = parseScenario({ name: 'conformance', text, sha256: '' });
   demand(parsed.ok, parsed.ok ? '' : parsed.problems.map(({ message }) => message).join('; '));
   const requests: OperationObservation[] = [];

@@ -75,7 +75,7 @@ export function idleWithoutStores({ services }: Scenario): readonly Ineffective[
   const hasDisks = services.some((service) => kindOf(service).holdsData);
   const unusedDisk: Ineffective = {
     path: ['topology', 'node', 'disk'],
-    why: ['only replicated stores write to disks, and there is none', 'a replicated store, or no disk'],
+    why: ['no service holds data', 'a replicated store, a plug-in kind with holdsData: true, or no disk'],
   };
   const hasInnerStore = services.some((service) => kindOf(service).innerStore !== undefined);
   const checks = [
