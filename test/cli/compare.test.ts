@@ -245,7 +245,7 @@ clients:
     expect(status).toBe(2);
   });
 
-  it('exits with 2 when no run has the figure that was asked for, and writes what there is', () => {
+  it('exits with 2 when no run has the metric that was asked for, and writes what there is', () => {
     const cwd = folderWith({ 'small.yaml': SMALL.replace(/faults:\n.*\n/, '') });
     const { status, stderr } = fivenines(
       ['compare', 'small.yaml', ...VARY, '--metrics', 'failover.p50', '--runs', '2'],

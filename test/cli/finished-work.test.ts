@@ -32,14 +32,14 @@ describe('finished runs', () => {
     await end;
   });
 
-  it('are not mixed with those of somebody else in the same folder', () => {
+  it('are not mixed with those of another user in the same folder', () => {
     expect(second.stderr).toMatch(
       /^fivenines: process \d+ \(npx fivenines run a\.yaml --jobs 1\) is writing to reports\/a: wait for it, or choose another folder with --out\n$/,
     );
     expect(second).toMatchObject({ status: 2, stdout: '' });
   });
 
-  it('are kept when somebody starts anew, who is told of them', () => {
+  it('are kept when a user starts anew, who is told of them', () => {
     const before = linesOf(cwd);
     const finished = before.length - 1;
     const runs = String(finished + 1);

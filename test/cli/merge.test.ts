@@ -48,7 +48,7 @@ describe('what shards make', () => {
       expect(fileOf(cwd, `merged/${name}`)).toBe(fileOf(cwd, `compared/${name}`));
   });
 
-  it('is asked for what is missing in it, and held to its scenario', () => {
+  it('is asked for what is missing in it, and checked against its scenario', () => {
     const folders = ['reports/small-1-of-2', 'reports/small-2-of-2'];
     const journal = join(cwd, folders[0], 'runs.jsonl');
     const lines = readFileSync(journal, 'utf8').split('\n');

@@ -170,7 +170,7 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     });
   });
 
-  it('do not begin where keys are thrown away, nor where nobody listens', async () => {
+  it('do not begin where keys are thrown away, nor where no server listens', async () => {
     await redis.config('SET', 'maxmemory-policy', 'allkeys-lru');
     const evicting = await call('run', 'mine.yaml');
     await redis.config('SET', 'maxmemory-policy', 'noeviction');

@@ -55,7 +55,7 @@ describe('fivenines run', () => {
     for (const line of lines) JSON.parse(line);
   });
 
-  it('leaves no page of other figures where it is to draw none', () => {
+  it('leaves no page of other metrics where it is to draw none', () => {
     const cwd = folderWith({ 'small.yaml': SMALL, 'index.html': 'old', 'play.html': 'old' });
     const { stdout } = fivenines(['run', 'small.yaml', '--runs', '1', '--out', '.', '--no-page'], { cwd, page: true });
     expect(stdout).toContain('Report    result.json');
@@ -165,7 +165,7 @@ describe('fivenines run', () => {
     expect(outcome.warnings.map(({ line }) => line)).toEqual([12]);
   });
 
-  it('writes the whole report even when nobody reads the summary to its end', async () => {
+  it('writes the whole report even when no reader reads the summary to its end', async () => {
     const cwd = folderWith();
     const child = spawn(process.execPath, [MAIN, 'run', 'small.yaml', '--runs', '1'], { cwd });
     child.stdout.destroy();

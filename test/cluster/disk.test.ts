@@ -382,7 +382,7 @@ describe('a faulty disk', () => {
     }
   });
 
-  it('stays corrupt for every life until it is rewritten', () => {
+  it('stays corrupt for every incarnation until it is rewritten', () => {
     const { w, actor } = rottenWorld('any');
     const first = recovery(w, actor, 6000);
     expect(first).toMatch(/^start corrupt/);

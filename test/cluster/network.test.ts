@@ -224,7 +224,7 @@ describe('datagrams', () => {
     expect(overtaken / count).toBeLessThan(0.1);
   });
 
-  it('reach the next life of a receiver that was restarted meanwhile, for they know only its address', () => {
+  it('reach the next incarnation of a receiver that was restarted meanwhile, for they know only its address', () => {
     const w = world(topology(2));
     const { receiver } = sendMany(w, 1, 0, 'datagram');
     w.at(300, () => w.cluster.crash(1));
@@ -267,7 +267,7 @@ describe('streams', () => {
     fc.assert(property, { seed: 1, numRuns: 60 });
   });
 
-  it('lose what is under way when they are reset, tell both ends, and go on over a new connection', () => {
+  it('lose what is in flight when they are reset, tell both ends, and go on over a new connection', () => {
     const afterReset = (transport: Transport, groups: readonly [number[], number[]]) => {
       const w = world(topology(3, linkPlan(linkSpec({ latency: constantSpec(15 * MS) }))));
       const { sender, receiver } = sendMany(w, 5, 10 * MS, transport);
@@ -333,7 +333,7 @@ describe('streams', () => {
     fc.assert(property, { seed: 1, numRuns: 60 });
   });
 
-  it('end behind what is still on the wire, or void it when the new life is faster', () => {
+  it('end behind what is still on the wire, or void it when the new incarnation is faster', () => {
     for (const [end, expected] of [
       ['stop', ['0: slow', 'disconnected 0']],
       ['crash', ['disconnected 0', '0: new']],
@@ -372,7 +372,7 @@ describe('streams', () => {
     ]);
   });
 
-  it('retransmit what was under way behind a lost message', () => {
+  it('retransmit what was in flight behind a lost message', () => {
     const w = world(topology(2));
     const { receiver } = sendMany(w, 2, 500, 'stream');
     let heal = (): void => {};
@@ -385,7 +385,7 @@ describe('streams', () => {
     expect(receiver.seen.slice(1).map(({ at }) => at)).toEqual([202 * MS, 202 * MS]);
   });
 
-  it('retransmit what was under way behind a message that arrived, however old the connection is', () => {
+  it('retransmit what was in flight behind a message that arrived, however old the connection is', () => {
     const w = world(topology(2));
     const sender = w.actor(0);
     const receiver = w.actor(1);
@@ -402,7 +402,7 @@ describe('streams', () => {
     expect(receiver.seen.slice(1).map(({ at }) => at - start)).toEqual([1 * MS, 202.5 * MS]);
   });
 
-  it('let what a dead process sent reach its peer, but not the next life of its peer', () => {
+  it('let what a dead process sent reach its peer, but not the next incarnation of its peer', () => {
     for (const peerDies of [false, true]) {
       const w = world(topology(2));
       const { receiver } = sendMany(w, 2, 5 * MS, 'stream');

@@ -14,7 +14,7 @@ function switching() {
 }
 
 describe('a process that is switched off', () => {
-  it('is not started with its machine, and nobody hears of an outage', () => {
+  it('is not started with its machine, and no observer hears of an outage', () => {
     const { c, cluster, kernel, told } = switching();
     kernel.run(1000);
     expect(told()).toEqual(['0 n1 start']);
@@ -99,7 +99,7 @@ describe('a process that is switched off', () => {
 });
 
 describe('a daemon', () => {
-  it('is there while everything else on its machine is off: faults strike it, and no core counts', () => {
+  it('is there while everything else on its machine is off: faults hit it, and no core counts', () => {
     const { kernel, cluster, at, actor, observed } = world(topology(1));
     const worker = actor(0);
     const daemon = actor(0, { name: 'daemon', daemon: true });

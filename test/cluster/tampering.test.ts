@@ -63,7 +63,7 @@ describe.each(TRANSPORTS)('tampering on a %s', (transport) => {
     expect(run(spec)).toEqual(['1 a', '11 b', '21 a', '26 b', '31 a']);
   });
 
-  it('counts matching messages: `skip` pass, `count` are struck', () => {
+  it('counts matching messages: `skip` pass, `count` are hit', () => {
     expect(run(tampering({ kind: 'a', skip: 1 }))).toEqual(['1 a', '11 b', '31 a']);
     expect(run(tampering({ skip: 1, count: 2 }))).toEqual(['1 a', '31 a']);
     expect(run(tampering({ kind: 'c' }))).toHaveLength(4);
@@ -114,7 +114,7 @@ describe.each(TRANSPORTS)('tampering on a %s', (transport) => {
     ]);
   });
 
-  it('knows what is under way, and loses it to a partition or a machine that is down', () => {
+  it('knows what is in flight, and loses it to a partition or a machine that is down', () => {
     const w = world(topology(2));
     const seen = w.observed('message');
     sendAll(w, ['a', 'b', 'c'], transport);

@@ -95,7 +95,7 @@ describe('a comparison', () => {
     expect(countVariants(assembleComparison(RUNS.slice(0, 4), CONTEXT))).toBe('4 variants, one seed');
   });
 
-  it('says whether the intervals are narrow enough, of the variants that have the figure', () => {
+  it('says whether the intervals are narrow enough, of the variants that have the metric', () => {
     const until = (halfWidth: number, seeds = 29) =>
       assembleComparison(alike(seeds), { ...CONTEXT, until: { metric: 'availability.requests', halfWidth, most: 50 } });
     expect(until(1e-9).until).toEqual({
@@ -168,7 +168,7 @@ describe('a comparison', () => {
 });
 
 describe('metrics', () => {
-  it('usual ones are taken where nobody asks', () => {
+  it('usual ones are taken where no user asks', () => {
     const { metrics } = assembleComparison(RUNS, { ...CONTEXT, metrics: [] });
     expect(metrics.filter(({ asked }) => asked).map(({ name }) => name)).toEqual([
       'availability.requests',

@@ -62,7 +62,7 @@ describe('axes of the file and of the command line', () => {
     expect(mergeAxes(file, added)).toEqual({ ok: false, message: expect.stringMatching(message) });
   });
 
-  it('have short names that tell them apart, and numbers where all values are of one kind', () => {
+  it('have short distinct names, and numbers where all values are of one kind', () => {
     const axes = describeAxes([
       { path: 'services.web.balancer', values: ['random', '{power-of-d-choices: {d: 3}}'] },
       { path: 'clients.web.rate', values: ['1000/s', '120/min'] },

@@ -68,7 +68,7 @@ describe('variants meet the same', () => {
   });
 });
 
-describe('the figures of a run', () => {
+describe('the metrics of a run', () => {
   it('are finite, without its confidence intervals, and without failovers that never were', () => {
     const [[calm]] = figures(STORE.replace(/faults:\n.*\n/, ''), 'duration', ['5s'], 1);
     expect(Object.values(calm).every(Number.isFinite)).toBe(true);

@@ -86,7 +86,7 @@ describe('a paired difference', () => {
     );
   });
 
-  it('that only rounding spreads is held to be constant', () => {
+  it('that only rounding spreads counts as constant', () => {
     const a = [0.1, 0.2, 0.7];
     const b = a.map((value) => value + 0.1);
     expect(pairedDifference(b, a)).toMatchObject({ standardDeviation: 0, varianceReduction: null });
@@ -104,7 +104,7 @@ describe('a paired difference', () => {
 });
 
 describe('a ranking', () => {
-  it('has the best first, ties by the order of the axis, and those without the figure last', () => {
+  it('has the best first, ties by the order of the axis, and those without the metric last', () => {
     const order = (info: MetricInfo) =>
       rankValues(
         [
@@ -122,7 +122,7 @@ describe('a ranking', () => {
     expect(order(LOWER).map(({ tiedWith }) => tiedWith)).toEqual([[1], [3, 1], [1], []]);
   });
 
-  it('turned round, of the negated figures, is the same', () => {
+  it('turned round, of the negated metrics, is the same', () => {
     const figure = fc.oneof(
       { weight: 9, arbitrary: fc.integer({ min: -50, max: 50 }) },
       { weight: 1, arbitrary: fc.constant(null) },

@@ -10,7 +10,7 @@ it('keeps its numbers when it grows, and shows them as integers', () => {
   expect([...integersOf(larger)]).toEqual([0, 0, 0, 0x3ff00000, 0, 0, 0, 0]);
 });
 
-it('hands out zeros that are nobody else’s, whatever the size', () => {
+it('hands out zeroed memory that is not shared, whatever the size', () => {
   const arrays = [8191, 8193, 3_000_001, 2_000_000, 5_000_000, 9000].map(cacheAlignedArray);
   for (const numbers of arrays) {
     expect(numbers.some((number) => number !== 0)).toBe(false);

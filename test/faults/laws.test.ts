@@ -63,7 +63,7 @@ describe.each([...faultKinds.values()].map((kind) => [kind.name, kind] as const)
     expect(keys.filter((key) => RESERVED.includes(key) || faultKinds.has(key))).toEqual([]);
   });
 
-  it('struck and healed, leaves the cluster as it was', () => {
+  it('injected and healed, leaves the cluster as it was', () => {
     const world = createFakeWorld();
     const before = world.cluster.state();
     const targets = kind.targets === 'none' ? [] : ['zone a'];

@@ -35,14 +35,14 @@ const startsOf = (world: FakeWorld, kind: string): [number, string][] =>
     .map(({ time, description }) => [time, description]);
 
 describe('at', () => {
-  it('strikes at each time and ends after its length', () => {
+  it('is injected at each time and ends after its length', () => {
     const spec = faultSpec('crash', ['n1'], { schedule: at(50, 10), length: constantSpec(5) });
     const world = run([spec], 100);
     expect(story(world)).toEqual(['+10 crash of n1', '-15 crash of n1', '+50 crash of n1', '-55 crash of n1']);
     expect(world.observations[0].until).toBe(15);
   });
 
-  it('strikes each member of `each …`', () => {
+  it('hits each member of `each …`', () => {
     const spec = faultSpec('outage', ['each zone in region eu'], { schedule: at(10) });
     expect(story(run([spec], 20))).toEqual(['+10 outage of zone a', '+10 outage of zone b', '+10 outage of zone c']);
   });
@@ -62,7 +62,7 @@ describe('at', () => {
     expect(world.observations.map(({ nodes }) => nodes)).toEqual([[0], [0], [3], [3]]);
   });
 
-  it('misses a target that is nobody, and says so', () => {
+  it('misses an empty target, and says so', () => {
     const world = createFakeWorld();
     world.service.leaderNow = undefined;
     const spec = faultSpec('pause', ['leader of store'], { schedule: at(10, 20), limit: 1 });
@@ -88,7 +88,7 @@ describe('at', () => {
 });
 
 describe('every', () => {
-  it('strikes again and again, gaps counted from injection to injection', () => {
+  it('is injected repeatedly, with gaps counted from injection to injection', () => {
     const schedule = { type: 'every', gap: constantSpec(10) } as const;
     const spec = faultSpec('pause', ['n1'], { schedule, length: constantSpec(4) });
     expect(startsOf(run([spec], 35), 'pause').map(([time]) => time)).toEqual([10, 20, 30]);
@@ -195,7 +195,7 @@ describe('bursts', () => {
     expect(Math.abs(followers - 1000)).toBeLessThan(90);
   });
 
-  it('do not count towards the limit, nor change when the fault itself strikes', () => {
+  it('do not count towards the limit, nor change when the fault itself is injected', () => {
     const spec = faultSpec('crash', ['n1'], { schedule: mtbf(HOUR, MINUTE), limit: 20 });
     const own = (world: FakeWorld) =>
       startsOf(world, 'crash').filter(([, description]) => description === 'crash of n1');

@@ -84,7 +84,7 @@ describe('a campaign', () => {
     expect(make(goOn(before), 100)).toEqual(make(whole, 100));
   });
 
-  it('hands out what was found out of order when nobody goes on', () => {
+  it('hands out what was found out of order when no worker goes on', () => {
     const campaign = createCampaign(RAFT, { seed: 3 });
     const trials = Array.from({ length: 60 }, () => campaign.next() as Trial);
     expect(campaign.feed(trials[49], pretend(trials[49]))).toEqual([]);

@@ -5,7 +5,7 @@ import { CANARY, withCanary } from '../../src/hunt/canary.ts';
 import { buildPlan } from '../../src/hunt/plan-source.ts';
 import { runPlan } from '../../src/hunt/run-plan.ts';
 
-it('the canary is found several times in the runs that every campaign makes of it, and is known to nobody else', () => {
+it('the canary is found several times in the runs that every campaign makes of it, and is known to no other campaign', () => {
   const campaign = createCampaign(CANARY.space, CANARY);
   const properties = withCanary(CANARY.space, () =>
     Array.from(

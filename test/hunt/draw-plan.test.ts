@@ -93,7 +93,7 @@ describe('drawPlan', () => {
     expect(new Set(plans.map(({ voters }) => voters)).size).toBeGreaterThanOrEqual(4);
   });
 
-  it('draws disks that lie off unless the scenario enables it, and owes no liveness then', () => {
+  it('draws lost fsyncs only if the scenario enables them, and requires no liveness then', () => {
     const kinds = (beyond: boolean) =>
       Array.from({ length: 600 }, (_, seed) => drawPlan({ ...RAFT, beyond }, seed)).filter(({ faults }) =>
         faults.some(({ kind }) => ['wipe', 'lost-fsync', 'bit-rot'].includes(kind)),
@@ -103,7 +103,7 @@ describe('drawPlan', () => {
     expect(kinds(true).every(({ healing }) => healing === undefined)).toBe(true);
   });
 
-  it('draws sizes of quorums that work with the number of voters, and owes no minority then that is needed', () => {
+  it('draws sizes of quorums that work with the number of voters, and requires no minority then that is needed', () => {
     const space = { ...RAFT, protocol: 'multi-paxos', messageKinds: [], carriers: ['multi-paxos/accept'] };
     const plans = Array.from({ length: 300 }, (_, seed) => drawPlan(space, seed));
     for (const { options, voters, adminOperations, healing } of plans) {
@@ -125,7 +125,7 @@ describe('drawPlan', () => {
     expect(drawn({ name: 'key-value', options: { sessions: 7 } })).toEqual(new Set([undefined]));
   });
 
-  it('draws clusters that fixed sizes of quorums work in, and leaves out nobody who is needed', () => {
+  it('draws clusters that fixed sizes of quorums work in, and leaves out no node that is needed', () => {
     const drawn = (options: ParameterValues) =>
       Array.from({ length: 200 }, (_, seed) =>
         drawPlan({ protocol: 'multi-paxos', options, beyond: false, ...NO_MESSAGES }, seed),
@@ -139,7 +139,7 @@ describe('drawPlan', () => {
     expect(() => drawn({ phase1Quorum: 101 })).toThrow(/work with no number of voters up to 100: phase1Quorum has 101/);
   });
 
-  it('grants what a motif wishes for, and leaves what is fixed', () => {
+  it('grants what a fault pattern wishes for, and leaves what is fixed', () => {
     const wishes = {
       voters: [4],
       spares: 1,
@@ -161,7 +161,7 @@ describe('drawPlan', () => {
     expect(drawn.some(({ options }) => options.snapshotKeep === 7)).toBe(false);
   });
 
-  it('leaves a minority out though the lead was handed over, and nobody whom fewer voters would need', () => {
+  it('leaves a minority out though the lead was handed over, and no node that fewer voters would need', () => {
     const plan = { ...drawPlan(RAFT, 1), healing: { at: 0, without: [1, 2], within: 0 } };
     const kept = (type: PlannedAdminOperation['type']) => {
       const adminOperations = [{ at: 1, type, nodes: [0] }];
@@ -182,7 +182,7 @@ describe('drawPlan', () => {
     expect(deaf({ checkQuorum: false })).toBeUndefined();
   });
 
-  it('calls as long as there is trouble, however often it may call', () => {
+  it('calls as long as there are faults, however often it may call', () => {
     const silenced = Array.from({ length: 200 }, (_, seed) => drawPlan(RAFT, seed)).filter(({ operations, faults }) => {
       const last = Math.max(0, ...faults.filter(({ kind }) => kind !== 'heal').map(({ at }) => at));
       return operations.length === OPERATIONS_MAX && operations[operations.length - 1].at < last / 2;
@@ -190,7 +190,7 @@ describe('drawPlan', () => {
     expect(silenced).toHaveLength(0);
   });
 
-  it('names each motif once', () => {
+  it('names each fault pattern once', () => {
     expect(new Set(FAULT_PATTERNS.map(({ name }) => name)).size).toBe(FAULT_PATTERNS.length);
   });
 });

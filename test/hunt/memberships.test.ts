@@ -26,7 +26,7 @@ describe('who may be missing', () => {
   });
 });
 
-it('leaves out admin operations after which nobody might have a vote', () => {
+it('leaves out admin operations after which no node might have a vote', () => {
   const [first, second, third] = [order('remove', 0), order('add-voter', 2), order('add-learner', 1)];
   expect(leavingSomebody([first, second, third], { voters: 2 })).toEqual([first, second, third]);
   const halfHearted = { ...second, for: 1 };

@@ -72,7 +72,7 @@ describe('runPlan', () => {
     expect(isolated.at(-1)).toBe('isolation of n3');
   });
 
-  it('gets going though somebody is heard and does not hear, the leader included', () => {
+  it('gets going though a node is heard and does not hear, the leader included', () => {
     for (const machine of [0, 1, 2]) {
       const healing = { at: 3 * SECOND, without: [machine], within: 10 * SECOND, deaf: true };
       const faults: string[] = [];
@@ -85,14 +85,14 @@ describe('runPlan', () => {
     }
   });
 
-  it('bears that a shrinker leaves nobody who could be deaf to somebody', () => {
+  it('tolerates a shrunk plan without a node that could be cut off one way', () => {
     const healing = { at: 3 * SECOND, without: [0], within: 10 * SECOND, deaf: true };
     expect(runPlan({ ...QUIET, voters: 1, operations: [], healing }).violations).toMatchObject([
       { property: 'liveness' },
     ]);
   });
 
-  it('reports a cluster that does not get going again, and what everybody waits for', () => {
+  it('reports a cluster that does not get going again, and what every node waits for', () => {
     const healing = { at: 3 * SECOND, without: [1, 2], within: 10 * SECOND };
     const [violation] = runPlan({ ...QUIET, healing }).violations;
     expect(violation.property).toBe('liveness');
@@ -144,7 +144,7 @@ describe('runPlan', () => {
     expect(violation.detail).toMatch(/^store@n\d has never answered a read of x that it had accepted/);
   });
 
-  it('blames nobody for a write that waits for a heartbeat because its datagram has overtaken another', () => {
+  it('blames no node for a write that waits for a heartbeat because its datagram has overtaken another', () => {
     const operations = Array.from({ length: 400 }, (_, i) => {
       const at = SECOND + Math.floor(i / 2) * 77_000;
       return { at, f: 'write', key: 'x', client: 0 } as const;
@@ -197,7 +197,7 @@ describe('runPlan', () => {
     expect(runPlan(taking(2)).violations).toEqual([]);
   });
 
-  it('reports reads that no new leader answers before somebody writes', () => {
+  it('reports reads that no new leader answers before a client writes', () => {
     registerConsensus({
       ...raft,
       name: 'idle-reader',
@@ -243,7 +243,7 @@ describe('runPlan', () => {
     });
   });
 
-  it('reports a run that was cut off where no liveness is owed, whatever counts', () => {
+  it('reports a run that was cut off where no liveness is required, whatever counts', () => {
     const endless = { ...QUIET, healing: undefined, duration: 3600 * SECOND };
     const unfinished = {
       property: UNFINISHED,

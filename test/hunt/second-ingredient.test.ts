@@ -28,7 +28,7 @@ function saidUntil(plan: Plan, end: number): string[] {
 }
 
 describe('a run that is continued', () => {
-  it('is the same up to there, and has more trouble from then on', () => {
+  it('is the same up to there, and has more faults from then on', () => {
     for (let seed = 0; seed < 25; seed++) {
       const plan = drawPlan(RAFT, seed);
       const reached = Math.round(endOfFaults(plan) / 2);
@@ -58,7 +58,7 @@ describe('branches of an algorithm', () => {
     expect(branches.size).toBeGreaterThan(100);
   });
 
-  it('are told apart by what came in, what was done about it, and whether something is not on disk yet', () => {
+  it('are distinguished by the input, the reaction to it, and whether data is unsynced', () => {
     const met: number[] = [];
     const nothing = (): void => {};
     const storage = { append: nothing, rewrite: nothing, sync: nothing };

@@ -48,7 +48,7 @@ describe('a hunt with an upgrade', () => {
     }
   });
 
-  it('does not shrink to an upgrade that no protocol bears', () => {
+  it('does not shrink to an upgrade that no protocol tolerates', () => {
     const restart = (at: number, version: string): PlannedAdminOperation => ({
       at,
       type: 'restart',

@@ -57,7 +57,7 @@ describe('the kernel', () => {
     expect(log).toEqual(['0/0: 0,0', '1/1: 0,0']);
   });
 
-  it('skips calendar time while machine time stands still', () => {
+  it('skips simulated time while machine time stands still', () => {
     const { kernel, log, note } = recorder();
     kernel.after(50, note, 0, 0, 'timer');
     kernel.at(1000, PRIORITY.fault, note, 0, 0, 'fault');
@@ -68,7 +68,7 @@ describe('the kernel', () => {
     expect(log).toEqual(['950/50: timer', '1000/100: fault']);
   });
 
-  it('may begin before zero: the warm-up is calendar time too, and machine time starts at 0', () => {
+  it('may begin before zero: the warm-up is simulated time too, and machine time starts at 0', () => {
     const kernel = new Kernel(-100);
     const log: string[] = [];
     const note = kernel.register(() => void log.push(`${kernel.now}/${kernel.machineNow}`));
@@ -83,7 +83,7 @@ describe('the kernel', () => {
     expect(log).toEqual(['-60/40', '-20/60', '0/80']);
   });
 
-  it('refuses to skip past a calendar event', () => {
+  it('refuses to skip past an event in simulated time', () => {
     const { kernel, note } = recorder();
     kernel.at(100, PRIORITY.fault, note);
     expect(() => kernel.skip(101)).toThrow(RangeError);

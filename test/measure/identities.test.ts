@@ -82,7 +82,7 @@ function expectPoolToAddUp({ counts, goodput, unanswered }: PoolSummary, load: r
   expect(sum(load.map(({ requests }) => requests))).toBe(arrived);
 }
 
-describe('figures of the same events', () => {
+describe('metrics of the same events', () => {
   it('agree for requests to pools and stores, whatever befalls them', () => {
     let lost = 0;
     fc.assert(

@@ -42,7 +42,7 @@ describe('an objective', () => {
     expect(of('met')).toBe(0);
   });
 
-  it('tells latencies apart that are closer than a bucket of the histogram', () => {
+  it('distinguishes latencies that are closer than a bucket of the histogram', () => {
     const of = measure(api('99% within 300ms', 'latency: {uniform: 299.7ms..300.1ms}'));
     expect(Math.abs(of('attained') - 0.75)).toBeLessThan(0.04);
   });

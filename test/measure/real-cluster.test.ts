@@ -131,7 +131,7 @@ describe('a run of the real cluster', () => {
     );
   });
 
-  it('is the same run when nobody watches', () => {
+  it('is the same run when no observer watches', () => {
     expect(run(FAULTS, false).fingerprint).toBe(fingerprint);
   });
 });

@@ -66,7 +66,7 @@ describe('the summary of runs', () => {
     expect(availability.time?.downtimeSecondsPerYear).toBeCloseTo(0.06 * 365 * 86_400, 3);
   });
 
-  it('is safe as JSON for one run, perfect availability and absent figures', () => {
+  it('is safe as JSON for one run, perfect availability and absent metrics', () => {
     const summary = summarize([run({}, { userUptime: undefined })]);
     expect(summary.availability.time).toMatchObject({ mean: 1, ci95: null, nines: null, downtimeSecondsPerYear: 0 });
     expect(summary.availability).not.toHaveProperty('userUptime');
@@ -193,7 +193,7 @@ describe('metrics', () => {
     expect(lookUpMetric(summary, path)).toBe(value);
   });
 
-  it('names every figure that can be looked up', () => {
+  it('names every metric that can be looked up', () => {
     const names = [...metricsOf(summary).keys()];
     expect(new Set(names).size).toBe(names.length);
     expect(names).toContain('latency.web.read.p99');

@@ -10,7 +10,7 @@ import { PROJECT } from '../cli/fivenines.ts';
 const PROPERTY = 'linearizability';
 const RUNS = 30;
 
-it('rises from luck to certainty as a write gets lost', () => {
+it('rises from chance to certainty as a write gets lost', () => {
   const text = readFileSync(join(PROJECT, 'scenarios/scenes/12-lying-disks.yaml'), 'utf8');
   const parsed = parseScenario({ name: 'scene', text, sha256: '' });
   if (!parsed.ok) throw new Error('the scene is not valid');

@@ -28,7 +28,7 @@ it('has who leads thick, who is down in the colour of faults, and marks what bro
   expect(drawPreview({ ...run, lives, violations: [broken] }, cast)).toContain('M150 0v56');
 });
 
-it('has servers beside those of their zone, and nobody on top of another', () => {
+it('has servers beside those of their zone, and no server on top of another', () => {
   for (const count of [1, 2, 3, 5, 8, 12, 40]) {
     const machines = Array.from({ length: count }, (_, i) => server(`n${i}`, i < count / 2 ? 'a' : 'b'));
     const { spots, arcs } = placeMachines({ machines });

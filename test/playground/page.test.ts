@@ -87,7 +87,7 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
     await page.close();
   });
 
-  it('plays, and keeps both futures when somebody interferes', async () => {
+  it('plays, and keeps both branches when a user interferes', async () => {
     const { page, trouble } = await visit(390);
     await page.keyboard.press('Space');
     await page.locator('.moment', { hasNotText: /event 0\b/ }).waitFor();
@@ -114,7 +114,7 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
     await page.close();
   });
 
-  it('holds a message until somebody delivers it, and shows the other future beside it', async () => {
+  it('holds a message until a user delivers it, and shows the other branch beside it', async () => {
     const { page, trouble } = await visit(1280, '#time=2.6');
     await page.click('.messages button >> nth=0');
     await page.click('text=Hold it');

@@ -58,7 +58,7 @@ describe('formatAvailability', () => {
     expect(formatAvailability(share)).toBe(text);
   });
 
-  it('never rounds up to a hundred, nor beyond the truth', () => {
+  it('never rounds up to a hundred, nor beyond the true value', () => {
     fc.assert(
       fc.property(fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }), (share) => {
         const shown = Number.parseFloat(formatAvailability(share));

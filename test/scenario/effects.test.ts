@@ -153,7 +153,7 @@ describe('a fault', () => {
     expect(warnings(stored('{clock-jump: n1, by: 1s, every: 1min}'))).toEqual([]);
   });
 
-  it('needs somebody there', () => {
+  it('needs a service on its target', () => {
     const crash = (target: string) =>
       warnings({ ...pool('nodes: n1'), rest: `faults: [{crash: ${target}, at: 1s, for: 1s}]` });
     expect(crash('n2')).toEqual(['n2: crash has no effect here: no service runs on it']);

@@ -276,7 +276,7 @@ describe('files that are merely legal', () => {
     );
   });
 
-  it('warn where nobody writes once liveness is due', () => {
+  it('warn where no client writes once liveness is due', () => {
     const warnings = (clients: string): string[] =>
       parseScenario(
         scenarioSource(

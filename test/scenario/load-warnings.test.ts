@@ -92,7 +92,7 @@ describe('too few request slots', () => {
 });
 
 describe('outlier ejection', () => {
-  it('is warned of where it can eject nobody', () => {
+  it('is warned of where it can eject no server', () => {
     const said = '4: with the 3 servers of web, maxShare allows less than one ejection, so no server is ever ejected';
     expect(warnings(web(', outlierEjection: {}'), users('{poisson: 1/s}'))).toEqual([said]);
     expect(warnings(web(', outlierEjection: {maxShare: 34%}'), users('{poisson: 1/s}'))).toEqual([]);

@@ -36,7 +36,7 @@ describe('laggingReplicas', () => {
     expect(laggingReplicas(storeOf([9, 5, 5, 5]), (from, to) => from !== 1 && to !== 2, 9)).toEqual([3]);
   });
 
-  it('are nobody while nobody leads', () => {
+  it('are none while there is no leader', () => {
     expect(laggingReplicas({ ...storeOf([9, 5, 9]), leader: () => undefined }, all, 9)).toEqual([]);
   });
 });

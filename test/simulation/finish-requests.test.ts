@@ -24,7 +24,7 @@ faults: [${faults}]
 
 const run = (parts: Parameters<typeof scenarioOf>[0]): RunResult => runScenario(scenarioOf(parts), 1);
 
-describe('requests under way at the end', () => {
+describe('in-flight requests at the end', () => {
   it('of a server that hangs have failed in every measure', () => {
     const { availability, latency, errors } = run({ faults: '{pause: n1, at: 10s, for: 10min}' });
     expect(availability.counts).toEqual({ attempted: 600, ok: 100, failed: 0, unknown: 500 });
@@ -41,7 +41,7 @@ describe('requests under way at the end', () => {
     expect([count, Math.round(max)]).toEqual([600, 50]);
   });
 
-  it('are given up where nobody would ever do so', () => {
+  it('are given up where no client would ever do so', () => {
     const { availability, errors } = run({ timeout: '30d', faults: '{pause: n1, at: 10s, for: 30d}' });
     expect(availability.counts).toEqual({ attempted: 600, ok: 100, failed: 0, unknown: 500 });
     expect(errors).toEqual({ 'unanswered at the end': 500 });

@@ -89,7 +89,7 @@ describe('what shrinks', () => {
     expect(found.voters).toBe(3);
   });
 
-  it('hunted plans: to few decisions, liveness still owed where it was', () => {
+  it('hunted plans: to few decisions, liveness still required where it was', () => {
     const found = smallest(
       huntedPlans(raft, { voters: { min: 3, max: 5 } }),
       ({ healing, faults }) => healing !== undefined && faults.length > 0,

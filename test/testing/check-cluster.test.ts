@@ -44,7 +44,7 @@ describe('checkCluster', () => {
     expect(runCluster(planted, found.original).violations[0].property).toBe(found.property);
   });
 
-  it('tells seed, path, story, file and command', () => {
+  it('tells seed, path, annotated trace, file and command', () => {
     expect(thrown.message).toContain(`view-log breaks ${found.property}: ${found.detail}`);
     expect(thrown.message).toContain(`seed 0, path "${found.path}"`);
     expect(found.narrative.length).toBeGreaterThan(3);
@@ -61,7 +61,7 @@ describe('checkCluster', () => {
     expect(again.message).toContain('set writeTo to a folder');
   });
 
-  it('writes a scenario that breaks the same property, and the story', () => {
+  it('writes a scenario that breaks the same property, and the annotated trace', () => {
     const text = readFileSync(thrown.file!, 'utf8');
     expect(text).toBe(found.scenario);
     expect(readFileSync(thrown.file!.replace('.yaml', '.txt'), 'utf8')).toBe(`${thrown.message}\n`);

@@ -79,7 +79,7 @@ describe('a balancer', () => {
     expect(() => checkBalancer(algorithm)).toThrow(message);
   });
 
-  it('may break a law on purpose', () => checkBalancer(first, { ignore: ['reachability'] }));
+  it('may fail a conformance test on purpose', () => checkBalancer(first, { ignore: ['reachability'] }));
 });
 
 it('tells what an autoscaler does wrong', () => {
@@ -144,7 +144,7 @@ function greedily() {
 }
 
 describe('a state machine', () => {
-  it('keeps the laws, with hardly any sessions too', () => {
+  it('passes the conformance tests, with hardly any sessions too', () => {
     checkStateMachine(keyValue, { options: { sessions: [1, 2, 65_536] } });
     checkStateMachine(lockService, { options: { sessions: [1, 2, 65_536] } });
   });
@@ -184,7 +184,7 @@ describe('a state machine', () => {
 });
 
 describe('a client library', () => {
-  it('keeps the laws', () => checkClientLibrary(sessionClient));
+  it('passes the conformance tests', () => checkClientLibrary(sessionClient));
 
   /** What it sends, or what it tells of its calls, is not what the usual one would. */
   const slip = (change: {

@@ -101,7 +101,7 @@ describe('toHoldInvariants', () => {
     expect(() => expect({ ...PLAN, protocol: 'rafd' }).toHoldInvariants()).toThrow('unknown consensus protocol "rafd"');
   });
 
-  it('tells the story where one is broken', async () => {
+  it('tells the annotated trace where one is broken', async () => {
     const planted = await toy('planted');
     const plan = planOf(planted, {
       seed: 3_279_965_561,

@@ -53,7 +53,7 @@ describe('acknowledged writes of a store without a log', () => {
     expect(told(null, (script) => script.operation('ok', 3, 4, { value: 1 }))).toEqual(GONE);
   });
 
-  it('may have been deleted, and nobody promises that a deletion stands', () => {
+  it('may have been deleted, and a deletion is not guaranteed to last', () => {
     const play = (script: Script): void => {
       script.operation('ok', 1, 2, { value: 1 });
       script.operation('ok', 3, 4, { f: 'delete' });
@@ -63,7 +63,7 @@ describe('acknowledged writes of a store without a log', () => {
     expect(told([1, 3], play)).toEqual([]);
   });
 
-  it('are not owed by a store that does not promise them', () => {
+  it('are not required of a store that does not promise them', () => {
     expect(told(null, (script) => script.operation('ok', 3, 4, { value: 1 }), { durable: false })).toEqual([]);
   });
 });

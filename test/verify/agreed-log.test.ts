@@ -42,7 +42,7 @@ describe('the agreed log', () => {
     for (let index = 9; index <= 30; index++) expect(log.apply(2, index, 1, digestOf(index))).toBeUndefined();
   });
 
-  it('lets whoever comes first fix an index that was jumped over', () => {
+  it('lets a node that comes first fix an index that was jumped over', () => {
     const log = createAgreedLog(WINDOW, BLOCK);
     log.apply(0, 5, 1, 50);
     expect(log.apply(1, 3, 1, 30)).toBeUndefined();

@@ -30,7 +30,7 @@ const call = (script: Script, type: 'ok' | 'info', at: number, until: number, f:
   script.operation(type, at, until, { f, waited: micros(until - at) });
 
 describe('bounded response', () => {
-  it('is owed by whoever has answered a write, as long as nothing happens', () => {
+  it('is required of a replica that has answered a write, as long as nothing happens', () => {
     const hanging = (between: (script: Script) => void) =>
       told((script) => {
         call(script, 'ok', 1, 1.1);
@@ -78,7 +78,7 @@ describe('bounded response', () => {
     ]);
   });
 
-  it('blames nobody for what chance explains, and takes as much evidence as that needs', () => {
+  it('blames no node for what chance explains, and takes as much evidence as that needs', () => {
     const hangs = (count: number, apart: boolean) =>
       told(
         (script) => {

@@ -34,7 +34,7 @@ describe('a checked run', () => {
     expect(run({}, reordered).violations).toEqual([]);
   });
 
-  it('holds each service against what its log owes', () => {
+  it('checks each service against the guarantees of its log', () => {
     const slots = { verify: LOGS, services: [{ name: 'store', logs: 'slots' }] } as const;
     expect(run(slots, reordered).violations).toEqual([]);
     expect(properties(run(slots, broken).violations)).toEqual(['promise-kept']);
@@ -60,7 +60,7 @@ describe('a checked run', () => {
     expect(check.first()).toMatchObject({ property: 'election-safety', atSeconds: 2 });
   });
 
-  it('holds histories against a key-value store, key by key', () => {
+  it('checks histories against a key-value store, key by key', () => {
     const history = (found: unknown) =>
       run({ verify: HISTORY }, (script) => {
         script.operation('ok', 1, 2, { value: 7 });

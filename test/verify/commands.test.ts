@@ -43,7 +43,7 @@ describe('exactly once', () => {
     expect(told).toHaveLength(2);
   });
 
-  it('does not count what a replica lost and applies elsewhere in a new life', () => {
+  it('does not count what a replica lost and applies elsewhere in a new incarnation', () => {
     const told = check(sessionExactlyOnce, (script) => {
       apply(script, 0, 1, '9/0/0');
       apply(script, 0, 2, '9/0/1');

@@ -21,7 +21,7 @@ describe('a new leader', () => {
     expect(told(ofTerm2(0, 3))).toEqual(['store: n1 began to lead in term 2 with the votes of n1, n4 alone']);
   });
 
-  it('cannot count a vote twice, nor one of another term or for somebody else', () => {
+  it('cannot count a vote twice, nor one of another term or for another node', () => {
     expect(told([[1, 1, 0], ...ofTerm2(0, 3, 3), [2, 2, 4], [4, 1, 0]])).toHaveLength(1);
   });
 

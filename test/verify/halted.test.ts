@@ -13,7 +13,7 @@ describe('halted', () => {
     expect(told).toEqual(['n2 gave up']);
   });
 
-  it.each(['full', 'corrupt'] as const)('excuses a machine whose disk was %s, and nobody else', (change) => {
+  it.each(['full', 'corrupt'] as const)('excuses a machine whose disk was %s, and no other node', (change) => {
     const told = check(halted, (script) => {
       script.trace.publish({ kind: 'disk', time: 1, node: 1, change, records: 1 });
       script.node(2, 1, 'halt');
@@ -22,7 +22,7 @@ describe('halted', () => {
     expect(told).toEqual(['n1 gave up']);
   });
 
-  it('does not excuse a later life with a disk that was full: what had no room left no hole', () => {
+  it('does not excuse a later incarnation with a disk that was full: what had no room left no hole', () => {
     const told = check(halted, (script) => {
       script.trace.publish({ kind: 'disk', time: 1, node: 1, change: 'full', records: 1 });
       script.node(2, 1, 'halt');
@@ -32,7 +32,7 @@ describe('halted', () => {
     expect(told).toEqual(['n2 gave up']);
   });
 
-  it.each(['lost-fsync', 'bit-rot', 'wipe'])('excuses a machine that %s has struck, and nobody else', (fault) => {
+  it.each(['lost-fsync', 'bit-rot', 'wipe'])('excuses a machine that %s has hit, and no other node', (fault) => {
     const told = check(halted, (script) => {
       script.fault(1, 1, 'start', fault, [0, 1]);
       script.node(2, 1, 'halt');

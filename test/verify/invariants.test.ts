@@ -81,7 +81,7 @@ describe('state-machine agreement', () => {
 });
 
 describe('durable acknowledgement', () => {
-  it('accepts acknowledged entries that everybody applies, also later or after a restart', () => {
+  it('accepts acknowledged entries that every node applies, also later or after a restart', () => {
     const told = check(durableAcknowledgement, (script) => {
       script.apply(1, 0, 1, 1);
       acknowledge(script, 1.1, 1, 1);
@@ -139,7 +139,7 @@ describe('durable acknowledgement', () => {
 });
 
 describe('monotonic apply', () => {
-  it('accepts ascending indices, jumps by snapshot, and a replay in a new life', () => {
+  it('accepts ascending indices, jumps by snapshot, and a replay in a new incarnation', () => {
     const told = check(monotonicApply, (script) => {
       for (const index of [1, 2, 3]) script.apply(1, 0, index, 1);
       snapshot(script, 2, 0, 10);
@@ -186,7 +186,7 @@ describe('monotonic term', () => {
     expect(told).toEqual([]);
   });
 
-  it('reports a term that falls within a life', () => {
+  it('reports a term that falls within an incarnation', () => {
     const told = check(monotonicTerm, (script) => {
       script.role(1, 0, 'candidate', 5);
       script.role(2, 0, 'follower', 4);

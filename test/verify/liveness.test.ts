@@ -33,7 +33,7 @@ describe('liveness', () => {
     ).toEqual([]);
   });
 
-  it('is broken when no replica led, and when no write was acknowledged, and says what everybody waits for', () => {
+  it('is broken when no replica led, and when no write was acknowledged, and says what every node waits for', () => {
     expect(told((script) => script.operation('info', 6, 10))).toEqual([`liveness 8: no replica led ${SPAN}`]);
     expect(
       told((script) => {
@@ -72,7 +72,7 @@ describe('liveness', () => {
     expect(told(play, 20, () => [])).toEqual([]);
   });
 
-  it('needs no more than a leader where nobody writes', () => {
+  it('needs no more than a leader where no client writes', () => {
     expect(told((script) => script.role(6, 0, 'leader', 1))).toEqual([]);
     expect(told(() => {})).toEqual([`liveness 8: no replica led ${SPAN}`]);
     expect(

@@ -170,7 +170,7 @@ describe('leader completeness', () => {
 });
 
 describe('monotonic commit', () => {
-  it('accepts a rise, and a new life further down', () => {
+  it('accepts a rise, and a new incarnation further down', () => {
     const told = check(monotonicCommit, (script) => {
       for (const index of [1, 4, 9]) script.log(1, 0, 'commit', index);
       script.log(1, 1, 'commit', 3);
@@ -241,7 +241,7 @@ describe('commit needs a quorum', () => {
     expect(told(3, 4)).toHaveLength(1);
   });
 
-  it('reports a copy that counted and is gone after a crash, not one that nobody needed', () => {
+  it('reports a copy that counted and is gone after a crash, not one that no commit needed', () => {
     const told = (copies: readonly number[]) =>
       check(commitQuorum, (script) => {
         lead(script);
@@ -402,7 +402,7 @@ describe('configuration agreement', () => {
     expect(told).toHaveLength(1);
   });
 
-  it('says nothing of what nobody knows to be committed', () => {
+  it('says nothing of what no node knows to be committed', () => {
     const told = check(configurationAgreement, (script) => {
       removal(script);
       membership(script, 4, 2, 7, two, true);

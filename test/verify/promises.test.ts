@@ -37,7 +37,7 @@ describe('one vote per term', () => {
     expect(told).toEqual([]);
   });
 
-  it('reports a second candidate within a life, though nothing was durable yet', () => {
+  it('reports a second candidate within an incarnation, though nothing was durable yet', () => {
     const told = check(oneVotePerTerm, (script) => {
       vote(script, 1, 0, 3, 1);
       vote(script, 2, 0, 3, 2);
@@ -62,7 +62,7 @@ describe('one vote per term', () => {
     expect(told(true)).toEqual([]);
   });
 
-  it('reports it before anybody else has asked for the vote, where votes are kept', () => {
+  it('reports it before another candidate has asked for the vote, where votes are kept', () => {
     const told = (recovered: { readonly term: number; readonly votedFor?: number | null }) =>
       check(oneVotePerTerm, (script) => {
         promise(script, 1, 0, 3, 1);

@@ -41,7 +41,7 @@ describe('steady-leader', () => {
     ).toEqual(['steady-leader 2: n1 gave up on its quorum as leader in term 1, though nothing had gone wrong']);
   });
 
-  it('is not owed once something has gone wrong, or the membership has changed', () => {
+  it('is not required once something has gone wrong, or the membership has changed', () => {
     expect(
       told((script) => {
         elected(script);

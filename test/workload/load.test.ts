@@ -69,7 +69,7 @@ describe('what callers want', () => {
 });
 
 describe('a probe', () => {
-  it('ticks on the calendar, whatever becomes of its operations', () => {
+  it('ticks in simulated time, whatever becomes of its operations', () => {
     const kernel = new Kernel();
     const calls: string[] = [];
     startProbe(kernel, 250 * MILLISECOND, share(1), (key, user) => {

@@ -9,7 +9,7 @@ const VALUES = {
   longWindow: [3_600_000_000],
 };
 
-it.each([...alertingRules.values()])('$name keeps the laws of alerting rules', (rule) =>
+it.each([...alertingRules.values()])('$name passes the conformance tests of alerting rules', (rule) =>
   checkAlertingRule(rule, { options: VALUES }),
 );
 

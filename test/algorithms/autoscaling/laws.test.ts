@@ -13,7 +13,7 @@ const REQUIRED: Record<string, readonly string[]> = {
 describe.each([...autoscalingAlgorithms.values()].map((algorithm) => [algorithm.name, algorithm] as const))(
   '%s',
   (_, algorithm) => {
-    it('keeps the laws of autoscalers', () => checkAutoscaler(algorithm, { options: REQUIRED }));
+    it('passes the conformance tests of autoscalers', () => checkAutoscaler(algorithm, { options: REQUIRED }));
 
     it('says from how many it goes to how many, or that it stays', () => {
       const autoscaler = algorithm.create(

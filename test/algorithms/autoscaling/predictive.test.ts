@@ -93,7 +93,7 @@ describe('predictive scaling', () => {
     }
   });
 
-  it('has the present for a floor, unless told otherwise', () => {
+  it('scales at least for the present load, unless told otherwise', () => {
     const surprise = (reactive: boolean) => {
       const autoscaler = predictive.create({ ...options, reactive }, { min: 1, max: 100 });
       for (let now = 0; now < 3 * DAY; now += 10 * MINUTE)

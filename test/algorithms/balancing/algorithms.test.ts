@@ -126,7 +126,7 @@ describe('smooth-weighted-round-robin', () => {
 });
 
 describe('least-connections', () => {
-  it('compares requests under way for their weights', () => {
+  it('compares in-flight requests for their weights', () => {
     const proxy = proxyOf('least-connections', 3, {}, [1, 2, 4]);
     const loads = [0, 0, 0];
     for (let i = 0; i < 70; i++) {
@@ -195,7 +195,7 @@ describe('power of d choices', () => {
     }
   });
 
-  it('bears weights that leave no choice', () => {
+  it('tolerates weights that leave no choice', () => {
     const proxy = proxyOf('power-of-d-choices', 4, { d: 3 }, [1e12, 1, 1, 1]);
     expect(tally(proxy, 4, 50)).toEqual([50, 0, 0, 0]);
   });
@@ -239,7 +239,7 @@ describe('join-idle-queue', () => {
 });
 
 describe('least-response-time', () => {
-  it('weighs mean latency with requests under way', () => {
+  it('weighs mean latency with in-flight requests', () => {
     const proxy = proxyOf('least-response-time', 2);
     proxy.balancer.ended(0, 10_000, true);
     proxy.balancer.ended(1, 35_000, true);
@@ -361,7 +361,7 @@ describe('history-weighted', () => {
     close(sharesAfter(half, { errorPenalty: 3 }), [0.25, 1, 1, 1]);
   });
 
-  it('leaves the floor to one that only fails, and the average to one that is unknown', () => {
+  it('gives the minimum to a backend that only fails, and the average to an unknown one', () => {
     close(
       sharesAfter((backend) => [1000, backend > 0], { floor: 0.1 }),
       [0.075, 1, 1, 1],

@@ -68,7 +68,7 @@ describe.each(['ring-hash', 'rendezvous', 'maglev', 'bounded-load-hash', 'jump-h
     expect(new Set(keys.map((key) => after[key])).size).toBeGreaterThan(N / 2);
   });
 
-  it('has one owner for a key, whoever asks', () => {
+  it('has one owner for a key, for every caller', () => {
     expect(placement(name, weighted)).toEqual(placement(name, weighted));
   });
 });

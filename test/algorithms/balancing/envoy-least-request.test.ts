@@ -32,7 +32,7 @@ describe('with equal weights', () => {
     expect(Math.abs(picks(40_000)[2] - 1 / 16)).toBeLessThan(0.006);
   });
 
-  it('nobody is picked where nobody is there', () => {
+  it('picks no backend from an empty list', () => {
     expect(balancerOf([1, 1], {}, new Set([0, 1])).balancer.pick(REQUEST)).toBe(-1);
   });
 });

@@ -16,5 +16,5 @@ describe.each([...balancingAlgorithms])('%s', (name, algorithm) => {
     }
   });
 
-  it('keeps the laws of balancers', () => checkBalancer(algorithm, { numRuns: 20 }));
+  it('passes the conformance tests of balancers', () => checkBalancer(algorithm, { numRuns: 20 }));
 });

@@ -71,7 +71,7 @@ describe('a draw among the available', () => {
   });
 });
 
-describe('requests under way', () => {
+describe('in-flight requests', () => {
   it('are never negative, and stay with their backends', () => {
     fc.assert(
       fc.property(fc.array(fc.record({ sent: fc.boolean(), backend: fc.nat({ max: 3 }) })), (steps) => {

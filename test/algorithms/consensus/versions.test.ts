@@ -168,7 +168,7 @@ describe('messages between versions', () => {
     expect(hear(2, 2, 'word')).toEqual(['word']);
   });
 
-  it('are passed over where somebody on the way does not know them', () => expect(hear(1, 3, 'news')).toEqual([]));
+  it('are passed over where a node on the way does not know them', () => expect(hear(1, 3, 'news')).toEqual([]));
 });
 
 describe('the line of versions', () => {

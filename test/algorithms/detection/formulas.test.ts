@@ -41,7 +41,7 @@ describe('a suspicion', () => {
     ]);
   });
 
-  it('is as short as it can be where nobody could confirm it', () => {
+  it('is as short as it can be where no member could confirm it', () => {
     const bounds = { min: 2 * SECOND, max: 30 * SECOND, enough: 0 };
     expect(remainingSuspicion(bounds, 0, SECOND)).toBe(SECOND);
   });

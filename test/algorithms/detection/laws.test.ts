@@ -3,5 +3,5 @@ import { detectionAlgorithms } from '../../../src/algorithms/detection/registry.
 import { checkDetector } from '../../../src/testing/conformance/check-detector.ts';
 
 describe.each([...detectionAlgorithms.values()])('$name', (algorithm) => {
-  it('keeps the laws of failure detectors', () => checkDetector(algorithm, { numRuns: 8 }));
+  it('passes the conformance tests of failure detectors', () => checkDetector(algorithm, { numRuns: 8 }));
 });

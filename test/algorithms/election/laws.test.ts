@@ -3,5 +3,5 @@ import { electionRecipes } from '../../../src/algorithms/election/registry.ts';
 import { checkElection } from '../../../src/testing/conformance/check-election.ts';
 
 describe.each([...electionRecipes.values()])('$name', (recipe) => {
-  it('keeps the laws of election recipes', () => checkElection(recipe, { numRuns: 4 }));
+  it('passes the conformance tests of election recipes', () => checkElection(recipe, { numRuns: 4 }));
 });

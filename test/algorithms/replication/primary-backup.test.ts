@@ -103,7 +103,7 @@ describe('primary–backup replication', () => {
     expect(latency('synchronous')).toBeGreaterThan(0.01);
   });
 
-  it('replaces nobody while the store that keeps its configuration has no quorum', () => {
+  it('replaces no node while the store that keeps its configuration has no quorum', () => {
     const services =
       'etcd: {kind: replicated-store, consensus: raft, options: {electionTimeout: 100ms..200ms, heartbeatInterval: 20ms}}';
     const story = { keys: 'configuration: etcd', services };
@@ -117,7 +117,7 @@ describe('primary–backup replication', () => {
   });
 });
 
-it('nobody is asked for what an asynchronous store has acknowledged and lost', () => {
+it('no node is asked for what an asynchronous store has acknowledged and lost', () => {
   const text = `
 name: lost after the healing
 duration: 150s
@@ -165,7 +165,7 @@ it('lets no late datagram take from a returning backup what it has acknowledged'
 });
 
 describe('a store with replicas that rest', () => {
-  it('is skipped to the next fault, with the same figures', () => {
+  it('is skipped to the next fault, with the same metrics', () => {
     const text = `
 name: rest
 duration: 2h

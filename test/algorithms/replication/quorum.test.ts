@@ -197,7 +197,7 @@ describe('copies that hear each other', () => {
       hear,
     );
 
-  it('are held to be equal where they keep a key', () => {
+  it('must be equal where they keep a key', () => {
     const [old, now] = [[version(1)], [version(2)]];
     expect(disputed([now, now, now, old, []])).toBeUndefined();
     expect(disputed([now, now, old, [], []])).toEqual({ key: KEY, between: [0, 2] });

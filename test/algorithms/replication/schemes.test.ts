@@ -55,7 +55,7 @@ faults: [{crash: n1, at: 2s, for: 50ms}, {crash: n1, at: 2300ms, for: 20s}]
     expect(runScenario(scenario, 3).violations).toEqual([]);
   });
 
-  it('leaves out a replica that lost its disk, even if that crashes again before anybody knows', () => {
+  it('leaves out a replica that lost its disk, even if that crashes again before any node knows', () => {
     const scenario = scenarioOf(
       scheme,
       `duration: 6s

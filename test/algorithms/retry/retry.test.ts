@@ -67,7 +67,7 @@ describe('retry budget', () => {
     expect([1, 9, 10, 11, 1e6].map(left)).toEqual([300, 300, 100, 100, 100]);
   });
 
-  it('keeps to its law at any time', () => {
+  it('follows its formula at any time', () => {
     const event = fc.record({ after: fc.nat(3 * SECOND), requests: fc.nat(30), retries: fc.nat(30) });
     fc.assert(
       fc.property(fc.constantFrom(0, 0.1, 0.25, 1), fc.array(event, { maxLength: 100 }), (share, events) => {

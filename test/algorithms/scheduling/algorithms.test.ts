@@ -17,7 +17,7 @@ describe('first come, first served', () => {
     return host;
   };
 
-  it('lets nobody pass without backfill', () => {
+  it('lets no job pass without backfill', () => {
     const host = crowd('none');
     expect(host.log).toEqual(['0@0', '1@1']);
     host.end(1);
@@ -66,7 +66,7 @@ describe('first come, first served', () => {
     expect(startOf('any', 2)).toBe(100);
   });
 
-  it('gives machines free that were held for somebody who is wanted no more', () => {
+  it('frees machines that were reserved for a withdrawn job', () => {
     const host = fakeHost(firstComeFirstServed, [[4]], {});
     host.submit(task(0, [2]));
     host.submit(task(1, [4]));
@@ -77,7 +77,7 @@ describe('first come, first served', () => {
     expect(host.log).toEqual(['0@0', '2@0']);
   });
 
-  it('keeps nobody waiting for what can never start, until it can', () => {
+  it('keeps no job waiting for what can never start, until it can', () => {
     const host = fakeHost(firstComeFirstServed, [[2], [8]], { backfill: 'none' });
     host.machine(1, false);
     host.submit(task(0, [5]));
@@ -150,7 +150,7 @@ describe('priority', () => {
     expect([...host.running.keys()]).toEqual([3, 4]);
   });
 
-  it('stops nobody where it is told not to, or where that does not help', () => {
+  it('stops no job where it is told not to, or where that does not help', () => {
     const host = fakeHost(priority, [[4]], { preemption: false });
     host.submit(task(0, [4]));
     host.settle();

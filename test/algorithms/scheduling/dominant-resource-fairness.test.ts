@@ -48,7 +48,7 @@ describe('dominant resource fairness', () => {
     expect(host.log.map((entry) => (Number.parseInt(entry, 10) % 2 === 0 ? 'B' : 'A')).join('')).toBe('BAABA');
   });
 
-  it('turns to whoever holds least after something has ended', () => {
+  it('turns to a user that holds least after something has ended', () => {
     const host = fakeHost(dominantResourceFairness, [[4, 4]], {});
     for (let id = 0; id < 4; id++) host.submit(task(id, [1, 1], { user: 0 }));
     host.settle();
@@ -66,7 +66,7 @@ describe('dominant resource fairness', () => {
   const useful = (bundle: readonly number[], own: readonly number[]): number =>
     Math.min(...own.map((amount, kind) => Math.floor(bundle[kind] / amount)));
 
-  it('gives everybody an n-th, and nobody reason for envy', () => {
+  it('gives every user an n-th, and is envy-free', () => {
     fc.assert(
       fc.property(fc.array(demand, { minLength: 2, maxLength: 4 }), (demands) => {
         const counts = allocate(CAPACITY, demands);

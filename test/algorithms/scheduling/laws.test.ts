@@ -8,6 +8,6 @@ const cases = [...schedulingAlgorithms.values()].flatMap((algorithm) =>
 );
 
 describe.each(cases)('$name with backfill $backfill', ({ algorithm, backfill }) => {
-  it('keeps the laws of schedulers', () =>
+  it('passes the conformance tests of schedulers', () =>
     checkScheduler(algorithm, { numRuns: 40, options: { backfill: [backfill] } }));
 });

@@ -95,7 +95,7 @@ describe('key-value state machine', () => {
     );
   });
 
-  it('a restored snapshot goes on as if nothing had happened, and nobody changes it', () => {
+  it('a restored snapshot goes on as if nothing had happened, and no command changes it', () => {
     fc.assert(
       fc.property(commands, commands, commands, (before, after, other) => {
         const original = createKeyValueState(4);
@@ -197,7 +197,7 @@ describe('sessions (dissertation §6.3)', () => {
 });
 
 describe('command digest', () => {
-  it('tells commands apart, and knows the same one again', () => {
+  it('distinguishes commands, and recognises a repeated one', () => {
     const base: KeyValueCommand = { op: 'write', key: 'k', value: 1, session: { client: 1, session: 2, sequence: 3 } };
     const variants: KeyValueCommand[] = [
       base,

@@ -12,7 +12,7 @@ describe('the estimates of the simulator', () => {
     ['external-outages', 2],
     ['bad-releases', 2],
     ['bad-configs', 2],
-  ] as const)('have no bias beyond chance for %s, and their intervals cover the truth', (name, trials) => {
+  ] as const)('have no bias beyond chance for %s, and their intervals cover the true value', (name, trials) => {
     const system = ESTIMATED_SYSTEMS[name]();
     const { bias, standardError, reported, covered } = accuracyOf(system, breadth({ ci: trials, full: system.trials }));
     expect(Math.abs(bias)).toBeLessThan(3 * standardError);

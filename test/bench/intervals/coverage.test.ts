@@ -11,7 +11,7 @@ describe('the interval of availability', () => {
     ['a gray failure with Pareto lengths', grayFailure(3, REPAIRS.pareto), 5],
     ['failovers whose count only just allows an interval', threeReplicas(1.5, REPAIRS.constant), 5],
     ['failovers with a rare loss of quorum', threeReplicas(10, REPAIRS.exponential), 10],
-  ])('covers the truth of %s in nine of ten trials that report it', (_, system, runs) => {
+  ])('covers the true value of %s in nine of ten trials that report it', (_, system, runs) => {
     const { reported, covered } = coverageOf(system, fixedRuns(runs), 150);
     expect(reported).toBeGreaterThan(20);
     expect(covered / reported).toBeGreaterThanOrEqual(0.9);

@@ -7,7 +7,7 @@ import { MILLISECOND, SECOND } from '../../../src/core/time.ts';
 const falsePositives = (duration: number, interval: number): number =>
   blockedMembers({ members: 10, concurrent: 1, duration, interval }, {}, 1);
 
-it('accuses nobody while it is stuck in a send', () => {
+it('accuses no member while it is stuck in a send', () => {
   expect(falsePositives(120 * SECOND, SECOND)).toBe(0);
 });
 

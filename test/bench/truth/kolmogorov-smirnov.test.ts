@@ -25,7 +25,7 @@ describe('Kolmogorov–Smirnov distance', () => {
     );
   });
 
-  it('stays below the 99.9 % bound 1.95 √(2/n) for two samples of one law', () => {
+  it('stays below the 99.9 % bound 1.95 √(2/n) for two samples of one distribution', () => {
     const draw = (name: string) => {
       const random = randomStream(1, name);
       return Array.from({ length: 5000 }, random);

@@ -95,7 +95,7 @@ describe('the recorded values', () => {
   });
 });
 
-describe('figures', () => {
+describe('metrics', () => {
   it.each([
     [430, '430'],
     [409.501, '409.5'],

@@ -12,7 +12,7 @@ describe('verdict', () => {
     expect(within(195.9, { kind: 'relative', by: 0.02 })).toBe(false);
   });
 
-  it('takes absolute tolerances in the unit of the figure', () => {
+  it('takes absolute tolerances in the unit of the metric', () => {
     expect(within(203, { kind: 'absolute', by: 3 })).toBe(true);
     expect(within(196.9, { kind: 'absolute', by: 3 })).toBe(false);
   });

@@ -6,7 +6,7 @@ import { MUTANTS } from '../../../bench/zoo/mutants.ts';
 
 const SRC = join(import.meta.dirname, '../../../src');
 
-describe('the zoo', () => {
+describe('the mutation benchmark', () => {
   it('has a mutant for each of many bugs, named once', () => {
     const names = MUTANTS.map(({ protocol, id }) => `${protocol}/${id}`);
     expect(new Set(names).size).toBe(names.length);

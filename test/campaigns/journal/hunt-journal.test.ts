@@ -77,7 +77,7 @@ describe('the journal of a hunt', () => {
     expect(openHuntJournal(file, KEY, true).past.campaign).toEqual({ firstRun: 100, past: MET.slice(1) });
   });
 
-  it('keeps what belongs to another hunt, or is not wanted, for whoever wants it', () => {
+  it('keeps records that belong to another hunt or are not wanted', () => {
     const file = fresh();
     openHuntJournal(file, KEY, false).progress(totals(3), { firstRun: 0, met: MET });
     const other = openHuntJournal(file, { ...KEY, code: 'changed' }, true);

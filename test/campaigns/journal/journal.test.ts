@@ -101,7 +101,7 @@ describe('finished runs', () => {
     openFinishedRuns<Run>({ file, about: ABOUT, keys, resume, nameOf: ({ seed }) => seed });
   const run = (seed: number): Run => ({ seed, wallSeconds: 0.5 });
 
-  it('serve whoever simulates the same, and stay for others', () => {
+  it('are reused for the same simulation, and kept for others', () => {
     const file = fresh();
     const first = openRuns(file, ['a', 'b']);
     first.append('a', run(1));

@@ -134,7 +134,7 @@ describe('a hunt in shards', () => {
     return result;
   }
 
-  it('finds the same, however many there are and whoever is faster', async () => {
+  it('finds the same, whatever the number and the speed of the shards', async () => {
     const whole = await hunted(1, 1, () => 0);
     expect(whole.runs).toBe(RUNS);
     expect(whole.states).toBeGreaterThan(1000);

@@ -198,7 +198,7 @@ describe('gamma', () => {
     expect(regularizedGamma(-1, 1).lower).toBeNaN();
   });
 
-  it('quantile inverts the law for shapes from 0.05 to 10⁴', () => {
+  it('quantile inverts the distribution for shapes from 0.05 to 10⁴', () => {
     fc.assert(
       fc.property(
         fc.double({ min: -3, max: 9.2, noNaN: true }),

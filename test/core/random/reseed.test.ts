@@ -28,7 +28,7 @@ test('the past stays, and every later draw is another one', () => {
   expect(story(1)).toEqual(one);
 });
 
-test('nobody else notices', () => {
+test('does not affect other streams', () => {
   const before = randomStream(5, 'x')();
   expect(() =>
     withReseed((change) => {

@@ -60,7 +60,7 @@ describe('partitions', () => {
     expect(new Set(pairs).size).toBe(pairs.length);
   });
 
-  it('a bridge splits the other servers in half at random, and clients see everybody', () => {
+  it('a bridge splits the other servers in half at random, and clients see every node', () => {
     const { blockedPairs } = injectKind('bridge', ['n6']);
     const seen = (name: string): string[] => SERVERS.filter((other) => !blockedPairs().includes(`${name}→${other}`));
     expect(seen('n6')).toEqual(SERVERS);

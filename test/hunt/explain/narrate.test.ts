@@ -123,7 +123,7 @@ describe('narrate', () => {
     expect(told(recorded)).toContain('\n0.200 s: c1 repeats its write of 3 to k1 at n1 and n2 4 times until 0.500 s\n');
   });
 
-  it('does not blame a read for a write that was under way, nor for a newer value', () => {
+  it('does not blame a read for a write that was in flight, nor for a newer value', () => {
     const reads = (found: number, wrote: number) => {
       const first = { id: 1, f: 'write', value: 1, invokedAt: 0 } as const;
       const second = { id: 2, f: 'write', value: 2, invokedAt: 100_000 } as const;

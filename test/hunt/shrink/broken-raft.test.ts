@@ -23,7 +23,7 @@ describe('a Raft with bug Q1', () => {
     world = await import(pathToFileURL(join(folder, id, 'hunted-world.js')).href);
   });
 
-  it('is shrunk to at most twice the pattern of the zoo, and its file replays it', async () => {
+  it('is shrunk to at most twice the pattern of the mutation benchmark, and its file replays it', async () => {
     const most = 2 * mutant.decisions;
     const sizeOf = ({ plan }: Shrunk): number =>
       plan.faults.length + plan.adminOperations.length + plan.operations.length;

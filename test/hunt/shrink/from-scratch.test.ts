@@ -19,7 +19,7 @@ describe('fromScratch', () => {
     fc.assert(law, { seed: 1, numRuns: 100 });
   });
 
-  it('leaves nobody cut off whom it has left out', () => {
+  it('leaves no node cut off whom it has left out', () => {
     const five = { ...noisyPlan(1, 8), voters: 5, spares: 0 };
     const plan = { ...five, healing: { at: five.duration, within: 0, without: [3, 4] } };
     for (let attempt = 0; attempt < 50; attempt++) {

@@ -145,7 +145,7 @@ describe('shrinkPlan', () => {
     expect(shrinkPlan(noisyPlan(FAILING), fails, { admits }).plan.voters).toBe(5);
   });
 
-  it('keeps the healing and a majority where liveness is owed, and the bound in step with the timeouts', () => {
+  it('keeps the healing and a majority where liveness is required, and the bound in step with the timeouts', () => {
     const noisy = noisyPlan(3);
     const healing = { at: 7_200_000, without: [1, 2], within: 12_000_000 };
     const latency = { min: 312, max: 3456 };
@@ -169,7 +169,7 @@ describe('shrinkPlan', () => {
     expect(simpler.duration).toBe(simpler.healing!.at + simpler.healing!.within);
   });
 
-  it('lets no clock drift further than the protocol bears', () => {
+  it('lets no clock drift further than the protocol tolerates', () => {
     const drift: PlannedFault = { kind: 'clock-drift', groups: ['n1'], at: 1_234_567, parameters: { rate: -43_210 } };
     const plan: Plan = { ...emptyPlan, options: { leaseDriftBound: 100_000, readMode: 'lease' }, faults: [drift] };
     const { plan: simpler } = shrinkPlan(plan, ({ faults, options }) => {

@@ -29,7 +29,7 @@ function fakeEnvironment() {
 const observer: BatchObserver = { runningOn: () => 0, submitted() {}, over() {}, started() {}, ended() {} };
 
 describe('an executor', () => {
-  it('ignores orders to a former life, and drops everything at a reset', () => {
+  it('ignores commands to a former incarnation, and drops everything at a reset', () => {
     const { environment, sent } = fakeEnvironment();
     const computing: number[] = [];
     const cluster = {

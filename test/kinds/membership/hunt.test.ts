@@ -56,7 +56,7 @@ const unforgiving: DetectionAlgorithm = {
 // Other tests share this process.
 afterAll(() => (detectionAlgorithms as Map<string, DetectionAlgorithm>).delete(unforgiving.name));
 
-it('a detector that forgives nobody is found, made small, told and replayed', async () => {
+it('a detector that forgives no member is found, made small, told and replayed', async () => {
   registerDetection(unforgiving);
   const space = spaceOf(unforgiving.name);
   const plans = Array.from({ length: RUNS }, (_, seed) => drawPlan(space, seed));

@@ -63,7 +63,7 @@ describe('a crash', () => {
   });
 });
 
-it('SWIM probes everybody within 2n − 1 periods, as long as it takes turns', () => {
+it('SWIM probes every member within 2n − 1 periods, as long as it takes turns', () => {
   // With gossip and others’ help switched off, each finds out by itself.
   const alone = 'gossipNodes: 0, retransmitMultiplier: 1, indirectProbes: 0, exchangeInterval: 1h';
   for (const seed of [1, 2, 3]) {

@@ -153,7 +153,7 @@ describe('faults of a pool', () => {
     parameters: defaultValues(faultKinds.get('crash')?.parameters ?? {}),
   };
 
-  it('strike its servers, wanted or not, and what was there is lost', () => {
+  it('hit its servers, wanted or not, and what was there is lost', () => {
     const pool = poolSpec(3, { serviceTime: constantSpec(15 * MILLISECOND), initial: 2, transport: 'datagram' });
     const scenario = poolScenario({
       pools: [pool],

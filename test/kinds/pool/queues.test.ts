@@ -45,7 +45,7 @@ describe('a queue', () => {
     expect(play('priority', 3, [1, 1, 5, 1, 0, 2, 5])).toEqual({ refused: [3, 4, 1, 0], served: [2, 6, 5] });
   });
 
-  it('takes nobody where nobody may wait', () => {
+  it('takes no request where no request may wait', () => {
     for (const discipline of Object.keys(DISCIPLINES) as DisciplineName[]) {
       expect(play(discipline, 0, [0, 3])).toEqual({ refused: [0, 1], served: [] });
     }
@@ -128,7 +128,7 @@ describe('CoDel', () => {
     expect(drops(1, 1, 1000)).toEqual([]);
   });
 
-  it('drops when the wait has been above the target for an interval, and then by its control law', () => {
+  it('drops when the wait has been above the target for an interval, and then at CoDel’s shrinking intervals', () => {
     const at = drops(1, 2, 700);
     // The request that arrived at t is served at 2t: the wait is 5 ms or more from t = 5 on, seen at 10. `firstAboveTime` is
     // 110 then, and nothing is dropped before it is an interval ago: the first drop comes at 210.

@@ -31,7 +31,7 @@ it('keeps all that a request said, however many come after it', () => {
   expect(jobs.timeLeft(job, 117)).toBe(3.6e9 - 100);
 });
 
-it('knows which requests are where, the oldest first, whoever had their records before', () => {
+it('knows which requests are where, the oldest first, also when records are reused', () => {
   const jobs = new ServerJobs();
   const first = arrive(jobs, 0, 1);
   const second = arrive(jobs, 0, 2);

@@ -235,7 +235,7 @@ describe('its machine', () => {
   });
 });
 
-describe('whoever runs the pool', () => {
+describe('the manager of the pool', () => {
   it('starts the servers wanted at first and leaves the others off, without an outage', () => {
     const w = serverWorld({ initial: 2 }, { servers: 3 });
     expect(w.until(10)).toMatchInlineSnapshot(`

@@ -105,7 +105,7 @@ describe('balancers', () => {
 describe('a run with pools', () => {
   const scenario = station({ servers: 5, utilization: 0.7, requests: 5000, balancer: 'power-of-two' });
 
-  it('is the same at every repeat, with and without anybody watching', () => {
+  it('is the same at every repeat, with and without any observer watching', () => {
     const plain = runScenario(scenario, 7);
     const again = runScenario(scenario, 7, {
       timeline: true,

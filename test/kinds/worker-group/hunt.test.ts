@@ -59,7 +59,7 @@ it.each([...electionRecipes.values()])('$name is not blamed for anything', (reci
   }
 });
 
-describe('a recipe owes', () => {
+describe('a recipe must satisfy', () => {
   const cutOff = struck('partition', ['leader of workers', 'nodes of store']);
   const paused = struck('pause', ['leader of workers']);
 

@@ -49,7 +49,7 @@ describe('a leader that is paused for longer than its lease', () => {
   });
 });
 
-it('is given up in time by a leader that reaches nobody', () => {
+it('is given up in time by a leader that reaches no node', () => {
   const { group } = run('election: client-go, fence: false', CUT_OFF);
   expect(group).toMatchObject({ elections: 1, twoLeadersSeconds: 0, staleWrites: 0 });
 });
@@ -60,7 +60,7 @@ it('is taken over by workers that have crashed before', () => {
 });
 
 /** Recipes that are wrong in one place, as some were that shipped. */
-describe('the figures tell', () => {
+describe('the metrics show', () => {
   const amiss = (
     create: (environment: CandidateEnvironment, options: ParameterValues) => Candidate,
     faults = CUT_OFF,

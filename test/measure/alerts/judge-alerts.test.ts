@@ -53,7 +53,7 @@ describe('alerts against incidents', () => {
     expect(judgeAlert([{ start: 5, end: 6 }], undefined, 60)).toEqual({ firings: 1 });
   });
 
-  it('tells of each incident when somebody was woken, and when all was quiet', () => {
+  it('tells of each incident when an operator was woken, and when all was quiet', () => {
     const firings = unionOf([
       { start: 1020, end: 1200 },
       { start: 1010, end: 1030 },

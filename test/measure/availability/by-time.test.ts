@@ -44,7 +44,7 @@ describe('availability by time', () => {
     ]);
   });
 
-  it('takes a probe that is under way at the end for what becomes of it', () => {
+  it('takes a probe that is in flight at the end for what becomes of it', () => {
     const script = createScript();
     const log = watchProbes(script.trace, probes(1, 3, ['a']), period);
     script.operation('ok', 10, 10.1);
@@ -63,7 +63,7 @@ describe('availability by time', () => {
     expect(availabilityByTime(log.finish(), micros(10)).mean).toBe(0.8);
   });
 
-  it('takes calendar without ticks, which was skipped, as up', () => {
+  it('takes simulated time without ticks, which was skipped, as up', () => {
     const script = createScript();
     const log = watchProbes(script.trace, probes(1, 1, ['a']), period);
     script.operation('info', 12, 13);

@@ -64,7 +64,7 @@ describe('user uptime', () => {
     expect(userUptime(curve)).toBeCloseTo(13 / 15, 12);
   });
 
-  it('counts nobody beyond the cutoff', () => {
+  it('counts no user beyond the cutoff', () => {
     const evidence = Array.from({ length: 200 }, (_, i) => ({ user: 0, time: i, ok: true }));
     evidence.push({ user: 0, time: 300, ok: false }, { user: 0, time: 301, ok: true });
     // 201 gaps, 200 of them of 1 s: the 99th percentile is 1 s. Up 0–200 and 301–302, down 300–301.
@@ -74,7 +74,7 @@ describe('user uptime', () => {
     expect([...record(longer, 210).times].map((time) => time / 1e6)).toEqual([0, 200, 200.5, 201.5, 202.5, 210]);
   });
 
-  it('is undefined when nobody was heard of', () => {
+  it('is undefined when no user was heard of', () => {
     const curve = record([], 10);
     expect(userUptime(curve)).toBeUndefined();
     expect(windowedUptime(curve)).toEqual([]);

@@ -3,7 +3,7 @@ import { firstAndLastRequest, gapsOf } from '../../../src/measure/availability/e
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-describe('requests credited for skipped calendar', () => {
+describe('requests extrapolated for skipped simulated time', () => {
   it('come from as many users, as early and as late, as if each had been made by any of them', () => {
     const extrapolated = { users: 1000, requests: 2000, length: 1000 };
     const heard = Array.from(

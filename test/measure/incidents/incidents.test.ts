@@ -141,7 +141,7 @@ describe('incidents', () => {
     expect(incident).not.toHaveProperty('trigger');
   });
 
-  it('charges a probe that was under way to what struck it, and late rediscovery to what came before', () => {
+  it('charges a probe that was in flight to what hit it, and late rediscovery to what came before', () => {
     const { script, finish } = begin();
     play(script, { a: [[10, 16]] }, [
       [10.9, () => script.node(10.9, 0, 'crash')],

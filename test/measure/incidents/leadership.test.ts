@@ -182,7 +182,7 @@ describe('leadership', () => {
     expect(failoversOf('store', leadership.episodes, period)[0]).toMatchObject({ startSeconds: 11, seconds: 1 });
   });
 
-  it('begins when the one who deposed it last heard of the leader, not when its patience was over', () => {
+  it('begins when the one who deposed it last heard of the leader, not when its timeout was over', () => {
     const { script, leadership } = begin();
     script.fault(10, 1, 'start', 'delay', [0], 'delay on n1');
     script.suspect(11.5, 1, 1, 1.6);

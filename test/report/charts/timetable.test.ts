@@ -10,7 +10,7 @@ it('of too many lanes chooses those to which something happened, in the order of
   expect(chooseLanes(names, new Set(), 20)).toHaveLength(12);
 });
 
-it('draws whoever led, though there are a hundred workers', () => {
+it('draws a worker that led, though there are a hundred workers', () => {
   const span = (node: string, state: LeaderSpan['state']): LeaderSpan => ({
     node,
     state,

@@ -76,7 +76,7 @@ describe('the main chart', () => {
     expect(mainDrawing({ ...data, figures }, defaultView(data, 0)).signals.domain).toEqual([0, 1]);
   });
 
-  it('draws what is near one as dots on a scale of its own, and other figures as bars from zero', () => {
+  it('draws what is near one as dots on a scale of its own, and other metrics as bars from zero', () => {
     const near = mainDrawing(dataOf('names by availability'), defaultView(dataOf('names by availability'), 0));
     expect(near.template).toBe('dots');
     const [from, to] = near.signals.domain as [number, number];
@@ -87,7 +87,7 @@ describe('the main chart', () => {
     expect((bars.signals.domain as number[])[0]).toBe(0);
   });
 
-  it('has the best first, and greys what is told apart from it', () => {
+  it('has the best first, and greys what is significantly different from it', () => {
     const data = dataOf('names alone');
     const { rows } = mainDrawing(data, defaultView(data, 0));
     const means = rows.map(({ mean }) => Number(mean));

@@ -177,7 +177,7 @@ describe('the answer of a comparison', () => {
     );
   });
 
-  it('says that little is told where the near are told apart and the far are not', () => {
+  it('says that the result is weak where close variants differ significantly and distant ones do not', () => {
     const axes = [{ path: 'services.web.balancer', values: ['a', 'b', 'c'] }];
     const wild = [0.1, 0.9, 0.2];
     expect(answer([[0.1, 0.101, 0.1], [0.11, 0.112, 0.1105], wild], { axes })).toMatch(

@@ -64,7 +64,7 @@ describe('renderComparisonPage', () => {
     expect(text).toMatch(/variance of differences by [\d.]+ \(median of the pairs\)/);
   });
 
-  it('begins with its answer, and says what cannot be told apart', async () => {
+  it('begins with its answer, and says what is not significantly different', async () => {
     const [header] = (await page('names by availability')).split('</header>');
     expect(header).toContain('<p class="answer">raft with pre-vote has the highest availability.time: 99.999138 %');
     expect(await page('names by availability')).toContain('<td class="text">2–3</td><td class="text">multi-paxos</td>');

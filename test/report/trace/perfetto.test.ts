@@ -182,7 +182,7 @@ describe('createPerfetto', () => {
     expect(events.some((event) => event.name === 'dropped append')).toBe(true);
   });
 
-  it('shows faults to everybody', () => {
+  it('shows faults globally', () => {
     const instants = events.filter((event) => event.ph === 'i' && event.s === 'g').map((event) => event.name);
     expect(instants).toEqual(['crash starts', 'crash ends', 'pause starts']);
   });

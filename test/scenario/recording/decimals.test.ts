@@ -19,7 +19,7 @@ describe('thousands and decimals', () => {
     ['marks that part thousands anywhere', ';', ["1'250", '1 250', '1\u00a0250', '1_250'], [1250, 1250, 1250, 1250]],
     ['points between two groups', ';', ['1.250.000', '1.250'], [1_250_000, 1250]],
     ['units', ';', ['1.250/min', '0,5/s'], [1250 / 60, 0.5]],
-  ])('are told apart in %s', (_, separator, rows, expected) => {
+  ])('are distinguished in %s', (_, separator, rows, expected) => {
     expect(rates(rows, separator)).toEqual(expected);
   });
 

@@ -166,7 +166,7 @@ describe('a part of a recording', () => {
     expect(Math.abs(kept.length - 1000)).toBeLessThan(4 * 30);
   });
 
-  it('is spread over what its clock cannot tell apart', () => {
+  it('is spread over the resolution of its clock', () => {
     const rows = Array.from({ length: 3000 }, (_, i) => 1_772_443_800 + Math.floor(i / 1000)).join('\n');
     const times = load(rows, '{timestamps: {file: x.csv, spread: 1s}}') as number[];
     expect(times).toEqual(times.toSorted((a, b) => a - b));

@@ -57,7 +57,7 @@ faults: [{crash: n1, at: 0s, for: 3min}]
     expect(run.pools[0].listed(0)).toBe(true);
   });
 
-  it('is not replaced and stays listed where nobody watches over it', () => {
+  it('is not replaced and stays listed where no control plane watches over it', () => {
     const run = runOf(`
 duration: 8min
 topology: {nodes: 4}

@@ -45,7 +45,7 @@ const TROUBLE = {
 } as const;
 
 describe('a control plane that is', () => {
-  it.each(Object.entries(TROUBLE))('%s takes nobody for dead, whatever detects failures', (_, fault) => {
+  it.each(Object.entries(TROUBLE))('%s takes no node for dead, whatever detects failures', (_, fault) => {
     fc.assert(
       fc.property(
         fc.constantFrom(...detectionAlgorithms.keys()),

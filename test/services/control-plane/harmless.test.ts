@@ -22,7 +22,7 @@ const TROUBLE = {
 } as const;
 
 describe('a control plane that is', () => {
-  it.each(Object.entries(TROUBLE))('%s evicts nobody, and no request is lost', (_, fault) => {
+  it.each(Object.entries(TROUBLE))('%s evicts no node, and no request is lost', (_, fault) => {
     fc.assert(
       fc.property(
         fc.constantFrom(...platforms.keys()),
@@ -49,7 +49,7 @@ describe('a control plane that is', () => {
 });
 
 describe('where much is silent', () => {
-  it('nobody of a small zone is evicted while others of it are heard', () => {
+  it('no node of a small zone is evicted while others of it are heard', () => {
     const run = runOf(cluster('{crash: n1 and n2 and n3, at: 1min, for: 20min}', '', '{nodes: 5}'));
     expect(run.of('suspicion').filter(({ change }) => change === 'suspected')).toHaveLength(3);
     // The first two fell silent while that was not much yet.
@@ -78,7 +78,7 @@ describe('a scenario in which nothing can silence a machine', () => {
   });
 });
 
-describe('whoever repairs by rules of its own', () => {
+describe('a scenario with its own repair rules', () => {
   it('can give a machine up, and have others started for it, in two steps', () => {
     const run = runOf(cluster('{crash: n1, at: 1795s}'));
     const { controlPlane, pools, kernel } = run;

@@ -97,8 +97,8 @@ faults: [{slow-cpu: n1, factor: 1000000, every: 20s, for: 16s}]`);
   },
 ];
 
-describe.each(MISTAKES)('whoever $what', ({ what, patches, broken }) => {
-  it('breaks a law that holds otherwise', async () => {
+describe.each(MISTAKES)('an implementation that $what', ({ what, patches, broken }) => {
+  it('fails a conformance test that passes otherwise', async () => {
     expect(broken(correct)).toBeUndefined();
     expect(broken(await worldWith(what.replace(/\W+/g, '-'), patches))).toBeDefined();
   });

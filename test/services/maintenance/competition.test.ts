@@ -36,7 +36,7 @@ maintenance: {kernel: {at: 1min, takes: 30s, grace: ${grace}}}`),
   };
   const tasks: TaskObservation[] = [];
 
-  it('start elsewhere when their grace is over, and nobody takes that for a failure', () => {
+  it('start elsewhere when their grace is over, and no control plane takes that for a failure', () => {
     const { preempted, ...rest } = run('10s');
     expect(preempted).toBeGreaterThan(0);
     expect(rest).toEqual({ failed: 0, fewest: 3 });

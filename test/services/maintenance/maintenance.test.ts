@@ -65,7 +65,7 @@ describe('maintenance', () => {
     expect(most).toBe(1);
   });
 
-  it('loses requests where nobody looks at what runs on a machine', () => {
+  it('loses requests where no operator looks at what runs on a machine', () => {
     const { order, failed } = maintain('{at: 1min, takes: 1min, order: as-listed}');
     expect(order).toEqual([0, 1, 2]);
     expect(failed).toBeGreaterThan(100);

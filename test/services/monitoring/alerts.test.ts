@@ -53,7 +53,7 @@ monitoring: {scrapeInterval: 5s, evaluationInterval: 5s}
     up: ['up == 0', 180, 190],
   };
 
-  it('can be set on every figure that monitoring has', () => {
+  it('can be set on every metric that monitoring has', () => {
     expect(Object.keys(EXPRESSIONS)).toEqual([...MONITORED_METRICS.keys()]);
     const alerts = Object.entries(EXPRESSIONS).map(([name, [expr]]) => `${name}: {expr: ${expr}, window: 10s}`);
     const { changes } = watch(pool(alerts.join(', ')));
@@ -66,7 +66,7 @@ monitoring: {scrapeInterval: 5s, evaluationInterval: 5s}
     expect(silent).toEqual(['up n1 firing', 'up n2 firing', 'up n1 resolved', 'up n2 resolved']);
   });
 
-  it('hear of it as much later as their figures are', () => {
+  it('hear of it as much later as their metrics are', () => {
     const text = pool('silent: {expr: up == 0}');
     const [[, soon]] = watch(text).changes;
     const [[, late]] = watch(text.replace('evaluationInterval: 5s', 'evaluationInterval: 5s, delay: 20s')).changes;
@@ -84,7 +84,7 @@ monitoring: {scrapeInterval: 5s, evaluationInterval: 5s}
   });
 });
 
-describe('calendar skipped at rest', () => {
+describe('simulated time skipped while idle', () => {
   const STORE = `name: store
 duration: 30h
 topology: {zones: {a: {nodes: 1}, b: {nodes: 1}, c: {nodes: 1}}}

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { RequestCounters } from '../../../src/services/monitoring/request-counters.ts';
 
 describe('counters of requests', () => {
-  it('are the same whether calendar in which all went well was skipped or sampled', () => {
+  it('are the same whether simulated time in which all went well was skipped or sampled', () => {
     const step = fc.record({
       length: fc.integer({ min: 1, max: 50 }),
       failed: fc.constantFrom(0, 0, 3, 7),
@@ -38,7 +38,7 @@ describe('counters of requests', () => {
     );
   });
 
-  it('forget only what nobody will ask for', () => {
+  it('forget only what no query will ask for', () => {
     const counters = new RequestCounters(0, () => 0);
     for (let now = 1; now <= 20_000; now++) {
       counters.add(now, now, now > 15_000 ? now - 15_000 : 0);

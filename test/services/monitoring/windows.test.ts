@@ -81,7 +81,7 @@ clients: {users: {target: shop, arrivals: {constant: 20/s}}}
 `;
   const outcome = (text: string) => Object.values(runText(text).changes ?? {})[0].outcome;
 
-  it('has the request rate of its own life, however long the window', () => {
+  it('has the request rate of its own incarnation, however long the window', () => {
     expect(outcome(scenario('expr: requests < 3/s, window: 1h'))).toBe('done');
     expect(outcome(scenario('expr: requests < 8/s, window: 1h'))).toBe('rolled back');
   });

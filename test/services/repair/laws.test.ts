@@ -5,7 +5,7 @@ import { checkRepairAction } from '../../../src/testing/conformance/check-repair
 
 const SOON = { takes: [constantSpec(60_000_000)], reacts: [constantSpec(60_000_000)] };
 
-it.each([...repairActions.values()])('$name keeps the laws of repair actions', (action) =>
+it.each([...repairActions.values()])('$name passes the conformance tests of repair actions', (action) =>
   checkRepairAction(action, { numRuns: 4, options: SOON }),
 );
 

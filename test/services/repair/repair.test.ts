@@ -24,7 +24,7 @@ const actions = (text: string, seed?: number) => {
 const isUp = ({ run }: ReturnType<typeof actions>, node: number): boolean => run.cluster.isUp(node);
 
 describe('a machine that crashed', () => {
-  it('stays down for ever where nobody repairs it', () => {
+  it('stays down for ever where no operator repairs it', () => {
     expect(runOf(store('none', '{crash: n1, at: 10min}')).cluster.isUp(0)).toBe(false);
   });
 
@@ -58,7 +58,7 @@ describe('a machine that crashed', () => {
 });
 
 describe('where one action has not helped', () => {
-  it('the next is taken, and in the end somebody comes, who ends an outage as well', () => {
+  it('the next is taken, and in the end an operator comes, who ends an outage as well', () => {
     const rule = '{dead: {do: [restart, replace, {page: {reacts: 5min, takes: 10min}}], coolDown: 10min}}';
     const done = actions(store(rule, '{outage: zone a, at: 10min}'));
     expect(done.what).toEqual([
@@ -72,7 +72,7 @@ describe('where one action has not helped', () => {
     expect(isUp(done, 0)).toBe(true);
   });
 
-  it('somebody comes at once if too much looks broken for an automaton', () => {
+  it('an operator comes at once if too much looks broken for an automaton', () => {
     const rule = '{dead: {do: [restart, {page: {reacts: 1min, takes: 1min}}]}}';
     const { what } = actions(store(rule, '{crash: n1 and n2, at: 10min}'));
     expect([...what].sort()).toEqual(['page n1 begun', 'page n1 done', 'page n2 begun', 'page n2 done']);
@@ -87,14 +87,14 @@ it('leaves a machine alone after an action, whichever rule it was', () => {
   expect(told[2].at - told[1].at).toBeGreaterThanOrEqual(1200);
 });
 
-describe('whoever repairs over the network', () => {
+describe('a repairer that acts over the network', () => {
   const rule = '{dead: {when: silent, do: restart, maxBroken: 100%, coolDown: 1s}}';
   it.each([
     'partition: [control-plane, rest]',
     'partition: [control-plane, all nodes]',
     'crash: control-plane',
     'pause: control-plane',
-  ])('does nothing while he is in trouble himself: %s', (fault) => {
+  ])('does nothing while it has a fault itself: %s', (fault) => {
     for (const seed of [1, 2, 3]) {
       const { what, run } = actions(store(rule, `{${fault}, at: 7min, for: 50min}`), seed);
       expect(what).toEqual([]);
@@ -136,7 +136,7 @@ describe('a store', () => {
     expect(Math.max(...late.map(({ time }) => time / 60e6))).toBeLessThan(14);
   });
 
-  it('is repaired by people when an alert says that it fails and nobody is heard any more', () => {
+  it('is repaired by people when an alert says that it fails and no node is heard any more', () => {
     const rule = '{down: {when: failing, do: [restart, {page: {reacts: 5min, takes: 10min}}]}}';
     const alerts = 'alerts: {failing: {expr: errors > 50%, window: 1min}}';
     const { what, run } = actions(store(rule, '{crash: all nodes, at: 10min}', alerts));

@@ -41,7 +41,7 @@ describe('a stage', () => {
     );
   });
 
-  it('comes with the chance that it says, at times of the plain law', () => {
+  it('comes with the chance that it says, at times of the plain distribution', () => {
     const stage = biasedStage(1e-3, 1000, 1000, 0.9);
     const random = randomStream(1, 'stage');
     const times = Array.from({ length: 20_000 }, () => drawFailure(stage, random)).filter((time) => time !== undefined);

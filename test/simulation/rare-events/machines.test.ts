@@ -116,7 +116,7 @@ describe('too few of n machines', () => {
     expect(unavailability.varianceReduction).toBeGreaterThan(10_000);
   });
 
-  it('has intervals that hold the truth 19 times in 20', () => {
+  it('has intervals that hold the true value 19 times in 20', () => {
     const machines = alike(3, 10_000, 1e-4);
     const truth = unavailabilityOf(machines, 2);
     const held = Array.from({ length: 100 }, (_, i) => {

@@ -33,7 +33,7 @@ const figures = ({ detection = {} }: RunResult) => {
 };
 
 describe.each(['swim', 'lifeguard', 'phi-accrual', 'fixed-timeout'])('%s', (detector) => {
-  it('lets calendar be skipped beside a store, and tells the same', () => {
+  it('lets simulated time be skipped beside a store, and tells the same', () => {
     const skipped = run(detector, true);
     const simulated = run(detector, false);
     expect(skipped.skippedSeconds).toBeGreaterThan(0.6 * 7200);

@@ -10,7 +10,7 @@ function run(text: string, seed: number, skip: boolean): RunResult {
   return runScenario(parsed.scenario, seed, { skip }) as RunResult;
 }
 
-describe('calendar skipped while just a quorum runs', () => {
+describe('simulated time skipped while just a quorum runs', () => {
   it('has as many late requests as if it had been simulated', () => {
     const scenario = `name: impatient
 duration: 3h

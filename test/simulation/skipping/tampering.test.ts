@@ -23,14 +23,14 @@ faults: [${fault}]
 }
 
 describe('tampering', () => {
-  it('is not at rest while it is in force, whether or not it strikes anything', () => {
+  it('is not idle while it is active, whether or not it matches a message', () => {
     expect(simulatedHours('')).toBeLessThan(0.1);
     const long = simulatedHours('{tamper: [n1, n2], messages: raft/nothing, at: 1h, for: 1h}');
     expect(long).toBeGreaterThan(1);
     expect(long).toBeLessThan(1.1);
   });
 
-  it('is not at rest before what it held up has arrived', () => {
+  it('is not idle before what it held up has arrived', () => {
     const held = simulatedHours('{tamper: leader of store, action: hold, by: 1h, at: 1h, for: 5s}');
     expect(held).toBeGreaterThan(1);
     expect(held).toBeLessThan(1.1);

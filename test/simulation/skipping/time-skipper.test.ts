@@ -44,7 +44,7 @@ const story = (
 /** The same, the users' worst windows within half a thousandth. */
 const about = (result: RunResult) => story(result, (mcr) => expect.closeTo(mcr, 3));
 
-describe('calendar skipped at rest', () => {
+describe('simulated time skipped while idle', () => {
   it('leaves the incidents of constant latencies exactly as they are', () => {
     const scenario = `name: constant\nduration: 4h\n${CONSTANT}
 faults:

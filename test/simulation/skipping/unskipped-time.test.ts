@@ -17,7 +17,7 @@ const HOUR = 3_600_000_000;
 const PROBES = 'clients: {probes: {kind: probe, target: store, every: 10s}}';
 
 describe('a notice', () => {
-  it('is told every hour, with what keeps the calendar from being skipped, since when and until when', () => {
+  it('is told every hour, with what keeps simulated time from being skipped, since when and until when', () => {
     const told = noticesOf(`${PROBES}\nfaults: [{slow-disk: n2, at: 1h, for: 130min}]`);
     expect(told.length).toBe(2);
     const [{ reason, since, now, until }] = told;
@@ -27,7 +27,7 @@ describe('a notice', () => {
     expect(until).toBe((1 + 130 / 60) * HOUR);
   });
 
-  it('is none where calendar is skipped, be it without a quorum', () => {
+  it('is none where simulated time is skipped, be it without a quorum', () => {
     expect(noticesOf(`${PROBES}\nfaults: [{crash: n1 and n2, at: 1h, for: 3h}]`)).toEqual([]);
   });
 

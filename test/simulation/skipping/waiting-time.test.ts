@@ -22,14 +22,14 @@ describe('waiting for a server', () => {
     expect(waitsLonger([{ perSecond: 1001, time: exponential }], 1e9)).toBe(1);
   });
 
-  it('adds up what is under way: ρ · P(residual > t), within the width of its steps', () => {
+  it('adds up what is in progress: ρ · P(residual > t), within the width of its steps', () => {
     const exact = 0.1 * exp(-3);
     const bound = residualShare({ perSecond: 100, time: exponential }, 3000);
     expect(bound).toBeGreaterThanOrEqual(exact);
     expect(bound).toBeLessThan(2 * exact);
   });
 
-  it('is under way at all for the share of time that is worked', () => {
+  it('is in progress at all for the share of time that is worked', () => {
     const works = [{ perSecond: 100, time: exponential }];
     expect(residualShare(works[0], 0)).toBeCloseTo(utilization(works), 12);
   });

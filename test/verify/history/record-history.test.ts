@@ -24,7 +24,7 @@ const observation = (id: number, type: OperationObservation['type'], service = '
 });
 
 describe('recording a history', () => {
-  it('gives operations under way at once different processes, and retires those of unknown outcome', () => {
+  it('gives operations in flight at once different processes, and retires those of unknown outcome', () => {
     const trace = createTrace();
     const events = recordHistory(trace, 'store');
     const play: [number, OperationObservation['type']][] = [

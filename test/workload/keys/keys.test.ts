@@ -19,7 +19,7 @@ function chiSquareScore(observed: readonly number[], expected: readonly number[]
 }
 
 describe('zipf', () => {
-  it.each([0, 0.5, 0.99, 1, 1.0001, 1.5, 3])('exponent %f has the frequencies of the law', (exponent) => {
+  it.each([0, 0.5, 0.99, 1, 1.0001, 1.5, 3])('exponent %f has the frequencies of the distribution', (exponent) => {
     const [count, draws] = [20, 200_000];
     const weights = Array.from({ length: count }, (_, k) => (k + 1) ** -exponent);
     const total = weights.reduce((a, b) => a + b);

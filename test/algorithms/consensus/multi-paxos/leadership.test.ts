@@ -47,7 +47,7 @@ describe('§2.4 a proposer begins when it hears no leader', () => {
     expect(replica.sent('pre-prepare').at(-1)).toMatchObject({ next: ballot(6, 0) });
   });
 
-  it('would promise to nobody while it hears a leader, and ignores what others prepare', () => {
+  it('would promise to no node while it hears a leader, and ignores what others prepare', () => {
     const replica = createReplica({ options: {} });
     replica.receive(1, heartbeat(ballot(1)));
     replica.receive(2, { kind: 'multi-paxos/pre-prepare', term: ballot(1), next: ballot(2, 2) });
@@ -193,7 +193,7 @@ describe('reads', () => {
     expect(replica.reads).toEqual([{ token: 1, ready: true }]);
   });
 
-  it('fail where nobody leads', () => {
+  it('fail where no node leads', () => {
     const replica = createReplica();
     replica.consensus.read(1);
     expect(replica.reads).toEqual([{ token: 1, ready: false }]);
@@ -238,7 +238,7 @@ describe('leadership transfer', () => {
     expect(acceptor.sent('promise')).toHaveLength(1);
   });
 
-  it('nor by those who hear a leader and have heard of the new ballot already, from whoever has promised it', () => {
+  it('nor by those who hear a leader and have heard of the new ballot already, from a node that has promised it', () => {
     const acceptor = createReplica({ options: { readMode: 'lease' } });
     acceptor.receive(1, heartbeat(ballot(1)));
     acceptor.receive(2, { kind: 'multi-paxos/preempted', term: ballot(2, 2) });
@@ -266,7 +266,7 @@ describe('leadership transfer', () => {
 });
 
 describe('rest', () => {
-  it('is when all is chosen, known and durable everywhere, and nothing is under way', () => {
+  it('is when all is chosen, known and durable everywhere, and nothing is in flight', () => {
     const world = createWorld({ protocol: multiPaxos, nodes: 3, sync: { min: 0, max: ms(2) } });
     world.runUntil(() => world.leader() !== undefined, 10 * SECOND);
     const leader = world.leader()!;

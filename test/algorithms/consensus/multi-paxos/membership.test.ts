@@ -96,7 +96,7 @@ describe('a configuration', () => {
     expect(leader.applied.at(-1)).toEqual({ slot: 4, origin: ballot(1, 4), data: 'theirs' });
   });
 
-  it('only one change is under way at a time, and some voter must remain', () => {
+  it('only one change is in progress at a time, and some voter must remain', () => {
     const leader = createReplica({ options: OPTIONS }).lead();
     expect(change(leader, { type: 'replace', voters: [], learners: [1] })).toEqual({ status: 'busy' });
     change(leader, { type: 'add-learner', process: 3 });
@@ -117,7 +117,7 @@ describe('a configuration', () => {
     expect(leader.consensus.status().membership).toEqual(membership([0, 1], [0, 1, 2]));
   });
 
-  it('is brought into force by a later leader too, though nobody has a command', () => {
+  it('is brought into force by a later leader too, though no client has a command', () => {
     const leader = createReplica({ options: OPTIONS });
     leader.receive(1, accept(ballot(1), [configuration(1, ballot(1), membership([0, 1]))]));
     leader.receive(1, { kind: 'multi-paxos/chosen', term: ballot(1), commit: 1 });
@@ -186,7 +186,7 @@ describe('a cluster', () => {
     checker.checkLogs();
   });
 
-  it('removes its leader, which names a successor, and whoever was told keeps quiet', () => {
+  it('removes its leader, which names a successor, and a node that was told keeps quiet', () => {
     const { world } = createCheckedWorld({ nodes: 3 });
     world.runUntil(() => world.leader() !== undefined, 10 * SECOND);
     const removed = world.leader()!;

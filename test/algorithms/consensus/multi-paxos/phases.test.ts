@@ -88,7 +88,7 @@ describe('§2.5 stable storage', () => {
     expect(after.sent('promise')).toMatchObject([{ ballots: [ballot(1)], values: [value(3, ballot(1))] }]);
   });
 
-  it('the ballot of a candidate is durable before anybody hears of it', () => {
+  it('the ballot of a candidate is durable before any node hears of it', () => {
     const replica = createReplica({ options: PAPER, manualSync: true });
     replica.pass(2 * SECOND);
     expect(replica.state.role).toBe('candidate');

@@ -56,7 +56,7 @@ describe('sizes', () => {
     expect(phase2Value({ voters: [1, 2, 3, 4, 5], votes: { 1: 5 } }, sizes(0, 5), (id) => id * 10)).toBe(10);
   });
 
-  it('of different phases always meet, whoever has how many votes', () => {
+  it('of different phases always intersect, for any distribution of votes', () => {
     const weights = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 7 });
     fc.assert(
       fc.property(weights, fc.nat(12), fc.nat(12), fc.nat(127), (each, q1, q2, some) => {

@@ -104,7 +104,7 @@ describe('taking a snapshot', () => {
 });
 
 describe('sending and installing', () => {
-  it('whoever asks for compacted slots gets the snapshot, a chunk for each request', () => {
+  it('a node that asks for compacted slots gets the snapshot, a chunk for each request', () => {
     const replica = follower(12);
     const ask = (snapshot: number, offset: number) => {
       replica.receive(2, { kind: 'multi-paxos/learn', term: b1, commit: 3, snapshot, offset });

@@ -34,7 +34,7 @@ describe('§5.1 terms', () => {
     expect(replica.state.leader).toBeUndefined();
   });
 
-  it('terms are stored on disk before anybody is told of them, with the vote in the same record (E4, E5)', () => {
+  it('terms are stored on disk before any node is told of them, with the vote in the same record (E4, E5)', () => {
     const replica = createReplica({ manualSync: true });
     replica.receive(1, requestVote(4));
     expect(replica.records.at(-1)).toEqual({ kind: 'hard-state', term: 4, votedFor: 1 });
@@ -365,7 +365,7 @@ describe('dissertation §4.2.3 and §6.2: votes while a leader is heard, and lea
     expect(replica.sent('raft/vote-response')).toMatchObject([{ message: { term: 7, granted: true } }]);
   });
 
-  it('a deposed leader is no leader that is heard: its heartbeats are rejected and hold up nobody (L3)', () => {
+  it('a deposed leader is no leader that is heard: its heartbeats are rejected and hold up no node (L3)', () => {
     const follower = createReplica({ options: { preVote: true, checkQuorum: true } });
     follower.receive(1, heartbeat(3));
     follower.pass(ms(900));

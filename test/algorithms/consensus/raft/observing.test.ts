@@ -60,7 +60,7 @@ describe('observers of a log', () => {
     expect(told()).toEqual(['cut 2', '+2/2 c', 'commit 2']);
   });
 
-  it('are told the log anew when a life begins, and when a snapshot replaces it', () => {
+  it('are told the log anew when an incarnation begins, and when a snapshot replaces it', () => {
     const { replica, told } = observed({ recovered: logOf([1, 1, 3]) });
     expect(told()).toEqual(['cut 1', '+1/1 1/1', '+2/1 2/1', '+3/3 3/3']);
     replica.receive(1, snapshot(8, 4, 5));
@@ -69,7 +69,7 @@ describe('observers of a log', () => {
     expect(after.told()).toEqual(['cut 9', 'commit 8']);
   });
 
-  it('of memberships learn which count when a life begins', () => {
+  it('of memberships learn which count when an incarnation begins', () => {
     const told = createReplica().events.filter(({ type }) => type === 'membership');
     expect(told).toMatchObject([{ index: 0, committed: true, membership: { voters: [0, 1, 2] } }]);
   });

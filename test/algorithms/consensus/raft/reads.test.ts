@@ -251,7 +251,7 @@ describe('other modes', () => {
     expect(leader.reads.at(-1)).toEqual({ token: 2, ready: false });
   });
 
-  it('stale: anybody answers from what it has, which is not linearizable', () => {
+  it('stale: any node answers from what it has, which is not linearizable', () => {
     const follower = createReplica({ options: { readMode: 'stale' } });
     follower.consensus.read(1);
     expect(follower.reads).toEqual([{ token: 1, ready: true }]);

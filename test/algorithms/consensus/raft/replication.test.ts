@@ -276,7 +276,7 @@ describe('§5.3 consistency check and repair', () => {
 });
 
 describe('§5.4.2 committing entries from previous terms', () => {
-  it('a follower that comes back without its disk gets everything again, also while nobody proposes', () => {
+  it('a follower that comes back without its disk gets everything again, also while no client proposes', () => {
     const leader = createReplica().lead();
     leader.acknowledge(1);
     leader.consensus.disconnected?.(1);

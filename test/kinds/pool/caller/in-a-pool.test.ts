@@ -110,7 +110,7 @@ describe('a server that crashes', () => {
     };
   };
 
-  it('takes its share of the requests with it, for as long as nobody notices', () => {
+  it('takes its share of the requests with it, for as long as no caller notices', () => {
     const { lost, events } = run({});
     expect(lost / (200 * 15)).toBeCloseTo(1 / SERVERS, 1);
     expect(events).toEqual([]);

@@ -29,7 +29,7 @@ describe('the shortest of all queues and the shorter of two', () => {
     expect(shortest(0)).toBeLessThan(1.3);
   });
 
-  it('after five service times, the shortest of all is where everybody went; of two it is still the better', () => {
+  it('after five service times, the shortest of all is where every caller went; of two it is still the better', () => {
     expect(shortest(5)).toBeGreaterThan(1.2 * random);
     expect(shorter(5)).toBeLessThan(0.8 * random);
   });

@@ -266,7 +266,7 @@ describe('a hedge', () => {
     `);
   });
 
-  it('that fails leaves the first under way, and the other way round; then the next attempt comes', () => {
+  it('that fails leaves the first in flight, and the other way round; then the next attempt comes', () => {
     const world = createCallerWorld(
       ({ call, attempt }) => {
         if (attempt === 3) return {};
@@ -653,7 +653,7 @@ describe('the circuit breaker', () => {
     expect(world.events).toEqual([]);
   });
 
-  it('limits the requests under way', () => {
+  it('limits the in-flight requests', () => {
     const world = createCallerWorld(() => ({ after: 100 }), {
       routing: { circuitBreaker: { ...circuitBreaker, maxInFlight: 3 } },
       policy,
@@ -734,7 +734,7 @@ describe('the view of the loads', () => {
     expect(first).toBeGreaterThanOrEqual(0);
   });
 
-  it('keeps the last figure of a server that polls do not reach', () => {
+  it('keeps the last metric of a server that polls do not reach', () => {
     const world = createCallerWorld(answers, { routing: { ...jsq, view: { poll: 100_000, propagation: 0 } } });
     world.call();
     world.loads.splice(0, 3, 5, 1, 7);

@@ -69,7 +69,7 @@ describe('a slowdown of ten seconds', () => {
     expect(retries).toBeLessThan(0.01);
   });
 
-  it('is survived by servers that drop what nobody waits for', () => {
+  it('is survived by servers that drop what no caller waits for', () => {
     expect(goodput({}, true).after).toBeGreaterThan(0.97);
   });
 });

@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 
 describe('the book of instances', () => {
-  it('follows an instance through its life', () => {
+  it('follows an instance through its life cycle', () => {
     book.setPhase(1, 'pending');
     expect(seen()).toMatchObject([{ name: 'b', phase: 'pending', ready: false, terminating: false, request: 2 }]);
     now = 10;
@@ -61,7 +61,7 @@ describe('the book of instances', () => {
     expect(book.wanted()).toBe(1);
   });
 
-  it('has figures of the present life only', () => {
+  it('has metrics of the present incarnation only', () => {
     book.setPhase(0, 'pending');
     book.changed(0, 'starting');
     expect(book.life(0)).toBe(1);

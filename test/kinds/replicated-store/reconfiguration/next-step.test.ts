@@ -116,7 +116,7 @@ describe('the next step of an order', () => {
     );
   });
 
-  it('brings one, then lets one go, and whoever leads last', () => {
+  it('adds one member, then removes one, and the leader last', () => {
     const world = createWorld([0, 1, 2]);
     const goal: Goal = { nodes: [3, 4, 5], order: 'learner-first', brought: new Set() };
     const steps: string[] = [];
