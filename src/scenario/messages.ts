@@ -344,12 +344,13 @@ export const messages = {
     say('no-effect', `${kind} has no effect here: no service runs on it`, {
       expected: 'a machine that runs a service',
     }),
-  nothingToBreak: (kind: string, needs: NonNullable<FaultKind['needs']>) => {
+  nothingToBreak: (kind: string, needs: NonNullable<FaultKind['needs']> | 'store') => {
     const [reason, expected] = {
       disk: [
         ' here: no service on it holds data',
         'a machine that runs a replica, or a plug-in kind with holdsData: true',
       ],
+      store: [' here: it damages only services that can be backed up', 'the nodes of a store or a file system'],
       cache: [' here: the target has no cache', 'the nodes of a cache, or of a pool with a local cache'],
       datagrams: [
         ': only datagrams are duplicated or reordered, and every service here uses streams',

@@ -250,12 +250,14 @@ describe('a kind that holds data', () => {
 clients: {users: {target: gate, ${USERS}}}
 faults: [{${fault}, at: 80s}]`;
 
-  it('gets no warning that a disk fault has no effect', () => {
-    const text = `name: test\nduration: 100s\n${textWith('slow-disk: gate-1')}`;
-    const outcome = (kind: ServiceKindDefinition) =>
-      withServiceKind(kind, () => JSON.stringify(parseScenario({ name: 'test.yaml', text, sha256: '' })));
-    expect(outcome(plain)).toContain('has no effect');
-    expect(outcome(journal)).not.toContain('has no effect');
+  it('is warned of only those faults that have no effect on it', () => {
+    const outcome = (kind: ServiceKindDefinition, fault: string) => {
+      const text = `name: test\nduration: 100s\n${textWith(`${fault}: gate-1`)}`;
+      return withServiceKind(kind, () => JSON.stringify(parseScenario({ name: 'test.yaml', text, sha256: '' })));
+    };
+    expect(outcome(plain, 'slow-disk')).toContain('has no effect');
+    expect(outcome(journal, 'slow-disk')).not.toContain('has no effect');
+    expect(outcome(journal, 'delete-data')).toContain('has no effect');
   });
 
   it.each([

@@ -79,8 +79,9 @@ const checkFaultTargets = (
   const crashesClient = (target: Target): boolean =>
     kind.crashesClients === true && crashable.some((name) => namesNode(target, name));
   const isEmpty = (target: Target): boolean => isTargetEmpty(target, names, services) && !crashesClient(target);
-  if (kind.needs !== undefined && !parsed.some((target) => hasWhat(kind.needs, target, names, services))) {
-    reporter.warn(targets[0] ?? key, messages.nothingToBreak(kind.name, kind.needs));
+  const needs = kind.needsBackup ? 'store' : kind.needs;
+  if (needs !== undefined && !parsed.some((target) => hasWhat(needs, target, names, services))) {
+    reporter.warn(targets[0] ?? key, messages.nothingToBreak(kind.name, needs));
   } else if (kind.targets === 'nodes' && parsed.every(isEmpty)) {
     reporter.warn(targets[0] ?? key, messages.nobodyThere(kind.name));
   }

@@ -8,10 +8,11 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
+import { canBeBackedUp } from '../recoverable-stores.ts';
 
 /** Whether there may be something on the machines that a target names for a fault to matter to. */
 export const hasWhat = (
-  needs: FaultKind['needs'],
+  needs: FaultKind['needs'] | 'store',
   target: Target,
   names: TargetVocabulary,
   services: readonly ServiceSpec[],
@@ -19,7 +20,11 @@ export const hasWhat = (
   if (needs === 'datagrams')
     return services.some((service) => 'transport' in service && service.transport === 'datagram');
   const stores = services.filter((service) =>
-    needs === 'cache' ? kindOf(service).hasCache?.(service) : kindOf(service).holdsData,
+    needs === 'store'
+      ? canBeBackedUp(service)
+      : needs === 'cache'
+        ? kindOf(service).hasCache?.(service)
+        : kindOf(service).holdsData,
   );
   switch (target.type) {
     case 'node':
