@@ -34,7 +34,7 @@ export const siteConfig = ({ description, sidebar }) => ({
     search: { provider: 'local', options: { detailedView: true } },
     outline: [2, 3],
     nav: [
-      { text: 'Manual', link: '/' },
+      { text: 'Manual', link: '/docs/' },
       { text: 'Reference', link: '/docs/reference/' },
       { text: 'API', link: '/api/' },
       // With a target, the browser loads the page instead of the router of VitePress.

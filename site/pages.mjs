@@ -27,7 +27,7 @@ export const readPages = (root) =>
 const SECTIONS = [
   { text: 'Introduction', paths: /^(README|docs\/getting-started)\.md$/, index: 'README.md' },
   { text: 'Guides', paths: /^(docs\/guides|examples)\//, index: 'README.md' },
-  { text: 'Manual', paths: /^docs\/(?!reference\/|design\/)/, index: 'README.md' },
+  { text: 'Manual', paths: /^docs\/(?!reference\/|design\/)/, index: 'docs/README.md' },
   { text: 'Reference', paths: /^docs\/reference\//, index: 'docs/reference/index.md', collapsed: true },
   { text: 'Design', paths: /^(ARCHITECTURE\.md|docs\/design\/)/, index: 'ARCHITECTURE.md', collapsed: true },
   { text: 'Project', paths: /./, index: 'README.md', collapsed: true },

@@ -158,8 +158,11 @@ describe('the docs', () => {
     expect(readme).toContain(`a history ${HISTORY_BYTES_MAX / 2 ** 20} MiB`);
   });
 
-  it('are all named in the README', () => {
-    for (const page of MANUAL_PAGES) expect(textOf('README.md')).toContain(`(${page})`);
+  it('are all named in the index of the manual', () => {
+    const index = 'docs/README.md';
+    expect(textOf('README.md')).toContain(`(${index})`);
+    for (const page of MANUAL_PAGES.filter((each) => each !== index))
+      expect(textOf(index)).toContain(`(${page.replace('docs/', '')})`);
   });
 
   it('list every design page in ARCHITECTURE.md', () => {

@@ -35,7 +35,12 @@ describe('the reference', () => {
   it.each(Object.keys(allTopics()))('has a page for %s, linked from the index, with every entry', (topic) => {
     expect(PAGES['index.md']).toContain(`(${topic}.md)`);
     const page = PAGES[`${topic}.md`];
-    const isShown = (name: string) => page.includes(`\n## ${name}\n`) || page.includes(`\n| \`${name}\` |`);
+    // A key that is listed as being the same as a pool's must have its row on that page.
+    const shared = page.match(/^The same as in \[`pool`\].*/gm)?.join() ?? '';
+    const isShown = (name: string) =>
+      (shared.includes(`\`${name}\``) && PAGES['pool.md'].includes(`\n| \`${name}\` |`)) ||
+      page.includes(`\n## ${name}\n`) ||
+      page.includes(`\n| \`${name}\` |`);
     const names = allTopics()
       [topic].entries()
       .flatMap(({ name, parameters = [] }) => [name, ...parameters.map((p) => p.name)]);

@@ -38,7 +38,7 @@ const TERMS = [
   [/\b(when|until) healed\b|\bfault heals\b/i, 'A fault is *healed* when it ends.'],
 ];
 
-const isProse = (block) => !/^(\||- |```)/.test(block);
+const isProse = (block) => !/^(\||- |```|The same as in )/.test(block);
 
 /** `blocks` with a paragraph that opens the section extended, or else added. A description of an entry stays in front. */
 function openedWith(sentences, blocks) {

@@ -7,7 +7,7 @@ import { topicGroups } from '../../dist/cli/topic-index.js';
 import { commandsPage } from './commands-page.mjs';
 import { EXAMPLES } from './examples.mjs';
 import { explainTerms } from './explain-terms.mjs';
-import { choicesLast, code, detailSections, fence, page, sentence, table, text } from './markdown.mjs';
+import { choicesLast, code, detailSections, fence, page, sentence, slug, table, text } from './markdown.mjs';
 
 const link = (topic) => `[${code(topic)}](${topic}.md)`;
 
@@ -81,38 +81,62 @@ function exampleSection({ about, scenario, files = {}, command }) {
   ];
 }
 
-function entrySection({ name, summary, example, source, complexity, parameters = [] }) {
+/** Fewer repeated rows than this are quicker to read in place than to look up. */
+const REPEATS_MIN = 3;
+
+/** A table, in which the rows that one of `originals` (`{ link, rows }`) has word for word are replaced by their names and its link. */
+function tableWithoutRepeats(head, rows, originals) {
+  const [closest] = originals
+    .map((original) => ({
+      link: original.link,
+      same: rows.filter((row) => original.rows.some((other) => `${other}` === `${row}`)),
+    }))
+    .filter(({ same }) => same.length >= REPEATS_MIN)
+    .sort((a, b) => b.same.length - a.same.length);
+  const own = rows.filter((row) => !closest?.same.includes(row));
+  const repeats = closest && `The same as in ${closest.link}: ${closest.same.map(([name]) => name).join(', ')}.`;
+  return { own, blocks: [own.length > 0 && table(head, own), repeats] };
+}
+
+function entrySections(entries) {
+  const originals = [];
+  return entries.map((entry) => {
+    const { name, summary, parameters = [] } = entry;
+    const rows = parameters.map((each) => [code(each.name), sentence(each.doc), describeParameter(each)]);
+    const { own, blocks } = tableWithoutRepeats(['Parameter', 'Description', 'Type and default'], rows, originals);
+    originals.push({ link: `[${code(name)}](#${slug(name)})`, rows: own });
+    return [name, summary && sentence(summary), factsOf(entry), ...blocks];
+  });
+}
+
+function factsOf({ example, source, complexity }) {
   const facts = [
     example && `- Example: ${code(example)}`,
     source && `- Source: ${text(source.replace(/^a choice/, "this project's choice"))}`,
     complexity &&
       `- Time complexity with n backends, to choose one for a request ("pick") and to change the list of backends ("update"): ${text(complexity)}`,
   ];
-  const rows = parameters.map((each) => [code(each.name), sentence(each.doc), describeParameter(each)]);
-  return [
-    name,
-    summary && sentence(summary),
-    facts.filter(Boolean).join('\n'),
-    rows.length > 0 && table(['Parameter', 'Description', 'Type and default'], rows),
-  ];
+  return facts.filter(Boolean).join('\n');
 }
 
 /** A family of dotted names gets a section of its own if it has at least this many. */
 const FAMILY_MIN = 4;
 
 /** Entries without details, as tables: first the single names, then each family such as `healthChecks.*`. */
-function tableSections(entries, noun, describe) {
+function tableSections(entries, noun, describe, poolEntries) {
   const familyOf = ({ name }) => name.split('.')[0];
   const families = [...new Set(entries.map(familyOf))].filter(
     (family) => entries.filter((entry) => familyOf(entry) === family).length >= FAMILY_MIN,
   );
-  const section = (heading, rows) => [
-    heading,
-    table(
-      [noun, 'Description'],
-      rows.map(({ name, summary }) => [code(name), describe(summary)]),
-    ),
-  ];
+  const rowOf = ({ name, summary }) => [code(name), describe(summary)];
+  const section = (heading, members) => {
+    const inPool = poolEntries.filter((entry) => familyOf(entry) === heading);
+    const originals =
+      inPool.length < FAMILY_MIN
+        ? []
+        : [{ link: `[${code('pool')}](pool.md#${slug(heading)})`, rows: inPool.map(rowOf) }];
+    return [heading, ...tableWithoutRepeats([noun, 'Description'], members.map(rowOf), originals).blocks];
+  };
   const single = entries.filter((entry) => !families.includes(familyOf(entry)));
   return [
     ...(single.length > 0 ? [section(`${noun}s`, single)] : []),
@@ -128,6 +152,8 @@ function tableSections(entries, noun, describe) {
 function topicPage(topic, group) {
   const { summary, entries, flat, section } = allTopics()[topic];
   const related = group.topics.filter((other) => other !== topic).map(link);
+  // Many kinds of services share groups of keys with pools, whose page describes them.
+  const poolEntries = related.includes(link('pool')) ? allTopics().pool.entries() : [];
   return page(
     topic,
     [
@@ -137,8 +163,8 @@ function topicPage(topic, group) {
     [
       ...(topic in EXAMPLES ? [exampleSection(EXAMPLES[topic])] : []),
       ...(flat
-        ? tableSections(entries(), section === undefined ? 'Name' : 'Key', DESCRIBE[topic] ?? describeKey)
-        : entries().map(entrySection)),
+        ? tableSections(entries(), section === undefined ? 'Name' : 'Key', DESCRIBE[topic] ?? describeKey, poolEntries)
+        : entrySections(entries())),
       ...detailSections(topic),
     ].map(explainTerms(topic)),
   );
