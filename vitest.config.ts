@@ -4,6 +4,7 @@ import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from '
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { HUNT_FLAGS } from './src/node/tune-engine.ts';
 import { affectedTests } from './test/affected-tests.ts';
+import { suitesOf } from './test/suites.ts';
 
 /**
  * Tests that change what the others in their process would see: they register algorithms, watch functions of Node, or plug
@@ -18,13 +19,9 @@ const ALONE = [
   'test/kinds/pool/caller/{laws,in-a-pool}.test.ts',
   'test/testing/conformance.test.ts',
 ];
-/** `--mode unit`: the folders that test one part at a time. The others run whole services, hunts, processes or browsers. */
-const UNIT = [
-  'test/{core,algorithms,kernel,measure,verify,cluster,faults,workload,scenario,compare}/**/*.test.ts',
-  'test/architecture.test.ts',
-];
 /** They take longest, in this order, and begin first: a new machine knows no lengths, and one that began last would be waited for alone. */
 const LONGEST = [
+  'shipped-scenarios',
   'docs',
   'programs/go/go',
   'cli/queue',
@@ -100,7 +97,15 @@ const project = (test: TestProjectInlineConfiguration['test']) => ({
   plugins: [compiled],
   test: { ...shared, ...test },
 });
-const together = (include: string[]) => project({ name: 'together', include, exclude: ALONE, isolate: false });
+
+/** `--mode quick` and `--mode system` each select one suite. Without a mode every file can be run. */
+function projectsOf(mode: string) {
+  const exclude = mode === 'quick' ? suitesOf(ROOT).system : mode === 'system' ? suitesOf(ROOT).quick : [];
+  return [
+    project({ name: 'alone', include: ALONE, exclude: [...exclude] }),
+    project({ name: 'together', include: ['test/**/*.test.ts'], exclude: [...ALONE, ...exclude], isolate: false }),
+  ];
+}
 
 export default defineConfig(({ mode }) => ({
   // A rerun builds first, and that must not start another one.
@@ -123,9 +128,6 @@ export default defineConfig(({ mode }) => ({
       reporter: ['text-summary', 'html'],
     },
     sequence: { sequencer: LongestFirst },
-    projects:
-      mode === 'unit'
-        ? [together(UNIT)]
-        : [project({ name: 'alone', include: ALONE }), together(['test/**/*.test.ts'])],
+    projects: projectsOf(mode),
   },
 }));

@@ -10,6 +10,12 @@ const FILES = {
   'src/worker.ts': '',
   'src/pool.ts':
     "import { a } from './leaf.ts';\nimport type { B } from './types.ts';\nnew URL('./worker.js', import.meta.url);",
+  'src/importing/compose.ts': '',
+  'src/importing/index.ts': "export * from './compose.ts';",
+  'src/untested/part.ts': '',
+  'test/importing/own.test.ts': "import '../../src/importing/index.ts';",
+  'test/report/direct.test.ts': "import '../../src/importing/compose.ts';",
+  'test/report/indirect.test.ts': "import '../../src/importing/index.ts';",
   'test/helper.ts': "export { a } from '../src/leaf.ts';",
   'test/leaf.test.ts': "import { a } from './helper.ts';",
   'test/pool.test.ts': "import { b } from '../src/pool.ts';",
@@ -20,6 +26,8 @@ it.each([
   ['src/leaf.ts', ['cli', 'leaf', 'pool']],
   ['src/worker.ts', ['cli', 'pool']],
   ['src/types.ts', ['cli']],
+  ['src/importing/compose.ts', ['direct', 'own']],
+  ['src/untested/part.ts', ['cli']],
 ])('a change of %s reruns %j', (changed, tests) => {
   const project = temporaryFolder();
   for (const [file, text] of Object.entries(FILES)) {

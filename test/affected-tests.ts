@@ -3,7 +3,7 @@
  * module graph.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 // @ts-expect-error: a plain module
 import { importsOf, reachable } from '../scripts/import-graph.mjs';
 
@@ -12,7 +12,16 @@ const THREAD = /new URL\('(\.[^']+)\.js', import\.meta\.url\)/g;
 /** Code that runs the bundled program or imports the package by its name. */
 const USES_BUNDLE = /program\/|from 'fivenines\b/;
 
-/** Absolute paths, in `changed` and in the result. A test that uses the bundle is affected by every change. */
+/** The folder of tests that mirrors the part of a source file: a folder of src/, or a kind of service. */
+function mirrorOf(project: string, file: string): string {
+  const names = relative(join(project, 'src'), dirname(file)).split(sep);
+  return join(project, 'test', ...names.slice(0, names[0] === 'kinds' ? 2 : 1)) + sep;
+}
+
+/**
+ * The tests of the changed part that depend on the file, and the tests that import it directly. If there are none, all tests that
+ * depend on it. A test that uses the bundle depends on every file. Paths are absolute, in `changed` and in the result.
+ */
 export function affectedTests(project: string, changed: string): string[] {
   const users = new Map<string, string[]>();
   const tests = modulesIn(join(project, 'test'));
@@ -20,7 +29,10 @@ export function affectedTests(project: string, changed: string): string[] {
     for (const used of dependenciesOf(file, changed)) users.set(used, [...(users.get(used) ?? []), file]);
   }
   const affected: Set<string> = reachable([changed], (file: string) => users.get(file) ?? []);
-  return tests.filter((file) => file.endsWith('.test.ts') && affected.has(file));
+  const dependent = tests.filter((file) => file.endsWith('.test.ts') && affected.has(file));
+  const mirror = mirrorOf(project, changed);
+  const nearest = dependent.filter((file) => file.startsWith(mirror) || importsOf(file).includes(changed));
+  return nearest.length > 0 ? nearest : dependent;
 }
 
 function dependenciesOf(file: string, changed: string): string[] {

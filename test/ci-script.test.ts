@@ -6,16 +6,23 @@ import { describe, expect, it } from 'vitest';
 import { PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
 const NEEDED = ['chromium', 'redis-server', 'go'];
-const TOOLS = ['bash', 'dirname', 'mktemp', 'rm', 'tee', 'sed', 'grep', 'tail'];
+const TOOLS = ['bash', 'dirname', 'mktemp', 'rm', 'tee', 'sed', 'grep'];
 
-/** The machine has `programs`, an npm whose tests pass, and an apt-get that fails. */
-function runCi(programs: readonly string[]) {
+/** The machine has `programs`, an npm whose tests pass unless their command is `failing`, and an apt-get that fails. */
+function runCi(programs: readonly string[], failing = 'none') {
   const bin = join(temporaryFolder(), 'bin');
   mkdirSync(bin);
   for (const tool of TOOLS)
     symlinkSync(spawnSync('sh', ['-c', `command -v ${tool}`], { encoding: 'utf8' }).stdout.trim(), join(bin, tool));
   const write = (name: string, body: string) => writeFileSync(join(bin, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
-  write('npm', '[ "$1" != test ] || echo "Tests  3 passed (3)"');
+  write(
+    'npm',
+    `case "$*" in
+    '${failing}') echo "Tests  1 failed (1)"; exit 1;;
+    test) echo "Tests  3 passed (3)";;
+    'run test:system') echo "Tests  4 passed (4)";;
+  esac`,
+  );
   write('apt-get', 'exit 100');
   for (const program of programs) write(program, '');
   return spawnSync(join(bin, 'bash'), [join(PROJECT, '.ci/run')], { env: { PATH: bin }, encoding: 'utf8' });
@@ -25,8 +32,15 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
   it('passes with a browser, Redis and Go', () => {
     expect(runCi(NEEDED)).toMatchObject({
       status: 0,
-      stdout: expect.stringMatching(/^3 passed, 0 failed/m),
+      stdout: expect.stringMatching(/^7 passed, 0 failed/m),
     });
+  });
+
+  it.each([
+    ['test', '4 passed, 1 failed'],
+    ['run test:system', '3 passed, 1 failed'],
+  ])('fails if npm %s fails, and still runs both', (command, total) => {
+    expect(runCi(NEEDED, command)).toMatchObject({ status: 1, stdout: expect.stringContaining(total) });
   });
 
   it.each(NEEDED)('fails if it lacks %s and cannot install it', (lacking) => {

@@ -1,4 +1,4 @@
-/** The switch between `npm test`, which CI runs, and `npm run test:full`. */
+/** The switch between the samples that CI runs and `npm run test:full`. */
 
 export const IS_FULL: boolean = process.env.FULL_TESTS === '1';
 

@@ -124,6 +124,16 @@ describe('retired words', () => {
     expect(commentsOf(example).map(lacksSubject)).toEqual([true, false]);
   });
 
+  it('are not in the titles of tests', () => {
+    const titlesOf = (file: string): string[] =>
+      [...read(file).matchAll(/(?:\b(?:it|describe)|\))\(\s*(['`])(.*?)\1,\s/g)].map(([, , title]) =>
+        title.replace(/\$\w+/g, 'X'),
+      );
+    const files = filesIn('test', /\.test\.ts$/);
+    expect(files.flatMap(titlesOf).length).toBeGreaterThan(4000);
+    expect(found(files, titlesOf)).toEqual([]);
+  });
+
   describe('in the source', () => {
     const files = filesIn('src', /\.(ts|mjs)$/);
     const modules = new Map<string, Module>();
