@@ -1,5 +1,6 @@
 /** Statistical tests and sweeps that take more than about three CPU seconds a file. `npm run test:system` runs them. */
 export const LONG_TESTS: readonly string[] = [
+  'bench/estimates/campaign',
   'bench/combinations/combinations',
   'bench/intervals/accuracy',
   'bench/intervals/coverage',
@@ -10,6 +11,8 @@ export const LONG_TESTS: readonly string[] = [
   'scenarios-compare',
   'scenarios-storage',
   'simulation/fast-forward/fast-forward',
+  'simulation/fast-forward/gray-faults',
+  'simulation/fast-forward/limits',
   'simulation/fast-forward/random-systems',
   'simulation/skipping/every-metric',
   'simulation/skipping/time-skipper',

@@ -39,6 +39,7 @@ export class MetricMeter {
   private readonly clock: { readonly now: Micros };
   private readonly windows: Windows;
   private readonly instruments = new Map<string, Instrument>();
+  private isExtrapolated = false;
 
   constructor(family: MetricFamily, clock: { readonly now: Micros }, period: Period) {
     this.family = family;
@@ -68,17 +69,36 @@ export class MetricMeter {
     windowed?.record(this.clock.now, value);
   }
 
+  /** The sum of each declared metric so far, in their order; 0 if it is no counter. */
+  counters(): number[] {
+    return Object.keys(this.family.metrics).map((name) => {
+      const instrument = this.instruments.get(name);
+      return instrument?.type === 'counter' ? instrument.sums.reduce((all, each) => all + each, 0) : 0;
+    });
+  }
+
+  /** Adds the amounts, in the order of `counters`, evenly from `from` until now. The run then leaves out its gauges and histograms. */
+  extrapolate(from: Micros, amounts: ArrayLike<number>): void {
+    const { now } = this.clock;
+    this.isExtrapolated = true;
+    Object.keys(this.family.metrics).forEach((name, i) => {
+      const instrument = this.instruments.get(name);
+      if (instrument?.type === 'counter') this.windows.addOver(instrument.sums, from, now, amounts[i] / (now - from));
+    });
+  }
+
   /** To be called once, at the end of the run. A metric that was never recorded is 0. */
   finish(run: { readonly timeline: boolean; readonly isSkipped: boolean }): MeteredRun {
     const values: Record<string, unknown> = {};
     const series: Record<string, MeteredSeries> = {};
     for (const [name, metric] of Object.entries(this.family.metrics)) {
       if (metric.of !== undefined || metric.from !== undefined) continue;
-      if (run.isSkipped && !metric.coversSkippedTime) {
+      const used = this.instruments.get(name);
+      const hasGaps = this.isExtrapolated ? used !== undefined && used.type !== 'counter' : run.isSkipped;
+      if (hasGaps && !metric.coversSkippedTime) {
         values[WITHOUT_TOTALS] = 1;
         continue;
       }
-      const used = this.instruments.get(name);
       const instrument = used ?? this.instrument(name, metric.over === 'quantiles' ? 'histogram' : 'counter', 0);
       if (instrument.type === 'gauge') this.hold(instrument, this.windows.end);
       values[name] = instrument.histogram?.toData() ?? this.total(instrument, metric);

@@ -14,6 +14,7 @@ import { isMovable, kindOf, nodesOf } from '../services/registry.ts';
 import type { ServiceSpec } from '../services/service.ts';
 import type { ArrivalSpec, ClientSpec } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
+import { meanRate } from './compile/mean-rate.ts';
 import { watchRate } from './format/detector-fields.ts';
 import type { Scenario } from './scenario.ts';
 import { EVENTS_PER_MESSAGE } from './service-format.ts';
@@ -110,21 +111,13 @@ export const estimateCost = (scenario: Costed): CostEstimate => {
 };
 
 /**
- * A client's requests per second over all its machines, to an order of magnitude. A varying rate counts at its peak,
+ * A client's requests per second over all its machines, to an order of magnitude. A recorded rate counts at its peak,
  * and individually listed requests count as 0.
  */
-const arrivalRate = (arrivals: ArrivalSpec): number => {
-  switch (arrivals.kind) {
-    case 'diurnal':
-      return (arrivals.low + arrivals.high) / 2;
-    case 'timestamps':
-      return 0;
-    case 'rates':
-      return arrivals.steps.reduce((highest, { rate }) => Math.max(highest, rate), 0);
-    default:
-      return arrivals.rate;
-  }
-};
+const arrivalRate = (arrivals: ArrivalSpec): number =>
+  arrivals.kind === 'rates'
+    ? arrivals.steps.reduce((highest, { rate }) => Math.max(highest, rate), 0)
+    : meanRate(arrivals);
 
 const requestRate = (client: ClientSpec): number => {
   switch (client.kind) {

@@ -1,7 +1,10 @@
 /** Which scenarios get the statistical fast-forward (`simulation/fast-forward/`). */
 
+import { createDistribution } from '../core/distributions/create-distribution.ts';
+import { toSeconds } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import { whyLimited } from '../services/calls/service-limits.ts';
+import { peakCalls } from '../services/calls/peak-calls.ts';
+import { limitsRemember } from '../services/calls/service-limits.ts';
 import { kindOf, nodesOf } from '../services/registry.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import { rateCurveOf } from '../workload/rate-curve.ts';
@@ -12,6 +15,9 @@ import { whyNoIdleSkips } from './simulated-seconds.ts';
 /** A run with fewer estimated events is cheap enough to be exact. */
 export const EXACT_EVENTS_MAX = 1e8;
 
+/** If neither phase of on-off arrivals lasts this long on average, a system has no time to become steady. */
+const PHASE_SECONDS_MIN = 30;
+
 /** Each is a clause that follows "because". */
 const obstacles = {
   switchedOff: 'the scenario sets fastForward: never',
@@ -19,7 +25,9 @@ const obstacles = {
   scripted: (client: string) => `${client} follows a script`,
   closedLoop: (client: string) => `${client} is a closed loop that calls a store directly`,
   arrivals: (client: string, kind: string) => `${client} has ${kind} arrivals, which have no steady rate`,
-  diskCapacity: (service: string) => `the disks of ${service} have a limited capacity, which every write uses up`,
+  shortPhases: (client: string) => `${client} has on-off arrivals whose phases are too short for a steady rate`,
+  diskCapacity: (service: string) =>
+    `the disks of ${service} have a limited capacity, which the writes of a run could use up`,
   noClients: 'the scenario has no clients',
   history: 'the linearizability check needs every operation',
 } as const;
@@ -29,22 +37,40 @@ export function whyNoFastForward(scenario: Scenario): string | undefined {
   const { services, clients, verify, jobs = [] } = scenario;
   if (scenario.fastForward === 'never') return obstacles.switchedOff;
   for (const spec of services) {
-    const { fastForward, holdsData } = kindOf(spec);
+    const { fastForward } = kindOf(spec);
     const obstacle =
       fastForward === undefined ? obstacles.kind(spec.name, spec.kind) : fastForward.obstacle?.(spec, scenario);
     if (obstacle !== undefined) return obstacle;
-    const fillsUp = (node: NodeId): boolean => Number.isFinite(scenario.topology.nodes[node].machine.disk.capacity);
-    if (holdsData === true && nodesOf(spec).some(fillsUp)) return obstacles.diskCapacity(spec.name);
   }
-  const limited = whyLimited(scenario);
+  const limited = whyDisksFill(scenario) ?? services.map((spec) => limitsRemember(spec, scenario)).find(Boolean);
   if (limited !== undefined) return limited;
   if (clients.length + jobs.length === 0) return obstacles.noClients;
   if (verify.linearizability) return obstacles.history;
   return clients.map((client) => obstacleOf(client, scenario)).find((obstacle) => obstacle !== undefined);
 }
 
+/** Why a disk may fill up during a run, as a clause; undefined if an upper bound on its contents rules that out. */
+export function whyDisksFill(scenario: Scenario): string | undefined {
+  const { services, topology, duration, warmup } = scenario;
+  const capacityOf = (node: NodeId): number => topology.nodes[node].machine.disk.capacity;
+  const used = new Map<NodeId, number>();
+  for (const spec of services.filter((each) => kindOf(each).holdsData)) {
+    const limited = nodesOf(spec).filter((node) => Number.isFinite(capacityOf(node)));
+    if (limited.length === 0) continue;
+    const calls = peakCalls(scenario, spec.name) * toSeconds(warmup + duration);
+    const bytes = kindOf(spec).mostDiskBytes?.(spec, scenario, calls) ?? Number.POSITIVE_INFINITY;
+    for (const node of limited) used.set(node, (used.get(node) ?? 0) + bytes);
+    if (limited.some((node) => (used.get(node) ?? 0) > capacityOf(node))) return obstacles.diskCapacity(spec.name);
+  }
+  return undefined;
+}
+
 function obstacleOf(client: ClientSpec, { services }: Scenario): string | undefined {
   if (client.kind === 'scripted') return obstacles.scripted(client.name);
+  if (client.kind === 'open' && client.arrivals.kind === 'on-off') {
+    const phases = [client.arrivals.on, client.arrivals.off].map((spec) => toSeconds(createDistribution(spec).mean));
+    return Math.max(...phases) < PHASE_SECONDS_MIN ? obstacles.shortPhases(client.name) : undefined;
+  }
   if (client.kind === 'open' && rateCurveOf(client.arrivals) === undefined) {
     return obstacles.arrivals(client.name, client.arrivals.kind);
   }

@@ -62,6 +62,7 @@ export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
   readonly services: Services;
   /** By target: the calls between services. A service that only clients call has no entry. */
   readonly callCounters: ReadonlyMap<string, CallCounter>;
+  readonly limitUse: CallPolicies['limitUse'];
   /** By service, for those that have asked for one. */
   readonly meters: ReadonlyMap<string, MetricMeter>;
   /** Installs the services of the selected kinds, in the order of the registry. */
@@ -134,6 +135,7 @@ export function createServiceInstaller({ callEnded, host, period, ...world }: In
   return {
     services,
     callCounters,
+    limitUse: policies.limitUse,
     meters,
     service: context.service,
     install(select) {

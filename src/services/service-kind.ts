@@ -75,6 +75,8 @@ interface Storing<Spec> {
   hasCache?(spec: Spec): boolean;
   /** The bytes that it holds at the start, without copies. Absent: the scenario does not say. */
   dataBytes?(spec: Spec): number;
+  /** An upper bound on what one of its disks holds in a run with this many calls. Absent: a disk of any capacity may fill up. */
+  mostDiskBytes?(spec: Spec, system: SystemSpec, calls: number): number;
   /** Its leader's log decides its state, so `verify` can check liveness and linearizability. */
   readonly isStore?: boolean;
   /** `verify` checks its history and its liveness although it is no store. Requires `Service.verdict`. */

@@ -37,6 +37,7 @@ export interface Simulation extends World {
   readonly services: Services;
   /** By target: the calls between services. */
   readonly callCounters: ServiceInstaller['callCounters'];
+  readonly limitUse: ServiceInstaller['limitUse'];
   readonly meters: ServiceInstaller['meters'];
   /** Undefined if nothing can make a machine unreachable, or if the scenario has no control plane. */
   readonly controlPlane: ControlPlane | undefined;
@@ -111,7 +112,7 @@ export function assembleSimulation(
   const watcher = platform && scenario.topology.nodes.find(({ role }) => role === 'control-plane')?.id;
   const gates = createGates(scenario, kernel);
   channels?.start(gates, { cluster, kernel, trace, seed, end: scenario.duration });
-  const { services, callCounters, meters, service, install, installClients, connectDaemon } = createServiceInstaller({
+  const installer = createServiceInstaller({
     cluster,
     kernel,
     trace,
@@ -123,6 +124,7 @@ export function assembleSimulation(
     host: channels && ((name, plain) => channels.host(name, plain)),
     callEnded: scenario.monitoring && ((name, answered, took) => monitoring?.countCall(name, answered, took)),
   });
+  const { services, callCounters, limitUse, meters, service, install, installClients, connectDaemon } = installer;
   // The order of these steps determines process ids, and thus fingerprints.
   install(isInstalledFirst);
   const managed = (node: NodeId): ManagedService[] => [
@@ -182,6 +184,7 @@ export function assembleSimulation(
     cluster,
     services,
     callCounters,
+    limitUse,
     meters,
     memberships: controlPlane?.members === undefined ? memberships : [...memberships, controlPlane.members],
     controlPlane,

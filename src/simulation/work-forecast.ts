@@ -16,6 +16,8 @@ export interface Shortcut {
   saved(): Micros;
   /** Whether it is simulating for a sample. Absent: it takes no samples of busy services. */
   isSampling?(): boolean;
+  /** The requests that its samples so far need at least. A cache with a long TTL needs hours of them for each. */
+  sampleDemand?(): number;
 }
 
 /** The simulated time that a fault or planned change is assumed to take, until some have been measured. */
@@ -121,7 +123,11 @@ export class WorkForecast {
     const isBlocked = blocked.stretch > BLOCKED_AFTER;
     const underFault = isBlocked && !faults.inert() ? this.inFull(now, Math.min(kernel.nextPlanned, end)) : 0;
     const recurring = blocked.events > 0 ? (blocked.events * (end - now)) / now : 0;
-    const left = Math.max(steady, planned, recurring) + perFault * this.faultsLeft() + underFault + this.newRegimes();
+    const left =
+      Math.max(steady, planned, recurring, this.unfinishedSamples()) +
+      perFault * this.faultsLeft() +
+      underFault +
+      this.newRegimes();
     return this.full.share > 0 ? Math.min(left, this.inFull(now, end)) : left;
   }
 
@@ -129,6 +135,13 @@ export class WorkForecast {
   private sampling(): number {
     if (this.shortcut?.isSampling === undefined || this.requests === 0) return 0;
     return this.inFull(0, this.simulation.end) / sampleRatio(this.requests);
+  }
+
+  private unfinishedSamples(): number {
+    const { simulation, shortcut, requests, last } = this;
+    return requests === 0
+      ? 0
+      : (this.inFull(0, simulation.end) * (shortcut?.sampleDemand?.() ?? 0)) / requests - last.events;
   }
 
   /** The first faults each lead to a regime that has no sample yet. Later ones, beyond one for each node, find a sample. */

@@ -3,6 +3,7 @@ import { firstIndex } from '../core/first-index.ts';
 import { cosineOfTurns } from '../core/maths/cosine-of-turns.ts';
 import { type Micros, SECOND } from '../core/time.ts';
 import type { DayCurve } from './arrivals/diurnal.ts';
+import type { Phases } from './arrivals/on-off.ts';
 import type { RateStep } from './arrivals/rates.ts';
 import type { ArrivalSpec } from './client.ts';
 
@@ -48,6 +49,26 @@ function dayCurve({ low, high, period, peak }: DayCurve): RateCurve {
     // The midpoint rule, which is off by less than 10⁻⁴ of the amplitude within one level.
     between: (from, to) => (at((from + to) / 2) * (to - from)) / SECOND,
     levelEnd: (time) => (Math.floor(time / level) + 1) * level,
+  };
+}
+
+/** The rate of on-off arrivals in one run, whose first burst starts at `start`. */
+export function burstCurve(rate: number, { on, off, random }: Phases, start: Micros): RateCurve {
+  /** The ends of the phases so far. Those of bursts have even indices. */
+  const ends: Micros[] = [];
+  let end = start;
+  const phaseAt = (time: Micros): number => {
+    while (ends.length === 0 || end <= time) {
+      end += (ends.length % 2 === 0 ? on : off).sample(random);
+      ends.push(Math.ceil(end));
+    }
+    return firstIndex(ends, (each) => each > time);
+  };
+  const at = (time: Micros): number => (phaseAt(time) % 2 === 0 ? rate : 0);
+  return {
+    at,
+    between: (from, to) => (at(from) * (to - from)) / SECOND,
+    levelEnd: (time) => ends[phaseAt(time)],
   };
 }
 

@@ -64,6 +64,6 @@ describe('the notice of a long run', () => {
 it('warns of a forced fast-forward that is not possible', () => {
   const { warnings } = parse('{on-off: {rate: 10/s, on: 1s, off: 1s}}', 'duration: 1h\nfastForward: always');
   expect(warnings).toEqual([
-    'this scenario cannot be fast-forwarded, because users has on-off arrivals, which have no steady rate',
+    'this scenario cannot be fast-forwarded, because users has on-off arrivals whose phases are too short for a steady rate',
   ]);
 });

@@ -58,6 +58,8 @@ function drawWhole(draw: Draw, number: number): System {
   for (;;) {
     const system = drawServices(draw, CONSTRAINTS);
     const kinds = system.services.map(({ entry }) => entry.kind);
+    // A batch cluster is so cheap that it would be chosen far too often.
+    if (kinds.includes('batch') && wanted !== 'batch') continue;
     if (kinds.length <= SERVICES_MAX && (wanted === undefined ? kinds.length > 1 : kinds.includes(wanted)))
       return system;
   }

@@ -14,7 +14,7 @@ import { type CustomCall, type CustomReply, type CustomServers, MESSAGE_BYTES, S
 import type { CustomSpec, ServiceKindDefinition } from './definition.ts';
 
 /** How long a caller passes over a server that did not answer: `fail_timeout` of nginx. */
-const AVOID_TIME = 10 * SECOND;
+export const AVOID_TIME = 10 * SECOND;
 
 interface Attempt {
   readonly message: CustomCall;

@@ -5,6 +5,7 @@
 
 import type { Environment, Process, ProcessId } from '../../algorithms/environment.ts';
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { Micros } from '../../core/time.ts';
 import type { ServiceHunt } from '../../hunt/kind-hunt.ts';
 import type { NodeId, OfServiceOnNode } from '../../kernel/observation.ts';
 import type { MetricMeter } from '../../measure/meter.ts';
@@ -30,6 +31,11 @@ export interface ServiceKindDefinition {
    * has failed to answer, unless all have.
    */
   route?(key: number, servers: number): number;
+  /**
+   * For how long past requests and restarts affect the answers of a server, in microseconds. With it, long runs can be fast-forwarded and
+   * estimated by incidents. Leave it out if the answers depend on the clock or on data that accumulates.
+   */
+  readonly memory?: Micros | ((options: ParameterValues) => Micros);
   /** They are reported as `<name in camel case>.<service>.<metric>`, and recorded through `ServerHost.meter`. */
   readonly metrics?: Readonly<Record<string, Pick<DeclaredMetric, 'unit' | 'better' | 'title' | 'over' | 'series'>>>;
   /** They are checked in every run, and can watch the servers' `service-event` observations. */

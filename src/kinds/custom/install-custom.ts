@@ -8,6 +8,7 @@ import { SERVING, sampleHealth } from '../../measure/incidents/health.ts';
 import { connectCalls } from '../../services/calls/connect-calls.ts';
 import type { Service } from '../../services/service.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
+import { customExtrapolator, memoryOf } from './custom-extrapolator.ts';
 import type { CustomCall, CustomServers } from './custom-messages.ts';
 import type { CustomSpec, RequestServer, ServiceEvent, ServiceKindDefinition } from './definition.ts';
 import { ServedRequest, type ServerState } from './served-request.ts';
@@ -30,7 +31,13 @@ export function installCustom(
     const report = (event: ServiceEvent): void =>
       trace.publish({ kind: 'service-event', time: kernel.now, service, serviceKind, node, event });
     const create = (environment: Environment): Process => {
-      const state: ServerState = { service, environment, simulatedClock: kernel, calls: calls.create(environment) };
+      const state: ServerState = {
+        service,
+        environment,
+        simulatedClock: kernel,
+        calls: calls.create(environment),
+        pending: 0,
+      };
       // A plug-in may take the members of its host apart, so they are bound.
       const server = definition.server({
         ...overrideEnvironment(environment, {}),
@@ -58,6 +65,7 @@ export function installCustom(
     const held = requests.get(call);
     return held && (running.get(held.node)?.state === held.request.server ? held.request.inspect() : 'lost');
   };
+  const held = (): number => [...running.values()].reduce((sum, { state }) => sum + state.pending, 0);
   const health = (): Health => {
     const down = nodes.filter((node) => !cluster.isRunning(node)).length;
     return down === 0 ? SERVING : { state: down === nodes.length ? 'down' : 'degraded', cause: 'replica down' };
@@ -67,6 +75,7 @@ export function installCustom(
     groups: [{ addresses: servers, inspect }],
     view: { name: service, replicas: () => nodes, leader: () => undefined },
     health: (watch) => [sampleHealth(watch, { name: service, nodes, health })],
+    extrapolator: (options) => customExtrapolator({ spec, memory: memoryOf(definition, spec), held }, context, options),
     statusOn: (node) => [{ service, state: running.get(node)?.server.status?.() ?? 'serves', term: 0 }],
   };
 }

@@ -2,6 +2,7 @@
 
 import { checkMembers } from '../../core/add-to-registry.ts';
 import type { ParameterValue } from '../../core/parameters.ts';
+import { MINUTE } from '../../core/time.ts';
 import { compileCalls } from '../../scenario/compile/compile-calls.ts';
 import { serviceNodes } from '../../scenario/compile/service-context.ts';
 import { definedValues, parameterFields } from '../../scenario/decode/algorithm-shape.ts';
@@ -20,6 +21,7 @@ import { groupOf } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import type { Kind } from '../kind.ts';
 import { connectCustom } from './custom-caller.ts';
+import { memoryOf } from './custom-extrapolator.ts';
 import type { CustomServers } from './custom-messages.ts';
 import type { CustomSpec, ServiceKindDefinition } from './definition.ts';
 import { installCustom } from './install-custom.ts';
@@ -27,6 +29,9 @@ import { installCustom } from './install-custom.ts';
 const CALLED = 'a kind of service';
 /** A request and its reply each cross the network, and the caller sets a timer. */
 const EVENTS_PER_REQUEST = 3;
+
+/** With a longer memory, the state of a server lags behind a load that changes. */
+const MEMORY_MAX = 10 * MINUTE;
 
 const sharedFields = ({ name, summary }: ServiceKindDefinition) => ({
   kind: serviceKindField(name, summary),
@@ -56,6 +61,12 @@ const sectionNameOf = (kind: string): string => kind.replace(/-(\w)/g, (_, lette
 function customKind(definition: ServiceKindDefinition): Kind {
   checkDefinition(definition);
   const { name, metrics = {}, route, holdsData, invariants, hunt } = definition;
+  const obstacle = (spec: CustomSpec): string | undefined => {
+    if (definition.memory === undefined) return `${spec.name} is a ${name}, and that kind declares no memory`;
+    return memoryOf(definition, spec) > MEMORY_MAX
+      ? `${spec.name} remembers its load for more than ten minutes`
+      : undefined;
+  };
   const kind: ServiceKind<CustomSpec, CustomServers> = {
     name,
     hasLoad: true,
@@ -66,6 +77,8 @@ function customKind(definition: ServiceKindDefinition): Kind {
     },
     metrics: { section: sectionNameOf(name), title: `Services of kind ${name}`, metrics },
     invariants,
+    fastForward: { obstacle },
+    failures: definition.memory === undefined ? undefined : { memory: (spec) => memoryOf(definition, spec) },
     nodes: ({ nodes }) => nodes,
     dependencies: ({ calls }) => calls,
     install: (spec, context) => installCustom(definition, spec, context),
@@ -107,7 +120,7 @@ function customFormat(
 
 function checkDefinition(definition: ServiceKindDefinition): void {
   checkMembers(definition, { called: CALLED, needs: ['server(host)'] });
-  const { name, summary, options = {} } = definition;
+  const { name, summary, options = {}, memory = 0 } = definition;
   const refuse = (problem: string): never => {
     throw new TypeError(`the kind of service "${name}" ${problem}`);
   };
@@ -115,6 +128,8 @@ function checkDefinition(definition: ServiceKindDefinition): void {
   if (writtenKinds().has(name)) refuse('is registered already: it needs another name');
   if (typeof summary !== 'string') refuse('has no summary: a line that says what it is');
   if (!['boolean', 'undefined'].includes(typeof definition.holdsData)) refuse('needs true or false as holdsData');
+  if (typeof memory !== 'function' && !(typeof memory === 'number' && memory >= 0))
+    refuse('needs a memory that is a number of microseconds from 0 on, or a function of the options');
   const taken = Object.keys(options).find(
     (key) => key in sharedFields(definition) || ['name', 'product', 'settings'].includes(key),
   );

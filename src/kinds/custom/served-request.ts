@@ -15,6 +15,8 @@ export interface ServerState {
   readonly environment: Environment;
   readonly simulatedClock: { readonly now: Micros };
   readonly calls: ServerCalls;
+  /** The requests without an answer, and the calls in flight. */
+  pending: number;
   /** The latest failed call of any request. */
   lastFailure?: CallFailure;
 }
@@ -38,6 +40,7 @@ export class ServedRequest {
     this.message = message;
     this.deadline = server.environment.now() + message.request.timeout;
     this.arrivedOn = server.simulatedClock.now;
+    server.pending++;
   }
 
   /** What the plug-in gets. It may take the members apart. */
@@ -97,8 +100,10 @@ export class ServedRequest {
     const timeout = isBackground ? request.timeout : this.deadline - server.environment.now();
     const call: { inspect?: InspectCalls } = {};
     if (!isBackground) this.open.add(call);
+    server.pending++;
     call.inspect = server.calls.make({ ...request, timeout }, { entry, arrivedOn }, (failure) => {
       this.open.delete(call);
+      server.pending--;
       server.lastFailure = failure?.downstream ?? server.lastFailure;
       if (!isBackground && failure !== undefined && (failure.delay === undefined || this.failure === undefined))
         this.failure = failure;
@@ -113,6 +118,7 @@ export class ServedRequest {
 
   private send(outcome: Omit<CustomReply, 'kind' | 'id'>): void {
     const reply: CustomReply = { kind: 'service-reply', id: this.message.id, ...outcome };
+    this.server.pending--;
     this.server.environment.send(this.from, reply, MESSAGE_BYTES);
   }
 }

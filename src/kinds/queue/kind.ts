@@ -4,6 +4,7 @@ import type { FailureModel } from '../../services/failure-model.ts';
 import { groupOf } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import { replicaStatus, storeKind } from '../replicated-store/kind.ts';
+import { COPIES, RECORD_BYTES } from '../replicated-store/most-disk-bytes.ts';
 import { storeSteadyState } from '../replicated-store/steady-state.ts';
 import { storeAsDisrupted } from '../replicated-store/store-disruption.ts';
 import { storeExtrapolator } from '../replicated-store/store-extrapolator.ts';
@@ -29,6 +30,7 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
   name: 'queue',
   hasLeader: true,
   holdsData: true,
+  mostDiskBytes: ({ messageSize }, _system, calls) => COPIES * calls * (messageSize + RECORD_BYTES),
   hasLoad: true,
   isConsumed: true,
   callable: {

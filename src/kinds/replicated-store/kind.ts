@@ -16,6 +16,7 @@ import { storeRequests } from './failed-requests.ts';
 import { calledAsStore } from './install-client.ts';
 import { keySpaceOfStore } from './key-space.ts';
 import { disksOfShards } from './lost-shards.ts';
+import { mostDiskBytes } from './most-disk-bytes.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { installReplicatedStore } from './replicated-store.ts';
 import { shardsOf, viewOfShards } from './shards.ts';
@@ -59,6 +60,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   name: 'replicated-store',
   hasLeader: true,
   holdsData: true,
+  mostDiskBytes,
   hasLoad: true,
   isStore: true,
   hasRareDowntime: true,

@@ -11,6 +11,7 @@ import type { SteadyState } from '../../services/steady-state.ts';
 import type { KeySpace } from '../../workload/probe-keys.ts';
 import { storeRequests } from '../replicated-store/failed-requests.ts';
 import { calledAsStore } from '../replicated-store/install-client.ts';
+import { COPIES, largestValue, RECORD_BYTES } from '../replicated-store/most-disk-bytes.ts';
 import { calledValueBytes } from '../replicated-store/store-egress.ts';
 import { keyPositions, POSITIONS } from './key-positions.ts';
 import { watchLostRanges } from './lost-ranges.ts';
@@ -30,6 +31,8 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   name: 'sharded-store',
   hasLeader: true,
   holdsData: true,
+  mostDiskBytes: ({ name, data }, system, calls) =>
+    COPIES * (data + calls * (largestValue(name, system) + RECORD_BYTES)),
   dataBytes: ({ data }) => data,
   hasLoad: true,
   isStore: true,

@@ -93,6 +93,8 @@ export interface Pressure {
   readonly resource: string;
   /** The share of the time in the service that requests spend in queues, 0..1. Samples converge more slowly the higher it is. */
   readonly waiting: number;
+  /** The service may have a limit that `peak` does not show, so a sample is valid only close to its own load. */
+  readonly hasUnknownLimit?: boolean;
   /** Queues make attempts time out and callers retry, so the state can tip over at any utilization. */
   readonly amplifies?: boolean;
   /**

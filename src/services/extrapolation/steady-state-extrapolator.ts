@@ -20,7 +20,7 @@ export interface SteadyService {
   readonly name: string;
   /** Every node on which it may run. */
   readonly nodes: readonly NodeId[];
-  readonly steadyState: SteadyState;
+  readonly steadyState: Pick<SteadyState, 'converged' | 'idle' | 'stalled' | 'skipWrites'>;
   /** The names under which it publishes `served`. Absent: `name`. */
   readonly servesAs?: readonly string[];
   /** The writes that it has taken so far, and the size of a value. Absent: it keeps no data. */

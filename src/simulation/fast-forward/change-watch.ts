@@ -20,6 +20,8 @@ import { FIXED_WINDOWS } from './sample-size.ts';
 const HARMLESS = { trials: 3, requests: 1000 };
 /** Under a fault that acts at random, such as packet loss, timers run for this long after each change, so that detectors can react. */
 const TRIAL_PERIOD: Micros = 30 * MINUTE;
+/** An election this long after the last disturbance has settled is no reaction to it. */
+const SPONTANEOUS_AFTER: Micros = MINUTE;
 /** A request that waits for longer shows in the backlog. */
 const TIMEOUT_MAX: Micros = 30 * SECOND;
 /** The background failure rate is that of about this many requests in steady windows. */
@@ -45,6 +47,8 @@ export class ChangeWatch {
   version = 0;
   /** Requests are simulated until then. */
   simulateUntil: Micros;
+  /** The same, because an active fault may cause another election. */
+  recursUntil: Micros = Number.NEGATIVE_INFINITY;
   /** Windows count from then on, and timers may stand still from then on. */
   steadyFrom: Micros;
   idleFrom: Micros;
@@ -147,6 +151,7 @@ export class ChangeWatch {
       if (phase === 'start' && faults.inert()) inert.add(id);
       this.disturb(inert.has(id) || (nodes.length === 1 && this.isMoot(nodes)) ? nodes : undefined);
       if (phase === 'end') inert.delete(id);
+      if (phase === 'end') this.recursUntil = Number.NEGATIVE_INFINITY;
     });
     faults.onStep(({ nodes }) => {
       epochs.faultSteps++;
@@ -166,7 +171,13 @@ export class ChangeWatch {
     trace.subscribe('node', ({ node, change }) =>
       change === 'start' || change === 'stop' ? this.change() : this.disturb([node]),
     );
-    trace.subscribe('protocol', (observation) => isUpkeep(observation) || this.disturb([observation.node]));
+    trace.subscribe('protocol', (observation) => {
+      if (isUpkeep(observation)) return;
+      // Requests are lost before an election begins, so they must be in flight when a fault that acts at random causes the next one.
+      const isSpontaneous = !faults.inert() && kernel.now > this.disturbedUntil + SPONTANEOUS_AFTER;
+      if (isSpontaneous || kernel.now < this.recursUntil) this.recursUntil = kernel.now + TRIAL_PERIOD;
+      this.disturb([observation.node]);
+    });
     trace.subscribe('routing', ({ service, event, server }) => {
       if (event === 'retry' || event === 'no-backend') this.failedAttempts++;
       else if (event !== 'unhealthy') return;

@@ -3,14 +3,16 @@
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { ln } from '../../core/maths/ln.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
+import { meanRate } from '../../scenario/compile/mean-rate.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { callsPerRequest } from '../../services/calls/call-entries.ts';
 import { callFlow, totalOf } from '../../services/calls/call-flow.ts';
 import type { CallSpec } from '../../services/egress.ts';
 import { probeShares } from '../../services/probe-path.ts';
 import { callGraphOf, successorsOf } from '../../services/registry.ts';
+import { phasesOf } from '../../workload/arrivals/on-off.ts';
 import type { ClientSpec } from '../../workload/client.ts';
-import { constantRate, type RateCurve, rateCurveOf } from '../../workload/rate-curve.ts';
+import { burstCurve, constantRate, type RateCurve, rateCurveOf } from '../../workload/rate-curve.ts';
 
 /** Two clients whose shares of the load differ by less than this factor, as a logarithm, have the same mix. */
 const MIX_STEP = 0.1;
@@ -25,10 +27,15 @@ export class ClientLoad implements RateCurve {
   /** The clients other than probes, if their shares of the load vary. */
   private readonly mixed: readonly RateCurve[];
 
-  constructor(scenario: Scenario) {
+  /** With the `seed` of a run, on-off arrivals have the bursts of that run. Otherwise they have their mean rate. */
+  constructor(scenario: Scenario, seed?: number) {
     const { clients } = scenario;
     this.scenario = scenario;
-    this.curves = clients.map(curveOf);
+    this.curves = clients.map((client) =>
+      seed !== undefined && client.kind === 'open' && client.arrivals.kind === 'on-off'
+        ? burstCurve(client.arrivals.rate, phasesOf(client.arrivals, seed, client.name), -scenario.warmup)
+        : curveOf(client),
+    );
     this.isRandom = clients.some(
       (client) => client.kind === 'closed' || (client.kind === 'open' && client.arrivals.kind !== 'constant'),
     );
@@ -108,7 +115,7 @@ function curveOf(client: ClientSpec): RateCurve {
     case 'closed':
       return constantRate((client.concurrency * SECOND) / (createDistribution(client.think).mean + NOMINAL_CALL));
     case 'open':
-      return rateCurveOf(client.arrivals) ?? constantRate(0);
+      return rateCurveOf(client.arrivals) ?? constantRate(meanRate(client.arrivals));
     case 'scripted':
       return constantRate(0);
   }

@@ -13,6 +13,7 @@ import { HOUR, MINUTE, type Micros, toSeconds } from '../../core/time.ts';
 import type { RunFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { userRegions } from '../../scenario/user-regions.ts';
+import { breakersOf } from '../../services/calls/service-limits.ts';
 import { dependenciesOf, kindOf } from '../../services/registry.ts';
 import type { Simulation } from '../build-simulation.ts';
 import type { UnskippedTime } from '../skipping/unskipped-time.ts';
@@ -20,12 +21,13 @@ import { ChangeWatch } from './change-watch.ts';
 import { ClientLoad } from './client-load.ts';
 import { ClientCounter } from './client-tally.ts';
 import { ClientTraffic } from './client-traffic.ts';
+import { type Coverage, coverageOf } from './fault-coverage.ts';
 import { reasons } from './messages.ts';
 import { Oversampler } from './oversampler.ts';
 import { Participants } from './participants.ts';
 import { type ExtrapolatedSegment, planSegment, type SystemState } from './plan-segment.ts';
 import { type IdleTimers, runSegment, type SegmentParts } from './run-segment.ts';
-import { SampleAllowance } from './sample-size.ts';
+import { SAMPLE_MIN, SampleAllowance } from './sample-size.ts';
 import { SampleStore } from './sample-store.ts';
 import { WindowSampler } from './sampler.ts';
 
@@ -66,6 +68,12 @@ interface Hold extends SystemState {
 const longestFirst = (times: ReadonlyMap<string, Micros>): Record<string, number> =>
   Object.fromEntries([...times].sort(([, a], [, b]) => b - a).map(([name, time]) => [name, toSeconds(time)]));
 
+/**
+ * Under a fault that impairs links, such as packet loss, failures are rare and come in bursts, which a sample in proportion to the fault's time would
+ * mostly miss. A run therefore simulates this many requests under such faults before it extrapolates any.
+ */
+const IMPAIRED_REQUESTS = 50_000;
+
 const MEMORY_MAX: Micros = 2 * MINUTE;
 
 /**
@@ -75,7 +83,10 @@ const MEMORY_MAX: Micros = 2 * MINUTE;
  */
 function callerMemory({ clients, services }: Scenario): Micros {
   const policies = [...clients, ...services.flatMap((service) => dependenciesOf(service))];
-  const breakers = services.map((spec) => kindOf(spec).fastForward?.callerMemory?.(spec) ?? 0);
+  const breakers = services.flatMap((spec) => [
+    kindOf(spec).fastForward?.callerMemory?.(spec) ?? 0,
+    ...breakersOf(spec, { clients, services }).map(({ window }) => window),
+  ]);
   return Math.min(MEMORY_MAX, Math.max(0, ...policies.map(({ retry }) => budgetWindow(retry)), ...breakers));
 }
 
@@ -87,6 +98,7 @@ export class FastForward {
   private readonly standsFor: number | undefined;
   private held: Hold | undefined;
   private extrapolated: Micros = 0;
+  private impairedRequests = 0;
   private readonly simulated = new Map<string, Micros>();
   private readonly nearThreshold = new Map<string, Micros>();
   private reason: string = reasons.sampling;
@@ -98,7 +110,7 @@ export class FastForward {
   constructor(simulation: Simulation, onSlowRun?: (notice: UnskippedTime) => void, sample?: SampleOptions) {
     const { kernel, trace, scenario, seed, start } = simulation;
     const random = randomStream(seed, 'fast-forward');
-    const offered = new ClientLoad(scenario);
+    const offered = new ClientLoad(scenario, seed);
     const participants = new Participants(simulation, offered, {
       random,
       hasRandomArrivals: offered.isRandom,
@@ -128,7 +140,9 @@ export class FastForward {
     const isKnown = (): boolean =>
       !isRead && focus?.isClean === true && (kernel.now < focus.from || changes.isLossFree());
     const fixed = sample && { requests: sample.requests, isKnown };
-    const sizes = new SampleAllowance(scenario.clients, traffic, extras, offered, fixed);
+    const coverage = (client: number): Coverage | undefined =>
+      coverageOf(simulation, participants, client, fixed !== undefined);
+    const sizes = new SampleAllowance(scenario.clients, traffic, extras, offered, fixed, coverage);
     const shared = { participants, offered, store, changes, sizes, traffic, extras };
     this.simulation = simulation;
     this.parts = { ...shared, simulation, memory: callerMemory(scenario) };
@@ -158,7 +172,14 @@ export class FastForward {
   }
 
   isSampling(): boolean {
-    return this.reason === reasons.sampling || this.reason === reasons.smallClients || this.reason === reasons.failures;
+    return [reasons.sampling, reasons.smallClients, reasons.failures, reasons.impairedLinks].some(
+      (each) => each === this.reason,
+    );
+  }
+
+  /** The requests of the samples that were begun so far, once each has its least size. */
+  sampleDemand(): number {
+    return this.parts.store.size * Math.max(SAMPLE_MIN, this.parts.participants.sampleSize());
   }
 
   result(): RunFastForward {
@@ -190,7 +211,8 @@ export class FastForward {
     const { participants, changes, traffic } = this.parts;
     const from = kernel.now;
     const verdict = this.sampler.simulate(until, this.reason === reasons.smallClients);
-    if (verdict === 'steady' || verdict === 'collapsed') {
+    if (verdict === 'steady' && this.affordsImpairedLinks(from)) this.reason = reasons.impairedLinks;
+    else if (verdict === 'steady' || verdict === 'collapsed') {
       const state = { regime: participants.regime(), carriedSince: verdict === 'steady' ? undefined : kernel.now };
       const plan = planSegment(this.parts, state, end, true);
       if (typeof plan === 'string') this.reason = plan;
@@ -205,6 +227,16 @@ export class FastForward {
     this.toldAt = kernel.now;
     const next = Math.min(kernel.nextPlanned, end);
     this.onSlowRun?.({ reason: this.reason, since: this.simulatedSince, now: kernel.now, until: next });
+  }
+
+  /** Whether a fault impairs links, and the run can still afford to simulate it in full. Counts the requests since `from`. */
+  private affordsImpairedLinks(from: Micros): boolean {
+    const { kernel, faults } = this.simulation;
+    const isImpaired = faults.active().some(({ effects }) => effects?.links === 'impaired');
+    if (!isImpaired || this.parts.sizes.fixed !== undefined) return false;
+    // Heartbeats cost about as much as a request a second.
+    this.impairedRequests += Math.max(this.parts.offered.between(from, kernel.now), toSeconds(kernel.now - from));
+    return this.impairedRequests < IMPAIRED_REQUESTS;
   }
 
   private extrapolate(held: Hold, until: Micros): void {

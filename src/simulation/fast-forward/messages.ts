@@ -5,6 +5,7 @@ export const reasons = {
   disturbance: 'a fault, repair or planned change was in progress',
   sampling: 'the regime and load had no sufficient sample yet',
   smallClients: 'clients with few requests had to be oversampled',
+  impairedLinks: 'impaired links could cause rare failures',
   failures: 'the error rate had to be measured',
   saturated: (service: string, resource: string) => `the ${resource} of ${service} were near saturation`,
   amplifies: (service: string) => `retries or ejections after timeouts could tip ${service} into overload`,

@@ -4,6 +4,7 @@ import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { JobFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
 import { longestAccessCache } from '../../scenario/secured-services.ts';
+import { breakersOf } from '../../services/calls/service-limits.ts';
 import {
   type Extrapolator,
   type ExtrapolatorContext,
@@ -13,6 +14,7 @@ import {
   type RoutineCycle,
   SPARE_SHARE,
 } from '../../services/extrapolation/extrapolator.ts';
+import { withLimits } from '../../services/extrapolation/with-limits.ts';
 import { longestWindow, watchesService } from '../../services/monitoring/alert-watch.ts';
 import type { MonitoringPace } from '../../services/monitoring/extrapolate-monitoring.ts';
 import { nodesOf } from '../../services/registry.ts';
@@ -63,14 +65,23 @@ export class Participants {
     this.requests = offered.total();
     this.sharesNodes = owners.size < nodes.length;
     this.names = services.map(({ spec }) => spec.name);
-    this.extrapolators = services.map(({ spec: { name }, extrapolator }) => {
+    this.extrapolators = services.map(({ spec, extrapolator }) => {
+      const { name } = spec;
       if (extrapolator === undefined)
         throw new RangeError(`${name} has no extrapolator, although its kind declares fastForward`);
-      return extrapolator({
+      const own: ExtrapolatorContext = {
         ...context,
         actingFaults: () => this.actingFaults().join('\n'),
         ownsCpu: this.sharesNodes ? (node) => owners.get(node) === name : () => true,
-      });
+      };
+      const use = simulation.limitUse.get(name);
+      if (use === undefined) return extrapolator(own);
+      return withLimits(
+        extrapolator(own),
+        { spec, use, breakers: breakersOf(spec, simulation.scenario) },
+        simulation,
+        own,
+      );
     });
     this.monitoring = simulation.monitoring?.extrapolate(context.random);
     const meters = [
@@ -88,14 +99,23 @@ export class Participants {
     this.nodes = services.map(({ spec }) => new Set(nodesOf(spec as ServiceSpec)));
   }
 
-  /** How long the services on these nodes take to react. Without `nodes`, or with a node that runs none: all services. */
+  /** How long the services on these nodes take to react. */
   reactionTime(to: 'fault' | 'step', nodes?: readonly NodeId[]): Micros {
-    const isLocal =
-      nodes !== undefined && nodes.length > 0 && nodes.every((node) => this.nodes.some((own) => own.has(node)));
-    const affected = this.extrapolators.filter((_, i) => !isLocal || nodes.some((node) => this.nodes[i].has(node)));
+    const affected = this.servicesOn(nodes).map((i) => this.extrapolators[i]);
     // Cached permissions hide an outage of the authorization service, or a revocation, for a while.
     const cached = to === 'fault' ? longestAccessCache(this.simulation.scenario) : 0;
     return cached + Math.max(...affected.map(({ reactionTimes }) => reactionTimes[to]));
+  }
+
+  /** Whether the client's requests reach a service on these nodes. */
+  reaches(client: number, nodes: readonly NodeId[]): boolean {
+    return this.servicesOn(nodes).some((i) => this.meters[i].clients.includes(client));
+  }
+
+  /** Without `nodes`, or with a node that runs none: all services. */
+  private servicesOn(nodes: readonly NodeId[] = []): number[] {
+    const isLocal = nodes.length > 0 && nodes.every((node) => this.nodes.some((own) => own.has(node)));
+    return [...this.nodes.keys()].filter((i) => !isLocal || nodes.some((node) => this.nodes[i].has(node)));
   }
 
   /** See `Extrapolator.isUnused`. */
@@ -221,6 +241,7 @@ export class Participants {
       ...worst,
       waiting: Math.max(...all.map(({ waiting }) => waiting)),
       mean: Math.max(...all.map(({ mean }) => mean)),
+      hasUnknownLimit: all.some(({ hasUnknownLimit }) => hasUnknownLimit),
       cycle: longestCycle(all.flatMap(({ cycle }) => cycle ?? [])),
     };
   }

@@ -53,7 +53,7 @@ export function planSegment(
 ): ExtrapolatedSegment | string {
   const { simulation, changes, participants, offered } = parts;
   const { now } = simulation.kernel;
-  if (now < changes.simulateUntil) return reasons.disturbance;
+  if (now < Math.max(changes.simulateUntil, changes.recursUntil)) return reasons.disturbance;
   const needed = participants.needsRequests() ?? countedRequests(simulation.gated?.gates.values() ?? []);
   if (needed !== undefined) return needed;
   const end = Math.min(until, offered.levelEnd(now), participants.nextChange());

@@ -9,6 +9,7 @@ import type { ClientSpec } from '../../workload/client.ts';
 import type { ClientLoad } from './client-load.ts';
 import type { ClientTraffic } from './client-traffic.ts';
 import { isCollapsed } from './collapse-test.ts';
+import type { Coverage } from './fault-coverage.ts';
 import type { Oversampler } from './oversampler.ts';
 import { burstOf, correlationOf, isTotalOutage, type RegimeSample } from './sample.ts';
 
@@ -71,6 +72,7 @@ export class SampleAllowance {
   private readonly clients: readonly ClientSpec[];
   private readonly traffic: ClientTraffic;
   private readonly extras: Oversampler;
+  private readonly coverageOf: (client: number) => Coverage | undefined;
   private readonly ratio: number;
   /** By client: how many of its requests a sampled one may stand for. */
   private readonly ownRatios: readonly number[];
@@ -84,7 +86,9 @@ export class SampleAllowance {
     extras: Oversampler,
     offered: ClientLoad,
     fixed?: FixedSize,
+    coverageOf: (client: number) => Coverage | undefined = () => undefined,
   ) {
+    this.coverageOf = coverageOf;
     this.fixed = fixed;
     const requests = offered.total();
     this.clients = clients;
@@ -108,7 +112,31 @@ export class SampleAllowance {
   /** `least`: the fewest requests that the services want in a sample. */
   allowance(sample: RegimeSample, least: number): Allowance {
     if (this.clients.length === 0) return only(Number.POSITIVE_INFINITY);
-    if (this.fixed !== undefined) return this.fixedAllowance(sample, this.fixed);
+    const usual =
+      this.fixed === undefined ? this.growingAllowance(sample, least) : this.fixedAllowance(sample, this.fixed);
+    return usual.requests <= 0 || isTotalOutage(sample) || isCollapsed(sample)
+      ? usual
+      : this.duringFaults(sample, usual);
+  }
+
+  /** Lowers an allowance for the clients that an active fault reaches: see `fault-coverage.ts`. */
+  private duringFaults(sample: RegimeSample, usual: Allowance): Allowance {
+    const ofSmallClients = new Map(usual.ofSmallClients);
+    let { ofWindows } = usual;
+    for (const client of this.clients.keys()) {
+      const coverage = this.coverageOf(client);
+      const sampled = sample.outcomes.ended[client];
+      if (coverage === undefined || sampled >= coverage.requests || this.traffic.isStoodInFor(sample, client)) continue;
+      const share = this.traffic.shareOf(client, sample);
+      if (share === 0) continue;
+      const allowed = (coverage.ratio * sampled) / share - sample.extrapolated;
+      if (this.extras.rateOf(client, sample) === 0) ofWindows = Math.min(ofWindows, allowed);
+      else ofSmallClients.set(client, Math.min(allowed, ofSmallClients.get(client) ?? Infinity));
+    }
+    return { ...usual, requests: Math.min(ofWindows, ...ofSmallClients.values()), ofWindows, ofSmallClients };
+  }
+
+  private growingAllowance(sample: RegimeSample, least: number): Allowance {
     const { requests } = sample.clients;
     const correlation = correlationOf(sample);
     if (requests < Math.max(SAMPLE_MIN, least) * correlation || !this.traffic.covers(sample)) return only(0);

@@ -11,7 +11,8 @@ export class SampleStore {
   regimes = 0;
   /** In the order of their last window. */
   private readonly byRegime = new Map<string, RegimeSample[]>();
-  private size = 0;
+  /** The number of samples. */
+  size = 0;
 
   /** The sample that a window at this load would join. */
   nearest(regime: string, rate: number): RegimeSample | undefined {

@@ -26,7 +26,7 @@ export interface PressedService extends Pressure {
 }
 
 /** A sample is valid for loads up to this far from its own, as a logarithm, and for less under pressure. */
-const RADIUS = { max: 0.3, min: 0.02, ofHeadroom: 0.12 };
+const RADIUS = { max: 0.3, min: 0.02, ofHeadroom: 0.12, unknownLimit: 0.05 };
 
 /** The size of the pilot relative to the rest. Windows that were tested for steadiness make it grow up to the larger value. */
 const PILOT = { usual: 1 / 5, tested: 1 / 2 };
@@ -97,9 +97,10 @@ export class RegimeSample implements SampledWindow {
   distanceTo(rate: number): number {
     if (rate === this.rate) return 0;
     if (rate === 0 || this.rate === 0) return Number.POSITIVE_INFINITY;
-    const { peak } = this.bottleneck;
-    const radius = peak === 0 ? RADIUS.max : (RADIUS.ofHeadroom * (1 - peak)) / peak;
-    return Math.abs(ln(rate / this.rate)) / Math.max(RADIUS.min, Math.min(RADIUS.max, radius));
+    const { peak, hasUnknownLimit } = this.bottleneck;
+    const max = hasUnknownLimit ? RADIUS.unknownLimit : RADIUS.max;
+    const radius = peak === 0 ? max : (RADIUS.ofHeadroom * (1 - peak)) / peak;
+    return Math.abs(ln(rate / this.rate)) / Math.max(RADIUS.min, Math.min(max, radius));
   }
 }
 

@@ -1,5 +1,4 @@
 /** The arrival process of one client machine, from the plain-data spec of the whole client. */
-import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { ArrivalSpec } from '../client.ts';
@@ -7,7 +6,7 @@ import type { ClientLoadShare } from '../client-load-share.ts';
 import type { Arrivals } from './arrivals.ts';
 import { constant } from './constant.ts';
 import { diurnal } from './diurnal.ts';
-import { onOff } from './on-off.ts';
+import { onOff, phasesOf } from './on-off.ts';
 import { poisson } from './poisson.ts';
 import { rates } from './rates.ts';
 
@@ -39,12 +38,8 @@ export function createArrivals(
       return poisson(spec.rate / count, random, from);
     case 'constant':
       return constant(spec.rate / count, (index + 1) / count, from);
-    case 'on-off': {
-      const on = createDistribution(spec.on);
-      const off = createDistribution(spec.off);
-      const phases = { on, off, random: randomStream(seed, `arrivals/${client}/phases`) };
-      return onOff(spec.rate / count, phases, random, from);
-    }
+    case 'on-off':
+      return onOff(spec.rate / count, phasesOf(spec, seed, client), random, from);
     case 'diurnal':
       return diurnal({ ...spec, low: spec.low / count, high: spec.high / count }, random, from);
     case 'timestamps':

@@ -203,7 +203,7 @@ repair: {liveness: {when: unhealthy, service: web, do: {restart: {takes: 5s}}, m
   });
 });
 
-it('declines the fast-forward where a limit makes a sample unfit for other loads', () => {
+it('declines the fast-forward for queued health checks, and not for limits', () => {
   const texts = [
     system('maxConnections: 5', TARGETS.external),
     system('circuitBreaker: {}', TARGETS.external),
@@ -211,5 +211,11 @@ it('declines the fast-forward where a limit makes a sample unfit for other loads
     system('', `${TARGETS.pool}, healthChecks: {queued: true}`),
     system('count: 3, fallback: db', TARGETS.pool),
   ];
-  expect(texts.map((text) => whyNoFastForward(compiled(text)) !== undefined)).toEqual([true, true, true, true, false]);
+  expect(texts.map((text) => whyNoFastForward(compiled(text)) !== undefined)).toEqual([
+    false,
+    false,
+    false,
+    true,
+    false,
+  ]);
 });

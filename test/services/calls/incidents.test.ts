@@ -53,8 +53,8 @@ describe('an estimate by incidents', () => {
   it('is chosen for limits, unless they remember earlier load', () => {
     const scenarios = [
       shop('circuitBreaker: {}', 'rateLimit: 50/s, maxConnections: 9'),
-      shop('', 'rateLimit: {rate: 1/s, burst: 86400}'),
-      shop('maxConnections: 5', 'maxConnections: 9'),
+      shop('', 'rateLimit: {rate: 1/s, burst: 86400}', '3/s'),
+      shop('maxConnections: 10', 'maxConnections: 9'),
     ];
     expect(scenarios.map((each) => chooseMethod(each).name)).toEqual(['incidents', 'sequential', 'sequential']);
   });

@@ -19,7 +19,7 @@ export function cacheObstacle({ name, cache }: PoolSpec, { clients }: SystemSpec
   if (inOrder !== undefined)
     return `the keys of ${inOrder.name} come in a fixed order, which decides what ${name} holds`;
   const varies = clients.some(
-    (client) => client.kind === 'open' && ['diurnal', 'rates'].includes(client.arrivals.kind),
+    (client) => client.kind === 'open' && ['diurnal', 'rates', 'on-off'].includes(client.arrivals.kind),
   );
   const lags = varies && cache.ttl > LAGGING_TTL && Number.isFinite(cache.ttl);
   return lags ? `the TTL of ${name} is longer than an hour, so its hit rate lags behind the changing load` : undefined;

@@ -10,6 +10,7 @@ import type { Extrapolation, Extrapolator, ExtrapolatorContext } from '../../../
 import { fastForwardMessages } from '../../../services/extrapolation/messages.ts';
 import { noisyCount, standardNoise } from '../../../services/extrapolation/sampling-noise.ts';
 import { type Estimate, quantileOf, Rounder } from '../../../services/extrapolation/tally.ts';
+import { EjectionWatch } from '../../../services/extrapolation/watch-ejections.ts';
 import { longestReaction } from '../caller/health-checks.ts';
 import type { Pool } from '../install-pool.ts';
 import type { PoolLedger } from '../pool-ledger.ts';
@@ -40,7 +41,6 @@ import {
   WAIT,
   WAITED,
 } from './pool-tally.ts';
-import { EjectionWatch } from './watch-ejections.ts';
 
 export interface PoolInternals {
   readonly context: PoolContext;
@@ -61,7 +61,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   const { spec, table, trace } = context;
   const { discovery, healthChecks: checks, view } = spec.routing;
   const regime = new PoolRegime(context, pool.trafficSplit, lifecycle.releases);
-  const ejections = new EjectionWatch(context, options);
+  const ejections = watchEjections(context, options);
   const counter = new PoolCounter(context, calls, ejections);
   const rounders = POOL_COUNTS.map(() => new Rounder());
   const { mean, standardDeviation } = serviceTimeOf(spec);
@@ -119,6 +119,19 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
     extrapolate: (estimate) =>
       new PoolExtrapolation(internals, options, regime.layout, estimate, { rounders, variation }),
   };
+}
+
+function watchEjections({ kernel, trace, spec }: PoolContext, options: ExtrapolatorContext): EjectionWatch {
+  const { outlierEjection: ejection, circuitBreaker } = spec.routing;
+  const [first, longest] =
+    ejection === undefined
+      ? [0, 0]
+      : 'maxFails' in ejection
+        ? [ejection.failTimeout, ejection.failTimeout]
+        : [ejection.baseTime, Math.max(ejection.baseTime, ejection.maxTime)];
+  const times = { first, longest, breaker: circuitBreaker?.open ?? 0 };
+  const hasLastingEffects = spec.cache !== undefined || options.repairsOn('unhealthy', spec.nodes);
+  return new EjectionWatch({ kernel, trace, name: spec.name, times, hasLastingEffects }, options);
 }
 
 interface Constants {

@@ -5,7 +5,7 @@ import { type Headroom, SPARE_SHARE } from '../../../services/extrapolation/extr
 import type { Tally } from '../../../services/extrapolation/tally.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 import type { PoolLayout } from './pool-regime.ts';
-import { BUSY, IN_SERVICE, rowAt } from './pool-tally.ts';
+import { BUSY, IN_SERVICE, queueingOf, rowAt } from './pool-tally.ts';
 
 /** The requests in progress may grow by this share under an autoscaler, which is the tolerance of Kubernetes' horizontal one. */
 const SCALED_SHARE = 0.1;
@@ -40,8 +40,9 @@ export function poolHeadroom(
   const mean = Math.max(...(spec.endpoints ?? [spec]).map(({ serviceTime }) => createDistribution(serviceTime).mean));
   // Without a listed server every attempt fails, at any rate.
   if (work === 0 && taken === 0) return { perSecond: Number.POSITIVE_INFINITY, inProgress: Number.POSITIVE_INFINITY };
+  const tokens = (spec.limits?.rate?.perSecond ?? Infinity) - queueingOf(counts, machines.length).arrived / seconds;
   return {
-    perSecond: mean > 0 ? (work * SECOND) / mean : Number.POSITIVE_INFINITY,
+    perSecond: Math.min(mean > 0 ? (work * SECOND) / mean : Infinity, SPARE_SHARE * Math.max(0, tokens)),
     inProgress: spec.scaling === undefined ? slots : Math.min(slots, SCALED_SHARE * taken),
   };
 }

@@ -6,9 +6,9 @@ import { type AttemptRows, OK, OUTCOMES } from '../../../kernel/observation-colu
 import { BURST_COUNTS, BurstMeter } from '../../../services/extrapolation/burstiness.ts';
 import type { Pressure } from '../../../services/extrapolation/extrapolator.ts';
 import type { Tally } from '../../../services/extrapolation/tally.ts';
+import type { EjectionWatch, ExclusionCounts } from '../../../services/extrapolation/watch-ejections.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 import type { PoolLayout } from './pool-regime.ts';
-import type { EjectionWatch, ExclusionCounts } from './watch-ejections.ts';
 
 /** The counts of the whole pool come first. */
 export const POOL_COUNTS: readonly AttemptCount[] = [
@@ -228,13 +228,17 @@ export function poolPressure(
     queued += counts[at + WAITED] + counts[at + CPU_QUEUE];
     present += counts[at + WAITED] + counts[at + IN_SERVICE];
   });
-  const { resource, peak, used, capacity } = slots.peak > 1.05 * cores.peak ? slots : cores;
+  const { arrived } = queueingOf(counts, layout.machines.length);
+  const tokens = { resource: 'rate limits', peak: 0, used: 0, capacity: 0 };
+  if (spec.limits?.rate !== undefined) add(tokens, arrived * SECOND, spec.limits.rate.perSecond);
+  const ofServers = slots.peak > 1.05 * cores.peak ? slots : cores;
+  const { resource, peak, used, capacity } = tokens.peak > ofServers.peak ? tokens : ofServers;
   const waiting = present > 0 ? Math.min(1, queued / present) : 0;
   const timedOut = counts[LATE] + counts[indexOf('expired')];
   const amplifies = waiting > CONGESTED && timedOut > 0 && counts[RETRIES] + counts[indexOf('ejections')] > 0;
   const pressure = { resource, peak, mean: capacity > 0 ? used / capacity : 0, waiting, amplifies };
   if (waiting <= CONGESTED || spec.dropExpired) return pressure;
-  const perServer = queueingOf(counts, layout.machines.length).arrived / layout.machines.length / seconds;
+  const perServer = arrived / layout.machines.length / seconds;
   const limit = ((spec.queue.limit + spec.concurrency) * peak) / perServer;
   return { ...pressure, tail: { sojourn: tally.histograms[SOJOURN], limit } };
 }

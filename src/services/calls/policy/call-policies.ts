@@ -17,6 +17,7 @@ import type { InstallContext } from '../../service-kind.ts';
 import { type BreakerState, breaking, createBreakerState } from './breaking.ts';
 import { ConnectionPool, type ServiceConnections } from './connection-pool.ts';
 import { hedging } from './hedging.ts';
+import { LimitUse } from './limit-use.ts';
 import { type InspectCall, type PolicyHost, refuse, type SendCall } from './policy-layer.ts';
 import { retrying } from './retrying.ts';
 import { TimerProcess } from './timer-process.ts';
@@ -37,6 +38,8 @@ const serverOf = ({ name }: CallerSite): string => name.split('→')[0];
 
 /** One for each simulation. */
 export class CallPolicies {
+  /** By target, for those whose calls have a limit or a circuit breaker. */
+  readonly limitUse = new Map<string, LimitUse>();
   private readonly buckets = new Map<string, TokenBucket>();
   private readonly connections = new Map<string, ServiceConnections>();
   private readonly servers = new Map<string, ServerState>();
@@ -94,19 +97,26 @@ export class CallPolicies {
     const keyOf = (settings: object | undefined): string => `${target.name} ${JSON.stringify(settings)}`;
     const shared = (): ServerState =>
       getOrCreate(this.servers, serverOf(caller), () => ({ breakers: new Map(), pools: new Map() }));
+    const useOf = (): LimitUse => getOrCreate(this.limitUse, target.name, () => new LimitUse());
     const layers: Layer[] = [];
     const refusals: Symptom[] = [];
     if (rate !== undefined && !handles.includes('rateLimit')) {
       refusals.push('rate-limit');
       const bucket = getOrCreate(this.buckets, target.name, () => new TokenBucket(rate));
-      layers.push(
-        (send, host) => (request, done) =>
-          bucket.take(kernel.now) ? send(request, done) : refuse(host, 'rate-limit', done),
-      );
+      const use = useOf();
+      layers.push((send, host) => (request, done) => {
+        use.calls++;
+        return bucket.take(kernel.now) ? send(request, done) : refuse(host, 'rate-limit', done);
+      });
     }
     if (connections !== undefined || maxConnections !== undefined) {
       refusals.push('no-connection', 'connection-limit');
       const all = getOrCreate(this.connections, target.name, () => ({ max: maxConnections ?? Infinity, open: 0 }));
+      const use = useOf();
+      layers.push((send, host) => use.occupying(send, host, 'all', maxConnections));
+      layers.push((send, host) =>
+        use.occupying(send, host, `${serverOf(caller)} ${keyOf(connections)}`, connections?.max),
+      );
       layers.push((send, host) => {
         const pool = getOrCreate(shared().pools, keyOf(connections), () => new ConnectionPool(connections, all));
         return (request, done) => pool.call(send, host, request, done);
@@ -114,6 +124,8 @@ export class CallPolicies {
     }
     if (hedge !== undefined && !handles.includes('hedge')) layers.push((send, host) => hedging(send, host, hedge));
     if (circuitBreaker !== undefined) {
+      const [use, key] = [useOf(), `${serverOf(caller)} ${keyOf(circuitBreaker)}`];
+      layers.push((send, host) => use.occupying(send, host, key, circuitBreaker.maxInFlight));
       layers.push((send, host) => {
         const state = getOrCreate(shared().breakers, keyOf(circuitBreaker), () => createBreakerState(circuitBreaker));
         return breaking(send, host, state, (event) =>

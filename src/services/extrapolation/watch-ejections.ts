@@ -3,10 +3,10 @@
  * and an open breaker all of them. Exclusions that recur without a new cause are part of the steady state, so samples count them.
  * Requests are simulated only until the exclusions have adapted to a disturbance.
  */
-import { MINUTE, type Micros, SECOND, toSeconds } from '../../../core/time.ts';
-import type { RoutingObservation } from '../../../kernel/observation.ts';
-import type { ExtrapolatorContext, RoutineCycle } from '../../../services/extrapolation/extrapolator.ts';
-import type { PoolContext } from '../server-lifecycle.ts';
+import type { World } from '../../cluster/cluster.ts';
+import { MINUTE, type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import type { RoutingObservation } from '../../kernel/observation.ts';
+import type { ExtrapolatorContext, RoutineCycle } from './extrapolator.ts';
 
 /** Where exclusions have lasting effects, one suggests another. After this long without one they count as too rare to matter. */
 const RECURRENCE: Micros = 30 * MINUTE;
@@ -32,15 +32,19 @@ interface Exclusion {
   readonly until: Micros;
 }
 
+export interface ExcludedService extends Pick<World, 'kernel' | 'trace'> {
+  readonly name: string;
+  /** The first and the longest time of an ejection, and the time of an open breaker. 0: those are not watched. */
+  readonly times: { readonly first: Micros; readonly longest: Micros; readonly breaker: Micros };
+  /** A rule repairs ejected servers, or they lose cache entries. Samples cannot show what follows from that. */
+  readonly hasLastingEffects: boolean;
+}
+
 export class EjectionWatch {
   /** See `ExclusionCounts`. */
   outages = 0;
-  private readonly context: PoolContext;
+  private readonly context: ExcludedService;
   private readonly options: ExtrapolatorContext;
-  /** The first and the longest time of an ejection, and the time of an open breaker. */
-  private readonly times: { readonly first: Micros; readonly longest: Micros; readonly breaker: Micros };
-  /** A rule repairs ejected servers, or they lose cache entries. Samples cannot show what follows from that. */
-  private readonly hasLastingEffects: boolean;
   /** By caller and server. */
   private readonly open = new Map<string, Exclusion>();
   /** The callers that are refusing calls. */
@@ -53,20 +57,11 @@ export class EjectionWatch {
   private heldUntil = Number.NEGATIVE_INFINITY;
   private mayRecurUntil = Number.NEGATIVE_INFINITY;
 
-  constructor(context: PoolContext, options: ExtrapolatorContext) {
-    const { trace, spec } = context;
-    const { outlierEjection: ejection, circuitBreaker } = spec.routing;
-    const [first, longest] =
-      ejection === undefined
-        ? [0, 0]
-        : 'maxFails' in ejection
-          ? [ejection.failTimeout, ejection.failTimeout]
-          : [ejection.baseTime, Math.max(ejection.baseTime, ejection.maxTime)];
+  constructor(context: ExcludedService, options: ExtrapolatorContext) {
+    const { trace, name } = context;
     this.context = context;
     this.options = options;
-    this.times = { first, longest, breaker: circuitBreaker?.open ?? 0 };
-    this.hasLastingEffects = spec.cache !== undefined || options.repairsOn('unhealthy', spec.nodes);
-    trace.subscribe('routing', (observation) => observation.service === spec.name && this.observe(observation));
+    trace.subscribe('routing', (observation) => observation.service === name && this.observe(observation));
     const causeMayHaveEnded = (): void => {
       this.mayRecurUntil = Number.NEGATIVE_INFINITY;
     };
@@ -102,7 +97,7 @@ export class EjectionWatch {
   /** Undefined if exclusions were rare in a sample of this length. */
   cycleOf({ begun, excludedSeconds, outages, refused }: ExclusionCounts, seconds: number): RoutineCycle | undefined {
     if (excludedSeconds < IN_FORCE_MIN * seconds) return undefined;
-    const { longest, breaker } = this.times;
+    const { longest, breaker } = this.context.times;
     // Little's law gives the mean length.
     const length = Math.ceil(Math.min(Math.max(longest, breaker), (excludedSeconds * SECOND) / begun));
     return { length, settling: this.settling(length), burst: outages >= OUTAGES_MIN ? refused / outages : 1 };
@@ -110,20 +105,23 @@ export class EjectionWatch {
 
   /** How long it takes until exclusions last for `length`. Each ejection by Envoy's rules is longer than the last by the first. */
   private settling(length: Micros): Micros {
-    const { first, longest, breaker } = this.times;
+    const { first, longest, breaker } = this.context.times;
     const ejections = first > 0 ? Math.max(1, Math.min(length, longest) / first) : 0;
     return Math.ceil(PROBATION + Math.max(breaker, (first * ejections * (ejections + 1)) / 2));
   }
 
   private observe({ time, node, server, event }: RoutingObservation): void {
     if (event === 'ejected' || event === 'breaker-open') {
+      const { longest, breaker } = this.context.times;
+      const length = event === 'ejected' ? longest : breaker;
+      if (length === 0) return;
       const key = `${node}/${server}`;
       this.update();
       this.close(key, time);
-      const until = time + (event === 'ejected' ? this.times.longest : this.times.breaker) + PROBATION;
+      const until = time + length + PROBATION;
       this.open.set(key, { since: time, until });
       this.cause.longest ||= 1;
-      if (this.hasLastingEffects && event === 'ejected') this.mayRecurUntil = time + RECURRENCE;
+      if (this.context.hasLastingEffects && event === 'ejected') this.mayRecurUntil = time + RECURRENCE;
       if (this.needsRequests()) this.options.wake();
     } else if (event === 'returned' || event === 'breaker-closed') {
       this.update();
