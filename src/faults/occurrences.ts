@@ -288,10 +288,11 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       return { servers: affected, end: () => end(entry) };
     },
     active: () =>
-      [...entries.values()].map(({ id, name, kind, description, nodes, since, until, inert }) => ({
+      [...entries.values()].map(({ id, name, kind, effects, description, nodes, since, until, inert }) => ({
         id,
         name,
         kind,
+        effects,
         description,
         nodes,
         since,
