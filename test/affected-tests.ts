@@ -28,6 +28,11 @@ export function affectedTests(project: string, changed: string): string[] {
   for (const file of [...modulesIn(join(project, 'src')), ...modulesIn(join(project, 'bench')), ...tests]) {
     for (const used of dependenciesOf(file, changed)) users.set(used, [...(users.get(used) ?? []), file]);
   }
+  // The tests of a kind reach most of its code through the setup file, which they do not import.
+  users.set(
+    join(project, 'test/register-kinds.ts'),
+    tests.filter((file) => file.startsWith(join(project, 'test/kinds'))),
+  );
   const affected: Set<string> = reachable([changed], (file: string) => users.get(file) ?? []);
   const dependent = tests.filter((file) => file.endsWith('.test.ts') && affected.has(file));
   const mirror = mirrorOf(project, changed);

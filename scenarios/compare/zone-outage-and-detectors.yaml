@@ -48,7 +48,7 @@ compare:
     - detection.control-plane.timeToFullDetection.mean
   text: |-
     As long as the four dead servers get requests, four ninths of all requests fail. After that, the other five are
-    overloaded until the replacements are warm. A long timeout is therefore expensive: 30 s loses over 1 % more of all
+    overloaded until the replacements are warm. A long timeout is therefore expensive: 30 s loses about 1 % more of all
     requests than the 5 s of the φ detector.
 
     A very short timeout is worse. With 2 s, two consecutive lost heartbeats mark a node failed, which happens every
@@ -56,8 +56,7 @@ compare:
     with or without an outage. With 3 s they are rare, but still cancel the gain from faster detection.
 
     Between these extremes the detectors hardly differ. SWIM is slower than φ, because it probes indirectly and lets
-    suspects refute. That gains little here: its few false positives occur within half a minute of the outage, when
-    the remaining servers are too busy to respond in time. Lifeguard has none.
+    suspects refute. That gains little here, where φ has no false positives either.
 
     Literature: N. Hayashibara et al., "The φ accrual failure detector", SRDS 2004. A. Dadgar, J. Phillips and J. Currey,
     "Lifeguard: Local health awareness for more accurate failure detection", DSN 2018.
