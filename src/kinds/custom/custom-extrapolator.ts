@@ -15,7 +15,7 @@ export function memoryOf({ name, memory = Infinity }: ServiceKindDefinition, { o
   return Math.ceil(time);
 }
 
-/** `held`: see `ServerState.pending`. The counters of the service follow the other counts in a tally. */
+/** `held`: see `ServerIncarnation.pending`. The counters of the service follow the other counts in a tally. */
 export function customExtrapolator(
   { spec, memory, held }: { readonly spec: CustomSpec; readonly memory: Micros; held(): number },
   world: InstallContext,

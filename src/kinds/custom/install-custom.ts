@@ -11,7 +11,7 @@ import type { InstallContext } from '../../services/service-kind.ts';
 import { customExtrapolator, memoryOf } from './custom-extrapolator.ts';
 import type { CustomCall, CustomServers } from './custom-messages.ts';
 import type { CustomSpec, RequestServer, ServiceEvent, ServiceKindDefinition } from './definition.ts';
-import { ServedRequest, type ServerState } from './served-request.ts';
+import { ServedRequest, type ServerIncarnation } from './served-request.ts';
 
 export function installCustom(
   definition: ServiceKindDefinition,
@@ -21,7 +21,7 @@ export function installCustom(
   const { cluster, kernel, trace } = context;
   const { name: service, kind: serviceKind, nodes, options } = spec;
   const meter = context.meter(spec);
-  const running = new Map<NodeId, { readonly server: RequestServer; readonly state: ServerState }>();
+  const running = new Map<NodeId, { readonly server: RequestServer; readonly state: ServerIncarnation }>();
   // Messages are passed by reference, so a request is remembered for as long as its caller waits.
   const requests = new WeakMap<CustomCall, { readonly node: NodeId; readonly request: ServedRequest }>();
   const servers: ProcessId[] = [];
@@ -31,7 +31,7 @@ export function installCustom(
     const report = (event: ServiceEvent): void =>
       trace.publish({ kind: 'service-event', time: kernel.now, service, serviceKind, node, event });
     const create = (environment: Environment): Process => {
-      const state: ServerState = {
+      const state: ServerIncarnation = {
         service,
         environment,
         simulatedClock: kernel,

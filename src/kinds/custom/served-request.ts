@@ -4,17 +4,17 @@ import type { Environment, ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import { anyOf } from '../../scenario/problems/phrases.ts';
-import type { InspectCalls, ServerCalls } from '../../services/calls/connect-calls.ts';
+import type { InspectCalls, OutgoingCalls } from '../../services/calls/connect-calls.ts';
 import type { CallsFailure } from '../../services/calls/downstream-calls.ts';
 import { type CustomCall, type CustomReply, MESSAGE_BYTES, SYMPTOMS } from './custom-messages.ts';
 import type { ServerRequest } from './definition.ts';
 
 /** What the requests of one incarnation of a server share. */
-export interface ServerState {
+export interface ServerIncarnation {
   readonly service: string;
   readonly environment: Environment;
   readonly simulatedClock: { readonly now: Micros };
-  readonly calls: ServerCalls;
+  readonly calls: OutgoingCalls;
   /** The requests without an answer, and the calls in flight. */
   pending: number;
   /** The latest failed call of any request. */
@@ -22,7 +22,7 @@ export interface ServerState {
 }
 
 export class ServedRequest {
-  readonly server: ServerState;
+  readonly server: ServerIncarnation;
   private readonly from: ProcessId;
   private readonly message: CustomCall;
   /** On the server's clock. */
@@ -34,7 +34,7 @@ export class ServedRequest {
   private failure: CallsFailure | undefined;
   private isAnswered = false;
 
-  constructor(server: ServerState, from: ProcessId, message: CustomCall) {
+  constructor(server: ServerIncarnation, from: ProcessId, message: CustomCall) {
     this.server = server;
     this.from = from;
     this.message = message;

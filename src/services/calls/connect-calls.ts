@@ -22,7 +22,7 @@ export interface CallSelection {
   readonly arrivedOn: Micros;
 }
 
-export interface ServerCalls {
+export interface OutgoingCalls {
   /** The target of each entry of `calls`; for a `oneOf`, that of its first alternative. */
   readonly targets: readonly string[];
   /**
@@ -38,7 +38,7 @@ export interface ConnectedCalls {
   /** The client libraries, for a kind that starts and stops its servers itself. */
   readonly processes: readonly ProcessId[];
   /** Call it in the `create` of the server's process: calls in flight end with the incarnation. */
-  create(environment: Pick<Environment, 'now'>): ServerCalls;
+  create(environment: Pick<Environment, 'now'>): OutgoingCalls;
 }
 
 /** In the order of `calls`. RangeError for a target that cannot be called. */
@@ -60,7 +60,7 @@ export const processesOf = (egresses: readonly Egress[]): ProcessId[] =>
 
 interface WaitingRequest {
   readonly request: EgressCall;
-  readonly done: Parameters<ServerCalls['make']>[2];
+  readonly done: Parameters<OutgoingCalls['make']>[2];
   readonly serial: number;
   /** On the server's clock. */
   readonly deadline: Micros;
