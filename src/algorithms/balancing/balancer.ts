@@ -29,6 +29,8 @@ export interface BalancedRequest {
 export interface BalancerEnvironment {
   /** The zone in which this instance runs. */
   readonly zone: string;
+  /** Salts the hashes of names and keys. It depends on the seed, and is the same for all instances. Absent: 0. */
+  readonly hashSalt?: number;
   now(): Micros;
   /** Uniform in [0, 1), from this instance's own random stream. */
   random(): number;

@@ -38,7 +38,7 @@ export const boundedLoadHash: BalancingAlgorithm = {
     return {
       update(list) {
         flight.update(previousPositions(backends, list));
-        ring = buildRing(list, virtualNodes as number);
+        ring = buildRing(list, virtualNodes as number, environment.hashSalt);
         weights = weightsOf(list);
         backends = list;
       },

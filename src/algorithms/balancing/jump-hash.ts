@@ -21,13 +21,15 @@ export const jumpHash: BalancingAlgorithm = {
   ignoresWeights: () => true,
   hashesKey: true,
   create(environment) {
+    const { hashSalt = 0 } = environment;
     let count = 0;
     return {
       update(backends) {
         count = backends.length;
       },
-      pick({ key }) {
+      pick(request) {
         if (count === 0) return -1;
+        const key = (request.key ^ hashSalt) >>> 0;
         let bucket = jumpBucket(0, key, count);
         if (environment.available(bucket)) return bucket;
         if (!anyAvailable(environment, count)) return -1;

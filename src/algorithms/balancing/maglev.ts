@@ -33,7 +33,7 @@ export const maglev: BalancingAlgorithm = {
     let count = 0;
     return {
       update(backends) {
-        table = maglevTable(backends, size);
+        table = maglevTable(backends, size, environment.hashSalt);
         count = backends.length;
       },
       pick({ key }) {

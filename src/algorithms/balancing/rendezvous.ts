@@ -27,7 +27,7 @@ export const rendezvous: BalancingAlgorithm = {
     let equal = true;
     return {
       update(backends: readonly Backend[]) {
-        hashes = hashNames(backends);
+        hashes = hashNames(backends, environment.hashSalt);
         weights = weightsOf(backends);
         equal = weights.every((weight) => weight === weights[0]);
       },

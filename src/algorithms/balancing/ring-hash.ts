@@ -19,7 +19,7 @@ export const ringHash: BalancingAlgorithm = {
     let count = 0;
     return {
       update(backends) {
-        ring = buildRing(backends, virtualNodes as number);
+        ring = buildRing(backends, virtualNodes as number, environment.hashSalt);
         count = backends.length;
       },
       pick({ key }) {

@@ -23,6 +23,8 @@ export interface DetectorEnvironment
   readonly peers: readonly ProcessId[];
   /** The peers know only this member and not each other, as the machines of a control plane with a `pairwise` detector do. */
   readonly hub?: boolean;
+  /** Salts the hashes of members. It depends on the seed, and is the same for all members. Absent: 0. */
+  readonly hashSalt?: number;
   /** Reports this member's new verdict on a peer. The detector calls it if and only if the verdict changes. */
   judge(peer: ProcessId, standing: Standing): void;
 }

@@ -125,6 +125,8 @@ export interface ReplicationConfig {
   readonly replicas: readonly ProcessId[];
   /** The failure domains of `replicas`, in the same order. Absent: they all share one. */
   readonly domains?: readonly FailureDomains[];
+  /** Salts the placement of keys. It depends on the seed, and is the same for all replicas. Absent: 0. */
+  readonly hashSalt?: number;
   /** The process that stores the configuration, for schemes that have one; see `configuration/`. */
   readonly configurationService: ProcessId;
   readonly options: ParameterValues;
@@ -239,6 +241,7 @@ export interface ReplicationScheme extends AlgorithmEntry {
     replicas: readonly (Pick<SchemeReplica, 'state'> | undefined)[],
     hear: (a: number, b: number) => boolean,
     domains?: readonly FailureDomains[],
+    hashSalt?: number,
   ): Dispute | undefined;
   /**
    * Lets a store without a leader be skipped. Undefined unless every key has enough running copies and none is catching up.
@@ -256,7 +259,12 @@ export interface ReplicationScheme extends AlgorithmEntry {
   /** With `left` and `homes`: what reads and copies must reflect in a store of this many replicas. */
   keyGuarantees?(options: ParameterValues, replicas: number): KeyGuarantees;
   /** With `left`: the replicas, by position, that should hold `key`. */
-  homes?(options: ParameterValues, domains: readonly FailureDomains[], key: string): readonly number[];
+  homes?(
+    options: ParameterValues,
+    domains: readonly FailureDomains[],
+    key: string,
+    hashSalt?: number,
+  ): readonly number[];
   /**
    * A majority agrees on the dependencies of each command, and the replicas report that to `ReplicationConfig.instances`. Commands of
    * different keys have no common order, so the store takes no `stateMachine`.

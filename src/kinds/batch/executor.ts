@@ -66,7 +66,7 @@ export function createExecutor(environment: Environment<Message, unknown>, place
   return {
     start() {
       startAnew();
-      environment.setTimer(HEARTBEAT, HEARTBEAT_INTERVAL);
+      environment.setTimer(HEARTBEAT, Math.ceil(environment.random() * HEARTBEAT_INTERVAL));
     },
     receive(_from, received) {
       const message = received as BatchMessage;

@@ -1,8 +1,9 @@
 /** Assembles a file system from its metadata store, its block layer and the processes of its data servers. */
+
 import type { ClientFactory } from '../../algorithms/client-library/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { NodePlan } from '../../cluster/topology.ts';
-import { murmur3 } from '../../core/hash.ts';
+import { hashKey, hashSaltOf } from '../../core/random/hash-salt.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { RequestGate } from '../../services/request-gate/request-gate.ts';
@@ -57,10 +58,11 @@ export function installFileSystem(spec: FileSystemSpec, world: BlockWorld): File
     leases.orphan((writer) => cluster.processAt(writers.get(writer) as ProcessId) !== writer),
   );
   const random = randomStream(seed, `files/${name}/clients`);
+  const salt = hashSaltOf(seed);
   const directoryAt = (place: NodePlan): FileDirectory => ({
     needed: spec.needed,
     leases,
-    blockOf: (file) => (murmur3(file) >>> 0) % spec.blocks,
+    blockOf: (file) => hashKey(file, salt) % spec.blocks,
     transferTime: (bytes) => transferTime(spec, bytes),
     locate(block) {
       const { map, servers } = blocks.current().state;

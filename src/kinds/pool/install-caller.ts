@@ -3,6 +3,7 @@
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import type { World } from '../../cluster/cluster.ts';
+import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { PoolCaller } from './caller/pool-caller.ts';
@@ -54,6 +55,7 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
           routing: target.routing,
           policy,
           zone,
+          hashSalt: hashSaltOf(seed),
           distance: distancesFrom(cluster.topology, zone),
           reachable: (server) => cluster.connected(node, nodeOf(server)),
           connect(server) {

@@ -26,6 +26,8 @@ import { decodeMessage, type RemovalReason } from './queue-machine.ts';
 
 /** What the brokers of a queue share. */
 export interface DispatchPlan {
+  /** Salts the choice of a key's partition. */
+  readonly hashSalt: number;
   readonly spec: QueueServiceSpec;
   readonly pools: readonly Pool[];
   readonly ledger: MessageLedger;
@@ -143,7 +145,7 @@ export class Dispatcher {
   add(id: number, message: string): void {
     const { partitions } = this;
     if (this.entries.has(id)) return;
-    const partition = partitions?.[mix32(decodeMessage(message).key) % partitions.length];
+    const partition = partitions?.[mix32(decodeMessage(message).key ^ this.plan.hashSalt) % partitions.length];
     const entry: Entry = {
       id,
       message,

@@ -1,6 +1,7 @@
 /** Assembles a queue from its replicated log, a broker beside each replica, and the ledger of its messages. */
 
 import type { ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
+import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -118,6 +119,7 @@ function dispatchPlan(spec: QueueServiceSpec, ledger: MessageLedger, context: In
   const counters = new Map(pools.map((pool) => [pool, context.countCalls(pool.name)]));
   let deliveries = 0;
   return {
+    hashSalt: hashSaltOf(seed),
     ...{ spec, pools, ledger, simulatedClock: kernel },
     seed,
     nextDelivery: () => (deliveries = (deliveries + 1) | 0),

@@ -40,6 +40,7 @@ import type { StoreVersions } from './store-versions.ts';
 export interface StoreMembers extends Pick<ConsensusConfig, 'voters' | 'learners'> {
   /** The failure domains of the voters, in their order. */
   readonly domains: readonly FailureDomains[];
+  readonly hashSalt: number;
   readonly skipped: SkippedUpdates;
   /** The configuration service of the replica on that node. */
   configurationService(node: NodeId): ProcessId | undefined;
@@ -141,7 +142,7 @@ export function hostReplicas(
     tellServed(node);
   };
   return (node) => (environment) => {
-    const { voters: replicas, domains, skipped, configurationService: serviceOf } = placement();
+    const { voters: replicas, domains, hashSalt, skipped, configurationService: serviceOf } = placement();
     const configurationService = serviceOf(node) ?? environment.self;
     const log = observeLog(environment.self, node);
     const machine = machineOn?.(node) ?? named;
@@ -149,6 +150,7 @@ export function hostReplicas(
     const config = {
       replicas,
       domains,
+      hashSalt,
       configurationService,
       options,
       machine,

@@ -13,6 +13,7 @@ import type {
 } from '../../algorithms/client-library/client-library.ts';
 import type { World } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -111,8 +112,9 @@ function installMachine(
     });
     return { process, observer, caller };
   });
+  const salt = hashSaltOf(seed);
   const invoke: Invoke = (f, key, user, demand) => {
-    const shard = shards.length === 1 ? 0 : shardOfKey(key, shards.length);
+    const shard = shards.length === 1 ? 0 : shardOfKey(key, shards.length, salt);
     const via = demand?.via === undefined ? undefined : shards[shard].processOn(cluster.nodeOf(demand.via));
     callers[shard].caller.living?.invoke(f, key, user, via === undefined ? demand : { ...demand, via });
   };

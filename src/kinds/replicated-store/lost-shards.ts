@@ -1,4 +1,5 @@
 /** The losses of data of a replicated store, which each of its shards suffers by itself. */
+import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import { WriteLedger, type WriteWindow } from '../../measure/replication/write-ledger.ts';
 import { afterThisInstant, type LostData, mayLoseDisks, type ServiceDisks } from '../../services/lost-data.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
@@ -7,8 +8,9 @@ import { shardOfKey } from './shards.ts';
 
 export function disksOfShards(
   shards: readonly ReplicatedStore[],
-  { kernel, trace, system }: InstallContext,
+  { kernel, trace, system, seed }: InstallContext,
 ): ServiceDisks {
+  const salt = hashSaltOf(seed);
   let ledgers: WriteLedger[] = [];
   /** By shard: for each restore, the writes that came too late for its backup. */
   const missed = shards.map((): WriteWindow[] => []);
@@ -17,7 +19,7 @@ export function disksOfShards(
 
   const merge = (parts: ReadonlyMap<number, LostData>): LostData => ({
     share: [...parts.values()].reduce((sum, { share }) => sum + share, 0) / shards.length,
-    has: (key) => parts.get(shardOfKey(key, shards.length))?.has?.(key) === true,
+    has: (key) => parts.get(shardOfKey(key, shards.length, salt))?.has?.(key) === true,
     canRestoreTo: (nodes) => [...parts.values()].every((part) => part.canRestoreTo(nodes)),
     restore(point) {
       for (const [shard, { has = () => true, restore }] of parts) {

@@ -2,12 +2,14 @@
  * The processes of a replicated store and which of them run. There is one replica per node: voters first, then learners, spares and
  * reserves. `host-replica.ts` describes what a replica runs.
  */
+
 import type { Consensus } from '../../algorithms/consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import { createConfigurationService } from '../../algorithms/replication/configuration/configuration.ts';
 import type { SchemeReplica } from '../../algorithms/replication/replication.ts';
 import type { ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
 import type { Cluster, World } from '../../cluster/cluster.ts';
+import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { createConfigurationAgent } from './configuration-agent.ts';
 import { medianRoundTrips } from './expected-latency.ts';
@@ -74,6 +76,7 @@ export class ReplicaSet {
       skipped: this.skippedUpdates,
       roundTrip: medianRoundTrips(cluster),
       voters: this.processes.slice(0, voters.length),
+      hashSalt: hashSaltOf(context.seed),
       domains: voters.map((node) => cluster.topology.nodes[node]),
       learners: this.processes.slice(voters.length, voters.length + learners.length),
       configurationService: (node) => this.agents[this.nodes.indexOf(node)] ?? ownService,

@@ -29,6 +29,8 @@ import { createStoreVersions, type StoreVersions } from './store-versions.ts';
 export interface ReplicatedStore extends StoreClients {
   readonly name: string;
   readonly spec: ReplicatedStoreSpec;
+  /** See `ReplicationConfig.hashSalt`. */
+  readonly hashSalt: number;
   /** The processes that clients may ask, in the order of `replicas`. */
   readonly processes: readonly ProcessId[];
   replicas(): readonly NodeId[];
@@ -110,6 +112,7 @@ export function installReplicatedStore(
   const store: ReplicatedStore = {
     name: spec.name,
     spec,
+    hashSalt: replicas.members.hashSalt,
     processes,
     votes: votesByNode(spec),
     ...(versions === undefined ? {} : { versions }),
@@ -166,6 +169,7 @@ function schemeChecks(
         nodes.map((_, i) => replicas.at(i) as SchemeReplica | undefined),
         (a, b) => cluster.connected(nodes[a], nodes[b]) && cluster.connected(nodes[b], nodes[a]),
         replicas.members.domains,
+        replicas.members.hashSalt,
       );
       return found && { key: found.key, between: found.between.map((index) => nodes[index]) };
     },

@@ -2,7 +2,7 @@
  * A store of several shards: groups that share its machines, each with a leader, a log and a part of the keys of its
  * own. Except to its clients, each shard appears as a store, called `store/1`, `store/2` and so on.
  */
-import { murmur3 } from '../../core/hash.ts';
+import { hashKey } from '../../core/random/hash-salt.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
@@ -18,7 +18,7 @@ export const shardsOf = (spec: ReplicatedStoreSpec): readonly ReplicatedStoreSpe
 };
 
 /** By hash: neighbouring keys are spread over all shards. */
-export const shardOfKey = (key: string, shards: number): number => murmur3(key) % shards;
+export const shardOfKey = (key: string, shards: number, salt = 0): number => hashKey(key, salt) % shards;
 
 /** All of a store as faults see it. Its leader is the machine that leads most shards. */
 export function viewOfShards(

@@ -9,6 +9,7 @@ import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { SchemeReplica, SkippedKeyWrite } from '../../algorithms/replication/replication.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
+import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import { effectsOfFault } from '../../faults/registry.ts';
@@ -55,7 +56,7 @@ export function createWriteSkipper(
     const isNewSkip = kernel.skipped > skippedBefore;
     if (isNewSkip) [skippedBefore, length] = [kernel.skipped, kernel.skipped - skippedBefore];
     const { keys } = writes;
-    const ofShards = getOrCreate(shares, keys, () => shardShares(keys, shards.length));
+    const ofShards = getOrCreate(shares, keys, () => shardShares(keys, shards.length, hashSaltOf(seed)));
     const hasKeys = scheme?.writeKeys !== undefined && keys !== undefined && mayWriteKeys(context);
     const mayDiffer = mayLoseDisks || !shards[0].replicas().every((node) => cluster.isRunning(node));
     const drawn = hasKeys && mayDiffer ? drawKeys(writes, keys, kernel.now, length) : [];
@@ -80,11 +81,11 @@ function furthestOf({ replicas, status }: ReplicatedStore): NodeId {
 }
 
 /** The share of the writes that each shard gets. A hot key makes them uneven. */
-function shardShares(keys: KeySpec | undefined, shards: number): number[] {
+function shardShares(keys: KeySpec | undefined, shards: number, salt: number): number[] {
   const shares = new Array<number>(shards).fill(keys === undefined || shards === 1 ? 1 / shards : 0);
   if (keys === undefined || shards === 1) return shares;
   for (const { first, count, share } of keyShares(keys)) {
-    if (count === 1) shares[shardOfKey(`k${first}`, shards)] += share;
+    if (count === 1) shares[shardOfKey(`k${first}`, shards, salt)] += share;
     else for (let shard = 0; shard < shards; shard++) shares[shard] += (count * share) / shards;
   }
   return shares;

@@ -113,7 +113,7 @@ function idleShard(context: InstallContext, store: ReplicatedStore): IdleState |
     order,
     ...costsOf(store),
   };
-  // The beacons of a replication scheme have the same phase for every seed, and the time of a failover depends on it.
+  // The time of a failover depends on the phase of a replication scheme's beacons.
   const phases = waitsForEach ? [quiescence.period] : [];
   return { name, periods, phases, servers: [servers], ...(lease && renewalsOf(context, store, members, lease)) };
 }

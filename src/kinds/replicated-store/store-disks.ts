@@ -119,7 +119,8 @@ export class StoreDisks {
     const isCompared = (a: number, b: number): boolean => a === at || b === at;
     return (
       holders.length > 0 &&
-      scheme.disputed?.(spec.options, compared, isCompared, replicas.members.domains) === undefined
+      scheme.disputed?.(spec.options, compared, isCompared, replicas.members.domains, replicas.members.hashSalt) ===
+        undefined
     );
   }
 
@@ -144,7 +145,8 @@ export class StoreDisks {
     const nodes = new Set(lost.flat());
     for (const at of positions) this.reported.add(at);
     for (const node of nodes) blank.set(node, 0);
-    const homesOf = (key: string) => scheme?.homes?.(spec.options, replicas.members.domains, key) ?? [];
+    const homesOf = (key: string) =>
+      scheme?.homes?.(spec.options, replicas.members.domains, key, replicas.members.hashSalt) ?? [];
     // Consensus needs a majority. The members of a scheme go on with fewer.
     const needed = (set: readonly NodeId[]): number => (set.length + (scheme === undefined ? 1 : 0)) / 2;
     this.onLoss?.({

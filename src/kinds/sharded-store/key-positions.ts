@@ -1,5 +1,5 @@
 /** Maps keys to *positions*, the integers from 0 up to `POSITIONS`. A range owns an interval of positions. */
-import { murmur3 } from '../../core/hash.ts';
+import { hashKey } from '../../core/random/hash-salt.ts';
 import type { SystemSpec } from '../../services/service-kind.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 
@@ -23,8 +23,9 @@ const LETTER_K = 107;
 export function keyPositions(
   spec: ShardedStoreSpec,
   { clients }: Pick<SystemSpec, 'clients'>,
+  salt = 0,
 ): (key: string) => number {
-  const hash = (key: string): number => murmur3(key) >>> 0;
+  const hash = (key: string): number => hashKey(key, salt);
   if (spec.partitioning === 'hash') return hash;
   const counts = clients
     .filter(({ target, kind }) => target === spec.name && (kind === 'open' || kind === 'closed'))

@@ -1,9 +1,11 @@
 /** Assembles a sharded store: an agent on every node, the replicas of the ranges and of the placement driver, and admin operations. */
+
 import { type ClientFactory, clientFactory } from '../../algorithms/client-library/registry.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import type { RangeMove } from '../../algorithms/range-placement/range-placement.ts';
 import { rangePlacements } from '../../algorithms/range-placement/registry.ts';
 import type { Range } from '../../core/parameters.ts';
+import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import { PRIORITY } from '../../kernel/kernel.ts';
@@ -156,7 +158,7 @@ export class ShardedStore {
       addresses: this.processes,
       spread: failureDomains(spec, cluster.topology.nodes),
       timing: { heartbeat: heartbeatInterval as number, election: electionTimeout as Range },
-      positionOf: keyPositions(spec, system),
+      positionOf: keyPositions(spec, system, hashSaltOf(context.seed)),
       copy: (from, to, bytes, finished) => this.copies.start(machineOf(from), machineOf(to), bytes, finished),
       active: new Set(),
       served: (range, node, isWrite) => {

@@ -104,7 +104,7 @@ export function createDetectorController(
     start() {
       lastNews = environment.now();
       evictions.start(lastNews);
-      environment.setTimer(LOOK, rules.look);
+      environment.setTimer(LOOK, Math.ceil(environment.random() * rules.look));
       beginAnew();
     },
     receive(from, message) {

@@ -87,7 +87,7 @@ export function createNodeController(environment: Environment<Message, unknown>,
       const now = environment.now();
       beginAnew(now);
       evictions.start(now);
-      environment.setTimer(LOOK, rules.look);
+      environment.setTimer(LOOK, Math.ceil(environment.random() * rules.look));
     },
     receive(from) {
       const machine = machineOf.get(from);

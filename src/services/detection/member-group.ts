@@ -2,6 +2,7 @@
  * The running members of a group, each of which hosts a failure detector. Their messages cross the network and wait for
  * the CPU, but their timers do not. A slow machine therefore answers late, as it does in reality.
  */
+
 import type { Detector, DetectorEnvironment, Watchfulness } from '../../algorithms/detection/detector.ts';
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
@@ -11,6 +12,7 @@ import type { Transport } from '../../cluster/topology.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
+import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -109,6 +111,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
           incarnation,
           peers,
           hub,
+          hashSalt: hashSaltOf(seed),
           now: () => host.now(),
           random: () => host.random(),
           setTimer: (timer, delay) => host.setTimer(timer, delay),

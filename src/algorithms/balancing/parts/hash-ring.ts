@@ -14,15 +14,17 @@ export interface HashRing {
   readonly points: Uint32Array;
   /** The position of the owner of each point. */
   readonly owners: Int32Array;
+  /** See `BalancerEnvironment.hashSalt`. */
+  readonly salt?: number;
 }
 
 /** A point and the rank of its owner share the 53 bits of a double. */
 const RANKS = 2_097_152;
 
 /** At least one point each. RangeError for more than 2²¹ backends. */
-export function buildRing(backends: readonly Backend[], virtualNodes: number): HashRing {
+export function buildRing(backends: readonly Backend[], virtualNodes: number, salt = 0): HashRing {
   if (backends.length > RANKS) throw new RangeError(`a ring holds at most ${RANKS} backends: ${backends.length}`);
-  const hashes = hashNames(backends);
+  const hashes = hashNames(backends, salt);
   const order = orderOfNames(backends);
   const counts = backends.map(({ weight }) => Math.max(1, Math.round(virtualNodes * weight)));
   const ranked = new Float64Array(counts.reduce((sum, count) => sum + count, 0));
@@ -36,12 +38,13 @@ export function buildRing(backends: readonly Backend[], virtualNodes: number): H
   return {
     points: Uint32Array.from(ranked, (point) => Math.floor(point / RANKS)),
     owners: Int32Array.from(ranked, (point) => order[point % RANKS]),
+    salt,
   };
 }
 
 /** The index of the first point at or after the place of `key`; the ring is not empty. O(log of the points). */
-export function ringIndex({ points }: HashRing, key: number): number {
-  const place = mix32(key);
+export function ringIndex({ points, salt = 0 }: HashRing, key: number): number {
+  const place = mix32(key ^ salt);
   let low = 0;
   let high = points.length;
   while (low < high) {

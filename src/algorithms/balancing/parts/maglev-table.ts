@@ -9,10 +9,10 @@ import type { Backend } from '../balancer.ts';
 import { hashNames, orderOfNames } from './name-hashes.ts';
 
 /** The position of the backend of each of `size` places; `size` is prime. Empty without backends. */
-export function maglevTable(backends: readonly Backend[], size: number): Int32Array {
+export function maglevTable(backends: readonly Backend[], size: number, salt = 0): Int32Array {
   if (backends.length === 0) return new Int32Array(0);
   const table = new Int32Array(size).fill(-1);
-  const { first, second } = hashNames(backends);
+  const { first, second } = hashNames(backends, salt);
   const order = orderOfNames(backends);
   const heaviest = backends.reduce((most, { weight }) => Math.max(most, weight), 0);
   const places = first.map((hash) => hash % size);

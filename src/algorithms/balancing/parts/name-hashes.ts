@@ -13,9 +13,9 @@ export interface NameHashes {
   readonly second: Uint32Array;
 }
 
-export const hashNames = (backends: readonly Backend[]): NameHashes => ({
-  first: Uint32Array.from(backends, ({ name }) => murmur3(name)),
-  second: Uint32Array.from(backends, ({ name }) => murmur3(name, SECOND_SEED)),
+export const hashNames = (backends: readonly Backend[], salt = 0): NameHashes => ({
+  first: Uint32Array.from(backends, ({ name }) => murmur3(name, salt)),
+  second: Uint32Array.from(backends, ({ name }) => murmur3(name, SECOND_SEED ^ salt)),
 });
 
 /** A hash of the backend's name and `number`, an integer in [0, 2³²). */

@@ -41,6 +41,7 @@ export function createZoneView(
   const view: ZoneView = {
     balancer: create({
       zone: environment.zone,
+      hashSalt: environment.hashSalt,
       now: () => environment.now(),
       random: () => environment.random(),
       available: (backend) => environment.available(view.members[backend]),

@@ -48,8 +48,8 @@ export class HeartbeatRing implements Detector {
 
   /** `successors`: how many reachable members this one monitors. */
   constructor(environment: DetectorEnvironment, plan: HeartbeatPlan, successors: number) {
-    const { self, peers } = environment;
-    const distances = peers.map((peer) => (mix32(peer) - mix32(self)) >>> 0);
+    const { self, peers, hashSalt = 0 } = environment;
+    const distances = peers.map((peer) => (mix32(peer ^ hashSalt) - mix32(self ^ hashSalt)) >>> 0);
     this.environment = environment;
     this.plan = plan;
     this.successors = successors;

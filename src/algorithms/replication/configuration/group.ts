@@ -33,6 +33,8 @@ export class ReplicaGroup extends GroupView {
   private readonly timer: number;
   private readonly reporter = new RoleReporter(this);
 
+  private firstTimeoutAt: Micros = 0;
+
   constructor(
     environment: Environment<Message, unknown>,
     addresses: GroupAddresses,
@@ -49,7 +51,10 @@ export class ReplicaGroup extends GroupView {
     this.state.startedBlank = blank;
     this.state.beaconAt = this.environment.now();
     fetchConfiguration(this);
-    this.environment.setTimer(this.timer, this.options.heartbeatInterval);
+    // The time of a failover depends on the phase of the beacons, so it must differ between seeds.
+    const delay = Math.ceil(this.environment.random() * this.options.heartbeatInterval);
+    this.firstTimeoutAt = this.state.beaconAt + delay;
+    this.environment.setTimer(this.timer, delay);
   }
 
   /** Performs the periodic duty of this replica's role. */
@@ -109,7 +114,9 @@ export class ReplicaGroup extends GroupView {
   /** A follower's timer may be set for a whole failure timeout. Its other duties recur every heartbeat interval. */
   private shortenTimer(): void {
     // With member leases the timer runs at that interval anyway, and setting it again would postpone the renewal.
-    if (!this.options.memberLeases) this.setTimer(this.options.heartbeatInterval);
+    if (this.options.memberLeases) return;
+    const untilFirst = this.firstTimeoutAt - this.environment.now();
+    this.setTimer(untilFirst > 0 ? untilFirst : this.options.heartbeatInterval);
   }
 
   /** Returns whether the message belongs to the group protocol. */

@@ -59,7 +59,8 @@ export const quorum: ReplicationScheme = {
     return { linearizable: false, durable, convergent, becomesIdle: true, survivesBlankDisk: writeQuorum > 1 };
   },
   keyGuarantees,
-  homes: (values, domains, key) => createRing([...domains.keys()], readOptions(values).copies, domains).homes(key),
+  homes: (values, domains, key, hashSalt) =>
+    createRing([...domains.keys()], readOptions(values).copies, domains, hashSalt).homes(key),
   entryPoints: () => 'all',
   configured: false,
   writesNeed(values, replicas) {
@@ -111,9 +112,10 @@ function disputed(
   replicas: readonly (Pick<SchemeReplica, 'state'> | undefined)[],
   hear: (a: number, b: number) => boolean,
   domains?: readonly FailureDomains[],
+  hashSalt?: number,
 ): Dispute | undefined {
   const places = replicas.map((_, place) => place);
-  const ring = createRing(places, readOptions(values).copies, domains);
+  const ring = createRing(places, readOptions(values).copies, domains, hashSalt);
   const held = replicas.map((replica) => (replica?.state as QuorumState | undefined)?.copies.held);
   for (const key of new Set(held.flatMap((keys) => [...(keys?.keys() ?? [])]))) {
     const homes = ring.homes(key).filter((place) => held[place] !== undefined);
@@ -128,12 +130,12 @@ function disputed(
 function createQuorumReplica(
   environment: Environment<Message, unknown>,
   clients: Clients,
-  { replicas, domains, options: values }: ReplicationConfig,
+  { replicas, domains, hashSalt, options: values }: ReplicationConfig,
 ): QuorumReplica {
   const { self } = environment;
   const options = readOptions(values);
   const { antiEntropyInterval, tombstoneGrace } = options;
-  const ring = createRing(replicas, options.copies, domains);
+  const ring = createRing(replicas, options.copies, domains, hashSalt);
   const copies = createCopies(environment, ring, options);
   const state = { token: 0, failed: false };
   const newToken = (): number => ++state.token;

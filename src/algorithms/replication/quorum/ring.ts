@@ -2,8 +2,9 @@
  * Maps keys to replicas. The ring consists of equal partitions (Dynamo §4.2–4.3 and §6.2), and `placement.ts` assigns each partition to
  * its replicas. The replicas that hold a key are its *homes*.
  */
+
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import { murmur3 } from '../../../core/hash.ts';
+import { hashKey } from '../../../core/random/hash-salt.ts';
 import type { ProcessId } from '../../environment.ts';
 import type { FailureDomains } from '../replication.ts';
 import { mostDistant, placeCopies, sameDomains } from './placement.ts';
@@ -32,13 +33,14 @@ export interface KeyPlace {
 export const LEAVES = 64;
 
 /** The places of the keys that were asked for, by placement. All replicas of a store and their incarnations share them. */
-const knownPlaces = new WeakMap<object, Map<string, KeyPlace>>();
+const knownPlaces = new WeakMap<object, { readonly salt: number; readonly places: Map<string, KeyPlace> }>();
 
 /** `domains`: in the order of `replicas`. */
 export function createRing(
   replicas: readonly ProcessId[],
   copies: number,
   domains: readonly FailureDomains[] = sameDomains(replicas.length),
+  salt = 0,
 ): Ring {
   const { order, homes: positions } = placeCopies(domains, copies);
   const parts = positions.length;
@@ -51,11 +53,12 @@ export function createRing(
       const position = replicas.indexOf(replica);
       return [...positions.keys()].filter((part) => positions[part].includes(position));
     });
-  const places = knownPlaces.get(positions) ?? new Map<string, KeyPlace>();
-  knownPlaces.set(positions, places);
+  const known = knownPlaces.get(positions);
+  const places = known?.salt === salt ? known.places : new Map<string, KeyPlace>();
+  knownPlaces.set(positions, { salt, places });
   const placeOf = (key: string): KeyPlace =>
     getOrCreate(places, key, () => {
-      const hash = murmur3(key);
+      const hash = hashKey(key, salt);
       return { part: hash % parts, leaf: Math.floor(hash / parts) % LEAVES };
     });
   return {

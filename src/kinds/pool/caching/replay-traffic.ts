@@ -8,6 +8,7 @@ import { balancingAlgorithms } from '../../../algorithms/balancing/registry.ts';
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { murmur3 } from '../../../core/hash.ts';
+import { hashSaltOf } from '../../../core/random/hash-salt.ts';
 import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import { permissionsOf } from '../../../services/access/access-spec.ts';
@@ -241,6 +242,7 @@ export class TrafficReplay {
         zone,
         now: () => 0,
         random: this.random,
+        hashSalt: hashSaltOf(this.context.seed),
         distance: distancesFrom(cluster.topology, zone),
         available: (backend) => isUp[backend],
         reportedLoad: () => 0,

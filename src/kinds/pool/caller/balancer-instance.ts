@@ -206,12 +206,13 @@ export class BalancerInstance {
     this.environment.send(this.pool.processes[server], { kind: 'pool/health-check' }, ENVELOPE_BYTES);
   }
 
-  private createBalancer({ zone, random, distance }: CallerPlan): Balancer {
+  private createBalancer({ zone, random, distance, hashSalt }: CallerPlan): Balancer {
     const { routing, list, view, availability } = this;
     const algorithm = balancingAlgorithms.get(routing.balancer);
     if (algorithm === undefined) throw new RangeError(`no balancing algorithm named ${routing.balancer}`);
     const seen: BalancerEnvironment = {
       zone,
+      hashSalt,
       instanceShare: this.pool.balancerShare,
       distance,
       healthy: (backend) => mayGetRequests(availability, list.servers[backend]),

@@ -15,6 +15,8 @@ export interface CallerPlan {
   readonly policy: CallPolicy;
   /** Where this instance runs. */
   readonly zone: string;
+  /** See `BalancerEnvironment.hashSalt`. */
+  readonly hashSalt?: number;
   /** See `BalancerEnvironment.distance`. */
   readonly distance?: (zone: string) => number;
   /** Whether what a server says about its load gets here now: neither is down, no partition between them. */

@@ -5,11 +5,13 @@
  * An abandoned server counts as missing, and is replaced on a reachable machine. Nothing changes while the control plane is down.
  * The loop runs on simulated time, not on a node.
  */
+
 import type { Autoscaler, ObservedInstance, ScalingObservation } from '../../../algorithms/autoscaling/autoscaler.ts';
 import { inService } from '../../../algorithms/autoscaling/parts/metric.ts';
 import { wakeOnCall } from '../../../algorithms/autoscaling/parts/wake-on-call.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
 import type { World } from '../../../cluster/cluster.ts';
+import { randomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
 import { PRIORITY } from '../../../kernel/kernel.ts';
 import type { Pool } from '../install-pool.ts';
@@ -78,7 +80,8 @@ export function installScaling(
   const waiting = (): number => (backlog() === 0 ? 0 : Math.max(0, backlog() - pool.pending()));
   const sources = { service, nodes, life: instances.life, quota: quotas.share, totals, waiting };
   const wakesOnCall = autoscalingAlgorithms.get(scaling.algorithm)?.wakesOnCall === true;
-  const metrics = createMetricPipeline(cluster, kernel, scaling.metrics, sources);
+  const phase = randomStream(seed, `scaling/${service}/phases`);
+  const metrics = createMetricPipeline(cluster, kernel, scaling.metrics, sources, phase());
   const provisioner = new Provisioner(kernel, trace, pool, instances, order);
   const resizer = createResizer(pool, instances, quotas, order, scaling.request);
   /** The desired number of servers. */
@@ -118,7 +121,7 @@ export function installScaling(
     },
     { name: `scaling of ${service}`, routine: true },
   );
-  kernel.at(kernel.now + scaling.every, PRIORITY.workload, loop);
+  kernel.at(kernel.now + Math.ceil(phase() * scaling.every), PRIORITY.workload, loop);
 
   pool.watchServers({
     state(server, state) {

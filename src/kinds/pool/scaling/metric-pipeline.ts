@@ -52,11 +52,13 @@ export interface MetricPipeline {
   extrapolated(count: number, p99: Micros): void;
 }
 
+/** `phase`, in [0, 1): when in the first period the first window opens. */
 export function createMetricPipeline(
   cluster: Cluster,
   kernel: Kernel,
   { every, window, delay }: ScalingSpec['metrics'],
   source: MetricSource,
+  phase = 0,
 ): MetricPipeline {
   const openings: Opening[] = [];
   /** Closed windows are used again: a year has two million of them. */
@@ -83,8 +85,7 @@ export function createMetricPipeline(
     },
     { name: `a window of the metrics of ${source.service} closes`, routine: true },
   );
-  const firstClose = kernel.now + Math.ceil(window / every) * every;
-  kernel.at(firstClose - window, PRIORITY.workload, open);
+  kernel.at(kernel.now + Math.floor(phase * every), PRIORITY.workload, open);
 
   return {
     latest() {

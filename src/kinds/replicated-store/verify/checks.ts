@@ -92,7 +92,8 @@ function checkedScheme(
       ({ service, authorizer }) => service === (spec.shard?.store ?? name) && authorizer !== undefined,
     ),
     heldOn: (node, key) => store()?.left?.(key, node) ?? null,
-    homes: (key) => scheme.homes?.(options, domains, key).map((position) => voters[position]) ?? voters,
+    homes: (key) =>
+      scheme.homes?.(options, domains, key, store()?.hashSalt).map((position) => voters[position]) ?? voters,
     wallClock: (node) => store()?.wallClock(node) ?? 0,
   };
   return {
