@@ -35,7 +35,7 @@ const lostRequests = (which: string): Definitions => ({
 });
 
 const LOST_WRITES = 'acknowledged writes that a failover dropped, or that no disk holds any more';
-const FAILOVER = 'the time from the loss of a leader until a newly elected one works';
+const FAILOVER = 'the time from the loss of a leader until a newly elected one works, except in a planned transfer';
 
 /** By the start of the listed name, and then by its rest. Each definition can be read without the others. */
 const BY_PREFIX: Readonly<Record<string, Definitions>> = {
@@ -247,7 +247,7 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     finalBacklog: 'the messages that waited or were being processed at the end of the run',
     maxAge: 'the greatest age that an unprocessed message reached',
     drainTime:
-      'the time that the largest backlog took to drain: until 1 % of it is left, or no more messages than the consumers can process at once. It is not reported if the run ends before that',
+      'the time that the largest backlog took to drain once the consumers could work: until 1 % of it is left, or no more messages than the consumers can process at once',
     redeliveries: 'how often a message was delivered again after a failed delivery',
     duplicates: 'how often a consumer completed a message that had been completed before',
     deadLetters:

@@ -3,6 +3,7 @@
 import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
 import { toSeconds } from '../core/time.ts';
 import { isZeroIfAbsent } from '../measure/causes/cause-metrics.ts';
+import { isCensored } from '../measure/censored-metrics.ts';
 import type { ChosenMethod } from '../measure/estimate-result.ts';
 import type { RunSampling } from '../measure/fast-forward/sampling-error.ts';
 import type { IncidentSizes } from '../measure/intervals/run-losses.ts';
@@ -27,6 +28,8 @@ export interface ComparedRun {
   readonly seed: number;
   /** See `run-metrics.ts`. */
   readonly metrics: Readonly<Record<string, number>>;
+  /** See `Summary.censored`. */
+  readonly censored?: readonly string[];
   /** Absent in the journals of earlier releases. */
   readonly incidents?: IncidentSizes;
   /** Absent unless the run was fast-forwarded. */
@@ -95,10 +98,13 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
         row.filter((run) => run !== undefined),
       ),
     );
+  const hasCensored = (variant: number, metric: string): boolean =>
+    table[variant].some((run) => run !== undefined && isCensored(run, metric));
   const unbounded = byMetric.map((rows, metric) =>
     rows.map((row, variant) => {
       const { name } = metrics[metric];
       const [interval, estimate] = [intervalOf(row), estimates[variant](name)];
+      if (interval && hasCensored(variant, name)) return { ...interval, censored: true as const };
       return interval && estimate ? withEstimate(name, interval, estimate) : interval;
     }),
   );
@@ -131,7 +137,7 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
           )
         : [],
     ),
-    expectations: judgeExpectations(context.expect ?? [], { metrics, values }, estimates),
+    expectations: judgeExpectations(context.expect ?? [], { metrics, values }, estimates, hasCensored),
     ...(until === undefined
       ? {}
       : {

@@ -3,10 +3,12 @@
  * all settings jointly: only significant differences count, so the probability of a false claim is at most 5 % per
  * metric.
  */
+
 import { studentTQuantile } from '../core/maths/student-t-quantile.ts';
 import { detectableDifference } from '../core/statistics/sample-size.ts';
 import { isChosen, questionAxis } from './axes.ts';
 import type { Comparison, PairedDifference, Ranking } from './comparison.ts';
+import { isSignOpen } from './paired-difference.ts';
 import { LEVEL, POWER } from './rank.ts';
 
 export interface Conclusion {
@@ -61,7 +63,10 @@ export function drawConclusion(comparison: Comparison, metric: number): Conclusi
       order.flatMap(({ variant, places }) => (places === null || places[0] > 1 ? [on(variant)] : [])),
     ),
   );
-  const open = pairs.filter(({ distinguishable }) => !distinguishable);
+  const open = pairs.filter(
+    ({ a, b, difference, distinguishable }) =>
+      !distinguishable && !isSignOpen(difference, variants[a].means[metric], variants[b].means[metric]),
+  );
   const amongBest = open.filter(({ a, b }) => !beaten.has(on(a)) && !beaten.has(on(b)));
   const unbeaten = axes[axis].values.map((_, value) => value).filter((value) => !beaten.has(value));
   const ranked = metrics[metric].better !== 'neither' && isChosen(axes[axis].path);

@@ -26,6 +26,7 @@ export function judgeExpectations(
   expectations: readonly Expectation[],
   { metrics, values }: Pick<Comparison, 'metrics' | 'values'>,
   estimates: readonly EstimateOfMetric[],
+  isCensored?: (variant: number, metric: string) => boolean,
 ): Comparison['expectations'] {
   const all = [UNBROKEN, ...expectations.filter(({ expression }) => expression !== UNBROKEN.expression)];
   return all.flatMap((expectation) => {
@@ -37,7 +38,9 @@ export function judgeExpectations(
       const estimate = estimates[variant]?.(name);
       if (measure !== undefined) return estimate && evaluateAvailability(expectation, measure, estimate);
       const figures = runs.flatMap((figure) => figure[at] ?? []);
-      return figures.length === 0 ? undefined : evaluateExpectation(expectation, () => together(name, figures));
+      return figures.length === 0
+        ? undefined
+        : evaluateExpectation(expectation, () => together(name, figures), isCensored?.(variant, name));
     });
     const missedBy = outcomes.flatMap((outcome, variant) =>
       outcome?.pass === false && !outcome.undecided ? [variant] : [],

@@ -13,7 +13,21 @@ export interface RawDifference {
   /** The standard deviation of the differences; NaN with only one. */
   readonly standardDeviation: number;
   readonly varianceReduction: number | null;
+  /** See `isSignOpen`. */
+  readonly isSignOpen?: true;
 }
+
+/** Whether the smaller of two means is only a lower bound, so that it may really be the larger one. `difference`: a − b. */
+export const isSignOpen = (difference: Interval, a: Interval | null, b: Interval | null): boolean =>
+  (difference.mean <= 0 && a?.censored === true) || (difference.mean >= 0 && b?.censored === true);
+
+/** A difference whose sign is open is not significant. */
+export const unlessSignOpen = (
+  raw: RawDifference | undefined,
+  a: Interval | null,
+  b: Interval | null,
+): RawDifference | undefined =>
+  raw !== undefined && isSignOpen(raw.difference, a, b) ? { ...raw, p: 1, isSignOpen: true } : raw;
 
 /** Rounding of a double, with room: as R's t.test tells data that are essentially constant. */
 const ROUNDING = 10 * Number.EPSILON;

@@ -3,11 +3,12 @@
  * are paired by seed. Holm's correction covers the comparisons with the baseline, so the chance of even one false "significant"
  * is at most 5 %.
  */
+
 import { toSeconds, YEAR } from '../core/time.ts';
 import type { CompareChange } from '../scenario/compare-spec.ts';
 import { measureOfMetric } from '../simulation/expectation.ts';
 import type { ChangeRanking, Comparison, Interval, MetricInfo, RankedChange } from './comparison.ts';
-import { pairedDifference } from './paired-difference.ts';
+import { pairedDifference, unlessSignOpen } from './paired-difference.ts';
 import { judgeDifferences } from './rank.ts';
 
 export const COST_METRIC = 'cost.perYear';
@@ -47,7 +48,9 @@ export function rankChanges(
   const { offset, factor, ...scale } = scaleOf(metrics[0], scriptedSeconds);
   const cost = metrics.findIndex(({ name }) => name === COST_METRIC);
   const column = (variant: number, metric: number) => values[variant].map((run) => run[metric] ?? null);
-  const raws = changes.map((_, i) => pairedDifference(column(i + 1, 0), column(0, 0), step));
+  const raws = changes.map((_, i) =>
+    unlessSignOpen(pairedDifference(column(i + 1, 0), column(0, 0), step), variants[i + 1].means[0], baseline),
+  );
   const measured = raws.filter((raw) => raw !== undefined);
   const judged = judgeDifferences(measured);
   const ranked = changes.map(({ name, settings }, i): RankedChange => {
@@ -59,7 +62,7 @@ export function rankChanges(
       variant,
       settings: settings.map((each) => each.join('=')),
       value: mean && scaled(mean, factor, offset),
-      gain: test ? scaled(test.difference, scale.better === 'higher' ? factor : -factor) : null,
+      gain: test && !raw.isSignOpen ? scaled(test.difference, scale.better === 'higher' ? factor : -factor) : null,
       adjustedP: test?.adjusted ?? 1,
       significant: test?.distinguishable ?? false,
       seedsNeeded: test?.seedsNeeded ?? null,

@@ -2,11 +2,12 @@
  * Ranks variants by one metric: along every axis, the other axes held. Which differences are real is decided for all
  * pairs of all these rankings together, so that 5 % is the chance of even one false distinction by this metric.
  */
+
 import { holm } from '../core/statistics/holm.ts';
 import { sampleSize } from '../core/statistics/sample-size.ts';
 import type { Comparison, Interval, MetricInfo, PairedDifference, RankedVariant, Ranking } from './comparison.ts';
 import { linesOf } from './grid.ts';
-import { pairedDifference, type RawDifference } from './paired-difference.ts';
+import { pairedDifference, type RawDifference, unlessSignOpen } from './paired-difference.ts';
 import { SEEDS_FIRST } from './sequential.ts';
 
 /** Chance of one false distinction or more by a metric. */
@@ -34,7 +35,7 @@ export function rank({ info, values, means, step }: RankedMetric, sizes: readonl
   const pairs = lines.flatMap(({ order }, line) =>
     order.flatMap((a, i) =>
       order.slice(i + 1).flatMap((b) => {
-        const raw = pairedDifference(values[a], values[b], step);
+        const raw = unlessSignOpen(pairedDifference(values[a], values[b], step), means[a], means[b]);
         return raw === undefined ? [] : [{ line, a, b, raw }];
       }),
     ),
@@ -100,6 +101,7 @@ export function withPlaces(comparison: Comparison): Comparison {
 
 function byMean({ better }: MetricInfo, a: Interval | null, b: Interval | null): number {
   if (a === null || b === null) return (a === null ? 1 : 0) - (b === null ? 1 : 0);
+  if (a.censored !== b.censored) return a.censored ? 1 : -1;
   return better === 'higher' ? b.mean - a.mean : a.mean - b.mean;
 }
 
@@ -129,9 +131,9 @@ export function judgeDifferences(raws: readonly RawDifference[]): Omit<PairedDif
 }
 
 /** At least 1; undefined where no number of seeds would tell. */
-function furtherSeeds({ difference, standardDeviation }: RawDifference, alpha: number): number | undefined {
+function furtherSeeds({ difference, standardDeviation, isSignOpen }: RawDifference, alpha: number): number | undefined {
   const { mean, runs } = difference;
-  if (runs < 2 || mean === 0) return undefined;
+  if (runs < 2 || mean === 0 || isSignOpen) return undefined;
   const needed =
     standardDeviation === 0
       ? equalSignsNeeded(alpha)

@@ -5,15 +5,15 @@
  */
 import { findMetric } from '../measure/metric-families.ts';
 import { metricsOf } from '../measure/metrics.ts';
-import type { RunResult } from '../measure/result.ts';
+import type { RunResult, Summary } from '../measure/result.ts';
 import { summarize } from '../measure/summarize.ts';
 
 const LEFT_OUT = /\.(ci95\.lo|ci95\.hi|nines|relativeError)$/;
 const LEFT_OUT_MEAN = /^availability\.\w+\.mean$/;
 
 /** All values are finite. Metrics that the run lacks are absent, such as failover quantiles without a failover. */
-export function runMetrics(run: RunResult): Record<string, number> {
-  const all = metricsOf(summarize([run]));
+export function runMetrics(run: RunResult, summary: Summary = summarize([run])): Record<string, number> {
+  const all = metricsOf(summary);
   const metrics: Record<string, number> = {};
   for (const [name, value] of all) {
     if (!Number.isFinite(value) || isLeftOut(name)) continue;

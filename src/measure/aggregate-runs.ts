@@ -1,7 +1,9 @@
 /** Aggregates the measurements of independent runs into the metrics of a summary. */
+
 import { getOrCreate } from '../core/get-or-create.ts';
 import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
 import { createHistogram, type Histogram, type HistogramData } from '../core/statistics/histogram.ts';
+import { censoredStatistics } from './censoring.ts';
 import type { MeanOverRuns, Quantiles } from './result.ts';
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -38,7 +40,11 @@ export const quantilesOf = (histogram: Histogram): Quantiles =>
         p99: histogram.quantile(0.99),
         p999: histogram.quantile(0.999),
         max: histogram.max,
+        ...(histogram.censored && { censored: censoredStatistics(histogram) }),
       };
+
+/** The fields that are metrics. */
+export const numbersOf = ({ censored: _, ...numbers }: Quantiles): Record<string, number> => numbers;
 
 export function pooledQuantiles(histograms: readonly HistogramData[]): Quantiles {
   const pooled = createHistogram();

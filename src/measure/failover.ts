@@ -1,8 +1,8 @@
 /**
  * Failovers: from the moment when no leader works (it crashed, stands still, is isolated or stepped down) to the moment
  * when a newly elected one does. An old leader that comes back by itself is no failover, nor is the first election
- * after boot. One that began before the measured period or did not end within it is left out. Times are in simulated
- * time.
+ * after boot or a planned transfer that succeeds. One that lasts until the end of the measured period is censored. Any other that began
+ * before the period is left out. Times are in simulated time.
  */
 import { createHistogram } from '../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
@@ -17,28 +17,39 @@ export function failoversOf(
 ): Failover[] {
   return episodes.flatMap((episode) => {
     const { led, first, elected, cause, term, splitVotes } = episode;
-    if (first || !elected || led === undefined || led > end || episode.start < start) return [];
+    const isOpen = led === undefined || led > end;
+    const isPlanned = cause === 'leadership transfer' && episode.suspected === undefined && splitVotes === 0;
+    if (first || episode.start >= end || (!isOpen && (!elected || isPlanned || episode.start < start))) return [];
     return [
       {
         startSeconds: toSeconds(episode.start),
-        seconds: toSeconds(led - episode.start),
+        seconds: toSeconds((isOpen ? end : led) - episode.start),
         service,
         cause,
         term,
         splitVotes,
+        ...(isOpen && { censored: true as const }),
       },
     ];
   });
 }
 
+export function failoverTimes(failovers: readonly Failover[]): Quantiles {
+  const times = createHistogram();
+  for (const { seconds, censored } of failovers) {
+    if (censored) times.recordCensored(seconds);
+    else times.record(seconds);
+  }
+  return quantilesOf(times);
+}
+
 /** The failover times of each store of the runs, also of those without any. Shards (`db/1`) count for their store. */
 export function failoverByStore(runs: readonly RunResult[]): Record<string, Quantiles> {
   const stores = new Set(runs.flatMap((run) => Object.keys(run.stores ?? {})));
-  const times = new Map([...stores].map((store) => [store, createHistogram()]));
-  for (const { failovers } of runs) {
-    for (const { service, seconds } of failovers) times.get(service.split('/')[0])?.record(seconds);
-  }
-  return Object.fromEntries([...times].map(([store, histogram]) => [store, quantilesOf(histogram)]));
+  const all = runs.flatMap((run) => run.failovers);
+  return Object.fromEntries(
+    [...stores].map((store) => [store, failoverTimes(all.filter(({ service }) => service.split('/')[0] === store))]),
+  );
 }
 
 /** Failover times as rows of a table: one for each store that had any, named if the scenario has several stores. */

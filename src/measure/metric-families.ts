@@ -20,7 +20,7 @@ export const metricFamilies: ReadonlyMap<string, MetricFamily> = families;
 
 /** The other keys of `RunResult` and `Summary`, and the first parts of the other metrics' names. */
 const RESERVED =
-  `alerts availability causes changes cost downtime errors errorsByService events extrapolatedSeconds failover
+  `alerts availability causes censored changes cost downtime errors errorsByService events extrapolatedSeconds failover
   failoverByStore failovers fastForward fingerprint histories incidents latency latencyOverTime latencySimulated load lostRequests
   objective rareEvents repair seed services skippedSeconds system timeline unanswered violations virtualSeconds
   windowedUserUptime`.split(/\s+/);

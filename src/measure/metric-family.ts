@@ -4,7 +4,7 @@
  */
 
 import type { HistogramData } from '../core/statistics/histogram.ts';
-import { groupByName, meanOverRuns, pooledQuantiles, sum } from './aggregate-runs.ts';
+import { groupByName, meanOverRuns, numbersOf, pooledQuantiles, sum } from './aggregate-runs.ts';
 import { type MetricMeaning, QUANTILE_METRICS, QUANTILE_NAMES } from './metric-meaning.ts';
 import type { MeanOverRuns, Quantiles, RunResult, Summary } from './result.ts';
 
@@ -69,6 +69,8 @@ export interface MetricFamily<Run = unknown, Summarized = unknown> {
   };
   /** Absent: `aggregateMetrics`. `seconds` has the simulated time of each run. */
   summarize?(runs: readonly Run[], seconds: readonly number[]): Summarized;
+  /** The metrics of a run that are lower bounds, because its end cut a duration off. Histograms carry that mark themselves. */
+  censored?(run: Run): readonly string[];
   /** For an estimate by incidents. The observer of the kind must measure only its `period`, which may begin inside extrapolated time. */
   sums?(run: Run, seconds: number): Sums;
   /** The fields of an estimate's summary that are no metrics. `sums` are the expected ones of one of the `runs`. */
@@ -146,21 +148,36 @@ function aggregate({ over, most = Infinity }: DeclaredMetric, measured: readonly
   return meanOverRuns(values, [values.some((value) => value < 0) ? -Infinity : 0, most]);
 }
 
-/** The metrics that one service has in a summary, without section and service. An empty histogram has only its count. */
-export function valuesOf({ metrics }: Pick<MetricFamily, 'metrics'>, summary: unknown): Map<string, number> {
-  const values = new Map<string, number>();
-  for (const [name, { over, by, from }] of Object.entries(metrics)) {
+/** What the summary of one service has for each declared metric, and for each class or user. */
+const entriesOf = (
+  { metrics }: Pick<MetricFamily, 'metrics'>,
+  summary: unknown,
+): { name: string; value: unknown; hasQuantiles: boolean }[] =>
+  Object.entries(metrics).flatMap(([name, { over, by, from }]) => {
     const found = from === undefined ? (summary as Values)[name] : from(summary);
-    if (found === undefined) continue;
-    for (const [key, value] of by === undefined ? [['', found] as const] : Object.entries(found as Values)) {
-      const prefix = by === undefined ? name : `${name}.${key}`;
-      if (over !== 'quantiles') values.set(prefix, typeof value === 'number' ? value : (value as MeanOverRuns).mean);
-      else if ((value as Quantiles).count === 0) values.set(`${prefix}.count`, 0);
-      else for (const [quantile, at] of Object.entries(value as Quantiles)) values.set(`${prefix}.${quantile}`, at);
-    }
+    if (found === undefined) return [];
+    const hasQuantiles = over === 'quantiles';
+    if (by === undefined) return [{ name, value: found as unknown, hasQuantiles }];
+    return Object.entries(found as Values).map(([key, value]) => ({ name: `${name}.${key}`, value, hasQuantiles }));
+  });
+
+/** The metrics that one service has in a summary, without section and service. An empty histogram has only its count. */
+export function valuesOf(family: Pick<MetricFamily, 'metrics'>, summary: unknown): Map<string, number> {
+  const values = new Map<string, number>();
+  for (const { name, value, hasQuantiles } of entriesOf(family, summary)) {
+    if (!hasQuantiles) values.set(name, typeof value === 'number' ? value : (value as MeanOverRuns).mean);
+    else if ((value as Quantiles).count === 0) values.set(`${name}.count`, 0);
+    else
+      for (const [quantile, at] of Object.entries(numbersOf(value as Quantiles))) values.set(`${name}.${quantile}`, at);
   }
   return values;
 }
+
+/** The histograms of one service in a summary, by the names of their metrics. */
+export const timesOf = (family: Pick<MetricFamily, 'metrics'>, summary: unknown): [string, Quantiles][] =>
+  entriesOf(family, summary).flatMap(({ name, value, hasQuantiles }) =>
+    hasQuantiles ? [[name, value as Quantiles]] : [],
+  );
 
 /** The whole names of all metrics that a service may have. */
 export const namesOf = (

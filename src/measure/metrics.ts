@@ -6,6 +6,7 @@
  * single answer has no quantile, a run without failovers has failovers of 0 s, and `nines` is Infinity without downtime.
  */
 
+import { numbersOf } from './aggregate-runs.ts';
 import { alertMetrics } from './alerts/alert-metrics.ts';
 import { causeMetrics, isZeroIfAbsent } from './causes/cause-metrics.ts';
 import { CHANGE_METRICS } from './changes/change-metrics.ts';
@@ -39,9 +40,9 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   for (const { windowSeconds, mcr } of summary.windowedUserUptime) {
     metrics.set(`windowedUserUptime.${windowSeconds}`, mcr);
   }
-  addAll(metrics, 'failover', { ...summary.failover });
+  addAll(metrics, 'failover', numbersOf(summary.failover));
   for (const [store, times] of Object.entries(summary.failoverByStore ?? {}))
-    addAll(metrics, `failover.${store}`, { ...times });
+    addAll(metrics, `failover.${store}`, numbersOf(times));
   for (const [client, operations] of Object.entries(summary.latency)) {
     for (const [operation, quantiles] of Object.entries(operations)) {
       addLatency(metrics, `latency.${client}.${operation}`, quantiles);
@@ -96,7 +97,7 @@ export function addAvailability(metrics: Map<string, number>, name: string, esti
 }
 
 function addLatency(metrics: Map<string, number>, name: string, quantiles: Quantiles): void {
-  const { unanswered = 0, simulated, ...figures } = quantiles;
+  const { unanswered = 0, simulated, ...figures } = numbersOf(quantiles);
   addAll(metrics, name, quantiles.count === 0 ? { count: 0 } : figures);
   metrics.set(`${name}.unanswered`, unanswered);
 }

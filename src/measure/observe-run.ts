@@ -54,7 +54,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   const within = observeUntil(trace, end);
   const downtime = watchDowntime(options, within);
   const services = observeServices(options, within, downtime.attribute);
-  const alerts = options.alerts && watchAlerts(within, options.alerts);
+  const alerts = options.alerts && watchAlerts(within, options.alerts, toSeconds(end));
   const repairs = options.repairs && watchRepairs(within, options.repairs, period);
   const timeline = options.timeline ? observeTimeline(options, services.stores, within) : undefined;
   const costs = options.changes === true ? watchCosts(trace, clients, period, downtime.causes) : undefined;

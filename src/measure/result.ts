@@ -183,6 +183,8 @@ export interface Summary {
   readonly incidents: number;
   /** Failover times over all stores. `failoverByStore` has those of each. */
   readonly failover: Quantiles;
+  /** The names of the metrics that are only lower bounds, because the end of a run cut a duration off. Absent: none. */
+  readonly censored?: readonly string[];
   readonly failoverByStore?: Readonly<Record<string, Quantiles>>;
   readonly latency: Readonly<Record<string, Readonly<Record<string, Quantiles>>>>;
   readonly load: Readonly<Record<string, LoadSummary>>;
@@ -214,6 +216,8 @@ export interface ExpectationOutcome {
   readonly pass: boolean;
   /** The runs can neither confirm nor refute it: the interval is withheld, or unvisited states or a sample's error change the answer. `pass` is false. */
   readonly undecided?: true;
+  /** The value is only a lower bound. The expectation is undecided if a larger one would change the answer. */
+  readonly censored?: true;
 }
 
 /** The scenario file that was read, enough to simulate it again. */

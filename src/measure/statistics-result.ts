@@ -12,7 +12,11 @@ export interface Quantiles {
   readonly p99: number;
   readonly p999: number;
   readonly max: number;
+  /** The statistics that are only lower bounds, because the end of a run cut durations off. Absent: none. */
+  readonly censored?: readonly TimeStatistic[];
 }
+
+export type TimeStatistic = 'mean' | 'p50' | 'p90' | 'p99' | 'p999' | 'max';
 
 /** The mean over runs, with its 95 % interval (Student's t); one run has none. */
 export interface MeanOverRuns {

@@ -20,8 +20,9 @@ import { endpointIn } from '../kernel/call-name.ts';
 import { groupByName, mean, quantilesOf, sum } from './aggregate-runs.ts';
 import { summarizeAlerts } from './alerts/alert-metrics.ts';
 import { summarizeCauses } from './causes/summarize-causes.ts';
+import { withCensored } from './censored-metrics.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
-import { failoverByStore } from './failover.ts';
+import { failoverByStore, failoverTimes } from './failover.ts';
 import { summarizeFastForward } from './fast-forward/summarize-fast-forward.ts';
 import { estimateAvailability } from './intervals/estimate-availability.ts';
 import { type IntervalContext, NO_SCENARIO } from './intervals/fault-survey.ts';
@@ -42,8 +43,6 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
   const changes = summarizeChanges(runs);
   const moments = runs.flatMap((run) => run.rareEvents ?? []);
   const rareEvents = moments.length === 0 ? undefined : estimateRareEvents(moments.reduce(addMoments));
-  const failovers = createHistogram();
-  for (const run of runs) for (const { seconds } of run.failovers) failovers.record(seconds);
   const summary: Summary = {
     virtualSeconds: sum(runs.map((run) => run.virtualSeconds)),
     skippedSeconds: sum(runs.map((run) => run.skippedSeconds)),
@@ -53,7 +52,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     windowedUserUptime: meanWindows(runs),
     downtime: downtimeByCause(runs),
     incidents: sum(runs.map((run) => run.incidents.length)),
-    failover: quantilesOf(failovers),
+    failover: failoverTimes(runs.flatMap((run) => run.failovers)),
     ...(runs.some((run) => run.stores !== undefined) ? { failoverByStore: failoverByStore(runs) } : {}),
     latency: latencyByClient(runs),
     load: loadByService(runs),
@@ -69,7 +68,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     ...(changes && { changes }),
     ...(rareEvents && { rareEvents }),
   };
-  return { ...summary, ...summarizeCauses(runs, summary) };
+  return withCensored({ ...summary, ...summarizeCauses(runs, summary) }, runs);
 }
 
 /** One section for each metric family that the runs have. */

@@ -1,8 +1,10 @@
 /** Formats numbers for reports, summaries and axes. */
+
 import type { Interval, MetricInfo } from '../compare/comparison.ts';
 import { log10 } from '../core/maths/log10.ts';
 import { formatBytes, formatShare } from '../core/units/format-quantity.ts';
 import type { AvailabilityEstimate, ExpectationOutcome, Quantiles, WithheldInterval } from '../measure/result.ts';
+import type { TimeStatistic } from '../measure/statistics-result.ts';
 
 const LADDER = [
   { seconds: 365 * 86_400, unit: 'y', next: 'd', nextSeconds: 86_400 },
@@ -128,7 +130,8 @@ export function formatMetric(expression: string, value: number | null): string {
 }
 
 /** The measured side of an expectation. */
-export function formatOutcome({ expression, value, undecided }: ExpectationOutcome): string {
+export function formatOutcome({ expression, value, undecided, censored }: ExpectationOutcome): string {
+  if (censored) return `≥ ${formatMetric(expression, value)}, cut off`;
   if (undecided !== true) return formatMetric(expression, value);
   const why = expression.startsWith('objective.') ? 'sample too small' : 'states missed';
   return value === null ? 'no interval' : `${formatMetric(expression, value)}, ${why}`;
@@ -192,8 +195,12 @@ export const holdNumbers = (text: string): string => text.replace(WITHIN_NUMBERS
 export const releaseNumbers = (text: string): string => text.replaceAll(NO_BREAK, ' ');
 
 /** One statistic of a sample of times; a dash for an empty sample. */
-export const timeText = (times: Quantiles, figure: 'mean' | 'p50' | 'p90' | 'p99' | 'max'): string =>
-  times.count === 0 ? '—' : formatSeconds(times[figure]);
+export const timeText = (times: Quantiles, figure: TimeStatistic): string =>
+  times.count === 0 ? '—' : atLeast(times.censored?.includes(figure), formatSeconds(times[figure]));
+
+/** Marks a value that is only a lower bound. */
+export const atLeast = (isLowerBound: boolean | undefined, value: string): string =>
+  isLowerBound ? `≥ ${value}` : value;
 
 /** Values that it takes. */
 const SAMPLE_MIN = { p50: 1, p90: 10, p99: 100, p999: 1000 } as const;
@@ -208,7 +215,7 @@ export function quantileTexts(quantiles: Quantiles): string[] {
   const names = Object.keys(SAMPLE_MIN) as (keyof typeof SAMPLE_MIN)[];
   const greatest = timeText(quantiles, 'max');
   return [
-    ...names.map((name) => (simulated < SAMPLE_MIN[name] ? '—' : formatSeconds(quantiles[name]))),
-    simulated < count ? `≥ ${greatest}` : greatest,
+    ...names.map((name) => (simulated < SAMPLE_MIN[name] ? '—' : timeText(quantiles, name))),
+    atLeast(simulated < count && quantiles.censored === undefined, greatest),
   ];
 }

@@ -1,4 +1,5 @@
 /** Assembles the contents of result.json from finished runs. */
+import { isCensored } from '../measure/censored-metrics.ts';
 import { storedFamilies } from '../measure/metric-families.ts';
 import { lookUpMetric } from '../measure/metrics.ts';
 import { summarizeRepairs } from '../measure/repair/repair-metrics.ts';
@@ -83,7 +84,11 @@ function assemble(
       if (measure && estimate) return evaluateAvailability(expectation, measure, estimate);
       if (summary.objective && expectation.metric.startsWith('objective.'))
         return evaluateObjective(expectation, summary.objective);
-      return evaluateExpectation(expectation, (metric) => lookUpMetric(summary, metric));
+      return evaluateExpectation(
+        expectation,
+        (metric) => lookUpMetric(summary, metric),
+        isCensored(summary, expectation.metric),
+      );
     }),
   };
 }

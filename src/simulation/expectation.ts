@@ -14,15 +14,19 @@ const HOLDS: Readonly<Record<Expectation['operator'], (value: number, wanted: nu
   '>': (value, wanted) => value > wanted,
 };
 
-/** An expectation about what was never measured is missed: its value is null. */
+/** An expectation about what was never measured is missed: its value is null. `isCensored`: the value is a lower bound. */
 export const evaluateExpectation = (
   expectation: Expectation,
   lookUp: (metric: string) => number | undefined,
+  isCensored = false,
 ): ExpectationOutcome => {
   const { expression, metric, operator, value: wanted } = expectation;
   const value = lookUp(metric);
   if (value === undefined || Number.isNaN(value)) return { expression, value: null, pass: false };
-  return { expression, value, pass: HOLDS[operator](value, wanted) };
+  const pass = HOLDS[operator](value, wanted);
+  if (!isCensored) return { expression, value, pass };
+  const isOpen = [Math.max(value, wanted), Infinity].some((larger) => HOLDS[operator](larger, wanted) !== pass);
+  return { expression, value, pass: pass && !isOpen, censored: true, ...(isOpen && { undecided: true }) };
 };
 
 /** An expectation about the objective is undecided if the error of the sample could change the answer. */

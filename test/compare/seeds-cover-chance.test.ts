@@ -43,7 +43,11 @@ const FAMILIES: readonly Family[] = [
     autoscalingAlgorithms,
     'latency.users.call.mean',
     (name) =>
-      scenario('1min', `kind: pool, serviceTime: 100ms, autoscaler: ${name}, scaling: {min: 1, max: 3}`, users(3)),
+      scenario(
+        '1min',
+        `kind: pool, serviceTime: 100ms, autoscaler: ${name === 'scheduled' ? "{scheduled: {plan: '00:00 2'}}" : name}, scaling: {min: 1, max: 3}`,
+        users(3),
+      ),
   ],
   [
     cachePolicies,
@@ -139,7 +143,6 @@ describe('two variants that differ only in names', () => {
   });
 
   it('are significantly different in no more than about 5% of all trials', () => {
-    console.log('Tests RATE', all.filter(Boolean).length, all.length);
     expect(chanceOf(all.filter(Boolean).length, all.length)).toBeGreaterThan(0.01);
   });
 });

@@ -64,6 +64,8 @@ export interface AutoscalingAlgorithm extends CheckedAlgorithmEntry {
   readonly decides?: 'size' | 'nothing';
   /** Its metrics come from instances, so the control loop starts the first one itself when there are `unserved` calls. */
   readonly wakesOnCall?: true;
+  /** It acts at times of day, as cron does, so its loop has no random phase. */
+  readonly followsClock?: true;
   /** `options`: validated, defaults filled in. */
   create(options: ParameterValues, bounds: ReplicaBounds): Autoscaler;
 }

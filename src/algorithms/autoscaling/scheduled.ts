@@ -11,6 +11,7 @@ export const scheduled: AutoscalingAlgorithm = {
   name: 'scheduled',
   summary: 'a number of instances for each time of the day or week',
   source: 'AWS EC2 Auto Scaling, scheduled scaling',
+  followsClock: true,
   options: {
     plan: {
       type: 'text',

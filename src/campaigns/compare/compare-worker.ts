@@ -1,8 +1,10 @@
 /** A worker thread of a comparison. Each task is one run, and returns only its metrics. */
+
 import { performance } from 'node:perf_hooks';
 import { runMetrics } from '../../compare/run-metrics.ts';
 import type { RunSampling } from '../../measure/fast-forward/sampling-error.ts';
 import { type IncidentSizes, runLosses } from '../../measure/intervals/run-losses.ts';
+import { summarize } from '../../measure/summarize.ts';
 import { ensureRoomOffHeap } from '../../node/memory.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
@@ -18,6 +20,7 @@ export interface CompareTask {
 export interface CompareAnswer {
   /** See `compare/run-metrics.ts`. */
   readonly metrics: Readonly<Record<string, number>>;
+  readonly censored?: readonly string[];
   readonly incidents?: IncidentSizes;
   readonly sampling?: RunSampling;
   readonly wallSeconds: number;
@@ -36,8 +39,10 @@ serveTasks(({ scenario, seed, skip }: CompareTask, watch: TaskWatch): CompareAns
     },
   });
   if (result === undefined) return undefined;
+  const summary = summarize([result]);
   return {
-    metrics: runMetrics(result),
+    metrics: runMetrics(result, summary),
+    ...(summary.censored && { censored: summary.censored }),
     incidents: runLosses(result).incidents,
     ...(result.fastForward && { sampling: result.fastForward.clients }),
     wallSeconds: (performance.now() - begin) / 1000,

@@ -19,6 +19,8 @@ export interface HistogramData {
   readonly sum: number;
   readonly max: number;
   readonly buckets: readonly HistogramBucket[];
+  /** How many of the values are only lower bounds, and the least of those. Absent: none. */
+  readonly censored?: { readonly count: number; readonly least: number };
 }
 
 export type HistogramBucket = readonly [count: number, least: number, greatest: number];
@@ -65,6 +67,7 @@ export class Histogram {
   sum = 0;
   /** 0 when empty. */
   max = 0;
+  censored: HistogramData['censored'] = undefined;
   private zeros = 0;
   /** The buckets offset, offset + 1, …, with `CELL` numbers each. */
   private cells = new Float64Array(0);
@@ -91,7 +94,14 @@ export class Histogram {
     } else this.add(1, value, value);
   }
 
+  /** Records a duration that has lasted `value` and has not ended. */
+  recordCensored(value: number): void {
+    this.record(value);
+    this.addCensored(1, value);
+  }
+
   merge(other: HistogramData | Histogram): void {
+    if (other.censored !== undefined) this.addCensored(other.censored.count, other.censored.least);
     if (other instanceof Histogram) {
       const { cells, offset } = other;
       this.zeros += other.zeros;
@@ -154,6 +164,7 @@ export class Histogram {
     this.sum = 0;
     this.max = 0;
     this.zeros = 0;
+    this.censored = undefined;
     this.cells.fill(0);
   }
 
@@ -186,7 +197,12 @@ export class Histogram {
     for (let at = 0; at < cells.length; at += CELL) {
       if (cells[at] > 0) buckets.push([cells[at], cells[at + 1], cells[at + 2]]);
     }
-    return { count, sum, max, buckets };
+    return { count, sum, max, buckets, ...(this.censored && { censored: this.censored }) };
+  }
+
+  private addCensored(count: number, least: number): void {
+    const { censored = { count: 0, least } } = this;
+    this.censored = { count: censored.count + count, least: Math.min(censored.least, least) };
   }
 
   private add(times: number, least: number, greatest: number): void {

@@ -9,7 +9,6 @@
  * firing is therefore also justified if failed requests spent enough of the budget (`isCostly`).
  */
 import { firstIndex } from '../../core/first-index.ts';
-import type { HistogramData } from '../../core/statistics/histogram.ts';
 import { createHistogram } from '../../core/statistics/histogram.ts';
 import type { Incident, RunAlert } from '../result.ts';
 
@@ -53,21 +52,16 @@ export function unionOf(firings: readonly Firing[]): Firing[] {
   return union;
 }
 
-const histogramOf = (values: readonly number[]): HistogramData => {
-  const histogram = createHistogram();
-  for (const value of values) histogram.record(value);
-  return histogram.toData();
-};
-
 /**
  * `firings`: disjoint, in order; those that began before the measured period (`start` below 0) are no new ones. `outages`:
- * undefined without probes.
+ * undefined without probes. `runEnd`: the end of the measured period.
  */
 export function judgeAlert(
   firings: readonly Firing[],
   outages: readonly JudgedOutage[] | undefined,
   lateness: number,
   isCostly: (firing: Firing) => boolean = () => false,
+  runEnd = Number.POSITIVE_INFINITY,
 ): RunAlert {
   const begun = firings.filter(({ start }) => start >= 0);
   if (outages === undefined) return { firings: begun.length };
@@ -76,18 +70,22 @@ export function judgeAlert(
     const outage = significant[firstIndex(significant, (each) => each.end + lateness >= start)];
     return outage !== undefined && outage.start < end;
   };
-  const detections: number[] = [];
-  const resets: number[] = [];
+  const detections = createHistogram();
+  const resets = createHistogram();
   let noticed = 0;
   for (const { start, end } of significant) {
     const from = firstIndex(firings, (firing) => firing.end > start);
     const upTo = firstIndex(firings, (firing) => firing.start > end + lateness);
-    if (from >= upTo) continue;
+    if (from >= upTo) {
+      if (end + lateness >= runEnd) detections.recordCensored(runEnd - start);
+      continue;
+    }
     noticed++;
     // What fired already says nothing about how soon this would have been noticed.
-    if (firings[from].start >= start) detections.push(firings[from].start - start);
+    if (firings[from].start >= start) detections.record(firings[from].start - start);
     const last = firings[upTo - 1].end;
-    if (last < Number.POSITIVE_INFINITY) resets.push(Math.max(0, last - end));
+    if (last < Number.POSITIVE_INFINITY) resets.record(Math.max(0, last - end));
+    else if (end < runEnd && Number.isFinite(runEnd)) resets.recordCensored(runEnd - end);
   }
   return {
     firings: begun.length,
@@ -95,8 +93,8 @@ export function judgeAlert(
       justified: begun.filter((firing) => belongs(firing) || isCostly(firing)).length,
       incidents: significant.length,
       noticed,
-      timeToDetect: histogramOf(detections),
-      timeToReset: histogramOf(resets),
+      timeToDetect: detections.toData(),
+      timeToReset: resets.toData(),
     },
   };
 }

@@ -38,7 +38,11 @@ export interface AlertObserver {
 }
 
 /** `trace`: up to the end of the measured period. */
-export function watchAlerts(trace: Trace, { alerts, significantSeconds }: ObservedAlerts): AlertObserver {
+export function watchAlerts(
+  trace: Trace,
+  { alerts, significantSeconds }: ObservedAlerts,
+  endSeconds?: number,
+): AlertObserver {
   const logs = new Map(alerts.map((alert): [string, AlertLog] => [alert.name, { ...alert, elements: 0, firings: [] }]));
   trace.subscribe('alert', ({ time, alert, change, reason }) => {
     const log = logs.get(alert);
@@ -60,6 +64,7 @@ export function watchAlerts(trace: Trace, { alerts, significantSeconds }: Observ
       outages,
       lateness,
       ({ start, end }) => lost(start - lateness, end) > 0 && lost(start - LOOK_BACK, end) >= significantSeconds,
+      endSeconds,
     );
   return {
     finish(incidents, judged) {

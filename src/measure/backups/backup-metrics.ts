@@ -14,7 +14,11 @@ export interface RunRestore {
   readonly replaying: number;
 }
 
+export type RecoveryTimes = Omit<RunRestore, 'rpo' | 'rolledBack'>;
+
 export interface RunBackupJob {
+  /** The seconds so far of a backup that was running at the end, if that is longer than every completed one. */
+  readonly overdueSeconds?: number;
   readonly completed: number;
   readonly skipped: number;
   readonly transferredBytes: number;
@@ -40,6 +44,8 @@ export interface RunBackups {
   /** The restores that had to wait for disks with enough room. Absent in results of earlier versions. */
   readonly lackedRoom?: number;
   readonly restores: readonly RunRestore[];
+  /** The times of the unresolved damage, up to the end of the run. Absent: none. */
+  readonly unfinished?: readonly RecoveryTimes[];
 }
 
 const METRICS = {
@@ -67,6 +73,8 @@ const METRICS = {
   storedBytes: titled('bytes stored, peak', 'bytes', 'lower'),
 } as const;
 
+const PHASES = ['detecting', 'deciding', 'transferring', 'replaying'] as const;
+
 type BackupSummary = Partial<Record<keyof typeof METRICS, number>>;
 
 const sum = <T>(items: readonly T[], of: (item: T) => number): number => items.reduce((all, item) => all + of(item), 0);
@@ -80,6 +88,13 @@ function summarizeRestores(restores: readonly RunRestore[]): BackupSummary {
     rpo: mean('rpo'),
     maxRpo: most(restores, ({ rpo }) => rpo),
     rolledBack: mean('rolledBack'),
+  };
+}
+
+function summarizeTimes(restores: readonly RecoveryTimes[]): BackupSummary {
+  if (restores.length === 0) return {};
+  const mean = (key: keyof RecoveryTimes): number => sum(restores, (restore) => restore[key]) / restores.length;
+  return {
     rto: mean('rto'),
     detecting: mean('detecting'),
     deciding: mean('deciding'),
@@ -91,12 +106,13 @@ function summarizeRestores(restores: readonly RunRestore[]): BackupSummary {
 
 function summarizeJobs(jobs: readonly RunBackupJob[]): BackupSummary {
   if (jobs.length === 0) return {};
-  const total = (key: keyof RunBackupJob): number => sum(jobs, (job) => job[key]);
+  const total = (key: keyof RunBackupJob): number => sum(jobs, (job) => job[key] ?? 0);
   const completed = total('completed');
+  const timed = completed + jobs.filter((job) => job.overdueSeconds !== undefined).length;
   return {
     completed,
     skipped: total('skipped'),
-    ...(completed > 0 && { duration: total('busySeconds') / completed }),
+    ...(timed > 0 && { duration: (total('busySeconds') + total('overdueSeconds')) / timed }),
     meanAge: total('meanAge') / jobs.length,
     maxAge: most(jobs, ({ maxAge }) => maxAge),
     transferredBytes: total('transferredBytes'),
@@ -112,13 +128,12 @@ function notes(
     completed === undefined ? 'it has no backups' : 'no usable backup from before the damage was within the retention';
   const lost = `Data of ${store} was lost for good in ${lostForGood} of ${damages} cases: ${reason}.`;
   const open = `Data of ${store} was still damaged at the end of the run in ${unresolved} of ${damages} cases.`;
-  const found = [...(lostForGood > 0 ? [lost] : []), ...(unresolved > 0 ? [open] : [])];
-  const full = `A restore of ${store} had to wait in ${lackedRoom} of ${damages} cases, because its disks were full or too small for the backup.`;
-  return [
-    ...found,
-    ...(found.length > 0 ? ['RPO and RTO leave these cases out.'] : []),
-    ...(lackedRoom > 0 ? [full] : []),
+  const found = [
+    ...(lostForGood > 0 ? [`${lost} RPO and RTO leave these cases out.`] : []),
+    ...(unresolved > 0 ? [`${open} The RTO is a lower bound.`] : []),
   ];
+  const full = `A restore of ${store} had to wait in ${lackedRoom} of ${damages} cases, because its disks were full or too small for the backup.`;
+  return [...found, ...(lackedRoom > 0 ? [full] : [])];
 }
 
 /** Counts are totals over all runs. Times are over all restores, and are absent without one. */
@@ -138,8 +153,22 @@ export const backupFamily: MetricFamily<RunBackups, BackupSummary> = {
       unusable: total('unusable'),
       lackedRoom: sum(runs, (run) => run.lackedRoom ?? 0),
       ...summarizeRestores(restores),
+      ...summarizeTimes([...restores, ...runs.flatMap((run) => run.unfinished ?? [])]),
       ...summarizeJobs(runs.flatMap(({ job }) => job ?? [])),
     };
   },
+  censored: ({ unfinished = [], job }) => [
+    ...unfinished.flatMap((times) => [
+      'rto',
+      'maxRto',
+      ...PHASES.slice(
+        Math.max(
+          0,
+          PHASES.findLastIndex((phase) => times[phase] > 0),
+        ),
+      ),
+    ]),
+    ...(job?.overdueSeconds === undefined ? [] : ['duration', 'maxAge']),
+  ],
   notes,
 };

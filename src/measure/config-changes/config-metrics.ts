@@ -17,6 +17,8 @@ export interface RunConfigChanges {
   /** For each change that was not rolled back before: the seconds until all nodes had it. */
   readonly rollouts: readonly number[];
   readonly rollbacks: readonly RunRollback[];
+  /** A bad change that some node still had at the end of the run. */
+  readonly unfinished?: Omit<RunRollback, 'by'>;
 }
 
 const METRICS = {
@@ -38,10 +40,12 @@ export const configFamily: MetricFamily<RunConfigChanges, ConfigSummary> = {
   position: 90,
   title: 'Configuration changes',
   metrics: METRICS,
+  censored: ({ unfinished }) => (unfinished === undefined ? [] : ['timeToRollBack']),
   summarize(runs) {
     const count = (key: 'begun' | 'skipped' | 'bad'): number => sum(runs.map((run) => run[key]));
     const rollouts = runs.flatMap((run) => run.rollouts);
     const rollbacks = runs.flatMap((run) => run.rollbacks);
+    const bad = [...rollbacks, ...runs.flatMap((run) => run.unfinished ?? [])];
     const caught = rollbacks.filter(({ by }) => by === 'analysis').length;
     return {
       begun: count('begun'),
@@ -50,9 +54,9 @@ export const configFamily: MetricFamily<RunConfigChanges, ConfigSummary> = {
       caught,
       reverted: rollbacks.length - caught,
       ...(rollouts.length > 0 && { rolloutTime: mean(rollouts) }),
-      ...(rollbacks.length > 0 && {
-        timeToRollBack: mean(rollbacks.map(({ seconds }) => seconds)),
-        reach: mean(rollbacks.map(({ reach }) => reach)),
+      ...(bad.length > 0 && {
+        timeToRollBack: mean(bad.map(({ seconds }) => seconds)),
+        reach: mean(bad.map(({ reach }) => reach)),
       }),
     };
   },

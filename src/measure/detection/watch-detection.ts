@@ -199,6 +199,11 @@ function createDetectionLog(
     },
     finish() {
       for (const accused of members.values()) {
+        const { crashedAt, isSuspected, isKnown } = accused;
+        if (crashedAt !== undefined && isMeasured(period, crashedAt)) {
+          if (!isSuspected) firstSuspicion.recordCensored(toSeconds(period.end - crashedAt));
+          if (!isKnown) everybodyKnows.recordCensored(toSeconds(period.end - crashedAt));
+        }
         endCrash(accused);
         accused.opinions.clear();
       }

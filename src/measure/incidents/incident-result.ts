@@ -47,4 +47,6 @@ export interface Failover {
   readonly term: number;
   /** The number of voting rounds without a winner during the failover. */
   readonly splitVotes: number;
+  /** No leader worked at the end of the run, so `seconds` is a lower bound. */
+  readonly censored?: true;
 }

@@ -182,14 +182,15 @@ export function watchRepairs(
       const times = createHistogram();
       let phases = NO_PHASES;
       let unrepaired = 0;
-      for (const { breakages } of patients.values()) {
+      for (const { breakages, faults } of patients.values()) {
         for (const breakage of breakages) {
           const { start, end, treated, byRepair } = breakage;
-          if (end === Number.POSITIVE_INFINITY) unrepaired++;
-          else if (treated && !byRepair && start >= period.start) {
-            times.record(toSeconds(end - start));
-            phases = addPhases(phases, phasesBetween(breakage, start, end), toSeconds(1));
-          }
+          const isOpen = end === Number.POSITIVE_INFINITY;
+          if (isOpen) unrepaired++;
+          if (byRepair || start < period.start || !(treated || (isOpen && faults.size > 0))) continue;
+          if (isOpen) times.recordCensored(toSeconds(period.end - start));
+          else times.record(toSeconds(end - start));
+          phases = addPhases(phases, phasesBetween(breakage, start, Math.min(end, period.end)), toSeconds(1));
         }
       }
       return {

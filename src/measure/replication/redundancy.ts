@@ -3,10 +3,12 @@
  * belongs to the store, that is, has everything. Where replicas do not leave the store when they fail, each that runs counts, and
  * what is told is of the keys that have lost most copies.
  */
+
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { haltsAnother } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { sum } from '../aggregate-runs.ts';
 import type { StoreWatch } from './watch-stores.ts';
 
 export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = voters.length, replicaSets, period }) => {
@@ -20,6 +22,9 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
   let isSingle = copies <= 1;
   let single = 0;
   const caughtUp = { count: 0, bytes: 0, time: 0 };
+
+  /** When each running node was last restarted or freed of a fault. */
+  const returned = new Map<NodeId, Micros>();
 
   const copiesNow = (): number => {
     const runs = (node: NodeId | undefined): boolean => node === undefined || !down.has(node);
@@ -41,7 +46,14 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
     if (change === 'start' || change === 'restart') down.delete(node);
     else if (change === 'crash' || change === 'stop' || change === 'halt') down.add(node);
     else return;
+    if (change === 'restart') returned.set(node, time);
     look(time);
+  });
+  trace.subscribe('fault', ({ time, phase, nodes }) => {
+    for (const node of nodes) {
+      if (phase === 'start') returned.delete(node);
+      else returned.set(node, time);
+    }
   });
   trace.subscribe('protocol', ({ service, time, process, node, event }) => {
     if (service !== name) return;
@@ -60,9 +72,16 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
   return () => {
     look(period.end);
     const { count, bytes, time } = caughtUp;
+    const unfinished = voters
+      .filter((node) => !down.has(node) && members?.every((member) => nodeOf.get(member) !== node))
+      .map((node) => period.end - (returned.get(node) ?? period.end))
+      .filter((length) => length > 0);
+    const all = count + unfinished.length;
     return {
       singleCopySeconds: toSeconds(single),
-      ...(count === 0 ? {} : { catchUpBytes: bytes / count, catchUpSeconds: toSeconds(time / count) }),
+      ...(count === 0 ? {} : { catchUpBytes: bytes / count }),
+      ...(all > 0 && { catchUpSeconds: toSeconds((time + sum(unfinished)) / all) }),
+      ...(unfinished.length > 0 && { isCatchingUp: true }),
     };
   };
 };

@@ -28,9 +28,17 @@ export const ORDERING_METRICS = {
 export const STORE_METRICS = { ...COPY_METRICS, ...ORDERING_METRICS } as const;
 
 export type StoreFigure = keyof typeof STORE_METRICS;
-export type StoreFigures = Readonly<Partial<Record<StoreFigure, number>>>;
+export type StoreFigures = Readonly<Partial<Record<StoreFigure, number>>> & {
+  /** A replica that had returned was not a member again by the end of the run. */
+  readonly isCatchingUp?: true;
+};
 
-export const storeFamily: MetricFamily = { section: 'stores', position: 50, metrics: STORE_METRICS };
+export const storeFamily: MetricFamily<StoreFigures> = {
+  section: 'stores',
+  position: 50,
+  metrics: STORE_METRICS,
+  censored: ({ isCatchingUp }) => (isCatchingUp ? ['catchUpSeconds'] : []),
+};
 
 /** Means over the runs that have the metric. */
 export type StoreSummary = Readonly<Partial<Record<StoreFigure, MeanOverRuns>>>;

@@ -65,6 +65,10 @@ function claim(
   const own = (text: string): string => (begins ? text[0].toUpperCase() + text.slice(1) : text);
   const info = metrics[answer.metric];
   const metric = plain(info.name, 2 * NAME_MAX);
+  const isCutOff = comparison.variants.some(
+    ({ means, at }) => means[answer.metric]?.censored && unbeaten.includes(at[axis]),
+  );
+  if (isCutOff) return { text: `${own('the')} runs end too early to rank by ${metric}`, where: '' };
   if (same) return { text: `${metric} is the same in every variant`, where: '' };
   if (told === undefined && lead !== undefined) return { text: leadClaim(comparison, answer, lead), where: '' };
   if (told === undefined) return { text: `${own('no difference found')} in ${metric}`, where: '' };
@@ -158,7 +162,7 @@ function detail(
     const near = own.reduce((x, y) => (Math.abs(y.difference.mean) < Math.abs(x.difference.mean) ? y : x));
     const [best, next] = isBest(near.a) ? [near.a, near.b] : [near.b, near.a];
     const figure = formatFigure(info.unit, variants[best].means[metric]?.mean ?? Number.NaN);
-    return `: ${figure}, ${size(info, near.difference.mean)} ${info.better === 'lower' ? 'less' : 'more'} than ${called(next)}`;
+    return `: ${figure}, ${variants[next].means[metric]?.censored ? 'at least ' : ''}${size(info, near.difference.mean)} ${info.better === 'lower' ? 'less' : 'more'} than ${called(next)}`;
   }
   if (more === undefined) return '';
   const seeds = `${formatCount(more.seeds, ' ')} more ${more.seeds === 1 ? 'seed' : 'seeds'}`;

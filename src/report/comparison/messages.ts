@@ -72,10 +72,19 @@ function variantNames(variants: Comparison['variants'], some: readonly number[])
 
 /** What belongs next to the answer. */
 export const answerNotes = (comparison: Comparison): IntervalNote[] => [
+  ...censoredNotes(comparison),
   ...withheldVariantNotes(comparison),
   ...extrapolatedAlertNotes(comparison),
   ...methodNotes(comparison),
 ];
+
+const censoredNotes = ({ metrics, variants }: Comparison): IntervalNote[] =>
+  metrics.flatMap(({ name, asked }, metric) => {
+    const some = [...variants.keys()].filter((variant) => asked && variants[variant].means[metric]?.censored);
+    if (some.length === 0) return [];
+    const text = `${name} is a lower bound for ${variantNames(variants, some)}, because it had not ended when a run did. A lower bound is never ranked as better.`;
+    return [{ text, isWarning: true }];
+  });
 
 function methodNotes({ method }: Comparison): IntervalNote[] {
   if (method === undefined) return [];

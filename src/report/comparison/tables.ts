@@ -1,6 +1,7 @@
 /** The tables of a comparison's page: its rankings, and every variant with its metrics. */
+
 import type { Comparison, Interval, MetricInfo } from '../../compare/comparison.ts';
-import { formatFigure, formatMargin } from '../format.ts';
+import { atLeast, formatFigure, formatMargin } from '../format.ts';
 import { type Html, html, renderTable } from '../html/html.ts';
 import { axisName } from './axis-words.ts';
 import { DIRECTIONS, rankingRows } from './ranking-rows.ts';
@@ -21,7 +22,7 @@ export function rankingTable(comparison: Comparison, index: number, open: boolea
   const rows = rankingRows(comparison, ranking).map(({ place, name, figure, difference, margin, told }) => [
     place,
     name,
-    figure === null ? 'none' : formatFigure(unit, figure.mean),
+    figure === null ? 'none' : atLeast(figure.censored, formatFigure(unit, figure.mean)),
     figure === null ? '' : interval(unit, figure),
     `${difference} ${margin}`.trim(),
     told,
@@ -60,7 +61,7 @@ export function valuesTable({ axes, variants, metrics }: Comparison): Html {
     ...asked.map(({ unit, index }) => {
       const figure = means[index];
       if (figure === null) return 'none';
-      return `${formatFigure(unit, figure.mean)} ${formatMargin(unit, figure)}`.trimEnd();
+      return `${atLeast(figure.censored, formatFigure(unit, figure.mean))} ${formatMargin(unit, figure)}`.trimEnd();
     }),
   ]);
   const cut = rows.length < variants.length;

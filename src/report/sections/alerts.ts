@@ -2,12 +2,12 @@
 
 import { formatShare } from '../../core/units/format-quantity.ts';
 import type { Quantiles, Summary } from '../../measure/result.ts';
-import { formatSeconds } from '../format.ts';
+import { timeText } from '../format.ts';
 import { named, note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
 const share = (value: number | undefined): string => (value === undefined ? '' : formatShare(value));
 const mean = (times: Quantiles | undefined): string =>
-  times === undefined || times.count === 0 ? '' : formatSeconds(times.mean);
+  times === undefined || times.count === 0 ? '' : timeText(times, 'mean');
 
 const LEGEND =
   'Precision: how many of the times that it fired were for a significant incident, one that spends a good part of the error budget. ' +

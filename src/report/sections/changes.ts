@@ -1,7 +1,7 @@
 /** The section on the cost of planned changes. */
 
 import type { ChangeSummary, Result } from '../../measure/result.ts';
-import { formatRate, formatSeconds } from '../format.ts';
+import { atLeast, formatRate, formatSeconds } from '../format.ts';
 import { capitalized } from '../metric-title.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
@@ -16,11 +16,7 @@ export const changesSection: ReportSection = {
     const columns: TableColumn<ChangeSummary>[] = [
       ['Changes', 'change', ({ what }) => what],
       // A change that is not over would have taken longer.
-      [
-        'took',
-        'took',
-        ({ outcomes, seconds }) => `${'not over' in outcomes ? '> ' : ''}${formatSeconds(seconds.mean)}`,
-      ],
+      ['took', 'took', ({ outcomes, seconds }) => atLeast('not over' in outcomes, formatSeconds(seconds.mean))],
       ['lost requests', 'lost requests', ({ lostRequests }) => medium.rate(lostRequests.mean)],
       ['downtime', 'downtime', ({ downSeconds }) => (downSeconds === undefined ? '' : formatSeconds(downSeconds.mean))],
       ['machine hours', 'machine hours', ({ machineHours }) => medium.rate(machineHours.mean)],

@@ -1,7 +1,10 @@
 /** The sections of the metric families that have no layout of their own. */
+
+import { isCensored } from '../../measure/censored-metrics.ts';
 import { findMetric, metricFamilies } from '../../measure/metric-families.ts';
 import { type MetricFamily, sectionOf, valuesOf, WITHOUT_TOTALS } from '../../measure/metric-family.ts';
-import { formatFigure } from '../format.ts';
+import type { Summary } from '../../measure/result.ts';
+import { atLeast, formatFigure } from '../format.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
 type Row = Readonly<Record<'service' | 'metric' | 'value', string>>;
@@ -14,13 +17,19 @@ const COLUMNS: readonly TableColumn<Row>[] = [
 
 const SHOWN_QUANTILES: readonly (string | undefined)[] = [undefined, 'p50', 'p99', 'max'];
 
-const rowsOf = (family: MetricFamily, service: string, summary: unknown): Row[] =>
+const rowsOf = (whole: Summary, family: MetricFamily, service: string, summary: unknown): Row[] =>
   [...valuesOf(family, summary)].flatMap(([path, value]) => {
     if (!SHOWN_QUANTILES.includes(findMetric(`${family.section}.service.${path}`)?.quantile)) return [];
     const [name, ...rest] = path.split('.');
     const { title = name, unit, over = 'mean' } = family.metrics[name];
     const basis = unit === 'count' && over === 'mean' ? ['per run'] : [];
-    return [{ service, metric: [title, ...rest, ...basis].join(', '), value: formatFigure(unit, value) }];
+    return [
+      {
+        service,
+        metric: [title, ...rest, ...basis].join(', '),
+        value: atLeast(isCensored(whole, `${family.section}.${service}.${path}`), formatFigure(unit, value)),
+      },
+    ];
   });
 
 const notesOf = (family: MetricFamily, service: string, summary: unknown): string[] => [
@@ -34,7 +43,9 @@ const sectionOfFamily = (family: MetricFamily, heading: string, withZeros: boole
   heading,
   blocks({ summary }, medium) {
     const services = Object.entries(sectionOf(summary, family) ?? {});
-    const rows = services.flatMap((each) => rowsOf(family, ...each)).filter(({ value }) => withZeros || value !== '0');
+    const rows = services
+      .flatMap((each) => rowsOf(summary, family, ...each))
+      .filter(({ value }) => withZeros || value !== '0');
     const notes = services.flatMap((each) => notesOf(family, ...each)).map((text) => note(text, 'notice'));
     if (rows.length + notes.length === 0) return [];
     const first: TableColumn<Row> = [heading, null, ({ service, metric }) => `${service} ${metric}`];

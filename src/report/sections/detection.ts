@@ -1,13 +1,14 @@
 /** The section on failure detection: a row for each group of members that monitor each other. */
+
 import type { MeanOverRuns, Quantiles } from '../../measure/result.ts';
 import { suspicionsChart } from '../charts/suspicions.ts';
-import { formatSeconds } from '../format.ts';
+import { timeText } from '../format.ts';
 import { named, quantileTable, type ServiceSection, type TableColumn, tableOf } from '../table.ts';
 
 const INTRODUCTION =
   'Means over runs. In a false alarm, a member marks a healthy member as failed; each member that does so counts once. Messages and bytes are per member and second.';
 
-const meanTime = (times: Quantiles): string => (times.count === 0 ? '' : formatSeconds(times.mean));
+const meanTime = (times: Quantiles): string => (times.count === 0 ? '' : timeText(times, 'mean'));
 
 export const detectionSection: ServiceSection = {
   heading: 'Failure detection',

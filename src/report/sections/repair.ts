@@ -1,12 +1,12 @@
 /** The section on repairs: what the downtime waited for, and what was done. */
 
 import type { RepairPhases, RepairSummary } from '../../measure/result.ts';
-import { formatSeconds } from '../format.ts';
+import { atLeast, formatSeconds } from '../format.ts';
 import { type Medium, note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
 const time = (seconds: number): string => (seconds === 0 ? '' : formatSeconds(seconds));
 
-type Wait = RepairPhases & { readonly name: string; readonly otherwise: number };
+type Wait = RepairPhases & { readonly name: string; readonly otherwise: number; readonly isCensored?: boolean };
 
 const COLUMNS: readonly TableColumn<Wait>[] = [
   ['Waiting for repair', '', ({ name }) => name],
@@ -14,7 +14,12 @@ const COLUMNS: readonly TableColumn<Wait>[] = [
   ['deciding', 'deciding', ({ deciding }) => time(deciding)],
   ['doing', 'doing', ({ doing }) => time(doing)],
   ['no repair', 'no repair', ({ otherwise }) => time(otherwise)],
-  ['all', 'all', ({ noticing, deciding, doing, otherwise }) => formatSeconds(noticing + deciding + doing + otherwise)],
+  [
+    'all',
+    'all',
+    ({ noticing, deciding, doing, otherwise, isCensored }) =>
+      atLeast(isCensored, formatSeconds(noticing + deciding + doing + otherwise)),
+  ],
 ];
 
 const LEGEND =
@@ -29,7 +34,9 @@ export const repairSection: ReportSection = {
     const isDown = downtime !== undefined && Object.values(downtime).some((seconds) => seconds > 0);
     const waits = [
       ...(isDown ? [{ ...downtime, name: runs.length > 1 ? 'downtime of all runs' : 'downtime' }] : []),
-      ...(timeToRepair.count > 0 ? [{ ...phases, name: 'mean time to repair', otherwise: 0 }] : []),
+      ...(timeToRepair.count > 0
+        ? [{ ...phases, name: 'mean time to repair', otherwise: 0, isCensored: timeToRepair.censored !== undefined }]
+        : []),
     ];
     return [
       tableOf(medium, waits, COLUMNS),

@@ -1,6 +1,7 @@
 /** The section on the copies of stores. A single store is not named, and a store with consensus has a row only if it has lost writes. */
+import { isCensored } from '../../measure/censored-metrics.ts';
 import { STORE_METRICS, type StoreFigure } from '../../measure/replication/store-metrics.ts';
-import { formatFigure } from '../format.ts';
+import { atLeast, formatFigure } from '../format.ts';
 import { note, type ServiceSection, type TableColumn, tableOf } from '../table.ts';
 
 export const storesSection: ServiceSection = {
@@ -18,7 +19,7 @@ export const storesSection: ServiceSection = {
         return {
           store: stores.length > 1 ? store : '',
           title,
-          mean: format(mean),
+          mean: atLeast(isCensored(summary, `stores.${store}.${name}`), format(mean)),
           interval: ci95?.map(format).join(' … ') ?? '',
         };
       }),

@@ -1,6 +1,7 @@
 /** The section on failover times and on the latencies of the clients. */
+
 import { failoverRows } from '../../measure/failover.ts';
-import { formatCount, formatSeconds, quantileTexts } from '../format.ts';
+import { atLeast, formatCount, formatSeconds, quantileTexts } from '../format.ts';
 import { simulatedSentence, unansweredSentence } from '../messages.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 import { plain } from '../text/typeset.ts';
@@ -39,7 +40,7 @@ export const timesSection: ReportSection = {
         rows.some((row) => 'simulated' in row) ? 'simulated' : null,
         (row) => formatCount(row.simulated ?? row.count),
       ],
-      [null, 'mean', ({ mean }) => formatSeconds(mean)],
+      [null, 'mean', (row) => atLeast(row.censored !== undefined, formatSeconds(row.mean))],
       ...['p50', 'p90', 'p99', 'p99.9'].map((title, i): Column => [title, title, (row) => quantileTexts(row)[i]]),
       ['max', 'slowest', (row) => quantileTexts(row)[4]],
     ];

@@ -3,6 +3,7 @@
  * that variants may have and what stands between each and the first row. Whatever is left out is named; everything is in
  * comparison.json.
  */
+
 import { questionAxis } from '../../compare/axes.ts';
 import type { ChangeRanking, Comparison, Interval, MetricInfo, Ranking } from '../../compare/comparison.ts';
 import { COST_METRIC } from '../../compare/rank-changes.ts';
@@ -18,7 +19,7 @@ import {
   pairingSentence,
 } from '../comparison/messages.ts';
 import { DIRECTIONS, rankingRows } from '../comparison/ranking-rows.ts';
-import { formatFigure, formatMargin } from '../format.ts';
+import { atLeast, formatFigure, formatMargin } from '../format.ts';
 import { type Alignment, align, createPaint, type Paint, plain, wrap } from './typeset.ts';
 
 export interface ComparisonStyle {
@@ -153,7 +154,7 @@ function table(comparison: Comparison, ranking: Ranking, metric: number, paint: 
 
 function interval(unit: MetricInfo['unit'], figure: Interval | null): [string, string] {
   if (figure === null) return ['none', ''];
-  return [formatFigure(unit, figure.mean), formatMargin(unit, figure)];
+  return [atLeast(figure.censored, formatFigure(unit, figure.mean)), formatMargin(unit, figure)];
 }
 
 /** What holds for all tables. */

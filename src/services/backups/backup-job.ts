@@ -34,6 +34,9 @@ export class BackupJob {
   private time: Micros;
   private nextDue: Micros;
   private running: DataFlow | undefined;
+  private runningSince: Micros = 0;
+  /** The duration of the slowest completed backup, including those before the run. */
+  private longest: Micros = 0;
   private isSuspended = false;
   /** The start of the full backup that incremental ones build on. */
   private base: Micros = Number.NEGATIVE_INFINITY;
@@ -110,7 +113,9 @@ export class BackupJob {
     this.advance();
     const ratio = this.spec.compression?.ratio ?? 1;
     const { completed, skipped, bytes, busy, ageIntegral, ageMax, storedMax } = this.totals;
+    const age = this.running === undefined ? 0 : this.time - this.runningSince;
     return {
+      ...(age > this.longest && { overdueSeconds: toSeconds(age) }),
       completed,
       skipped,
       transferredBytes: bytes / ratio,
@@ -147,6 +152,7 @@ export class BackupJob {
     this.pass();
     this.timer = undefined;
     this.nextDue = start + this.period;
+    this.runningSince = start;
     this.running = new DataFlow(bytes, () => this.finish({ isFull, bytes, start }));
     this.running.move(this.scheduler, this.route());
   }
@@ -156,6 +162,7 @@ export class BackupJob {
     this.pass();
     this.running = undefined;
     if (end > this.end) return;
+    this.longest = Math.max(this.longest, end - start);
     if (isFull) this.base = start;
     this.backups.add({ isFull, bytes, start, end, isUnusable: false });
     this.awaitNext();

@@ -10,7 +10,7 @@ import { type RandomStream, randomStream } from '../../core/random/random-stream
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { RunBackups, RunRestore } from '../../measure/backups/backup-metrics.ts';
+import type { RecoveryTimes, RunBackups, RunRestore } from '../../measure/backups/backup-metrics.ts';
 import type { FaultSource } from '../../measure/causes/fault-sources.ts';
 import type { LostData } from '../lost-data.ts';
 import type { RequestGate } from '../request-gate/request-gate.ts';
@@ -129,7 +129,17 @@ export class DataRecovery {
   }
 
   result(): RunBackups {
-    return { job: this.backups?.job.result(), ...this.counts, unresolved: this.open.size, restores: this.restores };
+    const { restore, end } = this;
+    const unfinished = [...this.open].map((damage) =>
+      recoveryTimes(restore?.damage === damage ? restore : { damage, start: end }, end),
+    );
+    return {
+      job: this.backups?.job.result(),
+      ...this.counts,
+      unresolved: this.open.size,
+      restores: this.restores,
+      ...(unfinished.length > 0 && { unfinished }),
+    };
   }
 
   private damage({ share, isSilent, detect }: Extract<DataEffect, { type: 'damage' }>, source: FaultSource): void {
@@ -237,15 +247,23 @@ export class DataRecovery {
 /** The share of a backup that its restore needs. An operator knows which data was on lost disks, but not which was deleted. */
 const partOf = ({ lost }: Damage): number => lost?.share ?? 1;
 
-function measureRestore({ damage, start, transferredAt }: Restore, point: Micros, now: Micros): RunRestore {
+const measureRestore = (restore: Restore, point: Micros, now: Micros): RunRestore => ({
+  ...recoveryTimes(restore, now),
+  rpo: toSeconds(restore.damage.time - point),
+  rolledBack: toSeconds(restore.start - point),
+});
+
+function recoveryTimes(
+  { damage, start, transferredAt }: Pick<Restore, 'damage' | 'start' | 'transferredAt'>,
+  now: Micros,
+): RecoveryTimes {
+  const detected = Math.min(now, damage.time + damage.detect);
   const transferred = transferredAt ?? now;
   return {
     damagedAt: toSeconds(damage.time),
-    rpo: toSeconds(damage.time - point),
-    rolledBack: toSeconds(start - point),
     rto: toSeconds(now - damage.time),
-    detecting: toSeconds(damage.detect),
-    deciding: toSeconds(start - damage.time - damage.detect),
+    detecting: toSeconds(detected - damage.time),
+    deciding: toSeconds(start - detected),
     transferring: toSeconds(transferred - start),
     replaying: toSeconds(now - transferred),
   };

@@ -54,6 +54,7 @@ export class ConfigRollout {
   private readonly analyse: ReturnType<typeof createAnalyst>;
   /** From the start of a change until all nodes have it. */
   private readonly length: Micros;
+  private activeBad: BadChange | undefined;
   private busyUntil: Micros = Number.NEGATIVE_INFINITY;
   private readonly measured = {
     begun: 0,
@@ -101,7 +102,9 @@ export class ConfigRollout {
   }
 
   result(): RunConfigChanges {
-    return this.measured;
+    if (this.activeBad === undefined) return this.measured;
+    const { start, reach } = this.activeBad;
+    return { ...this.measured, unfinished: { seconds: toSeconds(this.world.end - start), reach } };
   }
 
   private beginHarmless(): void {
@@ -124,6 +127,7 @@ export class ConfigRollout {
         this.apply(change);
       });
     this.measured.bad++;
+    this.activeBad = change;
     this.busyUntil = Number.POSITIVE_INFINITY;
     // Steps of the same instant run in this order, so a stage is not pushed at the moment of a rollback.
     plan(propagation + defect.after + defect.revertAfter, () => this.rollBack(change, 'operator'));
@@ -194,6 +198,7 @@ export class ConfigRollout {
     this.after(this.spec.propagation, () => {
       change.removeRule?.();
       this.busyUntil = kernel.now;
+      this.activeBad = undefined;
       this.measured.rollbacks.push({ by, seconds: toSeconds(kernel.now - change.start), reach: change.reach });
     });
   }

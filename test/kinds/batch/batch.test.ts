@@ -140,8 +140,8 @@ describe('a batch cluster', () => {
     w.at(50, () => w.batch.submit(job(seconds(1, 1))));
     w.run(70);
     const told = w.told();
-    // The next heartbeat, and five seconds in which nothing gets through.
-    expect(w.tasks.find(({ change }) => change === 'failed')?.time).toBeLessThan(15.5 * SECOND);
+    // Up to ten seconds until the next heartbeat, and five seconds in which nothing gets through.
+    expect(w.tasks.find(({ change }) => change === 'failed')?.time).toBeLessThan(17.5 * SECOND);
     expect(told).toContain('failed 0/0@0');
     expect(told).toContain('finished 0/0@1');
     expect(told.filter((line) => line.startsWith('finished'))).toHaveLength(4);

@@ -2,12 +2,15 @@
  * The metrics of one batch cluster in a run. Jobs count if they were submitted in the measured period, and cores and memory while the
  * period lasts. In a gap of the fast-forward, the jobs that are still simulated do not count: estimates take their place.
  */
+
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { createHistogram, type Histogram, type HistogramData } from '../../../core/statistics/histogram.ts';
 import { HistogramMixture, type WeightedHistogram } from '../../../core/statistics/histogram-mixture.ts';
 import { createTimeWeightedMean, type TimeWeightedMean } from '../../../core/statistics/time-weighted-mean.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
+import { groupByName } from '../../../measure/aggregate-runs.ts';
+import { recordInFlight } from '../../../measure/censoring.ts';
 import type { HeatRows } from '../../../measure/heat-rows.ts';
 import { isMeasured } from '../../../measure/measured-requests.ts';
 import {
@@ -49,9 +52,14 @@ class TimesByClass {
       getOrCreate(this.extrapolated, jobClass, () => new HistogramMixture()).add([whole(histogram)], count);
   }
 
-  finish(): Record<string, HistogramData> {
+  /** `inFlight`: the jobs whose time has not ended by `end`. */
+  finish(inFlight: readonly LiveJob[], end: Micros): Record<string, HistogramData> {
     const { simulated, extrapolated } = this;
     for (const [jobClass, mixture] of extrapolated) mixture.moveTo(getOrCreate(simulated, jobClass, createHistogram));
+    const ages = groupByName(
+      inFlight.map(({ jobClass, submittedAt }) => ({ [jobClass]: toSeconds(end - submittedAt) })),
+    );
+    for (const [jobClass, each] of ages) recordInFlight(getOrCreate(simulated, jobClass, createHistogram), each);
     return Object.fromEntries([...simulated].map(([jobClass, histogram]) => [jobClass, histogram.toData()]));
   }
 }
@@ -157,6 +165,9 @@ export class BatchLog implements JobListener {
     const { windows, rows, heldBy, batch } = this;
     const { capacity } = this.follower;
     const [cores, memory, waiting] = [this.cores.finish(), this.memory.finish(), this.waiting.finish()];
+    const live = [...this.follower.jobs.values()].filter(
+      ({ submittedAt }) => !this.isInGap && isMeasured(windows, submittedAt),
+    );
     const times = this.waited.finish();
     const heat = heldBy.map((steps, row) => {
       const all = batch.cores.reduce((sum, each, machine) => (rows.rowOf(machine) === row ? sum + each : sum), 0);
@@ -167,8 +178,11 @@ export class BatchLog implements JobListener {
       ...(heat.length > 0 ? { heat } : {}),
       ...this.counts,
       ...(this.finishedFromWarmup > 0 ? { finishedFromWarmup: this.finishedFromWarmup } : {}),
-      wait: this.wait.finish(),
-      response: this.response.finish(),
+      wait: this.wait.finish(
+        live.filter(({ started }) => !started),
+        windows.end,
+      ),
+      response: this.response.finish(live, windows.end),
       windows: cores.means.map((mean, i) => ({
         startSeconds: toSeconds(windows.bound(i)),
         seconds: toSeconds(windows.bound(i + 1) - windows.bound(i)),

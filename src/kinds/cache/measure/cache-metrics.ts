@@ -104,6 +104,7 @@ export const cacheFamily: MetricFamily<RunCache, CacheSummary> = {
   title: 'Caches',
   metrics: METRICS,
   summarize,
+  censored: ({ stillCold }) => (stillCold > 0 ? ['warmUp'] : []),
   notes: (cache, { stillCold = 0, isPartlyWarm }) => [
     ...(stillCold > 0
       ? [`A server of ${cache} was still warming up at the end, so the time to warm up is a lower bound.`]

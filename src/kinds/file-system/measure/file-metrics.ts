@@ -16,6 +16,7 @@ export interface FileSample {
 export interface FileRun {
   readonly values: Readonly<Record<string, number>>;
   readonly blocks: number;
+  readonly endsUnderReplicated?: true;
   /** Only in the run that the report draws. */
   readonly samples?: readonly FileSample[];
   /** With `rareEvents`. An incident is the first loss of a cycle, and its "seconds" are the blocks that it lost. */
@@ -101,5 +102,6 @@ export const fileFamily: MetricFamily<FileRun> = {
     ),
     ...durabilityOf(runs),
   }),
+  censored: ({ endsUnderReplicated }) => (endsUnderReplicated ? ['longestUnderReplicated'] : []),
   charts: chartsOf,
 };

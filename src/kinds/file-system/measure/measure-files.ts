@@ -89,6 +89,11 @@ export function measureFiles(
       rebalanceTraffic: counts.move,
       corruptionsFound: counts.found,
     };
-    return { values, blocks: spec.blocks, ...(timeline && { samples }) };
+    return {
+      values,
+      blocks: spec.blocks,
+      ...(sums.stretch > 0 && { endsUnderReplicated: true }),
+      ...(timeline && { samples }),
+    };
   };
 }

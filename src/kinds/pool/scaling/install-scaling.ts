@@ -79,7 +79,7 @@ export function installScaling(
   const quotas = createCoreQuotas(cluster, nodes);
   const waiting = (): number => (backlog() === 0 ? 0 : Math.max(0, backlog() - pool.pending()));
   const sources = { service, nodes, life: instances.life, quota: quotas.share, totals, waiting };
-  const wakesOnCall = autoscalingAlgorithms.get(scaling.algorithm)?.wakesOnCall === true;
+  const { wakesOnCall, followsClock } = autoscalingAlgorithms.get(scaling.algorithm) ?? {};
   const phase = randomStream(seed, `scaling/${service}/phases`);
   const metrics = createMetricPipeline(cluster, kernel, scaling.metrics, sources, phase());
   const provisioner = new Provisioner(kernel, trace, pool, instances, order);
@@ -121,7 +121,7 @@ export function installScaling(
     },
     { name: `scaling of ${service}`, routine: true },
   );
-  kernel.at(kernel.now + Math.ceil(phase() * scaling.every), PRIORITY.workload, loop);
+  kernel.at(kernel.now + Math.ceil((followsClock ? 1 : phase()) * scaling.every), PRIORITY.workload, loop);
 
   pool.watchServers({
     state(server, state) {

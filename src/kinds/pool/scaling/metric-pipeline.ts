@@ -52,7 +52,7 @@ export interface MetricPipeline {
   extrapolated(count: number, p99: Micros): void;
 }
 
-/** `phase`, in [0, 1): when in the first period the first window opens. */
+/** `phase`, in [0, 1): when in each period a window closes. */
 export function createMetricPipeline(
   cluster: Cluster,
   kernel: Kernel,
@@ -85,7 +85,8 @@ export function createMetricPipeline(
     },
     { name: `a window of the metrics of ${source.service} closes`, routine: true },
   );
-  kernel.at(kernel.now + Math.floor(phase * every), PRIORITY.workload, open);
+  const firstClose = Math.ceil(window / every) * every + Math.floor(phase * every);
+  kernel.at(kernel.now + ((firstClose - window) % every), PRIORITY.workload, open);
 
   return {
     latest() {

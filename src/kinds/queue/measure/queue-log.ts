@@ -3,6 +3,7 @@
 import { createHistogram } from '../../../core/statistics/histogram.ts';
 import { HistogramMixture } from '../../../core/statistics/histogram-mixture.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
+import { recordInFlight } from '../../../measure/censoring.ts';
 import { isMeasured } from '../../../measure/measured-requests.ts';
 import type { ServiceObserver } from '../../../measure/observe-options.ts';
 import {
@@ -53,6 +54,10 @@ class QueueLog implements MessageWatcher {
   private extrapolatedMessages = 0;
   private initialBacklog = 0;
   private peak = { backlog: 0, time: 0, drainedAt: 0 as Micros | undefined };
+  /** When a consumer took the first message that was processed after the peak. */
+  private workedFrom: Micros | undefined;
+  /** The ages of the unprocessed messages at the end, in seconds. */
+  private finalAges: number[] = [];
   private isOver = false;
 
   constructor(queue: Queue, context: ObserveContext) {
@@ -75,7 +80,8 @@ class QueueLog implements MessageWatcher {
     this.changed(1);
   }
 
-  closed(_id: number, sentAt: Micros, fate: Fate): void {
+  closed(_id: number, sentAt: Micros, fate: Fate, inConsumer: Micros): void {
+    if (fate === 'processed' && this.peak.drainedAt === undefined) this.workedFrom ??= this.now - inConsumer;
     this.happened(fate);
     this.changed(-1);
     if (!isMeasured(this.windows, this.now)) return;
@@ -110,7 +116,9 @@ class QueueLog implements MessageWatcher {
     this.isOver = this.now >= this.windows.end;
     const [oldest] = this.queue.ledger.open.values();
     if (oldest !== undefined && this.now >= this.windows.start) this.noteAge(oldest);
-    if (this.isOver) this.objective?.end();
+    if (!this.isOver) return;
+    this.objective?.end();
+    this.finalAges = Array.from(this.queue.ledger.open.values(), (sentAt) => toSeconds(this.now - sentAt));
   }
 
   finish(hasTimeline: boolean): RunQueue {
@@ -121,6 +129,9 @@ class QueueLog implements MessageWatcher {
     const mean =
       means.reduce((sum, each, i) => sum + each * windowLength(windows, i), 0) / (windows.end - windows.start);
     this.mixture.moveTo(this.latency);
+    recordInFlight(this.latency, this.finalAges);
+    const { drainedAt = windows.end } = peak;
+    const drainFrom = Math.max(peak.time, this.workedFrom ?? (peak.drainedAt === undefined ? windows.end : peak.time));
     const overTime = means.map((backlog, i) => ({ seconds: toSeconds(windows.bound(i)), backlog, age: ages[i] }));
     return {
       enqueued: counts.enqueued,
@@ -137,7 +148,8 @@ class QueueLog implements MessageWatcher {
       maxBacklog: peak.backlog,
       maxAge: Math.max(...ages),
       latency: this.latency.toData(),
-      ...(peak.drainedAt !== undefined && { drainTime: toSeconds(peak.drainedAt - peak.time) }),
+      drainTime: toSeconds(Math.max(0, drainedAt - drainFrom)),
+      ...(peak.drainedAt === undefined && { isUndrained: true }),
       ...(this.queue.spec.partitions !== undefined && { rebalances: counts.rebalance }),
       ...(this.objective && { objective: this.objective.finish() }),
       ...(this.extrapolatedMessages > 0 && { extrapolated: this.extrapolatedMessages }),
@@ -151,8 +163,10 @@ class QueueLog implements MessageWatcher {
     const backlog = this.backlog.value + by;
     this.backlog.set(now, backlog);
     if (now < windows.start) this.initialBacklog = backlog;
-    if (now < windows.start || backlog >= this.peak.backlog)
+    if (now < windows.start || backlog >= this.peak.backlog) {
       this.peak = { backlog, time: Math.max(now, windows.start), drainedAt: undefined };
+      this.workedFrom = undefined;
+    }
     const { peak } = this;
     if (peak.drainedAt !== undefined) return;
     if (backlog <= Math.max(DRAINED_SHARE * peak.backlog, this.queue.slots()))

@@ -34,8 +34,9 @@ export interface RunQueue
   readonly maxBacklog: number;
   readonly maxAge: number;
   readonly latency: HistogramData;
-  /** Absent if the largest backlog had not drained at the end. */
-  readonly drainTime?: number;
+  readonly drainTime: number;
+  /** The largest backlog had not drained at the end. */
+  readonly isUndrained?: true;
   /** Absent without partitions. */
   readonly rebalances?: number;
   /** `messages`: those that have met or missed the objective by the end. */
@@ -49,7 +50,7 @@ export interface RunQueue
 export interface QueueSummary extends Readonly<Record<string, unknown>> {
   /** Absent in an estimate by incidents. */
   readonly finalBacklog?: MeanOverRuns;
-  /** The number of runs without a `drainTime`. With any, the summary has none. */
+  /** The number of runs whose largest backlog had not drained at the end. */
   readonly undrainedRuns: number;
   /** The messages that missed the objective in all runs, the largest group first. */
   readonly misses?: readonly MissCount[];
@@ -123,10 +124,10 @@ export function mergeMisses(all: Iterable<MissCount>): MissCount[] {
 }
 
 function summarize(runs: readonly RunQueue[], seconds: readonly number[]): QueueSummary {
-  const { drainTime, ...summary } = aggregateMetrics<RunQueue, QueueSummary>(metrics, runs, seconds);
-  const undrainedRuns = runs.filter((run) => run.drainTime === undefined).length;
+  const summary = aggregateMetrics<RunQueue, QueueSummary>(metrics, runs, seconds);
+  const undrainedRuns = runs.filter((run) => run.isUndrained).length;
   const misses = runs[0].objective && mergeMisses(runs.flatMap(({ objective }) => objective?.misses ?? []));
-  return { ...summary, ...(undrainedRuns === 0 && { drainTime }), undrainedRuns, ...(misses && { misses }) };
+  return { ...summary, undrainedRuns, ...(misses && { misses }) };
 }
 
 const CAUSE = 'cause\n';
@@ -172,8 +173,7 @@ function notes(queue: string, { undrainedRuns, misses = [] }: QueueSummary): str
     ...(undrainedRuns === 0
       ? []
       : [
-          `The backlog of ${queue} had not drained at the end of ${undrainedRuns === 1 ? '1 run' : `${undrainedRuns} runs`}. ` +
-            'The time from enqueue to completion covers only the processed messages.',
+          `The backlog of ${queue} had not drained at the end of ${undrainedRuns === 1 ? '1 run' : `${undrainedRuns} runs`}.`,
         ]),
   ];
 }
@@ -205,6 +205,10 @@ export const queueFamily: MetricFamily<RunQueue, QueueSummary> = {
   title: 'Queues',
   metrics,
   summarize,
+  censored: ({ isUndrained, latency, maxAge }) => [
+    ...(isUndrained ? ['drainTime'] : []),
+    ...(latency.censored && latency.max >= maxAge ? ['maxAge'] : []),
+  ],
   sums,
   describeSums,
   notes,

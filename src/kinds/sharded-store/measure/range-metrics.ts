@@ -82,6 +82,7 @@ function notes(
 
 export const rangeFamily: MetricFamily<RangesRun, Readonly<Record<string, MeanOverRuns>>> = {
   section: 'ranges',
+  censored: ({ values }) => (values.converged === 0 ? ['timeToConverge'] : []),
   position: 130,
   title: 'Sharded stores',
   metrics: METRICS,

@@ -158,6 +158,8 @@ function createElectionLog(
     },
     finish(): RunElection {
       countSkippedWrites();
+      if (crashedAt !== undefined && crashedAt < end && acting() === 0)
+        takeover.recordCensored(toSeconds(end - crashedAt));
       for (const node of nodes) change(node, end, {});
       const drawn = coarsen(spans.length <= LIMIT ? spans : leadersFirst(spans), {
         limit: LIMIT,

@@ -1,5 +1,5 @@
 /** Worker groups in reports: a row for each, and their writes to the storage in a Perfetto trace. */
-import { formatSeconds } from '../../../report/format.ts';
+import { formatSeconds, timeText } from '../../../report/format.ts';
 import type { KindReport } from '../../../report/kind-report.ts';
 import { named, quantileTable, type TableColumn, tableOf } from '../../../report/table.ts';
 import { pidOf } from '../../../report/trace/tracks.ts';
@@ -19,7 +19,7 @@ export const workerGroupReport: KindReport = {
         ['elected', 'elections', ({ elections }) => count(elections.mean)],
         ['none', 'without a leader', ({ leaderless }) => formatSeconds(leaderless.mean)],
         ['two', 'two leaders', ({ twoLeaders }) => formatSeconds(twoLeaders.mean)],
-        ['after crash', null, ({ takeover }) => (takeover.count === 0 ? '' : formatSeconds(takeover.mean))],
+        ['after crash', null, ({ takeover }) => (takeover.count === 0 ? '' : timeText(takeover, 'mean'))],
         ['writes', 'writes', ({ writes }) => count(writes.mean)],
         ['refused', 'rejected by fencing', ({ refusedWrites }) => count(refusedWrites.mean)],
         ['stale', 'stale writes', ({ staleWrites }) => count(staleWrites.mean)],

@@ -1,0 +1,44 @@
+/**
+ * A duration that the end of a run cuts off is a *censored* observation. It counts with its length so far, so a statistic that depends
+ * on it is only a lower bound. `censored-metrics.ts` names those of a summary.
+ */
+import type { Histogram } from '../core/statistics/histogram.ts';
+import type { TimeStatistic } from './statistics-result.ts';
+
+const QUANTILES = [
+  ['p50', 0.5],
+  ['p90', 0.9],
+  ['p99', 0.99],
+  ['p999', 0.999],
+] as const;
+
+/** The relative width of a histogram's bucket. */
+const RESOLUTION = 1 / 64;
+
+/** A quantile is left out if it would stay the same, however long the censored durations went on. */
+export function censoredStatistics(histogram: Histogram): TimeStatistic[] {
+  const { censored, count } = histogram;
+  if (censored === undefined) return [];
+  const mayRise = (p: number): boolean => {
+    const value = histogram.quantile(p);
+    const shifted = p + censored.count / count;
+    return value >= censored.least && (shifted > 1 || histogram.quantile(shifted) > (1 + RESOLUTION) * value);
+  };
+  return ['mean', ...QUANTILES.flatMap(([name, p]) => (mayRise(p) ? name : [])), 'max'];
+}
+
+/** Relative to the completed items. */
+const BACKLOG_SHARE = 0.05;
+
+/**
+ * Adds the ages of in-flight messages or jobs to the times of the completed ones. A healthy stream always has some in flight, and they
+ * are like the others. An item is censored if it has outlasted every completed one, or if it is part of a backlog of items that have
+ * outlasted the median.
+ */
+export function recordInFlight(completed: Histogram, ages: readonly number[]): void {
+  const { count, max } = completed;
+  const median = count === 0 ? 0 : completed.quantile(0.5);
+  const late = ages.filter((age) => age > median);
+  const isBacklog = late.length > BACKLOG_SHARE * count;
+  for (const age of late) if (isBacklog || age > max) completed.recordCensored(age);
+}

@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest';
+import { createHistogram } from '../../src/core/statistics/histogram.ts';
+import { censoredStatistics, recordInFlight } from '../../src/measure/censoring.ts';
+import { metricFamilies } from '../../src/measure/metric-families.ts';
+import { renderSummary } from '../../src/report/text/summary.ts';
+import { fivenines, folderWith } from '../cli/fivenines.ts';
+import { resultOfText } from '../simulation/run-text.ts';
+
+const RAFT = 'kind: replicated-store, instances: 3, consensus: raft';
+const POOL = 'kind: pool, instances: 2, serviceTime: 1ms';
+const USERS = 'clients: {users: {target: s, arrivals: {constant: 5/s}, retry: none}}';
+const PROBES = 'clients: {probes: {kind: probe, target: s}}';
+const QUEUE = `services: {s: {kind: queue, instances: 1, capacity: 50}, w: {${POOL}, consumes: s}}\n${USERS}`;
+
+const scenario = (...lines: string[]): string => ['name: cut off\nduration: 1min\nruns: 1', ...lines].join('\n');
+
+/** By the metrics that the end of the run cuts off. */
+const CUT_OFF: Record<string, string> = {
+  'failover.max failover.s.p50': scenario(`services: {s: {${RAFT}}}`, 'faults: [{crash: nodes of s, at: 50s}]'),
+  'queues.s.drainTime queues.s.latency.p99 queues.s.maxAge': scenario(QUEUE, 'faults: [{stop: nodes of w, at: 30s}]'),
+  'batches.s.wait.all.max batches.s.response.all.p50': scenario(
+    'services: {s: {kind: batch, instances: 1, scheduler: random}}',
+    'jobs: {all: {target: s, arrivals: {constant: 1/s}, runtime: 1h}}',
+  ),
+  'detection.s.firstSuspicion.max detection.s.timeToFullDetection.mean detection.s.everybodyKnows.max': scenario(
+    'services: {s: {kind: membership, instances: 3, detector: fixed-timeout}}',
+    'faults: [{crash: s-1, at: 59.9s}]',
+  ),
+  'elections.s.takeover.max': scenario(
+    `services: {s: {kind: worker-group, instances: 2, store: db, election: client-go}, db: {${RAFT}, stateMachine: lock-service}}`,
+    'faults: [{crash: leader of s, at: 58s}]',
+  ),
+  'backups.s.rto backups.s.maxRto backups.s.detecting backups.s.deciding backups.s.transferring backups.s.replaying':
+    scenario(
+      `services: {s: {${RAFT}}}\nbackups: {s: {size: 1GB}}`,
+      'faults: [{delete-data: nodes of s, detect: 10min, at: 10s}]',
+    ),
+  'backups.s.duration backups.s.maxAge': scenario(
+    `services: {s: {${RAFT}}}\nbackups: {s: {size: 1GB}}`,
+    'faults: [{crash: nodes of s, at: 1s}]',
+  ),
+  'configChanges.c.timeToRollBack': scenario(
+    `services: {s: {${POOL}}}`,
+    USERS,
+    'configChanges: {c: {target: s, at: 10s, bad: {errors: 50%}}}',
+  ),
+  'files.s.longestUnderReplicated': scenario(
+    'services: {s: {kind: file-system, instances: 5, blocks: 20}}',
+    'faults: [{crash: s-4, at: 10s}]',
+  ),
+  'stores.s.catchUpSeconds': scenario(
+    'services: {s: {kind: replicated-store, instances: 3, replication: primary-backup}}',
+    'faults: [{crash: s-3, at: 1s, for: 58.9999s}]',
+  ),
+  'ranges.s.timeToConverge': scenario(
+    'services: {s: {kind: sharded-store, instances: 4, ranges: 8, operations: [{at: 59.9s, join: s-4}]}}',
+  ),
+  'caches.s.warmUp': scenario(
+    `services: {s: {kind: cache, instances: 1, origin: db, capacity: 100}, db: {${POOL}}}`,
+    USERS,
+    'faults: [{flush: s-1, at: 58s}]',
+  ),
+  'repair.timeToRepair.max repair.doing': scenario(
+    `services: {s: {${POOL}}}`,
+    PROBES,
+    'repair: people',
+    'faults: [{crash: s-1, at: 50s}]',
+  ),
+  'alerts.timeToDetect.max': scenario(
+    `services: {s: {${POOL}}}`,
+    PROBES,
+    'alerts: sre-workbook\nmonitoring: {period: 1h}',
+    'faults: [{crash: nodes of s, at: 50s}]',
+  ),
+};
+
+/** Totals within the period, ages at an event, constants, and times of requests, which are followed until they end. */
+const NEVER_CUT_OFF =
+  `backups.rpo backups.maxRpo backups.rolledBack backups.meanAge caches.staleAge caches.maxStaleAge compression.cpuTime
+  security.cpuTime configChanges.rolloutTime detection.falsePositiveSeconds detection.wrongedSeconds elections.leaderless
+  elections.twoLeaders files.underReplicatedTime pools.wait pools.sojourn stores.secondsBehind stores.singleCopySeconds
+  stores.commitP50 stores.commitP99 stores.executionP50 stores.executionP99 external.downtime regions.p50 regions.p90
+  regions.p99 regions.p999 regions.max`.split(/\s+/);
+
+describe('a duration that the end of the run cuts off', () => {
+  it.each(Object.entries(CUT_OFF))('is a lower bound of %s, which passes no upper limit', (metrics, text) => {
+    const limits = metrics.split(' ').map((metric) => `${metric} < 1w`);
+    const result = resultOfText(`${text}\nexpect: [${limits}]`);
+    expect(result.expectations).toMatchObject(
+      limits.map((expression) => ({ expression, pass: false, undecided: true, censored: true })),
+    );
+    expect(renderSummary({ ...result, expectations: [] }, { color: false, width: 100 })).toContain('≥');
+  });
+
+  it('has a case for every declared time', () => {
+    const tested = Object.keys(CUT_OFF).flatMap((metrics) =>
+      metrics.split(' ').map((name) => name.replace(/\.\w(\.\w+).*/, '$1')),
+    );
+    const times = [...metricFamilies.values()].flatMap(({ section, metrics, position }) =>
+      Object.entries(metrics).flatMap(([name, { unit }]) =>
+        unit === 'seconds' && position !== undefined ? `${section}.${name}` : [],
+      ),
+    );
+    expect(times.filter((name) => !tested.includes(name) && !NEVER_CUT_OFF.includes(name))).toEqual([]);
+  });
+
+  it('decides the expectations that its length so far decides', () => {
+    const { expectations } = resultOfText(
+      `${Object.values(CUT_OFF)[0]}\nexpect: [failover.max < 1s, failover.max > 1s, failover.max > 1h]`,
+    );
+    expect(expectations.map(({ pass, undecided }) => (undecided ? 'open' : pass))).toEqual([false, true, 'open']);
+  });
+
+  it.each([
+    ['50s,59.99s', 'faults.0.at', /runs end too early to rank/],
+    ['2,3', 'services.s.instances', /instances=3 has the lower failover.max.*at least/s],
+  ])('is never ranked as better (%s)', (values, path, answer) => {
+    const cwd = folderWith({
+      's.yaml': scenario(
+        `services: {s: {${RAFT}}}`,
+        'faults: [{crash: leader of s, at: 50s}]',
+        `compare: {vary: {${path}: [${values}]}, metrics: [failover.max]}`,
+      ),
+    });
+    const { stdout, stderr } = fivenines(['compare', 's.yaml', '--runs', '6'], { cwd });
+    expect(stdout.replaceAll('\n', ' '), stderr).toMatch(answer);
+    expect(stdout).toContain('≥');
+  });
+
+  it('leaves the quantiles exact that it cannot change', () => {
+    const times = createHistogram();
+    for (let i = 1; i <= 20; i++) times.record(i);
+    recordInFlight(times, [1, 2, 15]);
+    expect(censoredStatistics(times)).toEqual([]);
+    recordInFlight(times, [30]);
+    expect(censoredStatistics(times)).toEqual(['mean', 'p99', 'p999', 'max']);
+  });
+});
+
+it.each(['raft', 'multi-paxos'])('a planned transfer of %s is no failover', (consensus) => {
+  const transfers = [1, 2, 3].map((node) => `{at: ${node}0s, transfer-leadership: s-${node}}`);
+  const { summary } = resultOfText(
+    scenario(`services: {s: {${RAFT.replace('raft', consensus)}, operations: [${transfers}]}}`),
+  );
+  expect(summary.failover.count).toBe(0);
+});
+
+it.each(['stop', 'pause', 'isolate'])(
+  'the time to drain a full queue starts after the %s of its consumers',
+  (fault) => {
+    const { expectations } = resultOfText(
+      scenario(QUEUE, `faults: [{${fault}: nodes of w, at: 5s, for: 30s}]`, 'expect: [queues.s.drainTime < 10s]'),
+    );
+    expect(expectations).toMatchObject([{ pass: true }]);
+  },
+);
