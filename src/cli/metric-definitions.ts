@@ -185,6 +185,8 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     versionsBehind: 'the largest number of writes that one stale read missed',
     secondsBehind: 'for how long the value of a stale read had been outdated, at most',
     singleCopySeconds: 'the time in which at most one up-to-date replica of some key was running',
+    snapshotLag:
+      'the log entries that a replica lacked at the end, if it had installed three or more snapshots in a row without following the log',
     catchUpBytes: 'the mean amount of data that a replica had missed when it returned',
     catchUpSeconds: 'the mean time that a returning replica took to catch up',
     fastPathShare: 'for epaxos: the share of the commands that were committed after one round trip',
@@ -220,9 +222,9 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     blocksLost: 'blocks that were lost because too few of their replicas or fragments were left',
     lossEvents: 'how often data was lost; blocks that are lost at the same moment count once',
     readAvailability:
-      'the share of the blocks that were readable, averaged over time; none is readable while the metadata servers have no leader',
+      'the share of the blocks that were readable, averaged over time and over the machines of its callers; none is readable while the metadata servers have no leader',
     writeAvailability:
-      'the share of the time with a metadata leader and enough reachable data servers that have room for a write',
+      'the share of the time with a metadata leader and enough reachable data servers that have room for a write, averaged over the machines of its callers',
     mostUnreadable: 'the largest number of blocks that were unreadable at one time',
     fullDisks: 'the largest number of reachable data servers that were full at one time',
     underReplicatedTime: 'the time in which some block had a missing, damaged or unreachable replica or fragment',

@@ -54,7 +54,7 @@ export function judgeTest(run: TestRun, options: TestOptions, seed: number): Tes
   const failure = run.failure ?? verdict.failure ?? unavailability(byType, availability, options.availability);
   return {
     seed,
-    valid: failure === undefined && (verdict.isUndecided === true ? 'unknown' : true),
+    valid: failure === undefined && (verdict.isUndecided === true || operations.length === 0 ? 'unknown' : true),
     failure,
     fingerprint,
     virtualSeconds: toSeconds(run.end),

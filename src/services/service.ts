@@ -63,6 +63,8 @@ export interface Service<Group = unknown> {
   takeJobs?(jobs: JobClassSpec): void;
   /** How backups reach its data. Absent: every node of `view.replicas` has all of it. */
   readonly spreadData?: SpreadData;
+  /** For backups: whether these nodes are enough to take a restore. Absent: any one node is. */
+  canRestoreTo?(nodes: readonly NodeId[]): boolean;
   /** Tells of the data that lost disks take with them. Required for a kind that can be backed up. */
   readonly disks?: ServiceDisks;
   /** Whether it is idle or converged, for skipping time. Absent: it never is. */

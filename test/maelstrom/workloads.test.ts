@@ -1,4 +1,5 @@
 /** Every workload accepts a correct node, and rejects a wrong one with the right property. */
+
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../src/core/time.ts';
 import { judgeTest } from '../../src/maelstrom/judge-test.ts';
@@ -6,6 +7,7 @@ import { runTest } from '../../src/maelstrom/run-test.ts';
 import { shrinkTest } from '../../src/maelstrom/shrink-test.ts';
 import { drawPlan, type TestOptions } from '../../src/maelstrom/test-plan.ts';
 import { topologyOf } from '../../src/maelstrom/topologies.ts';
+import { WORKLOADS, type WorkloadName } from '../../src/maelstrom/workloads/registry.ts';
 import { codeOf } from '../programs/simulate.ts';
 
 /** CommonJS in sloppy mode, as such nodes often are. Its first argument names its handlers. */
@@ -46,6 +48,12 @@ const handlers = {
   throws: { echo: () => null.length },
   loops: { echo() { for (;;); } },
   exits: { echo: () => process.exit(3) },
+  idle: new Proxy({}, { get: (_, type) => (['init', 'topology'].includes(type) ? undefined : () => {}) }),
+  amnesiac: { echo: () => ({ echo: '' }), generate: () => ({ id: 0 }), send: () => ({ offset: id.slice(1) * 1e6 + count++ }),
+    poll: () => ({ msgs: {} }), list_committed_offsets: () => ({ offsets: {} }),
+    read: () => ({ messages: [], value: process.argv[3] === 'g-set' ? [] : 0 }),
+    txn: ({ txn }, own = {}) => ({ txn: txn.map(([f, key, value]) =>
+      f === 'r' ? [f, key, own[key] ?? null] : ((own[key] = f === 'w' ? value : [...(own[key] ?? []), value]), [f, key, value])) }) },
   mute: { init() {} },
 }[process.argv[2]];
 lines.on('line', async (line) => {
@@ -179,5 +187,21 @@ describe('the topologies', () => {
   ] as const)('%s', (name, expected) => {
     const neighbours = Object.values(topologyOf(name, nodes)).map((each) => each.join(''));
     expect(neighbours.join(' ')).toBe(expected);
+  });
+});
+
+describe.each(Object.keys(WORKLOADS) as WorkloadName[])('the workload %s', (workload) => {
+  it.each([
+    ['does nothing', 'idle', /^(never-succeeds|no-final-read)$/],
+    [
+      'acknowledges and forgets',
+      'amnesiac',
+      /^(wrong-echo|duplicate-id|lost-element|wrong-count|linearizability|unseen)$/,
+    ],
+  ])('fails a node that %s', (_, node, property) => {
+    const { valid, failure } = test(
+      optionsOf(workload, node, { args: [node, workload], consistencyModels: ['read-uncommitted'] }),
+    );
+    expect([valid, failure?.property]).toEqual([false, expect.stringMatching(property)]);
   });
 });

@@ -79,6 +79,9 @@ export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
       steadyState,
       disks: watchLostFiles(files, context),
       spreadData: spreadBlocks(files),
+      canRestoreTo: (nodes) =>
+        nodes.length >= spec.needed &&
+        2 * spec.metadata.voters.filter(cluster.isRunning).length > spec.metadata.voters.length,
       extrapolator: (parts) => ({
         ...ofMetadata(parts),
         isIdle: () => steadyState.stalled?.() !== undefined || steadyState.isDrained(),
@@ -92,8 +95,8 @@ export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
       ],
     };
   },
-  observe(groups, { period, timeline }) {
-    const measured = groups.map((files) => [files.spec.name, measureFiles(files, period, timeline)] as const);
+  observe(groups, context) {
+    const measured = groups.map((files) => [files.spec.name, measureFiles(files, context)] as const);
     return () => Object.fromEntries(measured.map(([name, finish]) => [name, finish()]));
   },
 };

@@ -25,7 +25,7 @@ import { storeAsDisrupted } from './store-disruption.ts';
 import { storeExtrapolator } from './store-extrapolator.ts';
 import { storeFailures } from './store-failures.ts';
 import { watchStoreHealth } from './store-health.ts';
-import { needsOf } from './store-needs.ts';
+import { enoughRunning, needsOf } from './store-needs.ts';
 import type { StoreReplica } from './store-replica.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 import { replicaNodes } from './store-spec.ts';
@@ -106,6 +106,12 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       groups: shards,
       view: { ...viewOfShards(spec.name, shards), restartInPlace: spec.restartInPlace },
       steadyState,
+      // A reconfiguration may have replaced the first voters, so any other replica may stand in for one.
+      canRestoreTo: (nodes) => {
+        const others = nodes.filter((node) => !spec.voters.includes(node));
+        const missing = spec.voters.filter((voter) => !nodes.includes(voter)).slice(others.length);
+        return enoughRunning(spec, cluster.topology.nodes)((voter) => !missing.includes(voter));
+      },
       disks: disksOfShards(shards, context),
       extrapolator: storeExtrapolator(spec, shards, steadyState, { cluster, kernel, trace, system }),
       health: (context) => shards.map((shard) => watchStoreHealth(shard, cluster, kernel.now, context)),

@@ -55,6 +55,7 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
       groups: [store],
       disks: watchLostRanges(store),
       spreadData: { nodes: replicas, redundancy: spec.replicas, isCompleteOn: (nodes) => holdAllRanges(store, nodes) },
+      canRestoreTo: (nodes) => 2 * nodes.length > spec.replicas,
       view: { name: spec.name, replicas, leader },
       // A node that joins is a member before its machine is provisioned.
       monitored: { machines: () => replicas().filter((node) => !context.cluster.isSwitchedOff(node)) },

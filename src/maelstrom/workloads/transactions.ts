@@ -5,7 +5,7 @@ import { type HistoryValue, isList, valueFault } from '../../verify/history/hist
 import { checkIsolation, type TransactionEvent } from '../../verify/isolation/check-isolation.ts';
 import { haveSameSteps, isRead, isTransaction, type MicroOperation } from '../../verify/isolation/micro-operations.ts';
 import { ACTIVE_KEYS, createKeyPool } from './key-pool.ts';
-import { type ClientOperation, type MaelstromWorkload, REQUESTS_MAX } from './workload.ts';
+import { type ClientOperation, type MaelstromWorkload, REQUESTS_MAX, type TestFailure } from './workload.ts';
 
 /** The file of the report that has the history. */
 export const HISTORY_FILE = 'history.jsonl';
@@ -29,11 +29,37 @@ const transactionWorkload = (write: 'append' | 'w'): MaelstromWorkload => ({
   history,
   check(operations, { consistencyModels }) {
     const result = checkIsolation(history(operations), consistencyModels);
-    if (result.verdict !== 'violated') return { isUndecided: result.verdict === 'unknown' };
+    if (result.verdict !== 'violated')
+      return { failure: unseenWrites(operations), isUndecided: result.verdict === 'unknown' };
     const detail = explainIsolation(HISTORY_FILE, result, { color: false }).trimEnd();
     return { failure: { property: result.anomalies[0].type, detail } };
   },
 });
+
+/** Fewer empty reads are no evidence, because a correct node may show its writes late. */
+const EMPTY_READS_MIN = 20;
+
+/** Weak models allow every read to find the initial state, so they alone would accept a node that stores nothing. */
+function unseenWrites(operations: readonly ClientOperation[]): TestFailure | undefined {
+  const writtenAt = new Map<unknown, number>();
+  let emptyReads = 0;
+  for (const { outcome, reply, start, end } of operations) {
+    if (outcome !== 'ok' || reply === undefined) continue;
+    const own = new Set<unknown>();
+    for (const [f, key, found] of reply.txn as MicroOperation[]) {
+      if (!isRead(f)) own.add(key);
+      if (own.has(key)) continue;
+      if (isList(found) ? found.length > 0 : found !== null) return undefined;
+      if ((writtenAt.get(key) ?? start) < start) emptyReads++;
+    }
+    for (const key of own) if (!writtenAt.has(key)) writtenAt.set(key, end);
+  }
+  if (emptyReads < EMPTY_READS_MIN) return undefined;
+  return {
+    property: 'unseen',
+    detail: `no transaction read another's write, although ${emptyReads} reads came after one`,
+  };
+}
 
 function history(operations: readonly ClientOperation[]): TransactionEvent[] {
   const events = operations.flatMap(({ client, request, reply, outcome, start, end }) => {

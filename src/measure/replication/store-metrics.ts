@@ -8,6 +8,10 @@ import type { MeanOverRuns } from '../result.ts';
 
 const COPY_METRICS = {
   lostWrites: titled('acknowledged writes lost', 'count', 'lower'),
+  snapshotLag: {
+    ...titled('lag of a replica in a snapshot loop', 'count', 'lower'),
+    of: (run: { readonly snapshotLag?: number }): number => run.snapshotLag ?? 0,
+  },
   staleReads: { ...titled('reads that missed an acknowledged write', 'share', 'lower'), perKey: true },
   versionsBehind: titled('most writes that a read missed', 'count', 'lower'),
   secondsBehind: titled('largest staleness of a read', 'seconds', 'lower'),

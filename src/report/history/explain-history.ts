@@ -42,6 +42,7 @@ export function explainHistory(checked: ExplainedHistory, options: { readonly co
   const noted = notes.map((line) => `${line}\n`).join('');
   if (verdict.verdict === 'linearizable') return head('green', 'linearizable') + noted;
   if (verdict.verdict === 'unknown') {
+    if (verdict.reason === 'no-answer') return `${head('yellow', 'unknown')}\n  ${STOP_REASONS[verdict.reason]}.\n`;
     const where = verdict.partition === '' ? '' : ` at ${plain(verdict.partition)}`;
     return `${head('yellow', 'unknown')}\n  ${STOP_REASONS[verdict.reason]}${where}, after ${formatCount(verdict.steps, ' ')} ${verdict.steps === 1 ? 'step' : 'steps'}.\n`;
   }
@@ -111,7 +112,8 @@ function bar({ from, to }: TimelineRow, columns: number, step: number): string {
   return `${' '.repeat(start)}${from < 0 ? '<' : '|'}${inner}${open ? '>' : '|'}`;
 }
 
-export const STOP_REASONS: Readonly<Record<StopReason, string>> = {
+export const STOP_REASONS: Readonly<Record<StopReason | 'no-answer', string>> = {
+  'no-answer': 'No operation succeeded, so there is nothing to check',
   steps: 'The step budget was used up',
   memory: 'The memory budget of the search was used up',
   stopped: 'The time limit was reached',

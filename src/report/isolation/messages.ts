@@ -34,12 +34,16 @@ export function meaningOf(type: AnomalyType): string {
   return MEANINGS[base as keyof typeof MEANINGS] + through;
 }
 
-export function verdictPhrase({ verdict, models }: IsolationResult): string {
-  const isOne = models.length === 1;
-  if (verdict === 'holds') return `${models.join(', ')} ${isOne ? 'holds' : 'hold'}`;
-  if (verdict === 'unknown') return `unknown for ${models.join(', ')}`;
-  return `${isOne ? '' : 'at least one of '}${models.join(', ')} is violated`;
-}
+export const verdictPhrase = ({ verdicts, models }: IsolationResult): string =>
+  (['violated', 'unknown', 'holds'] as const)
+    .flatMap((verdict) => {
+      const some = models.filter((model) => verdicts[model] === verdict);
+      if (some.length === 0) return [];
+      const [names, isOne] = [some.join(', '), some.length === 1];
+      if (verdict === 'unknown') return `unknown for ${names}`;
+      return verdict === 'holds' ? `${names} ${isOne ? 'holds' : 'hold'}` : `${names} ${isOne ? 'is' : 'are'} violated`;
+    })
+    .join('; ');
 
 export function sizePhrase({ kind, transactions: { ok, fail, info } }: IsolationResult): string {
   const all = ok + fail + info;

@@ -1,4 +1,4 @@
-/** The section on the copies of stores. A single store is not named, and a store with consensus has a row only if it has lost writes. */
+/** The section on the copies of stores. A single store is not named, and a store with consensus has a row only if it has lost writes or lags. */
 import { isCensored } from '../../measure/censored-metrics.ts';
 import { STORE_METRICS, type StoreFigure } from '../../measure/replication/store-metrics.ts';
 import { atLeast, formatFigure } from '../format.ts';
@@ -9,20 +9,23 @@ export const storesSection: ServiceSection = {
   position: 60,
   blocks({ summary, runs }, medium) {
     const stores = Object.entries(summary.stores ?? {}).filter(
-      ([, metrics]) => 'singleCopySeconds' in metrics || (metrics.lostWrites?.mean ?? 0) > 0,
+      ([, metrics]) =>
+        'singleCopySeconds' in metrics || Boolean(metrics.snapshotLag?.mean) || (metrics.lostWrites?.mean ?? 0) > 0,
     );
     const rows = stores.flatMap(([store, metrics]) =>
-      Object.entries(metrics).map(([name, { mean, ci95 }]) => {
-        const { title, unit } = STORE_METRICS[name as StoreFigure];
-        const format = (value: number): string =>
-          unit === 'count' ? medium.count(Math.round(10 * value) / 10) : formatFigure(unit, value);
-        return {
-          store: stores.length > 1 ? store : '',
-          title,
-          mean: atLeast(isCensored(summary, `stores.${store}.${name}`), format(mean)),
-          interval: ci95?.map(format).join(' … ') ?? '',
-        };
-      }),
+      Object.entries(metrics)
+        .filter(([name, { mean }]) => name !== 'snapshotLag' || mean > 0)
+        .map(([name, { mean, ci95 }]) => {
+          const { title, unit } = STORE_METRICS[name as StoreFigure];
+          const format = (value: number): string =>
+            unit === 'count' ? medium.count(Math.round(10 * value) / 10) : formatFigure(unit, value);
+          return {
+            store: stores.length > 1 ? store : '',
+            title,
+            mean: atLeast(isCensored(summary, `stores.${store}.${name}`), format(mean)),
+            interval: ci95?.map(format).join(' … ') ?? '',
+          };
+        }),
     );
     const interval = runs.length > 1 ? '95 % interval' : null;
     const columns: TableColumn<(typeof rows)[number]>[] = [
@@ -34,6 +37,14 @@ export const storesSection: ServiceSection = {
     ];
     const losing = stores.filter(([, metrics]) => (metrics.lostWrites?.mean ?? 0) > 0).map(([store]) => store);
     const warning = losing.length > 0 && note(`Acknowledged writes were lost in ${losing.join(', ')}.`, 'warning');
-    return rows.length === 0 ? [] : [tableOf(medium, rows, columns, { nameWidth: 40 }), warning];
+    const loops = stores
+      .filter(([, { snapshotLag }]) => snapshotLag?.mean)
+      .map(([store]) =>
+        note(
+          `A replica of ${store} installs one snapshot after another, and does not catch up with the log.`,
+          'warning',
+        ),
+      );
+    return rows.length === 0 ? [] : [tableOf(medium, rows, columns, { nameWidth: 40 }), warning, ...loops];
   },
 };

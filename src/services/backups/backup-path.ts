@@ -24,7 +24,7 @@ export class BackupPath {
   private readonly spec: BackupSpec;
   private readonly repository: NodeId;
   private readonly ratio: number;
-  private readonly store: Pick<Service, 'view' | 'spreadData'>;
+  private readonly store: Pick<Service, 'view' | 'spreadData' | 'canRestoreTo'>;
   /** One entry for each active fault that fills a disk. */
   private readonly full: { readonly node: NodeId; readonly fault: DiskFault }[] = [];
 
@@ -74,6 +74,10 @@ export class BackupPath {
     return this.running().filter(
       (node) => cluster.linkBandwidth(node, repository) > 0 && cluster.linkBandwidth(repository, node) > 0,
     );
+  }
+
+  canRestoreTo(nodes: readonly NodeId[]): boolean {
+    return nodes.length > 0 && (this.store.canRestoreTo?.(nodes) ?? true);
   }
 
   running(): readonly NodeId[] {

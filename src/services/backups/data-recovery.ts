@@ -155,7 +155,7 @@ export class DataRecovery {
   }
 
   private canRestoreTo(nodes: readonly NodeId[], { lost }: Damage): boolean {
-    return nodes.length > 0 && (lost?.canRestoreTo(nodes) ?? true);
+    return this.backups?.path.canRestoreTo(nodes) === true && (lost?.canRestoreTo(nodes) ?? true);
   }
 
   /** Whether its restore replaces the whole store. One for a lost part leaves the rest alone. */

@@ -5,7 +5,8 @@
  * - Without any call, a leader is enough.
  * - A call in the first half of the bound may come too early. A kind of call must be answered if it was made after the
  *   first answer of any kind, or if there was no answer.
- * - Replicas must have the writes acknowledged in the first half, which leaves them the second half to catch up.
+ * - Replicas must have the writes acknowledged in the first half, which leaves them the second half to catch up. A replica
+ *   that gets them only from one snapshot after another has not caught up.
  * - Work begun earlier has the whole bound: admin operations, and each call that a replica had accepted, even if its
  *   client has turned to another replica.
  *
@@ -13,12 +14,14 @@
  * for runs whose faults have ended and whose delays are bounded, which the scenario must ensure. It is judged at the
  * first observation after the bound, or at the end of the run if that is after the bound.
  */
+
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
 import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
+import { watchSnapshotLoops } from '../../kernel/snapshot-loops.ts';
 import type { Invariant } from '../invariant.ts';
 import type { LivenessSpec } from '../verify-spec.ts';
 
@@ -63,7 +66,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
     'detectors have correct views.',
   source: 'Ongaro & Ousterhout (extended), §5.6; Fischer, Lynch & Paterson, JACM 32 (1985) for what cannot be promised',
   cost: 'always',
-  watch(trace, { report }) {
+  watch(trace, { report, nodeName }) {
     const deadline = after + within;
     const leaders = new Map<ProcessId, NodeId>();
     /** A leaderless store is judged by its calls alone. */
@@ -76,7 +79,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
     const kinds = new Map<OperationObservation['f'], Calls>();
     /** Active faults by occurrence id. Liveness may be required although some of them have not ended. */
     const faults = new Map<number, string>();
-    /** For each service, the first write that all its replicas have time to catch up with. */
+    /** For each service, the last write that all its replicas have time to catch up with. */
     const owed = new Map<string, { readonly index: number; readonly time: Micros }>();
 
     const stuck = (): string[] => {
@@ -94,6 +97,12 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
         const lack = `had not caught up by ${toSeconds(deadline)} s: it lacks index ${index}, acknowledged at ${toSeconds(time)} s`;
         return replicas.behind(service, index).map((name) => `${name} ${lack}`);
       });
+    const loops = watchSnapshotLoops(trace, after);
+    const looping = (): string[] =>
+      loops().map(
+        ({ service, node, snapshots, lag }) =>
+          `${service}@${nodeName(node)} has installed ${snapshots} snapshots in a row without following the log, and lacks ${lag} entries`,
+      );
     const judge = (now: Micros): void => {
       if (now > after && now <= after + within / 2) stillInFlight ??= replicas.inFlight?.();
       if (judged || now <= deadline) return;
@@ -102,7 +111,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
       if (replicas.isStranded?.() === true) return;
       // Replicas may differ while writes are in flight.
       const unsettled = replicas.problems?.(Math.min(within / 2, deadline - lastWrite)) ?? [];
-      const broken = [...stuck(), ...lagging(), ...(stillInFlight?.() ?? []), ...unsettled];
+      const broken = [...stuck(), ...lagging(), ...looping(), ...(stillInFlight?.() ?? []), ...unsettled];
       if (broken.length > 0) report(deadline, [...broken, ...replicas.describe()].join('\n'));
     };
     const noteLeader = (): void => {
@@ -145,7 +154,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
         working = time;
         for (const others of kinds.values()) others.owed = 0;
       }
-      if (time <= half && position !== undefined && !owed.has(service))
+      if (time <= half && position !== undefined && position.index > (owed.get(service)?.index ?? -1))
         owed.set(service, { index: position.index, time });
     });
     return (end) => judge(end === deadline ? deadline + 1 : end);

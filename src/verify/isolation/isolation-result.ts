@@ -6,6 +6,8 @@ export interface IsolationResult {
   /** `holds`: all the models hold. `violated`: one does not. `unknown`: `notes` says why there is no verdict. */
   readonly verdict: 'holds' | 'violated' | 'unknown';
   readonly models: readonly IsolationModel[];
+  /** The verdict for each of the models. */
+  readonly verdicts: Readonly<Partial<Record<IsolationModel, IsolationResult['verdict']>>>;
   readonly kind: TransactionKind;
   /** The number of transactions by outcome. */
   readonly transactions: { readonly ok: number; readonly fail: number; readonly info: number };

@@ -48,15 +48,18 @@ export function judgeTransactions(
       ? [isolationNotes.noInvocations]
       : []),
   ];
+  const verdictOf = (found: readonly IsolationAnomaly[] | undefined): IsolationResult['verdict'] =>
+    found?.length ? 'violated' : found === undefined || table.completed.length === 0 ? 'unknown' : 'holds';
   const counts = [0, 0, 0];
   for (const outcome of table.outcome) counts[outcome]++;
   return {
     verdict: anomalies.length > 0 ? 'violated' : doubts.length > 0 ? 'unknown' : 'holds',
     models,
+    verdicts: Object.fromEntries(judged.map(({ model, found }) => [model, verdictOf(found)])),
     kind: table.kind,
     transactions: { ok: counts[OK], fail: counts[FAIL], info: counts[INFO] },
     anomalies,
-    notes: anomalies.length > 0 ? [] : [...doubts, ...gaps],
+    notes: judged.every(({ found }) => verdictOf(found) === 'violated') ? [] : [...doubts, ...gaps],
   };
 }
 

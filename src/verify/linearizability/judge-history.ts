@@ -2,7 +2,9 @@
  * Checks an external history and finds the unstated assumptions on which the verdict depends. Many histories start with
  * registers at 0 without saying so, and the meaning of a nil read depends on the client.
  */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
+import { MISMATCH } from '../history/history-event.ts';
 import type { HistoryFormat } from '../history/history-formats.ts';
 import { type HistoryValue, valueText } from '../history/history-value.ts';
 import type { Operation } from '../history/operation.ts';
@@ -40,6 +42,14 @@ export function judgeHistory(
   const nil = options.nil ?? (isJepsens && model.isKnossos === true ? 'knossos' : 'absent');
   const assumed = { ...options, nil };
   const verdict = checkLinearizability(operations, model, assumed);
+  // A system that does nothing would pass every model.
+  if (verdict.verdict === 'linearizable' && operations.length > 0 && !operations.some(isAnswered))
+    return {
+      verdict: { ...verdict, verdict: 'unknown', reason: 'no-answer', partition: '' },
+      initial: options.initial,
+      nil,
+      hinges: [],
+    };
   const hinges = findHinges(operations, model, assumed, verdict);
   // A user who has set the meaning of nil knows it. Knossos' meaning is the weaker requirement, so it can only help.
   const doubtful = nil === 'knossos' || (verdict.verdict === 'not-linearizable' && (isJepsens || model.isKnossos));
@@ -48,6 +58,8 @@ export function judgeHistory(
   if (options.nil === undefined && doubtful && isHinge()) hinges.push(other);
   return { verdict, initial: options.initial, nil, hinges };
 }
+
+const isAnswered = ({ outcome, reason }: Operation): boolean => outcome === 'ok' || reason === MISMATCH;
 
 const foundNil = ({ f, result, outcome }: Operation): boolean =>
   outcome === 'ok' && (f === 'txn' || (isRead(f) && (result ?? null) === null));

@@ -5,8 +5,13 @@ import type { StopReason } from './search.ts';
 export type LinearizabilityVerdict =
   | { readonly verdict: 'linearizable'; readonly steps: number }
   | { readonly verdict: 'not-linearizable'; readonly steps: number; readonly counterexample: Refutation }
-  /** The budget ran out before a verdict was reached. `partition` is the first group of operations left undecided. */
-  | { readonly verdict: 'unknown'; readonly steps: number; readonly reason: StopReason; readonly partition: string };
+  /** The budget ran out, or no operation was answered. `partition` is the first group of operations left undecided. */
+  | {
+      readonly verdict: 'unknown';
+      readonly steps: number;
+      readonly reason: StopReason | 'no-answer';
+      readonly partition: string;
+    };
 
 /**
  * The shortest prefix of a history, ending at a completion, that has no linearization. Operations still in flight at

@@ -1,7 +1,10 @@
 /** Measures a file system from the state of its blocks, so that the values are exact and need no clients. */
+
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import type { ObserveContext } from '../../../services/service-kind.ts';
 import { COMPLETE, LOST } from '../blocks/block-state.ts';
 import type { FileSystem } from '../install-file-system.ts';
+import { watchCallersReach } from './callers-reach.ts';
 import type { FileRun, FileSample } from './file-metrics.ts';
 
 /** The points of a chart. Each has the highest values of its interval. */
@@ -13,11 +16,13 @@ interface Levels extends Omit<FileSample, 'seconds'> {
   readonly full: number;
 }
 
-export function measureFiles(
-  { spec, blocks, gate }: FileSystem,
-  { start, end }: { readonly start: Micros; readonly end: Micros },
-  timeline: boolean,
-): () => FileRun {
+export function measureFiles(files: FileSystem, context: ObserveContext): () => FileRun {
+  const { spec, blocks, gate } = files;
+  const {
+    period: { start, end },
+    timeline,
+  } = context;
+  const reach = watchCallersReach(files, context);
   const layer = blocks.current();
   const { state, copies } = layer;
   let open = gate?.openShare ?? 1;
@@ -25,8 +30,8 @@ export function measureFiles(
     underReplicated: spec.blocks - state.counts[COMPLETE] - state.counts[LOST],
     unreadable: layer.unreadable,
     copyRate: timeline ? copies.rate : 0,
-    readable: layer.hasLeader ? open * (1 - layer.unreadable / spec.blocks) : 0,
-    writable: layer.hasLeader && layer.writable >= spec.needed ? open : 0,
+    readable: layer.hasLeader ? open * Math.min(1 - layer.unreadable / spec.blocks, reach().readable) : 0,
+    writable: layer.hasLeader && layer.writable >= spec.needed ? open * reach().writable : 0,
     full: layer.full,
   });
   const count = () => ({ lost: layer.blocksLost, found: layer.corruptionsFound, ...copies.bytes });

@@ -54,7 +54,7 @@ export const storeFormat: ServiceFormat<ReplicatedStoreSpec, StoreDraft> = {
     const hasConsensus = spec !== undefined && isStore(spec) && !replication.has(spec.consensus);
     const mayOrder = spec === undefined || !isStore(spec) || replication.get(spec.consensus)?.ordersByDependencies;
     const ofScheme = Object.keys(STORE_METRICS).filter((metric) => mayOrder || !(metric in ORDERING_METRICS));
-    const metrics = hasConsensus ? (['lostWrites'] satisfies StoreFigure[]) : ofScheme;
+    const metrics = hasConsensus ? (['lostWrites', 'snapshotLag'] satisfies StoreFigure[]) : ofScheme;
     return [...prefixed(`failover.${name}`, QUANTILE_NAMES), ...prefixed(`stores.${name}`, metrics)];
   },
 };

@@ -1,6 +1,6 @@
 /**
  * The check of the workload kafka. Offsets may be sparse, so it knows only those that a reply has named, and its time does not depend
- * on their size. As in Maelstrom, a message that no poll has reached yet is counted, and is no failure.
+ * on their size. As in Maelstrom, an acknowledged message that not even the final polls return is a failure.
  */
 import { firstIndex } from '../../../core/first-index.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
@@ -11,7 +11,7 @@ import { isAssignment, offsetsIn, type PolledEntry, polledBy } from './replies.t
 /** The most basic fault comes first, because it causes others. */
 const PROPERTIES = [
   ...(['unexpected-message', 'inconsistent-offsets', 'duplicate-message', 'commit-ahead', 'lost-write'] as const),
-  ...(['nonmonotonic-poll', 'poll-skip', 'nonmonotonic-send'] as const),
+  ...(['nonmonotonic-poll', 'poll-skip', 'nonmonotonic-send', 'unseen'] as const),
 ];
 
 type Report = (property: (typeof PROPERTIES)[number], detail: string) => void;
@@ -74,6 +74,11 @@ export function checkLogs(operations: readonly ClientOperation[]): WorkloadVerdi
       report(
         'lost-write',
         `a send to ${name} was acknowledged with offset ${lost[0]}, which no poll returned, although one returned offset ${highest}`,
+      );
+    else if (missing.length > 0)
+      report(
+        'unseen',
+        `a send to ${name} was acknowledged with offset ${missing[0]}, which not even the final polls returned`,
       );
     counts.acknowledged += acknowledged.length;
     counts.lost += lost.length;

@@ -1,0 +1,130 @@
+/** No checker passes a system that does nothing, or one that acknowledges and forgets. `maelstrom/workloads.test.ts` has the workloads. */
+import { describe, expect, it } from 'vitest';
+import { lookUpMetric } from '../../src/measure/metrics.ts';
+import { verdictPhrase } from '../../src/report/isolation/messages.ts';
+import { checkIsolation } from '../../src/verify/isolation/check-isolation.ts';
+import { ISOLATION_MODEL_NAMES } from '../../src/verify/isolation/models.ts';
+import { checkLinearizable } from '../../src/verify/linearizability/check-linearizable.ts';
+import { MODELS } from '../../src/verify/linearizability/models.ts';
+import { resultOfText } from '../simulation/run-text.ts';
+
+type Call = readonly [f: string, value: unknown, result?: unknown];
+
+const historyOf = (calls: readonly Call[], type: 'ok' | 'info'): string =>
+  calls
+    .flatMap(([f, value, result = value], process) => [
+      { process, type: 'invoke', f, key: 'x', value },
+      { process, type, f, key: 'x', value: type === 'ok' ? result : value },
+    ])
+    .map((event) => JSON.stringify(event))
+    .join('\n');
+
+const REGISTER: Call[] = [
+  ['write', 1],
+  ['read', null],
+];
+const QUEUE: Call[] = [
+  ['enqueue', 1],
+  ['enqueue', 2],
+  ['dequeue', null, 1],
+  ['dequeue', null, 1],
+];
+
+/** By model: calls whose last result has forgotten an earlier call. */
+const FORGETFUL: Record<string, Call[]> = {
+  kv: REGISTER,
+  register: REGISTER,
+  'cas-register': REGISTER,
+  'multi-register': [
+    ['txn', [['w', 'x', 1]]],
+    ['txn', [['r', 'x', null]]],
+  ],
+  mutex: [
+    ['acquire', null],
+    ['acquire', null],
+  ],
+  queue: QUEUE,
+  'fifo-queue': QUEUE,
+  'unordered-queue': QUEUE,
+  set: [
+    ['add', 1],
+    ['read', null, []],
+  ],
+  counter: [
+    ['add', 1],
+    ['read', null, 0],
+  ],
+};
+
+it.each([...MODELS.keys()])('the model %s passes neither', (model) => {
+  expect(checkLinearizable(historyOf(FORGETFUL[model], 'info'), model).verdict.verdict).toBe('unknown');
+  expect(checkLinearizable(historyOf(FORGETFUL[model], 'ok'), model).verdict.verdict).toBe('not-linearizable');
+});
+
+it.each(ISOLATION_MODEL_NAMES)('the isolation model %s passes neither', (model) => {
+  const value = [
+    ['append', 'x', 1],
+    ['r', 'x', []],
+  ];
+  expect(checkIsolation([{ type: 'info', value }], model).verdicts).toEqual({ [model]: 'unknown' });
+  expect(checkIsolation([{ type: 'ok', value }], model).verdicts).toEqual({ [model]: 'violated' });
+});
+
+it('each of several isolation models gets its own verdict', () => {
+  const skew = ['xy', 'yx'].map(([read, written]) => ({
+    type: 'ok' as const,
+    value: [
+      ['r', read, []],
+      ['append', written, 1],
+    ],
+  }));
+  expect(verdictPhrase(checkIsolation(skew, ['read-committed', 'snapshot-isolation', 'serializable']))).toBe(
+    'serializable is violated; read-committed, snapshot-isolation hold',
+  );
+});
+
+describe.each(['raft', 'multi-paxos'])('a follower of %s whose snapshots take long', (consensus) => {
+  it.each([
+    [10, true],
+    [5000, false],
+  ])('with snapshotKeep: %d, loops: %s', (keep, loops) => {
+    const { violations, summary } = resultOfText(`name: loop
+duration: 50s
+warmup: 5s
+topology: {nodes: 3, links: {same-zone: {bandwidth: 1MB/s}}}
+services: {db: {kind: replicated-store, consensus: ${consensus}, options: {snapshotEvery: 40, snapshotKeep: ${keep}}}}
+clients: {users: {target: db, arrivals: {constant: 40/s}, mix: {write: 100%}, keys: {uniform: 300}, valueSize: 10kB}}
+faults: [{stop: a follower of db, at: 5s, for: 5s}]
+verify: {liveness: {after: 10s, within: 38s}}`);
+    expect(violations.map(({ detail }) => detail)).toEqual(
+      loops ? [expect.stringContaining('snapshots in a row')] : [],
+    );
+    expect(lookUpMetric(summary, 'stores.db.snapshotLag')! > 0).toBe(loops);
+  });
+});
+
+it.each([
+  'file-system, blocks: 20, code: {data: 3, parity: 2}',
+  'sharded-store, ranges: 1',
+  'replicated-store, consensus: raft',
+  'replicated-store, replication: quorum',
+])('a restore of a %s waits for enough servers', (kind) => {
+  const { summary } = resultOfText(`name: restore
+duration: 2min
+services: {db: {kind: ${kind}, instances: 5}}
+backups: {db: {size: 100MB, restore: {decide: 0s}}}
+faults: [{delete-data: nodes of db, detect: 5s, at: 10s}, {crash: 4 random nodes of db, at: 11s, for: 1min}]`);
+  expect(lookUpMetric(summary, 'backups.db.restores')).toBe(1);
+  expect(lookUpMetric(summary, 'backups.db.rto')).toBeGreaterThan(60);
+});
+
+it('a file system is only as available as its callers find it in a partition', () => {
+  const { summary } = resultOfText(`name: partition
+duration: 2min
+topology: {zones: [a, b, c]}
+services: {fs: {kind: file-system, instances: 9, blocks: 100}}
+clients: {users: {target: fs, arrivals: {constant: 5/s}, zones: [a], timeout: 2s}}
+faults: [{partition: [zone a], at: 30s, for: 1min}]`);
+  for (const metric of ['readAvailability', 'writeAvailability'])
+    expect(lookUpMetric(summary, `files.fs.${metric}`)).toBeCloseTo(summary.availability.requests!.mean, 1);
+});
