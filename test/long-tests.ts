@@ -8,6 +8,7 @@ export const LONG_TESTS: readonly string[] = [
   'bench/truth/truth',
   'bench/zoo/correct',
   'bench/zoo/proofs',
+  'compare/seeds-cover-chance',
   'scenarios-compare',
   'scenarios-storage',
   'simulation/fast-forward/fast-forward',

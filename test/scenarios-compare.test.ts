@@ -422,6 +422,7 @@ it('alerts-too-late-or-too-often: burn rates tell of all that matters, and of no
   expect([patient, daily, burnRates].map((each) => each('precision'))).toEqual([1, 1, 1]);
   expect(any('precision')).toBeLessThan(0.4);
   expect(any('timeToDetect.mean')).toBeLessThan(60);
-  expect(daily('timeToReset.mean')).toBeGreaterThan(20 * 3600);
+  // The run ends before the second reset, so the mean is only a lower bound.
+  expect(daily('timeToReset.max')).toBeGreaterThan(20 * 3600);
   expect(burnRates('timeToReset.mean')).toBeLessThan(3600);
 });
