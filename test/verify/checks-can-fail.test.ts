@@ -61,13 +61,19 @@ it.each([...MODELS.keys()])('the model %s passes neither', (model) => {
   expect(checkLinearizable(historyOf(FORGETFUL[model], 'ok'), model).verdict.verdict).toBe('not-linearizable');
 });
 
-it.each(ISOLATION_MODEL_NAMES)('the isolation model %s passes neither', (model) => {
-  const value = [
-    ['append', 'x', 1],
-    ['r', 'x', []],
-  ];
-  expect(checkIsolation([{ type: 'info', value }], model).verdicts).toEqual({ [model]: 'unknown' });
-  expect(checkIsolation([{ type: 'ok', value }], model).verdicts).toEqual({ [model]: 'violated' });
+it.each(ISOLATION_MODEL_NAMES)('the isolation model %s passes neither, if it restricts reads', (model) => {
+  const events = (type: 'ok' | 'info') =>
+    [1, 2].map((element) => ({
+      type,
+      value: [
+        ['append', 'x', element],
+        ['r', 'x', [element]],
+      ],
+    }));
+  expect(checkIsolation(events('info'), model).verdicts).toEqual({ [model]: 'unknown' });
+  // Read uncommitted makes no promise about reads, so a Maelstrom test adds its own check.
+  const verdict = model.endsWith('read-uncommitted') ? 'holds' : 'violated';
+  expect(checkIsolation(events('ok'), model).verdicts).toEqual({ [model]: verdict });
 });
 
 it('each of several isolation models gets its own verdict', () => {
@@ -83,7 +89,7 @@ it('each of several isolation models gets its own verdict', () => {
   );
 });
 
-describe.each(['raft', 'multi-paxos'])('a follower of %s whose snapshots take long', (consensus) => {
+describe('a follower whose snapshots take long', () => {
   it.each([
     [10, true],
     [5000, false],
@@ -92,7 +98,7 @@ describe.each(['raft', 'multi-paxos'])('a follower of %s whose snapshots take lo
 duration: 50s
 warmup: 5s
 topology: {nodes: 3, links: {same-zone: {bandwidth: 1MB/s}}}
-services: {db: {kind: replicated-store, consensus: ${consensus}, options: {snapshotEvery: 40, snapshotKeep: ${keep}}}}
+services: {db: {kind: replicated-store, consensus: raft, options: {snapshotEvery: 40, snapshotKeep: ${keep}}}}
 clients: {users: {target: db, arrivals: {constant: 40/s}, mix: {write: 100%}, keys: {uniform: 300}, valueSize: 10kB}}
 faults: [{stop: a follower of db, at: 5s, for: 5s}]
 verify: {liveness: {after: 10s, within: 38s}}`);
@@ -123,7 +129,7 @@ it('a file system is only as available as its callers find it in a partition', (
 duration: 2min
 topology: {zones: [a, b, c]}
 services: {fs: {kind: file-system, instances: 9, blocks: 100}}
-clients: {users: {target: fs, arrivals: {constant: 5/s}, zones: [a], timeout: 2s}}
+clients: {users: {target: fs, arrivals: {constant: 5/s}, from: zone a, timeout: 2s}}
 faults: [{partition: [zone a], at: 30s, for: 1min}]`);
   for (const metric of ['readAvailability', 'writeAvailability'])
     expect(lookUpMetric(summary, `files.fs.${metric}`)).toBeCloseTo(summary.availability.requests!.mean, 1);

@@ -190,12 +190,12 @@ describe('the misses of an objective', () => {
     expect(mainCause(queue)).toBe(cause);
   });
 
-  it('include the messages that are too old at the end, and no time to drain is reported then', () => {
+  it('include the messages that are too old at the end, and the time to drain is a lower bound then', () => {
     const { run, objective } = runQueue({ queue: OBJECTIVE, rest: 'faults: [{kill: nodes of worker, at: 20.1s}]' });
     expect(objective?.messages).toBeCloseTo(5 * 38, -0.5);
     const summary = summarize([run]);
     expect(lookUpMetric(summary, 'queues.jobs.attained')).toBeCloseTo(20 / 38, 1);
-    expect(lookUpMetric(summary, 'queues.jobs.drainTime')).toBeUndefined();
+    expect(summary.censored).toContain('queues.jobs.drainTime');
   });
 });
 
