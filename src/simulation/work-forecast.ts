@@ -56,7 +56,7 @@ export class WorkForecast {
   private isDisturbed = false;
   /** Steps without saved time: their events, and their share of a full simulation. */
   private readonly full = { events: 0, share: 0 };
-  /** The time since the last saved time that was not for samples, and the events of all such stretches beyond `BLOCKED_AFTER`. */
+  /** The time since the run last saved time or sampled, and the events of all such stretches beyond `BLOCKED_AFTER`. */
   private readonly blocked = { stretch: 0, events: 0 };
 
   /** Call when the warm-up has been run. Without `shortcut`, every second is simulated. */
@@ -98,7 +98,7 @@ export class WorkForecast {
     } else {
       this.full.events += added;
       this.full.share += this.shareOf(last.time, time);
-      if (shortcut?.isSampling?.() !== true) blocked.stretch += time - last.time;
+      blocked.stretch = shortcut?.isSampling?.() === true ? 0 : blocked.stretch + time - last.time;
       if (blocked.stretch > BLOCKED_AFTER && simulation.faults.inert()) blocked.events += added;
     }
     this.saved = saved;

@@ -9,8 +9,8 @@ const clientsOf = ({ file }: System, { name }: Service): Mapping[] =>
 
 /** Called when all calls and clients exist. It adds no call to a further service. */
 export function addCallGraphs(draw: Draw, system: System, { harsh, skippable }: Constraints): void {
-  // Limits need every request.
-  const mayLimit = !skippable && system.file.fastForward === undefined;
+  // Limits prevent idle skips.
+  const mayLimit = !skippable;
   for (const service of system.services) {
     const { kind, entry } = service;
     const clients = clientsOf(system, service);

@@ -2,6 +2,8 @@
 import type { Draw, Mapping } from './draw.ts';
 import type { System } from './system.ts';
 
+const BURSTS = { 'on-off': { rate: '10/s', on: { uniform: '4min..6min' }, off: '30s' } };
+
 export function forceFastForward(draw: Draw, { file, services }: System): void {
   file.fastForward = 'always';
   // The linearizability check needs every operation.
@@ -14,7 +16,11 @@ export function forceFastForward(draw: Draw, { file, services }: System): void {
     // A closed loop can only be extrapolated if it calls a pool.
     const callsPool = services.some(({ name: service, kind }) => service === client.target && kind === 'pool');
     if (client.arrivals !== undefined || (client.concurrency !== undefined && !callsPool))
-      Object.assign(client, { arrivals: drawArrivals(draw, 8), concurrency: undefined, think: undefined });
+      Object.assign(client, {
+        arrivals: draw.chance(0.15) ? BURSTS : drawArrivals(draw, 8),
+        concurrency: undefined,
+        think: undefined,
+      });
   }
   for (const job of Object.values((file.jobs ?? {}) as Record<string, Mapping>))
     Object.assign(job, { arrivals: drawArrivals(draw, 4), runtime: { exponential: '100ms' } });

@@ -1,11 +1,11 @@
 /** Warns of a queue without consumers, and of consumers that cannot keep up. A queue absorbs peaks, so only the mean load counts. */
 
-import { SECOND } from '../../../core/time.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import { rounded } from '../../../scenario/compile/mean-rate.ts';
 import type { OfferedLoad } from '../../../scenario/service-format.ts';
 import { callsPerRequest } from '../../../services/calls/call-entries.ts';
-import { consumersOf, dependenciesOf } from '../../../services/registry.ts';
+import { consumersOf, dependenciesOf, kindOf } from '../../../services/registry.ts';
 import type { BaseSpec } from '../../../services/service.ts';
 import { holdingTime, poolCapacity } from '../../pool/format/check-pool-load.ts';
 import { consumingPools, type QueueServiceSpec } from '../queue.ts';
@@ -62,4 +62,24 @@ export function checkQueueLoad(queue: QueueServiceSpec, load: OfferedLoad): void
     ofPartitions < ofPools ? [ofPartitions, 'its partitions'] : [ofPools, `their ${capacities[0].resource}`];
   if (meanRate > 0 && meanRate >= capacity)
     reporter.warn(key, queueMessages.cannotKeepUp(name, rounded(meanRate), rounded(capacity), limit));
+  for (const call of pools.flatMap(({ calls }) => calls.filter(({ required }) => required))) {
+    const target = services.find((each) => each.name === call.target);
+    const outage = (target && kindOf(target).failures?.outages?.(target)?.meanOutage) ?? 0;
+    const count = redeliveriesIn(outage, queue, (meanRate * call.share) / pools.length, ofPools);
+    if (count > REDELIVERIES_MAX) reporter.warn(key, queueMessages.manyRedeliveries(name, call.target, rounded(count)));
+  }
+}
+
+/** About ten CPU-seconds. */
+const REDELIVERIES_MAX = 1e6;
+
+/**
+ * Without `maxDeliveries`, the whole backlog is delivered again after each `retryDelay`. The count grows with the square of an outage's
+ * length, which is exponential. `failing` and `consumed` are messages per second: those that fail, and the most that consumers take.
+ */
+function redeliveriesIn(meanOutage: Micros, queue: QueueServiceSpec, failing: number, consumed: number): number {
+  const { maxDeliveries, retryDelay, retention, capacity, partitions = Infinity } = queue;
+  if (Number.isFinite(maxDeliveries)) return 0;
+  const backlog = Math.min((failing * Math.min(meanOutage, retention)) / SECOND, capacity, partitions);
+  return meanOutage * Math.min(backlog / retryDelay, consumed / SECOND);
 }

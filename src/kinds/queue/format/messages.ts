@@ -3,6 +3,14 @@
 import { say } from '../../../scenario/problems/phrases.ts';
 
 export const queueMessages = {
+  manyRedeliveries: (queue: string, dependency: string, count: string) =>
+    say(
+      'questionable',
+      `an outage of ${dependency} causes about ${count} redeliveries by ${queue}; each is simulated, so runs and estimates are slow`,
+      {
+        expected: 'maxDeliveries, or a longer retryDelay',
+      },
+    ),
   needsOneLeader: (replication: string) =>
     say(
       'conflict',

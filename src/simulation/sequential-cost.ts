@@ -1,0 +1,29 @@
+/** The cost of the sequential runs of a scenario, to an order of magnitude and before they start. A run measures it: see `work-forecast.ts`. */
+import { MINUTE, type Micros } from '../core/time.ts';
+import { estimateCost } from '../scenario/cost-estimate.ts';
+import { usesFastForward } from '../scenario/fast-forward-eligibility.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { occurrencesOf } from '../scenario/simulated-seconds.ts';
+import { plannedChanges } from '../services/planned-changes.ts';
+import { ClientLoad } from './fast-forward/client-load.ts';
+import { SAMPLE_MIN, sampleRatio } from './fast-forward/sample-size.ts';
+
+/** Measured with several tiers and a store, on one core of a cloud machine. */
+const EVENTS_PER_CPU_SECOND = 500_000;
+/** Pilots and the oversampling of small clients make the samples this many times as large. */
+const SAMPLING_EFFORT = 4;
+/** The time that is simulated around the start and the end of a fault or planned change. */
+const PER_DISTURBANCE: Micros = 2 * MINUTE;
+
+/** Over all runs. It does not foresee overload or backlogs, which are simulated in full. */
+export function sequentialCpuSeconds(scenario: Scenario): number {
+  const { events, expectedEvents } = estimateCost(scenario);
+  if (!usesFastForward(scenario)) return expectedEvents / EVENTS_PER_CPU_SECOND;
+  const { services, maintenance, faults, duration } = scenario;
+  const requests = Math.max(1, new ClientLoad(scenario).total());
+  const planned = plannedChanges(services, maintenance).length;
+  const disturbances = faults.reduce((sum, fault) => sum + occurrencesOf(fault, scenario), planned);
+  const simulated =
+    SAMPLING_EFFORT / sampleRatio(requests) + disturbances * (PER_DISTURBANCE / duration + SAMPLE_MIN / requests);
+  return (events * Math.min(1, simulated)) / EVENTS_PER_CPU_SECOND;
+}

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { sequentialCpuSeconds } from '../../src/simulation/sequential-cost.ts';
+import { compiled } from '../scenario/describe-system.ts';
+
+const cost = (keys: string): number =>
+  sequentialCpuSeconds(
+    compiled(`duration: 1y
+runs: 1
+services: {web: {kind: pool, instances: 4, serviceTime: 1ms}}
+clients: {users: {target: web, arrivals: {poisson: 100/s}}}
+${keys}`),
+  );
+
+it('predicts hours for a busy year only without the fast-forward, or with constant faults', () => {
+  expect(cost('')).toBeLessThan(60);
+  expect(cost('fastForward: never')).toBeGreaterThan(7200);
+  expect(cost('faults: [{crash: each node, mtbf: 10min, repair: 1min}]')).toBeGreaterThan(7200);
+});
