@@ -16,7 +16,7 @@ export const BUNDLES = join(projectRoot(), 'node_modules/.cache/fivenines-zoo');
 export async function bundleMutant(
   modules: readonly string[],
   folder: string,
-  mutant: Pick<Mutant, 'id' | 'patches'> | undefined,
+  mutant: Mutant | Pick<Mutant, 'id' | 'patches'> | undefined,
 ): Promise<void> {
   const patches = mutant?.patches ?? [];
   const open = new Set(patches.map((patch) => patch.file));
