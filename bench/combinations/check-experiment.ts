@@ -10,6 +10,7 @@
  * - `rewritten` adds no unrelated service if there is a `bridge` fault or a repair rule, because those depend on all nodes. Where it adds
  *   one, it does not compare `cost.perYear`.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { whyNoFastForward } from '../../src/scenario/fast-forward-eligibility.ts';
 import type { ScenarioSource } from '../../src/scenario/files/scenario-source.ts';
@@ -17,6 +18,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../src/scenario/print/print-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { kindOf, nodesOf } from '../../src/services/registry.ts';
+import type { Mapping } from './generate/draw.ts';
 import type { ConditionsName, Experiment } from './generate/experiments.ts';
 import { takeNodes } from './generate/machines.ts';
 import { removeSources } from './generate/one-source.ts';
@@ -25,6 +27,7 @@ import { withinBandwidth } from './properties/bandwidth.ts';
 import { changesAreHarmless, fullyAvailable, noViolation, recovers, releaseIsBlamed } from './properties/behaviour.ts';
 import { agreesWithClients } from './properties/client-view.ts';
 import { consistent, wellFormed } from './properties/consistency.ts';
+import { blamesWhatMatters } from './properties/counterfactual.ts';
 import { type Metrics, sameMetrics } from './properties/equivalence.ts';
 import { type Finding, unless } from './properties/finding.ts';
 import { lostDataStaysLost } from './properties/lost-data.ts';
@@ -50,6 +53,7 @@ const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
   'planned changes': [noViolation, changesAreHarmless],
   'bad release': [noViolation, releaseIsBlamed],
   'one source': [blamesItsOnlySource],
+  'several faults': [blamesItsCauses],
   'lost data': [recoversFromBackups],
   anything: [],
   rewritten: [noViolation, ignoresHowItIsWritten],
@@ -129,6 +133,23 @@ function blamesItsOnlySource(outcome: Outcome, experiment: Experiment): Finding[
     removeSources(system);
     return simulate(parse(writeScenario({ ...experiment, system })), experiment.seed);
   });
+}
+
+/** A fault is removed by moving it past the end, so that the others keep their random streams. */
+function blamesItsCauses(outcome: Outcome, experiment: Experiment): Finding[] {
+  const { system, seed } = experiment;
+  const all = (system.file.faults ?? []) as Mapping[];
+  return blamesWhatMatters(
+    outcome,
+    all.map(({ name }) => String(name)),
+    (removed) => {
+      const faults = all.map((fault) => (removed.includes(String(fault.name)) ? { ...fault, at: '1d' } : fault));
+      return simulate(
+        parse(writeScenario({ ...experiment, system: { ...system, file: { ...system.file, faults } } })),
+        seed,
+      );
+    },
+  );
 }
 
 const metricsBySeed =

@@ -83,6 +83,12 @@ export interface MetricFamily<Run = unknown, Summarized = unknown> {
   cost?(run: Run): number;
   /** For servers whose callers retry: the attempts completed per run, and the share of retries among all attempts. */
   attempts?(summary: Summarized): { readonly completed: number; readonly retryShare: number };
+  /** For a service that delivers messages: the share of its consumers' work that went into duplicates. */
+  duplicateShare?(summary: Summarized): number;
+  /** For a service that divides its keys into ranges: the busiest range's share of the requests. */
+  hottestRange?(summary: Summarized): number | undefined;
+  /** Sentences about what went wrong with a service. The terminal shows them first, and never leaves out their table. */
+  warnings?(service: string, summary: Summarized): readonly string[];
   /** Sentences for the reports, below the table of `title`: what a reader must not miss about a service. */
   notes?(service: string, summary: Summarized): readonly string[];
   /** Further charts of one service in the run that the report draws. */

@@ -63,13 +63,35 @@ const CASES: readonly Case[] = [
     (kind): Case => [
       `the CPU of a ${kind}`,
       system(`kind: ${kind}, instances: 3, node: {cores: 1}, cpu: {request: 100ms}`, 15),
-      ['Add cores, or reduce the work of a request.'],
+      [kind.startsWith('sharded') ? 'needs more cores.' : 'Add cores, or reduce the work of a request.'],
       [
         ['cores: 1', 'cores: 4'],
         ['100ms', '20ms'],
       ],
     ],
   ),
+  [
+    'a hot key',
+    system('kind: pool, instances: 4, node: {cores: 1}, serviceTime: 100ms, balancer: ring-hash', 15).replace(
+      'retry: none',
+      'retry: none, keys: {uniform: 1}',
+    ),
+    ['from a hot key'],
+    [
+      ['ring-hash', 'bounded-load-hash'],
+      ['ring-hash', 'least-connections'],
+    ],
+  ],
+  [
+    'a hot range',
+    `duration: 20s
+warmup: 2min
+services:
+  app: {kind: sharded-store, instances: 6, ranges: 6, node: {cores: 1}, cpu: {request: 40ms}, placement: by-load, split: {load: 9000/s}}
+clients: {users: {target: app, arrivals: {poisson: 30/s}, keys: {hot-set: {count: 6000, hot: 200, share: 95%}}, mix: {read: 100%}, timeout: 2s, retry: none}}`,
+    ['A hot range gets', 'split.load'],
+    [['9000/s', '8/s']],
+  ],
   [
     'a short queue',
     system('kind: pool, instances: 1, node: {cores: 8}, concurrency: 2, queue: 0, serviceTime: 50ms', 15),
@@ -99,6 +121,14 @@ describe('the advice on a bottleneck', () => {
     const before = run(text);
     for (const sentence of sentences) expect(before.advice).toContain(sentence);
     for (const [from, to] of remedies) expect(run(text.replace(from, to)).lost, to).toBeLessThan(before.lost / 2);
+  });
+
+  it('names duplicate work, which a longer ackTimeout ends', () => {
+    const text = `duration: 3min
+services: {jobs: {kind: queue, instances: 1, ackTimeout: 3s}, app: {kind: pool, instances: 2, concurrency: 2, waitTime: 5s, consumes: jobs}}
+clients: {users: {target: jobs, arrivals: {constant: 0.6/s}}}`;
+    expect(run(text).advice).toMatch(/Duplicates are .* raise the ackTimeout of jobs/);
+    expect(run(text.replace('3s', '9s')).advice).toBe('');
   });
 
   it('does not blame retries where the first attempts are too many', () => {

@@ -13,7 +13,7 @@ import { addExternal } from './edges.ts';
 import { forceFastForward } from './fast-forward.ts';
 import { drawAnyFaults, drawSparseFaults, drawTolerableFaults, HEALED_BY_SECONDS } from './faults.ts';
 import { addDataLoss } from './lost-data.ts';
-import { addOneSource } from './one-source.ts';
+import { addOneSource, addSeveralFaults } from './one-source.ts';
 import { addOperations } from './operations.ts';
 import { addProducers } from './queues.ts';
 import { addCompression, addSecurity } from './security.ts';
@@ -59,6 +59,7 @@ const CONDITIONS = {
   },
   'bad release': { weight: 1, durationSeconds: 150, tiers: 1, disturb: addBadRelease },
   'one source': { weight: 8, durationSeconds: 120, finish: addOneSource },
+  'several faults': { weight: 4, durationSeconds: 120, finish: addSeveralFaults },
   'lost data': {
     weight: 4,
     durationSeconds: HEALED_BY_SECONDS + RECOVERY_SECONDS + 20,

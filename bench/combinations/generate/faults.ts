@@ -128,3 +128,7 @@ function drawTargets(draw: Draw, system: System, { name, nodes, hasLeader }: Ser
   const other = draw.pick(system.services.flatMap((service) => service.nodes));
   return target === node && other !== node ? [node, other] : kind.groups.min < 2 ? target : [target, 'rest'];
 }
+
+/** Two or three named faults that are injected once each, and often overlap. */
+export const drawSeveralFaults = (draw: Draw, system: System): Mapping[] =>
+  draw.list(2, 3, (i) => ({ ...drawOneFault(draw, system), name: `fault${i}` }));

@@ -2,7 +2,7 @@
 import { addConfigChange } from './backups.ts';
 import { addChange } from './changes.ts';
 import type { Draw, Mapping } from './draw.ts';
-import { drawOneFault } from './faults.ts';
+import { drawOneFault, drawSeveralFaults } from './faults.ts';
 import { placeService } from './machines.ts';
 import { AUTHORIZER, drawAccess } from './security.ts';
 import type { Service, System } from './system.ts';
@@ -37,6 +37,15 @@ export function addOneSource(draw: Draw, system: System): void {
   } else if (draw.chance(0.05)) addConfigChange(draw, onNodes, true);
   else if (draw.chance(0.2)) addChange(draw, onNodes, true);
   else system.file.faults = [drawOneFault(draw, onNodes)];
+}
+
+/** Replaces all sources by two or three faults. To be called last. */
+export function addSeveralFaults(draw: Draw, system: System): void {
+  removeSources(system);
+  system.file.faults = drawSeveralFaults(draw, {
+    ...system,
+    services: system.services.filter(({ nodes }) => nodes.length > 0),
+  });
 }
 
 function runAuthorizerOnNodes(draw: Draw, { services, machines }: System): void {

@@ -96,6 +96,10 @@ export interface ServiceSummary extends Pick<RunService, 'kind' | 'calls' | 'slo
   readonly bottleneck?: Bottleneck;
   /** Present if it was saturated although it could have served all first attempts: the share of retries in its load. */
   readonly saturatingRetries?: number;
+  /** Present if it was saturated, and much of its work was on messages that had been processed already: that share, and their queue. */
+  readonly duplicateWork?: { readonly share: number; readonly queue: string };
+  /** Present if only some of its nodes were saturated: the busiest node's load ÷ the mean, and the busiest range's share of the requests. */
+  readonly hotSpot?: { readonly peakToMean: number; readonly hottestRange?: number };
 }
 
 export interface SystemSummary extends Pick<RunSystem, 'clients'> {

@@ -188,9 +188,13 @@ export function sourceOfCause(
 ): FaultSource | undefined {
   const query = { service, nodes, since, until, aftermath: true, accepts: SOURCES_OF[cause] };
   const stopping = { ...query, aftermath: false, accepts: query.accepts ?? stopsNodes };
+  // A fault that was there when the cause began, and still is, keeps the blame if another one joins it.
+  const firstOf = (among: typeof stopping): ActingSource | undefined =>
+    find({ ...among, aftermath: false, accepts: (source) => source.start <= began && among.accepts(source) }) ??
+    find(among);
   return (
-    (node === undefined ? undefined : find({ ...query, nodes: new Set([node]), accepts: stopping.accepts })) ??
-    find(stopping) ??
+    (node === undefined ? undefined : firstOf({ ...stopping, nodes: new Set([node]), aftermath: true })) ??
+    firstOf(stopping) ??
     find({ ...query, since: began, until: began }) ??
     find(query) ??
     // A store may have removed the member by now.

@@ -17,16 +17,13 @@ import {
   type RunSystem,
   type ServiceSummary,
 } from './attribution.ts';
+import { SATURATED, saturationReasons } from './saturation-reasons.ts';
 
-/** A resource is the bottleneck if this share of it was in use on average, */
-const SATURATED = 0.9;
-/** or if the lack of it caused this share of the downtime or of the lost requests without a fault behind it. */
+/** A resource is also the bottleneck if the lack of it caused this share of the downtime or of the lost requests without a fault. */
 const SIGNIFICANT = 0.05;
 
 /** Slots that compute for this share of the time in which they are taken lack CPU. More of them would not help. */
 const COMPUTING = 0.8;
-/** Retries explain a saturation only from this share of the load on. */
-const RETRIES_MIN = 0.25;
 
 const BOTTLENECKS: Readonly<Record<string, Bottleneck | undefined>> = {
   'all slots busy': 'slots',
@@ -89,9 +86,8 @@ export function summarizeCauses(runs: readonly RunResult[], summary: Summary): P
   const described = new Map(names.map((name) => [name, summarizeService(name, systems, causes, summary)]));
   const entries = [...described].map(([name, service]): [string, ServiceSummary] => {
     const bottleneck = bottleneckOf(name, described, causes);
-    const throughput = meanThroughput(name, runs);
-    const retries = bottleneck === 'cpu' && saturatingRetries(name, throughput, summary, runs.length);
-    return [name, { ...service, ...throughput, ...(bottleneck && { bottleneck }), ...retries }];
+    const own = { ...service, ...meanThroughput(name, runs), ...(bottleneck && { bottleneck }) };
+    return [name, { ...own, ...(bottleneck && saturationReasons(name, own, described, summary, runs.length)) }];
   });
   return { causes, system: { clients, services: Object.fromEntries(entries) } };
 }
@@ -145,21 +141,6 @@ function throughputOf(name: string, run: RunResult): Partial<Throughput> {
 const utilizationOf = (name: string, summary: Summary): number | undefined =>
   askFamilies(summary, name, (family, measured) => family.utilization?.(measured)) ??
   (Object.hasOwn(summary.load, name) ? mean(summary.load[name].nodes.map(({ busyShare }) => busyShare)) : undefined);
-
-/** The capacity of a service is what its servers completed, in time or not, divided by the share of their CPU that this took. */
-function saturatingRetries(
-  name: string,
-  { offeredLoad = Number.POSITIVE_INFINITY }: Partial<Throughput>,
-  summary: Summary,
-  runs: number,
-): Pick<ServiceSummary, 'saturatingRetries'> {
-  const attempts = askFamilies(summary, name, (family, measured) => family.attempts?.(measured));
-  if (attempts === undefined) return {};
-  const { completed, retryShare } = attempts;
-  const capacity = (completed * runs) / summary.virtualSeconds / (utilizationOf(name, summary) ?? 1);
-  const areFirstAttemptsServed = offeredLoad < SATURATED * capacity;
-  return areFirstAttemptsServed && retryShare >= RETRIES_MIN ? { saturatingRetries: retryShare } : {};
-}
 
 function bottleneckOf(
   name: string,

@@ -140,11 +140,18 @@ function blockedPieces(from: Micros, to: Micros, { conditions, cuts, faults, nod
     const end = times[i + 1] ?? to;
     if (end <= start) continue;
     const condition = conditions[conditionAt(conditions, start)];
-    const { cause, episode } = condition?.cause === undefined ? (cuts[conditionAt(cuts, start)] ?? {}) : condition;
+    const {
+      cause,
+      episode,
+      time: began,
+    } = condition?.cause === undefined ? (cuts[conditionAt(cuts, start)] ?? {}) : condition;
     if (cause === undefined) continue;
     const named = condition?.source;
-    const active = named === undefined ? faults.latestAt(start, nodes) : undefined;
-    pieces.push({ start, end, cause, episode, fault: episode === undefined ? active : episode.trigger, named });
+    const active = named === undefined && episode === undefined ? faults.behind(cause, began, start, nodes) : undefined;
+    // If the cause outlasts its fault, another one may be what keeps it up.
+    if (active !== undefined && active.end < end && faults.behind(cause, began, active.end, nodes) !== undefined)
+      times.splice(i + 1, 0, active.end);
+    pieces.push({ start, end: times[i + 1] ?? to, cause, episode, fault: episode?.trigger ?? active, named });
   }
   return pieces;
 }

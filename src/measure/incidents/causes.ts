@@ -22,6 +22,7 @@ export const CAUSES = {
     'a network partition separated a working leader from its caller, or from replicas that it had to wait for. In a leaderless store, it cut off some replicas',
   'replica down':
     'a replica or server was down, and either callers still sent it requests, or writes that need every replica had to wait until it was removed from the group',
+  'replica lag': 'the leader needed a replica for its majority that was still catching up from a snapshot',
   release: 'a bad version of a pool failed requests, or a release had taken its servers out of service',
   maintenance: 'planned maintenance had drained or switched off servers of a pool',
   restore: 'a store was being restored from a backup',

@@ -14,6 +14,8 @@ export interface FaultRecord {
   /** For a fault with a name, both: `hang: pause of n3`. */
   readonly title?: string;
   readonly nodes: readonly NodeId[];
+  /** See `DegradationOf`. */
+  readonly degradation?: Cause;
   readonly start: Micros;
   /** Infinity while it lasts. */
   end: Micros;
@@ -22,11 +24,15 @@ export interface FaultRecord {
 export interface FaultLog {
   /** In the order in which they began. */
   readonly faults: readonly FaultRecord[];
+  /** Those that are active once all changes of that instant have happened, in the same order. */
+  activeAt(time: Micros): FaultRecord[];
   /**
    * The most recent of the faults that are active at `time` and affect one of `nodes`. A fault without nodes affects
    * all.
    */
   latestAt(time: Micros, nodes: ReadonlySet<NodeId>): FaultRecord | undefined;
+  /** As `latestAt`, for a cause that `began` earlier. Faults that can have this cause go first, and then those that were there when it began. */
+  behind(cause: Cause, began: Micros, time: Micros, nodes: ReadonlySet<NodeId>): FaultRecord | undefined;
   /**
    * Selects one of the degrading faults that are active within [from, to] and affect one of `nodes`: by the precedence
    * of its cause, then the most recent.
@@ -62,12 +68,13 @@ export function watchFaults(trace: Trace, degradationOf: DegradationOf): FaultLo
       description: name ?? description,
       title,
       nodes,
+      degradation: degradationOf(fault),
       start: time,
       end: Number.POSITIVE_INFINITY,
     };
     faults.push(record);
     active.set(id, record);
-    const cause = degradationOf(fault);
+    const cause = record.degradation;
     if (cause !== undefined) degrading.push({ cause, fault: record });
   });
   /** Those before it had ended by then: a year may have thousands. */
@@ -79,8 +86,20 @@ export function watchFaults(trace: Trace, degradationOf: DegradationOf): FaultLo
   };
   return {
     faults,
+    activeAt: (time) => faults.filter(({ start, end }) => start <= time && time < end),
     latestAt: (time, nodes) =>
       faults.findLast((fault) => fault.start <= time && fault.end >= time && touches(fault, nodes)),
+    behind(cause, began, time, nodes) {
+      const all = faults.filter((fault) => fault.start <= time && time < fault.end && touches(fault, nodes));
+      const fitting = all.filter(({ degradation = 'replica down' }) => degradation === cause);
+      const likely = fitting.length > 0 ? fitting : all;
+      return (
+        likely.findLast(({ start }) => start <= began) ??
+        likely.findLast(
+          ({ degradation }) => degradation === undefined || degradation === 'partition' || degradation === cause,
+        )
+      );
+    },
     degradation(from, to, nodes) {
       let best: Degradation | undefined;
       for (let i = firstWithin(from); i < degrading.length && degrading[i].fault.start <= to; i++) {

@@ -10,7 +10,7 @@ import type { FaultLog } from './fault-log.ts';
 
 /**
  * `degraded`: some requests may fail for the cause. `down`: all of them do, or all writes to a store.
- * `source`: what is behind it, if that is not a fault, release or maintenance of the scenario.
+ * `source`: what is behind it, if the service knows. Otherwise it is looked for among the faults, releases and maintenance.
  */
 export type Health =
   | { readonly state: 'serving'; readonly cause?: undefined; readonly source?: undefined }
@@ -68,7 +68,8 @@ export function setCondition(list: Condition[], condition: Condition): void {
   if (list.at(-1)?.time === condition.time) list.pop();
   const before = list.at(-1) ?? { ...SERVING, episode: undefined };
   const isSame = before.cause === condition.cause && before.state === condition.state;
-  if (!isSame || before.episode !== condition.episode) list.push(condition);
+  if (!isSame || before.episode !== condition.episode || before.source?.description !== condition.source?.description)
+    list.push(condition);
 }
 
 /**

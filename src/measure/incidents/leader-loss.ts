@@ -54,3 +54,12 @@ export function heldUpBy({ voters, reports }: LeadershipState, leader: NodeId): 
   if (missing.length === 0) return reports.transferring ? 'leadership transfer' : undefined;
   return missing.some((node) => voters.downReason(node) !== undefined) ? 'replica down' : 'partition';
 }
+
+/** A leader whose majority includes a replica that is far behind commits nothing until that one has caught up. */
+export const waitsForLaggard = (
+  { voters, reports: { laggards } }: LeadershipState,
+  leader: NodeId,
+): Cause | undefined =>
+  laggards.size === 0 || voters.hasMajority(leader, (node) => node === leader || !laggards.has(node))
+    ? undefined
+    : 'replica lag';

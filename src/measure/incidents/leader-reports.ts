@@ -22,7 +22,16 @@ export class LeaderReports {
   /** Leaders that stopped serving because they could not renew their lease. */
   readonly demoted = new Set<NodeId>();
   readonly diskFull = new Set<NodeId>();
+  /** The replicas that have needed a snapshot. Each stays here until it applies the log again, and a write has been answered. */
+  readonly laggards = new Map<NodeId, 'installing' | 'applying'>();
   transferring = false;
+
+  /** Returns whether a laggard has caught up. */
+  writeAnswered(): boolean {
+    const { size } = this.laggards;
+    for (const [node, state] of this.laggards) if (state === 'applying') this.laggards.delete(node);
+    return this.laggards.size < size;
+  }
 
   /** Returns whether the claims may have changed. */
   role(node: NodeId, { role, term, leader, demoted }: Extract<ProtocolEvent, { type: 'role' }>): boolean {

@@ -1,18 +1,3 @@
-/**
- * Tracks a service's leader, the periods without one and their causes, from roles, suspicions, membership and node
- * events.
- *
- * A leader *works* while its node runs and it is in contact, both ways, with a majority of the voters, or with as many as its
- * replication scheme needs. From the moment when no leader works until one does there is an *episode*, with one cause:
- * - `loss of quorum` as soon as no node runs that is in contact with a majority, then up to the end of the episode
- *   (`too few replicas` for a scheme that needs no majority);
- * - `split vote` from the first round of voting without a winner on;
- * - else how the leader was lost: see `leader-loss.ts`.
- *
- * Changes at one instant are taken together: they are evaluated when an observation of a later time arrives. Without
- * `connected`, all nodes are taken to be in contact; a leader that is deposed while it seems to work then opens an
- * episode after the fact, at the time when its successor began to suspect it.
- */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId, ProtocolObservation } from '../../kernel/observation.ts';
@@ -20,8 +5,9 @@ import type { Trace } from '../../kernel/trace.ts';
 import { closeEpisode, type Episode, openEpisode } from './episodes.ts';
 import type { FaultLog } from './fault-log.ts';
 import { type Condition, deferChanges, degradedBy, type HealthLog, setCondition } from './health.ts';
-import { heldUpBy, type LeadershipState } from './leader-loss.ts';
+import { heldUpBy, type LeadershipState, waitsForLaggard } from './leader-loss.ts';
 import { type Leader, LeaderReports } from './leader-reports.ts';
+import { blameForMissingVoters, sourceOfFullDisks } from './missing-voters.ts';
 import { createVoters, type VotersOptions } from './voters.ts';
 
 export interface LeadershipLog extends HealthLog {
@@ -49,6 +35,8 @@ class LeadershipHistory {
   unanswered: Episode | undefined = undefined;
   /** The leader that worked last. */
   private leader: Leader | undefined = undefined;
+  /** The blame for the latest lack of voters in the open episode. It also covers the recovery from that. */
+  private shortage: ReturnType<typeof blameForMissingVoters> | undefined = undefined;
   private readonly state: LeadershipState;
   private readonly options: LeadershipOptions;
 
@@ -70,17 +58,26 @@ class LeadershipHistory {
   }
 
   private withoutLeader(time: Micros): void {
-    const { voters, reports, tooFew } = this.state;
+    const { voters, reports } = this.state;
     const { leader, conditions } = this;
     const opens = this.episode === undefined;
     // Only a leader that stepped down by itself knows since when it had no majority.
     const witness = leader !== undefined && !reports.claims.has(leader.node) ? leader.node : undefined;
     const episode = this.episode ?? this.open(time, witness);
     this.episode = episode;
-    const before = conditions.at(-1);
-    const hasLostQuorum = !voters.hasQuorum() || (before?.episode === episode && before.cause === tooFew);
-    const cause = hasLostQuorum ? tooFew : episode.splitVotes > 0 ? 'split vote' : episode.cause;
-    setCondition(conditions, { time: opens ? episode.start : time, state: 'down', cause, episode });
+    if (opens) this.shortage = undefined;
+    if (!voters.hasQuorum()) this.shortage = blameForMissingVoters(this.state, time, this.shortage?.source);
+    const cause = episode.splitVotes > 0 ? 'split vote' : episode.cause;
+    const source =
+      cause === 'disk full' && leader !== undefined
+        ? sourceOfFullDisks(this.state, [leader.node], episode.start)
+        : undefined;
+    setCondition(conditions, {
+      time: opens ? episode.start : time,
+      state: 'down',
+      episode,
+      ...(this.shortage ?? { cause, source }),
+    });
   }
 
   private withLeader(time: Micros, next: Leader): void {
@@ -99,7 +96,8 @@ class LeadershipHistory {
     if (leader?.term !== next.term) state.reports.newTerm();
     this.leader = next;
     this.episode = undefined;
-    const obstacle = this.options.waitsForEach === true ? heldUpBy(state, next.node) : undefined;
+    const obstacle =
+      this.options.waitsForEach === true ? heldUpBy(state, next.node) : waitsForLaggard(state, next.node);
     setCondition(conditions, { time, ...degradedBy(obstacle) });
   }
 
@@ -132,6 +130,10 @@ function takeReport(
     case 'transfer':
       reports.transferring = event.phase !== 'aborted';
       return waitsForEach;
+    case 'snapshot':
+      if (event.action !== 'installed') return false;
+      reports.laggards.set(node, 'installing');
+      return true;
     case 'membership':
       return voters.membership(process, event);
     default:
@@ -166,10 +168,14 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     const isNew = voters.heard(process, node);
     if (takeReport(state, history.episode, observation, waitsForEach) || isNew) changeAt(time);
   });
+  trace.subscribe('apply', ({ service: of, node }) => {
+    if (reports.laggards.size > 0 && of === service && reports.laggards.has(node))
+      reports.laggards.set(node, 'applying');
+  });
   trace.subscribe('operation', ({ time, service: target, type, f }) => {
     settle(time);
-    if (history.episode === undefined && history.unanswered === undefined) return;
     if (target !== service || type !== 'ok' || f === 'read') return;
+    if (reports.laggards.size > 0 && reports.writeAnswered()) changeAt(time);
     // A node leads after all: contact may come back without an observation, as on a flapping link.
     if (history.episode !== undefined) changeAt(time);
     if (history.unanswered !== undefined) history.unanswered.answered = time;

@@ -37,8 +37,8 @@ export interface Voters {
   downReason(node: NodeId): DownReason | undefined;
   /** Both ways; a node is in contact with itself. */
   inContact(a: NodeId, b: NodeId): boolean;
-  /** The node runs and is in contact with a majority. */
-  hasMajority(node: NodeId): boolean;
+  /** The node runs and is in contact with a majority, of which every voter `counts`. */
+  hasMajority(node: NodeId, counts?: (voter: NodeId) => boolean): boolean;
   /** The node runs and is in contact with enough voters to serve as the leader. */
   canLead(node: NodeId): boolean;
   /** Some voter is in contact with enough others to become the leader and serve. */
@@ -72,10 +72,11 @@ export function createVoters(options: VotersOptions): Voters {
     a === b || b === UNKNOWN_NODE || (runs(b) && (connected === undefined || (connected(a, b) && connected(b, a))));
   const votesOf = (group: readonly NodeId[]): number =>
     votes === undefined ? group.length : group.reduce((sum, node) => sum + votes(node), 0);
-  const majorityOf = (node: NodeId, group: readonly NodeId[]): boolean =>
-    group.length === 0 || votesOf(group.filter((other) => inContact(node, other))) * 2 > votesOf(group);
-  const hasMajority = (node: NodeId): boolean =>
-    runs(node) && majorityOf(node, incoming()) && majorityOf(node, outgoing());
+  const majorityOf = (node: NodeId, group: readonly NodeId[], counts: (voter: NodeId) => boolean): boolean =>
+    group.length === 0 ||
+    votesOf(group.filter((other) => counts(other) && inContact(node, other))) * 2 > votesOf(group);
+  const hasMajority = (node: NodeId, counts: (voter: NodeId) => boolean = () => true): boolean =>
+    runs(node) && majorityOf(node, incoming(), counts) && majorityOf(node, outgoing(), counts);
   const reached = (node: NodeId): NodeId[] => (runs(node) ? incoming().filter((other) => inContact(node, other)) : []);
   const canLead = (node: NodeId): boolean => {
     if (membersNeeded === undefined) return hasMajority(node);

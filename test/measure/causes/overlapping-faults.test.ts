@@ -1,0 +1,61 @@
+/** Blame goes to the fault that keeps a service down, and not to one that only happens to be there. */
+import { describe, expect, it } from 'vitest';
+import type { CauseGroup } from '../../../src/measure/causes/attribution.ts';
+import { resultOfText } from '../../simulation/run-text.ts';
+
+function tablesOf(service: string, faults: string, load = 'arrivals: {constant: 5/s}', topology = '') {
+  const { causes } = resultOfText(`name: overlap
+duration: 70s
+warmup: 5s
+topology: {nodes: 3, ${topology}}
+services: {s: {${service}}}
+clients: {users: {target: s, timeout: 1s, ${load}}, probes: {kind: probe, target: s, every: 1s, timeout: 1s}}
+faults: [${faults}]`).summary;
+  return [causes!.downtime, causes!.lostRequests];
+}
+
+const shareOf = (groups: readonly CauseGroup[], name: string): number =>
+  groups.find((group) => group.name === name)?.share ?? 0;
+
+const STORES = ['consensus: raft', 'consensus: multi-paxos', 'replication: primary-backup', 'replication: quorum'].map(
+  (how) => `kind: replicated-store, ${how}`,
+);
+
+describe.each([
+  ...STORES,
+  'kind: pool, serviceTime: 1ms',
+  'kind: sharded-store, ranges: 2',
+  'kind: file-system, blocks: 10',
+])('with %s', (service) => {
+  it('a fault within the outage of another gets no blame', () => {
+    const faults = '{name: first, crash: nodes of s, at: 5s, for: 40s}, {name: idle, stop: n1, at: 10s, for: 25s}';
+    for (const { bySource } of tablesOf(service, faults)) expect(shareOf(bySource, 'first')).toBeGreaterThan(0.95);
+  });
+
+  it('a fault that has ended passes the blame to the one that remains', () => {
+    const faults =
+      '{name: first, crash: nodes of s, at: 5s, for: 10s}, {name: second, crash: nodes of s, at: 10s, for: 45s}';
+    for (const { bySource } of tablesOf(service, faults)) expect(shareOf(bySource, 'second')).toBeGreaterThan(0.7);
+  });
+});
+
+const WRITES = 'arrivals: {constant: 40/s}, mix: {write: 100%}, keys: {uniform: 300}, valueSize: 10kB';
+
+it.each(STORES.slice(0, 3))('disks that fill up are not blamed on a stopped follower (%s)', (service) => {
+  for (const { byCause, bySource } of tablesOf(
+    service,
+    '{stop: a follower of s, at: 1s}',
+    WRITES,
+    'node: {disk: {capacity: 12MB}}',
+  )) {
+    expect(shareOf(byCause, 'disk full')).toBeGreaterThan(0.9);
+    expect(shareOf(bySource, 'no fault')).toBeGreaterThan(0.9);
+  }
+});
+
+it('a majority that needs a replica in a loop of snapshots has the cause replica lag', () => {
+  const service = `${STORES[0]}, options: {snapshotEvery: 40, snapshotKeep: 10, leaderPreference: voter-order}`;
+  const faults = '{stop: n3, at: 5s, for: 5s}, {stop: n2, at: 40s}';
+  for (const { byCause } of tablesOf(service, faults, WRITES, 'links: {same-zone: {bandwidth: 1MB/s}}'))
+    expect([byCause[0].name, shareOf(byCause, 'unknown')]).toEqual(['replica lag', 0]);
+});
