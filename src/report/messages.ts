@@ -1,6 +1,7 @@
 /** The notes that accompany the metrics of a result, on the page and in the terminal. */
 
 import { formatShare } from '../core/units/format-quantity.ts';
+import { UNANSWERED } from '../measure/measured-requests.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../measure/rare-events/rare-events-summary.ts';
 import type { RepairPhases, Result, Summary } from '../measure/result.ts';
@@ -160,13 +161,25 @@ export function rareEventsSentences(rare: RareEventsSummary): string[] {
 }
 
 /** Leads with the lost requests, since one of unknown outcome got no answer either. */
-export function lostRequestsSentence({ attempted, failed, unknown }: RequestCounts, separator?: string): string {
+export function lostRequestsSentence(
+  { attempted, failed, unknown }: RequestCounts,
+  errors: Summary['errors'],
+  separator?: string,
+): string {
   const count = (value: number): string => formatCount(value, separator);
   if (failed + unknown === 0) return `None of ${count(attempted)} requests was lost.`;
   const lost = `${count(failed + unknown)} of ${count(attempted)} requests were lost`;
-  if (unknown === 0) return `${lost}; all of them failed.`;
-  if (failed === 0) return `${lost}; none got an answer.`;
-  return `${lost}: ${count(failed)} failed, ${count(unknown)} got no answer.`;
+  // As in the table of lost requests, the error decides. `failed` also counts reads that timed out, because they had no effect.
+  const { timeout = 0, [UNANSWERED]: open = 0 } = errors;
+  const others = Object.keys(errors).some((reason) => reason !== 'timeout' && reason !== UNANSWERED);
+  const ways = Object.entries({
+    failed: others ? failed + unknown - timeout - open : 0,
+    'timed out': timeout,
+    [`were ${UNANSWERED}`]: open,
+  }).filter(([, requests]) => requests > 0);
+  if (ways.length === 0) return `${lost}.`;
+  if (ways.length === 1) return `${lost}; all of them ${ways[0][0]}.`;
+  return `${lost}: ${ways.map(([way, requests]) => `${count(requests)} ${way}`).join(', ')}.`;
 }
 
 type RequestCounts = NonNullable<Summary['availability']['requests']>;

@@ -66,3 +66,18 @@ describe('overrides', () => {
     expect(problems(['runs', ''])).toEqual(['--set runs:1:1: no value is given for runs']);
   });
 });
+
+it('sets an option of an algorithm that is given by name alone', () => {
+  const parse = (balancer: string, overrides: [string, string][]) =>
+    parseScenario(
+      {
+        name: 's',
+        sha256: '',
+        text: `name: s\nduration: 1s\nservices: {web: {kind: pool, instances: 2, serviceTime: 1ms, balancer: ${balancer}}}`,
+      },
+      { overrides },
+    );
+  const varied = parse('ring-hash', [['services.web.balancer.ring-hash.virtualNodes', '3']]);
+  const written = parse('{ring-hash: {virtualNodes: 3}}', []);
+  expect(varied.ok ? varied.scenario : varied.problems).toEqual(written.ok && written.scenario);
+});

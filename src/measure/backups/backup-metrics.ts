@@ -120,7 +120,7 @@ function summarizeJobs(jobs: readonly RunBackupJob[]): BackupSummary {
   };
 }
 
-function notes(
+function warnings(
   store: string,
   { damages, lostForGood = 0, unresolved = 0, lackedRoom = 0, completed }: BackupSummary,
 ): string[] {
@@ -170,5 +170,5 @@ export const backupFamily: MetricFamily<RunBackups, BackupSummary> = {
     ]),
     ...(job?.overdueSeconds === undefined ? [] : ['duration', 'maxAge']),
   ],
-  notes,
+  warnings,
 };

@@ -39,7 +39,7 @@ export function requestsSentence(result: Result): Html | undefined {
     `By request: ${AVAILABILITY_DEFINITIONS.requests}.`,
     userUptime && `By user: ${AVAILABILITY_DEFINITIONS.userUptime}.`,
   ];
-  return html`<p>${lostRequestsSentence(counts)}</p>
+  return html`<p>${lostRequestsSentence(counts, result.summary.errors)}</p>
 <details><summary>How availability is counted</summary><p class="quiet">${definitions.filter((text) => text !== undefined).join(' ')} A request counts if it was made in the
 measured period, with its final outcome, even if that came after the period.</p></details>`;
 }

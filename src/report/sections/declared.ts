@@ -47,9 +47,10 @@ const sectionOfFamily = (family: MetricFamily, heading: string, withZeros: boole
       .flatMap((each) => rowsOf(summary, family, ...each))
       .filter(({ value }) => withZeros || value !== '0');
     const notes = services.flatMap((each) => notesOf(family, ...each)).map((text) => note(text, 'notice'));
+    const warnings = services.flatMap((each) => family.warnings?.(...each) ?? []).map((text) => note(text, 'warning'));
     if (rows.length + notes.length === 0) return [];
     const first: TableColumn<Row> = [heading, null, ({ service, metric }) => `${service} ${metric}`];
-    return [tableOf(medium, rows, [first, ...COLUMNS], { nameWidth: 40 }), ...notes];
+    return [tableOf(medium, rows, [first, ...COLUMNS], { nameWidth: 40 }), ...warnings, ...notes];
   },
 });
 

@@ -31,7 +31,7 @@ export const objectiveSection: ReportSection = {
       tableOf(medium, [objective], columns),
       note(
         objectiveSentence(objective, medium.separator),
-        runsMet < runs || isUndecided(objective) ? 'notice' : undefined,
+        runsMet < runs ? 'warning' : isUndecided(objective) ? 'notice' : undefined,
       ),
       medium.isPage && note(LEGEND, 'quiet'),
     ];

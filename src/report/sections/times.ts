@@ -46,7 +46,11 @@ export const timesSection: ReportSection = {
     ];
     const table = tableOf(medium, rows, columns, { nameWidth: 22, rowsMax: failovers.length + LATENCIES_MAX });
     const missing = unansweredSentence(summary);
-    if (isPage) return [table];
-    return rows.length === 0 && missing === undefined ? [] : [table, note(missing), note(simulatedSentence(summary))];
+    const cutOff =
+      summary.failover.censored !== undefined && note('A failover had not ended when its run did.', 'warning');
+    if (isPage) return [table, cutOff];
+    return rows.length === 0 && missing === undefined
+      ? []
+      : [table, cutOff, note(missing), note(simulatedSentence(summary))];
   },
 };

@@ -93,7 +93,7 @@ function availabilitySection(result: Result, paint: Paint, width: number, isBrie
   if (requests === undefined) return lines;
   // The first lines of a sequential result name the basis of its counts.
   const runs = result.summary.estimate === undefined ? 1 : result.scenario.runs;
-  const lost = `${lostRequestsSentence(requests, ' ')}${runs > 1 ? ` These are totals of ${runs} runs.` : ''}`;
+  const lost = `${lostRequestsSentence(requests, result.summary.errors, ' ')}${runs > 1 ? ` These are totals of ${runs} runs.` : ''}`;
   return [...lines, ...wrap(lost, width - 2).map((line) => `  ${line}`)];
 }
 
@@ -145,14 +145,12 @@ function violationSection(result: Result, paint: Paint, width: number): Section 
   if (count === 0) return [`${paint('bold', 'Violations')}  ${open.length === 0 ? 'none' : 'none found'}`, ...open];
   return [
     `${paint('bold', 'Violations')}  ${paint('red', formatCount(count, ' '))}`,
-    ...result.violations
-      .slice(0, MAX_VIOLATIONS)
-      .map((violation) =>
-        plain(
-          `  ${violation.property}, seed ${violation.seed}, at ${formatSeconds(violation.atSeconds)}: ${violation.detail}`,
-          width,
-        ),
-      ),
+    ...result.violations.slice(0, MAX_VIOLATIONS).flatMap(({ property, seed, atSeconds, detail }) =>
+      `${property}, seed ${seed}, at ${formatSeconds(atSeconds)}: ${detail}`
+        .split('\n')
+        .flatMap((line) => wrap(plain(line, Number.MAX_SAFE_INTEGER), width - 4))
+        .map((line, i) => (i === 0 ? '  ' : '    ') + line),
+    ),
     ...left(MAX_VIOLATIONS, Math.max(count, result.violations.length)).map(([text]) => `  ${text}`),
     ...open,
   ];
@@ -165,6 +163,8 @@ interface SummaryPart {
   readonly rank?: number;
   /** What the brief form shows of the part if it leaves it out. */
   readonly warnings?: Section;
+  /** It shows that something went wrong, so it comes before the other parts and is never left out. */
+  readonly isWrong?: boolean;
 }
 
 function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean): SummaryPart[] {
@@ -175,19 +175,24 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
   const ranked = (rank: number, { heading, blocks: blocksOf }: ReportSection): SummaryPart => {
     const blocks = blocksOf(result, TERMINAL);
     const warnings = blocks
-      .flatMap((block) =>
-        block && 'text' in block && (block.tone === 'notice' || block.tone === 'warning') ? block : [],
-      )
+      .flatMap((block) => (block && 'text' in block && block.tone === 'notice' ? block : []))
       .flatMap(({ text, subject = heading }) => wrap(plain(`${subject}: ${text}`, 800), width))
       .map((line) => paint('yellow', line));
-    return { heading, rank, sections: typesetBlocks(blocks, paint, width), warnings };
+    const isWrong = blocks.some((block) => block && 'text' in block && block.tone === 'warning');
+    return {
+      heading,
+      rank: isWrong ? undefined : rank,
+      sections: typesetBlocks(blocks, paint, width),
+      warnings,
+      isWrong,
+    };
   };
   const classes = classesSection
     .blocks(result, TERMINAL)
     .map((block) => (isBrief ? block && 'rows' in block && { ...block, rowsMax: BRIEF_CLASSES } : block));
   // The largest causes are in the first of these tables that the result has.
   const causes = summary.estimate?.classes.length ? 'classes' : summary.downtime.length > 0 ? 'downtime' : 'requests';
-  return [
+  const [title, ...parts]: SummaryPart[] = [
     always([
       `${paint('bold', plain(result.scenario.name, width - 12))}  ${paint(colour, verdict)}`,
       ...wrap(coverageSentence(result, isBrief).replaceAll('\u202f', ' '), width).map((line) => paint('dim', line)),
@@ -219,8 +224,14 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
     ranked(2, timesSection),
     ...serviceSections().map((section) => ranked(3, section)),
     ...declaredSections({ withZeros: !isBrief }).map((section) => ranked(1, section)),
-    always(expectationSection(result, paint), violationSection(result, paint, width)),
+    {
+      ...always(expectationSection(result, paint)),
+      isWrong: result.expectations.some(({ pass, undecided }) => !pass && !undecided),
+    },
+    { ...always(violationSection(result, paint, width)), isWrong: summary.violations > 0 },
   ];
+  // The verdicts, which otherwise close the summary, lead what went wrong.
+  return [title, ...parts.filter(({ isWrong }) => isWrong).reverse(), ...parts.filter(({ isWrong }) => !isWrong)];
 }
 
 const linesOf = (sections: readonly Section[]): string[] =>

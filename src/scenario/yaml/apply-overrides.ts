@@ -40,6 +40,8 @@ const place = (
     const placed = place(node.items[index], rest, value, at, reporter);
     return placed && { ...node, items: node.items.with(index, placed) };
   }
+  // An algorithm's name alone is short for a mapping from that name to its options.
+  if (node.type === 'scalar' && node.text === segment) return place(emptyMap(node), segments, value, at, reporter);
   if (node.type === 'scalar' && !isNothing(node)) return reporter.report(at, messages.overrideThroughScalar(node.path));
   const map = node.type === 'map' ? node : emptyMap(node);
   if (segment === '*' && map.entries.length > 0) {

@@ -89,7 +89,7 @@ function chartsOf({ samples = [] }: FileRun): DeclaredChart[] {
   return [blocks, traffic].filter((chart) => chart.points.some(({ value }) => value > 0));
 }
 
-export const fileFamily: MetricFamily<FileRun> = {
+export const fileFamily: MetricFamily<FileRun, Readonly<Record<string, unknown>>> = {
   section: 'files',
   position: 140,
   title: 'File systems',
@@ -103,5 +103,7 @@ export const fileFamily: MetricFamily<FileRun> = {
     ...durabilityOf(runs),
   }),
   censored: ({ endsUnderReplicated }) => (endsUnderReplicated ? ['longestUnderReplicated'] : []),
+  warnings: (service, { blocksLost }) =>
+    (blocksLost as MeanOverRuns | undefined)?.mean ? [`Blocks of ${service} were lost.`] : [],
   charts: chartsOf,
 };

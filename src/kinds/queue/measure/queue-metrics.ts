@@ -163,18 +163,31 @@ function describeSums({ missed, ...others }: Sums, runs: number): Partial<QueueS
 
 const CAUSES_SHOWN = 5;
 
-function notes(queue: string, { undrainedRuns, misses = [] }: QueueSummary): string[] {
+function notes(queue: string, { misses = [] }: QueueSummary): string[] {
   const causes = misses.slice(0, CAUSES_SHOWN).map(({ service, cause, source, sourceKind, count }) => {
     const share = Number(((100 * count) / total(misses)).toPrecision(3));
     return `${share} % ${service}, ${cause}${sourceKind === 'none' ? '' : ` (${source})`}`;
   });
+  return causes.length === 0 ? [] : [`Why messages of ${queue} missed the objective: ${causes.join('; ')}.`];
+}
+
+const meanOf = (summary: QueueSummary, metric: string): number =>
+  (summary[metric] as MeanOverRuns | undefined)?.mean ?? 0;
+
+const DROPPED = { lost: 'were lost', expired: 'expired', deadLetters: 'became dead letters' };
+
+function warnings(queue: string, summary: QueueSummary): string[] {
+  const { undrainedRuns } = summary;
+  const late = Number((100 * (1 - meanOf(summary, 'attained'))).toPrecision(3));
+  const runs = undrainedRuns === 1 ? '1 run' : `${undrainedRuns} runs`;
   return [
-    ...(causes.length === 0 ? [] : [`Why messages of ${queue} missed the objective: ${causes.join('; ')}.`]),
-    ...(undrainedRuns === 0
-      ? []
-      : [
-          `The backlog of ${queue} had not drained at the end of ${undrainedRuns === 1 ? '1 run' : `${undrainedRuns} runs`}.`,
-        ]),
+    ...(meanOf(summary, 'budgetUsed') > 1
+      ? [`${queue} missed its objective: ${late} % of its messages were not processed in time.`]
+      : []),
+    ...(undrainedRuns > 0 ? [`The backlog of ${queue} had not drained at the end of ${runs}.`] : []),
+    ...Object.entries(DROPPED).flatMap(([metric, fate]) =>
+      meanOf(summary, metric) > 0 ? `Messages of ${queue} ${fate}.` : [],
+    ),
   ];
 }
 
@@ -212,5 +225,8 @@ export const queueFamily: MetricFamily<RunQueue, QueueSummary> = {
   sums,
   describeSums,
   notes,
+  warnings,
+  duplicateShare: (summary) =>
+    meanOf(summary, 'duplicates') / (meanOf(summary, 'duplicates') + meanOf(summary, 'processed') || 1),
   charts,
 };

@@ -66,7 +66,7 @@ const CHARTS = {
 /** A disk with less room than this share has refused a write, or is about to. */
 const FULL = 0.99;
 
-function notes(
+function warnings(
   store: string,
   { replicasWithoutRoom, fullestDisk }: Readonly<Record<string, MeanOverRuns | undefined>>,
 ): string[] {
@@ -92,7 +92,8 @@ export const rangeFamily: MetricFamily<RangesRun, Readonly<Record<string, MeanOv
       runs.map(({ values }) => values),
       seconds,
     ),
-  notes,
+  warnings,
+  hottestRange: ({ hottestRange }) => hottestRange?.mean,
   charts: ({ series }) =>
     Object.entries(CHARTS)
       .map(([key, chart]) => ({ ...chart, points: series?.[key as keyof typeof CHARTS] ?? [] }))

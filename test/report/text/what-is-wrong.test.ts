@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+import type { Result } from '../../../src/measure/result.ts';
+import { renderSummary } from '../../../src/report/text/summary.ts';
+import { resultOfText } from '../../simulation/run-text.ts';
+
+const brief = (result: Result): string => renderSummary(result, { color: false, width: 80, isBrief: true });
+
+const run = (services: string, rest: string): Result =>
+  resultOfText(
+    `name: wrong\nduration: 30s\nservices: {${services}}\nclients: {users: {target: s, arrivals: {constant: 2/s}, timeout: 1s, retry: none}}\n${rest}`,
+  );
+
+const STORE = 's: {kind: replicated-store, instances: 3, consensus: raft}';
+
+describe('the brief summary', () => {
+  it.each([
+    [
+      's missed its objective',
+      's: {kind: queue, instances: 1, objective: 99% within 1s}, w: {kind: pool, instances: 1, waitTime: 5s, consumes: s}',
+      '',
+    ],
+    [
+      'Blocks of s were lost',
+      's: {kind: file-system, instances: 3, blocks: 5}',
+      'faults: [{wipe: nodes of s, at: 5s, for: 1s}]',
+    ],
+    ['lost for good', STORE, 'faults: [{delete-data: nodes of s, detect: 1s, at: 5s}]'],
+    ['A failover had not ended', STORE, 'faults: [{crash: nodes of s, at: 5s}]'],
+    ['✗ errors > 0', STORE, 'expect: [errors > 0]'],
+  ])('says "%s" before the availability', (text, services, rest) => {
+    expect(brief(run(services, rest)).split('\nAvailability')[0]).toContain(text);
+  });
+
+  it('begins with the whole text of a violation', () => {
+    const result = run(STORE, 'faults: [{crash: nodes of s, at: 5s}]\nverify: {liveness: {after: 6s, within: 20s}}');
+    const words = (text: string): string => text.replace(/\s+/g, ' ');
+    expect(words(brief(result).split('\n\n')[1])).toContain(words(result.violations[0].detail));
+  });
+
+  it('says that reads timed out, in the headline as in the table', () => {
+    expect(brief(run(STORE, 'faults: [{pause: nodes of s, at: 5s, for: 3s}]'))).toMatch(
+      /timed out\.\n.*\n {2}timed out +\d/s,
+    );
+  });
+});
