@@ -167,7 +167,7 @@ describe('the placement driver', () => {
     const { values, result } = run(text);
     expect(values).toMatchObject({ moves: 3, replicasWithoutRoom: 3, converged: 0 });
     expect(values.fullestDisk).toBeCloseTo((7 * 64) / 500, 2);
-    expect(rangeFamily.notes?.('db', summaryOf(rangeFamily, [rangesOf(result)], [40]))).toEqual([
+    expect(rangeFamily.warnings?.('db', summaryOf(rangeFamily, [rangesOf(result)], [40]))).toEqual([
       expect.stringContaining('no disk had room'),
     ]);
   });

@@ -155,7 +155,7 @@ describe('a restore', () => {
   ])('does not end if the backup does not fit: %s', (store) => {
     const run = measured({ duration: '20s', store, faults: corruption('1s', '0s'), clients: '' });
     expect(run).toMatchObject({ lackedRoom: 1, unresolved: 1, restores: [] });
-    expect(backupFamily.notes?.('db', summaryOf(backupFamily, [run], [20])).at(-1)).toContain(
+    expect(backupFamily.warnings?.('db', summaryOf(backupFamily, [run], [20])).at(-1)).toContain(
       'too small for the backup',
     );
   });
@@ -183,7 +183,7 @@ describe('data is lost for good', () => {
     expect(run).toMatchObject({ lostForGood: 1, unresolved: 0, restores: [] });
     const summary = summaryOf(backupFamily, [run], [400]);
     expect(summary).not.toHaveProperty('rpo');
-    expect(backupFamily.notes?.('db', summary)[0]).toContain('Data of db was lost for good in 1 of 1 cases');
+    expect(backupFamily.warnings?.('db', summary)[0]).toContain('Data of db was lost for good in 1 of 1 cases');
   });
 
   it('only in the store that the fault names, if stores share nodes', () => {
