@@ -15,6 +15,8 @@ export const LONG_TESTS: readonly string[] = [
   'simulation/fast-forward/gray-faults',
   'simulation/fast-forward/limits',
   'simulation/fast-forward/random-systems',
+  'simulation/incidents/arithmetic',
+  'simulation/incidents/estimate',
   'simulation/skipping/every-metric',
   'simulation/skipping/time-skipper',
   'testing/check-cluster',

@@ -4,11 +4,11 @@
  * `wanted` what the project has set itself. `once`: it takes minutes, and one round will do.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { hasCommit } from './baseline.mjs';
 import { SAMPLE } from './cases/find-bugs.mjs';
 import { LOGS } from './cases/linearizability.mjs';
-import { LARGE } from './cases/long-scenario.mjs';
+import { LARGE, ORDINARY, PLUGIN, TEMPLATES } from './cases/long-scenario.mjs';
 import { CHROMIUM } from './cases/playground.mjs';
 import { simpyVersion } from './cases/simpy.mjs';
 
@@ -17,8 +17,8 @@ const MINUTE = 60e6;
 const TIERS_BASELINE = '9fc92af';
 /** The hunter is measured beside this commit. */
 const HUNT_BASELINE = 'cda9214';
-/** The estimate by incidents is measured beside the sequential runs of this commit. */
-const SEQUENTIAL_BASELINE = '9fc92af';
+/** The estimate by incidents is measured beside this commit. */
+const ESTIMATE_BASELINE = '8e3bc4e';
 const millions = ({ events, seconds }) => `${(events / seconds / 1e6).toFixed(2)} M events/s`;
 const thousands = (count, seconds) => `${Math.round(count / seconds / 1000)} k`;
 
@@ -32,14 +32,25 @@ function longScenarioRows(quick) {
     once: true,
     parameters: { command: 'run', warm: false, repeats: 1, ...parameters },
   });
-  const shop = (subject, wanted, more) => row('shop', subject, wanted, { file: 'scenarios/shop.yaml', ...more });
-  const precise = shop('± 0.05 nines', '6 ×', { words: ['--precision', '0.05'] });
-  if (quick) return [precise];
+  const earlier = (now) => ({
+    ...now,
+    subject: `${now.subject}, commit ${ESTIMATE_BASELINE}`,
+    wanted: undefined,
+    parameters: { ...now.parameters, commit: ESTIMATE_BASELINE },
+    ...(!hasCommit(ESTIMATE_BASELINE) && { skipped: 'the commit is not in the git history of this folder' }),
+  });
+  const besideEarlier = (now) => [earlier(now)].flatMap((before) => [before, { ...now, beside: before }]);
+  const shop = row('shop', 'run', '0.67 ×', { file: 'scenarios/shop.yaml' });
+  if (quick) return [shop];
+  const inFolder = (group, folder, more) =>
+    (existsSync(folder) ? readdirSync(folder) : []).map((name) =>
+      row(group, name, '0.25 ×', { file: folder + name, ...more }),
+    );
   const large = (name, subject, wanted, more) => ({
     ...row(`${name} services`, subject, wanted, { file: `${LARGE}${name}-services.yaml`, ...more }),
     ...(!existsSync(LARGE) && { skipped: 'the large scenarios are not there' }),
   });
-  const ten = large('ten', 'run', '2 ×');
+  const [tenBefore, ten] = besideEarlier(large('ten', 'run', '0.67 ×'));
   const tenfold = (subject, wanted, values) => ({
     ...large('ten', `10 × the ${subject}`, `${wanted} of its run`, {
       words: values.flatMap((value) => ['--set', value]),
@@ -49,15 +60,14 @@ function longScenarioRows(quick) {
   const backends = [0, 1, 2, 3, 4, 5].map((i) => `services.s${i}`);
   const faster = (path) => `${path}.serviceTime={lognormal: {median: 2ms, p99: 10ms}}`;
   return [
-    {
-      ...shop(`commit ${SEQUENTIAL_BASELINE}`, undefined, { commit: SEQUENTIAL_BASELINE }),
-      ...(!hasCommit(SEQUENTIAL_BASELINE) && { skipped: 'the commit is not in the git history of this folder' }),
-    },
-    precise,
-    large('twelve', 'run', '4 ×'),
-    large('twelve', 'compare', '1 ×', { command: 'compare' }),
+    ...besideEarlier(shop),
+    ...inFolder('template', TEMPLATES),
+    ...inFolder('ordinary', ORDINARY, { words: ['--plugin', PLUGIN] }),
+    ...besideEarlier(large('twelve', 'run', '0.67 ×')),
+    ...besideEarlier(large('twelve', 'compare', '0.67 ×', { command: 'compare' })),
+    tenBefore,
     ten,
-    large('thirty', 'run', '0.2 ×'),
+    ...besideEarlier(large('thirty', 'run', '0.67 ×')),
     tenfold('years', '1 ×', ['duration=10y']),
     tenfold('machines', '0.2 ×', ['services.web.instances=260', ...backends.map((path) => `${path}.instances=110`)]),
     tenfold('requests', '0.2 ×', [

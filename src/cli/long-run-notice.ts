@@ -39,7 +39,7 @@ export function watchRunTime(
     const total = spent / share;
     if (told === undefined ? total - spent < LONG : Math.max(total / told.total, told.total / total) < REVISED) return;
     const subject = runs === 1 ? 'this run' : `these ${runs} runs`;
-    const time = `${subject} will take roughly ${formatDuration(roughly(total) * SECOND)} of CPU time`;
+    const time = `${subject} will take roughly ${roughTime(total)} of CPU time`;
     say(told === undefined ? time + reasonOf(scenarios, skip) : `revised estimate: ${time}`);
     told = { total, after: spent };
   };
@@ -57,7 +57,7 @@ function reasonOf(scenarios: readonly Scenario[], skip: boolean): string {
 }
 
 /** One digit of minutes, hours or days. */
-function roughly(seconds: number): number {
+export function roughTime(seconds: number): string {
   const unit = [86_400, 3600].find((each) => seconds >= each) ?? 60;
-  return Number((seconds / unit).toPrecision(1)) * unit;
+  return formatDuration(Number((seconds / unit).toPrecision(1)) * unit * SECOND);
 }

@@ -1,12 +1,15 @@
 /** `--method`: the choice between sequential runs and an estimate by incidents, for `run` and `compare`. */
 
 import { type EstimatedAll, type EstimateOptions, estimateAll } from '../campaigns/run/estimate-all.ts';
-import type { ChosenMethod } from '../measure/result.ts';
+import type { ChosenMethod } from '../measure/estimate-result.ts';
 import { tuneEngine } from '../node/tune-engine.ts';
+import type { Problem } from '../scenario/problems/problem.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { chooseMethod, LONG_RUN, whyNoEstimate } from '../simulation/incidents/choose-method.ts';
+import { chooseMethod, isDecidedByEstimate, LONG_RUN, whyNoEstimate } from '../simulation/incidents/choose-method.ts';
 import { reasons } from '../simulation/incidents/messages.ts';
+import { sequentialCpuSeconds } from '../simulation/sequential-cost.ts';
 import { UsageError } from './exit.ts';
+import { roughTime } from './long-run-notice.ts';
 import { last } from './options.ts';
 import { createProgress } from './terminal.ts';
 
@@ -19,7 +22,7 @@ export const METHOD_OPTION = {
   method: {
     string: true,
     describe:
-      'sequential: simulate each run from start to end; incidents: simulate each kind of fault briefly and weight it by its rate; auto: choose by the scenario [auto]',
+      'sequential: simulate each run from start to end; incidents: simulate a sample of the fault schedule; auto: choose by the scenario [auto]',
   },
 } as const;
 
@@ -52,6 +55,22 @@ export function readMethod(
   return (
     chosen.find(({ name }) => name === 'sequential') ??
     (needsRuns ? { name: 'sequential', reason: needsRuns } : chosen[0])
+  );
+}
+
+/** The warning that a scenario takes hours is about sequential runs, so an estimate drops it. */
+export const warningsFor = (method: ChosenMethod | undefined, warnings: readonly Problem[]): readonly Problem[] =>
+  method?.name === 'incidents' ? warnings.filter(({ code }) => code !== 'too-costly') : warnings;
+
+/** Says before the run which expectations alone rule out an estimate, and what sequential runs cost instead. */
+export function noteUnestimated(label: string, scenario: Scenario, method: ChosenMethod | undefined): void {
+  const missing = scenario.expect.filter(({ metric }) => !isDecidedByEstimate(metric));
+  if (missing.length === 0 || method?.reason !== reasons.metric(missing[0].metric)) return;
+  if (chooseMethod({ ...scenario, expect: [] }).name !== 'incidents') return;
+  const metrics = [...new Set(missing.map(({ metric }) => metric))].join(', ');
+  const cost = roughTime(sequentialCpuSeconds(scenario));
+  process.stderr.write(
+    `${label}: an estimate by incidents cannot decide ${metrics}, so the runs are sequential: about ${cost} of CPU time. Remove it from expect to get an estimate.\n`,
   );
 }
 

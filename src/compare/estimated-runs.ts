@@ -1,5 +1,6 @@
 /**
- * Turns the estimates by incidents of several variants into the values that a comparison tests. The samples are dealt into groups, and
+ * Turns the estimates by incidents of several variants into the values that a comparison tests. The samples and the drawn runs are dealt
+ * into groups, and
  * each group gives one pseudo-value: the estimate, plus the scaled deviations of the group's samples from their classes' means. The
  * pseudo-values have the estimate as their mean, and their spread is its standard error. A sample is in the same group in every variant,
  * so the groups pair the variants as seeds do.
@@ -11,15 +12,14 @@ import { YEAR } from '../core/time.ts';
 import { findMetric } from '../measure/metric-families.ts';
 import type { Sums } from '../measure/metric-family.ts';
 import { measureOfMetric } from '../simulation/expectation.ts';
+import { GROUPS } from '../simulation/incidents/census.ts';
 import type { Estimation } from '../simulation/incidents/estimation.ts';
 import { estimatedServices } from '../simulation/incidents/family-metrics.ts';
-import { availabilityOf, outcomesOf } from '../simulation/incidents/summarize-estimate.ts';
+import { availabilityOf } from '../simulation/incidents/summarize-estimate.ts';
 import { meanOf, sumOf } from '../simulation/incidents/sums.ts';
 import type { ComparedRun } from './assemble-comparison.ts';
 import type { EstimateOfMetric } from './availability-intervals.ts';
 import type { Comparison } from './comparison.ts';
-
-const GROUPS = 10;
 
 const COMPARED =
   /^(availability\.(time|requests)(\.(mean|nines|downtimeSecondsPerYear|ci95\.(lo|hi)))?|objective\.(attained|budgetUsed)|cost\.perYear|violations)$/;
@@ -29,12 +29,16 @@ export const isComparedByIncidents = (metric: string): boolean =>
   COMPARED.test(metric) || findMetric(metric)?.metric.estimated !== undefined;
 
 function pseudoValues(estimation: Estimation, amount: string): number[] {
-  const deviations = new Array<number>(GROUPS).fill(0);
+  const deviations = estimation.groupDeviations(amount);
   for (const stratum of estimation.strata) {
     const own = estimation.values(stratum, amount);
     // A single sample is compared with those of the class's peers.
     const around =
-      own.length > 1 ? own : estimation.peersOf(stratum).flatMap((peer) => estimation.values(peer, amount));
+      own.length > 1
+        ? own
+        : estimation
+            .peersOf(stratum)
+            .flatMap((peer) => estimation.values(peer, amount).map((value) => (value * stratum.size) / peer.size));
     const mean = meanOf(around, (value) => value);
     // A class with few samples is in only some groups, and its deviations lack the degree of freedom of their mean.
     const lacking = around.length / Math.max(1, around.length - 1);
@@ -70,14 +74,10 @@ export function estimatedRuns(estimation: Estimation, variant: number): Compared
   const { scenario, headline } = estimation;
   const [down, cost] = ['down', 'cost'].map((amount) => pseudoValues(estimation, amount));
   const lost = pseudoMetric(estimation, { lost: 'lost', all: 'requests' }, (sums) => sums.lost / sums.all);
-  const bad = pseudoMetric(
-    estimation,
-    { unanswered: 'unanswered', slow: 'slow', all: 'objective' },
-    ({ unanswered, slow, all }) => (unanswered + slow) / all,
-  );
+  const bad = pseudoMetric(estimation, { bad: 'bad', all: 'objective' }, (sums) => sums.bad / sums.all);
   const [seconds, requests] = [estimation.whole('down'), estimation.whole('lost')];
   const objective = estimation.total('objective') > 0 ? scenario.objective : undefined;
-  const violations = sumOf(outcomesOf(estimation), (outcome) => sumOf(outcome.violations, ({ count = 1 }) => count));
+  const violations = sumOf(estimation.data.outcomes, (outcome) => sumOf(outcome.violations, ({ count = 1 }) => count));
   const availability = (name: string, share: number): Record<string, number> => ({
     [`availability.${name}`]: share,
     [`availability.${name}.downtimeSecondsPerYear`]: downtimeSecondsPerYear(share),

@@ -28,6 +28,8 @@ export type FaultSchedule =
 export interface FaultSpec {
   /** The name used by `heal` and in reports; unique in a scenario. Default `kind#position`. */
   readonly name: string;
+  /** In a sample of an estimate: the name of the fault of which this is one injection, under which it is reported. */
+  readonly partOf?: string;
   readonly kind: string;
   /**
    * Selector expressions, see `faults/target.ts`: `n1`, `leader of store`, `a follower of store`,

@@ -44,7 +44,16 @@ export function installFault(
   ): readonly NodeId[] | undefined => {
     const choices = stream(`${path}/choices`);
     const effects = stream(`${path}/effects`);
-    return parts.inject({ name, kind, targets, parameters, length: lasting, over, choices, effects })?.servers;
+    return parts.inject({
+      name: spec.partOf ?? name,
+      kind,
+      targets,
+      parameters,
+      length: lasting,
+      over,
+      choices,
+      effects,
+    })?.servers;
   };
 
   const takeAlong = (path: string, affected: readonly NodeId[]): void => {

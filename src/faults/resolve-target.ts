@@ -61,6 +61,15 @@ function membersOf(level: Level, scope: Scope | undefined, surroundings: Surroun
 export const expandEach = (target: Target, surroundings: Surroundings): Target[] =>
   target.type === 'each' ? membersOf(target.level, target.scope, surroundings) : [target];
 
+/** Replaces the random parts of a target by the nodes or places that they select. */
+export function chooseTarget(target: Target, surroundings: Surroundings, random: RandomStream): Target {
+  if (target.type === 'union')
+    return { type: 'union', parts: target.parts.map((part) => chooseTarget(part, surroundings, random)) };
+  if (target.type !== 'random') return target;
+  const parts = choose(membersOf(target.level, target.scope, surroundings), target.count, random);
+  return parts.length === 1 ? parts[0] : { type: 'union', parts };
+}
+
 /** The last one that makes a majority of those before it is one too many for a minority. */
 function shareByVotes(
   nodes: readonly NodeId[],
@@ -105,10 +114,8 @@ export function resolveTarget(target: Target, surroundings: Surroundings, random
       const majority = Math.floor(replicas.length / 2) + 1;
       return choose(replicas, target.size === 'majority' ? majority : replicas.length - majority, random);
     }
-    case 'random': {
-      const members = choose(membersOf(target.level, target.scope, surroundings), target.count, random);
-      return members.flatMap((member) => resolveTarget(member, surroundings, random));
-    }
+    case 'random':
+      return resolveTarget(chooseTarget(target, surroundings, random), surroundings, random);
     case 'union':
       return [...new Set(target.parts.flatMap((part) => resolveTarget(part, surroundings, random)))];
     case 'each':

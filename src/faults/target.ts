@@ -51,6 +51,13 @@ export const namesNode = (target: Target, name: string): boolean =>
     ? target.parts.some((part) => namesNode(part, name))
     : target.type === 'node' && target.name === name;
 
+/** Whether the machines of a target depend on which replicas lead or vote when the fault is injected. */
+export const dependsOnRoles = (target: Target): boolean =>
+  target.type === 'union' ? target.parts.some(dependsOnRoles) : ['leader', 'followers', 'share'].includes(target.type);
+
+export const isRandom = (target: Target): boolean =>
+  target.type === 'union' ? target.parts.some(isRandom) : target.type === 'random';
+
 /** The names that expressions may use. */
 export interface TargetVocabulary {
   readonly nodes: readonly string[];

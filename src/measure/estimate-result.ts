@@ -1,5 +1,6 @@
 /** What an estimate by incidents adds to a result, and which metrics it has. */
 
+import type { AvailabilityEstimate } from './availability/availability-result.ts';
 import { findMetric } from './metric-families.ts';
 
 /** How a result was obtained, and why that method was used. */
@@ -9,6 +10,7 @@ export interface ChosenMethod {
   readonly reason: string;
 }
 
+/** Results of version 0.3.0 lack `schedules`, `clients`, `requestShare`, `load` and `ifDoubled`. */
 export interface IncidentEstimate {
   /** The availability whose loss `downtimeSecondsPerYear` means in the classes and the sensitivities. */
   readonly measure: 'time' | 'requests';
@@ -18,7 +20,11 @@ export interface IncidentEstimate {
   readonly samples: number;
   readonly events: number;
   readonly fingerprint: string;
+  /** The runs whose schedules were drawn, and the share of their incidents and overlaps that lies in strata without a sample. */
+  readonly schedules?: { readonly runs: number; readonly unsampledShare: number };
   readonly steady: SteadyLoss;
+  /** The availability by request of each client and probe. */
+  readonly clients?: Readonly<Record<string, AvailabilityEstimate>>;
   /** The costliest first. With `steady`, they add up to the downtime. */
   readonly classes: readonly IncidentClassSummary[];
   /** What the overlaps that were too rare to be simulated could cost at most. It is part of the interval. */
@@ -37,6 +43,22 @@ export interface SteadyLoss {
   readonly requests: number;
   /** Without a failure among them: what the tail of their latencies could cost. It is part of the interval. */
   readonly unseenSecondsPerYear: number;
+  /** Its share of the lost requests. */
+  readonly requestShare?: number;
+  readonly load?: LoadByService;
+}
+
+export type LoadByService = Readonly<Record<string, ServiceLoad>>;
+
+export interface ServiceLoad {
+  /** `busyShare`: the CPU utilization while the node was on. Absent if the sample had a part of the load. */
+  readonly nodes: readonly {
+    readonly id: string;
+    readonly zone: string;
+    readonly requestsPerSecond: number;
+    readonly busyShare?: number;
+  }[];
+  readonly zones: readonly { readonly zone: string; readonly requestsPerSecond: number }[];
 }
 
 export interface IncidentClassSummary {
@@ -50,7 +72,11 @@ export interface IncidentClassSummary {
   readonly downSeconds: number;
   readonly downtimeSecondsPerYear: number;
   readonly standardErrorSecondsPerYear: number;
+  /** Its share of the loss by `measure`, and of the lost requests. */
   readonly share: number;
+  readonly requestShare?: number;
+  /** For the leading classes: the load of the services that a typical incident hits, until its cause ends. */
+  readonly load?: LoadByService;
   readonly samples: number;
   /** Present if the samples had a part of the load: that share. */
   readonly loadShare?: number;
@@ -73,10 +99,12 @@ export interface Sensitivity {
   readonly parameter: 'rate' | 'repair time';
   /** The relative change of the downtime for a small relative change of the parameter. */
   readonly elasticity: number;
+  /** The same if the parameter doubles. It is larger where overlaps matter. */
+  readonly ifDoubled?: number;
 }
 
 const ESTIMATED =
-  /^(availability\.(time|requests)\b|objective\.|downtime\.|lostRequests\.|errors\b|latency\.(?!.*\.max$)|failover\.(?!(.*\.)?max$)|services\..*\.availability$|cost\.|incidents$|violations$|virtualSeconds$)/;
+  /^(availability\.(time|requests|userUptime)\b|objective\.|downtime\.|lostRequests\.|errors\b|latency\.(?!.*\.max$)|failover\.(?!(.*\.)?max$)|services\..*\.availability$|cost\.|incidents$|violations$|virtualSeconds$)/;
 
 /** Whether an estimate by incidents has the metric. Its counts and sums are expected values. */
 export const isEstimated = (metric: string): boolean =>

@@ -13,7 +13,7 @@ import { measureEndpoints } from './endpoint-metrics.ts';
 import type { FaultLog } from './incidents/fault-log.ts';
 import { watchDowntime } from './incidents/watch-downtime.ts';
 import { watchLatency } from './latency.ts';
-import { watchLoad } from './load.ts';
+import { type RequestsServed, watchLoad } from './load.ts';
 import { observeUntil } from './measured-requests.ts';
 import { watchObjective } from './objective/watch-objective.ts';
 import type { MeasuredRun, ObservedStore, ObserveRunOptions } from './observe-options.ts';
@@ -38,6 +38,8 @@ export interface RunObserver {
   look(now: Micros): void;
   /** The in-flight requests of the measured period. The run continues after its end until there are none. */
   readonly inFlight: number;
+  /** The requests so far. */
+  readonly served: RequestsServed;
   /** To be called once, at the end of the run. */
   finish(facts: RunFacts): RunResult;
 }
@@ -71,6 +73,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
     get inFlight() {
       return requests.inFlight;
     },
+    served: (service, node) => services.served(service, node) ?? served(service, node),
     finish(facts) {
       const { places, incidents, failovers, system } = downtime.finish(repairs);
       const byTime = availabilityByTime(places, end - start);

@@ -25,6 +25,8 @@ export interface ServiceObservers {
   readonly stores: readonly ObservedStore[];
   nextLook(): Micros;
   look(now: Micros): void;
+  /** Undefined for a service that does not count its own requests. */
+  served(service: string, node: NodeId): number | undefined;
   /** `served`: the requests of services that do not count their own. */
   finish(
     uses: NodeUses,
@@ -59,8 +61,11 @@ export function observeServices(
     stores.filter(({ scheme }) => !scheme),
     start,
   );
+  const countedOn = (service: string, node: NodeId) =>
+    observers.flatMap((observer) => observer.load?.(service, node) ?? []).at(0);
   return {
     stores,
+    served: (service, node) => countedOn(service, node)?.requests,
     nextLook: () => observers.reduce((first, { nextLook = Infinity }) => Math.min(first, nextLook), Infinity),
     look(now) {
       for (const observer of observers) observer.look?.(now);
@@ -81,7 +86,7 @@ export function observeServices(
         }
       }
       const loadOf = (service: string, { node, busyShare, queueMean, onShare }: NodeUse): NodeLoad => {
-        const [counted] = observers.flatMap((observer) => observer.load?.(service, node) ?? []);
+        const counted = countedOn(service, node);
         return {
           id: names[node] ?? `node ${node}`,
           requests: counted?.requests ?? served(service, node),

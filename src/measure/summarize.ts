@@ -190,7 +190,7 @@ const LORENZ_POINTS = 61;
 const loadsWhileOn = (nodes: readonly NodeLoad[]): number[] =>
   nodes.flatMap(({ requests, onShare = 1 }) => (onShare < ON_SHARE_MIN ? [] : requests / onShare));
 
-function meanLoad(loads: readonly (readonly NodeLoad[])[]): LoadSummary {
+export function meanLoad(loads: readonly (readonly NodeLoad[])[]): LoadSummary {
   const measures = loads.map((nodes) => loadBalance(loadsWhileOn(nodes)));
   const curves = loads.map((nodes) => lorenzCurve(loadsWhileOn(nodes), LORENZ_POINTS));
   const over = (name: keyof (typeof measures)[number]): number => mean(measures.map((measure) => measure[name]));

@@ -6,8 +6,8 @@ import type { Result } from '../measure/result.ts';
 import type { Scene } from '../playground/embedded-data.ts';
 import type { ScenarioSource } from '../scenario/files/scenario-source.ts';
 import { printScenario } from '../scenario/print/print-scenario.ts';
-import { rankedClasses, typicalIncident } from '../simulation/incidents/describe-estimate.ts';
 import type { Estimation } from '../simulation/incidents/estimation.ts';
+import { rankedClasses, typicalIncident } from '../simulation/incidents/incident-classes.ts';
 import { writeFileWhole } from './write-file.ts';
 import { readScene, writePlayground } from './write-playground.ts';
 
@@ -25,9 +25,9 @@ export async function writeIncidents(
   if (estimate === undefined) return result;
   rmSync(join(folder, PLAY), { force: true });
   const scenes: Scene[] = [];
-  const classes = rankedClasses(estimation).map((stratum, i) => {
+  const classes = rankedClasses(estimation).map((incidents, i) => {
     const file = `${FOLDER}/${i + 1}.yaml`;
-    const text = printScenario(typicalIncident(estimation, stratum));
+    const text = printScenario(typicalIncident(estimation, incidents));
     writeFileWhole(join(folder, file), text);
     const read = page ? readScene({ ...source, name: file, text }) : undefined;
     const link = read?.ok && { page: `${PLAY}#scene=${scenes.push(read.scene) - 1}` };

@@ -148,7 +148,7 @@ const NO_INTERVAL: Readonly<Record<WithheldInterval['reason'], string>> = {
 export function formatInterval({ mean, ci95, withheld }: AvailabilityEstimate): string {
   if (ci95 === null) return NO_INTERVAL[withheld?.reason ?? 'few-incidents'];
   const [low, high] = ci95;
-  const decimals = availabilityDecimals(mean);
+  const decimals = availabilityDecimals(mean < 1 ? mean : low);
   return `${formatAvailability(low, decimals).replace(' %', '')} … ${formatAvailability(high, decimals)}`;
 }
 

@@ -72,14 +72,19 @@ export const intervalNotes = ({ summary, precision, runs }: Result): IntervalNot
 function estimateNotes({ availability }: Summary, { measure, precision }: IncidentEstimate): IntervalNote[] {
   const { wanted, achieved } = precision;
   const { nines = null, ci95 = null } = availability[measure] ?? {};
-  if (nines === null || ci95 === null) return [];
+  if (ci95 === null) return [];
+  const basis = measure === 'time' ? 'By time' : 'By request';
+  if (nines === null)
+    return [
+      { text: `${basis}, no sample lost anything. The interval shows what they cannot rule out.`, isWarning: false },
+    ];
   const isShort = achieved === null || achieved > wanted;
   const whole = Math.max(1, Math.round(nines));
   const [low, high] = ci95.map(ninesOf);
   const verdict = low >= whole ? 'reaches' : high < whole ? 'does not reach' : 'may or may not reach';
-  const margin = achieved === null ? ', with no upper bound' : ` ± ${achieved.toFixed(2)}`;
+  const margin = achieved === null ? ', with no upper bound' : ` ± ${Math.max(0.01, achieved).toFixed(2)}`;
   const advice = isShort ? ` The samples did not reach ±${wanted}; --precision and --max-runs allow more.` : '';
-  const text = `On average the system ${verdict} ${countOf(whole, 'nine')}: it has ${nines.toFixed(2)}${margin}.${advice}`;
+  const text = `${basis}, the system ${verdict} ${countOf(whole, 'nine')} on average: it has ${nines.toFixed(2)}${margin}.${advice}`;
   return [{ text, isWarning: isShort }];
 }
 

@@ -96,7 +96,7 @@ export function comparisonMethods(comparison: Comparison): string {
 }
 
 const BY_INCIDENTS =
-  'Each class was weighted by its expected number of incidents (stratified sampling with Neyman allocation), and steady periods within a run were extrapolated.';
+  'Incidents and their overlaps were counted in drawn fault schedules, a sample of them was simulated until the system had recovered (stratified sampling with Neyman allocation), and steady periods within a run were extrapolated.';
 const ONE_RUN = 'A single run gives no confidence intervals.';
 
 const paragraph = (...sentences: readonly (string | false | undefined)[]): string =>

@@ -1,7 +1,7 @@
 /**
  * What a kind of service says about its failures, apart from the faults of the scenario: its own sources of disturbances, the roles of
  * its nodes, and what it needs in order to answer. The estimate by incidents (`simulation/incidents/`), the survey of failure states and
- * rare-event cycles know kinds only through this record.
+ * rare-event cycles know kinds only through this record. A kind without one is not estimated unless the user asks for it.
  */
 
 import type { Micros } from '../core/time.ts';
@@ -22,8 +22,15 @@ export interface FailureModel<Spec> {
   changes?(spec: Spec): readonly ChangeSeries[];
   /** The random outages of the whole service, drawn as in `random-outages.ts`. Their id is the name of the service. */
   outages?(spec: Spec): OutageRates | undefined;
-  /** The service with these occurrences in place of its `changes` and `outages`. Required with either. */
-  only?(spec: Spec, occurrences: readonly PlannedOccurrence[]): Spec;
+  /** Its outages at set times, with the same id. */
+  datedOutages?(spec: Spec): readonly { readonly at: Micros; readonly length: Micros }[];
+  /**
+   * The service with these occurrences in place of its changes and outages; required with either. Without `isStart`, it is to begin in
+   * the state that it has long after the start of a run.
+   */
+  only?(spec: Spec, occurrences: readonly PlannedOccurrence[], isStart: boolean): Spec;
+  /** The chance that an attempt fails in the steady state. It only says how long samples must look for rare failures. Absent: 0. */
+  steadyFailures?(spec: Spec, attempt: { readonly timeout: Micros; readonly utilization: number }): number;
   /** Absent: a scenario that has it is sampled with its whole load. */
   readonly reduction?: LoadReduction<Spec>;
   /** For how long past requests and disturbances affect its state, as they affect an autoscaler. Absent: for seconds at most. */
@@ -53,8 +60,6 @@ export interface Involvement {
 export interface NodeRole {
   /** Completes "crash of …". */
   readonly name: string;
-  /** Roles of the same type in different services are expected to cost about the same. */
-  readonly type: string;
   readonly count: number;
   /** Its nodes do no work, so those of all services are one class. */
   readonly isIdle?: boolean;
@@ -93,8 +98,6 @@ export interface PlannedOccurrence {
   readonly isBad: boolean;
   /** The length of an outage. A change takes as long as it takes. */
   readonly length: Micros;
-  /** For a bad change: from its start until the defect can show, and how long it then lasts at most. */
-  readonly defect?: { readonly after: Micros; readonly length: Micros };
 }
 
 export interface Redundancy {

@@ -24,4 +24,20 @@ export function randomOutages(
   };
 }
 
+/** The outages of a run of that duration. */
+export function drawOutages(
+  rates: OutageRates,
+  random: RandomStream,
+  duration: Micros,
+): { start: Micros; end: Micros }[] {
+  const { startsDown, nextLength } = randomOutages(rates, random);
+  const outages = [];
+  for (let start = startsDown ? 0 : nextLength(false); start < duration; ) {
+    const end = start + nextLength(true);
+    outages.push({ start, end: Math.min(duration, end) });
+    start = end + nextLength(false);
+  }
+  return outages;
+}
+
 const UNIT = createDistribution({ kind: 'exponential', mean: 1 });

@@ -10,7 +10,8 @@ import { evaluateAvailability, evaluateExpectation, evaluateObjective, measureOf
 import { intervalContext, isScripted } from './fault-schedule/interval-context.ts';
 import { describeEstimate } from './incidents/describe-estimate.ts';
 import type { Estimation } from './incidents/estimation.ts';
-import { outcomesOf, summarizeEstimate } from './incidents/summarize-estimate.ts';
+import { replicateSummaries } from './incidents/resample.ts';
+import { summarizeEstimate } from './incidents/summarize-estimate.ts';
 import { probeCoverage } from './probe-coverage.ts';
 
 export interface FinishedRun {
@@ -35,8 +36,20 @@ export const assembleResult = (scenario: Scenario, finished: readonly FinishedRu
 /** `precision`: the margin in nines that was wanted. */
 export function assembleEstimate(estimation: Estimation, precision: number, context: ResultContext): Result {
   const summary = { ...summarizeEstimate(estimation), estimate: describeEstimate(estimation, precision) };
-  const violations = outcomesOf(estimation).flatMap((outcome) => outcome.violations);
-  return { ...assemble(estimation.scenario, [], summary, context), violations };
+  const violations = estimation.data.outcomes.flatMap((outcome) => outcome.violations);
+  const result = assemble(estimation.scenario, [], summary, context);
+  let replicates: Summary[] | undefined;
+  // Availabilities and objectives have intervals. For other metrics, replicates show whether the sampling error could change the answer.
+  const expectations = estimation.scenario.expect.map((expectation, i) => {
+    const outcome = result.expectations[i];
+    if (measureOfMetric(expectation.metric) || /^(objective\.|violations$)/.test(expectation.metric)) return outcome;
+    replicates ??= replicateSummaries(estimation);
+    const isOpen = replicates.some(
+      (each) => evaluateExpectation(expectation, (metric) => lookUpMetric(each, metric)).pass !== outcome.pass,
+    );
+    return isOpen ? { ...outcome, pass: false, undecided: true as const } : outcome;
+  });
+  return { ...result, violations, expectations };
 }
 
 function assemble(

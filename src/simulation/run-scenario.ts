@@ -1,10 +1,11 @@
 /** One run: a pure function of (scenario, seed). A worker thread, a browser page and a job queue all call this one. */
 
 import type { NodeStatistics } from '../cluster/cluster.ts';
+import type { Micros } from '../core/time.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
-import type { RunFacts } from '../measure/observe-run.ts';
+import type { RunFacts, RunObserver } from '../measure/observe-run.ts';
 import type { NodeUse } from '../measure/observe-services.ts';
 import type { RunResult } from '../measure/result.ts';
 import { watchSteadyStateLatencies } from '../measure/steady-state-latencies.ts';
@@ -33,6 +34,8 @@ export interface RunOptions {
   readonly fastForward?: Scenario['fastForward'];
   /** Present if the run is one of many samples of a longer one. */
   readonly sample?: SampleOptions;
+  /** Reads the state of the simulation at the times that it asks for. */
+  readonly inspector?: RunInspector;
   /** Keep the timeline of this run for the charts. */
   readonly timeline?: boolean;
   /** Further observers; they cannot change the run. */
@@ -50,6 +53,13 @@ export interface RunOptions {
   readonly onStandstill?: RunOptions['onSlowRun'];
 }
 
+export interface RunInspector {
+  /** Infinity for never. */
+  readonly nextLook: Micros;
+  /** `served`: the requests that a node has had since the start. */
+  look(simulation: Simulation, served: RunObserver['served']): void;
+}
+
 const SLICES = 1000;
 /** A slice with more events reports its progress after each part of this many. */
 const EVENTS_PER_REPORT = 20_000;
@@ -64,6 +74,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const { simulation, check } = buildChecked(scenario, seed, options.watch);
   const { kernel, cluster, start, end } = simulation;
   const { rareEvents } = scenario;
+  const { inspector } = options;
   const onSlowRun = options.onSlowRun ?? options.onStandstill;
   const extrapolates =
     options.skip !== false &&
@@ -97,22 +108,24 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const sliceLength = (end - start) / (options.sample === undefined ? SLICES : 1);
   let [slice, reportedAt] = [0, kernel.events];
   while (kernel.now < end) {
-    const until = Math.min(skipper?.nextLook ?? kernel.now + sliceLength, observed.nextLook, end);
+    const until = Math.min(
+      skipper?.nextLook ?? kernel.now + sliceLength,
+      observed.nextLook,
+      inspector?.nextLook ?? end,
+      end,
+    );
     while (!(forward?.run(Math.ceil(until), EVENTS_PER_REPORT) ?? limited.run(until, EVENTS_PER_REPORT)))
       if (!goesOn()) return undefined;
     if (forward !== undefined) limited.check();
     const skipped = skipper?.skip(end) === true;
     noteSkip?.(skipped, skipper?.undecidedAlert);
     observed.look(kernel.now);
+    while (inspector !== undefined && inspector.nextLook <= kernel.now) inspector.look(simulation, observed.served);
     const share = (kernel.now - start) / (end - start);
     if (Math.floor(share * SLICES) === slice && kernel.events < reportedAt + EVENTS_PER_REPORT) continue;
     [slice, reportedAt] = [Math.floor(share * SLICES), kernel.events];
     if (!goesOn()) return undefined;
   }
-
-  options.sample?.onBacklog?.(
-    [...simulation.services.values()].reduce((sum, each) => sum + (each.backlog?.() ?? 0), 0),
-  );
 
   // What is told of the run ends here; only the outcome of requests is still to come.
   const facts: RunFacts = {

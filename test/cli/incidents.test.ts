@@ -43,14 +43,34 @@ describe('a long scenario with random faults', () => {
     expect([method, runs.length]).toEqual([{ name: 'sequential', reason: '--runs is about whole runs' }, 1]);
   });
 
+  it('names an expectation that rules out the estimate before the run', () => {
+    const { stderr } = run(
+      '--no-report',
+      '--set',
+      'duration=30d',
+      '--set',
+      'runs=1',
+      '--set',
+      'expect=[load.web.gini < 1]',
+    );
+    expect(stderr).toMatch(/cannot decide load.web.gini, so the runs are sequential: about/);
+  });
+
+  it('warns of hours only if the chosen method takes them', () => {
+    const busy = ['--set', 'clients.users={target: web, arrivals: {on-off: {rate: 100/s, on: 1s, off: 1s}}}'];
+    const warnings = (...more: string[]) => fivenines(['validate', 'year.yaml', ...busy, ...more], { cwd }).stderr;
+    expect(warnings()).toBe('');
+    expect(warnings('--set', 'fastForward=never')).toMatch(/takes hours/);
+  });
+
   it('refuses a method that is unknown or impossible', () => {
     expect(run('--method', 'fast')).toMatchObject({
       status: 2,
       stderr: expect.stringMatching(/takes auto, sequential/),
     });
-    expect(run('--method', 'incidents', '--set', 'faults.0.limit=2')).toMatchObject({
+    expect(run('--method', 'incidents', '--set', 'faults.0.repair=100d')).toMatchObject({
       status: 2,
-      stderr: expect.stringMatching(/impossible, because the fault crash#1 is limited/),
+      stderr: expect.stringMatching(/impossible, because the system is seldom free of/),
     });
   });
 

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { estimateCost } from '../../../src/scenario/cost-estimate.ts';
 import type { ScenarioSource } from '../../../src/scenario/files/scenario-source.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import { whyNoEstimate } from '../../../src/simulation/incidents/choose-method.ts';
 import { addBandwidths } from '../../combinations/generate/bandwidths.ts';
 import { addCache, addCachingToPools } from '../../combinations/generate/caches.ts';
 import { addCallGraphs } from '../../combinations/generate/call-graphs.ts';
@@ -33,8 +34,8 @@ export interface LongScenario {
 const CONSTRAINTS: Constraints = { redundant: false, skippable: false, harsh: false };
 /** An estimate rounds its counts over all runs, so it needs some runs to show the losses of a small client. */
 const RUNS = 20;
-/** The cheapest of this many systems is taken. */
-const CANDIDATES = 3;
+/** The cheapest of this many systems is taken. Those whose settings rule out an estimate are drawn again, up to `tries` in all. */
+const CANDIDATES = { wanted: 5, tries: 16 };
 const KEYS_WITH_TIMERS = ['healthChecks', 'balancers', 'outlierEjection', 'autoscaler', 'scaling', 'balancer'];
 
 /** Every kind gets its turn, or the choice of cheap systems would leave out the costly kinds. */
@@ -107,17 +108,23 @@ function drawScenario(draw: Draw, number: number, feature: FeatureName | undefin
   return { number, scale, name, system };
 }
 
-/** Infinity for a combination of keys that the parser refuses. */
+/** Infinity for a combination of keys that the parser or the estimate refuses. */
 function costOf(generated: LongScenario): number {
   const parsed = parseScenario(sourceOf(generated));
-  return parsed.ok ? estimateCost(parsed.scenario).events : Number.POSITIVE_INFINITY;
+  return parsed.ok && whyNoEstimate(parsed.scenario) === undefined
+    ? estimateCost(parsed.scenario).events
+    : Number.POSITIVE_INFINITY;
 }
 
 function drawCheapScenario(draw: Draw, number: number): LongScenario {
   const scale = scaleOf(number);
   const feature = draw.maybe(scale.name === 'whole' ? 0.1 : 0.8, () => hardFeatureOf(number, scale));
-  const candidates = Array.from({ length: CANDIDATES }, () => drawScenario(draw, number, feature));
-  const costs = candidates.map(costOf);
+  const candidates: LongScenario[] = [];
+  const costs: number[] = [];
+  while (costs.filter(Number.isFinite).length < CANDIDATES.wanted && costs.length < CANDIDATES.tries) {
+    candidates.push(drawScenario(draw, number, feature));
+    costs.push(costOf(candidates[costs.length]));
+  }
   return candidates[costs.indexOf(Math.min(...costs))];
 }
 

@@ -25,7 +25,7 @@ const MONTH: Scale = {
   requestSeconds: 360,
 };
 
-export const scaleOf = (number: number): Scale => [MONTH, WHOLE, TIERS, WHOLE, TIERS][number % 5];
+export const scaleOf = (number: number): Scale => [MONTH, WHOLE, TIERS, MONTH, TIERS][number % 5];
 
 export const seconds = (value: number): string => `${Math.max(1, Math.round(value * 1000))}ms`.replace(/000ms$/, 's');
 

@@ -11,8 +11,13 @@ import { buildStep, TSC, withTree } from '../baseline.mjs';
 
 const CPU_REPORTER = new URL('../report-cpu.mjs', import.meta.url).href;
 
-/** Where the large scenarios would be. */
-export const LARGE = fileURLToPath(new URL('../../../../shared/cases/scale/', import.meta.url));
+const inProject = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
+
+/** Where the large and the ordinary scenarios would be. One of the latter needs the plug-in. */
+export const LARGE = inProject('../shared/cases/scale/');
+export const ORDINARY = inProject('../shared/cases/ordinary/');
+export const PLUGIN = inProject('examples/plugins/rate-limiter.ts');
+export const TEMPLATES = inProject('scenarios/templates/');
 
 export const run = ({ command, file, words = [], commit }) =>
   withTree(commit, (root) => {

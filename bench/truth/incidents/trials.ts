@@ -2,10 +2,12 @@
 
 import type { RunResult } from '../../../src/measure/result.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
-import { drawSingle, taskOf } from '../../../src/simulation/incidents/draw-sample.ts';
+import { drawCandidates } from '../../../src/simulation/incidents/draw-sample.ts';
 import type { EstimatedTotal, Estimation } from '../../../src/simulation/incidents/estimation.ts';
 import { followPlan, planEstimates, USUAL_GOAL } from '../../../src/simulation/incidents/plan-estimates.ts';
 import { runSample } from '../../../src/simulation/incidents/run-sample.ts';
+import { episodeTask } from '../../../src/simulation/incidents/sample-task.ts';
+import { Survey } from '../../../src/simulation/incidents/survey.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { scenarioOf } from '../fast-forward/agreement.ts';
 import { estimate } from '../statistics.ts';
@@ -74,21 +76,27 @@ const BUSY_SYSTEM = {
 /** The lost requests of a year by the reduced samples of single incidents, over those by the same samples with the whole system. */
 export function reducedOverWhole(samples: number): number {
   const estimation = estimationOf(scenarioOf(BUSY_SYSTEM), { ...USUAL_GOAL, samplesMax: 1 });
-  const { scenario, singles } = estimation;
+  const { scenario, census } = estimation.data;
+  const survey = new Survey(scenario);
   const lost = { reduced: 0, whole: 0 };
-  for (const { name, count, single, samples: made } of estimation.classes.values()) {
-    if (single === undefined) continue;
-    const [reduced, whole] = [made[0].runs[0].task.loadShare, 1].map((loadShare) => {
+  for (const {
+    key,
+    name,
+    count,
+    order,
+    samples: [{ task: first }],
+  } of estimation.strata) {
+    if (order !== 1 || first.usual === undefined) continue;
+    const { usual } = first;
+    const [reduced, whole] = [first.loadShare, 1].map((loadShare) => {
+      // The whole system also gets none of the shortcuts that rest on a clean steady state.
+      const load = { loadShare, usual, isClean: loadShare < 1 && first.isClean === true };
       let sum = 0;
-      for (let i = 0; i < samples; i++) {
-        // The whole system also gets none of the shortcuts that rest on a clean steady state.
-        const load = { loadShare, involved: [single], isClean: loadShare < 1 && estimation.isClean };
-        const task = taskOf(scenario, drawSingle(scenario, single, i, singles), i, load);
-        sum += runSample(task).amounts.lost ?? 0;
-      }
+      for (const drawn of drawCandidates(census.strata.get(key)?.candidates ?? [], samples, scenario.seed))
+        sum += runSample(episodeTask(survey, drawn, load).task).amounts.lost ?? 0;
       return sum / samples;
     });
-    if (made[0].runs[0].task.loadShare === 1) throw new Error(`"${name}" was not reduced`);
+    if (first.loadShare === 1) throw new Error(`"${name}" was not reduced`);
     process.stderr.write(`${name}: ${Math.round(reduced)} requests lost if reduced, ${Math.round(whole)} if whole\n`);
     lost.reduced += count * reduced;
     lost.whole += count * whole;

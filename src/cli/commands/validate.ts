@@ -5,7 +5,9 @@ import { loadScenario } from '../../node/load-scenario.ts';
 import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';
 import { type PrintOptions, printScenario } from '../../scenario/print/print-scenario.ts';
 import { printExpansions } from '../../scenario/products/expand-products.ts';
+import { chooseMethod } from '../../simulation/incidents/choose-method.ts';
 import { EXIT } from '../exit.ts';
+import { warningsFor } from '../method-option.ts';
 import {
   loadNamedPlugins,
   PLUGIN_OPTION,
@@ -64,7 +66,16 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
   async handler({ files, json, print, set, ...args }) {
     const overrides = settings(set);
     await loadNamedPlugins(args);
-    const outcomes = files.map((file) => ({ file, loaded: loadScenario(file, { overrides }) }));
+    const outcomes = files.map((file) => {
+      const loaded = loadScenario(file, { overrides });
+      const hasWarnings = loaded.ok && loaded.warnings.length > 0;
+      return {
+        file,
+        loaded: hasWarnings
+          ? { ...loaded, warnings: warningsFor(chooseMethod(loaded.scenario), loaded.warnings) }
+          : loaded,
+      };
+    });
     if (json) {
       process.stdout.write(
         `${JSON.stringify(

@@ -23,7 +23,7 @@ import { formatProblem } from '../../scenario/problems/problem.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
-import { readMethod } from '../method-option.ts';
+import { readMethod, warningsFor } from '../method-option.ts';
 import { choices, jobsOption, last, loadNamedPlugins, overridesOf, wholeNumber } from '../options.ts';
 import { readPlots } from '../plot-option.ts';
 import { readMargin } from '../precision-options.ts';
@@ -103,7 +103,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   if (precision !== undefined && !isEstimated)
     throw new UsageError('--precision needs a comparison by incidents: add --method incidents, or use --until');
   if (!args.force && !isEstimated) checkEvents(variants.scenarios);
-  reportWarnings(variants.warnings);
+  reportWarnings(warningsFor(method, variants.warnings));
 
   const scenario = {
     name,

@@ -12,7 +12,7 @@ import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
 import type { Override } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { UsageError } from '../exit.ts';
-import { asksForIncidents, readMethod } from '../method-option.ts';
+import { asksForIncidents, noteUnestimated, readMethod, warningsFor } from '../method-option.ts';
 import { type choices, loadNamedPlugins } from '../options.ts';
 import { labelFiles } from '../output-folders.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
@@ -64,7 +64,6 @@ export async function planJobs(
     wrong.forEach(reportProblems);
     return undefined;
   }
-  for (const { loaded: each } of loaded) if (each.ok) reportWarnings(each.warnings);
 
   return loaded.flatMap(({ label, loaded: each }): Job[] => {
     if (!each.ok) return [];
@@ -91,6 +90,8 @@ export async function planJobs(
       '--shard': shard !== undefined || args.merging !== undefined,
       '--queue': request.queue !== undefined,
     });
+    reportWarnings(warningsFor(method, each.warnings));
+    noteUnestimated(label, scenario, method);
     return [
       {
         scenario,

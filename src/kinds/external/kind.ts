@@ -62,7 +62,8 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
       outages: occurrences.filter(({ id }) => id === spec.name).map(({ at, length }) => ({ at, length })),
     }),
     reduction: { leastShare: () => 0 },
-    historyDependence: ({ name, outages }) => (outages.length > 0 ? `${name} has outages at set times` : undefined),
+    datedOutages: ({ outages }) => outages,
+    steadyFailures: ({ errors, latency }, { timeout }) => errors + createDistribution(latency).survival(timeout),
   },
   nodes: () => [],
   install(spec, { kernel, seed }) {

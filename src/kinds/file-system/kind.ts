@@ -58,6 +58,7 @@ export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
   callable: calledAsStore((service) => [groupOf(fileSystemKind, service).called]),
   // Every request draws its data servers.
   idle: { isPeriodic: () => false },
+  failures: {},
   fastForward: {},
   // Every operation begins at the metadata servers.
   requests: storeRequests,

@@ -1,14 +1,11 @@
 /** The failure model of a pool: its capacity, the roles of its machines, and its releases. */
 
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import { pow } from '../../core/maths/pow.ts';
 import { HOUR, MINUTE, SECOND } from '../../core/time.ts';
-import type {
-  ChangeSeries,
-  FailureModel,
-  NodeRole,
-  PlannedOccurrence,
-  PoolNeeds,
-} from '../../services/failure-model.ts';
+import type { ChangeSeries, FailureModel, NodeRole, PoolNeeds } from '../../services/failure-model.ts';
+import { withOccurrences } from '../../services/recurrence.ts';
 import type { SystemSpec } from '../../services/service-kind.ts';
 import { isCached } from './caching/miss-share.ts';
 import type { PoolSpec } from './pool.ts';
@@ -26,13 +23,31 @@ export const poolFailures: FailureModel<PoolSpec> = {
   },
   roles: poolRoles,
   changes: (spec) => spec.releases.map((release, index) => releaseSeries(spec, release, index)),
-  only: (spec, occurrences) => ({
+  only: (spec, occurrences, isStart) => ({
     ...spec,
-    releases: occurrences.flatMap((occurrence) => {
-      const release = spec.releases.find((_, index) => releaseId(spec, index) === occurrence.id);
-      return release === undefined ? [] : [singleRelease(release, occurrence)];
-    }),
+    ...(spec.cache && !isStart && { cache: { ...spec.cache, start: 'warm' } }),
+    releases: spec.releases.flatMap((release, index) =>
+      withOccurrences(
+        release,
+        occurrences.filter(({ id }) => id === releaseId(spec, index)),
+      ),
+    ),
   }),
+  steadyFailures(spec, { timeout, utilization }) {
+    const outlasts = (time: DistributionSpec | undefined): number =>
+      time ? createDistribution(time).survival(timeout) : 0;
+    const work = spec.endpoints ?? [{ serviceTime: spec.serviceTime, waitTime: spec.waitTime, errors: 0 }];
+    const worst = Math.max(
+      ...work.map(({ serviceTime, waitTime, errors = 0 }) => errors + outlasts(serviceTime) + outlasts(waitTime)),
+    );
+    return worst + (spec.hiccup?.chance ?? 0) * outlasts(spec.hiccup?.time) + overflowChance(spec, utilization);
+  },
+  memory: ({ scaling, startUp, routing }) =>
+    Math.max(
+      scaling ? scaling.every + scaling.metrics.window + scaling.metrics.delay : 0,
+      startUp.slowdown > 0 ? startUp.length : 0,
+      routing.slowStart?.window ?? 0,
+    ),
   reduction: poolReduction,
   historyDependence({ name, scaling }) {
     // Only a duration can be as large as an hour in microseconds.
@@ -46,10 +61,9 @@ export const poolFailures: FailureModel<PoolSpec> = {
 function poolRoles({ name, nodes, initial, scaling }: PoolSpec): NodeRole[] | undefined {
   if (initial >= nodes.length) return undefined;
   return [
-    { name: `a node of ${name}`, type: 'node', count: initial, members: nodes.slice(0, initial) },
+    { name: `a node of ${name}`, count: initial, members: nodes.slice(0, initial) },
     {
       name: `a spare node of ${name}`,
-      type: 'spare',
       count: nodes.length - initial,
       members: nodes.slice(initial),
       isIdle: scaling === undefined,
@@ -78,10 +92,13 @@ function releaseSeries(spec: PoolSpec, release: ReleaseSpec, index: number): Cha
   };
 }
 
-function singleRelease({ recurrence, bad, ...release }: ReleaseSpec, { at, isBad }: PlannedOccurrence): ReleaseSpec {
-  if (bad === undefined || !isBad) return { ...release, at };
-  const { chance, ...defect } = bad;
-  return { ...release, at, bad: defect };
+/** That a Poisson arrival finds all slots and the queue of a server full: Erlang's B formula, times the utilization for each place in the queue. */
+function overflowChance({ concurrency, queue }: PoolSpec, utilization: number): number {
+  if (!Number.isFinite(concurrency + queue.limit) || utilization === 0) return 0;
+  const load = utilization * concurrency;
+  let chance = 1;
+  for (let slots = 1; slots <= concurrency && chance > 0; slots++) chance = (load * chance) / (slots + load * chance);
+  return chance * pow(utilization, queue.limit);
 }
 
 function poolNeeds(pool: PoolSpec, { clients, topology }: SystemSpec): PoolNeeds {

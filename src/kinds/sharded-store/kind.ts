@@ -38,6 +38,7 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   isStore: true,
   callable: { ...calledAsStore((service) => [calledStore(service)]), keySpace },
   idle: { obstacle: loadDependence, isPeriodic: () => false },
+  failures: {},
   fastForward: { obstacle: loadDependence },
   requests: storeRequests,
   metrics: rangeFamily,

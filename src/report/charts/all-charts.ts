@@ -12,6 +12,7 @@ import { incidentsChart } from './incidents.ts';
 import { latencyChart } from './latency.ts';
 import { latencyOverTimeChart } from './latency-over-time.ts';
 import { loadChart } from './load.ts';
+import { loadInIncidentsChart } from './load-in-incidents.ts';
 import { lorenzChart } from './lorenz.ts';
 import { repairChart } from './repair.ts';
 import { timelineChart } from './timeline.ts';
@@ -33,5 +34,10 @@ export function allCharts(result: Result, runs: readonly RunResult[]): Chart[] {
       charts: draw(...charts).map((chart) => ({ section: heading, ...chart })),
     })),
   ].sort((a, b) => a.position - b.position);
-  return [...positioned.flatMap(({ charts }) => charts), ...draw(loadChart), ...declaredCharts(runs)];
+  return [
+    ...positioned.flatMap(({ charts }) => charts),
+    ...draw(loadChart),
+    ...draw(loadInIncidentsChart),
+    ...declaredCharts(runs),
+  ];
 }

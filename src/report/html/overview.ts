@@ -1,12 +1,11 @@
 /** The first screen below the header: the largest causes beside the diagram of services. The method is folded away. */
 
-import { formatShare } from '../../core/units/format-quantity.ts';
 import type { Result } from '../../measure/result.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
 import { formatCount, formatSeconds, holdNumbers } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { coverageSentence } from '../messages.ts';
-import { classesSection } from '../sections/estimate.ts';
+import { classesSection, classRows, MEASURES, shareText } from '../sections/estimate.ts';
 import { byServiceAndCause, hasSeveralCalledServices } from '../system/messages.ts';
 import { systemDiagram } from '../system/system-diagram.ts';
 import { lostRequests } from '../verdict.ts';
@@ -22,6 +21,7 @@ interface LargestCauses {
   readonly title: string;
   /** The heading of the section that has all of them. */
   readonly section: string;
+  readonly remark?: string;
   readonly rows: readonly { readonly name: string; readonly share: number; readonly amount: string }[];
 }
 
@@ -31,17 +31,26 @@ function causesOf(result: Result): LargestCauses {
   const { format, per } = downtimeBasis(result);
   const title = `Largest causes of downtime ${per}`;
   if (summary.estimate !== undefined) {
-    const { classes, steady } = summary.estimate;
-    const all = [...classes, { name: 'between incidents', ...steady }].filter(
-      (each) => each.downtimeSecondsPerYear > 0,
-    );
-    const total = all.reduce((sum, each) => sum + each.downtimeSecondsPerYear, 0);
-    const rows = all.map(({ name, downtimeSecondsPerYear: seconds }) => ({
-      name,
-      share: seconds / total,
-      amount: formatSeconds(seconds),
-    }));
-    return { title, section: classesSection.heading, rows: rows.sort((a, b) => b.share - a.share) };
+    const all = classRows(summary.estimate);
+    const rows = all
+      .filter(({ share }) => share > 0)
+      .map(({ name, share, downtimeSecondsPerYear }) => ({
+        name,
+        share,
+        amount: formatSeconds(downtimeSecondsPerYear),
+      }));
+    const [first] = all.toSorted((a, b) => (b.requestShare ?? 0) - (a.requestShare ?? 0));
+    const remark =
+      summary.estimate.measure === 'time' && first?.requestShare
+        ? `By request, the largest is ${first.name} (${shareText(first.requestShare)}).`
+        : undefined;
+    if (rows.length > 0)
+      return {
+        title: `${title}, ${MEASURES[summary.estimate.measure]}`,
+        section: classesSection.heading,
+        rows,
+        remark,
+      };
   }
   const tables = hasSeveralCalledServices(summary) ? summary.causes : undefined;
   const downtime = tables
@@ -57,17 +66,17 @@ function causesOf(result: Result): LargestCauses {
 }
 
 export function largestCauses(result: Result): Html | undefined {
-  const { title, section, rows } = causesOf(result);
+  const { title, section, rows, remark } = causesOf(result);
   if (rows.length === 0) return undefined;
   const items = rows
     .slice(0, CAUSES_MAX)
     .filter(({ share }) => share >= SHARE_MIN)
     .map(
       ({ name, share, amount }) =>
-        html`<li><span>${name}</span> <span class="number">${amount}, <b>${formatShare(share)}</b></span><progress value="${share.toFixed(3)}" aria-hidden="true"></progress></li>`,
+        html`<li><span>${name}</span> <span class="number">${amount}, <b>${shareText(share)}</b></span><progress value="${share.toFixed(3)}" aria-hidden="true"></progress></li>`,
     );
   const more = rows.length > items.length ? `All ${rows.length} causes` : 'Details';
-  return html`<div class="causes"><h2>${title}</h2><ol>${items}</ol><a href="#${anchorOf(section)}">${more}</a></div>`;
+  return html`<div class="causes"><h2>${title}</h2><ol>${items}</ol>${remark && html`<p class="quiet">${remark}</p>`}<a href="#${anchorOf(section)}">${more}</a></div>`;
 }
 
 export function renderOverview(result: Result, play: string | undefined): Html {

@@ -11,7 +11,8 @@ import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
-import { classesSection, outlookSection, sensitivitySection } from '../sections/estimate.ts';
+import { classesSection, clientsSection, outlookSection, sensitivitySection } from '../sections/estimate.ts';
+import { estimatedLoadSection } from '../sections/estimated-load.ts';
 import { objectiveSection } from '../sections/objective.ts';
 import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
@@ -107,6 +108,7 @@ export async function renderPage(input: PageInput): Promise<string> {
       incidentsTable(result),
     ),
     section('Lost requests', lostRequestTables(result.summary, errorsTable(result))),
+    render(clientsSection),
     render(outlookSection),
     render(sensitivitySection),
     render(objectiveSection),
@@ -128,7 +130,15 @@ export async function renderPage(input: PageInput): Promise<string> {
     ),
     ...ofServices.filter(({ position }) => position >= LATENCY_POSITION).map(render),
     ...declaredSections().map(render),
-    section('Load', loadTables(result), chart('lorenz'), chartsUnder('Load'), chart('load')),
+    section(
+      'Load',
+      chart('load-in-incidents'),
+      renderBlocks(estimatedLoadSection.blocks(result, PAGE)),
+      loadTables(result),
+      chart('lorenz'),
+      chartsUnder('Load'),
+      chart('load'),
+    ),
     section(
       'More',
       figures.filter((figure) => !placed.has(figure.name)).map((figure) => figure.html),

@@ -6,7 +6,7 @@ import type { Result, ScenarioText } from '../../measure/result.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
 import { formatCount, formatOutcome, formatSeconds, holdNumbers } from '../format.ts';
 import { downtimeSentence, lostRequestsSentence } from '../messages.ts';
-import { classColumns, classNotes } from '../sections/estimate.ts';
+import { classColumns, classNotes, classRows } from '../sections/estimate.ts';
 import { PAGE, tableOf } from '../table.ts';
 import { lostRequests, undecidedHistories } from '../verdict.ts';
 import { folded, type Html, html, numbers, renderItems, renderTable } from './html.ts';
@@ -183,12 +183,13 @@ const PLAYGROUND = /^incidents\/play\.html#scene=\d+$/;
  */
 export function incidentClasses({ summary: { estimate } }: Result, isBesideIncidents: boolean): Html[] {
   if (estimate === undefined) return [];
-  const { columns, rows } = tableOf(PAGE, estimate.classes, classColumns(PAGE));
+  const classes = classRows(estimate);
+  const { columns, rows } = tableOf(PAGE, classes, classColumns(estimate, PAGE));
   const replays = estimate.classes.some(({ replay }) => replay !== undefined);
   const cells = rows.map(([name, ...numbers], i) => {
-    const { page = '', file } = estimate.classes[i].replay ?? {};
+    const { page = '', file } = classes[i].replay ?? {};
     const link = isBesideIncidents && PLAYGROUND.test(page) ? html`<a href="${page}">${name}</a>` : name;
-    return [link, ...numbers, ...(replays ? [html`<code>fivenines run ${file}</code>`] : [])];
+    return [link, ...numbers, ...(replays ? [file === undefined ? '' : html`<code>fivenines run ${file}</code>`] : [])];
   });
   return [
     renderTable([...columns, ...(replays ? [{ title: 'replay', kind: 'number' } as const] : [])], cells),

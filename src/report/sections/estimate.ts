@@ -2,36 +2,93 @@
 
 import { formatShare } from '../../core/units/format-quantity.ts';
 import type { IncidentClassSummary, IncidentEstimate, Sensitivity, TargetOutlook } from '../../measure/result.ts';
-import { formatSeconds } from '../format.ts';
-import { type Medium, note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
+import { formatAvailability, formatInterval, formatSeconds } from '../format.ts';
+import { type Medium, named, note, type ReportSection, type ReportTable, type TableColumn, tableOf } from '../table.ts';
 
 const CLASSES_MAX = 8;
 const NEGLIGIBLE = 0.001;
 const SENSITIVITIES = { rows: 5, least: 0.005 };
 
-const signed = (seconds: number): string => (seconds < 0 ? `−${formatSeconds(-seconds)}` : formatSeconds(seconds));
+/** A class of incidents, or steady time. */
+export interface ClassRow extends Partial<IncidentClassSummary> {
+  readonly name: string;
+  /** The place of a class in `classes`, from 1, which is also the number of its replay. */
+  readonly number?: number;
+  readonly downtimeSecondsPerYear: number;
+  readonly share: number;
+}
 
-/** Three incidents at once can have a negative share, since each of their pairs has counted the same outage. */
-const signedShare = (share: number): string =>
-  Math.abs(share) < NEGLIGIBLE ? '< 0.1 %' : formatShare(share).replace('-', '−');
+/** The costliest first. Steady time has a row if it loses anything. Overlaps in results of version 0.3.0 can be negative, and count as 0. */
+export function classRows({ classes, steady }: IncidentEstimate): ClassRow[] {
+  const all = [
+    ...classes.map((each, i) => ({
+      ...each,
+      number: i + 1,
+      downtimeSecondsPerYear: Math.max(0, each.downtimeSecondsPerYear),
+    })),
+    ...(steady.downtimeSecondsPerYear > 0 || steady.requestShare
+      ? [{ ...steady, name: 'steady time, between incidents' }]
+      : []),
+  ];
+  const total = all.reduce((sum, each) => sum + each.downtimeSecondsPerYear, 0);
+  return all
+    .map((row) => ({ ...row, share: row.downtimeSecondsPerYear / total || 0 }))
+    .sort((a, b) => b.share - a.share);
+}
+
+/** Moves the leading row by lost requests, and steady time, into the first `count` rows. */
+export function withLeadersFirst(rows: readonly ClassRow[], count: number): ClassRow[] {
+  const most = Math.max(...rows.map(({ requestShare = 0 }) => requestShare));
+  const byRequests = rows.find(({ requestShare }) => most > 0 && requestShare === most);
+  const shown = new Set(rows.filter((row, i) => i === 0 || row === byRequests || row.number === undefined));
+  for (const row of rows) if (shown.size < count) shown.add(row);
+  return [...rows.filter((row) => shown.has(row)), ...rows.filter((row) => !shown.has(row))];
+}
+
+/** Rounded first: an estimated share that misses 1 by a rounding error has no nines to show. */
+export const shareText = (share: number): string =>
+  share > 0 && share < NEGLIGIBLE ? '< 0.1 %' : formatShare(Number(share.toPrecision(3)));
+
+const ifKnown = (value: number | undefined, format: (value: number) => string): string =>
+  value === undefined ? '—' : format(Math.max(0, value));
 
 const often = (perYear: number, medium: Medium): string =>
   perYear >= 100 ? medium.count(Math.round(perYear)) : String(Number(perYear.toPrecision(perYear < 1 ? 1 : 2)));
 
-export const classColumns = (medium: Medium): TableColumn<IncidentClassSummary>[] => [
-  ['Incidents', 'class', ({ name }) => name],
-  ['a year', 'a year', ({ perYear }) => often(perYear, medium)],
-  ['lasts', 'lasts', ({ lengthSeconds }) => formatSeconds(lengthSeconds)],
-  ['down each', 'downtime each', ({ downSeconds }) => signed(downSeconds)],
-  [null, 'downtime a year', ({ downtimeSecondsPerYear }) => signed(downtimeSecondsPerYear)],
-  [null, 'standard error', ({ standardErrorSecondsPerYear }) => formatSeconds(standardErrorSecondsPerYear)],
-  ['share', 'share', ({ share }) => signedShare(share)],
-  [null, 'samples', ({ samples }) => String(samples)],
-];
+export const MEASURES = { time: 'by time', requests: 'by request', objective: 'good requests' } as const;
+
+/** A terminal cuts long names, so it numbers the classes. */
+export function classColumns({ measure, steady }: IncidentEstimate, medium: Medium): TableColumn<ClassRow>[] {
+  const isByTime = measure === 'time';
+  const hasBoth = isByTime && steady.requestShare !== undefined;
+  return [
+    [
+      `Incidents, ranked ${MEASURES[measure]}`,
+      `class, ranked ${MEASURES[measure]}`,
+      ({ name, number }) => (medium.isPage || !number ? name : `${number}. ${name}`),
+    ],
+    ['a year', 'a year', ({ perYear }) => ifKnown(perYear, (count) => often(count, medium))],
+    [hasBoth ? null : 'lasts', 'lasts', ({ lengthSeconds }) => ifKnown(lengthSeconds, formatSeconds)],
+    ['down each', 'downtime each', ({ downSeconds }) => ifKnown(downSeconds, formatSeconds)],
+    [null, 'downtime a year', ({ downtimeSecondsPerYear }) => formatSeconds(downtimeSecondsPerYear)],
+    [null, 'standard error', ({ standardErrorSecondsPerYear }) => ifKnown(standardErrorSecondsPerYear, formatSeconds)],
+    [
+      isByTime ? 'time' : 'requests',
+      isByTime ? 'share of downtime' : 'share of lost requests',
+      ({ share }) => shareText(share),
+    ],
+    [
+      hasBoth ? 'requests' : null,
+      hasBoth ? 'share of lost requests' : null,
+      ({ requestShare }) => ifKnown(requestShare, shareText),
+    ],
+    [null, 'samples', ({ samples }) => ifKnown(samples, String)],
+  ];
+}
 
 /** What the table of classes does not show. */
 export function classNotes(estimate: IncidentEstimate, medium: Medium): string[] {
-  const { steady, unsimulatedSecondsPerYear, classes, measure, leftOut } = estimate;
+  const { steady, unsimulatedSecondsPerYear, classes, measure, leftOut, schedules } = estimate;
   const requests = `${medium.count(steady.requests)} simulated requests`;
   const unmeasured = unsimulatedSecondsPerYear + steady.unseenSecondsPerYear;
   const reduced = classes.filter(({ loadShare }) => loadShare !== undefined).length;
@@ -39,36 +96,59 @@ export function classNotes(estimate: IncidentEstimate, medium: Medium): string[]
     steady.downtimeSecondsPerYear > 0
       ? `Between incidents, ${formatSeconds(steady.downtimeSecondsPerYear)} a year are lost, by ${requests}.`
       : `Between incidents, no loss was seen in ${requests}.`,
+    schedules !== undefined &&
+      `Incidents were counted in the schedules of ${medium.count(schedules.runs)} runs; ${schedules.unsampledShare > 0 ? shareText(schedules.unsampledShare) : 'none'} of them are overlaps of a kind that has no sample.`,
     unmeasured >= 0.001 &&
-      `Rarer overlaps and rare slow requests add at most ${formatSeconds(unmeasured)} a year, which the interval includes.`,
+      `Rarer overlaps and rare failures add at most ${formatSeconds(unmeasured)} a year, which the interval includes.`,
     reduced > 0 && `${reduced} classes were simulated with a part of the load, since they stay far from saturation.`,
     measure === 'requests' && 'Without a probe, downtime is the time in which as many requests are made as were lost.',
     medium.isPage &&
       classes.some(({ order }) => order > 1) &&
-      'An overlap has the downtime that it adds to that of its parts, which is negative if they have counted the same outage.',
+      'An overlap has the downtime that it adds to that of its parts.',
     `Not estimated: ${leftOut.map(({ metrics, reason }) => (medium.isPage ? `${metrics} (${reason})` : metrics)).join('; ')}. --method sequential measures them.`,
   ].filter((text) => text !== false);
+}
+
+/** A terminal shows at most `rowsMax` rows, and none that is negligible. */
+export function classTable(estimate: IncidentEstimate, medium: Medium, rowsMax = CLASSES_MAX): ReportTable {
+  const rows = classRows(estimate);
+  const isNotable = ({ share, requestShare = 0, number }: ClassRow): boolean =>
+    Math.max(share, requestShare) >= NEGLIGIBLE || !number;
+  const count = Math.max(1, Math.min(rowsMax, rows.filter(isNotable).length));
+  const ordered = withLeadersFirst([...rows.filter(isNotable), ...rows.filter((row) => !isNotable(row))], count);
+  return tableOf(medium, ordered, classColumns(estimate, medium), { nameWidth: 35, rowsMax: count });
 }
 
 export const classesSection: ReportSection = {
   heading: 'Classes of incidents',
   blocks({ summary: { estimate } }, medium) {
     if (estimate === undefined) return [];
-    const shown = estimate.classes.filter(({ share }) => share >= NEGLIGIBLE).length;
     const replay =
-      estimate.classes[0]?.replay && `Replay row N: fivenines run incidents/N.yaml in the report’s folder.`;
-    return [
-      tableOf(medium, estimate.classes, classColumns(medium), {
-        nameWidth: 36,
-        rowsMax: Math.max(1, Math.min(CLASSES_MAX, shown)),
-      }),
-      note(classNotes(estimate, medium).join(' ')),
-      note(replay),
-    ];
+      estimate.classes[0]?.replay && `Replay class N: fivenines run incidents/N.yaml in the report’s folder.`;
+    return [classTable(estimate, medium), note(classNotes(estimate, medium).join(' ')), note(replay)];
   },
 };
 
-const MEASURES = { time: 'by time', requests: 'by request', objective: 'good requests' } as const;
+/** Shown if there are several clients besides the probes, whose values the headline already has. */
+export const clientsSection: ReportSection = {
+  heading: 'Clients',
+  blocks({ summary: { estimate } }, medium) {
+    const clients = named(estimate?.clients);
+    if (clients.length <= (estimate?.measure === 'time' ? 2 : 1)) return [];
+    return [
+      tableOf(
+        medium,
+        clients,
+        [
+          ['Clients', 'client', ({ name }) => name],
+          ['by request', 'availability by request', ({ mean }) => formatAvailability(mean)],
+          ['95 % interval', '95 % interval', formatInterval],
+        ],
+        { nameWidth: 30 },
+      ),
+    ];
+  },
+};
 
 /** The periods are drawn, so a chance near 0 or 1 is not known to many digits. */
 export const formatChance = (chance: number): string =>
@@ -89,7 +169,11 @@ export const outlookSection: ReportSection = {
     ];
     return [
       tableOf(medium, estimate.outlook, columns),
-      medium.isPage && note('Months of 30 days and years were drawn from the sampled incidents.', 'quiet'),
+      medium.isPage &&
+        note(
+          'Months of 30 days and years were drawn from the fault schedule, with the losses of the samples.',
+          'quiet',
+        ),
     ];
   },
 };
@@ -102,12 +186,16 @@ export const sensitivitySection: ReportSection = {
     const downtime = availability[estimate.measure]?.downtimeSecondsPerYear ?? 0;
     const columns: TableColumn<Sensitivity>[] = [
       ['If it doubles', 'if it doubles', ({ source, parameter }) => `${parameter} of ${source}`],
-      ['more downtime', 'more downtime', ({ elasticity }) => formatShare(Math.max(0, elasticity))],
-      ['a year', 'a year', ({ elasticity }) => formatSeconds(Math.max(0, elasticity) * downtime)],
+      ['more downtime', 'more downtime', ({ elasticity, ifDoubled = elasticity }) => shareText(Math.max(0, ifDoubled))],
+      [
+        'a year',
+        'a year',
+        ({ elasticity, ifDoubled = elasticity }) => formatSeconds(Math.max(0, ifDoubled) * downtime),
+      ],
     ];
     return [
       tableOf(medium, rows, columns, { nameWidth: 50, rowsMax: SENSITIVITIES.rows }),
-      medium.isPage && note('The values are linear extrapolations. Overlaps grow faster than that.', 'quiet'),
+      medium.isPage && note('The values are extrapolated from the samples, and have no intervals.', 'quiet'),
     ];
   },
 };

@@ -19,7 +19,14 @@ import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
-import { classesSection, outlookSection, sensitivitySection } from '../sections/estimate.ts';
+import {
+  classesSection,
+  classTable,
+  clientsSection,
+  outlookSection,
+  sensitivitySection,
+} from '../sections/estimate.ts';
+import { estimatedLoadSection, loadSentence } from '../sections/estimated-load.ts';
 import { objectiveSection } from '../sections/objective.ts';
 import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
@@ -187,9 +194,11 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
       isWrong,
     };
   };
-  const classes = classesSection
-    .blocks(result, TERMINAL)
-    .map((block) => (isBrief ? block && 'rows' in block && { ...block, rowsMax: BRIEF_CLASSES } : block));
+  const classes =
+    isBrief && summary.estimate
+      ? [classTable(summary.estimate, TERMINAL, BRIEF_CLASSES)]
+      : classesSection.blocks(result, TERMINAL);
+  const load = loadSentence(summary);
   // The largest causes are in the first of these tables that the result has.
   const causes = summary.estimate?.classes.length ? 'classes' : summary.downtime.length > 0 ? 'downtime' : 'requests';
   const [title, ...parts]: SummaryPart[] = [
@@ -199,6 +208,8 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
     ]),
     ranked(4, repairSection),
     always(availabilitySection(result, paint, width, isBrief), ...typesetBlocks(classes, paint, width)),
+    ranked(0, clientsSection),
+    { ...ranked(1, estimatedLoadSection), warnings: load === undefined ? [] : [plain(load, width)] },
     ranked(1, outlookSection),
     ranked(4, sensitivitySection),
     ranked(0, objectiveSection),

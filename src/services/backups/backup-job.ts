@@ -8,12 +8,12 @@
 import type { ClusterTransfers } from '../../cluster/transfers/cluster-transfers.ts';
 import type { TransferRoute } from '../../cluster/transfers/transfer.ts';
 import { TransferScheduler } from '../../cluster/transfers/transfer-scheduler.ts';
-import { DAY, type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import type { EventHandle } from '../../kernel/event-queue.ts';
 import { type HandlerId, Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { RunBackupJob } from '../../measure/backups/backup-metrics.ts';
 import { BackupCatalog, type FinishedBackup } from './backup-catalog.ts';
-import type { BackupSpec } from './backup-spec.ts';
+import { type BackupSpec, incrementalBytes } from './backup-spec.ts';
 import { DataFlow } from './data-flow.ts';
 
 type BackupStart = Pick<FinishedBackup, 'isFull' | 'bytes' | 'start'>;
@@ -136,7 +136,10 @@ export class BackupJob {
   }
 
   private dueFrom(time: Micros): Micros {
-    return Math.ceil(time / this.period) * this.period;
+    const { plan } = this.spec;
+    const periodic = Math.ceil(time / this.period) * this.period;
+    if (plan === undefined || periodic < 0) return periodic;
+    return plan.find(({ at }) => at >= time)?.at ?? Math.max(time, this.end);
   }
 
   private awaitNext(): void {
@@ -144,14 +147,14 @@ export class BackupJob {
   }
 
   private begin(): void {
-    const { size, full, dailyChange } = this.spec;
+    const { size, full, plan } = this.spec;
     const start = this.nextDue;
     const isFull = Math.floor(start / full) > Math.floor(this.base / full);
-    const changed = (dailyChange * (start - (this.backups.latest?.start ?? start))) / DAY;
-    const bytes = isFull ? size : size * Math.min(1, changed);
+    const usual = isFull ? size : incrementalBytes(this.spec, start - (this.backups.latest?.start ?? start));
+    const bytes = plan?.find(({ at }) => at === start)?.bytes ?? usual;
     this.pass();
     this.timer = undefined;
-    this.nextDue = start + this.period;
+    this.nextDue = this.dueFrom(start + 1);
     this.runningSince = start;
     this.running = new DataFlow(bytes, () => this.finish({ isFull, bytes, start }));
     this.running.move(this.scheduler, this.route());

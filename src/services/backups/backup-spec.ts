@@ -1,6 +1,6 @@
 /** The backups of one store: plain data. */
 
-import type { Micros } from '../../core/time.ts';
+import { DAY, type Micros } from '../../core/time.ts';
 import type { CodecSpec } from '../channels/compression.ts';
 
 export interface BackupSpec {
@@ -22,7 +22,13 @@ export interface BackupSpec {
   /** Each node uses one core for it. The limits of backup and restore then apply to compressed bytes. Absent: none. */
   readonly compression?: CodecSpec;
   readonly restore: RestoreSpec;
+  /** In a sample of an estimate: these backups are due in the run, in place of the periodic ones. In the order of time. */
+  readonly plan?: readonly { readonly at: Micros; readonly bytes: number }[];
 }
+
+/** The bytes of an incremental backup that begins this long after the previous backup. */
+export const incrementalBytes = ({ size, dailyChange }: BackupSpec, since: Micros): number =>
+  size * Math.min(1, (dailyChange * since) / DAY);
 
 export interface RestoreSpec {
   /** From the detection of damage to the start of the restore. */

@@ -43,6 +43,10 @@ interface NodeKeys {
   newestCa: number;
 }
 
+/** From one certificate of a node to its next; Infinity if it is never replaced. */
+export const issuePeriod = ({ lifetime, renewAt, replaceAfter = Number.POSITIVE_INFINITY }: CertificateSpec): Micros =>
+  renewAt === undefined ? lifetime + replaceAfter : Math.max(1, Math.round(renewAt * lifetime));
+
 export class Certificates {
   readonly spec: CertificateSpec;
   private readonly nodes: NodeKeys[];
@@ -50,9 +54,9 @@ export class Certificates {
 
   /** Uses the streams `certificate/<node>`. */
   constructor(spec: CertificateSpec, nodes: readonly NodePlan[], seed: number) {
-    const { lifetime, age, spread, renewAt, replaceAfter = Number.POSITIVE_INFINITY } = spec;
+    const { age, spread } = spec;
     this.spec = spec;
-    this.period = renewAt === undefined ? lifetime + replaceAfter : Math.max(1, Math.round(renewAt * lifetime));
+    this.period = issuePeriod(spec);
     this.nodes = nodes.map(({ name }) => {
       const older = spread === 0 ? 0 : Math.round(spread * randomStream(seed, `certificate/${name}`)());
       return { issuedAt: -age - older, ca: 0, oldestCa: 0, newestCa: 0 };

@@ -39,8 +39,6 @@ export interface SampleOptions {
   readonly standsFor?: number;
   /** Absent: the run is measured as a whole, and simulates as much around its changes as any other. */
   readonly focus?: Omit<SampleFocus, 'requests'>;
-  /** Called at the end of the run with the work that services still hold for their consumers. */
-  readonly onBacklog?: (backlog: number) => void;
 }
 
 /** A sample of one incident has no time to learn which of its changes are harmless, so it simulates less where that follows from the model. */

@@ -18,6 +18,8 @@ import type { SampleStore } from './sample-store.ts';
 export const NEAR_SATURATION = 0.9;
 /** A window has about this many requests. */
 const WINDOW = { requests: 500, shortest: SECOND, longest: 60 * SECOND };
+/** In a sample of an estimate, a window may last longer to get this many. Empty windows would take most of its time. */
+const SPARSE_WINDOW = { requests: 8, longest: 1800 * SECOND };
 /** A steady system has a saturated window now and then, but not this many in a row. */
 const SATURATED_WINDOWS = 5;
 /** Windows wait for the clients' whole timeout if that takes no more requests than these. */
@@ -109,7 +111,9 @@ export class WindowSampler {
     const requests =
       fixed === undefined ? Math.max(WINDOW.requests, participants.sampleSize() / 4) : fixed.requests / FIXED_WINDOWS;
     const wanted = (requests * SECOND) / offered.at(start);
-    const length = Math.ceil(Math.max(WINDOW.shortest, Math.min(WINDOW.longest, wanted)));
+    const sparse =
+      fixed && wanted < Infinity ? Math.min(SPARSE_WINDOW.longest, (wanted * SPARSE_WINDOW.requests) / requests) : 0;
+    const length = Math.ceil(Math.max(WINDOW.shortest, sparse, Math.min(WINDOW.longest, wanted)));
     const end = Math.min(start + length, Math.max(start + WINDOW.shortest, offered.levelEnd(start)));
     const oversampled = oversamples ? this.oversample(regime, end) : undefined;
     return { start, end, regime, backlogs: participants.backlogs(), counts: changes.counts(), oversampled };

@@ -1,10 +1,9 @@
 /**
- * Draws the planned changes of one run without simulating it, in the order of the draws of `services/recurrence.ts`. An occurrence that
- * the run would skip, because the one before it is still in progress, counts all the same.
+ * Draws the planned changes of one run for the survey. An occurrence that the run would skip, because the one before it is still in
+ * progress, counts all the same.
  */
-import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { Micros } from '../../core/time.ts';
-import { seriesStreams } from '../../services/recurrence.ts';
+import { createSeriesDrawer } from '../../services/recurrence.ts';
 import type { NamedStreams } from './draw-occurrences.ts';
 import type { RandomChange } from './random-changes.ts';
 
@@ -13,27 +12,21 @@ export type Expose = (state: string, time: number) => void;
 
 /** The returned function draws one run, and returns the number of occurrences. */
 export function createChangeDrawer(
-  { id, at, recurrence, chance, bad, harmless }: RandomChange,
+  change: RandomChange,
   duration: Micros,
 ): (streams: NamedStreams, expose: Expose) => number {
-  const period = recurrence && createDistribution(recurrence.every);
-  const names = seriesStreams(id);
+  const drawSeries = createSeriesDrawer(change);
   return (streams, expose) => {
-    const [times, defects] = [streams(names.times), streams(names.bad)];
-    const after = (since: Micros): Micros => {
-      const time = period === undefined ? Infinity : since + Math.max(1, Math.round(period.sample(times)));
-      return time <= (recurrence?.until ?? Infinity) ? time : Infinity;
-    };
+    const next = drawSeries(streams);
     let count = 0;
-    for (let time = recurrence?.waitsFirst ? after(at) : at; time < duration; count++) {
-      const exposure = defects() < chance ? bad : harmless;
-      const next = after(time);
-      if (exposure !== undefined) {
-        const start = time + exposure.after;
-        const end = Math.min(duration, exposure.length === null ? next : start + exposure.length);
-        if (end > start) expose(exposure.state, exposure.share * (end - start));
-      }
-      time = next;
+    for (let due = next(); due.at < duration; count++) {
+      const { at, isBad } = due;
+      const exposure = isBad ? change.bad : change.harmless;
+      due = next();
+      if (exposure === undefined) continue;
+      const start = at + exposure.after;
+      const end = Math.min(duration, exposure.length === null ? due.at : start + exposure.length);
+      if (end > start) expose(exposure.state, exposure.share * (end - start));
     }
     return count;
   };

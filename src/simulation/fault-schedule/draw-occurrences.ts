@@ -4,18 +4,19 @@
  * `faults/install-fault.ts`. Those two work through scheduled events, which is too slow for a million occurrences; a
  * test checks that both ways agree.
  */
-import type { Topology } from '../../cluster/topology.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { Distribution, DistributionSpec } from '../../core/distributions/distribution.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
+import { formatTarget } from '../../faults/format-target.ts';
 import { neighbours } from '../../faults/neighbours.ts';
 import type { PreparedFault } from '../../faults/prepare-fault.ts';
-import type { Target } from '../../faults/target.ts';
-import type { NodeId } from '../../kernel/observation.ts';
+import { resolveGroups } from '../../faults/resolve-groups.ts';
+import { chooseTarget, type Surroundings } from '../../faults/resolve-target.ts';
+import { dependsOnRoles, isRandom, type Target } from '../../faults/target.ts';
 
-/** One member of a fault, with a schedule of its own. */
+/** One member of a fault, with a schedule of its own. Its random targets have been chosen, unless it also has roles. */
 export interface OccurrenceSource {
   /** The position of the fault in the scenario. */
   readonly fault: number;
@@ -32,12 +33,10 @@ export interface DrawnOccurrence {
 }
 
 export interface OccurrenceSettings {
-  readonly topology: Topology;
+  readonly surroundings: Surroundings;
   readonly duration: Micros;
   /** Stands in for the length of faults that repair rules end. Absent: such faults do not end. */
   readonly repairTime?: DistributionSpec;
-  /** The machines that a burst starts from. */
-  readonly machinesOf: (source: OccurrenceSource) => readonly NodeId[];
 }
 
 export type NamedStreams = (name: string) => RandomStream;
@@ -81,6 +80,7 @@ type FaultDrawer = (streams: NamedStreams, into: DrawnOccurrence[]) => void;
 function createFaultDrawer(fault: PreparedFault, index: number, settings: OccurrenceSettings): FaultDrawer {
   const { spec, kind, parameters, members } = fault;
   const { schedule, limit = Infinity } = spec;
+  const { surroundings } = settings;
   const earliest = spec.from ?? 0;
   const latest = Math.min(spec.to ?? Infinity, settings.duration - 1);
   const natural = kind.lasting ? (kind.naturalLength?.(parameters, 1) ?? Infinity) : 0;
@@ -101,20 +101,31 @@ function createFaultDrawer(fault: PreparedFault, index: number, settings: Occurr
   const takenAlong = new Map<OccurrenceSource, OccurrenceSource[]>();
   const neighboursOf = (source: OccurrenceSource, within: NonNullable<typeof burst>['within']): OccurrenceSource[] =>
     getOrCreate(takenAlong, source, () =>
-      neighbours(settings.topology, settings.machinesOf(source), within).map(({ name }): OccurrenceSource => {
-        return { fault: index, targets: [{ type: 'node', name }], path: `${source.path}/burst/${name}` };
-      }),
+      neighbours(surroundings.topology, resolveGroups(source.targets, surroundings, () => 0)[0], within).map(
+        ({ name }): OccurrenceSource => {
+          return { fault: index, targets: [{ type: 'node', name }], path: `${source.path}/burst/${name}` };
+        },
+      ),
     );
+  const chooses = members.some(({ targets }) => targets.some(isRandom) && !targets.some(dependsOnRoles));
+  const chosen = new Map<string, OccurrenceSource>();
+  const choose = (source: OccurrenceSource, streams: NamedStreams): OccurrenceSource => {
+    if (!chooses) return source;
+    const targets = source.targets.map((target) =>
+      chooseTarget(target, surroundings, streams(`${source.path}/choices`)),
+    );
+    return getOrCreate(chosen, `${source.path} ${targets.map(formatTarget)}`, () => ({ ...source, targets }));
+  };
 
   return (streams, into) => {
     const first = into.length;
     for (const source of sources) {
       const random = streams(source.path);
-      for (const time of times) into.push(occurrence(source, time, drawLength(random)));
+      for (const time of times) into.push(occurrence(choose(source, streams), time, drawLength(random)));
       if (gaps === undefined) continue;
       for (let time = earliest + sample(gaps, random, 1), count = 0; time <= latest && count < limit; count++) {
         const length = drawLength(random);
-        into.push(occurrence(source, time, length));
+        into.push(occurrence(choose(source, streams), time, length));
         time += (schedule.type === 'mtbf' ? length : 0) + sample(gaps, random, 1);
       }
     }

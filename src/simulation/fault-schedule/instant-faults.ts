@@ -3,14 +3,12 @@
  * they cost. An unusable backup costs nothing by itself, but can turn the next damage into a loss for the rest of the run.
  */
 import type { Micros } from '../../core/time.ts';
+import { effectsOf } from '../../faults/declared-effects.ts';
 import type { PreparedFault } from '../../faults/prepare-fault.ts';
 import type { Expose } from './draw-changes.ts';
 import type { DrawnOccurrence } from './draw-occurrences.ts';
 import { stateNames } from './messages.ts';
 import { NOMINAL_LENGTH } from './random-changes.ts';
-
-const DAMAGES: ReadonlySet<string> = new Set(['delete-data', 'corrupt-data']);
-const SPOILS_BACKUP = 'corrupt-backup';
 
 /**
  * `occurrences` are ordered by their start. `backupPeriod`: the longest time between full backups, for which an unusable one matters;
@@ -27,8 +25,10 @@ export function exposeInstantFaults(
     const { kind, spec, parameters } = faults[source.fault];
     if (kind.lasting || kind.subject !== undefined) continue;
     const rest = duration - start;
-    if (kind.name === SPOILS_BACKUP) spoiledAt = start;
-    else if (!DAMAGES.has(kind.name)) expose(stateNames.faultOccurred(spec.name), Math.min(NOMINAL_LENGTH, rest));
+    const data = effectsOf(kind, parameters)?.data;
+    if (data === 'backup-corrupted') spoiledAt = start;
+    else if (data !== 'deleted' && data !== 'corrupted')
+      expose(stateNames.faultOccurred(spec.name), Math.min(NOMINAL_LENGTH, rest));
     else {
       const state = start - spoiledAt < backupPeriod ? stateNames.unusableBackup : stateNames.damaged;
       expose(state(spec.name), Number(parameters.share) * rest);

@@ -15,14 +15,10 @@ import { leastProbeShares } from '../probe-coverage.ts';
 import type { WeightedCaller } from './outage-of.ts';
 import { randomChanges } from './random-changes.ts';
 import type { ScheduleInput } from './schedule-model.ts';
+import { hasFixedTimes, statedLength } from './sources/faults.ts';
 import { createSurveyor, type ScheduleSurveyor } from './survey-schedule.ts';
 
 const isRandom = (spec: DistributionSpec | undefined): boolean => spec !== undefined && spec.kind !== 'constant';
-
-const hasRandomTimes = ({ schedule }: FaultSpec): boolean =>
-  schedule.type === 'every'
-    ? isRandom(schedule.gap)
-    : schedule.type === 'mtbf' && (isRandom(schedule.mtbf) || isRandom(schedule.repair));
 
 /** Whether a fault at set times differs from run to run. */
 const isDrawn = ({ length, targets, burst }: FaultSpec): boolean =>
@@ -44,13 +40,10 @@ const failsAtRandom = ({ services, maintenance = [], configChanges = [] }: Scena
   services.some((spec) => formatOf(spec).failsAtRandom?.(spec)) ||
   maintenance.some(({ recurrence, bad }) => recurrence !== undefined || bad !== undefined);
 
-const isOpenEnded = ({ schedule, length }: FaultSpec): boolean =>
-  (schedule.type === 'mtbf' ? schedule.repair : length) === undefined;
-
 /** `repairSeconds` is the mean time to repair that the runs measured, where the scenario has repair rules. */
 export function intervalContext(scenario: Scenario, repairSeconds?: number): IntervalContext {
   const { faults, clients, duration } = scenario;
-  const randomFaults = faults.some(hasRandomTimes);
+  const randomFaults = !faults.every(hasFixedTimes);
   const varies =
     randomFaults || faults.some(isDrawn) || externalsOf(scenario).length + randomChanges(scenario).length > 0;
   const probeEvery = Math.max(0, ...clients.map((client) => (client.kind === 'probe' ? client.every : 0)));
@@ -66,7 +59,7 @@ export function intervalContext(scenario: Scenario, repairSeconds?: number): Int
  * What each service needs in order to answer. These are necessary conditions: a service may fail although they hold. The services that clients
  * depend on, directly or through others, as far as their kinds have a model of their needs.
  */
-function serviceNeeds(scenario: Scenario, shareOf = ({ share }: CallSpec): number => share): ServiceNeeds[] {
+export function serviceNeeds(scenario: Scenario, shareOf = ({ share }: CallSpec): number => share): ServiceNeeds[] {
   const called = new Set(scenario.clients.map(({ target }) => target));
   const all: ServiceNeeds[] = [];
   for (const name of called) {
@@ -82,7 +75,7 @@ function serviceNeeds(scenario: Scenario, shareOf = ({ share }: CallSpec): numbe
 function inputOf(scenario: Scenario, measure: AvailabilityMeasure, repairSeconds = 0): ScheduleInput {
   const { topology, duration, faults, services } = scenario;
   const isProbed = measure === 'time' || scenario.clients.every(({ kind }) => kind === 'probe');
-  const isRepaired = scenario.repair !== undefined && faults.some(isOpenEnded);
+  const isRepaired = scenario.repair !== undefined && faults.some((fault) => statedLength(fault) === undefined);
   return {
     topology,
     duration,
@@ -101,7 +94,7 @@ function inputOf(scenario: Scenario, measure: AvailabilityMeasure, repairSeconds
 }
 
 /** Probes count alike. Other clients count by their users, or by their rate if every client has a steady one. */
-function callersOf({ clients, topology }: Scenario, measure: AvailabilityMeasure): WeightedCaller[] {
+export function callersOf({ clients, topology }: Scenario, measure: AvailabilityMeasure): WeightedCaller[] {
   const probes = clients.filter(({ kind }) => kind === 'probe');
   const others = clients.filter(({ kind }) => kind !== 'probe');
   const counted = measure === 'time' || others.length === 0 ? probes : others;

@@ -18,3 +18,19 @@ export const stateNames = {
   maintenance: (name: string) => `the maintenance ${name} is in progress`,
   badMaintenance: (name: string) => `the maintenance ${name} goes wrong`,
 } as const;
+
+/** The names of disturbances and of their targets. */
+export const disturbanceNames = {
+  start: 'start of the run',
+  nodeOf: (services: readonly string[]) =>
+    services.length === 0 ? 'a node without a service' : `a node of ${services.join(' and ')}`,
+  idleNode: 'a spare node',
+  place: (level: string) => `a ${level}`,
+  outage: (service: string) => `outage of ${service}`,
+  datedOutage: (service: string) => `scheduled outage of ${service}`,
+  change: (noun: string, subject: string, entry?: number) => `${noun} of ${subject}${entry ? ` (entry ${entry})` : ''}`,
+  bad: (name: string) => `bad ${name}`,
+  burst: (client: string) => `burst of ${client}`,
+  rotation: 'rotation of the CA',
+  expiry: 'expiry of certificates',
+} as const;

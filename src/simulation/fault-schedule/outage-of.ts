@@ -105,10 +105,9 @@ function createJudge(
       return {};
     });
     const service = isNew ? services.find(({ name }) => name === target) : undefined;
-    if (service?.kind === 'outside') {
-      if (effects.some(({ external }) => external === target))
-        entry.outage = { share: 1, state: stateNames.externalDown(target) };
-    } else if (service !== undefined)
+    if (isNew && effects.some(({ external }) => external === target))
+      entry.outage = { share: 1, state: stateNames.externalDown(target) };
+    else if (service !== undefined && service.kind !== 'outside')
       entry.outage = service.kind === 'store' ? ofStore(caller, service) : ofPool(caller, service);
     return entry.outage;
   }

@@ -1,11 +1,9 @@
 /** The releases, configuration changes and maintenance of a scenario that are bad by chance or come at random times, as plain data. */
 
-import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { Timing } from '../../services/recurrence.ts';
-import { kindOf } from '../../services/registry.ts';
-import { stateNames } from './messages.ts';
+import { hasRandomTimes, type Timing } from '../../services/recurrence.ts';
+import { changesOf, type PlannedChange } from './change-series.ts';
 
 /** The state that an occurrence begins. Only a simulation can tell its cost, so the length and the share are upper estimates. */
 export interface Exposure {
@@ -31,52 +29,23 @@ export interface RandomChange extends Timing {
 /** The time that a harmless release or an instantaneous fault is taken to put at risk. */
 export const NOMINAL_LENGTH: Micros = MINUTE;
 
-const hasRandomTimes = ({ recurrence }: Timing): boolean => (recurrence?.every.kind ?? 'constant') !== 'constant';
-const lasting = (state: string, length: Micros): Exposure => ({ state, after: 0, length, share: 1 });
+export const randomChanges = (scenario: Scenario): RandomChange[] =>
+  changesOf(scenario)
+    .map(withExposures)
+    .filter(
+      (change) => (change.chance > 0 && (change.chance < 1 || hasRandomTimes(change))) || change.harmless !== undefined,
+    );
 
-export function randomChanges(scenario: Scenario): RandomChange[] {
-  return [...changesOfServices(scenario), ...configChangesOf(scenario), ...maintenanceOf(scenario)].filter(
-    (change) => (change.chance > 0 && (change.chance < 1 || hasRandomTimes(change))) || change.harmless !== undefined,
-  );
-}
-
-function changesOfServices({ services }: Scenario): RandomChange[] {
-  return services
-    .flatMap((spec) => kindOf(spec).failures?.changes?.(spec) ?? [])
-    .map(({ id, type, subject, at, recurrence, defect }) => ({
-      ...{ id, at, recurrence, chance: defect?.chance ?? 0 },
-      bad: defect && {
-        state: stateNames.badChange(type, subject),
-        after: defect.after,
-        length: defect.length,
-        share: defect.share,
-      },
-      harmless: hasRandomTimes({ at, recurrence })
-        ? lasting(stateNames.change(type, subject), NOMINAL_LENGTH)
-        : undefined,
-    }));
-}
-
-function configChangesOf({ configChanges = [] }: Scenario): RandomChange[] {
-  return configChanges.map(({ name, at, recurrence, propagation, bad }) => ({
-    ...{ id: `config/${name}`, at, recurrence, chance: bad?.chance ?? 0 },
-    bad: bad && {
-      state: stateNames.badConfig(name),
-      after: bad.after,
-      length: bad.revertAfter + propagation,
-      share: bad.errors,
-    },
-  }));
-}
-
-function maintenanceOf({ maintenance = [] }: Scenario): RandomChange[] {
-  return maintenance.map((spec) => {
-    const { name, at, recurrence, nodes, takes, bad } = spec;
-    const inTurn = (each: typeof takes): Micros => nodes.length * createDistribution(each).mean;
-    return {
-      ...{ id: name, at, recurrence, chance: bad?.chance ?? 0 },
-      bad: bad && lasting(stateNames.badMaintenance(name), inTurn(bad.takes)),
-      harmless: hasRandomTimes(spec) ? lasting(stateNames.maintenance(name), inTurn(takes)) : undefined,
-    };
-  });
+function withExposures(change: PlannedChange): RandomChange {
+  const { id, at, recurrence, defect, states } = change;
+  const length = change.stopsMachines ? change.length : NOMINAL_LENGTH;
+  return {
+    id,
+    at,
+    recurrence,
+    chance: defect?.chance ?? 0,
+    bad: defect && { state: states.bad, after: defect.after, length: defect.length, share: defect.share },
+    harmless:
+      states.harmless && hasRandomTimes(change) ? { state: states.harmless, after: 0, length, share: 1 } : undefined,
+  };
 }

@@ -9,12 +9,12 @@ import type { Micros } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
 import { type PreparedFault, prepareFault } from '../../faults/prepare-fault.ts';
 import { resolveGroups } from '../../faults/resolve-groups.ts';
-import type { Target } from '../../faults/target.ts';
+import { dependsOnRoles } from '../../faults/target.ts';
 import { targetVocabularyOf } from '../../faults/target-vocabulary.ts';
 import type { ServiceView } from '../../faults/world.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ServiceNeeds } from '../../services/failure-model.ts';
-import { outageStream, randomOutages } from '../../services/random-outages.ts';
+import { drawOutages, outageStream } from '../../services/random-outages.ts';
 import { createChangeDrawer } from './draw-changes.ts';
 import {
   createOccurrenceDrawer,
@@ -92,12 +92,12 @@ export function createScheduleModel(input: ScheduleInput): (streams: NamedStream
     active.some(({ impact }) => impact.down.includes(node)),
   );
   const none = newSet();
-  const drawOutages = createOutageDrawer(input);
+  const drawAllOutages = createOutageDrawer(input);
   const changeDrawers = input.changes.map((change) => createChangeDrawer(change, duration));
 
   return (streams) => {
     const occurrences = draw(streams);
-    const outages = drawOutages(streams);
+    const outages = drawAllOutages(streams);
     const count = occurrences.length + outages.length;
     const played = { occurrences: count, outages: 0, work: members + count };
     const outageTime = new Map<string, number>();
@@ -172,12 +172,8 @@ function createOutageDrawer({ externals, duration }: ScheduleInput): (streams: N
   return (streams) => {
     const outages: DrawnOutage[] = [];
     externals.forEach((external, i) => {
-      const { startsDown, nextLength } = randomOutages(external, streams(outageStream(external.name)));
-      for (let start = startsDown ? 0 : nextLength(false); start < duration; ) {
-        const end = start + nextLength(true);
+      for (const { start, end } of drawOutages(external, streams(outageStream(external.name)), duration))
         outages.push({ impact: impacts[i], start, end });
-        start = end + nextLength(false);
-      }
     });
     return outages.sort((a, b) => a.start - b.start);
   };
@@ -203,12 +199,6 @@ function judge(active: readonly ActiveOccurrence[], { callers, needs }: Schedule
 function add(times: Map<string, number>, state: string, time: number): void {
   times.set(state, (times.get(state) ?? 0) + time);
 }
-
-/** Whether a target means the same machines every time. */
-const isFixed = (target: Target): boolean =>
-  target.type === 'union'
-    ? target.parts.every(isFixed)
-    : !['leader', 'followers', 'share', 'random'].includes(target.type);
 
 interface PreparedSchedule {
   readonly faults: readonly PreparedFault[];
@@ -236,11 +226,9 @@ function prepareFaults(input: ScheduleInput, isDown: (node: NodeId) => boolean):
   );
   const fixed = new Map<OccurrenceSource, Impact>();
   const byMachines = new Map<string, Impact>();
-  const machinesOf = ({ targets }: OccurrenceSource): readonly NodeId[] =>
-    resolveGroups(targets, surroundings, () => 0)[0];
   return {
     faults,
-    draw: createOccurrenceDrawer(faults, { ...input, machinesOf }),
+    draw: createOccurrenceDrawer(faults, { ...input, surroundings }),
     members: faults.reduce((sum, { members }) => sum + members.length, 0),
     impactOf({ source }, streams) {
       const known = fixed.get(source);
@@ -251,7 +239,7 @@ function prepareFaults(input: ScheduleInput, isDown: (node: NodeId) => boolean):
         ...effectOf(fault, groups, topology),
         degrades: isComplete && hasKnownEffect(fault) ? undefined : stateNames.faultActive(fault.spec.name),
       }));
-      if (source.targets.every(isFixed)) fixed.set(source, impact);
+      if (!source.targets.some(dependsOnRoles)) fixed.set(source, impact);
       return impact;
     },
   };

@@ -1,166 +1,227 @@
-/** Decides which classes get further samples. */
+/** Decides which strata get further samples, and whether more runs' schedules are drawn. Costs are in events, so no machine affects them. */
 
 import { ln } from '../../core/maths/ln.ts';
-import { hasLoadCycle } from './draw-sample.ts';
-import type { Estimation, Stratum, WatchedLoss } from './estimation.ts';
-import { type OverlapClass, overlapClasses } from './overlap-classes.ts';
-import { reducibleShare, strainsOf } from './reduce-load.ts';
-import type { SingleClass } from './single-classes.ts';
+import { pow } from '../../core/maths/pow.ts';
+import type { Estimation, Stratum } from './estimation.ts';
+import { mergedLabel } from './merge-overlaps.ts';
+import { lossOfClient } from './sample-amounts.ts';
+import { meanVariance } from './spread.ts';
 import { meanOf, sumOf } from './sums.ts';
-import { steadyRequests } from './unseen-timeouts.ts';
+import { steadyRequests, undrawnSeconds, unseenShare } from './unseen-losses.ts';
 
-/** The first samples of a class. Among `many` peers, the others show how much a sample varies. */
-const PILOT = {
-  usual: 3,
-  amongMany: 1,
-  many: 5,
-  overlap: 2,
-  overlapOfPlaces: 12,
-  steady: 4,
-  steadyIfBusy: 1,
-  steadyInCycle: 8,
-};
-/** An incident that leaves servers this busy may start a retry storm only now and then, so its class gets more samples. */
-const STRAINED = { utilization: 0.7, samples: 16 };
-/** A class with this share of the loss gets that many samples, since fewer may all have the same of two outcomes. */
+/** The wanted number of samples, by the key of the stratum. */
+export type SampleSizes = Map<string, number>;
+
+/** The first samples of the strata of one sort together: usually, and if a repair of random length ends their incidents. */
+const PILOT = { usual: 3, open: 8 };
+/** An incident that leaves servers this busy may start a retry storm only now and then, so its stratum gets more samples. */
+const STRAINED = { utilization: 0.7, samples: 8 };
+/** A sort with this share of the loss gets that many samples, since fewer may all have the same of two outcomes. */
 const DOMINANT = { share: 0.25, samples: 6 };
-/** The steady state is sampled for timeouts that its latencies suggest, up to these sizes, and down to this share of the requests. */
+/** An expectation about the times of failovers needs this many of each sort. */
+const FAILOVERS = 24;
+/** Steady time is sampled for the failures that may be unseen, up to these sizes, and down to this share of the requests. */
 const UNSEEN = { samples: 32, requests: 250_000, share: 1e-9 };
-/** A class grows by at most this factor in a round, since its variance was itself estimated. */
+/** A stratum grows by at most this factor in a round, since its variance was itself estimated. */
 const GROWTH_MAX = 3;
 /** The allocation aims at this share of the allowed variance, so that few rounds end just short of it. */
 const AIM = 0.85;
-/** The overlaps that are not simulated may cost this share of the estimate at worst, and this share of the wanted margin. */
-const UNSIMULATED = { ofEstimate: 0.04, ofMargin: 1 / 3 };
-/** The misses of an objective are measured as precisely as if they used at least this share of its budget. */
-const BUDGET_SHARE = 0.1;
+/**
+ * As shares of the wanted margin: what unsimulated overlaps and unseen failures may add, the predicted outage that needs a sample, and
+ * the standard error of the counts.
+ */
+const OF_MARGIN = { unmeasured: 1 / 6, unseen: 1 / 3, predicted: 1 / 100, counts: 1 / 6 };
+/** The misses of an objective need not be known more closely than this share of its budget, or than that one if they are near the budget. */
+const OF_BUDGET = { usual: 0.1, near: 0.025 };
 /** Overlaps are added in rounds, since one of them may raise the estimate so far that the others do not matter. */
-const OVERLAPS = { inRound: 4, all: 48 };
+const OVERLAPS_IN_ROUND = 8;
+/** Once this many have samples, the others are merged, and each merged stratum begins with that many samples. */
+const MERGING = { after: 16, samples: 3 };
+/** In events: building a sample, the work that any estimate may spend, and the work up to which secondary losses get samples. */
+const COST = { sample: 10_000, small: 500_000, moderate: 5_000_000 };
 
-/** Whether a class gets a sample at the peak of the load. A periodic class never meets other loads than its own. */
-export const wantsPeak = ({ scenario }: Estimation, single: SingleClass | undefined): boolean =>
-  hasLoadCycle(scenario) && single?.times === undefined;
+/** A loss that is to be known to within a margin, as long as the estimate has cost less than `costMax`. */
+interface Target {
+  readonly loss: string;
+  /** The allowed distance from the mean to the upper end of the interval. */
+  readonly margin: number;
+  /** What failures that no steady sample has may add. */
+  readonly unseen: number;
+  readonly costMax: number;
+}
 
-/** Zones and racks are not interchangeable: only some of their combinations may be fatal, so the pilot goes through them. */
-function overlapPilot({ combinations }: OverlapClass): number {
-  const sizes = combinations.map(({ parts }) =>
-    parts.some(({ reach, members }) => members > 1 && reach.machines !== 'one')
-      ? parts.reduce((product, { members }) => product * members, 1)
-      : 0,
+const costOf = (samples: Stratum['samples']): number => sumOf(samples, ({ outcome }) => outcome.events + COST.sample);
+
+/** `baseline`: a loss need not be known more closely than in this estimation, with which it is compared. */
+function targetsOf(estimation: Estimation, precision: number, baseline: Estimation | undefined): Target[] {
+  const { headline, scenario } = estimation;
+  const target = (loss: string, nines: number, costMax: number, budget = 0): Target => {
+    const ofBaseline = baseline ? (baseline.total(loss) / baseline.whole(loss)) * estimation.whole(loss) || 0 : 0;
+    const scale = Math.max(estimation.total(loss), ofBaseline);
+    const margin = Math.max(scale * (pow(10, nines) - 1), OF_BUDGET.usual * budget);
+    // An objective needs no closer bound than its budget calls for.
+    return { loss, margin, unseen: Math.max(OF_MARGIN.unseen * margin, (budget - scale) / 4), costMax };
+  };
+  const budgets = estimation
+    .amountNames()
+    .filter((name) => /^[^\n]*\n[^\n]*\nmissed$/.test(name))
+    .map((loss) => ({ loss, budget: estimation.total(loss.replace(/missed$/, 'budget')) }));
+  if (scenario.objective)
+    budgets.push({ loss: 'bad', budget: (1 - scenario.objective.share) * estimation.whole('bad') });
+  const ofObjectives = budgets.flatMap(({ loss, budget }) => [
+    target(loss, precision, Infinity, budget),
+    // Whether an objective is met can need more precision than its nines do.
+    {
+      loss,
+      margin: Math.max(Math.abs(budget - estimation.total(loss)) / 2, OF_BUDGET.near * budget),
+      unseen: Infinity,
+      costMax: 2 * COST.small,
+    },
+  ]);
+  const others = ['lost', ...scenario.clients.map(({ name }) => lossOfClient(name))].filter(
+    (loss) => estimation.total(loss) > 0,
   );
-  return Math.min(
-    PILOT.overlapOfPlaces,
-    sizes.reduce((a, b) => Math.max(a, b), PILOT.overlap),
+  const main = target(headline, precision, Infinity);
+  return [
+    // No precision can be reached without a loss, so the search for one is limited.
+    main.margin > 0 ? main : { ...main, costMax: 2 * COST.small },
+    ...ofObjectives,
+    ...budgets.filter(({ loss }) => estimation.total(loss) > 0).map(({ loss }) => target(loss, precision, COST.small)),
+    ...others.flatMap((loss) => [target(loss, 3 * precision, COST.moderate), target(loss, precision, COST.small)]),
+    target(headline, precision / 2, COST.small),
+  ].filter(({ loss }) => estimation.whole(loss) > 0);
+}
+
+/** The least samples of the strata of incidents. Those of one sort share their pilot by their counts. */
+export function pilotSizes({ data, scenario }: Estimation): SampleSizes {
+  const incidents = data.strata.filter(({ order }) => order === 1);
+  const needsFailovers = scenario.expect.some(({ metric }) => metric.startsWith('failover.'));
+  const usual = data.strata.filter(({ order }) => order === 0).flatMap(({ samples }) => samples);
+  const isStrained = ({ samples }: Stratum): boolean =>
+    samples.some(({ outcome }) =>
+      Object.entries(outcome.utilization).some(
+        ([service, { busy }]) =>
+          busy >= STRAINED.utilization && usual.every((each) => busy > each.outcome.utilization[service].busy),
+      ),
+    );
+  return new Map(
+    incidents.map((stratum) => {
+      const peers = incidents.filter(({ sort }) => sort === stratum.sort);
+      const types = data.census.strata.get(stratum.key)?.candidates[0].disturbances.map(({ type }) => type) ?? [];
+      const failsOver =
+        needsFailovers && peers.some(({ samples }) => samples.some(({ outcome }) => outcome.failovers.length > 0));
+      const isOnce = types.every(({ isRoutine }) => isRoutine) && sumOf(peers, ({ count }) => count) <= 1;
+      const size = failsOver
+        ? FAILOVERS
+        : types.some(({ length }) => length === 'open')
+          ? PILOT.open
+          : isOnce
+            ? 1
+            : PILOT.usual;
+      return [stratum.key, Math.max(shareOf(size, stratum, peers), isStrained(stratum) ? STRAINED.samples : 1)];
+    }),
   );
 }
 
-export function pilotSize(estimation: Estimation, stratum: Stratum): number {
-  const { single, overlap } = stratum;
-  const { scenario } = estimation;
-  if (overlap !== undefined) return overlapPilot(overlap);
-  if (single === undefined) {
-    if (hasLoadCycle(scenario)) return PILOT.steadyInCycle;
-    // The start of a sample of a busy system alone has many thousands of requests.
-    const amounts = ['lost', ...estimation.losses.map(({ amount }) => amount)];
-    const isClean = stratum.samples.every(({ runs }) => amounts.every((amount) => !runs[0].outcome.amounts[amount]));
-    return reducibleShare(scenario) < 1 && isClean ? PILOT.steadyIfBusy : PILOT.steady;
-  }
-  const strains = strainsOf(estimation, [single]);
-  if (strains.some(({ lost, utilization }) => lost > 0 && utilization >= STRAINED.utilization)) return STRAINED.samples;
-  if (estimation.peersOf(stratum).length >= PILOT.many) return PILOT.amongMany;
-  return wantsPeak(estimation, single) ? PILOT.usual - 1 : PILOT.usual;
+const shareOf = (samples: number, stratum: Stratum, peers: readonly Stratum[]): number =>
+  Math.round((samples * stratum.count) / sumOf(peers, ({ count }) => count));
+
+/** Whether the counts of the strata, or the episodes that are too rare to have been drawn, limit the precision. */
+export function needsMoreRuns(estimation: Estimation, precision: number, baseline?: Estimation): boolean {
+  const undrawnShare = undrawnSeconds(estimation) / estimation.total('seconds');
+  return targetsOf(estimation, precision, baseline).some(({ loss, margin, costMax }, i) => {
+    if (i > 0 && costMax < Infinity) return false;
+    const { countVariance } = estimation.interval(loss);
+    return (
+      Math.sqrt(countVariance) > OF_MARGIN.counts * margin ||
+      undrawnShare * estimation.whole(loss) > (OF_MARGIN.unmeasured * margin) / 2
+    );
+  });
 }
 
-/** The loss that errors are relative to. One that is far below its budget, or below that of the baseline, need not be known precisely. */
-function scaleOf(estimation: Estimation, { amount, budget, whole }: WatchedLoss): number {
-  const { baseline } = estimation;
-  const before = baseline?.losses.find((loss) => loss.amount === amount);
-  const ofBaseline = baseline && before ? (baseline.total(amount) / before.whole) * whole : 0;
-  return Math.max(estimation.total(amount), BUDGET_SHARE * budget, ofBaseline);
-}
-
-/** The share of the time that may go unmeasured, by overlaps and by unseen timeouts each. */
-function toleratedShare(estimation: Estimation, loss: WatchedLoss, precision: number): number {
-  const ofEstimate = Math.min(UNSIMULATED.ofEstimate, UNSIMULATED.ofMargin * precision * ln(10));
-  return (ofEstimate * scaleOf(estimation, loss)) / loss.whole;
-}
-
-/** Updates the exposure that is not simulated, and returns all overlaps, and those of them that have to be simulated next. */
-export function reviewOverlaps(
+function openTargets(
   estimation: Estimation,
   precision: number,
-): { readonly all: readonly OverlapClass[]; readonly wanted: readonly OverlapClass[] } {
-  const { singles, scenario, classes } = estimation;
-  const all = overlapClasses(singles, scenario.duration, (single) => estimation.lengthOf(single));
-  const open = all.filter(({ key }) => !classes.has(key));
-  estimation.unsimulatedExposure = sumOf(open, ({ exposure }) => exposure);
-  const tolerated = Math.min(...estimation.losses.map((loss) => toleratedShare(estimation, loss, precision)));
-  let excess = estimation.unsimulatedExposure - tolerated;
-  const room = Math.min(OVERLAPS.inRound, OVERLAPS.all - (all.length - open.length));
-  const wanted: OverlapClass[] = [];
-  for (const overlap of open) {
-    if (excess <= 0 || wanted.length >= room) break;
-    wanted.push(overlap);
-    excess -= overlap.exposure;
-  }
-  return { all, wanted };
+  baseline?: Estimation,
+): (Target & { readonly costLeft: number })[] {
+  const spent = sumOf(estimation.strata, ({ samples }) => costOf(samples));
+  return targetsOf(estimation, precision, baseline)
+    .map((target) => ({ ...target, costLeft: target.costMax - spent }))
+    .filter(({ costLeft }) => costLeft > 0);
 }
 
-/**
- * Neyman's allocation with costs: the samples of a class are in proportion to count × standard deviation / √cost, and as many as the
- * precision needs. The cost is in events, so that the result does not depend on the machine. None grows once the precision is reached.
- */
-export function wantedSizes(estimation: Estimation, loss: WatchedLoss, precision: number): Map<string, number> {
-  const { headline, strata, steady } = estimation;
-  const { amount, whole, budget, unseenShare } = loss;
-  const sizes = new Map<string, number>();
-  const maySampleSteady = steady.samples.length < UNSEEN.samples && steadyRequests(estimation) < UNSEEN.requests;
-  const mayBeUnseen = Math.max(
-    toleratedShare(estimation, loss, precision),
-    (BUDGET_SHARE * budget) / whole,
-    UNSEEN.share,
+/** The overlaps that have to be simulated next: those with a predicted outage, and others until the rest could not matter even as outages. */
+export function overlapSizes(estimation: Estimation, precision: number, baseline?: Estimation): SampleSizes {
+  const margins = openTargets(estimation, precision, baseline).map(
+    ({ loss, margin }) => margin / estimation.whole(loss),
   );
-  // Behind a queue, clients often lose nothing. There is then no interval of theirs to narrow, and the question is the queue's objective.
-  const isMoot = amount === headline && estimation.losses.length > 1 && estimation.total(amount) === 0;
-  if (maySampleSteady && !isMoot && unseenShare > mayBeUnseen)
-    return sizes.set(steady.key, Math.min(UNSEEN.samples, 2 * steady.samples.length));
-  const { mean, high, quantile, margin: reached } = estimation.interval(amount);
-  const scale = scaleOf(estimation, loss);
-  for (const stratum of estimation.classes.values())
-    if (stratum.count * estimation.mean(stratum, amount) > DOMINANT.share * scale)
-      sizes.set(stratum.key, DOMINANT.samples);
-  const margin = precision * ln(10);
-  const isPrecise =
-    amount === headline && scale === mean
-      ? (estimation.precision() ?? Infinity) <= precision
-      : (amount === headline ? high - mean : reached) <= margin * scale;
-  if (mean === 0 || isPrecise) return sizes;
-  const unsimulated = amount === headline ? ((estimation.unsimulatedExposure + unseenShare) * whole) / scale : 0;
-  // More samples raise the degrees of freedom, which lowers the quantile.
-  const error = (scale * Math.max(margin / 2, margin - unsimulated)) / Math.min(quantile, 2.4);
-  const terms = strata.map((stratum) => ({
-    stratum,
-    deviation: stratum.count * Math.sqrt(estimation.variance(stratum, amount)),
-    root: Math.sqrt(meanOf(stratum.samples, ({ runs }) => sumOf(runs, ({ outcome }) => outcome.events))),
-  }));
-  // Classes that have more than their share leave a part of the variance to the others.
-  let [open, allowed] = [terms, AIM * error * error];
-  const sizeOf = ({ deviation, root }: (typeof terms)[number]): number =>
-    ((deviation / root) * sumOf(open, (term) => term.deviation * term.root)) / allowed;
-  for (;;) {
-    const full = open.filter((term) => !(sizeOf(term) > term.stratum.samples.length));
-    if (full.length === 0) break;
-    allowed -= sumOf(full, ({ deviation, stratum }) => (deviation * deviation) / stratum.samples.length);
-    open = open.filter((term) => !full.includes(term));
-  }
-  const grow = ({ key, samples }: Stratum, size: number): void =>
-    void sizes.set(key, Math.max(sizes.get(key) ?? 0, Math.min(GROWTH_MAX * samples.length, Math.ceil(size))));
-  for (const term of open) grow(term.stratum, sizeOf(term));
-  if (open.length === 0 && unsimulated < margin / 2) {
-    // The variance is small enough, but rests on too few samples.
-    const weightOf = ({ deviation, stratum }: (typeof terms)[number]): number => deviation / stratum.samples.length;
-    const { stratum } = terms.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a));
-    grow(stratum, 1.5 * stratum.samples.length);
+  const seconds = Math.min(...margins) * estimation.total('seconds');
+  const exposureOf = ({ count, length }: Stratum): number => count * length;
+  const isPredicted = ({ count, outage }: Stratum): boolean =>
+    outage > 0 && (count * outage > OF_MARGIN.predicted * seconds || estimation.total(estimation.headline) === 0);
+  const open = estimation.unsampled.toSorted(
+    (a, b) => Number(isPredicted(b)) - Number(isPredicted(a)) || exposureOf(b) - exposureOf(a),
+  );
+  const merges = estimation.strata.filter(({ order }) => order > 1).length >= MERGING.after;
+  let excess = sumOf(open, exposureOf) - OF_MARGIN.unmeasured * seconds;
+  const sizes: SampleSizes = new Map();
+  for (const stratum of open.slice(0, OVERLAPS_IN_ROUND)) {
+    if (excess <= 0 && !isPredicted(stratum)) break;
+    if (merges) sizes.set(mergedLabel(stratum.outage, stratum.isPooled).key, MERGING.samples);
+    else sizes.set(stratum.key, 1);
+    excess -= exposureOf(stratum);
   }
   return sizes;
+}
+
+/** The sizes for the first target that further samples would help. Empty if there is none. */
+export function wantedSizes(estimation: Estimation, precision: number, baseline?: Estimation): SampleSizes {
+  for (const target of openTargets(estimation, precision, baseline)) {
+    const sizes = forUnseenFailures(estimation, target) ?? forVariance(estimation, target, target.costLeft);
+    if (estimation.strata.some(({ key, samples }) => (sizes.get(key) ?? 0) > samples.length)) return sizes;
+  }
+  return new Map();
+}
+
+function forUnseenFailures(estimation: Estimation, { loss, unseen }: Target): SampleSizes | undefined {
+  const { steady } = estimation;
+  if (sumOf(steady, ({ samples }) => samples.length) >= UNSEEN.samples || steadyRequests(estimation) >= UNSEEN.requests)
+    return undefined;
+  if (unseenShare(estimation, loss) <= Math.max(UNSEEN.share, unseen / estimation.whole(loss))) return undefined;
+  // Failures are likeliest at the highest load, so its level grows first.
+  const { key, samples } = steady.reduce((a, b) => (b.samples.length <= a.samples.length ? b : a));
+  return new Map([[key, 2 * samples.length]]);
+}
+
+/** Neyman's allocation with costs, one sample at a time: each goes where it removes the most variance for its cost. */
+function forVariance(estimation: Estimation, { loss, margin: wanted }: Target, costLeft: number): SampleSizes {
+  const { mean, high, quantile, unmeasured, countVariance } = estimation.interval(loss);
+  const terms = estimation.strata.map((stratum) => {
+    const peers = estimation.peersOf(stratum);
+    const isDominant = estimation.sumOver(peers, loss) > DOMINANT.share * Math.max(mean, wanted);
+    return {
+      stratum,
+      size: Math.max(stratum.samples.length, isDominant ? shareOf(DOMINANT.samples, stratum, peers) : 0),
+      cost: meanOf(stratum.samples, (sample) => costOf([sample])),
+      varianceAt: (size: number) =>
+        stratum.count * stratum.count * meanVariance(estimation.spread(stratum, loss), size),
+    };
+  });
+  const variance = (): number => sumOf(terms, ({ size, varianceAt }) => varianceAt(size));
+  // Samples cannot narrow what is unmeasured, so they need not be much more precise than that.
+  const room = Math.max(wanted - unmeasured, unmeasured / 2);
+  if (high - unmeasured - mean > room) {
+    const error = (room < mean ? mean * ln(1 + room / mean) : room / 2) / Math.min(quantile, 2.4);
+    const now = sumOf(estimation.strata, (stratum) => estimation.variance(stratum, loss));
+    const allowed = Math.max(countVariance / 2, AIM * Math.min(now, error * error - countVariance));
+    const gainOf = ({ size, cost, varianceAt }: (typeof terms)[number]): number =>
+      (varianceAt(size) - varianceAt(size + 1)) / cost;
+    for (let left = costLeft; left > 0 && variance() > allowed; ) {
+      const best = terms.reduce((a, b) => (gainOf(b) > gainOf(a) ? b : a));
+      if (best.size >= GROWTH_MAX * best.stratum.samples.length) break;
+      best.size++;
+      left -= best.cost;
+    }
+  }
+  return new Map(terms.map(({ stratum, size }) => [stratum.key, size]));
 }

@@ -5,27 +5,24 @@ import { type ChosenMethod, isEstimated } from '../../measure/estimate-result.ts
 import { findMetric } from '../../measure/metric-families.ts';
 import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
 import { type Scenario, whyNeverIdle } from '../../scenario/scenario.ts';
-import { whyLimited } from '../../services/calls/service-limits.ts';
-import { listIncidents } from './list-incidents.ts';
+import { kindOf } from '../../services/registry.ts';
+import { scheduleOf } from '../fault-schedule/schedule.ts';
 import { reasons } from './messages.ts';
+import { whyNoEpisodes } from './obstacles.ts';
 
 /** From this duration on, the method is worth a choice and a sentence. */
 export const LONG_RUN: Micros = 28 * DAY;
 
-/** Whether these hold in a run depends on its seed or on its worst moment, which an expected value does not show. */
-const NOT_A_MEAN = /^(downtime|lostRequests|errors|incidents|failover)\b|\.(failed|unknown|unanswered|p999)$/;
-
-function isNoMean(metric: string): boolean {
+/** A service's count of damage, such as lost messages, can come from one incident in many, which few samples would miss. */
+export function isDecidedByEstimate(metric: string): boolean {
   const { unit, better } = findMetric(metric)?.metric ?? {};
-  return NOT_A_MEAN.test(metric) || (unit === 'count' && better === 'lower');
+  return isEstimated(metric) && !(unit === 'count' && better === 'lower');
 }
 
 /** Why an estimate by incidents is impossible, as a clause; undefined if it is possible. */
 export function whyNoEstimate(scenario: Scenario): string | undefined {
-  const classes = listIncidents(scenario);
-  if (typeof classes === 'string') return classes;
-  const missing = scenario.expect.find(({ metric }) => !isEstimated(metric) || isNoMean(metric))?.metric;
-  return missing && reasons.metric(missing);
+  const missing = scenario.expect.find(({ metric }) => !isDecidedByEstimate(metric))?.metric;
+  return whyNoEpisodes(scenario) ?? (missing && reasons.metric(missing));
 }
 
 export function chooseMethod(scenario: Scenario): ChosenMethod {
@@ -34,9 +31,12 @@ export function chooseMethod(scenario: Scenario): ChosenMethod {
   const obstacle = whyNoEstimate(scenario);
   if (obstacle !== undefined) return sequential(obstacle);
   if (whyNeverIdle(scenario) === undefined && scenario.fastForward !== 'always') return sequential(reasons.idle);
-  const exact = whyNoFastForward(scenario);
-  // Limits need every request, and the incidents have far fewer than the whole run.
-  return exact === undefined || exact === whyLimited(scenario)
-    ? { name: 'incidents', reason: reasons.long }
-    : sequential(reasons.noFastForward(exact));
+  const schedule = scheduleOf(scenario);
+  if (schedule.random.length === 0 && schedule.draw(0).length === 1) return sequential(reasons.undisturbed);
+  const undeclared = scenario.services.find((spec) => kindOf(spec).failures === undefined);
+  if (undeclared !== undefined) return sequential(reasons.undeclared(undeclared.name));
+  // A service refuses the fast-forward if its state drifts. Limits and bursts only need every request, and samples have far fewer than a run.
+  const drifts = scenario.services.map((spec) => kindOf(spec).fastForward?.obstacle?.(spec, scenario)).find(Boolean);
+  const exact = scenario.fastForward === 'never' ? whyNoFastForward(scenario) : drifts;
+  return exact === undefined ? { name: 'incidents', reason: reasons.long } : sequential(reasons.noFastForward(exact));
 }

@@ -3,92 +3,95 @@
 import { murmur3 } from '../../core/hash.ts';
 import { pow } from '../../core/maths/pow.ts';
 import { nines } from '../../core/statistics/nines.ts';
-import { DAY, MILLISECOND, MINUTE, type Micros, SECOND, toSeconds, YEAR } from '../../core/time.ts';
+import { DAY, type Micros, toSeconds, YEAR } from '../../core/time.ts';
 import type { IncidentClassSummary, IncidentEstimate, TargetOutlook } from '../../measure/estimate-result.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { probeInterval } from './draw-sample.ts';
-import type { Estimation, Stratum } from './estimation.ts';
+import { loadDuring, steadyLoad } from './estimate-load.ts';
+import { type Estimation, type Stratum, weightOf } from './estimation.ts';
 import { estimatedServices } from './family-metrics.ts';
-import { LEFT_OUT, names, notAdditive } from './messages.ts';
+import { partsOfLoss, rankedClasses, typicalSample } from './incident-classes.ts';
+import { LEFT_OUT, notAdditive } from './messages.ts';
 import { drawPeriods, shareWithin } from './outlook.ts';
-import { sampleScenario } from './sample-scenario.ts';
+import { lossOfClient } from './sample-amounts.ts';
 import { sensitivitiesOf } from './sensitivities.ts';
-import { BAD_REQUESTS, outcomesOf } from './summarize-estimate.ts';
-import { sumOf } from './sums.ts';
-import { steadyRequests } from './unseen-timeouts.ts';
+import { availabilityOf } from './summarize-estimate.ts';
+import { meanOf, sumOf } from './sums.ts';
+import { steadyRequests, unseenShare } from './unseen-losses.ts';
 
 const MONTH: Micros = 30 * DAY;
-
-/** The costliest first. */
-export function rankedClasses(estimation: Estimation): Stratum[] {
-  const lossOf = (stratum: Stratum): number => stratum.count * estimation.mean(stratum, estimation.headline);
-  return [...estimation.classes.values()].sort((a, b) => lossOf(b) - lossOf(a));
-}
-
-/** A page simulates every second, so an incident that is to be watched begins early and ends soon. */
-const WATCHED = { lead: 20 * SECOND, tail: 5 * MINUTE };
-
-/** A scenario with the disturbances of the sample whose loss is nearest to the mean of its class. */
-export function typicalIncident(estimation: Estimation, stratum: Stratum): Scenario {
-  const { headline, scenario } = estimation;
-  const distances = stratum.samples.map((sample) =>
-    Math.abs(estimation.excess(sample, headline) - estimation.mean(stratum, headline)),
-  );
-  const { drawn, runs } = stratum.samples[distances.indexOf(Math.min(...distances))];
-  const whole = (time: Micros): Micros => Math.round(time / MILLISECOND) * MILLISECOND;
-  const earlier = drawn.start - WATCHED.lead - (drawn.start % (probeInterval(scenario) || SECOND));
-  const disturbances = drawn.parts
-    .flatMap((part) => part.disturbances)
-    .map((each) => ({ ...each, at: whole(each.at - earlier), length: whole(each.length) }));
-  const length = Math.max(runs[0].task.end - drawn.start, runs[0].outcome.lengthSeconds * SECOND);
-  const duration = Math.ceil((length + WATCHED.tail) / MINUTE) * MINUTE;
-  const shift = Math.round((drawn.moment - WATCHED.lead) / MINUTE) * MINUTE;
-  return {
-    ...sampleScenario(scenario, { disturbances, shift, duration }),
-    ...{ name: stratum.name, description: names.typical(scenario.name), seed: drawn.seed },
-    fastForward: scenario.fastForward ?? 'always',
-  };
-}
+/** The classes that have their load in the result: the first ones, and any other with this share of the lost requests. */
+const LEADING = { first: 4, requestShare: 0.2 };
 
 export function describeEstimate(estimation: Estimation, wanted: number): IncidentEstimate {
-  const { headline, steady, scenario } = estimation;
-  const outcomes = outcomesOf(estimation);
-  const total = estimation.total(headline);
+  const { headline, steady, scenario, strata, unsampled } = estimation;
+  const { outcomes, census } = estimation.data;
   const runsPerYear = YEAR / scenario.duration;
-  /** Lost requests count as the time in which as many are made. */
-  const seconds = steady.count / estimation.whole(headline);
-  const rowOf = (stratum: Stratum): IncidentClassSummary => {
-    const { name, count, samples, single, overlap } = stratum;
-    const loadShare = Math.min(...samples.map(({ runs }) => runs[0].task.loadShare));
-    const [perYear, mean] = [count * runsPerYear, estimation.mean(stratum, headline)];
-    const length = single ? estimation.lengthOf(single) : ((overlap?.exposure ?? 0) * scenario.duration) / count;
-    return {
-      ...{ name, order: overlap?.order ?? 1, perYear, lengthSeconds: toSeconds(length) },
-      ...{ downSeconds: mean * seconds, downtimeSecondsPerYear: perYear * mean * seconds },
-      standardErrorSecondsPerYear:
-        perYear * seconds * Math.sqrt(estimation.variance(stratum, headline) / samples.length),
-      ...{ share: total > 0 ? (count * mean) / total : 0, samples: samples.length },
-      ...(loadShare < 1 && { loadShare }),
-    };
-  };
   const fingerprints = outcomes.map(({ fingerprint }) => fingerprint).join();
+  const callers = scenario.clients.filter(({ name }) => estimation.whole(lossOfClient(name)) > 0);
+  const countOf = (own: readonly Stratum[]): number => sumOf(own, ({ order, count }) => (order > 0 ? count : 0));
   return {
     measure: headline === 'down' ? 'time' : 'requests',
     precision: { wanted, achieved: estimation.precision() },
     samples: outcomes.length,
     events: sumOf(outcomes, ({ events }) => events),
     fingerprint: [0, 1].map((seed) => (murmur3(fingerprints, seed) >>> 0).toString(16).padStart(8, '0')).join(''),
+    schedules: { runs: census.runs, unsampledShare: countOf(unsampled) / (countOf(strata) + countOf(unsampled)) },
     steady: {
-      downtimeSecondsPerYear: estimation.mean(steady, headline) * seconds * toSeconds(YEAR),
+      downtimeSecondsPerYear:
+        (partsOfLoss(estimation, headline)(steady) / estimation.whole(headline) || 0) * toSeconds(YEAR),
+      requestShare: partsOfLoss(estimation, 'lost')(steady) / estimation.total('lost') || 0,
       requests: steadyRequests(estimation),
-      unseenSecondsPerYear: estimation.unseenShare * toSeconds(YEAR),
+      unseenSecondsPerYear: unseenShare(estimation, headline) * toSeconds(YEAR),
+      load: steadyLoad(estimation),
     },
-    classes: rankedClasses(estimation).map(rowOf),
-    unsimulatedSecondsPerYear: estimation.unsimulatedExposure * toSeconds(YEAR),
+    classes: classRows(estimation),
+    clients: Object.fromEntries(callers.map(({ name }) => [name, availabilityOf(estimation, lossOfClient(name))])),
+    unsimulatedSecondsPerYear: estimation.unsimulatedSeconds() * runsPerYear,
     outlook: outlookOf(estimation),
     sensitivities: sensitivitiesOf(estimation),
     leftOut: [...LEFT_OUT, ...leftOutOfFamilies(estimation)],
   };
+}
+
+/** As scheduled, or as measured where the simulation decides it. */
+function lengthOf(stratum: Stratum): number {
+  const { order, length, samples } = stratum;
+  if (order > 1 || samples[0].drawn.disturbances.every(({ type }) => type.length === 'set')) return length;
+  return (
+    meanOf(samples, (each) => weightOf(stratum, each) * each.outcome.lengthSeconds) /
+    meanOf(samples, (each) => weightOf(stratum, each))
+  );
+}
+
+function classRows(estimation: Estimation): IncidentClassSummary[] {
+  const { headline, scenario } = estimation;
+  const [lossOf, lostRequestsOf] = [headline, 'lost'].map((amount) => partsOfLoss(estimation, amount));
+  /** Lost requests count as the time in which as many are made. */
+  const yearly = (loss: number): number => (loss / estimation.whole(headline) || 0) * toSeconds(YEAR);
+  return rankedClasses(estimation).map((incidents, rank) => {
+    const { name, strata } = incidents;
+    const samples = strata.flatMap((stratum) => stratum.samples);
+    const loadShare = Math.min(...samples.map(({ task }) => task.loadShare));
+    const count = sumOf(strata, (stratum) => stratum.count);
+    const perYear = (count * YEAR) / scenario.duration;
+    const requestShare = lostRequestsOf(strata) / estimation.total('lost') || 0;
+    const isLeading = rank < LEADING.first || requestShare >= LEADING.requestShare;
+    return {
+      name,
+      order: strata[0].order,
+      perYear,
+      lengthSeconds: sumOf(strata, (stratum) => stratum.count * lengthOf(stratum)) / count,
+      downSeconds: yearly(lossOf(strata)) / perYear,
+      downtimeSecondsPerYear: yearly(lossOf(strata)),
+      standardErrorSecondsPerYear: yearly(
+        Math.sqrt(sumOf(strata, (stratum) => estimation.variance(stratum, headline))),
+      ),
+      share: lossOf(strata) / estimation.total(headline) || 0,
+      requestShare,
+      samples: samples.length,
+      ...(loadShare < 1 && { loadShare }),
+      ...(isLeading && { load: loadDuring(scenario, typicalSample(estimation, incidents)) }),
+    };
+  });
 }
 
 const leftOutOfFamilies = (estimation: Estimation): IncidentEstimate['leftOut'] =>
@@ -114,13 +117,10 @@ function outlookOf(estimation: Estimation): TargetOutlook[] {
   const lost = estimation.total(headline) / estimation.whole(headline);
   if (lost > 0) add(headline === 'down' ? 'time' : 'requests', 1 - pow(10, -Math.max(1, Math.round(nines(1 - lost)))));
   return [...targets.values()].map(({ measure, target }) => {
-    const amount = measure === 'time' ? 'down' : 'lost';
-    const whole = measure === 'objective' ? estimation.total('objective') : estimation.whole(amount);
+    const amount = { time: 'down', requests: 'lost', objective: 'bad' }[measure];
+    const whole = estimation.whole(amount);
     const [month, year] = [MONTH, YEAR].map((length) =>
-      shareWithin(
-        drawPeriods(estimation, measure === 'objective' ? BAD_REQUESTS : [amount], length),
-        ((1 - target) * whole * length) / scenario.duration,
-      ),
+      shareWithin(drawPeriods(estimation, amount, length), ((1 - target) * whole * length) / scenario.duration),
     );
     return { measure, target, month, year };
   });

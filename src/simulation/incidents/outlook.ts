@@ -1,54 +1,82 @@
-/** Draws months and years from the sampled incidents, for the chance of reaching a target in a given period. */
+/** The chance of reaching a target in a given period. The periods are those of the drawn schedules, with losses from the samples. */
 
 import { firstIndex } from '../../core/first-index.ts';
-import { poissonCount } from '../../core/random/poisson-count.ts';
+import { normalQuantile } from '../../core/maths/normal-quantile.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
-import { type Micros, toSeconds } from '../../core/time.ts';
+import type { Micros } from '../../core/time.ts';
 import type { Estimation, Stratum } from './estimation.ts';
+import { mergedLabel } from './merge-overlaps.ts';
 import { sumOf } from './sums.ts';
 
-const PERIODS = 4000;
-/** The sum of more incidents than these is drawn as that of this many, with its deviation scaled up. */
-const INCIDENTS_MAX = 64;
+/** The schedules are used again, with other samples, until there are this many periods or episodes. */
+const ENOUGH = { periods: 4000, episodes: 300_000 };
 
-/** The sums of the amounts in periods of that length, ascending. Each has the steady loss, and a random number of incidents of each class. */
-export function drawPeriods(estimation: Estimation, amounts: readonly string[], length: Micros): number[] {
-  const { scenario, steady, classes } = estimation;
-  const random = randomStream(scenario.seed, 'incidents/outlook');
-  const steadyLoss = sumOf(amounts, (amount) => estimation.mean(steady, amount)) * toSeconds(length);
-  const periods = new Array<number>(PERIODS).fill(steadyLoss);
-  for (const stratum of classes.values()) {
-    const losses = stratum.samples.map((sample) => sumOf(amounts, (amount) => estimation.excess(sample, amount)));
-    if (losses.every((loss) => loss === 0)) continue;
-    let weights = 0;
-    const upTo = stratum.samples.map(({ weight }) => {
-      weights += weight;
-      return weights;
-    });
-    const mean = sumOf(losses, (loss, i) => loss * stratum.samples[i].weight) / weights;
-    for (let period = 0; period < PERIODS; period++) {
-      const count = drawCount(stratum, length / scenario.duration, random);
-      const drawn = Math.min(count, INCIDENTS_MAX);
-      let deviation = 0;
-      for (let i = 0; i < drawn; i++) {
-        const u = random() * weights;
-        deviation += losses[firstIndex(upTo, (sum) => sum > u)] - mean;
-      }
-      if (count > 0) periods[period] += count * mean + deviation * Math.sqrt(count / drawn);
-    }
-  }
-  return periods.sort((a, b) => a - b);
+export const standardNormal = (random: RandomStream): number => normalQuantile(Math.max(1e-9, random()));
+
+/** The returned function draws the loss of a member of that size, from one of the samples that are nearest to it in size. */
+function lossDrawer(
+  estimation: Estimation,
+  stratum: Stratum,
+  amount: string,
+  random: RandomStream,
+): (size: number) => number {
+  const samples = stratum.samples
+    .map((sample) => ({ size: sample.drawn.size, ratio: estimation.excess(sample, amount) / sample.drawn.size }))
+    .sort((a, b) => a.size - b.size);
+  const count = samples.length;
+  const near = samples[count - 1].size > 2 * samples[0].size ? Math.ceil(Math.sqrt(count)) : count;
+  return (size) => {
+    const first = Math.max(0, Math.min(count - near, firstIndex(samples, (each) => each.size >= size) - (near >> 1)));
+    return size * samples[first + Math.floor(random() * near)].ratio;
+  };
 }
 
-/** A periodic class has a fixed number of chances, so its count varies less than a Poisson count. */
-function drawCount({ count, single }: Stratum, ofRun: number, random: RandomStream): number {
-  if (single?.times === undefined) return poissonCount(count * ofRun, random);
-  const chances = Math.floor(single.times.length * ofRun + random());
-  const chance = count / single.times.length;
-  if (chance === 1) return chances;
-  let drawn = 0;
-  for (let i = 0; i < chances; i++) if (random() < chance) drawn++;
-  return drawn;
+/** The losses of periods of that length, ascending. The drawn runs are laid end to end, so a period may span several. */
+export function drawPeriods(estimation: Estimation, amount: string, length: Micros): number[] {
+  const { scenario, steady, strata, data } = estimation;
+  const { timeline } = data.census;
+  const random = randomStream(scenario.seed, 'incidents/outlook');
+  const ofRun = length / scenario.duration;
+  const byKey = new Map(strata.map((stratum) => [stratum.key, lossDrawer(estimation, stratum, amount, random)]));
+  const drawers = new Map(
+    [...data.census.strata].map(([key, counted]) => [
+      counted,
+      byKey.get(key) ?? byKey.get(mergedLabel(counted.outage, counted.label.isPooled).key),
+    ]),
+  );
+  const passes = Math.max(
+    Math.ceil(ofRun / timeline.runs),
+    Math.ceil(Math.min((ENOUGH.periods * ofRun) / timeline.runs, ENOUGH.episodes / timeline.times.length)),
+  );
+  const periods = new Array<number>(
+    Math.max(1, Math.min(ENOUGH.periods, Math.floor((passes * timeline.runs) / ofRun))),
+  ).fill(0);
+  for (let pass = 0; pass < passes; pass++) {
+    timeline.times.forEach((time, i) => {
+      const period = Math.floor((pass * timeline.runs + time) / ofRun);
+      if (period < periods.length) periods[period] += drawers.get(timeline.strata[i])?.(timeline.sizes[i]) ?? 0;
+    });
+  }
+  // A chance is no surer than the means behind it, so each period also has their sampling error.
+  const errorOf = (own: readonly Stratum[]): number => {
+    const variance = sumOf(
+      own,
+      (each) => (each.count * each.count * estimation.spread(each, amount).measured) / each.samples.length,
+    );
+    return Math.min(0.5, Math.sqrt(variance) / Math.abs(estimation.sumOver(own, amount)) || 0);
+  };
+  const [steadyError, episodeError] = [errorOf(steady), errorOf(strata.filter(({ order }) => order > 0))];
+  const steadyLoss = ofRun * estimation.sumOver(steady, amount);
+  const steadyDeviation = Math.sqrt(steadyLoss * steadyError * steadyLoss * steadyError + steadyLoss);
+  return periods
+    .map(
+      (loss) =>
+        loss * Math.max(0.1, 1 + episodeError * standardNormal(random)) +
+        steadyLoss +
+        steadyDeviation * standardNormal(random),
+    )
+    .map((loss) => Math.max(0, loss))
+    .sort((a, b) => a - b);
 }
 
 /** The share of the ascending periods that lose at most `allowed`. */

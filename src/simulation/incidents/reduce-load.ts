@@ -1,26 +1,27 @@
 /**
  * Reduced samples. Far from saturation, what an incident costs does not depend on the request rate: the same share of the requests fails
  * for the same time. Samples of a busy system then get a part of its load, and each kind shrinks its service to match. The onsets of a few
- * incidents are repeated with the whole system, and if one disagrees, no sample is reduced.
+ * incidents are repeated with the whole system, and if one disagrees in either direction, the reduction is given up.
  */
 
 import type { Scenario } from '../../scenario/scenario.ts';
 import { whyLimited } from '../../services/calls/service-limits.ts';
 import type { Involvement } from '../../services/failure-model.ts';
 import { dependenciesOf, kindOf } from '../../services/registry.ts';
-import type { Estimation, Stratum } from './estimation.ts';
+import type { DisturbanceType } from '../fault-schedule/disturbance.ts';
 import type { SampleOutcome } from './run-sample.ts';
-import type { SingleClass } from './single-classes.ts';
 import { sumOf } from './sums.ts';
 
-/** A reduced sample has at least this many requests a second, and is worth it from this factor on. */
+/** A reduced sample has at least this many requests a second. */
 const RATE_MIN = 50;
+/** No client is thinned to fewer requests a second. */
+const CLIENT_RATE_MIN = 0.5;
+/** A reduction to a larger share is not worth its check. */
 const SHARE_MAX = 0.25;
 /** No server may be busier than this during the incident: if its service loses few machines, and if it loses more. */
 const UTILIZATION_MAX = { few: 0.1, afterFew: 0.7, afterMore: 0.4 };
 /** The whole system may differ by this share, and by chance. The keys of a cache are spread unevenly, and a reduced one has others. */
 const AGREEMENT = { share: 0.25, ofCaches: 0.5, deviations: 3 };
-const CHECKS_MAX = 3;
 
 /** The share of the load that the clients allow; 1 if the scenario has too little load, or load that cannot be thinned. */
 export function reducibleShare({ services, clients, repair, monitoring }: Scenario): number {
@@ -33,12 +34,18 @@ export function reducibleShare({ services, clients, repair, monitoring }: Scenar
     if (arrivals.kind === 'diurnal') return (arrivals.low + arrivals.high) / 2;
     return arrivals.kind === 'poisson' || arrivals.kind === 'constant' ? arrivals.rate : Number.NaN;
   });
-  const share = RATE_MIN / sumOf(rates, (rate) => rate);
+  const share = Math.max(
+    RATE_MIN / sumOf(rates, (rate) => rate),
+    ...rates.filter((rate) => rate > 0).map((rate) => CLIENT_RATE_MIN / rate),
+  );
   return share <= SHARE_MAX ? share : 1;
 }
 
 /** By service. */
-export function involvementsIn({ services }: Scenario, parts: readonly SingleClass[]): (name: string) => Involvement {
+export function involvementsIn(
+  { services }: Scenario,
+  parts: readonly DisturbanceType[],
+): (name: string) => Involvement {
   const disturbed = new Set(parts.flatMap((part) => part.services));
   const awaiting = new Set<string>();
   for (let known = -1; known < awaiting.size; ) {
@@ -58,13 +65,20 @@ export interface ServiceStrain {
   readonly utilization: number;
 }
 
-/** By service. The steady state must have been sampled. */
-export function strainsOf({ scenario, steady }: Estimation, parts: readonly SingleClass[]): ServiceStrain[] {
+/** By service. `steady`: the first samples of steady time. */
+export function strainsOf(
+  scenario: Scenario,
+  steady: readonly SampleOutcome[],
+  parts: readonly DisturbanceType[],
+): ServiceStrain[] {
   return scenario.services.map(({ name }) => {
     const own = parts.filter(({ services }) => services.includes(name));
-    const strains = steady.samples.map(({ runs }): ServiceStrain => {
-      const { busy = 0, servers = 1 } = runs[0].outcome.utilization[name] ?? {};
-      const lost = sumOf(own, ({ reach: { machines = 'one' } }) => (machines === 'one' ? 1 / servers : machines));
+    const strains = steady.map(({ utilization }): ServiceStrain => {
+      const { busy = 0, servers = 1 } = utilization[name] ?? {};
+      const lost = sumOf(own, ({ reach }) => {
+        const machines = reach.machines?.[name] ?? 'one';
+        return machines === 'one' ? 1 / servers : machines;
+      });
       return { lost, utilization: lost < 1 ? busy / Math.max(1 - lost, 1 / servers) : busy };
     });
     return strains.reduce((a, b) => (b.utilization > a.utilization ? b : a));
@@ -72,11 +86,18 @@ export function strainsOf({ scenario, steady }: Estimation, parts: readonly Sing
 }
 
 /** The share of the load for a sample of these incidents. */
-export function loadShareOf(estimation: Estimation, parts: readonly SingleClass[]): number {
-  const { scenario, isReducible } = estimation;
-  if (!isReducible || parts.length === 0 || parts.some(({ reach }) => reach.degrades)) return 1;
+export function loadShareOf(
+  scenario: Scenario,
+  steady: readonly SampleOutcome[],
+  parts: readonly DisturbanceType[],
+): number {
+  if (reducibleShare(scenario) === 1 || parts.some(({ reach }) => reach.degrades)) return 1;
   const { few, afterFew, afterMore } = UTILIZATION_MAX;
-  if (strainsOf(estimation, parts).some(({ lost, utilization }) => utilization > (lost <= few ? afterFew : afterMore)))
+  if (
+    strainsOf(scenario, steady, parts).some(
+      ({ lost, utilization }) => utilization > (lost <= few ? afterFew : afterMore),
+    )
+  )
     return 1;
   const involvementOf = involvementsIn(scenario, parts);
   const share = Math.max(
@@ -88,38 +109,19 @@ export function loadShareOf(estimation: Estimation, parts: readonly SingleClass[
   return share <= SHARE_MAX ? share : 1;
 }
 
-export const isReduced = ({ samples }: Stratum): boolean => samples.some(({ runs }) => runs[0].task.loadShare < 1);
-
-const hitsCache = (scenario: Scenario, { services }: SingleClass): boolean =>
+export const hitsCache = (scenario: Scenario, { services }: DisturbanceType): boolean =>
   scenario.services.some((spec) => services.includes(spec.name) && kindOf(spec).shields?.(spec, scenario).length);
-
-/** The reduced faults that are to be checked, one of each sort: those that take a cache away from what it shields, then the costliest. */
-export function classesToCheck(estimation: Estimation): Stratum[] {
-  const { scenario, classes, headline } = estimation;
-  const faults = [...classes.values()].filter((stratum) => stratum.single?.hasSetLength && isReduced(stratum));
-  const rankOf = (stratum: Stratum): number =>
-    hitsCache(scenario, stratum.single as SingleClass)
-      ? Number.MAX_VALUE
-      : sumOf(estimation.peersOf(stratum), (peer) => peer.count * estimation.mean(peer, headline));
-  return faults
-    .filter((stratum) => faults.find((other) => estimation.peersOf(stratum).includes(other)) === stratum)
-    .sort((a, b) => rankOf(b) - rankOf(a))
-    .slice(0, CHECKS_MAX);
-}
 
 /** Compares the same onset in a reduced sample and in the whole system. `units`: what one failure of the reduced one stands for. */
 export function agreeInOnset(
   scenario: Scenario,
-  single: SingleClass,
+  type: DisturbanceType,
   [reduced, whole]: readonly SampleOutcome[],
   units: { readonly down: number; readonly lost: number },
 ): boolean {
-  const isCache = hitsCache(scenario, single);
-  const share = isCache ? AGREEMENT.ofCaches : AGREEMENT.share;
+  const share = hitsCache(scenario, type) ? AGREEMENT.ofCaches : AGREEMENT.share;
   return (['down', 'lost'] as const).every((amount) => {
     const [a, b] = [reduced.amounts[amount] ?? 0, whole.amounts[amount] ?? 0];
-    // One server of a reduced cache has the most popular keys of all, which evens out over the servers.
-    if (isCache && a > b) return true;
     const larger = Math.max(a, b);
     return Math.abs(a - b) <= share * larger + AGREEMENT.deviations * Math.sqrt(larger * units[amount]);
   });

@@ -13,12 +13,16 @@ import { sumOf } from './sums.ts';
 const PROBE_LOAD_MAX = { ofWhole: 0.02, ofReduced: 0.5 };
 const PROBE_INTERVAL_MIN: Micros = 100 * MILLISECOND;
 
-/** `share`: of the open-loop load. `long`: the scenario that `short` is a sample of. */
+/**
+ * `share`: of the open-loop load. `long`: the scenario that `short` is a sample of. `mayAddProbes`: false if the
+ * incident has a fixed offset from the probes, which then always see it or always miss it.
+ */
 export function withSampleLoad(
   short: Scenario,
   long: Scenario,
   share: number,
   involvementOf: (service: string) => Involvement,
+  mayAddProbes: boolean,
 ): Scenario {
   let extraShare = 0;
   const hasCaches = long.services.some((spec) => kindOf(spec).shields?.(spec, long).length);
@@ -27,7 +31,7 @@ export function withSampleLoad(
       const keys = hasCaches ? fewerKeys(client.keys, share) : client.keys;
       return withScaledBudget({ ...client, arrivals: thinned(client.arrivals, share), keys }, share);
     }
-    if (client.kind !== 'probe' || remembersProbes(long, client.target, involvementOf)) return client;
+    if (client.kind !== 'probe' || !mayAddProbes || remembersProbes(long, client.target, involvementOf)) return client;
     // More probes see a short outage in more samples. They are added only where the other clients' load hides them.
     const load = sumOf(long.clients, (each) => (each.target === client.target ? lowestRate(each) : 0));
     const own = (client.zones.length * SECOND) / client.every;

@@ -1,41 +1,63 @@
 /**
- * How the downtime depends on each assumed rate and repair time. It needs no further runs: the loss of a class is in proportion to the
- * rate of each of its parts, and the end of each sample's incident shows what a longer repair would add.
+ * How the downtime depends on each assumed rate and repair time. It needs no further runs. An overlap of k incidents of one origin occurs
+ * 2ᵏ times as often if their rate doubles, and the end of each sample's incident shows what a longer repair would add.
  */
 
+import { pow } from '../../core/maths/pow.ts';
 import type { Sensitivity } from '../../measure/estimate-result.ts';
-import type { Estimation } from './estimation.ts';
-import { meanOf } from './sums.ts';
+import type { DisturbanceType } from '../fault-schedule/disturbance.ts';
+import { START } from '../fault-schedule/schedule.ts';
+import type { ScheduledIncident } from './episodes.ts';
+import { type Estimation, weightOf } from './estimation.ts';
+
+/** The types to which an incident's loss is put down, one for each origin: its faults and bad changes, if it has any. */
+function culpritsOf(incident: ScheduledIncident): DisturbanceType[] {
+  const types = [...new Map(incident.map(({ type }) => [type.origin, type])).values()].filter((type) => type !== START);
+  return types.some(({ isRoutine }) => !isRoutine) ? types.filter(({ isRoutine }) => !isRoutine) : types;
+}
+
+const hasRepairTime = ({ length, defect }: DisturbanceType): boolean => length === 'set' || Boolean(defect?.length);
 
 export function sensitivitiesOf(estimation: Estimation): Sensitivity[] {
-  const { headline, classes, steady } = estimation;
+  const { headline, strata } = estimation;
   const total = estimation.total(headline);
   if (total === 0) return [];
-  const found = new Map<string, Sensitivity>();
-  const add = (source: string, parameter: Sensitivity['parameter'], loss: number): void => {
+  const found = new Map<string, Required<Sensitivity>>();
+  /** The loss is in proportion to that power of the parameter. */
+  const add = (source: string, parameter: Sensitivity['parameter'], loss: number, power: number): void => {
     const key = `${parameter} ${source}`;
-    found.set(key, { source, parameter, elasticity: (found.get(key)?.elasticity ?? 0) + loss / total });
+    const { elasticity = 0, ifDoubled = 0 } = found.get(key) ?? {};
+    found.set(key, {
+      source,
+      parameter,
+      elasticity: elasticity + (power * loss) / total,
+      ifDoubled: ifDoubled + ((pow(2, power) - 1) * loss) / total,
+    });
   };
-  const steadyRate = estimation.mean(steady, headline);
-  for (const stratum of classes.values()) {
-    const { single, samples, count } = stratum;
-    if (single !== undefined) {
-      add(single.origin, 'rate', count * estimation.mean(stratum, headline));
-      if (!single.hasSetLength && samples.every(({ runs }) => runs[0].task.lasting === undefined)) continue;
-      const lasting = meanOf(samples, ({ weight, runs: [{ outcome }] }) => {
-        return weight * (outcome.lasting[headline] - steadyRate * outcome.lasting.seconds);
-      });
-      add(single.origin, 'repair time', count * lasting);
-      continue;
-    }
-    // The time in an overlap is in proportion to the rate and to the length of each part.
-    for (const sample of samples) {
-      const loss = (count * estimation.excess(sample, headline)) / samples.length;
-      for (const { origin, hasSetLength } of sample.parts) {
-        add(origin, 'rate', loss);
-        if (hasSetLength) add(origin, 'repair time', loss);
+  for (const stratum of strata.filter(({ order }) => order > 0)) {
+    for (const sample of stratum.samples) {
+      const { drawn, outcome } = sample;
+      const times = (stratum.count * weightOf(stratum, sample)) / stratum.samples.length;
+      const loss = times * estimation.excess(sample, headline);
+      if (stratum.order === 1) {
+        const culprits = culpritsOf(drawn.disturbances);
+        const lasting =
+          times * (outcome.lasting[headline] - estimation.steadyRate(sample, headline) * outcome.lasting.seconds);
+        for (const type of culprits) {
+          add(type.origin, 'rate', loss / culprits.length, 1);
+          if (hasRepairTime(type)) add(type.origin, 'repair time', lasting / culprits.length, 1);
+        }
+        continue;
+      }
+      // The time in an overlap is in proportion to the rate and to the length of each of its incidents.
+      const culprits = drawn.parts.flatMap(({ disturbances }) => culpritsOf(disturbances).slice(0, 1));
+      for (const origin of new Set(culprits.map((type) => type.origin))) {
+        const own = culprits.filter((type) => type.origin === origin);
+        const power = Math.min(own.length, stratum.order);
+        add(origin, 'rate', loss, power);
+        if (hasRepairTime(own[0])) add(origin, 'repair time', loss, power);
       }
     }
   }
-  return [...found.values()].sort((a, b) => b.elasticity - a.elasticity);
+  return [...found.values()].sort((a, b) => b.ifDoubled - a.ifDoubled);
 }

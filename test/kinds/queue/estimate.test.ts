@@ -25,7 +25,7 @@ const year = (more = '') =>
 describe('a queue in an estimate by incidents', () => {
   it('misses its objective as the fluid model says, although no request fails', () => {
     const [estimation] = followPlan(planEstimates([year()], USUAL_GOAL)) as readonly Estimation[];
-    expect(estimation.steady.samples.length).toBeLessThanOrEqual(8);
+    expect(estimation.steady[0].samples.length).toBeLessThanOrEqual(8);
     const context = { version: '0', interrupted: false, text: '', overrides: [] };
     const { summary } = assembleEstimate(estimation, 0.1, context);
     const metric = (name: string): number | undefined => lookUpMetric(summary, `queues.jobs.${name}`);

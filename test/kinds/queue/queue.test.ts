@@ -271,7 +271,15 @@ describe('the estimate by incidents', () => {
   it('takes a growing backlog for no steady state, although every call is answered', () => {
     const hasReturned = (waitTime: string): boolean => {
       const scenario = compiled(textOf({ worker: `instances: 1, concurrency: 1, waitTime: ${waitTime}` }));
-      return runSample({ scenario, start: 10e6, end: scenario.duration, requests: 1000, loadShare: 1 }).hasReturned;
+      return runSample({
+        scenario,
+        start: 10e6,
+        end: scenario.duration,
+        horizon: scenario.duration,
+        requests: 1000,
+        loadShare: 1,
+        scales: { users: 1 },
+      }).hasReturned;
     };
     expect([hasReturned('100ms'), hasReturned('500ms')]).toEqual([true, false]);
   });

@@ -1,11 +1,27 @@
 import { expect, it } from 'vitest';
-import { classColumns } from '../../../src/report/sections/estimate.ts';
+import { classTable, shareText } from '../../../src/report/sections/estimate.ts';
 import { TERMINAL } from '../../../src/report/table.ts';
 
-it('shows the negative share of an overlap, so that the shares of the classes add up', () => {
-  const shareOf = classColumns(TERMINAL).find(([heading]) => heading === 'share')![2];
-  const cells = [0.831, 0.0004, -0.0004, -0.027].map((share) =>
-    String(shareOf({ share } as never)).replace(/\s/g, ' '),
-  );
-  expect(cells).toEqual(['83.1 %', '< 0.1 %', '< 0.1 %', '−2.7 %']);
+it('shows a stored estimate of version 0.3.0 without its negative overlap, and with a row for steady time', () => {
+  const row = (name: string, seconds: number) => ({
+    name,
+    perYear: 1,
+    lengthSeconds: 60,
+    downSeconds: seconds,
+    downtimeSecondsPerYear: seconds,
+  });
+  const stored = {
+    measure: 'time',
+    classes: [row('crash', 30), row('2 at once', -3)],
+    steady: { downtimeSecondsPerYear: 10 },
+  };
+  expect(
+    classTable(stored as never, TERMINAL).rows.map((cells) =>
+      [cells[0], ...cells.slice(-2)].join('|').replace(/\s/g, ' '),
+    ),
+  ).toEqual(['1. crash|30 s|75 %', 'steady time, between incidents|—|25 %', '2. 2 at once|0 s|0 %']);
+});
+
+it('rounds away the error of a sum of shares', () => {
+  expect([1 - Number.EPSILON / 2, 0.0004].map(shareText)).toEqual(['100 %', '< 0.1 %']);
 });

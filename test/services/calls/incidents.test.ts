@@ -5,7 +5,7 @@ import { confidenceInterval } from '../../../src/core/statistics/confidence-inte
 import { lookUpMetric } from '../../../src/measure/metrics.ts';
 import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
 import { chooseMethod } from '../../../src/simulation/incidents/choose-method.ts';
-import type { Estimation } from '../../../src/simulation/incidents/estimation.ts';
+import { Estimation } from '../../../src/simulation/incidents/estimation.ts';
 import { followPlan, planEstimates } from '../../../src/simulation/incidents/plan-estimates.ts';
 import { reducibleShare } from '../../../src/simulation/incidents/reduce-load.ts';
 import { compiled } from '../../scenario/describe-system.ts';
@@ -42,10 +42,10 @@ describe('an estimate by incidents', () => {
     expect(metric('latency.users.browse.p50')).toBeLessThan(metric('latency.users.checkout.p50'));
 
     // One sample that has more requests by chance does not make a variant significantly better.
-    const attained = (): number[] => estimatedRuns(estimation, 0).map(({ metrics }) => metrics['objective.attained']);
+    const attained = (): number[] =>
+      estimatedRuns(new Estimation(estimation.data), 0).map(({ metrics }) => metrics['objective.attained']);
     const before = attained();
-    (estimation.steady.samples[0].runs[0].outcome.amounts as Record<string, number>).objective *= 1.02;
-    estimation.changed();
+    (estimation.steady[0].samples[0].outcome.amounts as Record<string, number>).objective *= 1.02;
     const { mean, ci95 } = confidenceInterval(attained().map((value, group) => value - before[group]));
     expect([mean > 0, ci95[0] < 0]).toEqual([true, true]);
   });

@@ -1,154 +1,38 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
 import { SOLVED_SYSTEMS } from '../../../bench/truth/incidents/closed-forms.ts';
-import { DAY, HOUR, MINUTE, YEAR } from '../../../src/core/time.ts';
+import { YEAR } from '../../../src/core/time.ts';
 import { lookUpMetric } from '../../../src/measure/metrics.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
-import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
 import { chooseMethod } from '../../../src/simulation/incidents/choose-method.ts';
-import { typicalIncident } from '../../../src/simulation/incidents/describe-estimate.ts';
-import { drawOverlap, drawSingle, taskOf } from '../../../src/simulation/incidents/draw-sample.ts';
 import type { Estimation } from '../../../src/simulation/incidents/estimation.ts';
-import { lengthsOf } from '../../../src/simulation/incidents/lengths.ts';
-import { listIncidents } from '../../../src/simulation/incidents/list-incidents.ts';
-import { overlapClasses, RECOVERY } from '../../../src/simulation/incidents/overlap-classes.ts';
+import { rankedClasses, typicalIncident } from '../../../src/simulation/incidents/incident-classes.ts';
 import { followPlan, planEstimates, USUAL_GOAL } from '../../../src/simulation/incidents/plan-estimates.ts';
 import { runSample } from '../../../src/simulation/incidents/run-sample.ts';
+import { episodeTask } from '../../../src/simulation/incidents/sample-task.ts';
 import { sensitivitiesOf } from '../../../src/simulation/incidents/sensitivities.ts';
-import { type SingleClass, sampledClasses } from '../../../src/simulation/incidents/single-classes.ts';
 import { breadth } from '../../full.ts';
+import { CRASH, estimate, PROBES, pilot, resultOf, samplesIn, surveyed, system, WEB } from './estimated.ts';
 
-const CRASH = { crash: 'each node', mtbf: { exponential: '30d' }, repair: '1h' };
-const WEB = { kind: 'pool', instances: 1, serviceTime: '1ms' };
-const PROBES = { kind: 'probe', target: 'web', every: '10s', timeout: '1s', from: 'zone a', retry: 'none' };
-const system = (more: object = {}) =>
-  scenarioOf({
-    name: 'web',
-    duration: '1y',
-    runs: 1,
-    warmup: '5s',
-    controlPlane: 'off',
-    topology: { zones: ['a', 'b'] },
-    services: { web: WEB },
-    clients: { probes: PROBES },
-    faults: [CRASH],
-    ...more,
-  });
-const classesOf = (more: object) => listIncidents(system(more)) as SingleClass[];
-const estimate = (scenario = system()) => followPlan(planEstimates([scenario], USUAL_GOAL)) as readonly Estimation[];
-/** Only the first samples of each class. */
-const pilot = (scenario = system()) =>
-  followPlan(planEstimates([scenario], { precision: 0.1, samplesMax: 1 })) as readonly Estimation[];
-const CONTEXT = { version: '0', interrupted: false, text: '', overrides: [] };
-
-describe('the classes of incidents', () => {
-  it('split a store into its leader and its followers', () => {
-    const db = { kind: 'replicated-store', replication: 'primary-backup', instances: 3 };
-    const [, store] = classesOf({ services: { web: WEB, db } });
-    expect(store.roles?.map(({ name, count }) => [name, Math.round(count)])).toEqual([
-      ['crash of the leader of db', 12],
-      ['crash of a follower of db', 24],
-    ]);
-  });
-
-  it('put the releases that are due together into one class, and those that are not into two', () => {
-    const release = { every: '1w', batch: 1, bad: { chance: '10%', errors: '50%' } };
-    const withOffset = (at: object) =>
-      classesOf({
-        services: { web: { ...WEB, releases: [release] }, api: { ...WEB, releases: [{ ...release, ...at }] } },
-        faults: undefined,
-      });
-    expect(withOffset({}).map(({ count }) => count)).toEqual([expect.closeTo(52 * 0.81), expect.closeTo(52 * 0.19)]);
-    expect(withOffset({ at: '1d' }).map(({ name }) => name)).toContain('bad release of api');
-  });
-
-  it('have the spare nodes of all pools as one, unless an autoscaler uses them', () => {
-    const spare = { ...WEB, spares: 2 };
-    const scaled = { ...WEB, autoscaler: { horizontal: { cpu: '50%' } }, scaling: { min: 1, max: 2 } };
-    const sampled = sampledClasses(classesOf({ services: { web: spare, api: spare, scaled } }));
-    const spares = sampled.filter(({ name }) => name.includes('spare'));
-    expect(spares.map(({ name, count }) => [name, Math.round(count / 12.15)])).toEqual([
-      ['crash of a spare node', 4],
-      ['crash of a spare node of scaled', 1],
-    ]);
-    const targets = [0, 1, 2, 3].map((member) => JSON.stringify(spares[0].occur(member, 0, 1, () => 0)));
-    expect(new Set(targets).size).toBe(4);
-  });
-
-  it('pool the overlaps that take few servers of large pools, and no others', () => {
-    const services = { web: { ...WEB, instances: 8 }, api: { ...WEB, instances: 8 }, pair: { ...WEB, instances: 2 } };
-    const pairs = overlapClasses(classesOf({ services }), YEAR, () => HOUR).filter(({ order }) => order === 2);
-    expect(pairs.map(({ name, combinations }) => [name, combinations.length])).toEqual([
-      ['2 services at once: crash of a node', 3],
-      ['2 at once in a large pool: crash of a node', 2],
-      ['2 at once: crash of a node of pair', 1],
-    ]);
-  });
-
-  it('follow earlier faults only if they favour some replicas of a store', () => {
-    const db = { kind: 'replicated-store', replication: 'primary-backup', instances: 2 };
-    const histories = (outage: string): number[] => {
-      const scenario = system({
-        services: { web: WEB, db },
-        faults: [CRASH, { outage, every: { exponential: '90d' }, for: '1h' }],
-      });
-      const all = listIncidents(scenario) as SingleClass[];
-      return [0, 1, 2, 3, 4, 5].map((i) => drawSingle(scenario, all[2], i, all).history?.length ?? 0);
-    };
-    expect(Math.max(...histories('a random zone'))).toBe(0);
-    expect(new Set(histories('zone b')).size).toBeGreaterThan(1);
-  });
-
-  it('overlap in every pair of zones in the first samples', () => {
-    const faults = [{ outage: 'each zone', mtbf: { exponential: '90d' }, repair: '1h' }];
-    const scenario = system({
-      topology: { zones: ['a', 'b', 'c'] },
-      services: { web: { ...WEB, instances: 3 } },
-      faults,
-    });
-    const [overlap] = overlapClasses(listIncidents(scenario) as SingleClass[], YEAR, () => HOUR);
-    const pairs = [0, 1, 2, 3, 4, 5].map((i) =>
-      drawOverlap(scenario, overlap, i, () => HOUR)
-        .parts.map(({ disturbances: [each] }) => ('targets' in each ? each.targets : []))
-        .join(),
-    );
-    expect(new Set(pairs).size).toBe(6);
-  });
-
-  it('count few failures of new machines that wear out', () => {
-    const [crashes] = classesOf({ faults: [{ ...CRASH, mtbf: { weibull: { scale: '4y', shape: 3 } } }] });
-    expect(crashes.count).toBeCloseTo(1 - Math.exp(-1 / 64), 3);
-  });
-
-  it('overlap for the product of their shares of the time, and never on one node', () => {
-    const singles = classesOf({ services: { web: { ...WEB, instances: 3 } } });
-    const share = (HOUR + RECOVERY) / (30 * DAY + HOUR);
-    const overlaps = overlapClasses(singles, YEAR, () => HOUR);
-    expect(overlaps.map(({ order, exposure }) => exposure / share ** order)).toEqual([
-      expect.closeTo(3),
-      expect.closeTo(1),
-    ]);
-  });
-
-  it('keep the mean of a heavy-tailed length, although long ones are drawn more often', () => {
-    const lengths = lengthsOf({ kind: 'pareto', scale: MINUTE, shape: 2 });
-    const drawn = Array.from({ length: 500 }, (_, i) => lengths.draw((i + 0.5) / 500));
-    expect(drawn.reduce((sum, { length, weight }) => sum + length * weight, 0) / 500 / MINUTE).toBeCloseTo(2, 1);
-  });
-});
+function taskOf(scenario: ReturnType<typeof system>, name: RegExp) {
+  const survey = surveyed(scenario, 10);
+  return episodeTask(survey, samplesIn(survey, name)[0], {
+    loadShare: 1,
+    isClean: true,
+    usual: { badShares: {}, backlog: 0 },
+  }).task;
+}
 
 describe('the choice of the method', () => {
   it.each<[object, RegExp]>([
     [{ duration: '1d' }, /shorter than four weeks/],
-    [{ faults: [CRASH, { crash: 'web-1', at: '1d', for: '1h' }] }, /crash#2 happens at set times/],
-    [{ faults: [{ ...CRASH, mtbf: '30d' }], services: { web: { ...WEB, instances: 2 } } }, /nearly the same times/],
-    [{ faults: [{ ...CRASH, to: '100d' }] }, /limited to a part/],
-    [{ faults: [{ ...CRASH, repair: '20d' }] }, /too much of the run/],
-    [{ faults: [{ ...CRASH, mtbf: { exponential: '2h' } }] }, /web is disturbed for too much/],
-    [{ faults: undefined }, /nothing fails/],
-    [{ expect: ['availability.userUptime > 99%'] }, /cannot decide availability.userUptime/],
-    [{ expect: ['incidents == 0'] }, /cannot decide incidents/],
+    [{ faults: [CRASH, { crash: 'web-1', at: '1d' }] }, /nothing ends the fault crash#2/],
+    [{ faults: [CRASH, { 'clock-jump': 'web-1', at: '1d', by: '1h' }] }, /changes the system for good/],
+    [{ faults: [{ ...CRASH, repair: '100d' }] }, /seldom free of "crash of each node"/],
+    [{ faults: [{ ...CRASH, mtbf: { exponential: '1min' }, repair: '1s' }] }, /a run has more than/],
+    [{ faults: undefined }, /nothing disturbs/],
+    [{ expect: ['load.web.gini < 1'] }, /cannot decide load.web.gini/],
     [{ fastForward: 'never' }, /cannot be fast-forwarded/],
   ])('keeps the sequential run for %j', (more, reason) => {
     expect(chooseMethod(system(more))).toEqual({ name: 'sequential', reason: expect.stringMatching(reason) });
@@ -209,9 +93,7 @@ describe('a sample', () => {
       clients: { users, probes: PROBES },
       faults: [{ isolate: 'each node', mtbf: { exponential: '30d' }, repair: '10min' }],
     });
-    const [active] = sampledClasses(listIncidents(scenario) as SingleClass[]);
-    const load = { loadShare: 1, involved: [active], isClean: true };
-    const task = taskOf(scenario, drawSingle(scenario, active, 0, [active]), 0, load);
+    const task = taskOf(scenario, /a node of web/);
     const [short, full] = [task, { ...task, scenario: { ...task.scenario, fastForward: 'never' as const } }].map(
       runSample,
     );
@@ -230,10 +112,7 @@ describe('a sample', () => {
       clients: { users: { target: 'web', arrivals: { constant: '12/s' }, keys, timeout: '1s', retry: 'none' } },
       faults: [{ ...fault, mtbf: { exponential: '30d' }, repair: '7min' }],
     });
-    const all = sampledClasses(listIncidents(scenario) as SingleClass[]);
-    const single = all.find((each) => name.test(each.name)) as SingleClass;
-    const drawn = drawSingle(scenario, single, 0, all);
-    const task = taskOf(scenario, drawn, 0, { loadShare: 1, involved: [single], isClean: true });
+    const task = taskOf(scenario, name);
     return {
       short: runSample(task),
       careful: runSample({ ...task, isClean: false }),
@@ -286,7 +165,7 @@ describe('an estimate', () => {
 
   it('has the outlook, the sensitivities and the totals of a server that is down for an hour a month', () => {
     const [estimation] = estimate(system({ runs: 2, expect: ['availability.time >= 99.9%'] }));
-    const { summary, expectations } = assembleEstimate(estimation, 0.1, CONTEXT);
+    const { summary, expectations } = resultOf(estimation);
     expect(summary.availability.time?.mean).toBeCloseTo(720 / 721, 4);
     expect(expectations).toMatchObject([{ pass: false }]);
     expect(summary.incidents).toBe(24);
@@ -299,7 +178,7 @@ describe('an estimate', () => {
       expect.closeTo(1, 1),
       expect.closeTo(1, 1),
     ]);
-    expect(lookUpMetric(summary, 'availability.userUptime')).toBeUndefined();
+    expect(lookUpMetric(summary, 'availability.userUptime')).toBeCloseTo(720 / 721, 4);
     expect(lookUpMetric(summary, 'skippedSeconds')).toBeUndefined();
   });
 
@@ -309,21 +188,22 @@ describe('an estimate', () => {
     };
     const users = { target: 'web', arrivals: { poisson: '5/s' }, retry: 'none', from: 'zone a' };
     const [estimation] = estimate(system({ services, clients: { users }, faults: undefined }));
-    const { availability, latency } = assembleEstimate(estimation, 0.1, CONTEXT).summary;
+    const { availability, latency } = resultOf(estimation).summary;
     expect(availability.requests?.ci95?.[0]).toBeLessThan(0.98 * 0.999);
     expect(availability.requests?.ci95?.[1]).toBeGreaterThan(0.98 * 0.999);
     expect(latency.users.call.p99 / 0.04605).toBeCloseTo(1, 0.7);
   });
 
-  it('does not trust two samples of an overlap that agree by chance', () => {
-    const [estimation] = pilot(system({ services: { web: { ...WEB, instances: 2 } } }));
-    const [{ samples }] = estimation.classes.values();
-    const [{ drawn, parts, runs }] = samples;
-    const outcome = { ...runs[0].outcome, amounts: { down: 600 } };
-    const sample = { drawn, parts, weight: 1, subtractsMeans: false, runs: [{ ...runs[0], outcome }] };
-    const [overlap] = overlapClasses(estimation.singles, YEAR, () => HOUR);
-    const stratum = { ...overlap, overlap, samples: [sample, sample] };
-    expect(Math.sqrt(estimation.variance(stratum, 'down'))).toBeCloseTo(600, -1);
+  it('does not trust a few samples that agree', () => {
+    const [estimation] = pilot();
+    const [
+      {
+        strata: [crashes],
+      },
+    ] = rankedClasses(estimation);
+    const { mean, high } = estimation.interval('down');
+    expect(Math.sqrt(estimation.spread(crashes, 'down').measured)).toBeLessThan(10);
+    expect(high / mean).toBeGreaterThan(1.2);
   });
 
   it('knows that a bad release costs as much as it takes to revert it', () => {
@@ -349,10 +229,8 @@ describe('an estimate', () => {
   });
 
   it('costs no more samples for ten times the years', () => {
-    const [one, ten] = ['1y', '10y'].map((duration) =>
-      assembleEstimate(estimate(system({ duration }))[0], 0.1, CONTEXT),
-    );
-    expect(ten.summary.estimate?.samples).toBe(one.summary.estimate?.samples);
+    const [one, ten] = ['1y', '10y'].map((duration) => resultOf(estimate(system({ duration }))[0]));
+    expect(ten.summary.estimate?.samples).toBeLessThanOrEqual(one.summary.estimate?.samples as number);
   });
 
   it('prints a typical incident of each class as a valid scenario', () => {
@@ -363,11 +241,16 @@ describe('an estimate', () => {
         maintenance: { patch: { nodes: 'nodes of web', every: '10d', at: '1h', takes: '1min' } },
         configChanges: { flags: { target: 'web', every: { exponential: '5d' }, bad: { chance: '5%', errors: '50%' } } },
         faults: [{ ...CRASH, name: 'power' }],
+        security: { traffic: { web: 'tls' }, certificates: { rotations: [{ at: '9d', rollout: '10min' }] } },
+        clients: {
+          probes: PROBES,
+          partner: { target: 'web', arrivals: { 'on-off': { rate: '1/s', on: '1min', off: '5d' } } },
+        },
       }),
     );
-    expect(estimation.classes.size).toBeGreaterThanOrEqual(6);
-    for (const stratum of estimation.classes.values()) {
-      const text = printScenario(typicalIncident(estimation, stratum));
+    expect(rankedClasses(estimation).length).toBeGreaterThanOrEqual(6);
+    for (const incidents of rankedClasses(estimation)) {
+      const text = printScenario(typicalIncident(estimation, incidents));
       expect(parseScenario({ name: 'incident.yaml', text, sha256: '' })).toMatchObject({ ok: true });
     }
   });

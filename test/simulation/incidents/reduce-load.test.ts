@@ -1,16 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
-import { createHistogram } from '../../../src/core/statistics/histogram.ts';
 import type { PoolSpec } from '../../../src/kinds/pool/pool.ts';
-import { onsetOf } from '../../../src/simulation/incidents/draw-sample.ts';
-import { Estimation } from '../../../src/simulation/incidents/estimation.ts';
-import { listIncidents } from '../../../src/simulation/incidents/list-incidents.ts';
-import { agreeInOnset, loadShareOf } from '../../../src/simulation/incidents/reduce-load.ts';
+import { agreeInOnset, loadShareOf, reducibleShare } from '../../../src/simulation/incidents/reduce-load.ts';
 import { runSample } from '../../../src/simulation/incidents/run-sample.ts';
-import type { SingleClass } from '../../../src/simulation/incidents/single-classes.ts';
-import { unseenTimeouts } from '../../../src/simulation/incidents/unseen-timeouts.ts';
+import { onsetTask } from '../../../src/simulation/incidents/sample-task.ts';
+import { unseenShare } from '../../../src/simulation/incidents/unseen-losses.ts';
 import { createKeyChooser } from '../../../src/workload/keys/create-key-chooser.ts';
+import { pilot, samplesIn, surveyed, system, WEB } from './estimated.ts';
 
 const POOL = { kind: 'pool', serviceTime: '2ms', concurrency: 200 };
 
@@ -34,11 +31,13 @@ function busySystem({
     clients: { users: { target: 'web', arrivals: { poisson: `${rate}/s` }, timeout: '1s', retry: 'none' } },
     faults: [{ ...fault, mtbf: { exponential: '30d' }, repair: '1h' }],
   });
-  const singles = listIncidents(scenario) as SingleClass[];
-  const estimation = new Estimation(scenario, singles);
-  const steady = { amounts: {}, seconds: 1, utilization: {}, ...outcome };
-  estimation.steady.samples.push({ runs: [{ outcome: steady }], parts: [], weight: 1 } as never);
-  return { scenario, singles, estimation };
+  const [{ type }] = samplesIn(surveyed(scenario, 1), /a node/)[0].disturbances;
+  return { scenario, type, steady: [{ utilization: {}, ...outcome }] as never };
+}
+
+function onsetOf(scenario: ReturnType<typeof scenarioOf>, loadShare: number) {
+  const survey = surveyed(scenario, 1);
+  return onsetTask(survey, samplesIn(survey, /node/)[0], loadShare);
 }
 
 describe('reduced samples', () => {
@@ -52,13 +51,21 @@ describe('reduced samples', () => {
     ['with a fault that slows a server down', { fault: { 'slow-cpu': 'each node of api', factor: 5 } }, 1],
     ['with little load', { rate: 150 }, 1],
   ])('of a system %s have the right share of the load', (_, options, share) => {
-    const { estimation, singles } = busySystem(options);
-    expect(loadShareOf(estimation, singles)).toBe(share);
+    const { scenario, steady, type } = busySystem(options);
+    expect(loadShareOf(scenario, steady, [type])).toBe(share);
+  });
+
+  it('leave a small client its requests', () => {
+    const clients = (small: string) => ({
+      users: { target: 'web', arrivals: { poisson: '1000/s' } },
+      admins: { target: 'web', arrivals: { poisson: small } },
+    });
+    expect(['5/s', '1/min'].map((small) => reducibleShare(system({ clients: clients(small) })))).toEqual([0.1, 1]);
   });
 
   it('keep the machines of the service that is hit, and one in each zone of the others', () => {
-    const { scenario, singles } = busySystem({});
-    const [web, api] = onsetOf(scenario, singles[0], 0.05).scenario.services as PoolSpec[];
+    const { scenario } = busySystem({});
+    const [web, api] = onsetOf(scenario, 0.05).scenario.services as PoolSpec[];
     expect(web.nodes.map((node) => scenario.topology.nodes[node].zone).sort()).toEqual(['a', 'b']);
     expect([web.concurrency, api.nodes.length, api.concurrency]).toEqual([expect.closeTo(60, -1), 4, 10]);
   });
@@ -76,9 +83,8 @@ describe('reduced samples', () => {
       clients: { users: { target: 'cache', arrivals: { poisson: '1000/s' }, keys: { zipf: 1, count: 20_000 } } },
       faults: [{ crash: 'each node of api', mtbf: { exponential: '30d' }, repair: '1h' }],
     });
-    const [single] = listIncidents(scenario) as SingleClass[];
     const [reduced, whole] = [0.05, 1].map((share) => {
-      const { clients, services } = onsetOf(scenario, single, share).scenario;
+      const { clients, services } = onsetOf(scenario, share).scenario;
       const nextKey = createKeyChooser(clients[0].keys, randomStream(1, 'keys'));
       const capacity = (services.find(({ name }) => name === 'cache') as PoolSpec).cache?.capacity ?? 0;
       return Array.from({ length: 20_000 }, nextKey).filter((key) => key >= capacity).length;
@@ -88,16 +94,16 @@ describe('reduced samples', () => {
 
   it('have health checks only where one can fail', () => {
     const checked = (fault: object): boolean => {
-      const { scenario, singles } = busySystem({ api: { healthChecks: {} }, fault });
-      return (onsetOf(scenario, singles[0], 0.05).scenario.services[1] as PoolSpec).routing.healthChecks !== undefined;
+      const { scenario } = busySystem({ api: { healthChecks: {} }, fault });
+      return (onsetOf(scenario, 0.05).scenario.services[1] as PoolSpec).routing.healthChecks !== undefined;
     };
     const faults = [{ crash: 'each node of api' }, { crash: 'each node of web' }, { isolate: 'each node of web' }];
     expect(faults.map(checked)).toEqual([true, false, true]);
   });
 
   it('find a dead server as soon without asking the ready ones', () => {
-    const { scenario, singles } = busySystem({ api: { instances: 12, healthChecks: { every: '1s' } } });
-    const task = onsetOf(scenario, singles[0], 0.05);
+    const { scenario } = busySystem({ api: { instances: 12, healthChecks: { every: '1s' } } });
+    const task = onsetOf(scenario, 0.05);
     const [web, api] = task.scenario.services as PoolSpec[];
     const { routing } = scenario.services[1] as PoolSpec;
     const asking = { ...task, scenario: { ...task.scenario, services: [web, { ...api, routing }] } };
@@ -109,10 +115,10 @@ describe('reduced samples', () => {
 
   it('pass their check, unless the incident saturates the whole system', () => {
     const agrees = (options: object): boolean => {
-      const { scenario, singles } = busySystem({ rate: 200, ...options });
-      const outcomes = [0.25, 1].map((share) => runSample(onsetOf(scenario, singles[0], share)));
+      const { scenario, type } = busySystem({ rate: 200, ...options });
+      const outcomes = [0.25, 1].map((share) => runSample(onsetOf(scenario, share)));
       expect(outcomes[0].amounts.lost).toBeGreaterThan(0);
-      return agreeInOnset(scenario, singles[0], outcomes, { down: 0, lost: 4 });
+      return agreeInOnset(scenario, type, outcomes, { down: 0, lost: 4 });
     };
     const healthChecks = { every: '1s', timeout: '500ms' };
     expect(agrees({ api: { healthChecks } })).toBe(true);
@@ -121,17 +127,25 @@ describe('reduced samples', () => {
 });
 
 describe('a steady state without a failure in its samples', () => {
-  /** For 20,000 exponential latencies and a timeout of a second. */
-  const boundFor = (mean: number): number => {
-    const latencies = createHistogram();
-    for (let i = 0; i < 20_000; i++) latencies.record(-mean * Math.log((i + 0.5) / 20_000));
-    const outcome = { latency: { 'users.call': latencies.toData() }, simulated: { 'users.call': 20_000 } };
-    return unseenTimeouts(busySystem({ outcome }).estimation);
-  };
+  function boundFor(services: object): number {
+    const users = { target: 'web', arrivals: { poisson: '2/s' }, timeout: '1s', retry: 'none' };
+    const [estimation] = pilot(system({ services, clients: { users }, faults: undefined }));
+    expect(estimation.total('lost')).toBe(0);
+    return unseenShare(estimation, 'lost');
+  }
 
   it('is allowed the timeouts that the tail of its latencies has, and little more', () => {
-    expect(boundFor(0.08)).toBeGreaterThan(Math.exp(-1 / 0.08));
-    expect(boundFor(0.08)).toBeLessThanOrEqual(3 / 20_000);
-    expect(boundFor(0.005)).toBeLessThan(1e-10);
+    const [slow, fast] = ['80ms', '1ms'].map((mean) =>
+      boundFor({ web: { ...WEB, serviceTime: { exponential: mean } } }),
+    );
+    expect(slow).toBeGreaterThan(Math.exp(-1 / 0.08));
+    expect(slow).toBeLessThanOrEqual(3 / 4000);
+    expect(fast).toBeLessThan(1e-10);
+  });
+
+  it('is allowed the rare errors and inner timeouts that its services state', () => {
+    const web = { ...WEB, calls: [{ target: 'pay', timeout: '13ms', retry: 'none' }] };
+    const pay = { kind: 'external', errors: '0.0003%', latency: { exponential: '1ms' } };
+    expect(boundFor({ web, pay }) / (3e-6 + Math.exp(-13))).toBeCloseTo(1, 1);
   });
 });

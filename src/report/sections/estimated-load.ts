@@ -1,0 +1,84 @@
+/** The load of servers and zones in an estimate by incidents: in steady time, and during the leading classes of incidents. */
+
+import type { IncidentEstimate, ServiceLoad, Summary } from '../../measure/result.ts';
+import { type Medium, note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
+import { shareText } from './estimate.ts';
+
+const ROWS_MAX = 12;
+const SERVICES_IN_LINE = 3;
+
+export interface LoadInPeriod extends ServiceLoad {
+  readonly service: string;
+  /** `steady time`, or the name of a class. */
+  readonly period: string;
+}
+
+export const totalOf = ({ nodes }: ServiceLoad): number => nodes.reduce((sum, each) => sum + each.requestsPerSecond, 0);
+
+/** Each service that gets requests: its steady time, and then the classes that hit it. */
+export function loadsByPeriod({ steady, classes }: IncidentEstimate): LoadInPeriod[] {
+  return Object.entries(steady.load ?? {})
+    .filter(([, load]) => totalOf(load) > 0)
+    .flatMap(([service, load]) => [
+      { ...load, service, period: 'steady time' },
+      ...classes.flatMap(({ name, load: during = {} }) =>
+        Object.hasOwn(during, service) ? [{ ...during[service], service, period: name }] : [],
+      ),
+    ]);
+}
+
+const percentOf = (requestsPerSecond: number, load: ServiceLoad): string =>
+  `${Math.round((100 * requestsPerSecond) / totalOf(load))} %`;
+
+const busiest = <Part extends { readonly requestsPerSecond: number }>(parts: readonly Part[]): Part =>
+  parts.reduce((a, b) => (b.requestsPerSecond > a.requestsPerSecond ? b : a));
+
+function columnsOf(medium: Medium): TableColumn<LoadInPeriod>[] {
+  const served = (text: (load: ServiceLoad) => string) => (load: ServiceLoad) => (totalOf(load) > 0 ? text(load) : '—');
+  const cpu = ({ nodes }: ServiceLoad): string => {
+    const { busyShare } = busiest(nodes);
+    return busyShare === undefined ? '—' : shareText(busyShare);
+  };
+  return [
+    ['Load', 'service and period', ({ service, period }) => `${service}: ${period}`],
+    ['requests', 'requests', (load) => medium.rate(totalOf(load))],
+    [
+      'top server',
+      'share of the busiest server',
+      served((load) => percentOf(busiest(load.nodes).requestsPerSecond, load)),
+    ],
+    ['its CPU', 'its CPU utilisation', served(cpu)],
+    ['top zone', null, served((load) => percentOf(busiest(load.zones).requestsPerSecond, load))],
+    [
+      null,
+      'by zone',
+      served((load) =>
+        load.zones.map(({ zone, requestsPerSecond }) => `${zone} ${percentOf(requestsPerSecond, load)}`).join(', '),
+      ),
+      'text',
+    ],
+  ];
+}
+
+export const estimatedLoadSection: ReportSection = {
+  heading: 'Load',
+  blocks({ summary: { estimate } }, medium) {
+    const rows = estimate === undefined ? [] : loadsByPeriod(estimate);
+    if (rows.length === 0) return [];
+    return [
+      tableOf(medium, rows, columnsOf(medium), { nameWidth: 34, rowsMax: ROWS_MAX }),
+      note(
+        'The row of a class is one typical incident, at its own hour. All other values of load are those of steady time, in which a leader stays on one node.',
+        'quiet',
+      ),
+    ];
+  },
+};
+
+/** For the short summary: the services whose load is least even. Undefined unless the summary is an estimate. */
+export function loadSentence({ estimate, load }: Summary): string | undefined {
+  const services = Object.entries(load).filter(([, { nodes, mean }]) => nodes.length > 1 && mean > 0);
+  if (estimate === undefined || services.length === 0) return undefined;
+  const uneven = services.sort(([, a], [, b]) => b.peakToMean - a.peakToMean).slice(0, SERVICES_IN_LINE);
+  return `Steady load, busiest server ÷ mean: ${uneven.map(([name, { peakToMean }]) => `${name} ${peakToMean.toFixed(2)}`).join(', ')}`;
+}

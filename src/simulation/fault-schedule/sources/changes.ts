@@ -1,0 +1,155 @@
+/** The planned changes of a scenario, and the outages that services have by themselves, as disturbances. */
+
+import type { Micros } from '../../../core/time.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { PlannedOccurrence } from '../../../services/failure-model.ts';
+import { drawOutages, outageStream } from '../../../services/random-outages.ts';
+import { createSeriesDrawer, hasRandomTimes, withOccurrences } from '../../../services/recurrence.ts';
+import { kindOf } from '../../../services/registry.ts';
+import type { ServiceSpec } from '../../../services/service.ts';
+import { changesOf, configChangeId, type PlannedChange } from '../change-series.ts';
+import { type DisturbanceSource, type DisturbanceType, FIXED_TIMES } from '../disturbance.ts';
+import { disturbanceNames as names } from '../messages.ts';
+
+interface ChangeType extends DisturbanceType {
+  /** See `PlannedOccurrence.id`. */
+  readonly series: string;
+  readonly isBad: boolean;
+}
+
+type SourcePart = Pick<DisturbanceSource, 'random' | 'draw'>;
+
+export function changeSource(scenario: Scenario): DisturbanceSource<ChangeType> {
+  const changes = changesOf(scenario);
+  const parts = [
+    ...changes.map((change) => seriesPart(change, changes, scenario.duration)),
+    ...scenario.services.map((spec) => outagePart(spec, scenario.duration)),
+  ];
+  return {
+    name: 'changes',
+    random: parts.flatMap(({ random }) => random),
+    draw(streams, into) {
+      for (const part of parts) part.draw(streams, into);
+    },
+    only({ configChanges = [], maintenance = [], ...short }, own, { isStart, isPrinted }) {
+      const all = own.map(
+        ({ type, start, end }): PlannedOccurrence => ({
+          id: type.series,
+          at: start,
+          length: end - start,
+          isBad: type.isBad,
+        }),
+      );
+      // A file cannot say which occurrences of a series are bad, so it gets the first bad one alone.
+      const worstOf = (id: string): PlannedOccurrence | undefined =>
+        all.find((each) => each.id === id && each.isBad) ?? all.find((each) => each.id === id);
+      const planned = isPrinted ? all.filter((each) => each === worstOf(each.id)) : all;
+      const of = (id: string): PlannedOccurrence[] => planned.filter((each) => each.id === id);
+      const pushes = configChanges.flatMap((change) => withOccurrences(change, of(configChangeId(change.name))));
+      const rotations = maintenance.flatMap((plan) => withOccurrences(plan, of(plan.name)));
+      return {
+        ...short,
+        services: short.services.map(
+          (spec) => (kindOf(spec).failures?.only?.(spec, planned, isStart) ?? spec) as typeof spec,
+        ),
+        ...(pushes.length > 0 && { configChanges: pushes }),
+        ...(rotations.length > 0 && { maintenance: rotations }),
+      };
+    },
+  };
+}
+
+function seriesPart(change: PlannedChange, all: readonly PlannedChange[], duration: Micros): SourcePart {
+  const { id, type: noun, subject, services, length, defect, stopsMachines } = change;
+  const twins = all.filter((other) => other.type === noun && other.subject === subject);
+  const name = names.change(noun, subject, twins.length > 1 ? twins.indexOf(change) + 1 : undefined);
+  const good: ChangeType = {
+    id,
+    source: 'changes',
+    name,
+    noun,
+    origin: name,
+    family: hasRandomTimes(change) ? id : FIXED_TIMES,
+    services,
+    length: 'expected',
+    meanLength: length,
+    isRoutine: true,
+    reach: stopsMachines
+      ? {
+          machines: Object.fromEntries(services.map((each) => [each, 'one'])),
+          movesRoles: true,
+          favours: change.favours,
+        }
+      : {},
+    series: id,
+    isBad: false,
+  };
+  const bad: ChangeType = {
+    ...good,
+    id: names.bad(id),
+    name: names.bad(name),
+    noun: names.bad(noun),
+    origin: names.bad(name),
+    meanLength: Math.min(duration, length + (defect?.after ?? 0) + (defect?.length ?? 0)),
+    isRoutine: false,
+    effect: stopsMachines ? undefined : { down: [], external: services[0], share: defect?.share },
+    defect,
+    isBad: true,
+  };
+  const chance = defect?.chance ?? 0;
+  const drawSeries = createSeriesDrawer({ ...change, chance });
+  return {
+    random: [
+      ...(hasRandomTimes(change) && chance < 1 ? [good] : []),
+      ...(chance > 0 && (chance < 1 || hasRandomTimes(change)) ? [bad] : []),
+    ],
+    draw(streams, into) {
+      const next = drawSeries(streams);
+      for (let due = next(); due.at < duration; ) {
+        const { at, isBad } = due;
+        const type = isBad ? bad : good;
+        due = next();
+        // Without a rollback, a bad version stays until the next one replaces it.
+        const end = isBad && defect?.length === null ? due.at : at + type.meanLength;
+        into.push({ type, start: at, end: Math.min(duration, end) });
+      }
+    },
+  };
+}
+
+function outagePart(spec: ServiceSpec, duration: Micros): SourcePart {
+  const { outages, datedOutages } = kindOf(spec).failures ?? {};
+  const rates = outages?.(spec);
+  const typeOf = (name: string, meanLength: Micros, family?: string): ChangeType => ({
+    id: name,
+    source: 'changes',
+    name,
+    noun: name,
+    origin: name,
+    family,
+    services: [spec.name],
+    length: 'set',
+    meanLength,
+    effect: { down: [], external: spec.name },
+    reach: {},
+    series: spec.name,
+    isBad: false,
+  });
+  const random = typeOf(names.outage(spec.name), rates?.meanOutage ?? 0);
+  const dated = (datedOutages?.(spec) ?? [])
+    .filter(({ at }) => at < duration)
+    .map(({ at, length }) => ({
+      type: typeOf(names.datedOutage(spec.name), length, FIXED_TIMES),
+      start: at,
+      end: Math.min(duration, at + length),
+    }));
+  return {
+    random: rates ? [random] : [],
+    draw(streams, into) {
+      for (const outage of dated) into.push(outage);
+      if (rates === undefined) return;
+      for (const { start, end } of drawOutages(rates, streams(outageStream(spec.name)), duration))
+        into.push({ type: random, start, end });
+    },
+  };
+}

@@ -1,0 +1,221 @@
+/** The faults of a scenario as disturbances. Random targets are chosen in the schedule, and roles such as the leader in the simulation. */
+
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { constantSpec, type DistributionSpec } from '../../../core/distributions/distribution.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import type { FaultSpec } from '../../../faults/fault.ts';
+import { formatTarget } from '../../../faults/format-target.ts';
+import { type PreparedFault, prepareFault } from '../../../faults/prepare-fault.ts';
+import { resolveGroups } from '../../../faults/resolve-groups.ts';
+import { expandEach, type Surroundings } from '../../../faults/resolve-target.ts';
+import { dependsOnRoles, type Target } from '../../../faults/target.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { NodeRole } from '../../../services/failure-model.ts';
+import { kindOf, nodesOf } from '../../../services/registry.ts';
+import type { ServiceSpec } from '../../../services/service.ts';
+import {
+  type Disturbance,
+  type DisturbanceSource,
+  type DisturbanceType,
+  FIXED_TIMES,
+  hasMovingRoles,
+} from '../disturbance.ts';
+import { createOccurrenceDrawer, type OccurrenceSource } from '../draw-occurrences.ts';
+import { effectOf, hasKnownEffect } from '../fault-effect.ts';
+import { disturbanceNames as names } from '../messages.ts';
+
+interface FaultType extends DisturbanceType {
+  readonly fault: FaultSpec;
+  readonly targets: readonly string[];
+  /** The target that goes with `nameByRole`. */
+  readonly role: string | undefined;
+}
+
+/** Up to this many zones, racks or regions are each sampled by themselves. More are grouped by the services that they host. */
+const PLACES_MAX = 4;
+
+export const statedLength = ({ schedule, length }: FaultSpec): DistributionSpec | undefined =>
+  schedule.type === 'mtbf' ? schedule.repair : length;
+
+/** Whether only a repair rule, a supervisor or a `heal` ends it. */
+export const isOpenEnded = ({ spec, kind }: PreparedFault): boolean =>
+  kind.lasting && statedLength(spec) === undefined && kind.naturalLength === undefined;
+
+/** The first node of a service stands in for its leader. */
+const surroundingsOf = ({ topology, services }: Scenario): Surroundings => ({
+  topology,
+  services: services.map((spec) => {
+    const nodes = nodesOf(spec);
+    return { name: spec.name, replicas: () => nodes, leader: () => nodes[0] };
+  }),
+});
+
+export const preparedFaults = (scenario: Scenario): PreparedFault[] =>
+  scenario.faults.map((spec) => prepareFault(spec, surroundingsOf(scenario)));
+
+export const hasFixedTimes = ({ schedule }: FaultSpec): boolean =>
+  schedule.type === 'at' ||
+  (schedule.type === 'every' ? [schedule.gap] : [schedule.mtbf, schedule.repair]).every(
+    (each) => (each?.kind ?? 'constant') === 'constant',
+  );
+
+export function faultSource(scenario: Scenario): DisturbanceSource<FaultType> {
+  const { duration } = scenario;
+  const surroundings = surroundingsOf(scenario);
+  const faults = preparedFaults(scenario);
+  const isHealed = faults.some(({ kind }) => kind.subject !== undefined);
+  // A machine that fails again before its repair is a miss in the sample. With exponential times, that is the same as a pause of its schedule.
+  const repairTime = isHealed ? undefined : constantSpec(0);
+  const draw = createOccurrenceDrawer(faults, { surroundings, duration, repairTime });
+  const settings = faults.map((fault) => new FaultSetting(fault, faults, scenario, isHealed));
+  const types = new Map<OccurrenceSource, FaultType>();
+  return {
+    name: 'faults',
+    random: settings.filter((_, i) => !hasFixedTimes(faults[i].spec)),
+    draw(streams, into) {
+      for (const { source, start, end } of draw(streams)) {
+        if (faults[source.fault].kind.subject !== undefined) continue;
+        const type = types.get(source) ?? getOrCreate(types, source, () => settings[source.fault].typeOf(source));
+        into.push({ type, start, end: Math.min(end, duration) });
+      }
+    },
+    only: (short, own) => ({ ...short, faults: own.map(injection) }),
+  };
+}
+
+/** Each injection is a fault of its own, since it has its own target and length. */
+function injection(
+  { type, start, end }: Disturbance<FaultType>,
+  index: number,
+  all: readonly Disturbance<FaultType>[],
+): FaultSpec {
+  const { fault, role, services } = type;
+  const { kind, parameters } = fault;
+  const isAlone = all.every((other, i) => i === index || !other.type.services.includes(services[0]));
+  const keepsName = isNamed(fault) && all.findIndex((other) => other.type.fault === fault) === index;
+  return {
+    name: keepsName ? fault.name : `${kind}#${index + 1}`,
+    partOf: fault.name,
+    kind,
+    targets: role !== undefined && isAlone ? [role] : type.targets,
+    parameters,
+    schedule: { type: 'at', times: [start] },
+    ...(type.length === 'set' && { length: constantSpec(Math.max(1, end - start)) }),
+  };
+}
+
+const isNamed = ({ name, kind }: FaultSpec): boolean => !name.startsWith(`${kind}#`);
+const describe = ({ kind, spec, parameters }: PreparedFault): string => kind.describe(spec.targets, parameters);
+
+/** One entry of `faults`. */
+class FaultSetting {
+  readonly origin: string;
+  readonly meanLength: number;
+  private readonly length: DisturbanceType['length'];
+  /** Follows its names, unless they are unique without it. */
+  private readonly suffix: string;
+  private readonly fault: PreparedFault;
+  private readonly scenario: Scenario;
+  private readonly surroundings: Surroundings;
+  /** The machines of each of its equally likely targets. Empty if they follow roles. */
+  private readonly members: readonly (readonly NodeId[])[];
+  private readonly evenness = new Map<ServiceSpec, boolean>();
+
+  constructor(fault: PreparedFault, all: readonly PreparedFault[], scenario: Scenario, isHealed: boolean) {
+    const { spec, kind, parameters } = fault;
+    const stated = statedLength(spec);
+    const hasTwin = all.some((other) => other !== fault && other.kind === kind && !isNamed(other.spec));
+    this.fault = fault;
+    this.scenario = scenario;
+    this.surroundings = surroundingsOf(scenario);
+    this.suffix = isNamed(spec) || hasTwin ? ` (${spec.name})` : '';
+    this.origin = isNamed(spec) ? spec.name : describe(fault) + this.suffix;
+    const lengths = stated && createDistribution(stated);
+    // The mean of a heavy tail can be infinite.
+    this.meanLength = lengths
+      ? Math.min(lengths.mean, lengths.quantile(0.99), scenario.duration)
+      : (kind.naturalLength?.(parameters, 1) ?? 0);
+    if (isOpenEnded(fault)) this.length = isHealed ? 'set' : 'open';
+    else this.length = kind.lasting && stated ? 'set' : 'expected';
+    this.members = fault.members.flatMap(({ targets: [first] }) => {
+      if (first === undefined || dependsOnRoles(first)) return [];
+      const each = first.type === 'random' ? { type: 'each' as const, level: first.level, scope: first.scope } : first;
+      return expandEach(each, this.surroundings).map((target) => this.groupsOf([target])[0]);
+    });
+  }
+
+  typeOf({ targets, path }: OccurrenceSource): FaultType {
+    const { fault, scenario } = this;
+    const { spec, kind, parameters } = fault;
+    const groups = this.groupsOf(targets);
+    const nodes = groups.filter((_, i) => targets[i].type !== 'rest').flat();
+    const countIn = (service: ServiceSpec): number => nodesOf(service).filter((node) => nodes.includes(node)).length;
+    const hit = scenario.services.filter((service) => countIn(service) > 0);
+    const services = hit.map(({ name }) => name);
+    const texts = targets.map(formatTarget);
+    const named = (shown: readonly string[]): string => kind.describe(shown, parameters) + this.suffix;
+    const [target] = targets;
+    const isOneOfMany = targets.length === 1 && (this.members.length > 1 || spec.burst !== undefined);
+    const isNode = isOneOfMany && target.type === 'node';
+    const shown = isNode
+      ? [names.nodeOf(services)]
+      : isOneOfMany && target.type === 'place'
+        ? [names.place(target.level)]
+        : spec.targets;
+    const role = isNode && hit.length === 1 && this.hitsEvenly(hit[0]) ? this.roleOf(hit[0], nodes[0]) : undefined;
+    const hosted = hit.map((service) => `${service.name} ${countIn(service)}`).join();
+    return {
+      id: `${path} ${texts}`,
+      source: 'faults',
+      name: named(shown),
+      nameByRole: role && named([role.isIdle ? names.idleNode : role.name]),
+      variant: isNode ? undefined : this.members.length <= PLACES_MAX ? String(texts) : hosted,
+      noun: isNamed(spec) ? spec.name : kind.name + this.suffix,
+      origin: this.origin,
+      family: hasFixedTimes(spec) ? FIXED_TIMES : spec.burst && spec.name,
+      // A fault of clients or of the control plane can matter to any service.
+      services: hit.length > 0 || isNode ? services : scenario.services.map(({ name }) => name),
+      length: this.length,
+      meanLength: this.meanLength,
+      effect: effectOf(fault, groups, scenario.topology),
+      reach: {
+        machines: Object.fromEntries(
+          hit.map((each) => [each.name, nodes.length === 1 ? 'one' : countIn(each) / nodesOf(each).length]),
+        ),
+        degrades: !hasKnownEffect(fault),
+        cutsOff: kind.inert?.(parameters) !== true,
+        movesRoles: kind.lasting,
+        favours: hit
+          .filter((service) => hasMovingRoles(service, scenario) && !this.hitsEvenly(service))
+          .map(({ name }) => name),
+      },
+      fault: spec,
+      targets: texts,
+      role: typeof role?.members === 'string' ? role.members : undefined,
+    };
+  }
+
+  private groupsOf(targets: readonly Target[]): readonly (readonly NodeId[])[] {
+    return resolveGroups(targets, this.surroundings, () => 0);
+  }
+
+  /** Whether it hits all machines of the service equally often, and in groups of one size. */
+  private hitsEvenly(service: ServiceSpec): boolean {
+    return getOrCreate(this.evenness, service, () => {
+      const own = new Set(nodesOf(service));
+      const sizes = this.members.map((nodes) => nodes.filter((node) => own.has(node)).length).filter(Boolean);
+      return sizes.every((size) => size * sizes.length === own.size);
+    });
+  }
+
+  /** A fault that hits all replicas equally often hits the leader as often as the first replica, whichever of them leads. */
+  private roleOf(service: ServiceSpec, node: NodeId): NodeRole | undefined {
+    let position = nodesOf(service).indexOf(node);
+    for (const role of kindOf(service).failures?.roles?.(service, this.scenario) ?? []) {
+      position -= role.count;
+      if (typeof role.members === 'string' ? position < 0 : role.members.includes(node)) return role;
+    }
+    return undefined;
+  }
+}

@@ -1,0 +1,86 @@
+/** The load of a scenario in its schedule: bursts are disturbances, and an excerpt meets load cycles at its own time. */
+
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { constantSpec } from '../../../core/distributions/distribution.ts';
+import { MINUTE, type Micros } from '../../../core/time.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { ArrivalSpec } from '../../../workload/client.ts';
+import { type Disturbance, type DisturbanceSource, type DisturbanceType, FIXED_TIMES } from '../disturbance.ts';
+import { disturbanceNames as names } from '../messages.ts';
+
+type OnOff = Extract<ArrivalSpec, { kind: 'on-off' }>;
+
+/** Bursts with a shorter cycle occur many times in every sample, so they are part of the steady state. */
+const CYCLE_MIN: Micros = 10 * MINUTE;
+
+const hasRareBursts = (arrivals: ArrivalSpec): arrivals is OnOff =>
+  arrivals.kind === 'on-off' &&
+  createDistribution(arrivals.on).mean + createDistribution(arrivals.off).mean >= CYCLE_MIN;
+
+export function loadSource({ clients, services, warmup, duration }: Scenario): DisturbanceSource {
+  const bursty = clients.flatMap((client) => {
+    if (client.kind !== 'open' || !hasRareBursts(client.arrivals)) return [];
+    const phases = [client.arrivals.on, client.arrivals.off];
+    const [on, off] = phases.map((phase) => createDistribution(phase));
+    const name = names.burst(client.name);
+    const type: DisturbanceType = {
+      id: name,
+      source: 'load',
+      name,
+      noun: name,
+      origin: name,
+      family: phases.every(({ kind }) => kind === 'constant') ? FIXED_TIMES : name,
+      services: services.map((each) => each.name),
+      length: 'set',
+      meanLength: Math.min(on.mean, on.quantile(0.99), duration),
+      reach: { degrades: true },
+    };
+    return { type, on, off, stream: `arrivals/${client.name}/phases` };
+  });
+  return {
+    name: 'load',
+    random: bursty.map(({ type }) => type).filter(({ family }) => family !== FIXED_TIMES),
+    draw(streams, into) {
+      for (const { type, on, off, stream } of bursty) {
+        const random = streams(stream);
+        // As in `workload/arrivals/on-off.ts`, the first burst begins with the warm-up.
+        for (let start = -warmup; start < duration; ) {
+          const end = start + Math.round(on.sample(random));
+          if (end > 0) into.push({ type, start: Math.max(0, start), end: Math.min(duration, end) });
+          start = end + Math.round(off.sample(random));
+        }
+      }
+    },
+    only: (short, own, { shift, isPrinted }) => ({
+      ...short,
+      clients: short.clients.map((client) => {
+        if (client.kind !== 'open') return client;
+        const { arrivals } = client;
+        if (!hasRareBursts(arrivals)) return { ...client, arrivals: shifted(arrivals, shift) };
+        const bursts = own.filter(({ type }) => type.id === names.burst(client.name));
+        return { ...client, arrivals: isPrinted ? oneBurst(arrivals, bursts, short) : inSteps(arrivals, bursts) };
+      }),
+    }),
+  };
+}
+
+function shifted(arrivals: ArrivalSpec, shift: Micros): ArrivalSpec {
+  if (arrivals.kind !== 'diurnal') return arrivals;
+  const { period, peak } = arrivals;
+  return { ...arrivals, peak: (((peak - shift) % period) + period) % period };
+}
+
+function inSteps({ rate }: OnOff, bursts: readonly Disturbance[]): ArrivalSpec {
+  const steps = bursts.flatMap(({ start, end }) => [
+    { at: start, rate },
+    { at: end, rate: 0 },
+  ]);
+  return { kind: 'rates', source: '', steps: steps[0]?.at === 0 ? steps : [{ at: 0, rate: 0 }, ...steps] };
+}
+
+/** In a file, a burst can only begin with the run. */
+const oneBurst = (arrivals: OnOff, bursts: readonly Disturbance[], { warmup, duration }: Scenario): OnOff => ({
+  ...arrivals,
+  on: constantSpec(bursts.length === 0 ? 1 : warmup + bursts[bursts.length - 1].end),
+  off: constantSpec(warmup + duration),
+});

@@ -1,0 +1,85 @@
+/** The load of servers and zones in an estimate: in steady time, and during a typical incident of a class. */
+
+import { getOrCreate } from '../../core/get-or-create.ts';
+import { toSeconds } from '../../core/time.ts';
+import type { LoadByService, ServiceLoad } from '../../measure/estimate-result.ts';
+import type { Summary } from '../../measure/result.ts';
+import { meanLoad } from '../../measure/summarize.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { isMovable } from '../../services/registry.ts';
+import type { Estimation, FinishedSample } from './estimation.ts';
+import type { SampledNodeLoad } from './snapshots.ts';
+import { sumOf } from './sums.ts';
+
+/** By service: the means over steady time. */
+function steadyNodes({ steady, scenario }: Estimation): [service: string, nodes: SampledNodeLoad[]][] {
+  const weighted = steady.flatMap(({ count, samples }) =>
+    samples.map(({ outcome }) => ({
+      load: outcome.load,
+      weight: count / toSeconds(scenario.duration) / samples.length,
+    })),
+  );
+  return Object.entries(weighted[0].load).map(([service, nodes]) => [
+    service,
+    nodes.map(({ node }, i) => {
+      const mean = (of: (load: SampledNodeLoad) => number): number =>
+        sumOf(weighted, ({ load, weight }) => weight * of(load[service][i]));
+      const onShare = mean((each) => each.onShare);
+      return {
+        node,
+        requestsPerSecond: mean((each) => each.requestsPerSecond),
+        busyShare: mean((each) => each.busyShare * each.onShare) / onShare || 0,
+        onShare,
+        queueMean: mean((each) => each.queueMean),
+      };
+    }),
+  ]);
+}
+
+/** The load of a run without its incidents. */
+export function summarizeLoad(estimation: Estimation): Summary['load'] {
+  const { topology, services, duration } = estimation.scenario;
+  return Object.fromEntries(
+    steadyNodes(estimation).map(([service, nodes]) => {
+      const isSwitched = services.some((spec) => spec.name === service && isMovable(spec));
+      const loads = nodes.map(({ node, requestsPerSecond, busyShare, queueMean, onShare }) => ({
+        id: topology.nodes[node].name,
+        requests: Math.round(requestsPerSecond * toSeconds(duration)),
+        busyShare,
+        queueMean,
+        ...(isSwitched && { onShare }),
+      }));
+      return [service, meanLoad([loads])];
+    }),
+  );
+}
+
+/** `scale`: the requests that each simulated one stands for. */
+function serviceLoad({ topology }: Scenario, all: readonly SampledNodeLoad[], scale: number): ServiceLoad {
+  const nodes = all.map(({ node, requestsPerSecond, busyShare }) => ({
+    id: topology.nodes[node].name,
+    zone: topology.nodes[node].zone,
+    requestsPerSecond: scale * requestsPerSecond,
+    // Heartbeats and other routine work do not shrink with the load.
+    ...(scale === 1 && { busyShare }),
+  }));
+  const zones = new Map<string, { zone: string; requestsPerSecond: number }>();
+  for (const { zone, requestsPerSecond } of nodes)
+    getOrCreate(zones, zone, () => ({ zone, requestsPerSecond: 0 })).requestsPerSecond += requestsPerSecond;
+  return { nodes, zones: [...zones.values()] };
+}
+
+export const steadyLoad = (estimation: Estimation): LoadByService =>
+  Object.fromEntries(
+    steadyNodes(estimation).map(([service, nodes]) => [service, serviceLoad(estimation.scenario, nodes, 1)]),
+  );
+
+/** The services that the sample hits, or all if those have no nodes. A reduced sample has only some of the machines of the others. */
+export function loadDuring(scenario: Scenario, { drawn, task, outcome }: FinishedSample): LoadByService {
+  const all = Object.entries(outcome.load);
+  const hit = all.filter(([service]) => drawn.disturbances.some(({ type }) => type.services.includes(service)));
+  const shown = hit.length === 0 && task.loadShare === 1 ? all : hit;
+  return Object.fromEntries(
+    shown.map(([service, nodes]) => [service, serviceLoad(scenario, nodes, 1 / task.loadShare)]),
+  );
+}

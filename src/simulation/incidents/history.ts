@@ -1,0 +1,65 @@
+/**
+ * Leaders and servers stay where earlier faults have moved them. Where that matters to a sample, it first replays the last such faults of
+ * its own schedule, without the steady time between them. They are not measured.
+ */
+
+import { MINUTE, type Micros } from '../../core/time.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { nodesOf } from '../../services/registry.ts';
+import type { ServiceSpec } from '../../services/service.ts';
+import { type Disturbance, hasMovingRoles } from '../fault-schedule/disturbance.ts';
+import type { Schedule } from '../fault-schedule/schedule.ts';
+import type { DrawnSample } from './draw-sample.ts';
+import type { RecoveryTimes } from './recovery-times.ts';
+
+/** Enough faults to forget where a role began. Every other sample has one more, since a role may alternate between two machines. */
+const FAULTS = { perNode: 2, most: 8 };
+/** Failovers and evictions take less time, so a longer fault moves nothing further. */
+const LENGTH_MAX: Micros = 30 * MINUTE;
+
+/** Whether requests cost the same wherever the service's roles are. */
+function isUniform(spec: ServiceSpec, { topology }: Scenario): boolean {
+  const places = nodesOf(spec).map((node) =>
+    JSON.stringify([topology.nodes[node].region, topology.nodes[node].machine]),
+  );
+  return new Set(places).size <= 1;
+}
+
+/** The services with moving roles whose place matters to the sample. */
+function sensitiveServices(scenario: Scenario, { disturbances }: DrawnSample): ServiceSpec[] {
+  return scenario.services.filter((spec) => {
+    if (disturbances.length === 0) return hasMovingRoles(spec, scenario) && !isUniform(spec, scenario);
+    return disturbances.some(({ type }) => type.reach.favours?.includes(spec.name));
+  });
+}
+
+/** The system has recovered from all of them at `until`. `pause`: the least time after each. */
+export function historyOf(
+  {
+    scenario,
+    schedule,
+    times,
+  }: { readonly scenario: Scenario; readonly schedule: Schedule; readonly times: RecoveryTimes },
+  drawn: DrawnSample,
+  until: Micros,
+  pause: Micros,
+): Disturbance[] {
+  const services = sensitiveServices(scenario, drawn);
+  if (services.length === 0) return [];
+  const earlier = schedule.draw(drawn.run).filter(({ type, end }) => type.reach.movesRoles && end < drawn.moment);
+  const wanted = new Set(
+    services.flatMap((spec) => {
+      const count = Math.min(FAULTS.most, FAULTS.perNode * nodesOf(spec).length) + (drawn.seed % 2);
+      return earlier.filter(({ type }) => type.services.includes(spec.name)).slice(-count);
+    }),
+  );
+  let next = until;
+  const latestFirst = earlier.filter((each) => wanted.has(each)).reverse();
+  return latestFirst
+    .map(({ type, start, end }) => {
+      const endsAt = next - Math.max(pause, times.of(type).memory);
+      next = endsAt - (type.length === 'set' ? Math.min(LENGTH_MAX, end - start) : end - start);
+      return { type, start: next, end: endsAt };
+    })
+    .reverse();
+}

@@ -1,0 +1,124 @@
+/** The additive quantities of a sample, from which an estimate has all its totals. */
+
+import { SECOND, toSeconds } from '../../core/time.ts';
+import { endpointIn } from '../../kernel/call-name.ts';
+import { attributionKey, NO_SOURCE } from '../../measure/causes/attribution.ts';
+import { endpointFamily } from '../../measure/endpoint-metrics.ts';
+import { measurementsOf } from '../../measure/metric-families.ts';
+import type { Sums } from '../../measure/metric-family.ts';
+import { covers } from '../../measure/objective/objective.ts';
+import type { Incident, RunResult } from '../../measure/result.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { SampleTask } from './run-sample.ts';
+import { sumOf } from './sums.ts';
+import { shareIn, type TimeWindow, type WindowCounts } from './watch-windows.ts';
+
+/**
+ * By name: `seconds`, `down` and `userDown` (seconds); `requests`, `lost` and `failed`; `objective`, `unanswered`, `slow` and their sum `bad`;
+ * `cost`; and the parts of tables, whose names are a prefix, a line feed and a key. The prefix of the sums of a client or a metric
+ * family is `clients` or the family's section, and the client or service.
+ */
+export type Amounts = Readonly<Record<string, number>>;
+
+const WHOLES: ReadonlyMap<string, string> = new Map([
+  ['down', 'seconds'],
+  ['userDown', 'seconds'],
+  ['lost', 'requests'],
+  ['bad', 'objective'],
+  ['missed', 'judged'],
+]);
+
+/** For a loss: the amount of which it is the lost part. Undefined for other amounts. */
+export function wholeOf(amount: string): string | undefined {
+  const parts = amount.split('\n');
+  const whole = parts.length === 1 || parts.length === 3 ? WHOLES.get(parts[parts.length - 1]) : undefined;
+  return whole && parts.with(-1, whole).join('\n');
+}
+
+export const lossOfClient = (client: string): string => `clients\n${client}\nlost`;
+
+/** Extrapolated counts are fractions, whose differences need not be exactly 0. */
+export const lostOf = ({ made, answered }: WindowCounts): number => (made - answered > 1e-6 ? made - answered : 0);
+
+/** The answers that came too late for the objective. */
+export const slowOf = ({ caller, latencies, answered }: WindowCounts, { objective }: Scenario): number =>
+  objective?.within !== undefined && latencies.count > 0 && covers(objective, `${caller.client}.${caller.f}`)
+    ? latencies.shareAbove(toSeconds(objective.within)) * answered
+    : 0;
+
+const shareOfIncident = ({ startSeconds, endSeconds }: Incident, window: TimeWindow): number =>
+  shareIn(window, startSeconds * SECOND, endSeconds * SECOND);
+
+export const downIn = ({ incidents }: RunResult, window: TimeWindow): number =>
+  sumOf(incidents, (incident) => incident.downSeconds * shareOfIncident(incident, window));
+
+export function amountsOf(
+  task: SampleTask,
+  result: RunResult,
+  window: TimeWindow,
+  all: readonly WindowCounts[],
+): Amounts {
+  const { clients, objective, duration } = task.scenario;
+  const amounts = new Map<string, number>();
+  const add = (name: string, amount: number): void => {
+    if (amount !== 0) amounts.set(name, (amounts.get(name) ?? 0) + amount);
+  };
+  const seconds = toSeconds(window.to - window.from);
+  // A sum of 0 is kept, since a metric without its sum is left out.
+  const addSums = (section: string, subject: string, sums: Sums): void => {
+    for (const [name, sum] of Object.entries(sums)) amounts.set(`${section}\n${subject}\n${name}`, sum);
+  };
+  for (const { family, service, measured } of measurementsOf(result))
+    addSums(family.section, service, family.sums?.(measured, seconds) ?? {});
+  add('seconds', seconds);
+  add('cost', ((result.cost ?? 0) * seconds) / toSeconds(duration));
+  for (const incident of result.incidents) {
+    const share = shareOfIncident(incident, window);
+    add('down', share * incident.downSeconds);
+    add(`incidents\n${incident.cause}`, share);
+    for (const segment of incident.segments)
+      add(`down\n${attributionKey({ service: '', ...NO_SOURCE, ...segment })}`, share * segment.seconds);
+  }
+  const countsProbes = clients.every(({ kind }) => kind === 'probe');
+  let lostInRun = 0;
+  for (const counts of all) {
+    const { caller, made, failed } = counts;
+    const scale = task.scales[caller.client];
+    const lost = lostOf(counts) * scale;
+    add(`clients\n${caller.client}\nrequests`, made * scale);
+    add(lossOfClient(caller.client), lost);
+    add(`unanswered\n${caller.client}.${caller.f}`, lost);
+    const endpoint = endpointIn(caller.f);
+    if (endpoint !== undefined)
+      addSums(endpointFamily.section, `${caller.client}.${endpoint}`, { requests: made * scale, lost });
+    if (countsProbes || !caller.probe) {
+      add('requests', made * scale);
+      add('lost', lost);
+      lostInRun += lostOf(counts);
+      add('failed', failed * scale);
+    }
+    if (objective === undefined || !covers(objective, `${caller.client}.${caller.f}`)) continue;
+    add('objective', made * scale);
+    add('unanswered', lost);
+    add('slow', slowOf(counts, task.scenario) * scale);
+    add('bad', lost + slowOf(counts, task.scenario) * scale);
+  }
+  // These tables cover the whole run, of which the measured time has nearly all losses.
+  const { failed, unknown } = result.availability.counts;
+  const ofLost = failed + unknown > 0 ? (amounts.get('lost') ?? 0) / (failed + unknown) : 0;
+  if (ofLost > 0)
+    add(
+      'userDown',
+      ((1 - (result.availability.userUptime ?? 1)) * toSeconds(duration) * lostInRun) / (failed + unknown),
+    );
+  for (const row of result.lostRequests ?? []) add(`lost\n${attributionKey(row)}`, ofLost * row.count);
+  for (const [service, errors] of Object.entries(result.errorsByService ?? {}))
+    for (const [reason, count] of Object.entries(errors)) add(`errors\n${service}\n${reason}`, ofLost * count);
+  const down = 1 - (result.availability.time ?? 1);
+  for (const [zone, share] of Object.entries(result.availability.timeByZone))
+    amounts.set(`zone\n${zone}`, down > 0 ? ((amounts.get('down') ?? 0) * (1 - share)) / down : 0);
+  const ofDown = down > 0 ? (amounts.get('down') ?? 0) / (down * toSeconds(duration)) : 1;
+  for (const [name, { downShare }] of Object.entries(result.system?.services ?? {}))
+    add(`service\n${name}`, ofDown * downShare * toSeconds(duration));
+  return Object.fromEntries(amounts);
+}

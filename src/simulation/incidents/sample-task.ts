@@ -1,0 +1,180 @@
+/** Turns a drawn sample into a short run. Its disturbances keep their true times, so they meet the true load and the true probes. */
+
+import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
+import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { FIXED_TIMES } from '../fault-schedule/disturbance.ts';
+import { type Schedule, START } from '../fault-schedule/schedule.ts';
+import type { DrawnSample } from './draw-sample.ts';
+import { endOf } from './episodes.ts';
+import { historyOf } from './history.ts';
+import { memoryOf, type RecoveryTimes } from './recovery-times.ts';
+import { involvementsIn, reducibleShare } from './reduce-load.ts';
+import type { SampleTask } from './run-sample.ts';
+import { withReducedServices, withSampleLoad } from './sample-load.ts';
+import type { UsualLevels } from './watch-recovery.ts';
+
+export interface SampleSetting {
+  readonly scenario: Scenario;
+  readonly schedule: Schedule;
+  readonly times: RecoveryTimes;
+  readonly lengths: SampleLengths;
+}
+
+export interface SampleLengths {
+  /** Before a sample is measured, for the system to reach its steady state. */
+  readonly lead: Micros;
+  /** After an episode, at first. */
+  readonly tail: Micros;
+  readonly steady: Micros;
+}
+
+export interface PlacedTask {
+  readonly task: SampleTask;
+  /** The time in the long run that time 0 of the task stands for. */
+  readonly shift: Micros;
+}
+
+/** Time costs little if it is fast-forwarded. */
+const LENGTHS = {
+  forwarded: { margin: 20 * MINUTE, steady: HOUR },
+  exact: { margin: 4 * MINUTE, steady: 10 * MINUTE },
+};
+/** The requests that a fast-forward samples of each regime: around an incident, and in the first and the later steady samples. */
+const REQUESTS = { incident: 150, steady: 1000, steadyLater: 8000 };
+
+export const probeInterval = ({ clients }: Scenario): Micros =>
+  Math.max(0, ...clients.map((client) => (client.kind === 'probe' ? client.every : 0)));
+
+export function firstLengths(scenario: Scenario, schedule: Schedule): SampleLengths {
+  const undisturbed = schedule.excerpt([], HOUR, { shift: 0, isStart: false, isPrinted: false });
+  const { margin, steady } = LENGTHS[whyNoFastForward(undisturbed) === undefined ? 'forwarded' : 'exact'];
+  const least = 2 * Math.max(memoryOf(scenario), probeInterval(scenario));
+  return {
+    lead: Math.max(margin, least),
+    tail: Math.max(margin, least),
+    steady: Math.max(Math.min(steady, Math.ceil(scenario.duration / 8)), least),
+  };
+}
+
+/** Probes and the timers of whole minutes tick as in the long run if a sample begins at a multiple of their periods. */
+function alignedShift({ clients }: Scenario, time: Micros): Micros {
+  const periods = clients.flatMap((client) => (client.kind === 'probe' ? [client.every] : [])).sort((a, b) => b - a);
+  const divisor = (a: number, b: number): number => (b === 0 ? a : divisor(b, a % b));
+  const period = [...periods, MINUTE].reduce((a, b) => ((a / divisor(a, b)) * b <= HOUR ? (a / divisor(a, b)) * b : a));
+  return Math.floor(time / period) * period;
+}
+
+/** A task is identified by what it simulates, so it has no name. */
+function runOf(
+  short: Scenario,
+  long: Scenario,
+  seed: number,
+  loadShare: number,
+): Pick<SampleTask, 'scenario' | 'loadShare' | 'scales'> {
+  const scales = short.clients.map((client, i) => {
+    const original = long.clients[i];
+    return [
+      client.name,
+      client.kind === 'probe' && original.kind === 'probe' ? client.every / original.every : 1 / loadShare,
+    ];
+  });
+  return {
+    scenario: { ...short, name: '', description: '', sha256: '', seed },
+    loadShare,
+    scales: Object.fromEntries(scales),
+  };
+}
+
+/** `isLater`: it follows the first samples, and looks for rare failures. `isClean`: those have lost nothing. */
+export function steadyTask(setting: SampleSetting, drawn: DrawnSample, isLater: boolean, isClean: boolean): PlacedTask {
+  const { scenario, schedule, lengths } = setting;
+  const from = Math.round(drawn.moment - lengths.steady / 2);
+  const history = historyOf(setting, drawn, from, lengths.tail);
+  const shift = alignedShift(scenario, (history[0]?.start ?? from) - lengths.lead);
+  const end = from - shift + lengths.steady;
+  const short = schedule.excerpt(history, end, { shift, isStart: false, isPrinted: false });
+  const involvementOf = involvementsIn(
+    scenario,
+    history.map(({ type }) => type),
+  );
+  const isBusy = reducibleShare(scenario) < 1;
+  const lean = isLater && isClean && isBusy ? withReducedServices(short, scenario, 1, involvementOf) : short;
+  const task = {
+    ...runOf(withSampleLoad(lean, scenario, 1, involvementOf, true), scenario, drawn.seed, 1),
+    start: from - shift,
+    end,
+    horizon: end,
+    requests: isLater || isBusy ? REQUESTS.steadyLater : REQUESTS.steady,
+    standsFor: scenario.duration / end,
+  };
+  return { task, shift };
+}
+
+export interface EpisodeLoad {
+  readonly loadShare: number;
+  readonly usual: UsualLevels;
+  /** See `SampleFocus.isClean`. */
+  readonly isClean: boolean;
+}
+
+export function episodeTask(
+  setting: SampleSetting,
+  drawn: DrawnSample,
+  { loadShare, usual, isClean }: EpisodeLoad,
+): PlacedTask {
+  const { scenario, schedule, lengths } = setting;
+  const { disturbances, moment, seed } = drawn;
+  const isStart = disturbances[0].type === START;
+  const all = [...historyOf(setting, drawn, moment, lengths.tail), ...disturbances];
+  const shift = isStart ? 0 : alignedShift(scenario, all[0].start - lengths.lead);
+  const [end, horizon] = [endOf(disturbances) - shift, scenario.duration - shift];
+  const short = schedule.excerpt(all, Math.min(horizon, end + lengths.tail), { shift, isStart, isPrinted: false });
+  const involvementOf = involvementsIn(
+    scenario,
+    all.map(({ type }) => type),
+  );
+  const mayAddProbes = disturbances.every(({ type }) => type.family !== FIXED_TIMES);
+  const [lasting] = disturbances.flatMap(({ type: { defect }, start }) => {
+    const from = start - shift + (defect?.after ?? 0);
+    return defect?.length ? [{ from, to: from + defect.length }] : [];
+  });
+  const task = {
+    ...runOf(withSampleLoad(short, scenario, loadShare, involvementOf, mayAddProbes), scenario, seed, loadShare),
+    start: moment - shift,
+    end,
+    horizon,
+    requests: REQUESTS.incident,
+    // The start of the run may lose what steady time does not.
+    isClean: isClean && !isStart,
+    usual,
+    lasting,
+  };
+  return { task, shift };
+}
+
+/** An onset is simulated request by request, so it is short. */
+const ONSET = { warmup: 5 * SECOND, start: 3 * SECOND, length: 20 * SECOND };
+
+/** The first seconds of an incident, with that share of the load. */
+export function onsetTask(
+  { scenario, schedule }: SampleSetting,
+  { disturbances, moment, seed }: DrawnSample,
+  loadShare: number,
+): SampleTask {
+  const end = ONSET.start + ONSET.length;
+  const short = schedule.excerpt(disturbances, end, { shift: moment - ONSET.start, isStart: false, isPrinted: false });
+  const involvementOf = involvementsIn(
+    scenario,
+    disturbances.map(({ type }) => type),
+  );
+  const loaded = withSampleLoad(short, scenario, loadShare, involvementOf, true);
+  const warmup = Math.min(scenario.warmup, ONSET.warmup);
+  return {
+    ...runOf({ ...loaded, warmup, fastForward: 'never' }, scenario, seed, loadShare),
+    start: ONSET.start,
+    end,
+    horizon: end,
+    requests: 0,
+  };
+}

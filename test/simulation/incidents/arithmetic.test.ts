@@ -1,0 +1,231 @@
+/** Scenarios whose loss follows from arithmetic, and which break an assumption that an estimate might make. */
+import { describe, expect, it } from 'vitest';
+import { renderSummary } from '../../../src/report/text/summary.ts';
+import { chooseMethod } from '../../../src/simulation/incidents/choose-method.ts';
+import { lossOfClient } from '../../../src/simulation/incidents/sample-amounts.ts';
+import { CRASH, estimate, PROBES, pilot, resultOf, system, WEB } from './estimated.ts';
+
+const [HOUR, DAY, YEAR] = [3600, 86_400, 365 * 86_400];
+const probes = { ...PROBES, every: '1min' };
+const users = { target: 'web', arrivals: { poisson: '0.2/s' }, from: 'zone a', retry: 'none' };
+const DB = { kind: 'replicated-store', replication: 'primary-backup', instances: 2 };
+const released = (at: string) => ({
+  ...WEB,
+  releases: [{ at, every: '1d', bad: { chance: '30%', revertAfter: '3h' } }],
+});
+
+describe('the interval of an estimate covers the loss of', () => {
+  it.each<[name: string, scenario: object, loss: string, expected: number]>([
+    [
+      'a bad release that the next one replaces',
+      {
+        duration: '60d',
+        services: { web: { ...WEB, releases: [{ every: '6h', bad: { chance: '3%', revertAfter: '20h' } }] } },
+      },
+      'down',
+      0.03 * 239 * 6 * HOUR,
+    ],
+    [
+      'staggered releases that are both bad',
+      {
+        services: {
+          web: { ...WEB, calls: [{ target: 'east', fallback: 'west' }] },
+          east: released('9h'),
+          west: released('10h'),
+        },
+      },
+      'down',
+      365 * 0.09 * 2 * HOUR,
+    ],
+    [
+      'a service and its fallback that fail together',
+      {
+        services: {
+          web: { ...WEB, calls: [{ target: 'main', fallback: 'standby' }] },
+          main: { kind: 'external', availability: '99%', meanOutage: '1h', duringOutage: 'error' },
+          standby: { kind: 'external', availability: '98%', meanOutage: '1h', duringOutage: 'error' },
+        },
+      },
+      'down',
+      0.01 * 0.02 * YEAR,
+    ],
+    [
+      'two servers that overlap only in their slow starts',
+      {
+        services: { web: { ...WEB, instances: 2, startUp: { readiness: '2h' } } },
+        clients: { probes: { ...probes, every: '5min', retry: { attempts: 2, server: 'untried' } } },
+        faults: [{ kill: 'each node', mtbf: { exponential: '200h' }, repair: '1s' }],
+      },
+      'down',
+      0.01 ** 2 * YEAR,
+    ],
+    [
+      'a fault at the lowest load of each day',
+      {
+        duration: '30d',
+        clients: { users: { ...users, arrivals: { diurnal: { low: '0.1/s', high: '3/s', peak: '12h' } } } },
+        faults: [{ kill: 'a random node', every: '1d', for: '10min' }],
+      },
+      'lost',
+      29 * 60,
+    ],
+    [
+      'a cache that takes hours to refill',
+      {
+        duration: '60d',
+        objective: '99% within 100ms',
+        services: {
+          web: { kind: 'cache', instances: 1, origin: 'db', capacity: 1000 },
+          db: { kind: 'external', latency: '200ms' },
+        },
+        clients: { users: { ...users, keys: { uniform: 500 } } },
+        faults: [{ flush: 'nodes of web', every: '7d' }],
+      },
+      'bad',
+      8 * 500,
+    ],
+    [
+      'faults, maintenance and outages at set times, and a fault with a limit',
+      {
+        services: {
+          web: { ...WEB, calls: [{ target: 'pay' }] },
+          pay: { kind: 'external', outages: [{ at: '3d', for: '1h' }] },
+        },
+        maintenance: { move: { nodes: 'nodes of web', at: '40d', takes: '2h', order: 'as-listed' } },
+        faults: [
+          { kill: 'web-1', at: '364d21h', for: '2d' },
+          { ...CRASH, limit: 2 },
+        ],
+      },
+      'down',
+      (1 + 2 + 3 + 2) * HOUR,
+    ],
+    [
+      'certificates that expire',
+      {
+        security: {
+          traffic: { web: { protocol: 'tls', maxConnectionAge: '1min' } },
+          certificates: { lifetime: '100d', age: '0s', spread: '0s', renewAt: 'none', replaceAfter: '4h' },
+        },
+      },
+      'down',
+      3 * 4 * HOUR,
+    ],
+    [
+      'a client whose bursts overload a server',
+      {
+        duration: '30d',
+        services: { web: { ...WEB, serviceTime: '1s', concurrency: 1, queue: { limit: 0 } } },
+        clients: {
+          partner: {
+            ...users,
+            timeout: '2s',
+            arrivals: { 'on-off': { rate: '1/s', on: '10min', off: { exponential: '230min' } } },
+          },
+        },
+      },
+      lossOfClient('partner'),
+      // Erlang's B formula refuses half of one erlang.
+      (0.5 * 30 * DAY) / 24,
+    ],
+    [
+      'a fault of a machine that the server leaves for good',
+      {
+        controlPlane: 'kubernetes',
+        services: { web: { ...WEB, spares: 1, startUp: { readiness: '1h' } } },
+        faults: [{ crash: 'web-1', every: '30d', for: '20min' }],
+      },
+      'down',
+      // Only the first crash hits the server. Kubernetes evicts it after 340 s.
+      HOUR + 340,
+    ],
+  ])('%s', (_, more, loss, expected) => {
+    const scenario = system({ clients: { probes }, faults: undefined, ...more });
+    expect(chooseMethod(scenario)).toMatchObject({ name: 'incidents' });
+    const { low, high } = estimate(scenario)[0].interval(loss);
+    expect(low).toBeLessThan(expected);
+    expect(high).toBeGreaterThan(expected);
+    expect(high / low).toBeLessThan(1.6);
+  });
+});
+
+describe('an estimate', () => {
+  it('takes the chance of meeting an objective from the schedule, whose counts need not be Poisson', () => {
+    const faults = [{ kill: 'each node', every: { uniform: '29d..31d' }, for: '35min' }];
+    const { objective } = resultOf(estimate(system({ objective: '99.9%', clients: { probes }, faults }))[0]).summary;
+    expect(objective?.runsMet).toBeGreaterThan(0.99);
+  });
+
+  it('gives way to a sequential run if a repair budget links all faults', () => {
+    const repair = { auto: { when: 'silent', do: ['restart', 'page'], budget: { actions: 1, per: '10d' } } };
+    const faults = [{ crash: 'each node of db', mtbf: { exponential: '4d' } }];
+    const services = { web: { ...WEB, calls: [{ target: 'db' }] }, db: DB };
+    expect(
+      estimate(system({ duration: '60d', controlPlane: undefined, services, clients: { probes }, faults, repair })),
+    ).toMatch(/seldom free of "crash/);
+  });
+
+  it('does not count the scale-up after the boot of a sample as steady time', () => {
+    const web = {
+      ...WEB,
+      node: { cores: 1 },
+      serviceTime: '10s',
+      concurrency: 1,
+      queue: { limit: 5 },
+      startUp: { readiness: '25min' },
+      autoscaler: { horizontal: { cpu: '40%' } },
+      scaling: { min: 1, max: 8, every: '2min' },
+    };
+    const clients = { users: { ...users, arrivals: { constant: '0.2/s' }, timeout: '2min' } };
+    const [estimation] = pilot(system({ services: { web }, clients, faults: undefined }));
+    expect(estimation.sumOver(estimation.steady, 'lost')).toBe(0);
+    // Half of the requests are lost until the second server is ready.
+    expect(estimation.total('lost')).toBeGreaterThan(0.1 * 1500);
+  });
+
+  it('decides expectations on counts and causes, unless runs or samples could go either way', () => {
+    const expectations = ['incidents < 5', 'downtime.seconds > 1d', 'incidents == 0'];
+    const [estimation] = pilot(system({ faults: [{ ...CRASH, mtbf: { exponential: '3y' } }], expect: expectations }));
+    expect(resultOf(estimation).expectations.map(({ pass, undecided }) => (undecided ? 'open' : pass))).toEqual([
+      true,
+      false,
+      'open',
+    ]);
+  });
+
+  it('has the load of servers and zones, in steady time and during an incident', () => {
+    const web = { ...WEB, instances: 2, balancer: 'round-robin', healthChecks: {} };
+    const clients = { users: { ...users, arrivals: { constant: '2/s' } } };
+    const result = resultOf(pilot(system({ services: { web }, clients, faults: [{ ...CRASH, crash: 'web-1' }] }))[0]);
+    const { load, estimate: described } = result.summary;
+    expect(load.web.nodes.map(({ requests }) => requests / YEAR)).toEqual([expect.closeTo(1, 1), expect.closeTo(1, 1)]);
+    expect(described?.classes[0].load?.web.zones).toEqual([
+      { zone: 'a', requestsPerSecond: expect.closeTo(0, 1) },
+      { zone: 'b', requestsPerSecond: expect.closeTo(2, 1) },
+    ]);
+    expect(renderSummary(result, { color: false, width: 80 })).toMatch(
+      /web: steady time .* 50 %.*\n +web: crash of web-1 .* 100 %/,
+    );
+  });
+
+  it('shows steady time and the leading class by requests in the short summary, and nothing negative', () => {
+    const services = { web: WEB, api: { kind: 'external', availability: '95%', meanOutage: '1h', errors: '1%' } };
+    const faults = [1, 2, 3, 4, 5, 6].map((i) => ({
+      kill: 'web-1',
+      every: { exponential: '2d' },
+      for: `${10 * i}min`,
+    }));
+    const [estimation] = estimate(
+      system({ services, clients: { probes, users: { ...users, target: 'api' } }, faults }),
+    );
+    const result = resultOf(estimation);
+    const text = renderSummary(result, { color: false, width: 80, isBrief: true });
+    expect(text).toMatch(
+      /By time, the system[\s\S]*Incidents, ranked by time[\s\S]*outage of api[\s\S]*steady time, between/,
+    );
+    const classes = result.summary.estimate?.classes ?? [];
+    expect(Math.min(...classes.map(({ downSeconds }) => downSeconds))).toBe(0);
+    expect(classes.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1, 9);
+    expect(new Set(classes.map(({ name }) => name)).size).toBe(classes.length);
+  });
+});

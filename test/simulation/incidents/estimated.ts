@@ -1,0 +1,50 @@
+/** Small long scenarios, and their estimates. */
+import { scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
+import { drawCandidates } from '../../../src/simulation/incidents/draw-sample.ts';
+import type { Estimation } from '../../../src/simulation/incidents/estimation.ts';
+import { followPlan, planEstimates, USUAL_GOAL } from '../../../src/simulation/incidents/plan-estimates.ts';
+import { Survey } from '../../../src/simulation/incidents/survey.ts';
+
+export const CRASH = { crash: 'each node', mtbf: { exponential: '30d' }, repair: '1h' };
+export const WEB = { kind: 'pool', instances: 1, serviceTime: '1ms' };
+export const PROBES = { kind: 'probe', target: 'web', every: '10s', timeout: '1s', from: 'zone a', retry: 'none' };
+
+export const system = (more: object = {}) =>
+  scenarioOf({
+    name: 'web',
+    duration: '1y',
+    runs: 1,
+    warmup: '5s',
+    controlPlane: 'off',
+    topology: { zones: ['a', 'b'] },
+    services: { web: WEB },
+    clients: { probes: PROBES },
+    faults: [CRASH],
+    ...more,
+  });
+
+export const estimate = (scenario = system()) =>
+  followPlan(planEstimates([scenario], USUAL_GOAL)) as readonly Estimation[];
+
+/** Only the first samples of each incident. */
+export const pilot = (scenario = system()) =>
+  followPlan(planEstimates([scenario], { precision: 0.1, samplesMax: 1 })) as readonly Estimation[];
+
+export const resultOf = (estimation: Estimation) =>
+  assembleEstimate(estimation, 0.1, { version: '0', interrupted: false, text: '', overrides: [] });
+
+export function surveyed(scenario: Scenario, runs: number): Survey {
+  const survey = new Survey(scenario);
+  survey.census.extend(runs);
+  return survey;
+}
+
+/** The first samples of the largest stratum of incidents whose name matches. */
+export function samplesIn({ census }: Survey, name: RegExp, count = 1) {
+  const stratum = [...census.strata.values()]
+    .sort((a, b) => b.count - a.count)
+    .find(({ label }) => label.order === 1 && name.test(label.name));
+  return drawCandidates(stratum?.candidates ?? [], count, 1);
+}
