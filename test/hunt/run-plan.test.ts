@@ -121,7 +121,7 @@ describe('runPlan', () => {
     const isAppend = ({ kind }: Message) => kind === 'raft/append';
     const [violation] = runPlan(deafTo('deaf', isAppend)).violations;
     expect(violation).toMatchObject({ property: 'liveness', atSeconds: 13 });
-    expect(violation.detail).toMatch(/^store@n3 had not caught up by 13 s: it lacks index \d+, acknowledged at 3/);
+    expect(violation.detail).toMatch(/^store@n3 had not caught up by 13 s: it lacks index \d+, acknowledged at 7/);
     expect(violation.detail).toMatch(/store@n3 is follower .*, its leader is n[12], .*; waits for index 1\n?/);
 
     let last = 0;
