@@ -77,7 +77,10 @@ export function installQueue(spec: QueueServiceSpec, context: InstallContext): Q
   const processes = new Set(
     nodes.map((node) =>
       cluster.addProcess({
-        ...{ name: `${name}/broker@${cluster.topology.nodes[node].name}`, service: name, node, transport: 'stream' },
+        name: `${name}/broker@${cluster.topology.nodes[node].name}`,
+        service: name,
+        node,
+        transport: 'stream',
         create(environment) {
           const replica = {
             process: log.processOn(node),
@@ -105,7 +108,12 @@ export function installQueue(spec: QueueServiceSpec, context: InstallContext): Q
     return broker?.dispatcher && broker;
   };
   return {
-    ...{ spec, log, ledger, pools: plan.pools, simulatedClock: kernel, leader },
+    spec,
+    log,
+    ledger,
+    pools: plan.pools,
+    simulatedClock: kernel,
+    leader,
     isPoison: poisonSource(spec, context),
     slots: () => leader()?.dispatcher?.slots ?? 0,
     obstacle: () => leader()?.dispatcher?.obstacle(about) ?? { failure: about(spec, 'no-answer') },
@@ -120,7 +128,10 @@ function dispatchPlan(spec: QueueServiceSpec, ledger: MessageLedger, context: In
   let deliveries = 0;
   return {
     hashSalt: hashSaltOf(seed),
-    ...{ spec, pools, ledger, simulatedClock: kernel },
+    spec,
+    pools,
+    ledger,
+    simulatedClock: kernel,
     seed,
     nextDelivery: () => (deliveries = (deliveries + 1) | 0),
     count(pool) {
