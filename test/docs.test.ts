@@ -32,6 +32,8 @@ const filesOf = (page: string): [name: string, text: string][] => [
 
 /** The same in less time. */
 const SHORTER: readonly (readonly [RegExp, string])[] = [
+  // The repair has to end within the run, or its expectation is undecided.
+  [/duration: 2h([\s\S]*)blocks: 20000/, 'duration: 15min$1blocks: 200'],
   [/duration: (2h|20min)/, 'duration: 2min'],
   [/files-5, at: 10min/, 'files-5, at: 10s'],
   [/duration: 30d/, 'duration: 1min'],

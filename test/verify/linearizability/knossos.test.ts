@@ -34,7 +34,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ['may be written by what never completed', '0 invoke write 1, 1 invoke read nil, 1 ok read 1', true],
     [
       'has no opinion on reads that failed or crashed',
-      '0 invoke read nil, 0 fail read nil, 0 invoke read nil, 0 info read nil',
+      '0 invoke write 1, 0 ok write 1, 0 invoke read nil, 0 fail read nil, 0 invoke read nil, 0 info read nil',
       true,
     ],
   ],
@@ -93,7 +93,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       false,
     ],
     ['cannot hand out nothing', '0 invoke dequeue nil, 0 ok dequeue nil', false],
-    ['may fail to hand out', '0 invoke dequeue nil, 0 fail dequeue nil', true],
+    ['may fail to hand out', '0 invoke dequeue nil, 0 fail dequeue nil, 0 invoke enqueue 1, 0 ok enqueue 1', true],
     [
       'may have got what nobody knows',
       '0 invoke enqueue 1, 0 info enqueue 1, 1 invoke dequeue nil, 1 ok dequeue 1',
