@@ -41,7 +41,7 @@ function columnsOf(medium: Medium): TableColumn<LoadInPeriod>[] {
   };
   return [
     ['Load', 'service and period', ({ service, period }) => `${service}: ${period}`],
-    ['requests', 'requests', (load) => medium.rate(totalOf(load))],
+    ['req/s', 'requests a second', (load) => medium.rate(totalOf(load))],
     [
       'top server',
       'share of the busiest server',

@@ -45,6 +45,8 @@ export interface DisturbanceType {
   readonly meanLength: Micros;
   /** It is planned to lose nothing, like a good release. */
   readonly isRoutine?: boolean;
+  /** The scenario limits its number, so a higher rate need not mean more of them. */
+  readonly isLimited?: boolean;
   /** What it takes away, and the share of the requests that fail there. Default share: 1. */
   readonly effect?: FaultEffect & { readonly share?: number };
   /** For a bad change: from its start until the defect can show, and how long it then lasts at most. */

@@ -30,7 +30,7 @@ const AIM = 0.85;
  * As shares of the wanted margin: what unsimulated overlaps and unseen failures may add, the predicted outage that needs a sample, and
  * the standard error of the counts.
  */
-const OF_MARGIN = { unmeasured: 1 / 6, unseen: 1 / 3, predicted: 1 / 100, counts: 1 / 6 };
+const OF_MARGIN = { unmeasured: 1 / 6, unseen: 1 / 2, predicted: 1 / 100, counts: 1 / 6 };
 /** The misses of an objective need not be known more closely than this share of its budget, or than that one if they are near the budget. */
 const OF_BUDGET = { usual: 0.1, near: 0.025 };
 /** Overlaps are added in rounds, since one of them may raise the estimate so far that the others do not matter. */
@@ -134,7 +134,7 @@ export function needsMoreRuns(estimation: Estimation, precision: number, baselin
     const { countVariance } = estimation.interval(loss);
     return (
       Math.sqrt(countVariance) > OF_MARGIN.counts * margin ||
-      undrawnShare * estimation.whole(loss) > (OF_MARGIN.unmeasured * margin) / 2
+      undrawnShare * estimation.whole(loss) > OF_MARGIN.unmeasured * margin
     );
   });
 }
@@ -195,7 +195,7 @@ function forUnseenFailures(estimation: Estimation, { loss, unseen }: Target): Sa
 
 /** Neyman's allocation with costs, one sample at a time: each goes where it removes the most variance for its cost. */
 function forVariance(estimation: Estimation, { loss, margin: wanted }: Target, costLeft: number): SampleSizes {
-  const { mean, high, quantile, unmeasured, countVariance } = estimation.interval(loss);
+  const { mean, high, quantile, unsampled, unseen, countVariance } = estimation.interval(loss);
   const terms = estimation.strata.map((stratum) => {
     const peers = estimation.peersOf(stratum);
     const isDominant = estimation.sumOver(peers, loss) > DOMINANT.share * Math.max(mean, wanted);
@@ -209,8 +209,9 @@ function forVariance(estimation: Estimation, { loss, margin: wanted }: Target, c
   });
   const variance = (): number => sumOf(terms, ({ size, varianceAt }) => varianceAt(size));
   // Samples cannot narrow what is unmeasured, so they need not be much more precise than that.
-  const room = Math.max(wanted - unmeasured, unmeasured / 2);
-  if (high - unmeasured - mean > room) {
+  const without = (distance: number): number => Math.sqrt(Math.max(0, distance * Math.abs(distance) - unseen * unseen));
+  const room = Math.max(without(wanted - unsampled), (unsampled + unseen) / 2);
+  if (without(high - mean - unsampled) > room) {
     const error = (room < mean ? mean * ln(1 + room / mean) : room / 2) / Math.min(quantile, 2.4);
     const now = sumOf(estimation.strata, (stratum) => estimation.variance(stratum, loss));
     const allowed = Math.max(countVariance / 2, AIM * Math.min(now, error * error - countVariance));

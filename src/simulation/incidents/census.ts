@@ -30,6 +30,7 @@ export interface CountedStratum {
   readonly label: StratumLabel;
   count: number;
   length: Micros;
+  shared: Micros;
   outage: Micros;
   /** By group of runs. */
   readonly sizes: Float64Array;
@@ -106,7 +107,7 @@ export class Census {
   }
 
   private add(
-    { label, size, length, outage }: Placement,
+    { label, size, length, shared, outage }: Placement,
     id: number,
     disturbances: readonly Disturbance[],
     parts: Candidate['parts'],
@@ -118,6 +119,7 @@ export class Census {
         label,
         count: 0,
         length: 0,
+        shared: 0,
         outage: 0,
         sizes: new Float64Array(GROUPS),
         candidates: [],
@@ -127,6 +129,7 @@ export class Census {
     }
     stratum.count++;
     stratum.length += length;
+    stratum.shared += shared;
     stratum.outage += outage;
     stratum.sizes[run % GROUPS] += size;
     if (run <= stratum.lastRun && stratum.candidates.push({ id, run, disturbances, size, parts }) >= CANDIDATES.most)

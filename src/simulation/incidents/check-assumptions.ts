@@ -22,7 +22,7 @@ const TIPPING_SHARE = 1 / 4;
 const REPAIR_SHARE_MAX = 0.02;
 const ONSETS_MAX = 3;
 
-const lostShare = ({ amounts: { lost = 0, requests } }: SampleOutcome): number => lost / requests || 0;
+const lostShare = ({ amounts: { lost = 0, made } }: SampleOutcome): number => lost / made || 0;
 
 /** Samples steady time, with a lead after which the system has forgotten how it booted. Returns an obstacle if there is no steady state. */
 export function* findSteadyState(survey: Survey): Sampling<string | undefined> {
@@ -52,7 +52,7 @@ function agree(a: SampleOutcome, b: SampleOutcome): boolean {
   });
   const simulated = sumOf(Object.values(a.simulated), (count) => count);
   const haveSameLosses = ['lost', 'bad'].every((loss) => {
-    const [less, more] = [a, b].map(({ amounts }) => amounts[loss] / amounts.requests || 0).sort((x, y) => x - y);
+    const [less, more] = [a, b].map(({ amounts }) => amounts[loss] / amounts.made || 0).sort((x, y) => x - y);
     return more <= AGREEMENT.losses * less + AGREEMENT.requests / simulated;
   });
   return haveSameServers && haveSameLosses;

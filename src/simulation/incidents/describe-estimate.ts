@@ -15,7 +15,7 @@ import { lossOfClient } from './sample-amounts.ts';
 import { sensitivitiesOf } from './sensitivities.ts';
 import { availabilityOf } from './summarize-estimate.ts';
 import { meanOf, sumOf } from './sums.ts';
-import { steadyRequests, unseenShare } from './unseen-losses.ts';
+import { steadyRequests, undrawnSeconds, unseenShare } from './unseen-losses.ts';
 
 const MONTH: Micros = 30 * DAY;
 /** The classes that have their load in the result: the first ones, and any other with this share of the lost requests. */
@@ -45,7 +45,7 @@ export function describeEstimate(estimation: Estimation, wanted: number): Incide
     },
     classes: classRows(estimation),
     clients: Object.fromEntries(callers.map(({ name }) => [name, availabilityOf(estimation, lossOfClient(name))])),
-    unsimulatedSecondsPerYear: estimation.unsimulatedSeconds() * runsPerYear,
+    unsimulatedSecondsPerYear: (estimation.unsampledSeconds() + undrawnSeconds(estimation)) * runsPerYear,
     outlook: outlookOf(estimation),
     sensitivities: sensitivitiesOf(estimation),
     leftOut: [...LEFT_OUT, ...leftOutOfFamilies(estimation)],

@@ -39,6 +39,7 @@ export interface Stratum extends StratumLabel {
   /** The means of `Placement` over its members, with times in seconds. */
   readonly size: number;
   readonly length: number;
+  readonly shared: number;
   readonly outage: number;
   /** By group of drawn runs: the size of its members in a run, relative to that in all groups. */
   readonly byGroup: readonly number[];
@@ -56,8 +57,9 @@ export interface EstimatedTotal {
   /** The part of the interval that is sampling error, and the quantile of Student's distribution behind it. */
   readonly margin: number;
   readonly quantile: number;
-  /** What the upper end includes for losses that no sample can have measured. */
-  readonly unmeasured: number;
+  /** The upper end also includes the overlaps without a sample as total outages, and a 95 % bound on what is too rare to have been seen. */
+  readonly unsampled: number;
+  readonly unseen: number;
 }
 
 export interface EstimationData {
@@ -72,6 +74,8 @@ export interface EstimationData {
 
 /** An interval is symmetric in nines up to this natural logarithm of its factor. */
 const SKEW_MAX = 1.5;
+
+type WithParts = { readonly drawn: Pick<DrawnSample, 'parts'> };
 
 export class Estimation {
   readonly data: EstimationData;
@@ -110,7 +114,7 @@ export class Estimation {
   }
 
   /** The strata of an overlap's incidents, each with the incident's size relative to its mean. */
-  partsOf({ drawn }: FinishedSample): { readonly stratum: Stratum; readonly scale: number }[] {
+  partsOf({ drawn }: WithParts): { readonly stratum: Stratum; readonly scale: number }[] {
     return drawn.parts.flatMap(({ key, size }) => {
       const stratum = this.byKey.get(key);
       return stratum === undefined ? [] : [{ stratum, scale: size / stratum.size }];
@@ -133,8 +137,12 @@ export class Estimation {
   excess(sample: FinishedSample, amount: string): number {
     const { seconds, [amount]: own = 0 } = sample.outcome.amounts;
     if (sample.drawn.disturbances.length === 0) return own / seconds;
-    const predicted = sumOf(this.partsOf(sample), ({ stratum, scale }) => scale * this.mean(stratum, amount));
-    return own - this.steadyRate(sample, amount) * seconds - predicted;
+    return own - this.steadyRate(sample, amount) * seconds - this.predicted(sample, amount);
+  }
+
+  /** What the strata of an overlap's incidents predict for them. */
+  predicted(overlap: WithParts, amount: string): number {
+    return sumOf(this.partsOf(overlap), ({ stratum, scale }) => scale * this.mean(stratum, amount));
   }
 
   /** Each is an unbiased estimate of the mean excess in the stratum (Hansen and Hurwitz). */
@@ -182,9 +190,9 @@ export class Estimation {
     );
   }
 
-  /** The seconds of a run in overlaps that were not simulated, or are too rare to have been drawn. */
-  unsimulatedSeconds(): number {
-    return sumOf(this.unsampled, ({ count, length }) => count * length) + undrawnSeconds(this);
+  /** The seconds of a run in the overlaps without a sample. */
+  unsampledSeconds(): number {
+    return sumOf(this.unsampled, ({ count, length }) => count * length);
   }
 
   /** Student's interval, symmetric in nines, with Satterthwaite's degrees of freedom. */
@@ -207,10 +215,22 @@ export class Estimation {
       const [mean, whole] = [this.total(amount), this.whole(amount)];
       const margin = quantile * Math.sqrt(variance);
       const factor = mean > 0 ? exp(Math.min(SKEW_MAX, margin / mean)) : 1;
-      const unmeasured =
-        whole && whole * (this.unsimulatedSeconds() / this.total('seconds') + unseenShare(this, amount));
-      const high = Math.min(whole || Infinity, Math.max(mean * factor, mean + margin) + unmeasured);
-      return { mean, low: margin < mean ? mean / factor : 0, high, countVariance, margin, quantile, unmeasured };
+      const perSecond = whole / this.total('seconds');
+      const unsampled = perSecond * this.unsampledSeconds();
+      const unseen = whole && perSecond * undrawnSeconds(this) + whole * unseenShare(this, amount);
+      // Both are 95 % margins of independent errors.
+      const sampled = Math.max(mean * (factor - 1), margin);
+      const high = Math.min(whole || Infinity, mean + Math.sqrt(sampled * sampled + unseen * unseen) + unsampled);
+      return {
+        mean,
+        low: margin < mean ? Math.max(0, mean / factor - Math.min(unsampled, this.predictedOfUnsampled(amount))) : 0,
+        high,
+        countVariance,
+        margin,
+        quantile,
+        unsampled,
+        unseen,
+      };
     });
   }
 
@@ -218,6 +238,18 @@ export class Estimation {
   precision(): number | null {
     const { mean, low, high } = this.interval(this.headline);
     return low > 0 ? log10(Math.max(high / mean, mean / low)) : null;
+  }
+
+  /** What the incidents of the overlaps without a sample would lose alone. One incident may prevent the loss of another. */
+  private predictedOfUnsampled(amount: string): number {
+    return sumOf(
+      this.unsampled,
+      ({ key, count }) =>
+        count *
+        meanOf(this.data.census.strata.get(key)?.candidates ?? [], (drawn) =>
+          Math.abs(this.predicted({ drawn }, amount)),
+        ),
+    );
   }
 
   private measured(

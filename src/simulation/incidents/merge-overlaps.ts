@@ -39,6 +39,7 @@ function merged(all: readonly CountedStratum[]): CountedStratum {
     label: mergedLabel(outage, label.isPooled),
     count: sumOf(all, (each) => each.count),
     length: sumOf(all, (each) => each.length),
+    shared: sumOf(all, (each) => each.shared),
     outage: sumOf(all, (each) => each.outage),
     sizes: sizes.map((_, group) => sumOf(all, (each) => each.sizes[group])),
     candidates: all.flatMap(({ candidates }) => candidates.filter(({ run }) => run <= lastRun)),

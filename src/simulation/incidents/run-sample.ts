@@ -11,7 +11,14 @@ import { runScenario } from '../run-scenario.ts';
 import { type Amounts, amountsOf, downIn, lostOf } from './sample-amounts.ts';
 import { loadBetween, type SampleLoad, Snapshots } from './snapshots.ts';
 import { sumOf } from './sums.ts';
-import { type Activity, badShares, recoveredAt, type UsualLevels, watchActivity } from './watch-recovery.ts';
+import {
+  type Activity,
+  type ObservedPeriod,
+  ratiosIn,
+  recoveredAt,
+  type UsualLevels,
+  watchActivity,
+} from './watch-recovery.ts';
 import { type TimeWindow, type WindowCounts, watchWindows } from './watch-windows.ts';
 
 /** Plain data. The seed is that of the scenario. */
@@ -33,6 +40,8 @@ export interface SampleTask {
   /** The share of the load that the scenario has, and by client, the requests that each of its own stands for. */
   readonly loadShare: number;
   readonly scales: Readonly<Record<string, number>>;
+  /** See `meanRatesOf`. Absent: all requests are counted. */
+  readonly rates?: readonly (number | null)[];
 }
 
 /** Plain data. */
@@ -107,7 +116,7 @@ function windowsOf({ scenario, start, end, lasting = { from: start, to: end } }:
   return {
     measured: { from, to: duration },
     lastQuarter: { from: lasting.to - (lasting.to - lasting.from) / 4, to: lasting.to },
-    before: { from: Math.max(from / 2, from - BEFORE), to: from },
+    before: { from: Math.max(Math.round(from / 2), from - BEFORE), to: from },
     tail: edges.map((to, i) => ({ from: edges[i - 1] ?? tailFrom, to })),
   };
 }
@@ -118,7 +127,14 @@ function attempt(task: SampleTask): { readonly outcome: SampleOutcome; readonly 
   const { duration, clients } = scenario;
   const { measured, lastQuarter, before, tail } = windowsOf(task);
   const loadUntil = end > start ? end : tail[1].to;
-  const snapshots = new Snapshots([before.to, start, loadUntil, ...tail.map(({ to }) => to)]);
+  const snapshots = new Snapshots([
+    before.from,
+    before.to,
+    tail[0].from,
+    start,
+    loadUntil,
+    ...tail.map(({ to }) => to),
+  ]);
   let counts!: ReturnType<typeof watchWindows>;
   let activity!: Activity;
   const result = runScenario(scenario, scenario.seed, {
@@ -137,16 +153,19 @@ function attempt(task: SampleTask): { readonly outcome: SampleOutcome; readonly 
   }) as RunResult;
 
   const [inRun, inMeasured, inLastQuarter, inBefore, ...inTail] = counts();
-  const parts = tail.map(({ to }, i) => ({ to, counts: inTail[i], state: snapshots.at(to) }));
+  const periodOf = ({ from, to }: TimeWindow, own: readonly WindowCounts[]): ObservedPeriod => ({
+    counts: own,
+    first: snapshots.at(from),
+    state: snapshots.at(to),
+  });
+  const parts = tail.map((window, i) => periodOf(window, inTail[i]));
   const final = parts[parts.length - 1];
   const lostShare = (own: readonly WindowCounts[]): number => sumOf(own, lostOf) / sumOf(own, ({ made }) => made) || 0;
   const hasCollapsed = lostShare(final.counts) > COLLAPSE_SHARE + lostShare(inBefore);
   const isSteady =
     !hasCollapsed && final.state.backlog <= DRAINED.messages + DRAINED.share * sumOf(inMeasured, ({ made }) => made);
   const recovered =
-    usual && duration > end
-      ? recoveredAt(task, usual, activity, { counts: inBefore, state: snapshots.at(before.to) }, parts)
-      : end;
+    usual && duration > end ? recoveredAt(task, usual, activity, periodOf(before, inBefore), parts) : end;
   const countsProbes = clients.every(({ kind }) => kind === 'probe');
   const byName = <T>(own: readonly WindowCounts[], of: (each: WindowCounts) => T): Record<string, T> =>
     Object.fromEntries(own.map((each) => [`${each.caller.client}.${each.caller.f}`, of(each)]));
@@ -167,7 +186,7 @@ function attempt(task: SampleTask): { readonly outcome: SampleOutcome; readonly 
     lengthSeconds: toSeconds((activity.causeEndedAt > start ? activity.causeEndedAt : end) - start),
     recoverySeconds: toSeconds(recovered - end),
     hasReturned: usual === undefined ? isSteady : duration === task.horizon || recovered <= tail[tail.length - 1].from,
-    levels: { badShares: badShares(inMeasured, scenario), backlog: final.state.backlog },
+    levels: { ratios: ratiosIn(periodOf(measured, inMeasured), scenario), backlog: final.state.backlog },
     repairs: activity.repairs,
     latency: byName(inMeasured, ({ latencies }) => latencies.toData()),
     simulated: byName(inRun, ({ simulated }) => simulated),

@@ -1,7 +1,7 @@
 /** The additive quantities of a sample, from which an estimate has all its totals. */
 
 import { SECOND, toSeconds } from '../../core/time.ts';
-import { endpointIn } from '../../kernel/call-name.ts';
+import { callName } from '../../kernel/call-name.ts';
 import { attributionKey, NO_SOURCE } from '../../measure/causes/attribution.ts';
 import { endpointFamily } from '../../measure/endpoint-metrics.ts';
 import { measurementsOf } from '../../measure/metric-families.ts';
@@ -9,12 +9,13 @@ import type { Sums } from '../../measure/metric-family.ts';
 import { covers } from '../../measure/objective/objective.ts';
 import type { Incident, RunResult } from '../../measure/result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { endpointsOfClient } from '../../workload/client.ts';
 import type { SampleTask } from './run-sample.ts';
 import { sumOf } from './sums.ts';
 import { shareIn, type TimeWindow, type WindowCounts } from './watch-windows.ts';
 
 /**
- * By name: `seconds`, `down` and `userDown` (seconds); `requests`, `lost` and `failed`; `objective`, `unanswered`, `slow` and their sum `bad`;
+ * By name: `seconds`, `down` and `userDown` (seconds); `requests`, `made`, `lost` and `failed`; `objective`, `bad` and `unanswered`;
  * `cost`; and the parts of tables, whose names are a prefix, a line feed and a key. The prefix of the sums of a client or a metric
  * family is `clients` or the family's section, and the client or service.
  */
@@ -52,16 +53,69 @@ const shareOfIncident = ({ startSeconds, endSeconds }: Incident, window: TimeWin
 export const downIn = ({ incidents }: RunResult, window: TimeWindow): number =>
   sumOf(incidents, (incident) => incident.downSeconds * shareOfIncident(incident, window));
 
+type AddAmount = (name: string, amount: number) => void;
+
+/**
+ * Adds the requests and losses of each client and endpoint, and returns the lost ones that count for availability by request, unscaled.
+ * An open loop counts with the mean rate of the long run, so that the total of its requests is exact.
+ */
+function addRequests(
+  { scenario, scales, rates = [] }: SampleTask,
+  window: TimeWindow,
+  all: readonly WindowCounts[],
+  add: AddAmount,
+): number {
+  const { clients, objective } = scenario;
+  const countsProbes = clients.every(({ kind }) => kind === 'probe');
+  let lostInRun = 0;
+  for (const [index, client] of clients.entries()) {
+    const scale = scales[client.name];
+    const own = all.filter(({ caller }) => caller.client === client.name);
+    const seconds = toSeconds(window.to - window.from);
+    const counted = scale * sumOf(own, (each) => each.made);
+    const made = seconds * (rates[index] ?? counted / seconds);
+    if (countsProbes || client.kind !== 'probe') add('made', counted);
+    for (const counts of own) add(`unanswered\n${client.name}.${counts.caller.f}`, scale * lostOf(counts));
+    for (const { name, share } of (endpointsOfClient(client) && client.endpoints) ?? [{ name: undefined, share: 1 }]) {
+      const total = (of: (counts: WindowCounts) => number): number =>
+        scale * sumOf(own, (counts) => (name === undefined || counts.caller.f === callName(name) ? of(counts) : 0));
+      const [requests, lost] = [share * made, total(lostOf)];
+      const isCounted = countsProbes || client.kind !== 'probe';
+      const prefixes = [
+        `clients\n${client.name}\n`,
+        name && `${endpointFamily.section}\n${client.name}.${name}\n`,
+        isCounted && '',
+      ];
+      for (const prefix of prefixes.filter((each) => typeof each === 'string')) {
+        add(`${prefix}requests`, requests);
+        add(`${prefix}lost`, lost);
+      }
+      if (isCounted)
+        add(
+          'failed',
+          total(({ failed }) => failed),
+        );
+      if (isCounted) lostInRun += lost / scale;
+      if (objective === undefined || !covers(objective, `${client.name}.${callName(name)}`)) continue;
+      add('objective', requests);
+      add('unanswered', lost);
+      add('bad', lost + total((counts) => slowOf(counts, scenario)));
+    }
+  }
+  return lostInRun;
+}
+
 export function amountsOf(
   task: SampleTask,
   result: RunResult,
   window: TimeWindow,
   all: readonly WindowCounts[],
 ): Amounts {
-  const { clients, objective, duration } = task.scenario;
+  const { duration } = task.scenario;
   const amounts = new Map<string, number>();
-  const add = (name: string, amount: number): void => {
-    if (amount !== 0) amounts.set(name, (amounts.get(name) ?? 0) + amount);
+  const add: AddAmount = (name, amount) => {
+    if (amount !== 0 || name.startsWith(`${endpointFamily.section}\n`))
+      amounts.set(name, (amounts.get(name) ?? 0) + amount);
   };
   const seconds = toSeconds(window.to - window.from);
   // A sum of 0 is kept, since a metric without its sum is left out.
@@ -79,30 +133,7 @@ export function amountsOf(
     for (const segment of incident.segments)
       add(`down\n${attributionKey({ service: '', ...NO_SOURCE, ...segment })}`, share * segment.seconds);
   }
-  const countsProbes = clients.every(({ kind }) => kind === 'probe');
-  let lostInRun = 0;
-  for (const counts of all) {
-    const { caller, made, failed } = counts;
-    const scale = task.scales[caller.client];
-    const lost = lostOf(counts) * scale;
-    add(`clients\n${caller.client}\nrequests`, made * scale);
-    add(lossOfClient(caller.client), lost);
-    add(`unanswered\n${caller.client}.${caller.f}`, lost);
-    const endpoint = endpointIn(caller.f);
-    if (endpoint !== undefined)
-      addSums(endpointFamily.section, `${caller.client}.${endpoint}`, { requests: made * scale, lost });
-    if (countsProbes || !caller.probe) {
-      add('requests', made * scale);
-      add('lost', lost);
-      lostInRun += lostOf(counts);
-      add('failed', failed * scale);
-    }
-    if (objective === undefined || !covers(objective, `${caller.client}.${caller.f}`)) continue;
-    add('objective', made * scale);
-    add('unanswered', lost);
-    add('slow', slowOf(counts, task.scenario) * scale);
-    add('bad', lost + slowOf(counts, task.scenario) * scale);
-  }
+  const lostInRun = addRequests(task, window, all, add);
   // These tables cover the whole run, of which the measured time has nearly all losses.
   const { failed, unknown } = result.availability.counts;
   const ofLost = failed + unknown > 0 ? (amounts.get('lost') ?? 0) / (failed + unknown) : 0;

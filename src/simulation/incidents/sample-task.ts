@@ -1,5 +1,7 @@
 /** Turns a drawn sample into a short run. Its disturbances keep their true times, so they meet the true load and the true probes. */
 
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
 import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -17,6 +19,7 @@ import type { UsualLevels } from './watch-recovery.ts';
 export interface SampleSetting {
   readonly scenario: Scenario;
   readonly schedule: Schedule;
+  readonly rates: SampleTask['rates'];
   readonly times: RecoveryTimes;
   readonly lengths: SampleLengths;
 }
@@ -42,6 +45,7 @@ const LENGTHS = {
 };
 /** The requests that a fast-forward samples of each regime: around an incident, and in the first and the later steady samples. */
 const REQUESTS = { incident: 150, steady: 1000, steadyLater: 8000 };
+const COUNTED_REQUESTS = 200;
 
 export const probeInterval = ({ clients }: Scenario): Micros =>
   Math.max(0, ...clients.map((client) => (client.kind === 'probe' ? client.every : 0)));
@@ -49,11 +53,17 @@ export const probeInterval = ({ clients }: Scenario): Micros =>
 export function firstLengths(scenario: Scenario, schedule: Schedule): SampleLengths {
   const undisturbed = schedule.excerpt([], HOUR, { shift: 0, isStart: false, isPrinted: false });
   const { margin, steady } = LENGTHS[whyNoFastForward(undisturbed) === undefined ? 'forwarded' : 'exact'];
+  // The requests of a closed loop have to be counted, since its rate is not known.
+  const counted = scenario.clients.map((client) =>
+    client.kind === 'closed'
+      ? Math.ceil((COUNTED_REQUESTS * createDistribution(client.think).mean) / client.concurrency)
+      : 0,
+  );
   const least = 2 * Math.max(memoryOf(scenario), probeInterval(scenario));
   return {
     lead: Math.max(margin, least),
     tail: Math.max(margin, least),
-    steady: Math.max(Math.min(steady, Math.ceil(scenario.duration / 8)), least),
+    steady: Math.max(Math.min(Math.max(steady, ...counted), Math.ceil(scenario.duration / 8)), least),
   };
 }
 
@@ -64,6 +74,10 @@ function alignedShift({ clients }: Scenario, time: Micros): Micros {
   const period = [...periods, MINUTE].reduce((a, b) => ((a / divisor(a, b)) * b <= HOUR ? (a / divisor(a, b)) * b : a));
   return Math.floor(time / period) * period;
 }
+
+/** What a service renews periodically, such as a cached permission, must not have the same age in every sample. */
+const leadOf = ({ scenario, lengths }: SampleSetting, { seed }: DrawnSample): Micros =>
+  lengths.lead + Math.round(memoryOf(scenario) * randomStream(seed, 'incidents/lead')());
 
 /** A task is identified by what it simulates, so it has no name. */
 function runOf(
@@ -91,7 +105,7 @@ export function steadyTask(setting: SampleSetting, drawn: DrawnSample, isLater: 
   const { scenario, schedule, lengths } = setting;
   const from = Math.round(drawn.moment - lengths.steady / 2);
   const history = historyOf(setting, drawn, from, lengths.tail);
-  const shift = alignedShift(scenario, (history[0]?.start ?? from) - lengths.lead);
+  const shift = alignedShift(scenario, (history[0]?.start ?? from) - leadOf(setting, drawn));
   const end = from - shift + lengths.steady;
   const short = schedule.excerpt(history, end, { shift, isStart: false, isPrinted: false });
   const involvementOf = involvementsIn(
@@ -102,6 +116,7 @@ export function steadyTask(setting: SampleSetting, drawn: DrawnSample, isLater: 
   const lean = isLater && isClean && isBusy ? withReducedServices(short, scenario, 1, involvementOf) : short;
   const task = {
     ...runOf(withSampleLoad(lean, scenario, 1, involvementOf, true), scenario, drawn.seed, 1),
+    rates: setting.rates,
     start: from - shift,
     end,
     horizon: end,
@@ -127,7 +142,7 @@ export function episodeTask(
   const { disturbances, moment, seed } = drawn;
   const isStart = disturbances[0].type === START;
   const all = [...historyOf(setting, drawn, moment, lengths.tail), ...disturbances];
-  const shift = isStart ? 0 : alignedShift(scenario, all[0].start - lengths.lead);
+  const shift = isStart ? 0 : alignedShift(scenario, all[0].start - leadOf(setting, drawn));
   const [end, horizon] = [endOf(disturbances) - shift, scenario.duration - shift];
   const short = schedule.excerpt(all, Math.min(horizon, end + lengths.tail), { shift, isStart, isPrinted: false });
   const involvementOf = involvementsIn(
@@ -141,6 +156,7 @@ export function episodeTask(
   });
   const task = {
     ...runOf(withSampleLoad(short, scenario, loadShare, involvementOf, mayAddProbes), scenario, seed, loadShare),
+    rates: setting.rates,
     start: moment - shift,
     end,
     horizon,

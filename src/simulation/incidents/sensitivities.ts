@@ -44,8 +44,9 @@ export function sensitivitiesOf(estimation: Estimation): Sensitivity[] {
         const lasting =
           times * (outcome.lasting[headline] - estimation.steadyRate(sample, headline) * outcome.lasting.seconds);
         for (const type of culprits) {
-          add(type.origin, 'rate', loss / culprits.length, 1);
-          if (hasRepairTime(type)) add(type.origin, 'repair time', lasting / culprits.length, 1);
+          if (!type.isLimited) add(type.origin, 'rate', loss / culprits.length, 1);
+          if (hasRepairTime(type) && sample.task.end < sample.task.horizon)
+            add(type.origin, 'repair time', lasting / culprits.length, 1);
         }
         continue;
       }
@@ -54,7 +55,7 @@ export function sensitivitiesOf(estimation: Estimation): Sensitivity[] {
       for (const origin of new Set(culprits.map((type) => type.origin))) {
         const own = culprits.filter((type) => type.origin === origin);
         const power = Math.min(own.length, stratum.order);
-        add(origin, 'rate', loss, power);
+        if (!own[0].isLimited) add(origin, 'rate', loss, power);
         if (hasRepairTime(own[0])) add(origin, 'repair time', loss, power);
       }
     }

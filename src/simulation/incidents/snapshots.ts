@@ -17,6 +17,8 @@ export interface SampleState {
   readonly backlog: number;
   /** The active faults, with restores, heavy backups and bad configurations. */
   readonly faults: number;
+  /** By service: the calls that other services have made to it so far. */
+  readonly calls: ReadonlyMap<string, number>;
   /** The services with a pending election, catch-up or repair of data. */
   readonly unconverged: readonly string[];
   /** By service: the counters of its nodes. */
@@ -38,12 +40,13 @@ export class Snapshots implements RunInspector {
     return this.times[this.taken.length] ?? Number.POSITIVE_INFINITY;
   }
 
-  look({ services, cluster, faults }: Simulation, served: RequestsServed): void {
+  look({ services, cluster, faults, callCounters }: Simulation, served: RequestsServed): void {
     const all = [...services.values()];
     const loaded = all.filter(({ spec }) => kindOf(spec).hasLoad);
     this.taken.push({
       time: this.nextLook,
       backlog: sumOf(all, (service) => service.backlog?.() ?? 0),
+      calls: new Map([...callCounters].map(([service, { made }]) => [service, made])),
       faults: faults.active().length,
       unconverged: all
         .filter(({ steadyState }) => steadyState?.converged && steadyState.converged() === undefined)

@@ -17,13 +17,13 @@ export interface Spread {
 export const meanVariance = ({ measured, assumed }: Spread, samples: number): number =>
   (measured + assumed / samples) / samples;
 
-/** The assumed standard deviation as a share of the mean, or of the predicted outage. */
+/** The assumed standard deviation as a share of the mean, of the predicted outage, or of what related incidents lose alone. */
 const VARIATION = 0.5;
-/** The same for an overlap, as a share of a total outage for all of its length. */
+/** The same for an overlap, as a share of a total outage while its incidents meet. */
 const OF_LENGTH = { related: 0.2, pooled: 0.01 };
 
 export function spreadOf(estimation: Estimation, stratum: Stratum, amount: string): Spread {
-  const { samples, order, size, length, outage, isPooled } = stratum;
+  const { samples, order, size, shared, outage, isPooled } = stratum;
   const measured = varianceOf(estimation.values(stratum, amount));
   const amongPeers = varianceOf(
     estimation
@@ -35,7 +35,8 @@ export function spreadOf(estimation: Estimation, stratum: Stratum, amount: strin
   const deviation = Math.max(
     VARIATION * Math.abs(estimation.mean(stratum, amount)),
     order > 0 ? resolutionOf(estimation, stratum, amount, perSecond) : 0,
-    order > 1 ? perSecond * Math.max(VARIATION * outage, OF_LENGTH[isPooled ? 'pooled' : 'related'] * length) : 0,
+    order > 1 ? perSecond * Math.max(VARIATION * outage, OF_LENGTH[isPooled ? 'pooled' : 'related'] * shared) : 0,
+    isPooled ? 0 : VARIATION * Math.abs(meanOf(samples, (sample) => estimation.predicted(sample, amount))),
   );
   const ofParts = meanOf(samples, (sample) =>
     sumOf(estimation.partsOf(sample), (part) => estimation.spread(part.stratum, amount).measured),

@@ -29,8 +29,10 @@ export interface Placement {
   readonly label: StratumLabel;
   /** A positive guess at its loss. Its chance of being simulated is in proportion to this. */
   readonly size: number;
-  /** For an incident: until its cause ends. For an overlap: the time in which several incidents matter. */
+  /** For an incident: until its cause ends. For an overlap: from its second incident until it is over, which is all the time that it can change. */
   readonly length: Micros;
+  /** For an overlap: the time in which several incidents matter. */
+  readonly shared: Micros;
   /** For an overlap: the predicted time of outage that it adds. */
   readonly outage: Micros;
 }
@@ -89,6 +91,7 @@ export class Stratifier {
       label: known?.[circumstances] ?? this.labelOfSeveral(incident, circumstances),
       size,
       length: end - start,
+      shared: 0,
       outage: 0,
     };
   }
@@ -97,15 +100,16 @@ export class Stratifier {
   overlap(incidents: readonly ScheduledIncident[], disturbances: readonly Disturbance[]): Placement {
     const owners = new Map(incidents.flatMap((incident) => incident.map((each) => [each, incident] as const)));
     const { worst, outage, at } = this.worstMoment(disturbances, (a, b) => owners.get(a) !== owners.get(b));
-    const length = this.sharedTime(incidents);
-    const size = MINUTE + (outage > 0 ? outage + length / 10 : length);
+    const shared = this.sharedTime(incidents);
+    const length = this.overAt(disturbances) - incidents[1][0].start;
+    const size = MINUTE + length / 10 + (outage > 0 ? outage : shared);
     if (worst === undefined || (worst.related.length === 0 && worst.outage === 0)) {
       const order = Math.min(ORDER_MAX, incidents.length);
       const name = worst === undefined ? names.inSuccession(order) : names.unrelated(order);
       // Incidents that share a repair budget affect each other, even if they hit unrelated services.
       const repaired = disturbances.filter(({ type }) => this.times.of(type).memory > this.times.of(type).recovery);
       const isPooled = repaired.length < 2;
-      return { label: { key: `${name} ${isPooled}`, name, sort: name, order, isPooled }, size, length, outage };
+      return { label: { key: `${name} ${isPooled}`, name, sort: name, order, isPooled }, size, length, shared, outage };
     }
     const parts = worst.related.slice(0, ORDER_MAX);
     const name =
@@ -116,7 +120,13 @@ export class Stratifier {
       this.levels.isHigh(at, at),
       ...distinct(parts.map(({ variant = '' }) => variant)),
     ].join('|');
-    return { label: { key, name, sort: name + worst.state, order: Math.max(2, parts.length) }, size, length, outage };
+    return {
+      label: { key, name, sort: name + worst.state, order: Math.max(2, parts.length) },
+      size,
+      length,
+      shared,
+      outage,
+    };
   }
 
   private labelOfOne(type: DisturbanceType, circumstances: number): StratumLabel {
@@ -170,11 +180,15 @@ export class Stratifier {
     return { worst, at, outage };
   }
 
+  private overAt(disturbances: readonly Disturbance[]): Micros {
+    return disturbances.reduce((last, { type, end }) => Math.max(last, end + this.times.of(type).memory), 0);
+  }
+
   /** The time for which an incident is active, or the system recovers from it, while an earlier one matters. */
   private sharedTime(incidents: readonly ScheduledIncident[]): Micros {
     let earlier = 0;
     return sumOf(incidents, (incident) => {
-      const until = Math.max(...incident.map(({ type, end }) => end + this.times.of(type).memory));
+      const until = this.overAt(incident);
       const shared = Math.max(0, Math.min(earlier, until) - incident[0].start);
       earlier = Math.max(earlier, until);
       return shared;

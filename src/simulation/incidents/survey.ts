@@ -10,6 +10,7 @@ import { type DrawnSample, drawCandidates, drawSteady } from './draw-sample.ts';
 import { Estimation, type FinishedSample, type Stratum } from './estimation.ts';
 import { historyOf } from './history.ts';
 import { type LoadLevel, type LoadLevels, loadLevelsOf } from './load-levels.ts';
+import { meanRatesOf } from './mean-rates.ts';
 import { mergeOverlaps } from './merge-overlaps.ts';
 import { names } from './messages.ts';
 import { RecoveryTimes } from './recovery-times.ts';
@@ -35,6 +36,7 @@ interface WantedSample {
 export class Survey {
   readonly scenario: Scenario;
   readonly schedule: Schedule;
+  readonly rates: SampleTask['rates'];
   readonly times: RecoveryTimes;
   readonly outcomes: SampleOutcome[] = [];
   lengths: SampleLengths;
@@ -50,6 +52,7 @@ export class Survey {
   constructor(scenario: Scenario) {
     this.scenario = scenario;
     this.schedule = scheduleOf(scenario);
+    this.rates = meanRatesOf(scenario);
     this.times = new RecoveryTimes(scenario);
     this.lengths = firstLengths(scenario, this.schedule);
     this.levels = loadLevelsOf(scenario);
@@ -97,18 +100,20 @@ export class Survey {
         count: share * toSeconds(scenario.duration),
         size: 1,
         length: 1,
+        shared: 0,
         outage: 0,
         byGroup: new Array<number>(GROUPS).fill(1),
         samples: samples[i],
       }),
     );
-    const episodes = counted.map(({ label, count, length, outage, sizes: byGroup }, i): Stratum => {
+    const episodes = counted.map(({ label, count, length, shared, outage, sizes: byGroup }, i): Stratum => {
       const size = byGroup.reduce((sum, each) => sum + each);
       return {
         ...label,
         count: count / census.runs,
         size: size / count,
         length: toSeconds(length / count),
+        shared: toSeconds(shared / count),
         outage: toSeconds(outage / count),
         byGroup: [...byGroup].map((each) => (GROUPS * each) / size),
         samples: samples[levels.length + i],
@@ -158,7 +163,7 @@ export class Survey {
     const isWhole =
       reducible === 'none' || (reducible === 'all but caches' && types.some((type) => hitsCache(scenario, type)));
     const loadShare = isWhole ? 1 : loadShareOf(scenario, pilot, types);
-    // A cold cache that loses no request can still make many too slow.
+    // A cache that has not settled after the boot loses no request, but may make too many or too few slow.
     const mayBeSlow =
       scenario.objective?.within !== undefined &&
       scenario.services.some((spec) => kindOf(spec).shields?.(spec, scenario).length);
@@ -172,6 +177,6 @@ export class Survey {
 }
 
 function highestLevels(outcomes: readonly SampleOutcome[]): UsualLevels {
-  const shares = outcomes.flatMap(({ levels }) => Object.entries(levels.badShares)).sort((a, b) => a[1] - b[1]);
-  return { badShares: Object.fromEntries(shares), backlog: Math.max(...outcomes.map(({ levels }) => levels.backlog)) };
+  const ratios = outcomes.flatMap(({ levels }) => Object.entries(levels.ratios)).sort((a, b) => a[1] - b[1]);
+  return { ratios: Object.fromEntries(ratios), backlog: Math.max(...outcomes.map(({ levels }) => levels.backlog)) };
 }

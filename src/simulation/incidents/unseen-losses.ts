@@ -36,7 +36,7 @@ export function undrawnSeconds({ data: { schedule, census } }: Estimation): numb
       : strata.filter(({ candidates }) => candidates[0].disturbances[0].type.family !== FIXED_TIMES);
   const undrawn = schedule.random.filter(({ origin }) => !census.origins.has(origin));
   const length = Math.max(
-    sumOf(typical, (each) => each.length) / sumOf(typical, ({ count }) => count) || 0,
+    sumOf(typical, (each) => each.shared || each.length) / sumOf(typical, ({ count }) => count) || 0,
     ...undrawn.map(({ meanLength }) => meanLength),
   );
   return (RULE_OF_THREE * toSeconds(length)) / census.runs;
@@ -101,9 +101,11 @@ function unseenOfClient(estimation: Estimation, client: ClientSpec, within: numb
   const ofOthers =
     sumOf(losses, (each) => estimation.sumOver(estimation.steady, each)) /
     sumOf(losses, (each) => estimation.whole(each));
-  const suggested =
-    sumOf(tails, ({ simulated, share }) => (simulated * share) / all) + statedFailures(estimation, outcomes, client);
-  return Math.min(1, RULE_OF_THREE / own, suggested + 2 * ofOthers) || 0;
+  const timeouts = Math.min(
+    RULE_OF_THREE / all,
+    sumOf(tails, ({ simulated, share }) => (simulated * share) / all),
+  );
+  return Math.min(1, RULE_OF_THREE / own, timeouts + statedFailures(estimation, outcomes, client) + 2 * ofOthers) || 0;
 }
 
 function tailBeyond(latencies: Histogram, simulated: number, timeout: number): number {

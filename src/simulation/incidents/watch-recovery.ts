@@ -1,6 +1,7 @@
 /**
  * Finds the time at which a sample's episode was really over: no fault, change or repair is in progress, servers have started, replicas
- * have caught up, queues have drained, and each client has its usual share of lost and slow requests.
+ * have caught up, queues have drained, each client has its usual share of lost and slow requests, and each service its usual calls. The
+ * last shows a cache that is still cold, although it loses nothing.
  */
 
 import { MINUTE, type Micros } from '../../core/time.ts';
@@ -10,11 +11,12 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { SampleTask } from './run-sample.ts';
 import { lostOf, slowOf } from './sample-amounts.ts';
 import type { SampleState } from './snapshots.ts';
+import { sumOf } from './sums.ts';
 import type { WindowCounts } from './watch-windows.ts';
 
 export interface UsualLevels {
-  /** By `client.operation`: the share of the requests that are lost or slow. Absent: none. */
-  readonly badShares: Readonly<Record<string, number>>;
+  /** See `ratiosIn`. */
+  readonly ratios: Readonly<Record<string, number>>;
   readonly backlog: number;
 }
 
@@ -67,21 +69,40 @@ export function watchActivity(trace: Trace, { start, end, scenario }: SampleTask
   return activity;
 }
 
-export const badShares = (all: readonly WindowCounts[], scenario: Scenario): Record<string, number> =>
-  Object.fromEntries(
-    all.flatMap((counts) => {
-      const bad = lostOf(counts) + slowOf(counts, scenario);
-      return bad > 0 ? [[`${counts.caller.client}.${counts.caller.f}`, bad / counts.made]] : [];
-    }),
-  );
-
-/** The requests of a period, and the state at its end. */
-interface ObservedPeriod {
+/** The requests of a period, and the states at its start and at its end. */
+export interface ObservedPeriod {
   readonly counts: readonly WindowCounts[];
+  readonly first: SampleState;
   readonly state: SampleState;
 }
 
-/** A share of bad requests is raised if it exceeds `factor` times the usual one plus `share`, by more than chance explains. */
+/** An amount that an episode can raise, and the requests to which it is in proportion. */
+interface Gauge extends Pick<WindowCounts, 'made' | 'simulated'> {
+  readonly name: string;
+  readonly amount: number;
+}
+
+function gaugesIn({ counts, first, state }: ObservedPeriod, scenario: Scenario): Gauge[] {
+  const ofClients = counts.map((each) => ({
+    name: `${each.caller.client}.${each.caller.f}`,
+    amount: lostOf(each) + slowOf(each, scenario),
+    made: each.made,
+    simulated: each.simulated,
+  }));
+  const ofServices = [...state.calls].map(([service, calls]) => ({
+    name: `calls to ${service}`,
+    amount: calls - (first.calls.get(service) ?? 0),
+    made: sumOf(counts, ({ made }) => made),
+    simulated: sumOf(counts, ({ simulated }) => simulated),
+  }));
+  return [...ofClients, ...ofServices].filter(({ amount, made }) => amount > 0 && made > 0);
+}
+
+/** For each request: the lost and slow ones of each client's operations, and the calls to each service. Ratios of 0 are left out. */
+export const ratiosIn = (period: ObservedPeriod, scenario: Scenario): Record<string, number> =>
+  Object.fromEntries(gaugesIn(period, scenario).map(({ name, amount, made }) => [name, amount / made]));
+
+/** A ratio is raised if it exceeds `factor` times the usual one plus `share`, by more than chance explains. */
 const RAISED = { factor: 1.5, share: 0.0005, deviations: 3, requests: 2.5, ofFew: 0.3 };
 /** A queue has drained if it holds at most `factor` times its usual messages, plus these. */
 const DRAINED = { factor: 2, messages: 5 };
@@ -96,22 +117,21 @@ export function recoveredAt(
 ): Micros {
   const { scenario, start, end } = task;
   if (activity.open.size > 0) return scenario.duration;
-  const sharesBefore = badShares(before.counts, scenario);
-  const isRaised = (counts: WindowCounts): boolean =>
-    Object.entries(badShares([counts], scenario)).some(([name, share]) => {
-      const expected = Math.max(usual.badShares[name] ?? 0, sharesBefore[name] ?? 0);
-      // Extrapolated requests are no more evidence than the sample behind them.
-      const evidence = Math.min(counts.made, counts.simulated + task.requests);
-      const chance =
-        RAISED.deviations * Math.sqrt(evidence * expected) + Math.min(RAISED.requests, RAISED.ofFew * evidence);
-      return evidence * (share - RAISED.factor * expected - RAISED.share) > chance;
-    });
+  const ratiosBefore = ratiosIn(before, scenario);
+  const isRaised = ({ name, amount, made, simulated }: Gauge): boolean => {
+    const expected = Math.max(usual.ratios[name] ?? 0, ratiosBefore[name] ?? 0);
+    // Extrapolated requests are no more evidence than the sample behind them.
+    const evidence = Math.min(made, simulated + task.requests);
+    const chance =
+      RAISED.deviations * Math.sqrt(evidence * expected) + Math.min(RAISED.requests, RAISED.ofFew * evidence);
+    return evidence * (amount / made - RAISED.factor * expected - RAISED.share) > chance;
+  };
   const firstWhen = (holds: (state: SampleState) => boolean): Micros =>
     tail.find(({ state }) => holds(state))?.state.time ?? scenario.duration;
   const backlogMax = DRAINED.factor * Math.max(usual.backlog, before.state.backlog) + DRAINED.messages;
   return Math.max(
     activity.lastAt,
-    tail.findLast(({ counts }) => counts.some(isRaised))?.state.time ?? end,
+    tail.findLast((part) => gaugesIn(part, scenario).some(isRaised))?.state.time ?? end,
     firstWhen(({ backlog }) => backlog <= backlogMax),
     firstWhen(({ faults }) => faults <= (start > 0 ? before.state.faults : 0)),
     firstWhen(({ unconverged }) => unconverged.every((service) => before.state.unconverged.includes(service))),

@@ -101,6 +101,40 @@ describe('the interval of an estimate covers the loss of', () => {
       (1 + 2 + 3 + 2) * HOUR,
     ],
     [
+      'a defect that a restart puts off',
+      {
+        services: { web: { ...WEB, releases: [{ every: '5d', bad: { after: '12h', revertAfter: '2h' } }] } },
+        faults: [{ kill: 'each node', mtbf: { exponential: '1d' }, repair: '1s' }],
+      },
+      'down',
+      72 * 2 * HOUR * Math.exp(-13 / 24),
+    ],
+    [
+      'outages of an origin while its cache refills without a loss',
+      {
+        services: {
+          web: { kind: 'cache', instances: 1, origin: 'db', capacity: 1000 },
+          db: { kind: 'external', availability: '99%', meanOutage: '2min', duringOutage: 'error' },
+        },
+        clients: { users: { ...users, arrivals: { poisson: '0.02/s' }, keys: { uniform: 100 } } },
+        faults: [{ flush: 'nodes of web', every: '5d' }],
+      },
+      'lost',
+      // Each flush causes 100 fills, of which 1 % fail.
+      72,
+    ],
+    [
+      'outages of an authorizer whose answers are cached',
+      {
+        services: { web: WEB, auth: WEB },
+        security: { access: { web: { via: 'auth', cache: '2h', permissions: { probes: 'call' } } } },
+        faults: [{ ...CRASH, crash: 'each node of auth' }],
+      },
+      'down',
+      // The answer expires in half of the outages, after half of their time.
+      (12.15 * HOUR) / 4,
+    ],
+    [
       'certificates that expire',
       {
         security: {
@@ -154,6 +188,11 @@ describe('an estimate', () => {
     const faults = [{ kill: 'each node', every: { uniform: '29d..31d' }, for: '35min' }];
     const { objective } = resultOf(estimate(system({ objective: '99.9%', clients: { probes }, faults }))[0]).summary;
     expect(objective?.runsMet).toBeGreaterThan(0.99);
+  });
+
+  it('knows the requests of a client that makes few in a sample', () => {
+    const [estimation] = pilot(system({ clients: { probes, users: { ...users, arrivals: { poisson: '20/d' } } } }));
+    expect(estimation.whole('lost')).toBeCloseTo(20 * 365, 3);
   });
 
   it('gives way to a sequential run if a repair budget links all faults', () => {

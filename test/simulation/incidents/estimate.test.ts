@@ -20,7 +20,7 @@ function taskOf(scenario: ReturnType<typeof system>, name: RegExp) {
   return episodeTask(survey, samplesIn(survey, name)[0], {
     loadShare: 1,
     isClean: true,
-    usual: { badShares: {}, backlog: 0 },
+    usual: { ratios: {}, backlog: 0 },
   }).task;
 }
 
@@ -144,9 +144,9 @@ describe('a sample', () => {
     expect(short.simulated['users.call']).toBeLessThan(careful.simulated['users.call'] / 2);
   });
 
-  it('does not wait for a cold cache that loses nothing', () => {
+  it('does not wait for a warm cache to settle, if it loses nothing', () => {
     const web = { kind: 'cache', instances: 3, origin: 'api', capacity: 100, ttl: '1min', healthChecks };
-    const { short, careful } = samplesOf(/a node of web/, { web, api: WEB });
+    const { short, careful } = samplesOf(/other/, { web, api: WEB, other: WEB }, { crash: 'each node of other' });
     expect(short.amounts.lost).toBe(careful.amounts.lost);
     expect(short.simulated['users.call']).toBeLessThan(0.6 * careful.simulated['users.call']);
   });

@@ -77,7 +77,7 @@ export function withCache(
         revocations = revocations.filter((time) => time > kernel.now);
         steadiness.disturb();
       }
-      // If a cold cache loses no request, neither does a warmer one. Autoscalers and alerts would follow the misses, though.
+      // A cache that loses no request need not settle after its start. Autoscalers and alerts would follow the misses, though.
       return inner.needsRequests() ?? steadiness.obstacle(!isWatched && isLossFree());
     },
     sampleSize: () => Math.max(inner.sampleSize?.() ?? 0, steadiness.sampleSize(readRate)),

@@ -19,6 +19,7 @@ export class CacheSteadiness {
   private readonly cache: PoolCache;
   /** Created at the first question after a change, which may have started or stopped many servers. */
   private settling: { readonly test: Settling; readonly since: Micros } | undefined;
+  private wasDisturbed = false;
   private failures = 0;
   private hasLastingStaleness = false;
 
@@ -28,6 +29,7 @@ export class CacheSteadiness {
 
   /** Servers have lost entries, or keys have moved between servers. */
   disturb(): void {
+    this.wasDisturbed = true;
     this.verdict = undefined;
     this.settling = undefined;
   }
@@ -46,15 +48,17 @@ export class CacheSteadiness {
     this.hasLastingStaleness ||= age > RACE_MAX && this.cache.spec.ttl === Number.POSITIVE_INFINITY;
   }
 
-  /** See `Extrapolator.needsRequests`. `mayStayCold`: the hit rate is of no interest. */
-  obstacle(mayStayCold: boolean): string | undefined {
+  /** See `Extrapolator.needsRequests`. `trustsStart`: the contents of a warm start are near enough to the steady ones. */
+  obstacle(trustsStart: boolean): string | undefined {
     const { name, world } = this.cache;
     if (this.hasLastingStaleness) return fastForwardMessages.staleForEver(name);
     if (this.failures > 0) return fastForwardMessages.failingFills(name);
     const { test, since } = this.watch();
     this.verdict ??= test.verdict(world.now());
     const isUnused = test.lookups === 0 && world.now() - since >= UNUSED_AFTER;
-    return this.verdict !== undefined || isUnused || mayStayCold ? undefined : fastForwardMessages.warmingCache(name);
+    return this.verdict !== undefined || isUnused || (trustsStart && !this.wasDisturbed)
+      ? undefined
+      : fastForwardMessages.warmingCache(name);
   }
 
   /** See `Extrapolator.sampleSize`. `rate`: the lookups per second. */

@@ -178,6 +178,7 @@ class FaultSetting {
       services: hit.length > 0 || isNode ? services : scenario.services.map(({ name }) => name),
       length: this.length,
       meanLength: this.meanLength,
+      isLimited: spec.limit !== undefined || spec.schedule.type === 'at',
       effect: effectOf(fault, groups, scenario.topology),
       reach: {
         machines: Object.fromEntries(
