@@ -1,13 +1,14 @@
 /**
  * Finds the time at which a sample's episode was really over: no fault, change or repair is in progress, servers have started, replicas
- * have caught up, queues have drained, each client has its usual share of lost and slow requests, and each service its usual calls. The
- * last shows a cache that is still cold, although it loses nothing.
+ * have caught up, queues have drained, each client has its usual share of lost and slow requests, and each origin of a cache its usual
+ * calls. The last shows a cache that is still cold, although it loses nothing.
  */
 
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { kindOf } from '../../services/registry.ts';
 import type { SampleTask } from './run-sample.ts';
 import { lostOf, slowOf } from './sample-amounts.ts';
 import type { SampleState } from './snapshots.ts';
@@ -89,16 +90,17 @@ function gaugesIn({ counts, first, state }: ObservedPeriod, scenario: Scenario):
     made: each.made,
     simulated: each.simulated,
   }));
-  const ofServices = [...state.calls].map(([service, calls]) => ({
+  const origins = scenario.services.flatMap((spec) => kindOf(spec).shields?.(spec, scenario) ?? []);
+  const ofServices = origins.map((service) => ({
     name: `calls to ${service}`,
-    amount: calls - (first.calls.get(service) ?? 0),
+    amount: (state.calls.get(service) ?? 0) - (first.calls.get(service) ?? 0),
     made: sumOf(counts, ({ made }) => made),
     simulated: sumOf(counts, ({ simulated }) => simulated),
   }));
   return [...ofClients, ...ofServices].filter(({ amount, made }) => amount > 0 && made > 0);
 }
 
-/** For each request: the lost and slow ones of each client's operations, and the calls to each service. Ratios of 0 are left out. */
+/** For each request: the lost and slow ones of each client's operations, and the calls to each origin. Ratios of 0 are left out. */
 export const ratiosIn = (period: ObservedPeriod, scenario: Scenario): Record<string, number> =>
   Object.fromEntries(gaugesIn(period, scenario).map(({ name, amount, made }) => [name, amount / made]));
 
