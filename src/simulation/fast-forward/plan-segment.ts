@@ -1,6 +1,8 @@
 /** Decides whether the time ahead may be extrapolated, how far, and from which samples. */
 
+import { randomStream } from '../../core/random/random-stream.ts';
 import { HOUR, type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import { longestAccessCache } from '../../scenario/secured-services.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { countedRequests } from '../gated-faults.ts';
 import type { ChangeWatch } from './change-watch.ts';
@@ -114,17 +116,24 @@ function planUntil(
   const endsUnnoticed = (): boolean =>
     simulation.faults.active().some((fault) => fault.until === next && changes.isMoot(fault.nodes));
   const lead = isCollapse || (changes.focus && endsUnnoticed()) ? filling : Math.max(planner.memory, filling);
-  if (next - lead - now < (isStart ? lead : 1)) return reasons.disturbance;
+  const resumeAt = next - lead - (next < simulation.end ? permissionAge(simulation, next) : 0);
+  if (resumeAt - now < (isStart ? lead : 1)) return reasons.disturbance;
   const allowed = Math.min(...parts.map(({ sample, weight }) => (weight > 0 ? left(sample) / weight : Infinity)));
   return {
     parts,
     middle,
     lead,
     filling,
-    resumeAt: next - lead,
+    resumeAt,
     carriedSince: state.carriedSince,
-    end: Math.min(until, next - lead, rate > 0 ? now + Math.ceil((allowed / rate) * SECOND) : until),
+    end: Math.min(until, resumeAt, rate > 0 ? now + Math.ceil((allowed / rate) * SECOND) : until),
   };
+}
+
+/** Extrapolated requests renew no cached permission. After a lead-in of fixed length, every fault would meet permissions of the same age. */
+function permissionAge({ scenario }: Simulation, time: Micros): Micros {
+  const cache = longestAccessCache(scenario);
+  return cache === 0 ? 0 : Math.round(cache * (1 + randomStream(scenario.seed, `fast-forward/permissions/${time}`)()));
 }
 
 /** A sample that has been used up grows by a good part before it is used again, but not beyond what the rest of the run can use. */

@@ -2,6 +2,7 @@
 
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { longestAccessCache } from '../../scenario/secured-services.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { Disturbance, DisturbanceType } from '../fault-schedule/disturbance.ts';
 import type { SampleOutcome } from './run-sample.ts';
@@ -13,8 +14,7 @@ const MARGIN = { usual: 1.25, open: 2 };
 /** The longest time for which one of these services depends on its past. Default: all services. */
 export function memoryOf({ services, security }: Scenario, names?: readonly string[]): Micros {
   const own = services.filter(({ name }) => names?.includes(name) ?? true);
-  const cachedAnswers = (security?.access ?? []).map(({ authorizer }) => authorizer?.cache ?? 0);
-  return Math.max(0, ...cachedAnswers, ...own.map((spec) => kindOf(spec).failures?.memory?.(spec) ?? 0));
+  return Math.max(longestAccessCache({ security }), ...own.map((spec) => kindOf(spec).failures?.memory?.(spec) ?? 0));
 }
 
 /** For how long a repair action counts against the budget and the cool-down of its rule. */

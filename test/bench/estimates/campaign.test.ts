@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { checkScenario } from '../../../bench/estimates/check-scenario.ts';
 import { FEATURE_NAMES } from '../../../bench/estimates/generate/hard-features.ts';
 import { KINDS, longScenario, sourceOf } from '../../../bench/estimates/generate/long-scenarios.ts';
 import { parseOptions } from '../../../bench/estimates/options.ts';
 import { PLANTED_ERRORS } from '../../../bench/estimates/planted-errors.ts';
-import { compile } from '../../../bench/estimates/reference.ts';
+import { compile, makeReference } from '../../../bench/estimates/reference.ts';
 import { applyPatches } from '../../../bench/zoo/apply-patches.ts';
 import { breadth } from '../../full.ts';
 
@@ -31,6 +32,18 @@ describe('the campaign of estimates', () => {
     ];
     for (const word of [...FEATURE_NAMES.map((name) => `, ${name}"`), ...keys])
       expect.soft(texts.filter((text) => text.includes(word)).length, word).toBeGreaterThan(0);
+  });
+
+  it('has intervals that cover the sequential runs of its cheapest scenarios', () => {
+    const verdicts = [48, 66, 69, 80, 83, 88, 90, 103].map(longScenario).flatMap((generated) => {
+      const outcome = checkScenario(generated, makeReference(generated, 1));
+      expect(outcome.kind, generated.name).toBe('compared');
+      return outcome.kind === 'compared' ? outcome.comparisons.map(({ verdict }) => verdict) : [];
+    });
+    const count = (verdict: string) => verdicts.filter((each) => each === verdict).length;
+    expect(count('far')).toBe(0);
+    expect(count('covers')).toBeGreaterThan(20);
+    expect(count('covers')).toBeGreaterThanOrEqual(9 * count('misses'));
   });
 
   it.each(PLANTED_ERRORS)('can plant $id', ({ patches }) => {
