@@ -34,7 +34,7 @@ function longScenarioRows(quick) {
   });
   const earlier = (now) => ({
     ...now,
-    subject: `${now.subject}, commit ${ESTIMATE_BASELINE}`,
+    subject: now.subject.replace(': ', `, commit ${ESTIMATE_BASELINE}: `),
     wanted: undefined,
     parameters: { ...now.parameters, commit: ESTIMATE_BASELINE },
     ...(!hasCommit(ESTIMATE_BASELINE) && { skipped: 'the commit is not in the git history of this folder' }),
