@@ -66,7 +66,7 @@ export interface FaultKind {
   readonly parameters: Parameters;
   /**
    * All that the fault does to its targets. A function gets the fault's parameters, or only their defaults where no single fault is
-   * meant. Absent: the effects are unknown.
+   * meant. Absent: the effects are unknown. They give the defaults of `degradation`, `mayHalt`, `endedBy`, `endsWithProcess` and `inert`.
    */
   readonly effects?: FaultEffects | ((parameters: ParameterValues) => FaultEffects);
   /**
@@ -97,8 +97,8 @@ export interface FaultKind {
   /** Affected machines remain reachable, so this fault does not require a control plane to monitor them. */
   readonly audible?: true;
   /**
-   * For a fault of the machine itself: the smallest repair that ends it there if it has no end of its own. Absent: an
-   * operator must investigate.
+   * For a fault of the machine itself: the smallest repair that ends it there if it has no end of its own. Without
+   * one, an operator must investigate.
    */
   readonly endedBy?: Exclude<Cure, 'people'>;
   /** The fault is a state of the running processes, so any restart of a machine ends it there, even before its own end. */

@@ -17,6 +17,7 @@ import { effectsOf } from './declared-effects.ts';
 import { describeGroup } from './describe-group.ts';
 import type { FaultInjection, FaultKind, Heal } from './fault-kind.ts';
 import type { FaultTimers } from './fault-timers.ts';
+import { traitsOf } from './fault-traits.ts';
 import { createOutageHolds } from './overlapping-outages.ts';
 import { withDefaults } from './parameter-values.ts';
 import { createPerNodeUndo, type PerNodeUndo } from './per-node-undo.ts';
@@ -238,6 +239,8 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
 
       const texts = targets.map((target, index) => describeGroup(target, groups[index], cluster.topology));
       const named = groups.filter((_, index) => targets[index].type !== 'rest').flat();
+      const effects = effectsOf(kind, parameters);
+      const { inert, endedBy, endsWithProcess } = traitsOf(kind, parameters);
       const entry: Entry = {
         id: next++,
         name,
@@ -249,12 +252,12 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         groups,
         timers: new Set(),
         watchers: new Map(),
-        inert: kind.inert?.(parameters) ?? false,
-        effects: effectsOf(kind, parameters),
+        inert,
+        effects,
         losesData: kind.losesData,
-        endedBy: kind.endedBy,
-        endsWithProcess: kind.endsWithProcess,
-        nodeUndo: createPerNodeUndo(cluster, holds),
+        endedBy,
+        endsWithProcess,
+        nodeUndo: createPerNodeUndo(cluster, holds, effects),
         over: attempt.over,
       };
       entries.set(entry.id, entry);

@@ -7,6 +7,7 @@ import { CAUSES } from '../measure/incidents/causes.ts';
 import { checkEffects, effectsOf } from './declared-effects.ts';
 import { TIMING_KEYS } from './fault.ts';
 import type { FaultKind } from './fault-kind.ts';
+import { type FaultTraits, traitsOf } from './fault-traits.ts';
 import { alter } from './kinds/alter.ts';
 import { badRelease } from './kinds/bad-release.ts';
 import { bandwidth } from './kinds/bandwidth.ts';
@@ -71,6 +72,12 @@ export function effectsOfFault(fault: {
 }): FaultEffects | undefined {
   const kind = kinds.get(fault.kind);
   return kind && effectsOf(kind, fault.parameters);
+}
+
+/** The traits of a fault of a scenario or a plan. */
+export function traitsOfFault(fault: Parameters<typeof effectsOfFault>[0]): FaultTraits | undefined {
+  const kind = kinds.get(fault.kind);
+  return kind && traitsOf(kind, fault.parameters);
 }
 
 /** Makes `kind` known by its name. Throws if the name is taken, or if something is missing in it. */

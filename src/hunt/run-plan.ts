@@ -5,7 +5,7 @@
 
 import { defaultValues } from '../core/parameters.ts';
 import { MILLISECOND, type Micros, toSeconds } from '../core/time.ts';
-import { faultKinds } from '../faults/registry.ts';
+import { traitsOfFault } from '../faults/registry.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -139,7 +139,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
           if (advancing) throw VIOLATED;
         },
       });
-      if (plan.faults.some(({ kind }) => faultKinds.get(kind)?.mayHalt)) {
+      if (plan.faults.some(({ kind }) => traitsOfFault({ kind })?.mayHalt)) {
         trace.subscribe('node', ({ node, change }) => {
           if (change === 'halt') givenUp.add(node);
           else if (change === 'restart') givenUp.delete(node);

@@ -3,7 +3,7 @@
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import { type Micros, SECOND } from '../core/time.ts';
 import type { FaultSpec } from '../faults/fault.ts';
-import { faultKinds } from '../faults/registry.ts';
+import { traitsOfFault } from '../faults/registry.ts';
 import { isRepository } from '../services/backups/backup-spec.ts';
 import { type Scenario, whyNeverIdle } from './scenario.ts';
 
@@ -43,7 +43,7 @@ export function simulatedSeconds(scenario: Skippable): number {
 
 /** A machine that is down does not prevent skipping. Any other fault does for as long as it lasts. */
 function disturbedTime(fault: FaultSpec, scenario: Skippable): Micros {
-  const isInert = faultKinds.get(fault.kind)?.inert?.(fault.parameters) === true;
+  const isInert = traitsOfFault(fault)?.inert === true;
   return occurrencesOf(fault, scenario) * (2 * AROUND_CHANGE + (isInert ? 0 : meanLength(fault)));
 }
 

@@ -1,7 +1,7 @@
 /** The observers of availability on a simulation that was built and has not run yet. */
 
 import { type Micros, toSeconds } from '../core/time.ts';
-import { faultKinds } from '../faults/registry.ts';
+import { traitsOfFault } from '../faults/registry.ts';
 import type { ObservedAlerts } from '../measure/alerts/watch-alerts.ts';
 import { detectionFamily } from '../measure/detection/detection-metrics.ts';
 import { watchDetection } from '../measure/detection/watch-detection.ts';
@@ -120,13 +120,13 @@ export function observeSimulation(
     start,
     end,
     repairs: scenario.repair && {
-      isOfMachine: (kind) => faultKinds.get(kind)?.endedBy !== undefined,
+      isOfMachine: (kind) => traitsOfFault({ kind })?.endedBy !== undefined,
       isCure: (action) => repairActions.get(action)?.sparesMachine !== true,
       movable: new Set(scenario.services.filter(isMovable).flatMap(nodesOf)),
     },
     objective: scenario.objective,
     changes: plannedChanges(scenario.services, scenario.maintenance).length > 0,
-    degradationOf: (kind) => faultKinds.get(kind)?.degradation,
+    degradationOf: (kind) => traitsOfFault({ kind })?.degradation,
     timeline,
     steady,
   });

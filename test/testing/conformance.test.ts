@@ -247,7 +247,9 @@ it('tells what a fault does wrong', () => {
       for (const end of ends) end();
     };
   };
-  expect(changed({ inject: stalled, degradation: undefined })).toThrow('are of unknown cause: it has no `degradation`');
+  expect(changed({ inject: stalled, degradation: undefined, effects: undefined })).toThrow(
+    'are of unknown cause: it has no `degradation`',
+  );
 });
 
 it('tells what an invariant does wrong', () => {

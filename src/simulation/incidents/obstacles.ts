@@ -2,6 +2,7 @@
 
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { DAY } from '../../core/time.ts';
+import { traitsOf } from '../../faults/fault-traits.ts';
 import type { PreparedFault } from '../../faults/prepare-fault.ts';
 import { dependsOnRoles } from '../../faults/target.ts';
 import { whyDisksFill } from '../../scenario/fast-forward-eligibility.ts';
@@ -74,7 +75,8 @@ function ofFault(fault: PreparedFault, all: readonly PreparedFault[], { repair }
   const { spec, kind, members } = fault;
   const { schedule } = spec;
   const name = names.fault(spec.name);
-  if (kind.losesData || kind.needsBackup || kind.attacksMessages || kind.mayHalt) return obstacles.losesData(name);
+  if (kind.losesData || kind.needsBackup || kind.attacksMessages || traitsOf(kind, fault.parameters).mayHalt)
+    return obstacles.losesData(name);
   // An emptied cache fills again, which samples wait for. A clock that has jumped stays wrong.
   if (!kind.lasting && kind.subject === undefined && kind.needs !== 'cache') return obstacles.lasting(name);
   if (spec.burst !== undefined && members.some(({ targets }) => targets.some(dependsOnRoles)))

@@ -3,7 +3,7 @@
 import type { Range } from '../../../core/parameters.ts';
 import { defaultValues } from '../../../core/parameters.ts';
 import { MILLISECOND, MINUTE } from '../../../core/time.ts';
-import { faultKinds } from '../../../faults/registry.ts';
+import { faultKinds, traitsOfFault } from '../../../faults/registry.ts';
 import { livenessBound, timingOf, upToTenth } from '../../../hunt/draw/protocol-timing.ts';
 import { FAULTS_MAX, limitDiskSlowdown } from '../../../hunt/enforce-fault-model.ts';
 import type { HuntSpace } from '../../../hunt/hunt-space.ts';
@@ -24,8 +24,8 @@ export function enforceForElection(plan: Plan, end: number, _: HuntSpace, protoc
   const timely: Plan = { ...plan, latency: prompt(plan.latency), fsync: prompt(plan.fsync), transport: 'stream' };
   const timing = timingOf(defaultValues(protocol.options, plan.options), timely);
   const tolerated = plan.faults.filter(({ kind, at }) => {
-    const { losesData, mayHalt } = faultKinds.get(kind) ?? {};
-    return kind !== 'heal' && at < end && !losesData && !mayHalt;
+    const { losesData } = faultKinds.get(kind) ?? {};
+    return kind !== 'heal' && at < end && !losesData && !traitsOfFault({ kind })?.mayHalt;
   });
   const first = tolerated.sort((a, b) => a.at - b.at).slice(0, FAULTS_MAX);
   const kept = {

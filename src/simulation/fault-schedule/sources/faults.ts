@@ -4,6 +4,7 @@ import { createDistribution } from '../../../core/distributions/create-distribut
 import { constantSpec, type DistributionSpec } from '../../../core/distributions/distribution.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { FaultSpec } from '../../../faults/fault.ts';
+import { traitsOf } from '../../../faults/fault-traits.ts';
 import { formatTarget } from '../../../faults/format-target.ts';
 import { type PreparedFault, prepareFault } from '../../../faults/prepare-fault.ts';
 import { resolveGroups } from '../../../faults/resolve-groups.ts';
@@ -185,7 +186,7 @@ class FaultSetting {
           hit.map((each) => [each.name, nodes.length === 1 ? 'one' : countIn(each) / nodesOf(each).length]),
         ),
         degrades: !hasKnownEffect(fault),
-        cutsOff: kind.inert?.(parameters) !== true,
+        cutsOff: !traitsOf(kind, parameters).inert,
         movesRoles: kind.lasting,
         favours: hit
           .filter((service) => hasMovingRoles(service, scenario) && !this.hitsEvenly(service))
