@@ -19,7 +19,7 @@ import { printScenario } from '../../src/scenario/print/print-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { kindOf, nodesOf } from '../../src/services/registry.ts';
 import type { Mapping } from './generate/draw.ts';
-import type { ConditionsName, Experiment } from './generate/experiments.ts';
+import { type ConditionsName, type Experiment, withKindsOf } from './generate/experiments.ts';
 import { takeNodes } from './generate/machines.ts';
 import { removeSources } from './generate/one-source.ts';
 import { attributed } from './properties/attribution.ts';
@@ -59,6 +59,7 @@ const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
   rewritten: [noViolation, ignoresHowItIsWritten],
   skipping: [noViolation, ignoresSkipping],
   'fast-forward': [noViolation],
+  'plug-in kind': [noViolation, recovers, drains],
 };
 
 const SHORTENED_SECONDS: Partial<Record<ConditionsName, (outcome: Outcome) => number>> = {
@@ -66,7 +67,10 @@ const SHORTENED_SECONDS: Partial<Record<ConditionsName, (outcome: Outcome) => nu
   'fast-forward': ({ run }) => run.fastForward?.extrapolatedSeconds ?? 0,
 };
 
-export function checkExperiment(experiment: Experiment): Verdict {
+export const checkExperiment = (experiment: Experiment): Verdict =>
+  withKindsOf(experiment.conditions, () => runAndCheck(experiment));
+
+function runAndCheck(experiment: Experiment): Verdict {
   try {
     const parsed = parseScenario(writeScenario(experiment));
     if (!parsed.ok) return { refusal: parsed.problems[0].message, findings: [] };

@@ -15,6 +15,7 @@ import { drawAnyFaults, drawSparseFaults, drawTolerableFaults, HEALED_BY_SECONDS
 import { addDataLoss } from './lost-data.ts';
 import { addOneSource, addSeveralFaults } from './one-source.ts';
 import { addOperations } from './operations.ts';
+import { addResolver, withResolver } from './plug-in-kind.ts';
 import { addProducers } from './queues.ts';
 import { addCompression, addSecurity } from './security.ts';
 import { drawServices } from './services.ts';
@@ -30,7 +31,7 @@ export interface Experiment {
 }
 
 interface Conditions {
-  /** Relative frequency. Conditions that need many runs of a scenario are rarer. */
+  /** Relative frequency. Conditions that need many runs of a scenario are rarer. With 0, they run only on request. */
   readonly weight: number;
   readonly durationSeconds: number;
   readonly constraints?: Partial<Constraints>;
@@ -101,10 +102,22 @@ const CONDITIONS = {
       forceFastForward(draw, system);
     },
   },
+  'plug-in kind': {
+    weight: 0,
+    durationSeconds: HEALED_BY_SECONDS + RECOVERY_SECONDS + 20,
+    disturb(draw, system) {
+      addResolver(draw, system);
+      system.file.faults = drawTolerableFaults(draw, system);
+    },
+  },
 } satisfies Readonly<Record<string, Conditions>>;
 
 export type ConditionsName = keyof typeof CONDITIONS;
 export const CONDITIONS_NAMES = Object.keys(CONDITIONS) as ConditionsName[];
+
+/** Calls `act` with the plug-in kinds registered that these conditions use. */
+export const withKindsOf = <T>(conditions: ConditionsName | undefined, act: () => T): T =>
+  conditions === 'plug-in kind' ? withResolver(act) : act();
 
 /** All invariants. Stale reads are not linearizable by design, and a history has gaps where time is skipped. */
 function addChecks({ services, file }: System, { skippable }: Constraints): void {
@@ -150,7 +163,9 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
 
 /** Whole scenarios, under all conditions or under one. `../shrink.ts` shrinks them part by part, so fast-check does not. */
 export const experiments = (only?: ConditionsName): fc.Arbitrary<Experiment> =>
-  fc.noShrink(fc.noBias(fc.gen()).map((generate) => drawExperiment(createDraw(generate), only)));
+  fc.noShrink(
+    fc.noBias(fc.gen()).map((generate) => withKindsOf(only, () => drawExperiment(createDraw(generate), only))),
+  );
 
 /** The experiment with this number, or the one that replaces it after `redraws` vacuous ones: the same in every campaign. */
 export const experimentNumber = (number: number, only?: ConditionsName, redraws = 0): Experiment =>

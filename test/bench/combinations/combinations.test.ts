@@ -18,6 +18,7 @@ const SCENARIOS: Record<ConditionsName, number> = {
   rewritten: breadth({ ci: 2, full: 4 }),
   skipping: 4,
   'fast-forward': breadth({ ci: 2, full: 4 }),
+  'plug-in kind': 4,
 };
 
 describe('generated whole scenarios', () => {
