@@ -2,7 +2,7 @@
 import { explain } from '../node/input.ts';
 import type { RefusedHistory } from '../node/read-history.ts';
 import { writeFileWhole } from '../node/write-file.ts';
-import { formatProblem, type Problem } from '../scenario/problems/problem.ts';
+import { formatProblem } from '../scenario/problems/problem.ts';
 import { UsageError } from './exit.ts';
 import { last } from './options.ts';
 import { colorWanted } from './terminal.ts';
@@ -37,17 +37,7 @@ export function sayRefusal(refused: RefusedHistory): void {
 export function refusalJson(
   file: string,
   refused: RefusedHistory,
-): { file: string; verdict: 'invalid'; problems: object[] } {
-  const problems = 'unreadable' in refused ? [{ message: refused.unreadable }] : refused.problems.map(excerpt);
+): { file: string; verdict: 'invalid'; problems: readonly object[] } {
+  const problems = 'unreadable' in refused ? [{ message: refused.unreadable }] : refused.problems;
   return { file, verdict: 'invalid', problems };
-}
-
-/** A longer line, such as a whole array, is cut to the part around the problem. */
-const SOURCE_LINE_MAX = 1000;
-
-function excerpt(problem: Problem): Problem {
-  const { sourceLine, column } = problem;
-  if (sourceLine.length <= SOURCE_LINE_MAX) return problem;
-  const start = Math.max(0, column - 1 - SOURCE_LINE_MAX / 2);
-  return { ...problem, sourceLine: sourceLine.slice(start, start + SOURCE_LINE_MAX) };
 }

@@ -42,11 +42,11 @@ export function readHistory(file: string, format: HistoryFormat | undefined, mod
   const { text } = read;
   const found = format ?? detectFormat(text);
   const parsed = parseHistory(text, found);
-  if (parsed.problems.length > 0) return { ok: false, problems: placed(parsed.problems, file, text) };
+  if (parsed.problems.length > 0) return { ok: false, problems: placed(parsed.problems, file) };
   if (parsed.events.length === 0 || found === undefined) return unreadable(nothingIn(parsed.ignored, found));
   const { operations, problems } = pairOperations(parsed.events);
   const faults = problems.length > 0 ? problems : operationFaults(operations, model);
-  if (faults.length > 0) return { ok: false, problems: placed(faults, file, text) };
+  if (faults.length > 0) return { ok: false, problems: placed(faults, file) };
   return { ok: true, format: found, operations, ignored: parsed.ignored };
 }
 
@@ -60,7 +60,7 @@ export function readTransactions(
   if ('reason' in read) return { ok: false, unreadable: `${file}: ${read.reason}` };
   const parsed = readTransactionText(read.text, format ?? detectFormat(read.text));
   const problems = problemsFor(parsed, models);
-  if (problems.length > 0) return { ok: false, problems: placed(problems, file, read.text) };
+  if (problems.length > 0) return { ok: false, problems: placed(problems, file) };
   const { table } = parsed;
   return table.outcome.length > 0 ? { ok: true, table } : { ok: false, unreadable: `${file}: contains no transaction` };
 }
@@ -85,27 +85,7 @@ function nothingIn(ignored: number, format: HistoryFormat | undefined): string {
   return `contains no operation${others} (read as ${format})`;
 }
 
-/** With the line that each is about. */
-function placed(problems: readonly HistoryProblem[], file: string, text: string): Problem[] {
-  const wanted = new Set(problems.map(({ line }) => line));
-  const lines = new Map<number, string>();
-  let start = 0;
-  for (let number = 1; start <= text.length && lines.size < wanted.size; number++) {
-    const found = text.indexOf('\n', start);
-    const end = found === -1 ? text.length : found;
-    if (wanted.has(number)) lines.set(number, text.slice(start, end).replace(/\r$/, ''));
-    start = end + 1;
-  }
-  return problems.map((problem) => {
-    const sourceLine = lines.get(problem.line) ?? '';
-    // A problem about a line as a whole marks all of it.
-    const whole = problem.column === 1 && problem.length === 1;
-    return {
-      ...problem,
-      code: 'bad-file',
-      file,
-      sourceLine,
-      length: whole ? Math.max(1, sourceLine.length) : problem.length,
-    };
-  });
+/** The line is not quoted, because the fields that no checker reads may hold secrets. */
+function placed(problems: readonly HistoryProblem[], file: string): Problem[] {
+  return problems.map((problem) => ({ ...problem, code: 'bad-file', file, sourceLine: '' }));
 }

@@ -80,7 +80,7 @@ describe('fivenines linearizable', () => {
     );
   });
 
-  it('quotes what is around a problem in a long line', () => {
+  it('locates a problem in a long line, and quotes only the wrong value', () => {
     const fine = Array.from({ length: 200 }, (_, process) => ({ process, type: 'invoke', f: 'read' }));
     const input = JSON.stringify([...fine, { process: 0, type: 'okay', f: 'read' }, ...fine]);
     const { status, stdout } = fivenines(['linearizable', '-', '--json'], { input });
@@ -88,8 +88,7 @@ describe('fivenines linearizable', () => {
     const [problem] = JSON.parse(stdout).problems;
     expect(problem).toMatchObject({ line: 1, message: 'type is "okay"' });
     expect(problem.column).toBeGreaterThan(5000);
-    expect(problem.sourceLine).toHaveLength(1000);
-    expect(problem.sourceLine).toContain('"okay"');
+    expect(problem.sourceLine).toBe('');
   });
 
   it("reads old Macs' line ends, and refuses what is of no known format", () => {
@@ -102,7 +101,7 @@ describe('fivenines linearizable', () => {
   it('says where a history is wrong', () => {
     const broken = fivenines(['linearizable', 'broken.jsonl'], { cwd });
     expect(broken.status).toBe(2);
-    expect(broken.stderr).toMatch(/^broken\.jsonl:3:1: process 0 completes an operation that it never began\n 3 \| \{/);
+    expect(broken.stderr).toMatch(/^broken\.jsonl:3:1: process 0 completes an operation that it never began\n$/);
     const typo = fivenines(['linearizable', 'typo.jsonl'], { cwd });
     expect(typo.stderr).toContain('did you mean read?');
     expect(fivenines(['linearizable', 'good.jsonl', '--model', 'regster'], { cwd })).toMatchObject({

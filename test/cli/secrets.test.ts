@@ -108,6 +108,10 @@ it.each([
     1,
   ],
   ['isolation x.csv --html out.html', history({ process: 0, type: 'ok', value: [['r', 'a', [1]]] }), 1],
+  ['isolation x.csv', `{:process 0 :type :ok :header "${SECRET}" :value [[:append 1 1]}`, 2],
+  ['isolation x.csv --json', history({ process: 0, type: 'okay', value: [] }), 2],
+  ['linearizable x.csv', history({ process: 0, type: 'ok', f: 'read' }), 2],
+  ['linearizable x.csv --json', `token=${SECRET}`, 2],
 ])('`%s` prints and writes no secret', (command, file, status) => {
   const cwd = folderWith({ 's.yaml': READERS.otlp[0], 'x.csv': file });
   const finished = fivenines(command.split(' '), { cwd, page: true });
