@@ -39,22 +39,26 @@ const notesOf = (family: MetricFamily, service: string, summary: unknown): strin
     : []),
 ];
 
-const sectionOfFamily = (family: MetricFamily, heading: string, withZeros: boolean): ReportSection => ({
+const sectionOfFamily = (family: MetricFamily, heading: string, isBrief: boolean): ReportSection => ({
   heading,
   blocks({ summary }, medium) {
     const services = Object.entries(sectionOf(summary, family) ?? {});
-    const rows = services
+    const warned = services.filter((each) => family.warnings?.(...each).length);
+    const healthy = services.filter((each) => !warned.includes(each));
+    const omitsHealthy = isBrief && warned.length > 0 && healthy.length > 0;
+    const rows = (omitsHealthy ? warned : [...warned, ...healthy])
       .flatMap((each) => rowsOf(summary, family, ...each))
-      .filter(({ value }) => withZeros || value !== '0');
+      .filter(({ value }) => !isBrief || value !== '0');
     const notes = services.flatMap((each) => notesOf(family, ...each)).map((text) => note(text, 'notice'));
     const warnings = services.flatMap((each) => family.warnings?.(...each) ?? []).map((text) => note(text, 'warning'));
     if (rows.length + notes.length === 0) return [];
     const first: TableColumn<Row> = [heading, null, ({ service, metric }) => `${service} ${metric}`];
-    return [tableOf(medium, rows, [first, ...COLUMNS], { nameWidth: 40 }), ...warnings, ...notes];
+    const omitted = omitsHealthy && note(`--full also shows ${healthy.map(([name]) => name).join(', ')}.`);
+    return [tableOf(medium, rows, [first, ...COLUMNS], { nameWidth: 40 }), ...warnings, ...notes, omitted];
   },
 });
 
-export const declaredSections = ({ withZeros } = { withZeros: true }): ReportSection[] =>
+export const declaredSections = ({ isBrief } = { isBrief: false }): ReportSection[] =>
   [...metricFamilies.values()].flatMap((family) =>
-    family.title === undefined ? [] : sectionOfFamily(family, family.title, withZeros),
+    family.title === undefined ? [] : sectionOfFamily(family, family.title, isBrief),
   );

@@ -234,7 +234,7 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
     always(...typesetBlocks(rareEventsBlocks(result), paint, width)),
     ranked(2, timesSection),
     ...serviceSections().map((section) => ranked(3, section)),
-    ...declaredSections({ withZeros: !isBrief }).map((section) => ranked(1, section)),
+    ...declaredSections({ isBrief }).map((section) => ranked(1, section)),
     {
       ...always(expectationSection(result, paint)),
       isWrong: result.expectations.some(({ pass, undecided }) => !pass && !undecided),

@@ -31,6 +31,25 @@ describe('the brief summary', () => {
     expect(brief(run(services, rest)).split('\nAvailability')[0]).toContain(text);
   });
 
+  it('leaves out healthy queues if another has a warning', () => {
+    const result = run(
+      `healthy: {kind: queue, instances: 1}, v: {kind: pool, instances: 1, serviceTime: 1ms, consumes: healthy},
+  s: {kind: queue, instances: 1, objective: 99% within 1s}, w: {kind: pool, instances: 1, waitTime: 5s, consumes: s}`,
+      '',
+    );
+    expect(brief(result)).not.toContain('healthy time to drain');
+    expect(brief(result)).toContain('--full also shows healthy.');
+    expect(renderSummary(result, { color: false, width: 80 })).toMatch(/ s time to drain.*healthy time to drain/s);
+  });
+
+  it('does not say of requests that timed out that they failed with an error reply', () => {
+    const pool = 'kind: pool, instances: 1';
+    const result = run(`s: {${pool}, waitTime: 2s, calls: [{target: t}]}, t: {${pool}, waitTime: 2s}`, '');
+    const text = renderSummary(result, { color: false, width: 200 });
+    expect(text).toContain('all of them timed out');
+    expect(text).not.toContain('failed with an error reply');
+  });
+
   it('begins with the whole text of a violation', () => {
     const result = run(STORE, 'faults: [{crash: nodes of s, at: 5s}]\nverify: {liveness: {after: 6s, within: 20s}}');
     const words = (text: string): string => text.replace(/\s+/g, ' ');

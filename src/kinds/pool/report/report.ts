@@ -77,7 +77,7 @@ function poolSentences(pool: PoolSummary, load: LoadSummary | undefined): string
       [counts.refused, 'refused'],
       [counts.dropped, 'dropped'],
       [counts.expired, 'expired in the queue'],
-      [counts.failed, 'failed with an error reply'],
+      [counts.failed, 'attempts ended in a server error (before or after their timeout)'],
       [counts.lost, 'lost with their server'],
       [counts.noBackend, 'without an available server'],
       [counts.unfinished, 'still at a server at the end'],
