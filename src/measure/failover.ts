@@ -1,8 +1,8 @@
 /**
  * Failovers: from the moment when no leader works (it crashed, stands still, is isolated or stepped down) to the moment
  * when a newly elected one does. An old leader that comes back by itself is no failover, nor is the first election
- * after boot or a planned transfer that succeeds. One that lasts until the end of the measured period is censored. Any other that began
- * before the period is left out. Times are in simulated time.
+ * after boot or a planned transfer that succeeds. One that lasts until the end of the measured period is censored, and so is a
+ * first election that takes the whole period. Any other that began before the period is left out. Times are in simulated time.
  */
 import { createHistogram } from '../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
@@ -19,7 +19,9 @@ export function failoversOf(
     const { led, first, elected, cause, term, splitVotes } = episode;
     const isOpen = led === undefined || led > end;
     const isPlanned = cause === 'leadership transfer' && episode.suspected === undefined && splitVotes === 0;
-    if (first || episode.start >= end || (!isOpen && (!elected || isPlanned || episode.start < start))) return [];
+    const isNeverLed = isOpen && episode.start <= start;
+    if ((first && !isNeverLed) || episode.start >= end || (!isOpen && (!elected || isPlanned || episode.start < start)))
+      return [];
     return [
       {
         startSeconds: toSeconds(episode.start),

@@ -1,5 +1,6 @@
 /** What the observers of a run are told about the system that they observe. */
 
+import type { ProcessId } from '../algorithms/environment.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from '../kernel/call-failure.ts';
 import type { NodeId } from '../kernel/observation.ts';
@@ -20,6 +21,7 @@ export interface ObservedStore {
   readonly name: string;
   /** The nodes of its voters at boot. */
   readonly voters: readonly NodeId[];
+  readonly nodeOf?: (process: ProcessId) => NodeId;
   /** Replicated by a scheme, and not by consensus. */
   readonly scheme?: true;
   /** For a leaderless scheme: see `ReplicationScheme.writesNeed`. */

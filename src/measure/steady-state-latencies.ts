@@ -112,6 +112,6 @@ const keyOf = (state: string, client: string, f: string): string => [state, clie
 
 const senderOf = ({ client, zone }: OperationObservation): string => client + SEPARATOR + zone;
 
-/** Whether an event is routine work that replicas do in every steady state. */
+/** Whether an event is routine work that replicas do in every steady state, or only marks the time of a transfer. */
 export const isUpkeep = ({ event }: ProtocolObservation): boolean =>
-  event.type === 'compacted' || (event.type === 'snapshot' && event.action === 'taken');
+  event.type === 'compacted' || event.type === 'catch-up' || (event.type === 'snapshot' && event.action === 'taken');

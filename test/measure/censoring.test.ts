@@ -17,6 +17,7 @@ const scenario = (...lines: string[]): string => ['name: cut off\nduration: 1min
 /** By the metrics that the end of the run cuts off. */
 const CUT_OFF: Record<string, string> = {
   'failover.max failover.s.p50': scenario(`services: {s: {${RAFT}}}`, 'faults: [{crash: nodes of s, at: 50s}]'),
+  'failover.s.max': scenario(`services: {s: {${RAFT}}}`, 'warmup: 0s', 'faults: [{crash: s-1 and s-2, at: 0s}]'),
   'queues.s.drainTime queues.s.latency.p99 queues.s.maxAge': scenario(QUEUE, 'faults: [{stop: nodes of w, at: 30s}]'),
   'batches.s.wait.all.max batches.s.response.all.p50': scenario(
     'services: {s: {kind: batch, instances: 1, scheduler: random}}',
@@ -154,3 +155,27 @@ it.each(['stop', 'pause', 'isolate'])(
     expect(expectations).toMatchObject([{ pass: true }]);
   },
 );
+
+describe.each(['quorum', 'epaxos'])('the catch-up of a replica of %s over a slow link', (replication) => {
+  const expectationsWith = (slowFor: string, laterFault = '') =>
+    resultOfText(
+      scenario(
+        `services: {s: {kind: replicated-store, instances: 3, replication: ${replication}}}`,
+        'clients: {users: {target: s, arrivals: {constant: 2/s}, mix: {write: 100%}, keys: {uniform: 1000}, valueSize: 10kB}}',
+        `faults: [{stop: s-3, at: 1s, for: 29s}, {bandwidth: [s-3, rest], rate: 30kB/s, at: 29s, for: ${slowFor}}, ${laterFault}]`,
+        'expect: [stores.s.catchUpSeconds < 1h, stores.s.catchUpSeconds > 2s]',
+      ),
+    ).expectations;
+
+  it('is censored if it does not end', () => {
+    expect(expectationsWith('1min')).toMatchObject([{ pass: false, censored: true }, { pass: true }]);
+  });
+
+  it('is not measured if the replica goes down again', () => {
+    expect(expectationsWith('1min', '{crash: s-3, at: 40s}')).toMatchObject([{ pass: false }, { pass: false }]);
+  });
+
+  it('includes the transfers that timed out', () => {
+    expect(expectationsWith('8s')).toMatchObject([{ pass: true }, { pass: true }]);
+  });
+});

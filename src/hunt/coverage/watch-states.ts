@@ -85,6 +85,7 @@ export function watchStates(trace: Pick<Trace, 'subscribe'>, met: (state: number
   };
 
   trace.subscribe('protocol', ({ process, node, event }) => {
+    if (event.type === 'catch-up') return;
     note(replicaOf(process, node), event);
     look();
   });

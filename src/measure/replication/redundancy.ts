@@ -11,7 +11,17 @@ import type { NodeId } from '../../kernel/observation.ts';
 import { sum } from '../aggregate-runs.ts';
 import type { StoreWatch } from './watch-stores.ts';
 
-export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = voters.length, replicaSets, period }) => {
+/** An unfinished transfer to a lagging replica. */
+interface Transfer {
+  /** The node that reports it. */
+  readonly node: NodeId;
+  readonly peer: ProcessId;
+  readonly firstAttemptAt: Micros;
+  readonly lastAttemptAt: Micros;
+}
+
+export const watchRedundancy: StoreWatch = (trace, store) => {
+  const { name, voters, copies = voters.length, replicaSets, period } = store;
   const down = new Set<NodeId>();
   const nodeOf = new Map<ProcessId, NodeId>();
   const inPeriod = (time: Micros): Micros => Math.min(Math.max(time, period.start), period.end);
@@ -25,6 +35,8 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
 
   /** When each running node was last restarted or freed of a fault. */
   const returned = new Map<NodeId, Micros>();
+  /** By reporting process and peer. */
+  const transfers = new Map<string, Transfer>();
 
   const copiesNow = (): number => {
     const runs = (node: NodeId | undefined): boolean => node === undefined || !down.has(node);
@@ -46,6 +58,9 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
     if (change === 'start' || change === 'restart') down.delete(node);
     else if (change === 'crash' || change === 'stop' || change === 'halt') down.add(node);
     else return;
+    for (const [key, transfer] of transfers) {
+      if (transfer.node === node || store.nodeOf?.(transfer.peer) === node) transfers.delete(key);
+    }
     if (change === 'restart') returned.set(node, time);
     look(time);
   });
@@ -62,10 +77,21 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
       epoch = event.index;
       members = event.membership.voters;
       look(time);
-    } else if (event.type === 'caught-up' && inPeriod(time) === time) {
+    } else if (event.type === 'catch-up' && time <= period.end) {
+      const { peer, phase } = event;
+      const key = `${process} ${peer}`;
+      const firstAttemptAt = transfers.get(key)?.firstAttemptAt ?? time;
+      const isPeerDown = down.has(store.nodeOf?.(peer) ?? node);
+      if (phase === 'started' && !isPeerDown) transfers.set(key, { node, peer, firstAttemptAt, lastAttemptAt: time });
+      else transfers.delete(key);
+    } else if (event.type === 'caught-up' && time <= period.end) {
+      const key = `${process} ${event.peer}`;
+      const { firstAttemptAt = 0, lastAttemptAt = 0 } = transfers.get(key) ?? {};
+      transfers.delete(key);
+      if (time < period.start) return;
       caughtUp.count++;
       caughtUp.bytes += event.bytes;
-      caughtUp.time += event.took;
+      caughtUp.time += lastAttemptAt - firstAttemptAt + event.took;
     }
   });
 
@@ -75,6 +101,7 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
     const unfinished = voters
       .filter((node) => !down.has(node) && members?.every((member) => nodeOf.get(member) !== node))
       .map((node) => period.end - (returned.get(node) ?? period.end))
+      .concat([...transfers.values()].map(({ firstAttemptAt }) => period.end - firstAttemptAt))
       .filter((length) => length > 0);
     const all = count + unfinished.length;
     return {

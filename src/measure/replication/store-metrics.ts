@@ -33,7 +33,7 @@ export const STORE_METRICS = { ...COPY_METRICS, ...ORDERING_METRICS } as const;
 
 export type StoreFigure = keyof typeof STORE_METRICS;
 export type StoreFigures = Readonly<Partial<Record<StoreFigure, number>>> & {
-  /** A replica that had returned was not a member again by the end of the run. */
+  /** A replica that had returned had not caught up by the end of the run. */
   readonly isCatchingUp?: true;
 };
 

@@ -1,4 +1,5 @@
 /** Watches the stores of a run that are replicated by a scheme. */
+import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
@@ -21,6 +22,8 @@ export interface WatchedStore {
   readonly ordersByDependencies?: boolean;
   /** Nodes of its replicas. */
   readonly voters: readonly NodeId[];
+  /** Locates a replica, which may never report an event of its own. */
+  readonly nodeOf?: (process: ProcessId) => NodeId;
   /** The number of replicas that keep each key. Absent: all. */
   readonly copies?: number;
   /** The groups of nodes that keep the same keys. Absent: any `copies` of them may be such a group. */

@@ -19,8 +19,8 @@ export interface CatchUp {
   /** The row that was asked last, and when its next chunk counts as lost. Undefined: no transfer is in flight. */
   source: number;
   expiresAt: Micros | undefined;
-  /** The transfers since this replica fell behind. */
-  total: { readonly since: Micros; until: Micros; bytes: number } | undefined;
+  /** The transfers since this replica fell behind, and what the others had committed then. */
+  total: { readonly since: Micros; readonly target: Vector; until: Micros; bytes: number } | undefined;
 }
 
 export function progressOf({ instances }: EpaxosReplica, kind: ProgressReport['kind']): ProgressReport {
@@ -61,8 +61,11 @@ export function fetchIfBehind(replica: EpaxosReplica): void {
   if (catchUp.expiresAt !== undefined && now < catchUp.expiresAt) return;
   catchUp.expiresAt = undefined;
   if (!isBehind) {
+    // The replicas that are ahead may only have gone silent.
+    if (catchUp.total && exceeds(catchUp.total.target, instances.committed)) return;
     const { since = 0, until = 0, bytes = 0 } = catchUp.total ?? {};
     if (bytes > 0) environment.observe({ type: 'caught-up', peer: environment.self, bytes, took: until - since });
+    else if (catchUp.total) environment.observe({ type: 'catch-up', peer: environment.self, phase: 'cancelled' });
     catchUp.total = undefined;
     return;
   }
@@ -71,7 +74,8 @@ export function fetchIfBehind(replica: EpaxosReplica): void {
   );
   if (ahead.length === 0) return;
   catchUp.source = (ahead.find(({ row }) => row > catchUp.source) ?? ahead[0]).row;
-  catchUp.total ??= { since: now, until: now, bytes: 0 };
+  if (!catchUp.total) environment.observe({ type: 'catch-up', peer: environment.self, phase: 'started' });
+  catchUp.total ??= { since: now, target: catchUp.due, until: now, bytes: 0 };
   fetch(replica);
 }
 
@@ -120,9 +124,12 @@ export function onChunk(replica: EpaxosReplica, from: number, { bytes, remaining
     if (instance !== undefined) onCommit(replica, instance, value);
   }
   if (snapshot !== undefined) compact(replica);
-  if (from !== catchUp.source || catchUp.expiresAt === undefined || catchUp.total === undefined) return;
-  catchUp.total.bytes += bytes;
+  if (catchUp.total === undefined) return;
+  // A chunk that arrives after its timeout can still complete the catch-up.
   catchUp.total.until = environment.now();
+  const isAwaited = from === catchUp.source && catchUp.expiresAt !== undefined;
+  if (isAwaited || catchUp.total.bytes === 0) catchUp.total.bytes += bytes;
+  if (!isAwaited) return;
   if (remaining > 0) fetch(replica, remaining);
   else catchUp.expiresAt = undefined;
 }

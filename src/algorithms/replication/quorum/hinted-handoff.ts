@@ -85,8 +85,10 @@ export function createHintedHandoff(
     const { begunAt = now, bytes: sent = 0 } = before ?? {};
     if (chosen.length === 0) {
       if (sent > 0) environment.observe({ type: 'caught-up', peer: home, bytes: sent, took: now - begunAt });
+      else environment.observe({ type: 'catch-up', peer: home, phase: 'cancelled' });
       return;
     }
+    if (before === undefined) environment.observe({ type: 'catch-up', peer: home, phase: 'started' });
     const token = newToken();
     deliveries.set(home, { token, hints: chosen, sentAt: now, begunAt, bytes: sent + bytes });
     send(home, { kind: 'quorum/write', entries, token });
