@@ -4,19 +4,24 @@ import type { RunResult } from '../../../src/measure/result.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 
-/** Returns the result, and how often each update was sent to n1 after `from` seconds. */
-function run(text: string, from = 0): { result: RunResult; sent: Map<number, number> } {
+/** Returns the result, the last leader, and how often each update was sent to n1 after `from` seconds. */
+function run(text: string, from = 0): { result: RunResult; leader: string; sent: Map<number, number> } {
   const parsed = parseScenario({ name: 'test.yaml', text: `name: test\n${text}`, sha256: '' });
   if (!parsed.ok) throw new Error(parsed.problems.map(({ message }) => message).join('\n'));
   const sent = new Map<number, number>();
+  let leader = '';
   const result = runScenario(parsed.scenario, 1, {
-    watch: (trace) =>
+    watch: (trace) => {
+      trace.subscribe('protocol', ({ node, event }) => {
+        if (event.type === 'role' && event.role === 'leader') leader = `n${node + 1}`;
+      });
       trace.subscribe('message', ({ type, time, toNode, message }) => {
         if (type !== 'send' || time < from * 1e6 || toNode !== 0 || !('updates' in message)) return;
         for (const { index } of message.updates as { index: number }[]) sent.set(index, (sent.get(index) ?? 0) + 1);
-      }),
+      });
+    },
   }) as RunResult;
-  return { result, sent };
+  return { result, leader, sent };
 }
 
 const SCHEMES = [
@@ -58,14 +63,15 @@ faults: [{partition: [zone east, rest], at: 1s, for: 3s}]`,
   });
 
   it.each(['n2', 'n3'])('transfers leadership to %s within milliseconds and refuses no write', (heir) => {
-    const { result } = run(`duration: 16s
+    const { result, leader } = run(`duration: 16s
 warmup: 1s
 topology: {nodes: 3, node: {disk: {write: 0s, fsync: 1ms}}}
 ${store('', `, operations: [{at: 2.1s, transfer-leadership: ${heir}}]`)}
 clients:
   app: {target: db, arrivals: {constant: 10/s}, mix: {write: 100%}, retry: none}
   burst: {target: db, retry: none, operations: [${Array.from({ length: 40 }, (_, i) => `{at: ${2_099_000 + 300 * i}us, write: k}`)}]}`);
-    expect(result.failovers).toHaveLength(1);
+    expect(leader).toBe(heir);
+    expect(result.failovers).toEqual([]);
     expect(result.availability.requests).toBe(1);
     expect(result.stores?.db).toMatchObject({ singleCopySeconds: 0, lostWrites: 0 });
     expect(Math.max(result.latency['app.write'].max, result.latency['burst.write'].max)).toBeLessThan(0.05);

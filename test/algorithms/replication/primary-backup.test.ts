@@ -79,7 +79,7 @@ describe('primary–backup replication', () => {
   it('waits for an operator where fail-over is manual', () => {
     const options = ', failover: manual';
     const faults = '{crash: n1, at: 1s, for: 4s}';
-    expect(run({ options, faults }).failovers).toEqual([]);
+    expect(run({ options, faults }).failovers).toMatchObject([{ seconds: 4, censored: true }]);
     const [failover] = run({ options, faults, operations: '{at: 3s, transfer-leadership: n3}' }).failovers;
     expect(failover.seconds).toBeGreaterThan(1.9);
     expect(failover.seconds).toBeLessThan(2.5);
