@@ -13,7 +13,7 @@ import type { ImportedCall, ImportedSystem, Workload } from '../system.ts';
 import { respelled, workloadNamed } from './match-workloads.ts';
 import { type Callee, type CalleeOf, type EndpointProfile, LINK_LATENCY, profileEndpoint } from './profile-endpoint.ts';
 import { externalLines, type LinesContext, poolLines } from './recorded-lines.ts';
-import { type Survey, surveyTraces, type TracedEndpoint, type TracedService } from './survey.ts';
+import { surveyTraces, type TracedEndpoint, type TracedService, type TraceSurvey } from './survey.ts';
 import { isEntry, TracedGraph } from './traced-graph.ts';
 import { clientLines, trafficOf } from './traffic.ts';
 
@@ -33,7 +33,7 @@ const UNDEPLOYED: ImportedSystem = {
 function calleesOf(
   caller: TracedService,
   graph: TracedGraph,
-  survey: Survey,
+  survey: TraceSurvey,
   operationOf: (span: number) => string,
 ): CalleeOf {
   const targets = new Set(graph.callsOf(graph.indexOf(caller)).map(({ target }) => target));
@@ -74,7 +74,7 @@ function untracedCalls(caller: number, graph: TracedGraph): ImportedCall[] {
   });
 }
 
-function qualityWarnings(trees: SpanTrees, { used, skewed, routine }: Survey): string[] {
+function qualityWarnings(trees: SpanTrees, { used, skewed, routine }: TraceSurvey): string[] {
   const { length, invalid } = trees.table;
   const defects = [...defectsOf(trees), ...(routine > 0 ? [`health checks and scrapes (${routine})`] : [])];
   const lost =

@@ -27,7 +27,7 @@ export interface TracedEndpoint {
   readonly sampling: number[];
 }
 
-export interface Survey {
+export interface TraceSurvey {
   readonly services: readonly TracedService[];
   /** Undefined for a call that is not modelled. */
   targetOf(call: SpanCall): TracedEndpoint | undefined;
@@ -91,7 +91,7 @@ function clientsOnly({ table, parent, firstChild }: SpanTrees): (span: number) =
 const count = <Key>(counts: Map<Key, number>, key: Key): void => void counts.set(key, (counts.get(key) ?? 0) + 1);
 
 /** `isDeployed`: whether deployment files know a host. Other unnamed hosts are one peer for each caller. */
-export function surveyTraces(trees: SpanTrees, isDeployed: (host: string) => boolean): Survey {
+export function surveyTraces(trees: SpanTrees, isDeployed: (host: string) => boolean): TraceSurvey {
   const { table, parent, roots } = trees;
   const { service, kind } = table;
   const [operationOf, isClient] = [endpointNames(trees), clientsOnly(trees)];

@@ -3,7 +3,7 @@ import { checkWorkloadCount, printable } from '../import-error.ts';
 import { softwareOf } from '../known-images.ts';
 import { bareWorkload, type ImportedCall, type Workload } from '../system.ts';
 import { matchWorkloads } from './match-workloads.ts';
-import type { Survey, TracedService } from './survey.ts';
+import type { TracedService, TraceSurvey } from './survey.ts';
 
 interface Edge {
   readonly caller: TracedService;
@@ -27,7 +27,7 @@ export class TracedGraph {
   private readonly matched: Map<TracedService, number>;
   private readonly calls = new Map<number, ImportedCall[]>();
 
-  constructor(survey: Survey, deployed: readonly Workload[]) {
+  constructor(survey: TraceSurvey, deployed: readonly Workload[]) {
     checkWorkloadCount(survey.services.length);
     this.workloads = [...deployed];
     const tools = survey.services.filter(

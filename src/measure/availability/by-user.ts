@@ -25,7 +25,7 @@ import { ExtrapolatedUsers } from './extrapolated-users.ts';
 import type { UptimeCurve } from './uptime-curve.ts';
 
 const CALIBRATION = 1 << 20;
-const INACTIVITY_PERCENTILE = 0.99;
+export const INACTIVITY_PERCENTILE = 0.99;
 const UNKNOWN: Micros = -1;
 
 /** 1 up, −1 down, 0 inactive. */

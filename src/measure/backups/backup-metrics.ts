@@ -14,7 +14,7 @@ export interface RunRestore {
   readonly replaying: number;
 }
 
-export type RecoveryTimes = Omit<RunRestore, 'rpo' | 'rolledBack'>;
+export type RestoreTimes = Omit<RunRestore, 'rpo' | 'rolledBack'>;
 
 export interface RunBackupJob {
   /** The seconds so far of a backup that was running at the end, if that is longer than every completed one. */
@@ -45,7 +45,7 @@ export interface RunBackups {
   readonly lackedRoom?: number;
   readonly restores: readonly RunRestore[];
   /** The times of the unresolved damage, up to the end of the run. Absent: none. */
-  readonly unfinished?: readonly RecoveryTimes[];
+  readonly unfinished?: readonly RestoreTimes[];
 }
 
 const METRICS = {
@@ -91,9 +91,9 @@ function summarizeRestores(restores: readonly RunRestore[]): BackupSummary {
   };
 }
 
-function summarizeTimes(restores: readonly RecoveryTimes[]): BackupSummary {
+function summarizeTimes(restores: readonly RestoreTimes[]): BackupSummary {
   if (restores.length === 0) return {};
-  const mean = (key: keyof RecoveryTimes): number => sum(restores, (restore) => restore[key]) / restores.length;
+  const mean = (key: keyof RestoreTimes): number => sum(restores, (restore) => restore[key]) / restores.length;
   return {
     rto: mean('rto'),
     detecting: mean('detecting'),

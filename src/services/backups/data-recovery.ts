@@ -10,7 +10,7 @@ import { type RandomStream, randomStream } from '../../core/random/random-stream
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { RecoveryTimes, RunBackups, RunRestore } from '../../measure/backups/backup-metrics.ts';
+import type { RestoreTimes, RunBackups, RunRestore } from '../../measure/backups/backup-metrics.ts';
 import type { FaultSource } from '../../measure/causes/fault-sources.ts';
 import type { LostData } from '../lost-data.ts';
 import type { RequestGate } from '../request-gate/request-gate.ts';
@@ -256,7 +256,7 @@ const measureRestore = (restore: Restore, point: Micros, now: Micros): RunRestor
 function recoveryTimes(
   { damage, start, transferredAt }: Pick<Restore, 'damage' | 'start' | 'transferredAt'>,
   now: Micros,
-): RecoveryTimes {
+): RestoreTimes {
   const detected = Math.min(now, damage.time + damage.detect);
   const transferred = transferredAt ?? now;
   return {

@@ -9,13 +9,13 @@ import type { Disturbance, DisturbanceType } from '../fault-schedule/disturbance
 import type { Schedule } from '../fault-schedule/schedule.ts';
 import { cutEpisodes, type ScheduledIncident } from './episodes.ts';
 import type { RecoveryTimes } from './recovery-times.ts';
-import type { Placement, Stratifier, StratumLabel } from './stratify.ts';
+import type { ExcerptPlacement, Stratifier, StratumLabel } from './stratify.ts';
 
 /** The runs are dealt into this many groups, whose differences show the error of the counts. */
 export const GROUPS = 10;
 
 /** An incident, or an episode of several incidents. */
-export interface Candidate {
+export interface SampleCandidate {
   /** A hash that it keeps if the schedule is cut again, and in other variants. */
   readonly id: number;
   readonly run: number;
@@ -25,7 +25,7 @@ export interface Candidate {
   readonly parts: readonly { readonly key: string; readonly size: number; readonly disturbances: ScheduledIncident }[];
 }
 
-/** The sums of `Placement` over all drawn runs. */
+/** The sums of `ExcerptPlacement` over all drawn runs. */
 export interface CountedStratum {
   readonly label: StratumLabel;
   count: number;
@@ -35,7 +35,7 @@ export interface CountedStratum {
   /** By group of runs. */
   readonly sizes: Float64Array;
   /** All of its members in the first runs. */
-  readonly candidates: Candidate[];
+  readonly candidates: SampleCandidate[];
   /** The last of those runs; Infinity while it takes further candidates. */
   lastRun: number;
 }
@@ -107,10 +107,10 @@ export class Census {
   }
 
   private add(
-    { label, size, length, shared, outage }: Placement,
+    { label, size, length, shared, outage }: ExcerptPlacement,
     id: number,
     disturbances: readonly Disturbance[],
-    parts: Candidate['parts'],
+    parts: SampleCandidate['parts'],
   ): void {
     const { runs: run, timeline } = this;
     let stratum = this.strata.get(label.key);

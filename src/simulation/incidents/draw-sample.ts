@@ -7,10 +7,10 @@ import { mix32, mixIn, murmur3 } from '../../core/hash.ts';
 import { ln } from '../../core/maths/ln.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
-import type { Candidate } from './census.ts';
+import type { SampleCandidate } from './census.ts';
 import type { LoadLevel } from './load-levels.ts';
 
-export interface DrawnSample extends Omit<Candidate, 'id'> {
+export interface DrawnSample extends Omit<SampleCandidate, 'id'> {
   readonly seed: number;
   /** In the long run: the start of the first disturbance, or the middle of a sample of steady time. */
   readonly moment: Micros;
@@ -22,7 +22,7 @@ const WORDS = 0x1_0000_0000;
  * Draws with replacement, and with chances in proportion to size. Each candidate has a Poisson process whose rate is its size, and the
  * samples are the first arrivals of all these processes (permanent random numbers).
  */
-export function drawCandidates(candidates: readonly Candidate[], count: number, seed: number): DrawnSample[] {
+export function drawCandidates(candidates: readonly SampleCandidate[], count: number, seed: number): DrawnSample[] {
   const salt = murmur3(`incidents/${seed}`);
   const taken = candidates.map(() => 0);
   const hashOf = (i: number): number => mix32(mixIn(mixIn(salt, candidates[i].id), taken[i])) >>> 0;

@@ -3,6 +3,7 @@
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { longestAccessCache } from '../../scenario/secured-services.ts';
+import { breakersOf } from '../../services/calls/service-limits.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { Disturbance, DisturbanceType } from '../fault-schedule/disturbance.ts';
 import type { SampleOutcome } from './run-sample.ts';
@@ -11,10 +12,15 @@ const RECOVERY_MIN: Micros = 2 * MINUTE;
 /** Other incidents may take longer than the slowest sample, most of all if they wait for a repair. */
 const MARGIN = { usual: 1.25, open: 2 };
 
-/** The longest time for which one of these services depends on its past. Default: all services. */
-export function memoryOf({ services, security }: Scenario, names?: readonly string[]): Micros {
+/** The longest time for which one of these services, or a caller of it, depends on its past. Default: all services. */
+export function memoryOf({ services, clients, security }: Scenario, names?: readonly string[]): Micros {
   const own = services.filter(({ name }) => names?.includes(name) ?? true);
-  return Math.max(longestAccessCache({ security }), ...own.map((spec) => kindOf(spec).failures?.memory?.(spec) ?? 0));
+  const breakers = own.flatMap((spec) => breakersOf(spec, { clients, services }).map(({ open }) => open));
+  return Math.max(
+    longestAccessCache({ security }),
+    ...breakers,
+    ...own.map((spec) => kindOf(spec).failures?.memory?.(spec) ?? 0),
+  );
 }
 
 /** For how long a repair action counts against the budget and the cool-down of its rule. */

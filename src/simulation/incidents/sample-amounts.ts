@@ -12,6 +12,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { endpointsOfClient } from '../../workload/client.ts';
 import type { SampleTask } from './run-sample.ts';
 import { sumOf } from './sums.ts';
+import { type ClientLoss, downtimeOfRareUsers } from './user-downtime.ts';
 import { shareIn, type TimeWindow, type WindowCounts } from './watch-windows.ts';
 
 /**
@@ -105,6 +106,27 @@ function addRequests(
   return lostInRun;
 }
 
+/** Empty if a client has a closed loop. */
+function openLoopLosses(
+  { scenario, scales, rates = [] }: SampleTask,
+  seconds: number,
+  all: readonly WindowCounts[],
+): ClientLoss[] {
+  if (scenario.clients.some(({ kind }) => kind === 'closed')) return [];
+  return scenario.clients.flatMap((client, index) => {
+    if (client.kind !== 'open') return [];
+    const own = all.filter(({ caller }) => caller.client === client.name);
+    const made = scales[client.name] * sumOf(own, (each) => each.made);
+    // Users who call again within the sample do so at the rate of that time of day.
+    const isLocal = client.arrivals.kind === 'diurnal' && made > client.users;
+    return {
+      users: client.users,
+      rate: isLocal ? made / seconds : (rates[index] ?? 0),
+      lost: scales[client.name] * sumOf(own, lostOf),
+    };
+  });
+}
+
 export function amountsOf(
   task: SampleTask,
   result: RunResult,
@@ -140,7 +162,8 @@ export function amountsOf(
   if (ofLost > 0)
     add(
       'userDown',
-      ((1 - (result.availability.userUptime ?? 1)) * toSeconds(duration) * lostInRun) / (failed + unknown),
+      downtimeOfRareUsers(openLoopLosses(task, seconds, all)) ??
+        ((1 - (result.availability.userUptime ?? 1)) * toSeconds(duration) * lostInRun) / (failed + unknown),
     );
   for (const row of result.lostRequests ?? []) add(`lost\n${attributionKey(row)}`, ofLost * row.count);
   for (const [service, errors] of Object.entries(result.errorsByService ?? {}))

@@ -114,14 +114,17 @@ describe('the interval of an estimate covers the loss of', () => {
       {
         services: {
           web: { kind: 'cache', instances: 1, origin: 'db', capacity: 1000 },
-          db: { kind: 'external', availability: '99%', meanOutage: '2min', duringOutage: 'error' },
+          db: WEB,
         },
         clients: { users: { ...users, arrivals: { poisson: '0.02/s' }, keys: { uniform: 100 } } },
-        faults: [{ flush: 'nodes of web', every: '5d' }],
+        faults: [
+          { flush: 'nodes of web', at: '24h', every: '5d' },
+          { kill: 'nodes of db', at: '25h', every: '5d', for: '1h' },
+        ],
       },
       'lost',
-      // Each flush causes 100 fills, of which 1 % fail.
-      72,
+      // An outage has 72 requests, and follows as many requests for 100 keys.
+      73 * 72 * Math.exp(-72 / 100),
     ],
     [
       'outages of an authorizer whose answers are cached',
@@ -133,6 +136,26 @@ describe('the interval of an estimate covers the loss of', () => {
       'down',
       // The answer expires in half of the outages, after half of their time.
       (12.15 * HOUR) / 4,
+    ],
+    [
+      'users who call less often than a sample lasts',
+      {
+        services: { web: { kind: 'queue', instances: 1, capacity: 72 }, worker: { ...WEB, consumes: 'web' } },
+        clients: { users: { ...users, arrivals: { constant: '0.02/s' } } },
+        faults: [{ kill: 'nodes of worker', every: '30d', for: '2h' }],
+      },
+      'userDown',
+      // The queue is full after an hour.
+      12 * HOUR,
+    ],
+    [
+      'a circuit breaker that stays open for hours',
+      {
+        clients: { users: { ...users, circuitBreaker: { minimum: 1, window: '1s', open: '4h' } } },
+        faults: [{ kill: 'nodes of web', every: '30d', for: '1min' }],
+      },
+      'lost',
+      12 * 4 * HOUR * 0.2,
     ],
     [
       'certificates that expire',

@@ -5,14 +5,14 @@ import type { ObserveContext } from '../../../services/service-kind.ts';
 import type { FileSystem } from '../install-file-system.ts';
 
 /** Means over the machines that have called the file system, in 0..1. */
-export interface Reach {
+export interface ReachableShares {
   /** The share of the blocks of which a machine reaches enough fragments, and the metadata leader. */
   readonly readable: number;
   /** Whether it reaches enough servers for a write, and the metadata leader. */
   readonly writable: number;
 }
 
-const WHOLE: Reach = { readable: 1, writable: 1 };
+const WHOLE: ReachableShares = { readable: 1, writable: 1 };
 
 /** A survey visits every block, so one that repair may have outdated is repeated only this often in a run. */
 const SURVEYS = 400;
@@ -20,10 +20,12 @@ const SURVEYS = 400;
 export function watchCallersReach(
   { spec, blocks, metadata }: FileSystem,
   { cluster, trace, period }: ObserveContext,
-): () => Reach {
+): () => ReachableShares {
   const { state } = blocks.current();
   const callers = new Set<NodeId>();
-  let known: { readonly reach: Reach; readonly until: number; readonly leader: NodeId | undefined } | undefined;
+  let known:
+    | { readonly reach: ReachableShares; readonly until: number; readonly leader: NodeId | undefined }
+    | undefined;
   trace.subscribe('operation', ({ service, node }) => {
     if (service !== spec.name || callers.has(node)) return;
     callers.add(node);
@@ -32,7 +34,7 @@ export function watchCallersReach(
   trace.subscribe('node', () => (known = undefined));
   cluster.watchControls(() => (known = undefined));
 
-  const reachOf = (caller: NodeId, leader: NodeId | undefined): Reach => {
+  const reachOf = (caller: NodeId, leader: NodeId | undefined): ReachableShares => {
     const isCut = (node: NodeId): boolean => cluster.isCutOff(caller, node) || cluster.isCutOff(node, caller);
     if (leader !== undefined && isCut(leader)) return { readable: 0, writable: 0 };
     if (!spec.nodes.some(isCut)) return WHOLE;

@@ -1,0 +1,32 @@
+/**
+ * The downtime by user in a sample whose users call seldom. A user stays down until the next request, which the sample would cut off.
+ * Open-loop requests do not depend on outcomes, so each lost one stands for a mean gap between the requests of a user.
+ */
+
+import { complementOfExp } from '../../core/maths/complement-of-exp.ts';
+import { INACTIVITY_PERCENTILE } from '../../measure/availability/by-user.ts';
+import { sumOf } from './sums.ts';
+
+export interface ClientLoss {
+  readonly users: number;
+  /** Requests per second, of all its users. */
+  readonly rate: number;
+  readonly lost: number;
+}
+
+/** With shorter gaps, the time that a sample simulates after a failure includes the user's next request. */
+const SELDOM_SECONDS = 10;
+const CUTOFF_STEP = 1.05;
+
+/** In seconds of all active users. Undefined if the sample's own measurement holds. */
+export function downtimeOfRareUsers(all: readonly ClientLoss[]): number | undefined {
+  const clients = all.filter(({ rate }) => rate > 0);
+  const gaps = clients.map(({ users, rate }) => users / rate);
+  if (gaps.every((gap) => gap < SELDOM_SECONDS)) return undefined;
+  let cutoff = Math.min(...gaps);
+  const activeShare = ({ users, rate }: ClientLoss): number => complementOfExp((cutoff * rate) / users);
+  while (sumOf(clients, (client) => client.rate * (activeShare(client) - INACTIVITY_PERCENTILE)) < 0)
+    cutoff *= CUTOFF_STEP;
+  const active = (client: ClientLoss): number => client.users * activeShare(client);
+  return sumOf(clients, (client) => (active(client) * client.lost) / client.rate) / sumOf(clients, active);
+}
