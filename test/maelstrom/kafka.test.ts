@@ -25,7 +25,7 @@ const [A, B, C] = [
 describe('the kafka check', () => {
   it.each<[string, Call[]]>([
     ['nothing in sparse, huge offsets', [...SENT, poll(A, B), poll(), poll(C)]],
-    ['nothing in a message that no poll has reached', [...SENT, poll(A)]],
+    ['unseen', [...SENT, poll(A)]],
     ['nothing after a new assignment', [...SENT, poll(A, B), commit(10), assign(10), poll(B, C)]],
     ['nothing in a send of unknown outcome', [send(1, 0, 'info'), send(2, 0, 'info'), poll(A)]],
     ['lost-write', [...SENT, poll(B, C)]],

@@ -9,7 +9,7 @@ import type { Disturbance, DisturbanceType } from '../fault-schedule/disturbance
 import type { Schedule } from '../fault-schedule/schedule.ts';
 import { cutEpisodes, type ScheduledIncident } from './episodes.ts';
 import type { RecoveryTimes } from './recovery-times.ts';
-import type { ExcerptPlacement, Stratifier, StratumLabel } from './stratify.ts';
+import type { Stratifier, StratumLabel, StratumPlacement } from './stratify.ts';
 
 /** The runs are dealt into this many groups, whose differences show the error of the counts. */
 export const GROUPS = 10;
@@ -25,7 +25,7 @@ export interface SampleCandidate {
   readonly parts: readonly { readonly key: string; readonly size: number; readonly disturbances: ScheduledIncident }[];
 }
 
-/** The sums of `ExcerptPlacement` over all drawn runs. */
+/** The sums of `StratumPlacement` over all drawn runs. */
 export interface CountedStratum {
   readonly label: StratumLabel;
   count: number;
@@ -107,7 +107,7 @@ export class Census {
   }
 
   private add(
-    { label, size, length, shared, outage }: ExcerptPlacement,
+    { label, size, length, shared, outage }: StratumPlacement,
     id: number,
     disturbances: readonly Disturbance[],
     parts: SampleCandidate['parts'],

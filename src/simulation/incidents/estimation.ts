@@ -36,7 +36,7 @@ export interface FinishedSample {
 export interface Stratum extends StratumLabel {
   /** Its expected members in a run. */
   readonly count: number;
-  /** The means of `ExcerptPlacement` over its members, with times in seconds. */
+  /** The means of `StratumPlacement` over its members, with times in seconds. */
   readonly size: number;
   readonly length: number;
   readonly shared: number;

@@ -25,7 +25,7 @@ export interface StratumLabel {
   readonly isPooled?: boolean;
 }
 
-export interface ExcerptPlacement {
+export interface StratumPlacement {
   readonly label: StratumLabel;
   /** A positive guess at its loss. Its chance of being simulated is in proportion to this. */
   readonly size: number;
@@ -67,7 +67,7 @@ export class Stratifier {
   }
 
   /** `isFirst`: no earlier disturbance of its run has the type of its first one. A leader may be hit only then, and stay away afterwards. */
-  incident(incident: ScheduledIncident, isFirst: boolean): ExcerptPlacement {
+  incident(incident: ScheduledIncident, isFirst: boolean): StratumPlacement {
     const [{ type, start }] = incident;
     const end = endOf(incident);
     const isHigh = this.levels.isHigh(start, end);
@@ -97,7 +97,7 @@ export class Stratifier {
   }
 
   /** For an episode of several incidents. `disturbances`: all of theirs, in order. */
-  overlap(incidents: readonly ScheduledIncident[], disturbances: readonly Disturbance[]): ExcerptPlacement {
+  overlap(incidents: readonly ScheduledIncident[], disturbances: readonly Disturbance[]): StratumPlacement {
     const owners = new Map(incidents.flatMap((incident) => incident.map((each) => [each, incident] as const)));
     const { worst, outage, at } = this.worstMoment(disturbances, (a, b) => owners.get(a) !== owners.get(b));
     const shared = this.sharedTime(incidents);

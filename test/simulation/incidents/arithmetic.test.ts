@@ -118,13 +118,13 @@ describe('the interval of an estimate covers the loss of', () => {
         },
         clients: { users: { ...users, arrivals: { poisson: '0.02/s' }, keys: { uniform: 100 } } },
         faults: [
-          { flush: 'nodes of web', at: '24h', every: '5d' },
-          { kill: 'nodes of db', at: '25h', every: '5d', for: '1h' },
+          { flush: 'nodes of web', from: '24h', every: '5d' },
+          { kill: 'nodes of db', from: '25h', every: '5d', for: '1h' },
         ],
       },
       'lost',
       // An outage has 72 requests, and follows as many requests for 100 keys.
-      73 * 72 * Math.exp(-72 / 100),
+      72 * 72 * Math.exp(-72 / 100),
     ],
     [
       'outages of an authorizer whose answers are cached',

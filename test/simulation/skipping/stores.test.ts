@@ -71,7 +71,8 @@ describe('a replica that returns', () => {
 
   it.each([
     ['log entries', 'replication: chain'],
-    ['a snapshot', 'replication: craq, options: {snapshotEvery: 600, logKept: 10}'],
+    // The bytes drop at each snapshot, so the random number of writes, about 1,140, must not be near a multiple of the interval.
+    ['a snapshot', 'replication: craq, options: {snapshotEvery: 700, logKept: 10}'],
     ['hints', 'replication: quorum'],
     ['a merged snapshot', 'replication: epaxos, options: {snapshotEvery: 200, logKept: 10}'],
     ['hints within their window', 'replication: quorum, options: {handoff: strict, hintWindow: 3min}'],
