@@ -34,8 +34,12 @@ export const nameAxis = (field: string, sort: string[] | null) => ({
 const PANEL_HEADER = { labelAngle: 0, labelOrient: 'top', labelAnchor: 'start', labelPadding: 6 } as const;
 
 /** The facet that puts a panel for each value of `field` below the last. */
-export const panelsBy = (field: string, sort: string[]) => ({
-  row: { field, type: 'nominal' as const, title: null, sort, header: PANEL_HEADER },
+export const panelsBy = (
+  field: string,
+  sort: string[],
+  header: { readonly labelLimit?: number; readonly labelPadding?: number } = {},
+) => ({
+  row: { field, type: 'nominal' as const, title: null, sort, header: { ...PANEL_HEADER, ...header } },
 });
 
 /** A line of a tooltip. A field with a `format` is a number. */

@@ -36,8 +36,8 @@ export const loadInIncidentsChart: ChartMaker = ({ summary: { estimate } }) => {
     rows,
     spec: {
       data: { name: ROWS },
-      facet: panelsBy('period', [...new Set(rows.map(({ period }) => period))]),
-      spacing: 6,
+      facet: panelsBy('period', [...new Set(rows.map(({ period }) => period))], { labelLimit: 440, labelPadding: -6 }),
+      spacing: 14,
       spec: {
         width: WIDTH,
         height: 16,

@@ -178,7 +178,7 @@ export function scenarioText({ text, overrides, plugins = [], sha256 }: Scenario
 const PLAYGROUND = /^incidents\/play\.html#scene=\d+$/;
 
 /**
- * The table of the classes of incidents on the page, with a link and a command for a typical incident of each. `isBesideIncidents`: whether
+ * The table of the classes of incidents on the page, with a link and a file for a typical incident of each. `isBesideIncidents`: whether
  * the page is in the folder that has the typical incidents.
  */
 export function incidentClasses({ summary: { estimate } }: Result, isBesideIncidents: boolean): Html[] {
@@ -189,13 +189,15 @@ export function incidentClasses({ summary: { estimate } }: Result, isBesideIncid
   const cells = rows.map(([name, ...numbers], i) => {
     const { page = '', file } = classes[i].replay ?? {};
     const link = isBesideIncidents && PLAYGROUND.test(page) ? html`<a href="${page}">${name}</a>` : name;
-    return [link, ...numbers, ...(replays ? [file === undefined ? '' : html`<code>fivenines run ${file}</code>`] : [])];
+    return [link, ...numbers, ...(replays ? [file === undefined ? '' : html`<code>${file}</code>`] : [])];
   });
   return [
     renderTable([...columns, ...(replays ? [{ title: 'replay', kind: 'number' } as const] : [])], cells),
     html`<p>${classNotes(estimate, PAGE).join(' ')}</p>`,
     ...(replays
-      ? [html`<p class="quiet">A link plays a typical incident. Run the commands in the folder of result.json.</p>`]
+      ? [
+          html`<p class="quiet">A link plays a typical incident. To replay its file, pass it to <code>fivenines run</code> in the folder of result.json.</p>`,
+        ]
       : []),
   ];
 }
