@@ -18,7 +18,9 @@ export function failoversOf(
   return episodes.flatMap((episode) => {
     const { led, first, elected, cause, term, splitVotes } = episode;
     const isOpen = led === undefined || led > end;
-    const isPlanned = cause === 'leadership transfer' && episode.suspected === undefined && splitVotes === 0;
+    // Redis Sentinel hands over by replacing the member, while the old leader still works.
+    const isHandover = cause === 'leadership transfer' || (cause === 'membership change' && led === episode.start);
+    const isPlanned = isHandover && episode.suspected === undefined && splitVotes === 0;
     const isNeverLed = isOpen && episode.start <= start;
     if ((first && !isNeverLed) || episode.start >= end || (!isOpen && (!elected || isPlanned || episode.start < start)))
       return [];

@@ -21,14 +21,25 @@ faults: [{crash: leader of db, at: [1h, 9h, 17h], for: 1min}]`);
   });
 
   it('changes its leader without a timeout in a maintenance, behind a pool that gets a release', () => {
-    const result = runText(`duration: 3min
+    const leaders = new Set<number>();
+    const result = runText(
+      `duration: 3min
 services:
   api: {kind: pool, instances: 2, serviceTime: 1ms, calls: [{target: db}], releases: [{at: 10s}]}
   ${db}
 clients: {writer: {kind: probe, target: api, every: 500ms}}
-maintenance: {kernel: {at: 10s, nodes: nodes of db, takes: 15s}}`);
+maintenance: {kernel: {at: 10s, nodes: nodes of db, takes: 15s}}`,
+      1,
+      {
+        watch: (trace) =>
+          trace.subscribe('protocol', ({ node, event }) => {
+            if (event.type === 'role' && event.role === 'leader') leaders.add(node);
+          }),
+      },
+    );
     expect(result.violations).toEqual([]);
-    expect(result.failovers).toHaveLength(1);
+    expect(leaders.size).toBe(2);
+    expect(result.failovers).toEqual([]);
     expect(downSeconds(result)).toBeLessThan(leastSeconds);
   });
 });
