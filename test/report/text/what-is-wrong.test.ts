@@ -31,6 +31,22 @@ describe('the brief summary', () => {
     expect(brief(run(services, rest)).split('\nAvailability')[0]).toContain(text);
   });
 
+  it('begins with the jobs of a batch cluster that has stopped, and does not count them as finished', () => {
+    const services = `${STORE}, grid: {kind: batch, instances: 1, scheduler: first-come-first-served}`;
+    const jobs = 'jobs: {reports: {target: grid, arrivals: {constant: 1/s}, runtime: 2s}}';
+    const top = (rest: string): string => brief(run(services, rest)).split('\nAvailability')[0];
+    expect(top(`${jobs}\nfaults: [{crash: nodes of grid, at: 5s}]`)).toMatch(/unfinished at the end.*Jobs +count/s);
+    expect(top(jobs)).not.toContain('Jobs');
+  });
+
+  it.each(['primary-backup', 'chain'])('reports that a %s store without replicas violates liveness', (scheme) => {
+    const result = run(
+      `s: {kind: replicated-store, instances: 3, replication: ${scheme}}`,
+      'faults: [{crash: nodes of s, at: 5s}]\nverify: {liveness: {after: 6s, within: 20s}}',
+    );
+    expect(brief(result).split('\nAvailability')[0]).toContain('liveness');
+  });
+
   it('leaves out healthy queues if another has a warning', () => {
     const result = run(
       `healthy: {kind: queue, instances: 1}, v: {kind: pool, instances: 1, serviceTime: 1ms, consumes: healthy},

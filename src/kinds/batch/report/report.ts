@@ -57,16 +57,18 @@ function classTable(batches: readonly NamedBatch[], medium: Medium): ReportBlock
   const classes = batches.flatMap(({ name, response, wait }) =>
     Object.entries(response).map(([jobClass, times]) => ({ name, jobClass, times, wait: wait[jobClass] })),
   );
+  // Censored times include unfinished jobs.
+  const countHeading = classes.some(({ times }) => times.censored?.length) ? 'count' : 'finished';
   if (medium.isPage || classes.length === 0) {
     const rows = classes.map(
       ({ name, jobClass, times }) => [several ? `${name} ${jobClass}` : jobClass, times] as const,
     );
-    return quantileTable(medium, 'jobs', rows, 'finished');
+    return quantileTable(medium, 'jobs', rows, countHeading);
   }
   type Column = TableColumn<(typeof classes)[number]>;
   const columns: Column[] = [
     ['Jobs', null, ({ name, jobClass }) => (several ? `${plain(name, 6)} ${plain(jobClass, 6)}` : plain(jobClass, 10))],
-    ['finished', null, ({ times }) => medium.count(times.count)],
+    [countHeading, null, ({ times }) => medium.count(times.count)],
     ['wait p50', null, ({ wait }) => (wait === undefined ? '' : timeText(wait, 'p50'))],
     ...(['p50', 'p90', 'p99', 'max'] as const).map((at): Column => [at, null, ({ times }) => timeText(times, at)]),
   ];
@@ -109,9 +111,16 @@ export const batchReport: KindReport = {
     blocks({ summary }, medium) {
       const batches = named(summary.batches);
       if (batches.length === 0) return [];
-      const notes = batches.map((batch) => {
+      const notes = batches.map((batch): ReportBlock => {
         const text = medium.isPage ? '' : remarks(batch, medium);
-        return text !== '' && { text, subject: batches.length > 1 ? batch.name : undefined };
+        const hasBacklog = Object.values(batch.response).some(({ censored }) => censored?.includes('p90'));
+        return (
+          text !== '' && {
+            text,
+            tone: hasBacklog ? 'warning' : undefined,
+            subject: batches.length > 1 ? batch.name : undefined,
+          }
+        );
       });
       return [clusterTable(batches, medium), ...notes, classTable(batches, medium)];
     },

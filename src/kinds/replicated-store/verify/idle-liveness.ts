@@ -77,7 +77,10 @@ function busyReplicas(simulation: Simulation, store: ReplicatedStore): string[] 
     .map((node) => `${store.name}@${simulation.scenario.topology.nodes[node].name}`);
 }
 
-/** Whether the leader is gone for good, and too few members are left to replace it. A configuration can shrink to one member. */
+/**
+ * Whether the leader is gone for good, and too few members are left to replace it. A configuration can shrink to one member, so a hunt
+ * that cuts off one replica can strand a correct store. A store that lacks several replicas, or its only one, is not excused.
+ */
 function isStranded(
   simulation: Simulation,
   { spec }: ReplicatedStore,
@@ -87,9 +90,11 @@ function isStranded(
   const scheme = replicationSchemes.get(spec.consensus);
   if (scheme?.configured !== true) return false;
   const clients = simulation.scenario.topology.nodes.filter(({ role }) => role === 'client');
+  const isReachable = (node: NodeId): boolean => clients.some(({ id }) => areConnected(simulation.cluster, id, node));
+  if (spec.voters.filter(isReachable).length < Math.max(1, spec.voters.length - 1)) return false;
   const isUsable = (member: ProcessId): boolean => {
     const node = simulation.cluster.nodeOf(member);
-    return !isBlank(node) && clients.some(({ id }) => areConnected(simulation.cluster, id, node));
+    return !isBlank(node) && isReachable(node);
   };
   if (isUsable(members[0])) return false;
   const needed = scheme.membersNeeded?.(spec.options, members.length).toFailOver ?? 1;
