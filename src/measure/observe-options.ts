@@ -53,6 +53,8 @@ export interface ObserveRunOptions {
   readonly start: Micros;
   readonly end: Micros;
   readonly degradationOf: DegradationOf;
+  /** Whether a kind of fault only moves the wall clock. Absent: none does. */
+  readonly onlyMovesWallClock?: (kind: string) => boolean;
   /** Absent if the scenario has no repair rules. */
   readonly repairs?: ObservedRepairs;
   /** Whether the scenario has planned changes. */

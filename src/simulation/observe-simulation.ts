@@ -1,7 +1,8 @@
 /** The observers of availability on a simulation that was built and has not run yet. */
 
 import { type Micros, toSeconds } from '../core/time.ts';
-import { traitsOfFault } from '../faults/registry.ts';
+import { effectsOfFault, traitsOfFault } from '../faults/registry.ts';
+import { hasOnlyEffects } from '../kernel/fault-effects.ts';
 import type { ObservedAlerts } from '../measure/alerts/watch-alerts.ts';
 import { detectionFamily } from '../measure/detection/detection-metrics.ts';
 import { watchDetection } from '../measure/detection/watch-detection.ts';
@@ -126,6 +127,10 @@ export function observeSimulation(
     },
     objective: scenario.objective,
     changes: plannedChanges(scenario.services, scenario.maintenance).length > 0,
+    onlyMovesWallClock(kind) {
+      const effects = effectsOfFault({ kind });
+      return effects?.clock === 'offset' && hasOnlyEffects(effects, { clock: ['offset'] });
+    },
     degradationOf: (kind) => traitsOfFault({ kind })?.degradation,
     timeline,
     steady,

@@ -75,6 +75,9 @@ export class FailureAttribution {
   }
 
   private confirm(failure: CallFailure | undefined): Blame | undefined {
+    // A required service that is down would have failed the request, however much time had been left.
+    const outage = failure?.followedBy && this.inquire(failure.followedBy)?.byHealth(0, true);
+    if (outage !== undefined) return outage;
     const limit = failure && LIMIT_CAUSES[failure.symptom];
     // The limit is the cause. Its source is whatever delays the calls that hold the connections.
     if (failure && limit)

@@ -13,10 +13,11 @@ export function neighbourhoods(
   system: readonly ObservedService[],
   parts: ReadonlyMap<string, WatchedPart>,
   find: FindSource,
+  onlyMovesWallClock: (kind: string) => boolean = () => false,
 ): (service: string) => Neighbourhood {
   const known = new Map<string, Neighbourhood>();
   return (name) => {
-    const neighbourhood = known.get(name) ?? neighbourhoodOf(name, system, parts, find);
+    const neighbourhood = known.get(name) ?? neighbourhoodOf(name, system, parts, find, onlyMovesWallClock);
     known.set(name, neighbourhood);
     return neighbourhood;
   };
@@ -43,6 +44,7 @@ function neighbourhoodOf(
   system: readonly ObservedService[],
   parts: ReadonlyMap<string, WatchedPart>,
   find: FindSource,
+  onlyMovesWallClock: (kind: string) => boolean,
 ): Neighbourhood {
   const connected = connectedWith(name, system);
   const services = new Set(connected.map((service) => service.name));
@@ -80,7 +82,9 @@ function neighbourhoodOf(
       since - source.start <= reachOf(cause) ||
       source.end <= until ||
       (takesCapacity(source) && hits(source, ownNodes));
-    const accepts = (source: ActingSource): boolean => isNear(source) && isTimely(source);
+    // Timers do not follow the wall clock, so moving it adds no load and takes no capacity.
+    const accepts = (source: ActingSource): boolean =>
+      isNear(source) && isTimely(source) && !(isOfLoad && onlyMovesWallClock(source.kind));
     // The maintenance of a machine begins only when its leader has handed over.
     const isAnnounced = (source: ActingSource): boolean => source.kind === 'maintenance' && hits(source, ownNodes);
     const next =

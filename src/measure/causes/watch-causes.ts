@@ -50,6 +50,7 @@ const movedBy = (failure: CallFailure, shift: Micros): CallFailure => ({
   since: failure.since + shift,
   until: failure.until + shift,
   suspect: failure.suspect && movedBy(failure.suspect, shift),
+  followedBy: failure.followedBy && movedBy(failure.followedBy, shift),
   divertedBy: failure.divertedBy && movedBy(failure.divertedBy, shift),
 });
 

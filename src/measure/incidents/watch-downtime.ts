@@ -45,7 +45,11 @@ export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['t
   const refusals = clients.some(({ probe }) => probe !== undefined) ? watchRefusals(within) : undefined;
   const system = watchSystem(options.system, { trace: within, faults, machines: probes.machines }, period);
   const traceLosses: TraceLosses = (losses) =>
-    indirectSources(losses, neighbourhoods(options.system, system.parts, findSource), end - start);
+    indirectSources(
+      losses,
+      neighbourhoods(options.system, system.parts, findSource, options.onlyMovesWallClock),
+      end - start,
+    );
   const attribution = new FailureAttribution(system.parts, findSource);
   const causes = watchCauses(trace, attribution, clients, period, traceLosses);
 

@@ -178,7 +178,7 @@ export class DownstreamCalls<Job> {
     for (let open = this.oldest; open !== undefined; open = open.newer) {
       const { job, failure } = open.progress;
       if (jobs.call(job) !== call || jobs.from(job) !== from || jobs.attempt(job) !== attempt) continue;
-      return failure ?? this.outOfTime(open.progress, open.since, this.evidenceOf(open));
+      return failure ?? this.outOfTime(open.progress, open.since, this.evidenceOf(open), this.plan.calls[open.index]);
     }
     return this.failures.find((each) => each.call === call && each.from === from && each.attempt === attempt)?.failure;
   }
@@ -285,18 +285,24 @@ export class DownstreamCalls<Job> {
     const { jobs, calls } = this.plan;
     if (calls[index].required) {
       const hasTime = jobs.timeLeft(progress.job, this.environment.now()) > 0;
-      progress.failure ??= hasTime ? { downstream } : this.outOfTime(progress, since, downstream);
+      progress.failure ??= hasTime ? { downstream } : this.outOfTime(progress, since, downstream, calls[index]);
     }
     if (lengthOf(downstream) >= lengthOf(progress.slowest)) progress.slowest = downstream;
   }
 
-  /** Blames the longest wait of a request that has run out of time. `since`: when it made the call that `last` is about. */
-  private outOfTime({ job, slowest }: Progress<Job>, since: Micros, last: CallFailure | undefined): CallsFailure {
+  /** Blames the longest wait of a request that has run out of time. `since`: when it made the `call` that `last` is about. */
+  private outOfTime(
+    { job, slowest }: Progress<Job>,
+    since: Micros,
+    last: CallFailure | undefined,
+    call?: CallSpec,
+  ): CallsFailure {
     const { jobs, simulatedClock } = this.plan;
     const queued = jobs.startedOn(job) - jobs.arrivedOn(job);
     const worked = since - jobs.startedOn(job) - lengthOf(slowest);
     const isLastLongest = last !== undefined && simulatedClock.now - since >= lengthOf(slowest);
-    const downstream = isLastLongest ? last : slowest;
+    const followedBy = call?.required && !call.isFallback ? last : undefined;
+    const downstream = isLastLongest ? last : slowest && { ...slowest, followedBy };
     const waited = isLastLongest ? simulatedClock.now - since : lengthOf(slowest);
     if (downstream !== undefined && waited >= Math.max(queued, worked)) return { downstream };
     return { downstream, delay: queued >= worked ? 'queue' : 'work' };

@@ -59,3 +59,30 @@ it('a majority that needs a replica in a loop of snapshots has the cause replica
   for (const { byCause } of tablesOf(service, faults, WRITES, 'links: {same-zone: {bandwidth: 1MB/s}}'))
     expect([byCause[0].name, shareOf(byCause, 'unknown')]).toEqual(['replica lag', 0]);
 });
+
+it.each(['clock-skew', 'clock-jump'])('an overload is not blamed on a %s', (kind) => {
+  const service = 'kind: pool, waitTime: 700ms, concurrency: 1';
+  for (const { bySource } of tablesOf(service, `{${kind}: n1, by: 1ms, at: 0s}`))
+    expect(shareOf(bySource, 'no fault')).toBe(1);
+});
+
+describe.each(['kind: pool, waitTime: 20ms', STORES[0]])('after an optional call has timed out, with %s', (db) => {
+  const sourcesOf = (timeout: string, faults: string): readonly CauseGroup[] =>
+    resultOfText(`name: optional
+duration: 30s
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 100, calls: [{target: ads, required: false, timeout: ${timeout}, retry: none}, {target: db}]}
+  ads: {kind: pool, instances: 1, serviceTime: 1ms}
+  db: {instances: 1, ${db}}
+clients: {users: {target: web, arrivals: {constant: 5/s}, timeout: 1s, retry: none}}
+faults: [{name: optional, pause: nodes of ads, at: 1s}, ${faults}]`).summary.causes!.lostRequests.bySource;
+
+  it('a required service that is down gets the blame', () => {
+    const sources = sourcesOf('700ms', '{name: required, pause: nodes of db, at: 5s}');
+    expect(shareOf(sources, 'required')).toBeGreaterThan(0.95);
+  });
+
+  it('a required service that is only left too little time gets none', () => {
+    expect(shareOf(sourcesOf('998ms', ''), 'optional')).toBe(1);
+  });
+});
