@@ -109,6 +109,8 @@ export interface FaultKind {
   readonly byChance?: true;
   /** Annotated traces show the fault's effect on a machine, or the faults that it ends, instead of the fault itself. */
   readonly toldByEffect?: true;
+  /** It acts on events that it watches. Its times cannot be drawn in advance, so a scenario with it is not estimated by incidents. */
+  readonly reactive?: true;
   /**
    * A simpler, similar kind that the shrinker may substitute on the same targets. It must never leave the fault model:
    * a power failure may replace an orderly stop, but lost fsyncs may not replace a slow disk.

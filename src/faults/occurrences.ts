@@ -39,6 +39,8 @@ export interface ActiveFault {
   readonly until?: Micros;
   /** The fault causes no further changes until it ends. */
   readonly inert: boolean;
+  /** It reacts to messages, so none may be left out. */
+  readonly watchesMessages?: boolean;
 }
 
 export interface PlannedInjection {
@@ -291,7 +293,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       return { servers: affected, end: () => end(entry) };
     },
     active: () =>
-      [...entries.values()].map(({ id, name, kind, effects, description, nodes, since, until, inert }) => ({
+      [...entries.values()].map(({ id, name, kind, effects, description, nodes, since, until, inert, watchers }) => ({
         id,
         name,
         kind,
@@ -301,6 +303,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         since,
         until,
         inert,
+        watchesMessages: watchers.has('message'),
       })),
     onStep(listener) {
       stepped = listener;

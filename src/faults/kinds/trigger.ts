@@ -37,6 +37,7 @@ export const trigger: FaultKind = {
   groups: { min: 1, max: 2 },
   lasting: true,
   toldByEffect: true,
+  reactive: true,
   obscurity: 8,
   parameters: {
     on: {

@@ -6,6 +6,7 @@ export const reasons = {
   sampling: 'the regime and load had no sufficient sample yet',
   smallClients: 'clients with few requests had to be oversampled',
   impairedLinks: 'impaired links could cause rare failures',
+  watched: 'a fault was watching the messages',
   failures: 'the error rate had to be measured',
   saturated: (service: string, resource: string) => `the ${resource} of ${service} were near saturation`,
   amplifies: (service: string) => `retries or ejections after timeouts could tip ${service} into overload`,

@@ -58,6 +58,7 @@ export function planSegment(
   if (now < Math.max(changes.simulateUntil, changes.recursUntil)) return reasons.disturbance;
   const needed = participants.needsRequests() ?? countedRequests(simulation.gated?.gates.values() ?? []);
   if (needed !== undefined) return needed;
+  if (simulation.faults.active().some(({ watchesMessages }) => watchesMessages)) return reasons.watched;
   const end = Math.min(until, offered.levelEnd(now), participants.nextChange());
   const whole = planUntil(parts, state, end, isStart);
   // Under pressure a sample is valid for a narrower range of loads than a level spans.

@@ -50,7 +50,10 @@ export function historyOf(
   const wanted = new Set(
     services.flatMap((spec) => {
       const count = Math.min(FAULTS.most, FAULTS.perNode * nodesOf(spec).length) + (drawn.seed % 2);
-      return earlier.filter(({ type }) => type.services.includes(spec.name)).slice(-count);
+      const own = earlier.filter(({ type }) => type.services.includes(spec.name));
+      // Frequent faults that move nothing must not hide a rare one that does.
+      const lastOfEachSetting = new Map(own.map((each) => [each.type.origin, each]));
+      return [...own.slice(-count), ...lastOfEachSetting.values()];
     }),
   );
   let next = until;

@@ -79,7 +79,7 @@ function ofFault(fault: PreparedFault, all: readonly PreparedFault[], { repair }
     return obstacles.losesData(name);
   // An emptied cache fills again, which samples wait for. A clock that has jumped stays wrong.
   if (!kind.lasting && kind.subject === undefined && kind.needs !== 'cache') return obstacles.lasting(name);
-  if (spec.burst !== undefined && members.some(({ targets }) => targets.some(dependsOnRoles)))
+  if (kind.reactive || (spec.burst !== undefined && members.some(({ targets }) => targets.some(dependsOnRoles))))
     return obstacles.followsSystem(name);
   if (!isOpenEnded(fault)) return undefined;
   const isHealed = all.some((each) => each.kind.subject !== undefined);

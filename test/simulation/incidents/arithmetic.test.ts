@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { chooseMethod } from '../../../src/simulation/incidents/choose-method.ts';
 import { lossOfClient } from '../../../src/simulation/incidents/sample-amounts.ts';
+import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { CRASH, estimate, PROBES, pilot, resultOf, system, WEB } from './estimated.ts';
 
 const [HOUR, DAY, YEAR] = [3600, 86_400, 365 * 86_400];
@@ -196,6 +197,19 @@ describe('the interval of an estimate covers the loss of', () => {
       // Only the first crash hits the server. Kubernetes evicts it after 340 s.
       HOUR + 340,
     ],
+    [
+      'frequent faults of a machine to which the server has moved long before',
+      {
+        controlPlane: 'kubernetes',
+        services: { web: { ...WEB, spares: 1, serviceTime: '100ms' } },
+        faults: [
+          { crash: 'web-1', at: '1d', for: '20min' },
+          { 'slow-cpu': 'web-2', factor: 30, every: '10d', for: '1h' },
+        ],
+      },
+      'down',
+      36 * HOUR + 340,
+    ],
   ])('%s', (_, more, loss, expected) => {
     const scenario = system({ clients: { probes }, faults: undefined, ...more });
     expect(chooseMethod(scenario)).toMatchObject({ name: 'incidents' });
@@ -225,6 +239,15 @@ describe('an estimate', () => {
     expect(
       estimate(system({ duration: '60d', controlPlane: undefined, services, clients: { probes }, faults, repair })),
     ).toMatch(/seldom free of "crash/);
+  });
+
+  it('gives way to a sequential run for a trigger, from which the fast-forward hides no message', () => {
+    const faults = [{ trigger: 'nodes of web', on: 'receive', skip: 2000, lasts: '1h', at: '10d', for: '2d' }];
+    const scenario = system({ duration: '30d', clients: { probes }, faults });
+    expect(chooseMethod(scenario)).toMatchObject({ name: 'sequential' });
+    const run = runScenario(scenario, 1, { fastForward: 'always' });
+    expect(run?.fastForward?.extrapolatedSeconds).toBeGreaterThan(20 * DAY);
+    expect(run?.availability.time).toBeCloseTo(1 - HOUR / (30 * DAY), 4);
   });
 
   it('does not count the scale-up after the boot of a sample as steady time', () => {
