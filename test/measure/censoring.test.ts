@@ -179,3 +179,14 @@ describe.each(['quorum', 'epaxos'])('the catch-up of a replica of %s over a slow
     expect(expectationsWith('8s')).toMatchObject([{ pass: true }, { pass: true }]);
   });
 });
+
+it('counts a job as late once its deadline has passed, although it never ends', () => {
+  const { expectations } = resultOfText(
+    scenario(
+      'services: {s: {kind: batch, instances: 1, scheduler: random}}',
+      'jobs: {all: {target: s, arrivals: {constant: 1/s}, runtime: 1h, deadline: 20s}}',
+      'expect: [batches.s.late >= 39, batches.s.late <= 40]',
+    ),
+  );
+  expect(expectations.map(({ pass }) => pass)).toEqual([true, true]);
+});

@@ -48,7 +48,13 @@ export function createBatchObserver(kernel: Kernel, trace: Trace, service: strin
     const late = kernel.now - submittedAt > deadline;
     const tasks = runtimes.length;
     const observation = { kind: 'job', time: kernel.now, service, job, jobClass, user, tasks, change } as const;
-    trace.publish({ ...observation, submittedAt, ...(startedAt === undefined ? {} : { startedAt }), late });
+    trace.publish({
+      ...observation,
+      submittedAt,
+      ...(startedAt === undefined ? {} : { startedAt }),
+      ...(Number.isFinite(deadline) && { dueAt: submittedAt + deadline }),
+      late,
+    });
   }
 
   function ended(attempt: TaskAttempt, change: Exclude<TaskObservation['change'], 'started'>): void {

@@ -26,6 +26,8 @@ export interface JobObservation extends OfService {
   readonly submittedAt: Micros;
   /** When its first task started; absent if none did. */
   readonly startedAt?: Micros;
+  /** Absent without a deadline. */
+  readonly dueAt?: Micros;
   readonly late: boolean;
 }
 

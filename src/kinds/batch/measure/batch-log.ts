@@ -177,6 +177,7 @@ export class BatchLog implements JobListener {
       nodes: rows.names,
       ...(heat.length > 0 ? { heat } : {}),
       ...this.counts,
+      late: this.counts.late + live.filter(({ dueAt }) => dueAt < windows.end).length,
       ...(this.finishedFromWarmup > 0 ? { finishedFromWarmup: this.finishedFromWarmup } : {}),
       wait: this.wait.finish(
         live.filter(({ started }) => !started),

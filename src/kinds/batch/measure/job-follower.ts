@@ -23,6 +23,7 @@ export interface LiveJob {
   readonly user: string;
   readonly jobClass: string;
   readonly submittedAt: Micros;
+  readonly dueAt: Micros;
   started: boolean;
 }
 
@@ -72,9 +73,9 @@ export class JobFollower {
   }
 
   job(observation: JobObservation): void {
-    const { job, jobClass, user, change, submittedAt } = observation;
+    const { job, jobClass, user, change, submittedAt, dueAt = Infinity } = observation;
     if (change === 'submitted') {
-      this.jobs.set(job, { user, jobClass, submittedAt, started: false });
+      this.jobs.set(job, { user, jobClass, submittedAt, dueAt, started: false });
       this.waiting++;
     } else {
       if (this.jobs.get(job)?.started === false) this.waiting--;
