@@ -11,7 +11,7 @@ import { breadth } from '../../full.ts';
 
 describe('the campaign of estimates', () => {
   const scenarios = parseOptions([])
-    .numbers.slice(0, breadth({ ci: 70, full: 200 }))
+    .numbers.slice(0, breadth({ ci: 85, full: 200 }))
     .map(longScenario);
 
   it('generates only valid scenarios', () => {
