@@ -10,8 +10,8 @@ import { breadth } from './full.ts';
 
 /** `scenarios-storage.test.ts` and `scenario/security.test.ts` check these in CI. */
 const CHECKED_ELSEWHERE = /^scenarios.(storage|security)/;
-/** Its expectations hold for its runs together, and not for the first alone. */
-const NEEDS_ALL_RUNS = /liveness-cascade/;
+/** The expectations of the cascade hold only for its runs together. `--runs` would replace the estimate of the shop by a slow sequential run. */
+const NEEDS_ALL_RUNS = /liveness-cascade|^scenarios.shop\.yaml/;
 
 const files = ['scenarios', 'examples']
   .flatMap((folder) =>

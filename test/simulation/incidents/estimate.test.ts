@@ -144,11 +144,13 @@ describe('a sample', () => {
     expect(short.simulated['users.call']).toBeLessThan(careful.simulated['users.call'] / 2);
   });
 
-  it('does not wait for a warm cache to settle, if it loses nothing', () => {
+  it('waits two TTLs for a cache to settle only if the incident has disturbed it', () => {
     const web = { kind: 'cache', instances: 3, origin: 'api', capacity: 100, ttl: '1min', healthChecks };
     const { short, careful } = samplesOf(/other/, { web, api: WEB, other: WEB }, { crash: 'each node of other' });
     expect(short.amounts.lost).toBe(careful.amounts.lost);
-    expect(short.simulated['users.call']).toBeLessThan(0.6 * careful.simulated['users.call']);
+    const inTwoTtls = 2 * 60 * 12;
+    expect(short.simulated['users.call']).toBeLessThan(inTwoTtls);
+    expect(samplesOf(/a node of web/, { web, api: WEB }).short.simulated['users.call']).toBeGreaterThan(inTwoTtls);
   });
 });
 
