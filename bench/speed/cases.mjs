@@ -370,6 +370,9 @@ export function cases(quick) {
     parameters: { nodes, events: Math.round(2e6 * share), ...(nodes >= 1e5 ? { warm: false, repeats: 1 } : {}) },
     ...(nodes > 10 ? { wanted: `${(1 / Math.log10(nodes)).toFixed(2)} ×` } : {}),
   }));
+  const largest = { nodes: sizes.at(-1), events: Math.round(2e6 * share) };
+  const setUpGroup = `set-up of ${largest.nodes.toLocaleString('en')} nodes`;
+  const setUpRows = besideBaseline(setUpGroup, 'scale', largest, '3 ×', ESTIMATE_BASELINE);
 
   const isolationRow = (kind, format, model, count, more = {}) => ({
     group: `${kind}, ${format.toUpperCase()}`,
@@ -545,9 +548,10 @@ export function cases(quick) {
     },
     {
       title: 'Large clusters',
-      rows: scaleRows,
+      rows: [...scaleRows, ...setUpRows],
       rate: (best) =>
         `${Math.round((best.seconds / best.events) * 1e9)} ns/event, ${Math.round(best.bytes)} B/node, set up in ${best.setUp.toFixed(2)} s`,
+      speed: ({ events, seconds, setUp }, { group }) => (group === setUpGroup ? 1 / setUp : events / seconds),
     },
     {
       title: 'Go schedules',

@@ -20,7 +20,7 @@ import { Lifecycle } from './lifecycle.ts';
 import { MessageObserver } from './network/message-observer.ts';
 import { Network } from './network/network.ts';
 import type { StreamOptions } from './network/stream.ts';
-import { type ClusterNode, createNode } from './node.ts';
+import { ClusterNode } from './node.ts';
 import type { ProcessIncarnation } from './process-incarnation.ts';
 import { Timers } from './timers.ts';
 import type { DiskSpec, Topology } from './topology.ts';
@@ -122,7 +122,7 @@ export class ClusterRuntime {
     };
     this.nodes = topology.nodes.map((plan, position) => {
       if (plan.id !== position) throw new RangeError(`node ${plan.name} has id ${plan.id} at position ${position}`);
-      return createNode(nodeParts, plan);
+      return new ClusterNode(nodeParts, plan);
     });
   }
 

@@ -2,6 +2,7 @@
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { ProcessPlan } from './cluster.ts';
+import type { Disk } from './disk/disk.ts';
 import type { DiskLog } from './disk/log-file.ts';
 import type { Endpoint } from './network/endpoint.ts';
 import type { ClusterNode } from './node.ts';
@@ -13,7 +14,6 @@ export class Host implements Endpoint {
   readonly process: ProcessPlan;
   readonly node: ClusterNode;
   readonly plan: NodePlan;
-  readonly log: DiskLog;
   /** Not to run: an operator has switched it off. */
   off = false;
   /** The process starts as soon as its node runs: it was switched on or added while the node was paused or down. */
@@ -24,6 +24,8 @@ export class Host implements Endpoint {
   starts = 0;
   /** The stream goes on over restarts. */
   random: RandomStream | undefined;
+  /** Undefined while the node's disk is unused. */
+  private openedLog: DiskLog | undefined = undefined;
   /** The current incarnation of every process. */
   private readonly lives: (ProcessIncarnation | undefined)[];
 
@@ -33,11 +35,21 @@ export class Host implements Endpoint {
     this.process = process;
     this.node = node;
     this.plan = node.plan;
-    this.log = node.disk.openLog(id);
+    if (node.usedDisk !== undefined) this.openLog(node.usedDisk);
     node.cpu?.addOwner(id);
     this.random = undefined;
     this.lives = lives;
     this.life = undefined;
+  }
+
+  get log(): DiskLog {
+    return this.openedLog ?? this.openLog(this.node.disk);
+  }
+
+  /** Opens the process's log on its node's disk, unless it is open. */
+  openLog(disk: Disk): DiskLog {
+    this.openedLog ??= disk.openLog(this.id);
+    return this.openedLog;
   }
 
   /** Frees the storage and the CPU lanes of a removed process. */

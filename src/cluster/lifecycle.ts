@@ -272,7 +272,7 @@ export class Lifecycle {
     if (!incarnation.alive) return;
     requireSynchronous(instance, host.process.name);
     incarnation.instance = instance;
-    instance.start(host.node.disk.recover(host.log));
+    instance.start(host.node.usedDisk?.recover(host.log) ?? { records: [], integrity: 'clean' });
   }
 
   /** Ends processes on a machine that keeps running, and so closes their connections. */

@@ -7,7 +7,7 @@ import type { Trace } from '../kernel/trace.ts';
 import { type ClockBank, CORRECTED_DRIFT_MAX, NodeClock } from './clock.ts';
 import { Cpu, type CpuBank } from './cpu.ts';
 import type { Delivery } from './delivery.ts';
-import { Disk, type DiskModel, type DiskParts } from './disk/disk.ts';
+import { Disk, type DiskModel } from './disk/disk.ts';
 import type { Host } from './host.ts';
 import type { ProcessIncarnation } from './process-incarnation.ts';
 import type { ClockSpec, DiskSpec, NodePlan } from './topology.ts';
@@ -29,21 +29,41 @@ export interface HeldEvent {
   readonly payload: unknown;
 }
 
-export interface ClusterNode {
+export class ClusterNode {
   readonly plan: NodePlan;
   readonly clock: NodeClock;
   /** Client machines have none: work takes no time there. */
   readonly cpu: Cpu | undefined;
-  readonly disk: Disk;
-  readonly hosts: Host[];
-  state: NodeState;
+  readonly hosts: Host[] = [];
+  state: NodeState = 'down';
   /** Running, and nothing held is left to hand over first. Changed by `setOpen`. */
-  open: boolean;
-  readonly held: HeldEvent[];
-  wipeAtRestart: boolean;
+  open = false;
+  readonly held: HeldEvent[] = [];
+  wipeAtRestart = false;
   /** The speed of its cores, see `MachineSpec`. */
   speed: number;
-  readonly slowdowns: { readonly factor: number }[];
+  readonly slowdowns: { readonly factor: number }[] = [];
+  /** Undefined until `disk` is first read. Most machines of a large cluster never use theirs. */
+  usedDisk: Disk | undefined = undefined;
+  private readonly parts: NodeParts;
+
+  constructor(parts: NodeParts, plan: NodePlan) {
+    const { id, role, machine } = plan;
+    this.parts = parts;
+    this.plan = plan;
+    this.clock = createClock(parts, plan, machine.clock);
+    this.cpu = role === 'client' ? undefined : new Cpu(parts.cpus, id, machine.cores, machine.speed);
+    this.speed = machine.speed;
+  }
+
+  /** It has a log for each process, in the order of `hosts`. */
+  get disk(): Disk {
+    if (this.usedDisk === undefined) {
+      this.usedDisk = createDisk(this.parts, this.plan);
+      for (const host of this.hosts) host.openLog(this.usedDisk);
+    }
+    return this.usedDisk;
+  }
 }
 
 /** Every message asks its process, not the machine: that is one object less to fetch from memory. */
@@ -78,10 +98,10 @@ const MEMORY: DiskSpec = {
   groupCommit: true,
 };
 
-export function createNode(parts: NodeParts, plan: NodePlan): ClusterNode {
+function createDisk(parts: NodeParts, plan: NodePlan): Disk {
   const { kernel, trace, seed, delivery, lives } = parts;
   const spec = plan.role === 'client' ? MEMORY : plan.machine.disk;
-  const disk: DiskParts = {
+  return new Disk({
     kernel,
     trace,
     seed,
@@ -91,21 +111,7 @@ export function createNode(parts: NodeParts, plan: NodePlan): ClusterNode {
     completion: parts.diskDone,
     transfers: parts.transfers,
     answer: (owner, token, error) => delivery.synced(lives[owner] as ProcessIncarnation, token, error),
-  };
-  const node: ClusterNode = {
-    plan,
-    clock: createClock(parts, plan, plan.machine.clock),
-    cpu: plan.role === 'client' ? undefined : new Cpu(parts.cpus, plan.id, plan.machine.cores, plan.machine.speed),
-    disk: new Disk(disk),
-    hosts: [],
-    state: 'down',
-    open: false,
-    held: [],
-    wipeAtRestart: false,
-    speed: plan.machine.speed,
-    slowdowns: [],
-  };
-  return node;
+  });
 }
 
 function createClock({ seed, distribution, clocks }: NodeParts, { id, name }: NodePlan, spec: ClockSpec): NodeClock {

@@ -21,6 +21,8 @@ export interface Correspondent {
   readonly self: ProcessId;
   /** The flow back to the sender of its last message, because most messages are responses. */
   answer: FlowNumber;
+  /** The algorithm's own state. The network only prefetches it. */
+  readonly instance?: unknown;
 }
 
 export interface Receiver {

@@ -11,9 +11,9 @@ import type { StreamBank } from '../../core/random/stream-bank.ts';
 import type { Micros } from '../../core/time.ts';
 import { ConnectionTable, WORDS } from './connection-table.ts';
 import type { Correspondent, Endpoint } from './endpoint.ts';
-import type { Flow } from './flow.ts';
+import { Flow } from './flow.ts';
 import type { Impairments } from './impairments.ts';
-import type { Link } from './link.ts';
+import type { NetworkLinks } from './network-links.ts';
 
 /** Names a flow in events. */
 export type FlowNumber = number;
@@ -54,12 +54,14 @@ export class FlowTable {
   /** The last process that did not address its peers in the predicted order. */
   private erratic: ProcessId = -1;
   private readonly impairments: Impairments;
+  private readonly links: NetworkLinks;
+  /** The links draw their latencies from these. */
   private readonly streams: StreamBank;
 
-  /** `streams`: what the links draw their latencies from. */
-  constructor(impairments: Impairments, streams: StreamBank) {
+  constructor(impairments: Impairments, links: NetworkLinks) {
     this.impairments = impairments;
-    this.streams = streams;
+    this.links = links;
+    this.streams = links.streams.bank;
     this.ends.use(this.numbers);
   }
 
@@ -99,12 +101,12 @@ export class FlowTable {
     return flow;
   }
 
-  /** Between ends that have none, with the links there and back. Returns the number of the way there. */
-  add(from: Endpoint, to: Endpoint, there: Link, back: Link): FlowNumber {
-    const { flows } = this;
+  /** Between ends that have none. Returns the number of the way there. */
+  add(from: Endpoint, to: Endpoint): FlowNumber {
+    const { flows, links } = this;
     const flow = flows.length;
     if (flow * WORDS === this.records.length) this.grow();
-    flows.push({ from, to, link: there }, { from: to, to: from, link: back });
+    flows.push(new Flow(from, to, links), new Flow(to, from, links));
     this.write(flow);
     this.write(reverseOf(flow));
     this.enter(flow);
@@ -140,6 +142,7 @@ export class FlowTable {
     let sum = 0;
     for (let i = 0; i < count; i++) sum += streams.peek(records[reverseOf(arriving[i]) * WORDS + STREAM]);
     for (let i = 0; i < count; i++) sum += lives[records[arriving[i] * WORDS + TO]]?.answer ?? 0;
+    for (let i = 0; i < count; i++) if (typeof lives[records[arriving[i] * WORDS + TO]]?.instance === 'object') sum++;
     return sum;
   }
 
@@ -152,7 +155,7 @@ export class FlowTable {
   }
 
   private refresh(flow: FlowNumber): boolean {
-    const stream = this.flows[flow].link.clearStream();
+    const stream = this.flows[flow].clearStream();
     this.records[flow * WORDS + STREAM] = Math.max(stream, 0);
     this.records[flow * WORDS + CLEAR_AT] = stream < 0 ? -1 : this.impairments.version;
     return stream >= 0;
@@ -160,13 +163,14 @@ export class FlowTable {
 
   private write(flow: FlowNumber): void {
     const { records, latencies } = this;
-    const { from, to, link } = this.flows[flow];
+    const { from, to } = this.flows[flow];
+    const latency = this.links.latency(from.plan, to.plan);
     const record = flow * WORDS;
     records[record + TO] = to.id;
     records[record + CLEAR_AT] = -1;
     records[record + DATAGRAMS] = from.transport === 'datagram' ? 1 : 0;
-    records[record + LATENCY] = latencies.indexOf(link.latency);
-    if (records[record + LATENCY] < 0) records[record + LATENCY] = latencies.push(link.latency) - 1;
+    records[record + LATENCY] = latencies.indexOf(latency);
+    if (records[record + LATENCY] < 0) records[record + LATENCY] = latencies.push(latency) - 1;
     this.ends.add();
   }
 
@@ -175,9 +179,9 @@ export class FlowTable {
     this.records = integersOf(this.numbers);
     this.ends.use(this.numbers);
     this.index = new Int32Array(2 * this.index.length).fill(NO_FLOW);
-    this.flows.forEach(({ from, to }, flow) => {
-      if (from !== to || flow % 2 === 0) this.index[this.placeFor(flow)] = flow;
-    });
+    for (let flow = 0; flow < this.flows.length; flow++) {
+      if (flow % 2 === 0 || this.sender(flow) !== this.receiver(flow)) this.index[this.placeFor(flow)] = flow;
+    }
   }
 
   private search(from: ProcessId, to: ProcessId): FlowNumber {

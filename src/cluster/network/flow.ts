@@ -4,9 +4,28 @@
  */
 import type { Endpoint } from './endpoint.ts';
 import type { Link } from './link.ts';
+import type { NetworkLinks } from './network-links.ts';
 
-export interface Flow {
+export class Flow {
   readonly from: Endpoint;
   readonly to: Endpoint;
-  readonly link: Link;
+  private readonly links: NetworkLinks;
+  private known: Link | undefined = undefined;
+
+  constructor(from: Endpoint, to: Endpoint, links: NetworkLinks) {
+    this.from = from;
+    this.to = to;
+    this.links = links;
+  }
+
+  get link(): Link {
+    this.known ??= this.links.between(this.from.plan, this.to.plan);
+    return this.known;
+  }
+
+  /** As `Link.clearStream`, but makes no link that only takes time. */
+  clearStream(): number {
+    const { links, from, to } = this;
+    return links.isUntouched(from.plan, to.plan) ? links.streams.of(from.plan, to.plan) : this.link.clearStream();
+  }
 }

@@ -1,15 +1,14 @@
 /**
  * The way from one machine to another: latency, chances and queueing of single packets. Latencies draw from a stream of
  * their own, made at the first draw, so that neither other links nor other chances disturb them. The loopback (from a
- * machine to itself) knows no impairments. Small on purpose: a large cluster has many links, and most of them only
- * take time.
+ * machine to itself) knows no impairments.
  */
 import type { Distribution } from '../../core/distributions/distribution.ts';
-import type { StreamBank } from '../../core/random/stream-bank.ts';
 import type { Micros } from '../../core/time.ts';
 import type { LinkPlan, LinkSpec, NodePlan } from '../topology.ts';
 import type { ClusterTransfers } from '../transfers/cluster-transfers.ts';
 import type { Impairments } from './impairments.ts';
+import { type LinkStreams, linkName } from './link-streams.ts';
 import { PacketFaults } from './packet-faults.ts';
 
 export type LinkTransfers = Pick<ClusterTransfers, 'occupyLink'>;
@@ -25,7 +24,7 @@ export class Link {
   private latencies = -1;
   private disturbance: PacketFaults | undefined;
   readonly latency: Distribution;
-  private readonly streams: StreamBank;
+  private readonly streams: LinkStreams;
 
   private readonly seed: number;
   private readonly from: NodePlan;
@@ -36,7 +35,7 @@ export class Link {
   /** `streams` are the network's, of the same seed; `impairments` is undefined for a loopback. */
   constructor(
     seed: number,
-    streams: StreamBank,
+    streams: LinkStreams,
     from: NodePlan,
     to: NodePlan,
     spec: LinkSpec,
@@ -53,8 +52,7 @@ export class Link {
     this.latency = latency;
     this.impairments = impairments;
     this.fixedLatency = latency.standardDeviation === 0 ? latency.mean : -1;
-    const chance = spec.loss > 0 || spec.duplicate > 0 || spec.reorder > 0;
-    this.clear = !chance && spec.bandwidth === Number.POSITIVE_INFINITY;
+    this.clear = onlyTakesTime(spec);
     if (!this.clear) this.disturb();
   }
 
@@ -90,7 +88,7 @@ export class Link {
   /** One draw of the latency, with what impairments add. */
   travel(): number {
     let time = this.fixedLatency;
-    if (time < 0) time = this.latency.sample(this.streams.stream(this.openLatencies()));
+    if (time < 0) time = this.latency.sample(this.streams.bank.stream(this.openLatencies()));
     return this.disturbance === undefined ? time : this.disturbance.drawExtra(time);
   }
 
@@ -108,7 +106,7 @@ export class Link {
   }
 
   private openLatencies(): number {
-    if (this.latencies < 0) this.latencies = this.streams.open(this.streamName());
+    if (this.latencies < 0) this.latencies = this.streams.of(this.from, this.to);
     return this.latencies;
   }
 
@@ -123,14 +121,14 @@ export class Link {
 
   private disturb(): PacketFaults {
     const share = (time: number): number => this.transfers?.occupyLink(this.from.id, this.to.id, time) ?? 1;
-    this.disturbance = new PacketFaults(this.spec, this.seed, this.streamName(), share);
+    this.disturbance = new PacketFaults(this.spec, this.seed, linkName(this.from, this.to), share);
     return this.disturbance;
   }
-
-  private streamName(): string {
-    return `network/${this.from.name}→${this.to.name}`;
-  }
 }
+
+/** Whether packets on such a link have nothing but their latency, unless it is impaired. */
+export const onlyTakesTime = ({ loss, duplicate, reorder, bandwidth }: LinkSpec): boolean =>
+  !(loss > 0 || duplicate > 0 || reorder > 0) && bandwidth === Number.POSITIVE_INFINITY;
 
 /** Which of the topology's links joins two machines: the nearest common place decides. */
 export function linkBetween(links: LinkPlan, from: NodePlan, to: NodePlan): LinkSpec {

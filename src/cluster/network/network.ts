@@ -1,7 +1,5 @@
 /** The network: finds or makes the flow of a message and hands it to the sender's transport. */
 import type { Message, ProcessId } from '../../algorithms/environment.ts';
-import type { Distribution, DistributionSpec } from '../../core/distributions/distribution.ts';
-import { StreamBank } from '../../core/random/stream-bank.ts';
 import type { Micros } from '../../core/time.ts';
 import { type Fingerprint, hashText } from '../../kernel/fingerprint.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -12,15 +10,13 @@ import { createDatagramTransport, type DatagramTransport } from './datagram.ts';
 import type { Correspondent, Endpoint, Receiver } from './endpoint.ts';
 import { type FlowNumber, FlowTable, NO_FLOW } from './flow-table.ts';
 import { createImpairments, type Impairments, tamperingOf } from './impairments.ts';
-import { Link, type LinkTransfers, linkBetween } from './link.ts';
+import { linkBetween } from './link.ts';
 import type { MessageObserver } from './message-observer.ts';
+import { type LinkParts, NetworkLinks } from './network-links.ts';
 import { STREAM_OPTIONS, type StreamOptions, StreamTransport } from './stream.ts';
 
-export interface NetworkParts {
+export interface NetworkParts extends LinkParts {
   readonly kernel: Kernel;
-  readonly topology: Topology;
-  readonly seed: number;
-  readonly distribution: (spec: DistributionSpec) => Distribution;
   readonly observer: MessageObserver;
   readonly receiver: Receiver;
   /** All processes, by id. */
@@ -28,8 +24,6 @@ export interface NetworkParts {
   /** The living ones. */
   readonly lives: readonly (Correspondent | undefined)[];
   readonly stream?: StreamOptions;
-  /** Absent: the links carry only messages. */
-  readonly transfers?: LinkTransfers;
 }
 
 export class Network {
@@ -37,12 +31,10 @@ export class Network {
   private readonly fingerprint: Fingerprint;
   private readonly observer: MessageObserver;
   private readonly impairments: Impairments;
-  private readonly latencies: StreamBank;
+  private readonly links: NetworkLinks;
   private readonly table: FlowTable;
   private readonly datagrams: DatagramTransport;
   private readonly streams: StreamTransport;
-  /** By both of their ends. */
-  private readonly links = new Map<number, Link>();
   private readonly kindHashes = new Map<string, number>();
   /** Requests and answers take turns: the last two kinds are found without a look into the map. */
   private oneKind = '';
@@ -56,8 +48,8 @@ export class Network {
     this.fingerprint = kernel.fingerprint;
     this.observer = observer;
     this.impairments = createImpairments(parts.distribution);
-    this.latencies = new StreamBank(parts.seed);
-    this.table = new FlowTable(this.impairments, this.latencies);
+    this.links = new NetworkLinks(parts, this.impairments);
+    this.table = new FlowTable(this.impairments, this.links);
     this.datagrams = createDatagramTransport(kernel, this.table, lives, this.impairments, observer, receiver);
     this.streams = new StreamTransport(kernel, this.table, lives, this.impairments, observer, receiver, stream);
   }
@@ -85,7 +77,7 @@ export class Network {
     const { kernel, stream = streamOptionsOf(this.parts.topology) } = this.parts;
     const isCap = impairment.bandwidth !== undefined;
     const reprice = (): void => {
-      if (isCap) for (const link of this.links.values()) link.backlog(kernel.machineNow);
+      if (isCap) for (const link of this.links.made()) link.backlog(kernel.machineNow);
     };
     reprice();
     return () => {
@@ -114,7 +106,7 @@ export class Network {
   }
 
   blocked(from: NodePlan, to: NodePlan): boolean {
-    return this.linkFor(from, to).blocked();
+    return this.links.between(from, to).blocked();
   }
 
   /** Bytes per second: the lowest of the link's own limit and those of its impairments; 0 if no packet gets through. */
@@ -129,7 +121,7 @@ export class Network {
 
   /** The time that the messages queued for the link still take. */
   backlog(from: NodePlan, to: NodePlan): number {
-    return this.linkFor(from, to).backlog(this.parts.kernel.machineNow);
+    return this.links.between(from, to).backlog(this.parts.kernel.machineNow);
   }
 
   /** The number of messages in flight that a fault has delayed or duplicated. */
@@ -150,33 +142,7 @@ export class Network {
     const flow = this.table.find(from, to);
     if (flow !== NO_FLOW) return flow;
     const { endpoints } = this.parts;
-    return this.addFlow(endpoints[from], endpointOf(endpoints, to));
-  }
-
-  private addFlow(from: Endpoint, to: Endpoint): FlowNumber {
-    return this.table.add(from, to, this.linkFor(from.plan, to.plan), this.linkFor(to.plan, from.plan));
-  }
-
-  private linkFor(from: NodePlan, to: NodePlan): Link {
-    const { topology, seed, distribution } = this.parts;
-    const key = from.id * topology.nodes.length + to.id;
-    let link = this.links.get(key);
-    if (link === undefined) {
-      const spec = linkBetween(topology.links, from, to);
-      const impairments = from.id === to.id ? undefined : this.impairments;
-      link = new Link(
-        seed,
-        this.latencies,
-        from,
-        to,
-        spec,
-        distribution(spec.latency),
-        impairments,
-        this.parts.transfers,
-      );
-      this.links.set(key, link);
-    }
-    return link;
+    return this.table.add(endpoints[from], endpointOf(endpoints, to));
   }
 
   private hashOf(kind: string): number {

@@ -21,9 +21,10 @@ function mash(start: number, text: string): number {
   let state = start;
   for (let i = 0; i < text.length; i++) {
     const scaled = MASH_FACTOR * (state + text.charCodeAt(i));
-    const whole = scaled >>> 0;
+    // Both numbers are in [0, 2³²), where this equals the original `>>> 0` without two slow conversions.
+    const whole = Math.floor(scaled);
     const product = (scaled - whole) * whole;
-    const high = product >>> 0;
+    const high = Math.floor(product);
     state = high + (product - high) * TWO_TO_32;
   }
   return state;

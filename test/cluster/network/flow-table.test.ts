@@ -3,27 +3,29 @@ import { describe, expect, it } from 'vitest';
 import type { Endpoint } from '../../../src/cluster/network/endpoint.ts';
 import { FlowTable, NO_FLOW, reverseOf } from '../../../src/cluster/network/flow-table.ts';
 import { createImpairments } from '../../../src/cluster/network/impairments.ts';
-import { Link } from '../../../src/cluster/network/link.ts';
-import { createDistribution } from '../../../src/core/distributions/create-distribution.ts';
+import { NetworkLinks } from '../../../src/cluster/network/network-links.ts';
+import { createDistributionCache } from '../../../src/core/distributions/create-draw.ts';
 import { constantSpec, type DistributionSpec } from '../../../src/core/distributions/distribution.ts';
-import { StreamBank } from '../../../src/core/random/stream-bank.ts';
+import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { linkSpec, nodePlan } from '../small-world.ts';
 
 const SEED = 5;
 
 function tableOf(processes: number, latency: DistributionSpec = constantSpec(1000)) {
-  const impairments = createImpairments(createDistribution);
-  const streams = new StreamBank(SEED);
-  const table = new FlowTable(impairments, streams);
+  const distribution = createDistributionCache();
+  const impairments = createImpairments(distribution);
   const ends = Array.from({ length: processes }, (_, id): Endpoint => {
     const transport = id % 2 === 0 ? 'datagram' : 'stream';
     return { id, plan: nodePlan(id), transport, life: undefined, alive: false, dead: false };
   });
-  const shared = createDistribution(latency);
-  const link = (from: number, to: number): Link =>
-    new Link(SEED, streams, ends[from].plan, ends[to].plan, linkSpec(), shared, impairments);
-  const add = (from: number, to: number) => table.add(ends[from], ends[to], link(from, to), link(to, from));
-  return { table, add, link, impairments };
+  const spec = { ...linkSpec(), latency };
+  const plan = { sameNode: spec, sameRack: spec, sameZone: spec, crossZone: spec, crossRegion: spec, regionPairs: {} };
+  const topology = { nodes: ends.map((end) => end.plan), links: plan };
+  const links = new NetworkLinks({ topology, seed: SEED, distribution }, impairments);
+  const table = new FlowTable(impairments, links);
+  const link = (from: number, to: number) => links.between(ends[from].plan, ends[to].plan);
+  const add = (from: number, to: number) => table.add(ends[from], ends[to]);
+  return { table, add, link, links, impairments };
 }
 
 describe('a table of flows', () => {
@@ -78,6 +80,25 @@ describe('a table of flows', () => {
     expect(table.travel(reverseOf(flow))).toBeGreaterThan(0);
     undo();
     expect(draw()).toEqual(expected());
+  });
+
+  it('makes no link that only takes time, and a link that is made later continues its stream', () => {
+    const { table, add, link, links } = tableOf(3, { kind: 'exponential', mean: 1000 });
+    const twin = tableOf(3, { kind: 'exponential', mean: 1000 }).link(0, 1);
+    expect(table.travel(add(0, 1))).toBe(twin.travel());
+    expect([...links.made()]).toEqual([]);
+    expect(link(0, 1).travel()).toBe(twin.travel());
+  });
+
+  it('keeps one stream for each direction between two nodes, named after them', () => {
+    const { streams } = tableOf(1).links;
+    const nodes = Array.from({ length: 40 }, (_, id) => nodePlan(id * id * 60));
+    const pairs = nodes.flatMap((from) => nodes.map((to) => ({ from, to })));
+    const named = pairs.map(({ from, to }) => randomStream(SEED, `network/${from.name}→${to.name}`));
+    for (let round = 0; round < 2; round++) {
+      const draws = pairs.map(({ from, to }) => streams.bank.stream(streams.of(from, to))());
+      expect(draws).toEqual(named.map((draw) => draw()));
+    }
   });
 
   it('changes nothing when it reads ahead', () => {
