@@ -74,6 +74,7 @@ export const LONG_TESTS: readonly string[] = [
   'simulation/fast-forward/agreement',
   'simulation/fast-forward/batch',
   'simulation/fast-forward/fast-forward',
+  'simulation/fast-forward/first-attempts',
   'simulation/fast-forward/gray-faults',
   'simulation/fast-forward/limits',
   'simulation/fast-forward/plugin-kinds',

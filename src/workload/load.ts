@@ -31,6 +31,8 @@ export interface Load {
   resume(until: Micros): number;
   /** Absent if every request must be published, as those to a store must be for its invariants. */
   readonly extra?: ExtraCaller;
+  /** The requests that have ended after more than one attempt, without the extra ones. Absent: they are not counted. */
+  readonly retried?: () => number;
 }
 
 /** Makes requests like those of the machine, only to sample their outcomes. No `operation` is published for them. */

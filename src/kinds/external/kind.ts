@@ -30,6 +30,7 @@ function externalExtrapolator(outages: Outages, errors: number, { disturb }: Ext
     isIdle: () => true,
     isSettled: () => true,
     backlog: () => 0,
+    skew: () => 1,
     pressure: () => NO_PRESSURE,
     beginWindow() {},
     endWindow: () => ({ counts: new Float64Array(0), histograms: [] }),

@@ -100,6 +100,7 @@ function installMachine(
   const self = { service: pool.name, client, probe: spec.kind === 'probe', node, zone, f: 'call' } as const;
   const caller = operations.enter(self);
   let serial = 0;
+  let retried = 0;
   let completed: ((user: number) => void) | undefined;
   const call = new ClientCall(timeout);
 
@@ -121,7 +122,8 @@ function installMachine(
     }
   }
 
-  const count: PoolCallEnd = (outcome, _, lost, calledAt, session, before, failure) => {
+  const count: PoolCallEnd = (outcome, attempts, lost, calledAt, session, before, failure) => {
+    if (attempts > 1) retried++;
     const user = session - firstSession;
     operations.add(
       caller,
@@ -163,6 +165,7 @@ function installMachine(
       });
     publish(INVOKED, 1, undefined);
     return (outcome, attempts, lost, _calledAt, _session, _tag, failure) => {
+      if (attempts > 1) retried++;
       publish(changeOf(outcome, lost), attempts, reasonOf(outcome), failure);
       completed?.(user);
     };
@@ -200,7 +203,7 @@ function installMachine(
     case 'scripted':
       throw new RangeError(`client ${client} follows a script, which pools have no use for`);
   }
-  const load = { ...rhythm, client, zone, probe: self.probe, mix: { call: 1 }, extra };
+  const load = { ...rhythm, client, zone, probe: self.probe, mix: { call: 1 }, extra, retried: () => retried };
   return {
     processes,
     load,

@@ -53,7 +53,8 @@ export function storeExtrapolator(
         : undefined;
     },
   };
-  return (context) => steadyStateExtrapolator(service, world, context);
+  const skew = (): number => Math.max(service.nodes.length, shards.length);
+  return (context) => ({ ...steadyStateExtrapolator(service, world, context), skew });
 }
 
 /**

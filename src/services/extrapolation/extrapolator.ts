@@ -73,6 +73,11 @@ export interface Extrapolator extends Meter {
   isUnused?(node: NodeId): boolean;
   /** A request's key decides which server gets it, so clients with different keys can see different latencies. */
   readonly routesByKey?: boolean;
+  /**
+   * The factor by which the requests of one key, session or caller can fail more often than all requests of a tally, because they go to one
+   * server. `isTarget`: they come from a client's own balancer. Absent or Infinity: no limit is known, as for a cache.
+   */
+  skew?(tally: Tally, isTarget: boolean): number;
   /** The load that it could take beyond that of a tally without making requests slower. Absent: it follows from `pressure`. */
   headroom?(tally: Tally, seconds: number): Headroom;
   /** Its state depends on the request rate even while it has spare capacity, as that of an autoscaler or a cache does. */

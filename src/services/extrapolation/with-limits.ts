@@ -54,9 +54,10 @@ export function withLimits(
     };
   }
 
-  const { headroom } = inner;
+  const { headroom, skew } = inner;
   return {
     ...inner,
+    skew: skew && ((tally, isTarget) => skew(ofService(tally), isTarget)),
     // The load decides whether a breaker sees its minimum of calls.
     followsLoad: inner.followsLoad === true || breakers.length > 0,
     needsRequests: () =>

@@ -39,13 +39,14 @@ export class ClientEstimates {
 
   /**
    * `requests` of the client were extrapolated from the sampled requests of `source`: the client itself, or its stand-in. The weight of
-   * each of those n grows by `requests` / n, and the weights of the sample add up to what was extrapolated from it before.
+   * each of those n grows by `requests` / n, and the weights of the sample add up to what was extrapolated from it before. `further` requests
+   * without a failure are known to the bound only: see `first-attempts.ts`.
    */
-  addSegment(client: number, source: number, sample: RegimeSample, requests: number): void {
+  addSegment(client: number, source: number, sample: RegimeSample, requests: number, further: number): void {
     const { outcomes, pilot, extrapolatedOf } = sample;
     const account = this.accounts[client];
     const sampled = Math.max(1, outcomes.ended[source]);
-    const squares = (requests * (2 * extrapolatedOf[client] + requests)) / sampled;
+    const squares = (requests * (2 * extrapolatedOf[client] + requests)) / (sampled + further);
     const share = outcomes.failed[source] / sampled;
     extrapolatedOf[client] += requests;
     account.extrapolated += requests;

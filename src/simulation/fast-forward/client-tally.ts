@@ -7,6 +7,7 @@ import type { FailureExample } from '../../kernel/extrapolation.ts';
 import { ANSWERED, type Caller, INVOKED, type OperationRows } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ClientSpec } from '../../workload/client.ts';
+import type { Simulation } from '../build-simulation.ts';
 
 export interface SampledFailures {
   /** The latest one. */
@@ -35,6 +36,8 @@ export class ClientTally {
   /** By client. */
   readonly ended: number[];
   readonly failed: number[];
+  /** The requests that took more than one attempt, if the client counts them. Extra requests are not among them. */
+  readonly retried: number[];
   readonly callers = new Map<KnownCaller, CallerTally>();
   /** Seconds, by `KnownCaller.operation`. */
   readonly latencies = new Map<string, Histogram>();
@@ -42,6 +45,7 @@ export class ClientTally {
   constructor(clients: number) {
     this.ended = new Array<number>(clients).fill(0);
     this.failed = new Array<number>(clients).fill(0);
+    this.retried = new Array<number>(clients).fill(0);
   }
 
   get requests(): number {
@@ -73,6 +77,7 @@ export class ClientTally {
   }
 
   add(other: ClientTally): void {
+    for (const [client, retried] of other.retried.entries()) this.retried[client] += retried;
     for (const [known, { ended, failed, failures }] of other.callers) {
       const sum = this.of(known);
       sum.ended += ended;
@@ -105,9 +110,17 @@ export class ClientCounter {
   private readonly regionOf: ReadonlyMap<string, string>;
   private readonly byName = new Map<string, KnownCaller>();
   private readonly histograms = new Map<string, Histogram>();
+  /** By client: its requests so far that took more than one attempt. */
+  private readonly retried: () => readonly number[];
+  private retriedBefore: readonly number[];
   private tally: ClientTally;
 
-  constructor(trace: Trace, clients: readonly ClientSpec[], regions: ReadonlyMap<string, ReadonlyMap<string, string>>) {
+  constructor(simulation: Simulation, regions: ReadonlyMap<string, ReadonlyMap<string, string>>) {
+    const { trace } = simulation;
+    const { clients } = simulation.scenario;
+    this.retried = () =>
+      simulation.clients.map(({ loads }) => loads.reduce((sum, load) => sum + (load.retried?.() ?? 0), 0));
+    this.retriedBefore = this.retried();
     this.regionOf = new Map([...regions.values()].flatMap((byZone) => [...byZone]));
     this.trace = trace;
     this.clients = clients;
@@ -141,6 +154,7 @@ export class ClientCounter {
   beginWindow(): void {
     this.trace.operations.flush();
     this.tally = new ClientTally(this.failed.length);
+    this.retriedBefore = this.retried();
     for (const histogram of this.histograms.values()) histogram.clear();
   }
 
@@ -148,6 +162,8 @@ export class ClientCounter {
   endWindow(): ClientTally {
     this.trace.operations.flush();
     for (const [operation, histogram] of this.histograms) this.tally.latencies.set(operation, histogram);
+    for (const [client, total] of this.retried().entries())
+      this.tally.retried[client] = total - this.retriedBefore[client];
     return this.tally;
   }
 

@@ -6,7 +6,6 @@
  * unless its own have proved to be different, as they are behind a balancer that sends all requests of a quiet caller to one server,
  * or unless requests are routed by key and enough probes are sampled.
  */
-import { deepEqual } from '../../core/deep-equal.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { ln1p } from '../../core/maths/ln1p.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
@@ -20,9 +19,11 @@ import { mixtureOf, Rounder } from '../../services/extrapolation/tally.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { callsLike } from './calls-like.ts';
 import { ClientEstimates } from './client-estimates.ts';
 import type { ClientLoad } from './client-load.ts';
 import type { ClientCounter, ClientTally, KnownCaller } from './client-tally.ts';
+import type { FirstAttempts } from './first-attempts.ts';
 import type { RegimeSample, WeightedSample } from './sample.ts';
 
 /** A stand-in has at least this many answers in the sample, and at most this share of failures in the pilot. */
@@ -51,6 +52,7 @@ interface Probe {
 
 export class ClientTraffic {
   readonly estimates: ClientEstimates;
+  readonly firstAttempts: FirstAttempts;
   private readonly simulation: Simulation;
   private readonly specs: readonly ClientSpec[];
   private readonly counter: ClientCounter;
@@ -72,10 +74,12 @@ export class ClientTraffic {
     offered: ClientLoad,
     random: RandomStream,
     routesByKey: (client: number) => boolean,
+    firstAttempts: FirstAttempts,
   ) {
     const { clients, scenario } = simulation;
     this.simulation = simulation;
     this.specs = scenario.clients;
+    this.firstAttempts = firstAttempts;
     this.counter = counter;
     this.offered = offered;
     this.random = random;
@@ -209,8 +213,11 @@ export class ClientTraffic {
       if (calls === undefined) return;
       requests.push(calls);
       const count = calls.failures.reduce((sum, failures) => sum + failures.count, calls.answered);
-      for (const { sample, weight } of parts)
-        this.estimates.addSegment(client, this.sourceOf(sample, client), sample, weight * count);
+      for (const { sample, weight } of parts) {
+        const source = this.sourceOf(sample, client);
+        const further = source === client ? this.firstAttempts.observed(sample, client) : 0;
+        this.estimates.addSegment(client, source, sample, weight * count, further);
+      }
     };
     for (const known of this.counter.known) {
       if (!known.caller.probe) add(known.client, this.extrapolateUsers(known, parts, from));
@@ -324,21 +331,6 @@ export class ClientTraffic {
       }
     }
   }
-}
-
-/** Whether `other` makes the same calls as the probe from all of its zones, and waits at least as long. */
-function callsLike(probe: ClientSpec, other: ClientSpec): boolean {
-  if (probe.kind !== 'probe' || other.kind === 'probe' || other.target !== probe.target) return false;
-  if ('path' in probe && probe.path !== undefined) return false;
-  return (
-    other.timeout >= probe.timeout &&
-    other.hedge === undefined &&
-    probe.hedge === undefined &&
-    other.priorities === undefined &&
-    deepEqual(probe.endpoints, other.endpoints) &&
-    probe.zones.length === other.zones.length &&
-    probe.zones.every((zone) => other.zones.includes(zone))
-  );
 }
 
 function addShare(shares: FailureShares, key: string, example: FailureExample, share: number): void {

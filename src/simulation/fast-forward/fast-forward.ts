@@ -22,6 +22,7 @@ import { ClientLoad } from './client-load.ts';
 import { ClientCounter } from './client-tally.ts';
 import { ClientTraffic } from './client-traffic.ts';
 import { type Coverage, coverageOf } from './fault-coverage.ts';
+import { FirstAttempts } from './first-attempts.ts';
 import { reasons } from './messages.ts';
 import { Oversampler } from './oversampler.ts';
 import { Participants } from './participants.ts';
@@ -104,7 +105,7 @@ export class FastForward {
 
   /** Call before the warm-up is run. `onSlowRun` is called after every hour without extrapolation. */
   constructor(simulation: Simulation, onSlowRun?: (notice: UnskippedTime) => void, sample?: SampleOptions) {
-    const { kernel, trace, scenario, seed, start } = simulation;
+    const { kernel, scenario, seed, start } = simulation;
     const random = randomStream(seed, 'fast-forward');
     const offered = new ClientLoad(scenario, seed);
     const participants = new Participants(simulation, offered, {
@@ -120,10 +121,11 @@ export class FastForward {
       isLossFree: () => changes.isLossFree(),
       wake: () => changes.change(),
     });
-    const counter = new ClientCounter(trace, scenario.clients, userRegions(scenario));
-    const traffic = new ClientTraffic(simulation, counter, offered, random, (client) =>
-      participants.routesByKey(client),
-    );
+    const counter = new ClientCounter(simulation, userRegions(scenario));
+    const routesByKey = (client: number): boolean => participants.routesByKey(client);
+    // The samples of an estimate by incidents have a fixed size, so first attempts would save nothing there.
+    const firstAttempts = new FirstAttempts(simulation, sample === undefined);
+    const traffic = new ClientTraffic(simulation, counter, offered, random, routesByKey, firstAttempts);
     const onChange = (): void => {
       if (this.held !== undefined) kernel.stop();
     };

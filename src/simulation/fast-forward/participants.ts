@@ -194,6 +194,21 @@ export class Participants {
     return this.extrapolators.some((each, i) => each.routesByKey === true && this.meters[i].clients.includes(client));
   }
 
+  /**
+   * By client: the largest `Extrapolator.skew` of the services that it reaches. Infinity under a fault that does more than take nodes down,
+   * which may harm one caller alone.
+   */
+  skews({ tallies }: SampledWindow): number[] {
+    const isUnknown = this.actingFaults().length > 0;
+    return this.simulation.scenario.clients.map(({ kind, target }, client) => {
+      if (isUnknown || kind !== 'probe') return Number.POSITIVE_INFINITY;
+      const skews = this.extrapolators.map((each, i) =>
+        this.meters[i].clients.includes(client) ? (each.skew?.(tallies[i], this.names[i] === target) ?? Infinity) : 1,
+      );
+      return Math.max(...skews);
+    });
+  }
+
   /** See `Extrapolator.followsLoad`. An alert on load has the same effect. */
   followsLoad(service: number): boolean {
     const alerts = this.simulation.scenario.monitoring?.alerts ?? [];

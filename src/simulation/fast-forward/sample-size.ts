@@ -10,6 +10,7 @@ import type { ClientLoad } from './client-load.ts';
 import type { ClientTraffic } from './client-traffic.ts';
 import { isCollapsed } from './collapse-test.ts';
 import type { Coverage } from './fault-coverage.ts';
+import { CHECK_REQUESTS } from './first-attempts.ts';
 import type { Oversampler } from './oversampler.ts';
 import { burstOf, correlationOf, isTotalOutage, type RegimeSample } from './sample.ts';
 
@@ -31,9 +32,9 @@ const RARE = { share: 0.01, size: 50_000, growth: 4, ofSmallClient: 16 };
 const UNPROBED_RATIO = 10;
 /**
  * A small client is oversampled to this share of the run's `budget`, and at most to 1 / `ratio` times its own requests. That may cost
- * `effort` times as many simulated requests as the usual samples. With a stand-in it needs only `check` requests, which could contradict it.
+ * `effort` times as many simulated requests as the usual samples.
  */
-const SMALL = { budget: 0.2, ratio: 0.5, effort: 3, check: 30 };
+const SMALL = { budget: 0.2, ratio: 0.5, effort: 3 };
 
 /** The requests that a run samples apart from disturbances, if nothing queues or fails. */
 const sampleBudget = (requests: number): number => Math.max(BUDGET.least, BUDGET.factor * pow(requests, 1 / 3));
@@ -142,14 +143,16 @@ export class SampleAllowance {
     if (requests < Math.max(SAMPLE_MIN, least) * correlation || !this.traffic.covers(sample)) return only(0);
     if (sample.seconds < CYCLES_MIN * toSeconds(sample.bottleneck.cycle?.length ?? 0)) return only(0);
     const usual = this.ratio / correlation;
-    const affordable = Math.max(UNPROBED_RATIO, usual / SMALL.effort) * sample.besideExtras;
+    const affordable = Math.max(UNPROBED_RATIO, usual / SMALL.effort);
     const ofSmallClients = new Map<number, number>();
     let forFailures = Number.POSITIVE_INFINITY;
     this.clients.forEach((_, client) => {
       const share = this.traffic.shareOf(client, sample);
       if (share === 0) return;
       const precise = this.forFailures(sample, client, usual, share);
-      const wanted = Math.max(this.forOwnSample(sample, client) / share, affordable);
+      const further = this.traffic.firstAttempts.expected(sample, client);
+      const effort = sample.besideExtras + this.effortFor(sample, client, further);
+      const wanted = Math.max(this.forOwnSample(sample, client, further) / share, affordable * effort);
       if (Math.min(precise, wanted) >= usual * requests) return;
       if (!isCollapsed(sample) && this.extras.rateOf(client, sample) > 0) {
         const least = (Math.max(SMALL.ratio, this.extras.leastRatios[client]) * sample.outcomes.ended[client]) / share;
@@ -190,11 +193,17 @@ export class SampleAllowance {
     return { ...only(Number.POSITIVE_INFINITY), ...(lagging.length > 0 && { requests: 0, ofSmallClients }) };
   }
 
-  /** How many of the client's requests its own sampled ones may stand for. */
-  private forOwnSample(sample: RegimeSample, client: number): number {
+  /** The requests of all clients that would be simulated while the client makes this many extra ones. */
+  private effortFor(sample: RegimeSample, client: number, extras: number): number {
+    const perSecond = extras > 0 ? this.extras.rateOf(client, sample) : 0;
+    return perSecond > 0 ? (sample.rate * extras) / perSecond : 0;
+  }
+
+  /** How many of the client's requests its own sampled ones may stand for, with `further` ones from the first attempts of users. */
+  private forOwnSample(sample: RegimeSample, client: number, further: number): number {
     const sampled = sample.outcomes.ended[client];
-    if (!this.traffic.isStoodInFor(sample, client)) return this.ownRatios[client] * sampled;
-    return sampled < SMALL.check ? 0 : Number.POSITIVE_INFINITY;
+    if (!this.traffic.isStoodInFor(sample, client)) return this.ownRatios[client] * (sampled + further);
+    return sampled < CHECK_REQUESTS ? 0 : Number.POSITIVE_INFINITY;
   }
 
   /**

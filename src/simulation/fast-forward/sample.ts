@@ -42,8 +42,12 @@ export class RegimeSample implements SampledWindow {
   /** The same and the extra requests: what the outcomes of the clients' requests are estimated from. */
   outcomes: ClientTally;
   readonly pilot: ClientTally;
+  /** The pilot without the extra requests. */
+  readonly pilotWindows: ClientTally;
   readonly tallies: readonly Tally[];
   bottleneck: PressedService = { ...NO_PRESSURE, service: '' };
+  /** By client: see `Participants.skews`. */
+  skews: readonly number[];
   /** The requests that were extrapolated from it. */
   extrapolated = 0;
   /** The same by client. */
@@ -57,6 +61,8 @@ export class RegimeSample implements SampledWindow {
     this.clients = new ClientTally(first.clients.ended.length);
     this.outcomes = this.clients;
     this.pilot = new ClientTally(first.clients.ended.length);
+    this.pilotWindows = new ClientTally(first.clients.ended.length);
+    this.skews = first.clients.ended.map(() => Number.POSITIVE_INFINITY);
     this.tallies = first.tallies.map(emptyTallyLike);
     this.rate = first.rate;
     this.extrapolatedOf = first.clients.ended.map(() => 0);
@@ -71,6 +77,7 @@ export class RegimeSample implements SampledWindow {
   addPilot({ seconds, clients }: SampledWindow): void {
     this.pilotSeconds += seconds;
     this.pilot.add(clients);
+    this.pilotWindows.add(clients);
   }
 
   /** The tally that is to count the client's next extra request. */

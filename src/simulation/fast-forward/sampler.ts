@@ -185,6 +185,7 @@ export class WindowSampler {
     }
     if (sample.seconds === 0) sizes.begin(sample);
     sample.bottleneck = participants.bottleneck(sample.seconds > 0 ? sample : window);
+    sample.skews = participants.skews(sample);
     traffic.compareProbes(window.clients);
   }
 

@@ -22,6 +22,7 @@ clients: {users: {target: web, arrivals: {poisson: 100/s}}}`);
     isStoodInFor: () => false,
     standIn() {},
     pilotFailuresOf: () => 1,
+    firstAttempts: { expected: () => 0 },
   };
   const extras = { leastRatios: [3], rateOf: () => 0 };
   const sizes = new SampleAllowance(

@@ -21,6 +21,7 @@ import type { PoolContext, ServerLifecycle } from '../server-lifecycle.ts';
 import { serviceTimeOf } from '../service-time.ts';
 import { poolHeadroom } from './pool-headroom.ts';
 import { type PoolLayout, PoolRegime } from './pool-regime.ts';
+import { poolSkew } from './pool-skew.ts';
 import {
   ARRIVED,
   BURSTS,
@@ -117,6 +118,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
       cycle: ejections.cycleOf(exclusionsOf(tally), seconds),
     }),
     headroom: (tally, seconds) => poolHeadroom(context, regime.layout, tally, seconds),
+    skew: (tally, isTarget) => poolSkew(context, regime, tally, isTarget),
     followsLoad: [spec.scaling, spec.cache, spec.routing.circuitBreaker, spec.routing.outlierEjection].some(
       (part) => part !== undefined,
     ),
