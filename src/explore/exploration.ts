@@ -30,7 +30,13 @@ export type SearchVerdict =
   /** The search found no violation, but that means nothing. `detail` says why, and what to do. */
   | {
       readonly verdict: 'inconclusive';
-      readonly reason: 'goals' | 'incomplete-state' | 'random-choice' | 'not-reproduced';
+      readonly reason:
+        | 'goals'
+        | 'incomplete-state'
+        | 'undeclared-state'
+        | 'random-choice'
+        | 'not-deterministic'
+        | 'not-reproduced';
       readonly detail: string;
     };
 
@@ -41,6 +47,8 @@ export type BoundedSearch = SearchVerdict &
     readonly replicaStates: number;
     /** The names of the invariants that were checked. */
     readonly invariants: readonly string[];
+    /** Liveness properties are not among `invariants`: one fault-free run from each of so many states has met them. */
+    readonly recovery?: { readonly properties: readonly string[]; readonly states: number };
     /** For each goal, the fewest steps that reach it, or null if no state did. */
     readonly goals: Readonly<Record<string, number | null>>;
     /** An upper bound on the chance that a state was skipped because another had the same fingerprint. */

@@ -85,18 +85,23 @@ function* widen(models: readonly ExploredModel[]): Stoppable<BoundedSearch[]> {
     const search = yield* searchWithin(model);
     searches.push(search);
     // Wider bounds may reach a goal that these missed.
-    if (search.verdict !== 'holds' && !missesGoals(search)) break;
+    if (!allowsWidening(search)) break;
   }
   return searches;
 }
 
 const missesGoals = (search: BoundedSearch): boolean => search.verdict === 'inconclusive' && search.reason === 'goals';
 
+/** Where the histories are too many to decide, wider bounds may still show a violation. */
+const allowsWidening = (search: BoundedSearch): boolean =>
+  search.verdict === 'holds' ||
+  missesGoals(search) ||
+  (search.verdict === 'inconclusive' && search.reason === 'undeclared-state');
+
 /** The end of the time budget is the normal end of widening: then the largest search that held decides. */
 function decisive(searches: readonly BoundedSearch[]): BoundedSearch {
   const last = searches[searches.length - 1];
-  const endedNormally =
-    last.verdict === 'stopped' ? last.reason === 'time' : last.verdict === 'holds' || missesGoals(last);
+  const endedNormally = last.verdict === 'stopped' ? last.reason === 'time' : allowsWidening(last);
   if (!endedNormally) return last;
   const bySize = searches.toSorted((a, b) => b.states - a.states);
   // A search without writes holds even for a protocol that can commit none.

@@ -52,6 +52,8 @@ export const emptyOutcome = <Fact>(): ActionOutcome<Fact> => ({
 export interface ReplicaSummary<View> {
   /** What properties see. */
   readonly view: View;
+  /** If properties can see more of the view than its fields: plain data that determines the rest. */
+  readonly hidden?: unknown;
   /** Its timers count as `heartbeats`, and not as `timeouts`. */
   readonly leads: boolean;
   /** What `ExplorationBounds.terms` limits. */
@@ -83,10 +85,13 @@ export interface ExplorationGoal<State> {
   isReached(state: State): boolean;
 }
 
-export interface PathToViolation {
-  readonly replicas: ReplicaGraph;
+export interface ExploredPath {
   readonly boots: readonly ReplicaMove[];
   readonly steps: readonly ClusterStep[];
+}
+
+export interface PathToViolation extends ExploredPath {
+  readonly replicas: ReplicaGraph;
   readonly violation: StateViolation;
 }
 
@@ -110,4 +115,19 @@ export interface ExploredModel<View = unknown, Fact = unknown, Past = unknown> {
   checked(): readonly string[];
   /** Runs the path again, without a cache and without comparing states. Undefined if that violates nothing. */
   confirm(path: PathToViolation): ShortestCounterexample | undefined;
+  /** Present if equal identities may hide different states: a model without that risk, which decides if this one finds no violation. */
+  readonly exact?: () => ExploredModel;
+  /** The audit runs cached moves again, as a test of determinism. */
+  readonly repeatsMoves?: boolean;
+  /** Default: the audit lets random numbers change a replica's state, which may hold the length of a timer. */
+  readonly randomMustNotChangeState?: boolean;
+  /** A text ends the search as inconclusive. */
+  whyTooLarge?(states: number): string | undefined;
+  /** A text makes a complete search inconclusive. */
+  whyVacuous?(states: number): string | undefined;
+  /** Liveness properties, and their check in one fault-free run from the end of a path. */
+  readonly recovery?: {
+    readonly properties: readonly string[];
+    check(path: ExploredPath): ShortestCounterexample | undefined;
+  };
 }

@@ -61,6 +61,8 @@ export const describeNodes = (nodes: Readonly<Record<string, number>>): string =
 export const describeMissedGoals = (goals: readonly string[], advice: string): string =>
   `No state has ${goals.join(' or ')}, and a protocol that does nothing violates nothing. ${advice}`;
 
+export const describeVacuous = (why: string, advice: string): string => `Within these bounds, ${why}. ${advice}`;
+
 export const CONSENSUS_ADVICE =
   'Widen the bounds: a protocol may need more timeouts, more terms, or heartbeats to make progress.';
 
@@ -75,10 +77,17 @@ export function describeAuditFinding(
   const name = nameOf(replica);
   const steps = (actions: readonly ReplicaAction[]): string[] =>
     actions.map((each) => `  ${describeAction(each, nameOf)}`);
+  if (type === 'not-deterministic') {
+    return [
+      'Keep the variables of a node inside `create`, share none between nodes or runs, and take time and random numbers from the environment.',
+      `${name} behaves differently when it takes these steps again:`,
+      ...steps([...other, action]),
+    ].join('\n');
+  }
   if (type === 'random-choice') {
     return [
       'Random numbers affect more than the lengths of timers, and the search tries only the number 0. Use hunt, or make the choice deterministic.',
-      `What ${name} sends depends on them in the last of these steps:`,
+      `What ${name} does depends on them in the last of these steps:`,
       ...steps([...other, action]),
     ].join('\n');
   }
@@ -123,7 +132,9 @@ const STOPS: Readonly<Record<ExplorationStop, string>> = {
 function describeVerdict(search: BoundedSearch): string {
   switch (search.verdict) {
     case 'holds':
-      return 'holds within these bounds';
+      return search.recovery === undefined
+        ? 'holds within these bounds'
+        : `safety holds within these bounds; liveness (${search.recovery.properties.join(', ')}) was only sampled`;
     case 'broken':
       return `broken: ${search.counterexample.property} is violated in ${counted(search.counterexample.steps.length, 'step')}`;
     case 'stopped':
@@ -136,6 +147,8 @@ function describeVerdict(search: BoundedSearch): string {
 const INCONCLUSIVE = {
   goals: 'goals were not reached',
   'incomplete-state': 'the state is incomplete',
+  'undeclared-state': 'the state is not declared complete',
+  'not-deterministic': 'the system is not deterministic',
   'random-choice': 'the protocol makes random choices',
   'not-reproduced': 'a counterexample does not replay',
 } as const;
@@ -157,6 +170,12 @@ export function describeExploration(exploration: Exploration): string {
     if (missed.length > 0) rows.push(['Not reached', missed.join(', ')]);
   }
   if (exploration.verdict === 'holds') {
+    const { recovery } = exploration;
+    if (recovery !== undefined)
+      rows.push([
+        'Sampled',
+        `${recovery.properties.join(', ')}: met after healing from ${counted(recovery.states, 'state')}`,
+      ]);
     rows.push(['Not explored', notExplored(exploration)]);
     rows.push([
       'Collision',

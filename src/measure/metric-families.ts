@@ -23,8 +23,8 @@ export const metricFamilies: ReadonlyMap<string, MetricFamily> = families;
 const RESERVED =
   `alerts availability causes censored changes cost downtime errors errorsByService events extrapolatedSeconds failover
   failoverByStore failovers fastForward fingerprint histories incidents latency latencyOverTime latencySimulated load lostRequests
-  objective rareEvents repair seed services skippedSeconds system timeline timeouts unanswered violations virtualSeconds
-  windowedUserUptime`.split(/\s+/);
+  objective rareEvents repair seed services skippedSeconds system timeline timeouts unanswered unchecked violations
+  virtualSeconds windowedUserUptime`.split(/\s+/);
 
 const CHOICES = {
   unit: ['seconds', 'share', 'bytes', 'count', 'per second', 'money', 'number'],

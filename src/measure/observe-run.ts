@@ -114,6 +114,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         load,
         violations: facts.violations,
         ...(facts.histories === undefined ? {} : { histories: facts.histories }),
+        ...(facts.unchecked?.length ? { unchecked: facts.unchecked } : {}),
         unanswered: byRequest.unanswered,
         ...(Object.keys(byRequest.timeouts).length === 0 ? {} : { timeouts: byRequest.timeouts }),
         errors: byRequest.errors,

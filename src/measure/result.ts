@@ -63,6 +63,13 @@ export interface HistoryVerdict {
   readonly undecided?: string;
 }
 
+/** A declared property about which a run says nothing. */
+export interface UncheckedProperty {
+  readonly service: string;
+  readonly property: string;
+  readonly reason: string;
+}
+
 export interface NodeLoad {
   readonly id: string;
   readonly requests: number;
@@ -98,6 +105,8 @@ export interface RunRecord {
   readonly events: number;
   /** One for each service, where histories were checked. */
   readonly histories?: readonly HistoryVerdict[];
+  /** Absent if there are none. */
+  readonly unchecked?: readonly UncheckedProperty[];
 }
 
 export interface RunResult extends RunRecord {

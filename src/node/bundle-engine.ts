@@ -2,6 +2,7 @@
  * The playground's engine with plug-ins in it. A page loads no modules, so theirs are joined with the engine's by rolldown.
  */
 import { existsSync } from 'node:fs';
+import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { programs } from '../services/programs.ts';
@@ -19,6 +20,8 @@ const builtModule = (path: string): string => {
 export class BundleError extends Error {}
 
 const ENTRY = 'playground-with-plugins';
+/** Resolution stops at these, so that a refusal names the import that the user wrote. */
+const NEEDS_NODE = /^(node:|fivenines\/(?!algorithms$))/;
 const engines = new Map<string, Promise<string>>();
 
 /** `plugins`: absolute paths. Rejects with `BundleError` if they cannot run in a browser. */
@@ -37,6 +40,7 @@ async function bundle(plugins: readonly string[]): Promise<string> {
     `import ${JSON.stringify(builtModule('playground/engine/worker.js'))};`,
     ...plugins.map((file, i) => `import plugin${i} from ${JSON.stringify(file)};\nplugin${i}(REGISTRIES);`),
   ].join('\n');
+  const importers = new Map<string, string | undefined>();
   const { output } = await rolldown
     .build({
       input: ENTRY,
@@ -52,7 +56,11 @@ async function bundle(plugins: readonly string[]): Promise<string> {
       plugins: [
         {
           name: 'entry',
-          resolveId: (id) => (id === ENTRY ? id : undefined),
+          resolveId(id, importer) {
+            if (!NEEDS_NODE.test(id)) return id === ENTRY ? id : undefined;
+            importers.set(id, importer);
+            return { id, external: true };
+          },
           load: (id) => (id === ENTRY ? entry : undefined),
         },
       ],
@@ -62,6 +70,14 @@ async function bundle(plugins: readonly string[]): Promise<string> {
       throw new BundleError(`the plug-ins cannot be bundled: ${stripVTControlCharacters(error.message)}`);
     });
   const { code, imports } = output[0];
-  if (imports.length > 0) throw new BundleError(`a plug-in imports ${imports.join(', ')}, which a browser cannot load`);
+  if (imports.length > 0) {
+    const named = imports.map((id) => {
+      const importer = importers.get(id);
+      return importer === undefined ? id : `${id} (in ${relative('.', importer)})`;
+    });
+    throw new BundleError(
+      `a plug-in imports ${named.join(', ')}, which a browser cannot load: move that import to a file that the plug-in does not load`,
+    );
+  }
   return code;
 }

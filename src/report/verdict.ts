@@ -24,6 +24,16 @@ export const undecidedHistories = (result: Result): UndecidedHistory[] =>
     histories.filter(({ verdict }) => verdict === 'unknown').map((history) => ({ ...history, seed })),
   );
 
+/** One sentence for each declared property about which some runs say nothing. */
+export function uncheckedProperties({ runs }: Result): string[] {
+  const counts = new Map<string, number>();
+  for (const { service, property, reason } of runs.flatMap(({ unchecked = [] }) => unchecked)) {
+    const text = `${property} of ${service}: ${reason}`;
+    counts.set(text, (counts.get(text) ?? 0) + 1);
+  }
+  return [...counts].map(([text, count]) => (runs.length === 1 ? text : `${text}, in ${count} of ${runs.length} runs`));
+}
+
 /** As a person would say it; other reasons are said as they are. */
 const WORDS: Readonly<Record<string, string>> = {
   timeout: 'timed out',

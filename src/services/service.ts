@@ -7,7 +7,7 @@ import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { SlotUse } from '../measure/causes/watch-system.ts';
 import type { HealthContext, HealthLog } from '../measure/incidents/health.ts';
-import type { HistoryVerdict, Violation } from '../measure/result.ts';
+import type { HistoryVerdict, UncheckedProperty, Violation } from '../measure/result.ts';
 import type { EndpointMix } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
 import type { ServiceLimits } from './calls/service-limits.ts';
@@ -95,6 +95,8 @@ export interface ServiceVerdict {
   readonly violations: readonly Violation[];
   /** Undefined if its history was not checked. */
   readonly history: HistoryVerdict | undefined;
+  /** Default: none. */
+  readonly unchecked?: readonly UncheckedProperty[];
 }
 
 /** By name, in the order of installation. */

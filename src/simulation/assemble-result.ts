@@ -87,6 +87,7 @@ function assemble(
       events: result.events,
       incidents: result.incidents,
       ...(result.histories === undefined ? {} : { histories: result.histories }),
+      ...(result.unchecked === undefined ? {} : { unchecked: result.unchecked }),
     })),
     summary,
     ...(metricFamilies.length === 0 ? {} : { metricFamilies }),

@@ -3,7 +3,7 @@
 import type { Micros } from '../core/time.ts';
 import type { Observation } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
-import type { HistoryVerdict, Violation } from '../measure/result.ts';
+import type { HistoryVerdict, UncheckedProperty, Violation } from '../measure/result.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { mayLoseDisks } from '../services/lost-data.ts';
 import type { Services } from '../services/service.ts';
@@ -12,6 +12,11 @@ import type { Invariant } from '../verify/invariant.ts';
 import { authorizedWrites } from '../verify/invariants/authorized-writes.ts';
 import type { Simulation } from './build-simulation.ts';
 import { simulatedKinds } from './simulated-kind.ts';
+
+export interface ScenarioCheck extends RunCheck {
+  /** Filled by `finish`. */
+  readonly unchecked: readonly UncheckedProperty[];
+}
 
 export interface ScenarioCheckOptions {
   /** Once it is built: liveness asks what each replica has, and was doing, and the books of pools are read. */
@@ -42,7 +47,12 @@ function accessInvariants({ security }: Scenario, simulation: () => Simulation |
   ];
 }
 
-export function checkScenario(scenario: Scenario, seed: number, trace: Trace, options: ScenarioCheckOptions): RunCheck {
+export function checkScenario(
+  scenario: Scenario,
+  seed: number,
+  trace: Trace,
+  options: ScenarioCheckOptions,
+): ScenarioCheck {
   const nodes = scenario.topology.nodes.map(({ name }) => name);
   const services = (): Services => options.simulation()?.services ?? new Map();
   const context = { scenario, trace, built: options.simulation };
@@ -85,15 +95,18 @@ function isOfNewBeginning(simulation: Simulation | undefined, observation: Obser
 }
 
 /** Adds the verdicts of the services that check their own runs. */
-function withVerdicts(check: RunCheck, services: () => Services, options: ScenarioCheckOptions): RunCheck {
+function withVerdicts(check: RunCheck, services: () => Services, options: ScenarioCheckOptions): ScenarioCheck {
   const histories: HistoryVerdict[] = [];
+  const unchecked: UncheckedProperty[] = [];
   return {
     ...check,
     histories,
+    unchecked,
     finish(end) {
       const violations = check.finish(end);
       const verdicts = [...services().values()].flatMap((service) => service.verdict?.(options) ?? []);
       histories.push(...check.histories, ...verdicts.flatMap(({ history }) => history ?? []));
+      unchecked.push(...verdicts.flatMap((verdict) => verdict.unchecked ?? []));
       return [...verdicts.flatMap((verdict) => verdict.violations), ...violations].sort(
         (a, b) => a.atSeconds - b.atSeconds,
       );

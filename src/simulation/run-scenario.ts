@@ -13,9 +13,8 @@ import { haveDurability } from '../scenario/compile/compile-rare-events.ts';
 import { usesFastForward } from '../scenario/fast-forward-eligibility.ts';
 import { type Scenario, whyNeverIdle } from '../scenario/scenario.ts';
 import { isMovable, kindOf } from '../services/registry.ts';
-import type { RunCheck } from '../verify/check-run.ts';
 import { buildSimulation, type Simulation } from './build-simulation.ts';
-import { checkScenario } from './check-scenario.ts';
+import { checkScenario, type ScenarioCheck } from './check-scenario.ts';
 import { limitEvents } from './event-limit.ts';
 import { FastForward, type SampleOptions } from './fast-forward/fast-forward.ts';
 import { finishRequests } from './finish-requests.ts';
@@ -136,6 +135,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
     events: kernel.events,
     violations: [...limited.violations, ...check.finish(kernel.now)].sort((a, b) => a.atSeconds - b.atSeconds),
     histories: scenario.verify.linearizability ? check.histories : undefined,
+    unchecked: check.unchecked,
     load: loadOf(simulation, before, skipper?.skippedUse),
   };
   if (!finishRequests(simulation, () => observed.inFlight, goesOn)) return undefined;
@@ -192,9 +192,9 @@ export function buildChecked(
   scenario: Scenario,
   seed: number,
   watch: RunOptions['watch'],
-): { readonly simulation: Simulation; readonly check: RunCheck } {
+): { readonly simulation: Simulation; readonly check: ScenarioCheck } {
   let simulation: Simulation | undefined;
-  let check!: RunCheck;
+  let check!: ScenarioCheck;
   simulation = buildSimulation(scenario, seed, (trace, kernel) => {
     watch?.(trace, kernel);
     check = checkScenario(scenario, seed, trace, { simulation: () => simulation });

@@ -5,6 +5,7 @@ import { ISOLATION_MODEL_NAMES } from '../verify/isolation/models.ts';
 import { MODELS } from '../verify/linearizability/models.ts';
 import { NODES_MAX, rangesOf } from './layout.ts';
 import { MISUSE } from './messages.ts';
+import { isRecord } from './plain-data.ts';
 import { FAILURES, PROPERTY_GROUPS, propertiesOf } from './properties.ts';
 import { BadSystem, SYSTEM_FAULTS, type SystemDefinition, type SystemFault } from './system.ts';
 
@@ -22,6 +23,7 @@ const KEYS: readonly (keyof SystemDefinition)[] = [
   'transport',
   'messages',
   'reliesOnClocks',
+  'stateIsComplete',
   'recoversWithin',
 ];
 
@@ -62,6 +64,7 @@ export function validSystem(given: unknown): SystemDefinition {
     messages = [],
     recoversWithin = 1,
     reliesOnClocks = false,
+    stateIsComplete = false,
   } = system;
   demand('nodes' in given || !('summary' in given), MISUSE.notASystem(name));
   demandNames('a system', Object.keys(given), KEYS);
@@ -86,6 +89,7 @@ export function validSystem(given: unknown): SystemDefinition {
     MISUSE.expected('recoversWithin', 'a positive number of microseconds'),
   );
   demand(typeof reliesOnClocks === 'boolean', MISUSE.expected('reliesOnClocks', 'true or false'));
+  demand(typeof stateIsComplete === 'boolean', MISUSE.expected('stateIsComplete', 'true or false'));
   checkRoles(system);
   checkProperties(system);
   return system;
@@ -111,8 +115,10 @@ function checkRoles(system: SystemDefinition): void {
 function checkProperties(system: SystemDefinition): void {
   for (const group of PROPERTY_GROUPS) {
     const properties = system[group] ?? {};
-    const isValid = isMapping(properties) && Object.values(properties).every((each) => typeof each === 'function');
+    const isValid = isRecord(properties) && Object.values(properties).every((each) => typeof each === 'function');
     demand(isValid, MISUSE.expected(group, 'functions by name, such as { agreement: ({ nodes }) => … }'));
+    for (const [name, property] of Object.entries(properties))
+      demand(Object.prototype.toString.call(property) !== '[object AsyncFunction]', MISUSE.promised(name));
   }
   const { model, operations, sometimes = {} } = system;
   if (model !== undefined && !isMapping(model))

@@ -17,6 +17,12 @@ export const MISUSE = {
   sameName: (name: string): string => `two properties are called "${name}": rename one`,
   notBoolean: (name: string, value: unknown): string =>
     `"${name}" must return true or false, and it returned ${show(value)}`,
+  promised: (name: string): string =>
+    `"${name}" must return true or false, and it returns a promise: a property cannot be async`,
+  realWorld: (who: string, used: string, instead: string): string =>
+    `${who} uses ${used}, so the system is not deterministic and its runs cannot be repeated: use ${instead} in a handler`,
+  notRepeatable: (node: string): string =>
+    `the system is not deterministic: ${node} behaves differently when it gets the same inputs again. Keep its variables inside create, share none between nodes or runs, take time and random numbers from env, and change no state in a property`,
   asynchronous: (node: string): string =>
     `a handler of ${node} returns a promise; handlers must do their work before they return. ${USE_A_PROGRAM}`,
   noHandler: (node: string, handler: string): string => `the process of ${node} needs the handler ${handler}`,
@@ -51,6 +57,21 @@ export const MISUSE = {
 export const IS_FALSE = 'the property is false';
 
 export const SYSTEM_ADVICE = 'Widen the bounds: the system may need more operations, timeouts or crashes.';
+
+export const TOO_MANY_HISTORIES =
+  'No violation was found among the states that differ in `state`. But a process may have variables outside `state`, and the histories ' +
+  'of inputs are too many to try each. Narrow the bounds, or put every variable of each process into `state` as plain data (none in a ' +
+  'closure, a #private field or a non-enumerable field) and declare `stateIsComplete: true`.';
+
+/** Why a simulation says nothing about a property. */
+export const UNCHECKED = {
+  eventually: 'not checked, because the nodes were not quiescent at the end (hunt checks it)',
+  sometimes: 'not reached',
+  durable: 'not checked, because no node sent a message',
+  noSuccess: 'not checked, because no operation succeeded',
+  undecided: 'not decided, because the history is too hard to check',
+  neverStarted: 'not checked, because a node never started',
+} as const;
 
 const CALLS_SHOWN = 20;
 
@@ -109,6 +130,8 @@ export function describeSystemReport(report: SystemReport): string {
 export const DOUBTS = {
   noSuccess: 'no operation succeeded',
   idle: 'the nodes did nothing',
+  noMessage: (names: readonly string[]): string =>
+    `no node sent a message, so ${names.join(' and ')} was never checked`,
   notReached: (names: readonly string[]): string => `no run reached ${names.join(' or ')}`,
 } as const;
 

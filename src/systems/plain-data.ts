@@ -7,34 +7,70 @@ export function copyOf<T>(value: T): T {
   if (Array.isArray(value)) return value.map(copyOf) as T;
   if (value instanceof Map) return new Map(copyOf([...value])) as T;
   if (value instanceof Set) return new Set(copyOf([...value])) as T;
-  if (value instanceof Date || ArrayBuffer.isView(value)) return structuredClone(value);
+  const prototype = Object.getPrototypeOf(value);
+  // Dates, buffers, errors and the like keep their contents outside their fields.
+  if (prototype !== Object.prototype && Object.prototype.toString.call(value) !== '[object Object]')
+    return structuredClone(value);
   const copy = { ...value };
   for (const key in copy) if (typeof copy[key] === 'object') copy[key] = copyOf(copy[key]);
-  const prototype = Object.getPrototypeOf(value);
   return prototype === Object.prototype ? copy : Object.setPrototypeOf(copy, prototype);
 }
 
-function isJson(value: unknown): boolean {
-  if (value === null || value === undefined || typeof value === 'string' || typeof value === 'boolean') return true;
-  if (typeof value !== 'object') return Number.isFinite(value);
+/** An object of no class, from any realm, whose fields are all enumerable. */
+export function isRecord(value: unknown): value is object {
+  if (typeof value !== 'object' || value === null) return false;
+  const prototype = Object.getPrototypeOf(value);
   return (
-    (Array.isArray(value) || Object.prototype.toString.call(value) === '[object Object]') &&
-    Object.values(value).every(isJson)
+    (prototype === null || Object.getPrototypeOf(prototype) === null) &&
+    Object.getOwnPropertyNames(value).length === Object.keys(value).length
   );
 }
 
-/** A copy as it would be read from a file. Throws BadSystem if that would lose something. */
+/** Whether a property can see no more of the value than a comparison of its fields does. */
+export function isTransparent(value: unknown, seen = new Set<unknown>()): boolean {
+  if (typeof value !== 'object' || value === null || seen.has(value)) return true;
+  seen.add(value);
+  if (isRecord(value))
+    return (
+      Object.getOwnPropertySymbols(value).length === 0 &&
+      Object.values(value).every((each) => isTransparent(each, seen))
+    );
+  if (![Array.prototype, Map.prototype, Set.prototype].includes(Object.getPrototypeOf(value))) return false;
+  const parts = [...(value as Iterable<unknown>)];
+  const fields = Array.isArray(value) ? parts.length + 1 : 0;
+  return Reflect.ownKeys(value).length === fields && parts.every((each) => isTransparent(each, seen));
+}
+
+/** The first part that JSON would lose or change, in words. */
+function lostInJson(value: unknown, ancestors: readonly unknown[] = []): string | undefined {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return undefined;
+  if (value === undefined) return 'undefined';
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0) ? undefined : show(value);
+  if (typeof value !== 'object') return `a ${typeof value}`;
+  if (ancestors.includes(value)) return 'a cycle';
+  if (!Array.isArray(value) && !isRecord(value)) return 'an instance of a class or a non-enumerable field';
+  for (const part of Array.isArray(value) ? value : Object.values(value)) {
+    const lost = lostInJson(part, [...ancestors, value]);
+    if (lost !== undefined) return lost;
+  }
+  return undefined;
+}
+
+/** A copy as it would be read from a file. Throws BadSystem if that would lose or change something. */
 export function asJson(what: string, value: unknown): unknown {
-  if (!isJson(value))
-    throw new BadSystem(`${what} must be JSON data, without maps, sets, dates, bigints or NaN: ${show(value)}`);
-  return JSON.parse(JSON.stringify(value ?? null));
+  const lost = lostInJson(value);
+  if (lost !== undefined)
+    throw new BadSystem(
+      `${what} must be JSON data, without maps, sets, dates, bigints, NaN, -0 or undefined, but ${show(value)} has ${lost}`,
+    );
+  return JSON.parse(JSON.stringify(value));
 }
 
 /** `{ballot: 3, voters: {0, 2}}`. */
 export function show(value: unknown, ancestors: readonly unknown[] = []): string {
   if (typeof value === 'string') return /^[a-z][\w/-]*$/i.test(value) ? value : JSON.stringify(value);
   if (typeof value === 'function' || ancestors.includes(value)) return '…';
-  if (typeof value !== 'object' || value === null) return String(value);
+  if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? '-0' : String(value);
   const part = (each: unknown): string => show(each, [...ancestors, value]);
   if (Array.isArray(value)) return `[${value.map(part).join(', ')}]`;
   if (value instanceof Set) return `{${[...value].map(part).join(', ')}}`;

@@ -1,6 +1,7 @@
 /** Evaluates the user's properties. */
 import type { StateViolation } from '../explore/properties/invariants.ts';
 import { modelProperty } from './history.ts';
+import { runUserCode } from './host/user-code.ts';
 import { IS_FALSE, MISUSE } from './messages.ts';
 import { BadSystem, type SystemDefinition, type SystemView } from './system.ts';
 
@@ -23,19 +24,27 @@ export function firstFalse<Given extends unknown[]>(
   for (const property in properties) {
     let value: unknown;
     try {
-      value = properties[property](...given);
+      value = runUserCode(property, () => properties[property](...given));
     } catch (error) {
+      if (error instanceof BadSystem) throw error;
       value = `it throws ${error}`;
     }
     if (value === true) continue;
-    if (value !== false && typeof value !== 'string') throw new BadSystem(MISUSE.notBoolean(property, value));
+    if (value !== false && typeof value !== 'string') throw notBoolean(property, value);
     return { property, detail: value || IS_FALSE };
   }
   return undefined;
 }
 
 export function isReached({ sometimes = {} }: SystemDefinition, name: string, view: SystemView): boolean {
-  const value: unknown = sometimes[name](view);
+  const value: unknown = runUserCode(name, () => sometimes[name](view));
   if (typeof value === 'boolean') return value;
-  throw new BadSystem(MISUSE.notBoolean(name, value));
+  throw notBoolean(name, value);
+}
+
+function notBoolean(name: string, value: unknown): BadSystem {
+  if (!(value instanceof Promise)) return new BadSystem(MISUSE.notBoolean(name, value));
+  // Its rejection would end the process before the message is read.
+  value.catch(() => {});
+  return new BadSystem(MISUSE.promised(name));
 }

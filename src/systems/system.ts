@@ -44,6 +44,11 @@ export interface SystemDefinition<State = unknown, Op = unknown, M extends Messa
   readonly messages?: readonly string[];
   /** Timers fire on time, as leases may require. Such a system cannot be explored. Default: any timer may be late. */
   readonly reliesOnClocks?: boolean;
+  /**
+   * Declares that `state` has every variable of a process, so that an exploration may merge equal states. Default: it merges only equal
+   * histories of inputs, which misses nothing and allows only small bounds.
+   */
+  readonly stateIsComplete?: boolean;
   /** The time that `eventually` may take. Default: 500 timeouts, and at least until the armed timers have fired. */
   readonly recoversWithin?: Micros;
 }
@@ -77,7 +82,7 @@ export interface NodePlace {
 
 export interface SystemProcess<State = unknown, Op = unknown, M extends Message = Message, R = unknown>
   extends Partial<Pick<Process<M, R>, 'start' | 'receive' | 'timeout' | 'synced' | 'storageFailed' | 'disconnected'>> {
-  /** Plain data that properties and traces see. An exploration needs every variable of the process in it. */
+  /** Plain data that properties and traces see. With `stateIsComplete`, every variable of the process must be in it. */
   readonly state: State;
   /** `call` is unique in a run. Pass it to `reply` or `refuse`. */
   request?(operation: Op, call: number): void;

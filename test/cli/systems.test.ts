@@ -8,8 +8,19 @@ const scenario = readFileSync(join(PROJECT, 'examples/systems/two-phase-commit.y
   'kind: two-phase-commit',
   'kind: counter',
 );
+const stuck = (start: string): string => `export default ({ registerSystem }) => registerSystem({
+  name: 'counter',
+  nodes: { teller: 3 },
+  operations: [1],
+  create: (env) => ({ state: {}, start() { ${start} }, timeout() {}, request: (_, call) => env.reply(call) }),
+  eventually: { converged: () => false },
+  sometimes: { rare: () => false },
+});`;
 const cwd = folderWith({
   's.yaml': scenario,
+  'stuck.mjs': stuck(''),
+  'busy.mjs': stuck('env.setTimer(0, 60e6)'),
+  'testing.mjs': `if (globalThis.never) import('fivenines/testing');\n${stuck('')}`,
   'p.mjs': `export default ({ registerSystem }) => registerSystem({
     name: 'counter',
     nodes: { teller: 1, idle: 2 },
@@ -28,6 +39,21 @@ describe('a system as a plug-in', () => {
     expect(call('hunt', '--out', 'out').status).toBe(1);
     expect(readFileSync(join(cwd, 'out/counts.html'), 'utf8')).toContain('&lt;b&gt;');
     expect(call('explore', '--replay', 'out/counts.steps.json').status).toBe(1);
+  });
+
+  it.each([
+    ['run --no-report --plugin stuck.mjs', 1, /converged, seed .* the property is false/],
+    [
+      'run --no-report --plugin busy.mjs',
+      0,
+      /none found\n +converged of bank: not checked.*\n +rare of bank: not reached/,
+    ],
+    ['play --plugin testing.mjs', 2, /imports fivenines\/testing \(in testing.mjs\), which/],
+  ])('%s ends with %i', (line, code, text) => {
+    const [command, ...words] = line.split(' ');
+    const { status, stdout, stderr } = fivenines([command, 's.yaml', ...words], { cwd });
+    expect(stdout + stderr).toMatch(text);
+    expect(status).toBe(code);
   });
 
   it.each([

@@ -33,12 +33,14 @@ describe('exploreSystem', () => {
     expect(() => replaySystem(broken, join(writeTo, 'stored.steps.json'))).toThrow('stored is violated');
   });
 
-  it('is inconclusive if a variable is missing from the state', async () => {
+  it('is inconclusive if a variable is missing from a state that is declared complete', async () => {
     const create: Relay['create'] = (env) => {
       let calls = 0;
       return { state: { values: [] }, request: (_, call) => env.reply(call, calls++) };
     };
-    await expect(exploreSystem(relay({ create }), { operations: 2 })).rejects.toThrow('the state is incomplete');
+    await expect(exploreSystem(relay({ create, stateIsComplete: true }), { operations: 2 })).rejects.toThrow(
+      'the state is incomplete',
+    );
   });
 });
 

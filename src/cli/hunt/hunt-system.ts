@@ -53,7 +53,7 @@ export async function huntSystem(
     const json = `${JSON.stringify({ schema: SCHEMA, version: packageVersion(), ...result, files }, null, 2)}\n`;
     writeFileWhole(join(folder, 'system-hunt.json'), json);
     const links = files
-      ? `Diagram: ${files.page}\nReplay:  ${replayOf(files.transcript)}\nIn a test: ${regressionLine(transcript)}\n`
+      ? `Diagram: ${files.page}\nReplay:  ${replayOf(files.transcript)}\nRegression test:\n${regressionLine(transcript)}\n`
       : '';
     process.stdout.write(args.json ? json : report + links);
     return signal.aborted ? EXIT.interrupted : EXIT_CODES[result.verdict];

@@ -14,7 +14,7 @@ import type { ReplicaAction } from '../explored-model.ts';
 import { pathTo, type ReplicaGraph, type ReplicaMove, type ReplicaNode } from './replica-graph.ts';
 
 export interface AuditFinding {
-  readonly type: 'incomplete-state' | 'random-choice';
+  readonly type: 'incomplete-state' | 'random-choice' | 'not-deterministic';
   readonly replica: ProcessId;
   /** After `cached` and after `other`, the replica is in the same state, but it reacts differently to `action`. */
   readonly cached: readonly ReplicaAction[];
@@ -33,6 +33,7 @@ const OTHER_RANDOM = 0.999;
  */
 export function* auditStates(graph: ReplicaGraph, probesMax: number): Generator<AuditFinding | undefined, void> {
   const moves = graph.nodes.map((node) => [...node.moves.values()].flat());
+  if (graph.model.repeatsMoves) yield* repeatMoves(graph, moves.flat(), probesMax);
   const onward = moves.map((all) => all.filter(({ from, next }) => next !== from));
   // Inputs that seem to change nothing are taken all in a row, so that their hidden effects add up.
   const loops = moves.map((all) => all.filter(({ from, next }) => next === from));
@@ -56,6 +57,16 @@ export function* auditStates(graph: ReplicaGraph, probesMax: number): Generator<
   }
 }
 
+/** Runs moves again, the last one first, so that a variable that replicas share has another value than the first time. */
+function* repeatMoves(graph: ReplicaGraph, moves: Walk, probesMax: number): Generator<AuditFinding | undefined, void> {
+  const stride = Math.ceil(moves.length / probesMax);
+  for (let at = moves.length - 1; at >= 0; at -= stride) {
+    const { from } = moves[at];
+    const mismatch = replay(graph, from, [moves[at]], () => true);
+    if (mismatch !== undefined) yield findingOf('not-deterministic', from, mismatch);
+  }
+}
+
 /** `detour` leads to a state that was first reached otherwise, and `way` continues from there. */
 function checkState(graph: ReplicaGraph, detour: Walk, way: Walk): AuditFinding | undefined {
   const [{ from: start }] = detour;
@@ -75,7 +86,7 @@ function checkState(graph: ReplicaGraph, detour: Walk, way: Walk): AuditFinding 
 
 function checkRandom(graph: ReplicaGraph, walk: Walk): AuditFinding | undefined {
   const [{ from }] = walk;
-  const mismatch = replay(graph, from, walk, () => false, OTHER_RANDOM);
+  const mismatch = replay(graph, from, walk, () => graph.model.randomMustNotChangeState === true, OTHER_RANDOM);
   return mismatch && findingOf('random-choice', from, mismatch);
 }
 

@@ -52,7 +52,7 @@ export class Digester {
   private addNumber(number: number): void {
     const { period } = this;
     const value = period > 0 && Number.isFinite(number) ? number - Math.round(number / period) * period : number;
-    if (value === (value | 0)) this.add(INTEGER, value);
+    if (Object.is(value, value | 0)) this.add(INTEGER, value);
     else {
       DOUBLE[0] = value;
       this.add(FLOAT, DOUBLE_WORDS[0]);

@@ -75,7 +75,7 @@ export class ReplicaGraph {
   readonly facts: (readonly unknown[])[] = [[]];
   drewRandom = false;
 
-  private readonly model: ExploredModel;
+  readonly model: ExploredModel;
   private readonly digester = new Digester();
   private readonly inputs: ReplicaInput[] = [];
   private readonly nodesByDigest = new Map<string, ReplicaNode>();
@@ -171,8 +171,8 @@ export class ReplicaGraph {
   }
 
   private addNode(live: SteppedReplica, digest: string): ReplicaNode {
-    const { view: own, leads, round, timers, isStalled, unsynced } = live.summary();
-    const { view, viewId } = getOrCreate(this.views, this.digester.digest(own), () => ({
+    const { view: own, hidden, leads, round, timers, isStalled, unsynced } = live.summary();
+    const { view, viewId } = getOrCreate(this.views, this.digester.digest([own, hidden]), () => ({
       view: own,
       viewId: this.views.size,
     }));

@@ -66,8 +66,13 @@ export class BreadthFirstSearch<Step> {
 
   /** The steps from the initial state to the broken one, which is the last that was found. */
   counterexample(): Step[] {
+    return this.stepsTo(this.states - 1);
+  }
+
+  /** The steps from the initial state to the one with this number. */
+  stepsTo(target: number): Step[] {
     const path: number[] = [];
-    for (let state = this.states - 1; state > 0; ) {
+    for (let state = target; state > 0; ) {
       const [chunk, at] = [Math.floor(state / CHUNK), state % CHUNK];
       path.unshift(this.positions[chunk][at]);
       state = this.parents[chunk][at];

@@ -2,15 +2,19 @@
 import { overrideEnvironment } from '../../algorithms/override-environment.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
+import type { StateViolation } from '../../explore/properties/invariants.ts';
+import type { HistoryVerdict, UncheckedProperty } from '../../measure/result.ts';
 import type { ServiceVerdict } from '../../services/service.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
-import { addFact, judgeCalls, type SystemFact, type SystemHistory } from '../../systems/history.ts';
+import { addFact, judgeCalls, modelProperty, type SystemFact, type SystemHistory } from '../../systems/history.ts';
 import { HostedNode } from '../../systems/host/hosted-node.ts';
+import { watchingGlobals } from '../../systems/host/user-code.ts';
 import type { RoleNode } from '../../systems/layout.ts';
+import { UNCHECKED } from '../../systems/messages.ts';
 import { asOperation, drawOperation } from '../../systems/operations.ts';
 import { shorten, show } from '../../systems/plain-data.ts';
-import { firstFalse } from '../../systems/properties.ts';
-import type { SystemDefinition } from '../../systems/system.ts';
+import { firstFalse, isReached } from '../../systems/properties.ts';
+import type { SystemDefinition, SystemView } from '../../systems/system.ts';
 import type { CustomSpec, RequestServer, ServerHost, ServerRequest } from './definition.ts';
 
 const STATUS_LENGTH_MAX = 60;
@@ -24,6 +28,12 @@ export class SimulatedSystem {
   private readonly history: SystemHistory = { calls: [] };
   /** By call: the requests without an answer. */
   private readonly open = new Map<number, ServerRequest>();
+  /** The `sometimes` properties that no step has reached. */
+  private readonly notReached: Set<string>;
+  /** By node: its armed timers. */
+  private readonly timers: readonly Set<number>[];
+  /** Messages that were sent and not received. A lost one counts for ever. */
+  private outstanding = 0;
   private violatedAt: Micros | undefined;
 
   constructor(system: SystemDefinition, places: readonly RoleNode[], spec: CustomSpec, context: InstallContext) {
@@ -31,31 +41,53 @@ export class SimulatedSystem {
     this.spec = spec;
     this.context = context;
     this.nodes = places.map((place) => new HostedNode(system, place, (fact) => this.note(fact)));
+    this.notReached = new Set(Object.keys(system.sometimes ?? {}));
+    this.timers = places.map(() => new Set());
     this.random = randomStream(context.seed, `operations/${spec.name}`);
   }
 
   /** The process on the service's node with this index has ended. */
   ended(index: number): void {
     this.nodes[index].crash(0);
+    this.timers[index].clear();
     for (const call of this.open.keys()) if (this.history.calls[call].node === index) this.open.delete(call);
   }
 
   server(host: ServerHost): RequestServer {
     const { servers } = host;
     const node = this.nodes[servers.indexOf(host.self)];
+    const timers = this.timers[node.place.id];
     node.environment = overrideEnvironment(host, {
-      send: (to, message, bytes) => host.send(servers[to], message, bytes),
+      send: (to, message, bytes) => {
+        this.outstanding++;
+        host.send(servers[to], message, bytes);
+      },
+      setTimer(timer, delay) {
+        timers.add(timer);
+        host.setTimer(timer, delay);
+      },
+      cancelTimer(timer) {
+        timers.delete(timer);
+        host.cancelTimer(timer);
+      },
     });
-    const step = (handle: () => void): void => {
-      const reported = node.events.length;
-      handle();
-      for (const event of node.events.slice(reported)) host.report(event);
-      this.check();
-    };
+    const step = (handle: () => void): void =>
+      watchingGlobals(() => {
+        const reported = node.events.length;
+        handle();
+        for (const event of node.events.slice(reported)) host.report(event);
+        this.check();
+      });
     return {
       start: (recovered) => step(() => node.start(recovered)),
-      receive: (from, message) => step(() => node.receive(servers.indexOf(from), message)),
-      timeout: (timer) => step(() => node.timeout(timer)),
+      receive: (from, message) => {
+        this.outstanding--;
+        step(() => node.receive(servers.indexOf(from), message));
+      },
+      timeout(timer) {
+        timers.delete(timer);
+        step(() => node.timeout(timer));
+      },
       synced: () => step(() => node.synced()),
       storageFailed: (token, error) => step(() => node.storageFailed(token, error)),
       disconnected(peer) {
@@ -73,7 +105,7 @@ export class SimulatedSystem {
   verdict(): ServiceVerdict {
     const { system, history, spec, context, violatedAt = context.kernel.now } = this;
     const judged = judgeCalls(system, history.calls);
-    const found = history.violation ?? judged?.violation;
+    const found = history.violation ?? judged?.violation ?? this.stuck();
     return {
       violations: found
         ? [
@@ -86,16 +118,54 @@ export class SimulatedSystem {
           ]
         : [],
       history: judged && { ...judged.summary, service: spec.name },
+      unchecked: found ? [] : this.unchecked(judged?.summary.verdict),
     };
+  }
+
+  private view(): SystemView {
+    return { nodes: this.nodes.map((node) => node.view()), history: this.history.calls };
+  }
+
+  /** Whether nothing can happen without a new operation or fault. */
+  private isQuiescent(): boolean {
+    return (
+      this.outstanding === 0 &&
+      this.timers.every(({ size }) => size === 0) &&
+      this.nodes.every(({ up, disk }) => up && disk.syncs.length === 0)
+    );
+  }
+
+  private stuck(): StateViolation | undefined {
+    const unmet = this.isQuiescent() ? firstFalse(this.system.eventually, this.view()) : undefined;
+    return (
+      unmet && { ...unmet, detail: `${unmet.detail} although all nodes are up, and no message, sync or timer is left` }
+    );
+  }
+
+  private unchecked(ofModel: HistoryVerdict['verdict'] | undefined): UncheckedProperty[] {
+    const { system, nodes, spec } = this;
+    const model = [modelProperty(system) ?? []].flat();
+    const groups: [applies: boolean, names: string[], reason: string][] = [
+      [nodes.some(({ incarnation }) => incarnation < 0), Object.keys(system.always ?? {}), UNCHECKED.neverStarted],
+      [!this.isQuiescent(), Object.keys(system.eventually ?? {}), UNCHECKED.eventually],
+      [true, [...this.notReached], UNCHECKED.sometimes],
+      [nodes.every(({ sent }) => sent.length === 0), Object.keys(system.durable ?? {}), UNCHECKED.durable],
+      [ofModel === undefined, model, UNCHECKED.noSuccess],
+      [ofModel === 'unknown', model, UNCHECKED.undecided],
+    ];
+    return groups.flatMap(([applies, names, reason]) =>
+      applies ? names.map((property) => ({ service: spec.name, property, reason })) : [],
+    );
   }
 
   private check(): void {
     const { system, history, nodes } = this;
-    if (nodes.every(({ incarnation }) => incarnation >= 0))
-      history.violation ??= firstFalse(system.always, {
-        nodes: nodes.map((node) => node.view()),
-        history: history.calls,
-      });
+    if (nodes.every(({ incarnation }) => incarnation >= 0) && history.violation === undefined) {
+      const view = this.view();
+      history.violation = firstFalse(system.always, view);
+      for (const name of history.violation ? [] : this.notReached)
+        if (isReached(system, name, view)) this.notReached.delete(name);
+    }
     if (history.violation !== undefined) this.violatedAt ??= this.context.kernel.now;
   }
 

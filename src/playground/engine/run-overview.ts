@@ -11,7 +11,7 @@ import { nameOf, type RecordedRun } from '../../hunt/explain/recorded-run.ts';
 import type { TraceLine } from '../../hunt/explain/trace-line.ts';
 import type { NodeObservation, Observation, ObservationKind } from '../../kernel/observation.ts';
 import { isStore } from '../../kinds/replicated-store/store-spec.ts';
-import type { Violation } from '../../measure/result.ts';
+import type { UncheckedProperty, Violation } from '../../measure/result.ts';
 import { describeSecurity } from '../../report/trace/security-events.ts';
 import { READER } from '../../scenario/format/lesson.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -56,6 +56,8 @@ export interface RunOverview {
   readonly violations: readonly ViolatedInvariant[];
   /** The invariants against which the run is checked. */
   readonly rules: readonly Pick<Invariant, 'name' | 'statement'>[];
+  /** Absent if there are none. */
+  readonly unchecked?: readonly UncheckedProperty[];
   /** By machine of the layout. */
   readonly lives: readonly (readonly Lifespan[])[];
   /** Absent where no service counts requests. */
@@ -197,6 +199,7 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
         lines,
         violations,
         rules: check.invariants.map(({ name, statement }) => ({ name, statement })),
+        ...(check.unchecked.length === 0 ? {} : { unchecked: check.unchecked }),
         lives: lifelinesOf(observations, nodes, layout.start, kernel.now),
         ...(sampler === undefined ? {} : { loads: sampler.curves() }),
       };

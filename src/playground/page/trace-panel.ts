@@ -21,6 +21,7 @@ export function tracePanel(show: Show): TemplateResult {
   return html`<div class="story">
     ${trouble === undefined ? nothing : html`<p class="bad">${trouble}</p>`}
     ${firstOfEach(broken).map((rule) => violation(show, rule))}
+    ${(overview?.unchecked ?? []).map(({ service, property, reason }) => html`<p class="quiet"><b>${property}</b> of ${service}: ${reason}.</p>`)}
     <div class="heading">${overview === undefined ? html`<span></span>` : rules(overview, event)}<label class="switch"><input type="checkbox" .checked=${live(show.everything)} @change=${toggle}> everything</label></div>
     <ol class="lines">${guard([overview, show.everything, present], () =>
       told.map(

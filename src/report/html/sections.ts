@@ -8,7 +8,7 @@ import { formatCount, formatOutcome, formatSeconds, holdNumbers } from '../forma
 import { downtimeSentence, lostRequestsSentence } from '../messages.ts';
 import { classColumns, classNotes, classRows } from '../sections/estimate.ts';
 import { PAGE, tableOf } from '../table.ts';
-import { lostRequests, undecidedHistories } from '../verdict.ts';
+import { lostRequests, uncheckedProperties, undecidedHistories } from '../verdict.ts';
 import { folded, type Html, html, numbers, renderItems, renderTable } from './html.ts';
 
 const MAX_INCIDENTS = 50;
@@ -112,7 +112,11 @@ export function loadTables(result: Result): Html | undefined {
 
 export function violationsTable(result: Result): Html | undefined {
   const undecided = undecidedHistories(result).length;
-  const open = undecided > 0 && html`<p>Whether ${undecided} of the histories fit their model is not decided.</p>`;
+  const doubts = [
+    ...(undecided > 0 ? [`Whether ${undecided} of the histories fit their model is not decided`] : []),
+    ...uncheckedProperties(result),
+  ];
+  const open = doubts.length > 0 && html`${doubts.map((text) => html`<p>${text}.</p>`)}`;
   if (result.violations.length === 0) return open || undefined;
   const shown = result.violations.slice(0, MAX_VIOLATIONS);
   const cut = shown.length < result.summary.violations;

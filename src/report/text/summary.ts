@@ -32,7 +32,7 @@ import { objectiveSection } from '../sections/objective.ts';
 import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
 import { note, type ReportBlock, type ReportSection, type TableColumn, TERMINAL, tableOf } from '../table.ts';
-import { undecidedHistories, verdictOf } from '../verdict.ts';
+import { uncheckedProperties, undecidedHistories, verdictOf } from '../verdict.ts';
 import { bottleneckLines, downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
 import {
   align,
@@ -149,6 +149,7 @@ function violationSection(result: Result, paint: Paint, width: number): Section 
   const open = [
     ...undecided.slice(0, MAX_VIOLATIONS),
     ...left(MAX_VIOLATIONS, undecided.length).map(([text]) => `  ${text}`),
+    ...uncheckedProperties(result).map((text) => `  ${plain(text, Number.MAX_SAFE_INTEGER)}`),
   ];
   if (count === 0) return [`${paint('bold', 'Violations')}  ${open.length === 0 ? 'none' : 'none found'}`, ...open];
   return [

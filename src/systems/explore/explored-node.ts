@@ -11,8 +11,16 @@ import { CLOCK_JUMP, SYNCS_MAX } from '../../transcript/bench-replica.ts';
 import type { SystemFact } from '../history.ts';
 import { ManualNode } from '../host/manual-node.ts';
 import type { RoleNode } from '../layout.ts';
-import { showMessage } from '../plain-data.ts';
+import { isTransparent, showMessage } from '../plain-data.ts';
 import type { SystemDefinition, SystemNodeView } from '../system.ts';
+
+/** What the nodes of one search have done. */
+export interface ExplorationWork {
+  actions: number;
+  /** The longest history of inputs. */
+  inputs: number;
+  hasSent: boolean;
+}
 
 export class ExploredNode implements SteppedReplica<SystemNodeView, SystemFact> {
   readonly id: number;
@@ -22,8 +30,13 @@ export class ExploredNode implements SteppedReplica<SystemNodeView, SystemFact> 
   private clock = 0;
   private isStalled = false;
   private outcome = emptyOutcome<SystemFact>();
+  private readonly work: ExplorationWork;
+  /** All that this incarnation has been given, which determines even its hidden variables. Undefined if `state` stands for it. */
+  private inputs: unknown[] | undefined;
 
-  constructor(system: SystemDefinition, place: RoleNode, random: number) {
+  constructor(system: SystemDefinition, place: RoleNode, random: number, work: ExplorationWork) {
+    this.work = work;
+    this.inputs = system.stateIsComplete ? undefined : [];
     this.id = place.id;
     this.showsState = Object.keys({ ...system.always, ...system.sometimes }).length > 0;
     this.node = new ManualNode(system, place, {
@@ -40,7 +53,9 @@ export class ExploredNode implements SteppedReplica<SystemNodeView, SystemFact> 
     });
   }
 
-  perform({ input, isLate, stalls }: ReplicaAction): ActionOutcome<SystemFact> {
+  perform(action: ReplicaAction): ActionOutcome<SystemFact> {
+    const { input, isLate, stalls } = action;
+    this.inputs?.push(action);
     const { node } = this;
     this.outcome = emptyOutcome();
     if (isLate || input.type === 'timeout') this.clock += CLOCK_JUMP;
@@ -49,19 +64,24 @@ export class ExploredNode implements SteppedReplica<SystemNodeView, SystemFact> 
     const waits = stalls || (this.isStalled && input.type !== 'crash');
     for (let count = 0; !waits && node.disk.syncs.length > 0 && count < SYNCS_MAX; count++) node.synced();
     this.isStalled = node.disk.syncs.length > 0;
+    this.work.actions++;
+    this.work.inputs = Math.max(this.work.inputs, this.inputs?.length ?? 0);
+    this.work.hasSent ||= this.outcome.sent.length > 0;
     return this.outcome;
   }
 
   identity(): unknown {
     const { node, clock } = this;
     const promises = [...new Set(node.sent.map(showMessage))].sort();
-    return [node.view(), clock, [...node.timers.keys()].sort(), node.disk.content, promises];
+    return [node.view(), clock, [...node.timers.keys()].sort(), node.disk.content, promises, this.inputs];
   }
 
   summary(): ReplicaSummary<SystemNodeView> {
     const { node, isStalled } = this;
+    const view = this.showsState ? node.view() : { ...node.view(), state: undefined };
     return {
-      view: this.showsState ? node.view() : { ...node.view(), state: undefined },
+      view,
+      hidden: this.inputs && !isTransparent(view) ? this.identity() : undefined,
       leads: false,
       round: 0,
       timers: [...node.timers.keys()],
@@ -80,6 +100,8 @@ export class ExploredNode implements SteppedReplica<SystemNodeView, SystemFact> 
     else if (input.type === 'boot') node.boot();
     else {
       node.crash(input.kept);
+      // Only the disk outlasts a crash.
+      this.inputs &&= [node.disk.records, this.clock, this.inputs.at(-1)];
       node.boot(input.integrity);
     }
   }

@@ -1,6 +1,6 @@
 /** Turns the explorer's path into a schedule, so that it replays and reads like the finding of a hunt. */
 import type { ClusterStep } from '../../explore/cluster-graph.ts';
-import type { PathToViolation } from '../../explore/explored-model.ts';
+import type { ExploredPath } from '../../explore/explored-model.ts';
 import type { ReplicaMove } from '../../explore/replicas/replica-graph.ts';
 import { CLOCK_JUMP, SYNCS_MAX } from '../../transcript/bench-replica.ts';
 import type { RoleCounts } from '../layout.ts';
@@ -12,7 +12,7 @@ import type { SystemDefinition } from '../system.ts';
 export function scheduleOfPath(
   system: SystemDefinition,
   nodes: RoleCounts,
-  { boots, steps }: PathToViolation,
+  { boots, steps }: ExploredPath,
 ): StepSchedule {
   const run = new SteppedRun(system, { nodes, seed: null });
   const completeSyncs = ({ replica: node, next }: ReplicaMove): void => {

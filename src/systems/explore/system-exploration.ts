@@ -1,7 +1,7 @@
-/** A system as the subject of an exploration. `eventually` properties are not explored. */
+/** A system as the subject of an exploration. `eventually` is checked by healing the faults from a sample of its states. */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { completeBounds, type ExplorationBounds, hasBounds } from '../../explore/bounds.ts';
-import type { Exploration } from '../../explore/exploration.ts';
+import type { Exploration, ShortestCounterexample } from '../../explore/exploration.ts';
 import { searchModels } from '../../explore/explore.ts';
 import type { ExplorationGoal, ExploredModel, ModelState } from '../../explore/explored-model.ts';
 import { checkBounds } from '../../explore/explored-system.ts';
@@ -10,13 +10,16 @@ import type { Stoppable } from '../../explore/search-within.ts';
 import { demand, faultsOf } from '../define-system.ts';
 import { addFact, checkCalls, type SystemFact, type SystemHistory } from '../history.ts';
 import { entryNodes } from '../host/restarted-copy.ts';
+import { watchingGlobals } from '../host/user-code.ts';
 import { divideNodes, fewestNodes, placeNodes, totalOf } from '../layout.ts';
-import { MISUSE, SYSTEM_ADVICE } from '../messages.ts';
+import { DOUBTS, MISUSE, SYSTEM_ADVICE, TOO_MANY_HISTORIES } from '../messages.ts';
 import { typicalOperations } from '../operations.ts';
 import { FAILURES, firstFalse, isReached, propertiesOf } from '../properties.ts';
 import { explainSchedule } from '../schedule/explain-schedule.ts';
+import type { StepSchedule } from '../schedule/schedule.ts';
 import type { SystemDefinition, SystemNodeView, SystemView } from '../system.ts';
-import { ExploredNode } from './explored-node.ts';
+import { type ExplorationWork, ExploredNode } from './explored-node.ts';
+import { failedRecovery } from './recovery-from-path.ts';
 import { scheduleOfPath } from './schedule-of-path.ts';
 
 export interface SystemExplorationRequest {
@@ -70,6 +73,7 @@ export function* systemExploration({ system, bounds }: SystemExplorationRequest)
   const nodes = divideNodes(system, replicas);
   demand(nodes, MISUSE.nodeCount(system, replicas));
   const about = { nodes, choices: typicalOperations(system) };
+  const work = { actions: 0, inputs: 0, hasSent: false };
   const modelOf = (given: Partial<ExplorationBounds>): ExploredModel => {
     const complete = completeBounds({
       ...given,
@@ -77,10 +81,44 @@ export function* systemExploration({ system, bounds }: SystemExplorationRequest)
       writes: system.operations === undefined ? 0 : (given.writes ?? OPERATIONS),
     });
     checkBounds(complete, transport);
-    return systemModel({ ...system, eventually: {} }, about, complete);
+    return {
+      ...systemModel({ ...system, stateIsComplete: true }, about, complete, work),
+      exact: system.stateIsComplete ? undefined : () => exactModel(system, about, complete),
+    };
   };
-  const search = yield* searchModels(name, hasBounds(bounds) ? modelOf(bounds) : wideningOf(system).map(modelOf));
+  const search = yield* watched(
+    searchModels(name, hasBounds(bounds) ? modelOf(bounds) : wideningOf(system).map(modelOf)),
+  );
   return { protocol: name, transport, options: {}, system: about, ...search };
+}
+
+function* watched<Result>(search: Stoppable<Result>): Stoppable<Result> {
+  let step = watchingGlobals(() => search.next());
+  while (!step.done) {
+    const stop = yield step.value;
+    step = watchingGlobals(() => search.next(stop));
+  }
+  return step.value;
+}
+
+/** Some seconds of work. Histories need not be finite, even where states are. */
+const HISTORIES_MAX = { inputs: 200, actions: 2_000_000, states: 2_000_000 };
+
+/** Identifies the state of each node by its inputs. */
+function exactModel(
+  system: SystemDefinition,
+  about: NonNullable<Exploration['system']>,
+  bounds: ExplorationBounds,
+): ExploredModel {
+  const work = { actions: 0, inputs: 0, hasSent: false };
+  return {
+    ...systemModel(system, about, bounds, work),
+    randomMustNotChangeState: true,
+    whyTooLarge: (states) =>
+      work.inputs > HISTORIES_MAX.inputs || work.actions > HISTORIES_MAX.actions || states > HISTORIES_MAX.states
+        ? TOO_MANY_HISTORIES
+        : undefined,
+  };
 }
 
 const viewOf = ({ replicas, history }: State): SystemView => ({ nodes: replicas, history: history.calls });
@@ -95,7 +133,9 @@ function systemModel(
   system: SystemDefinition,
   { nodes, choices }: NonNullable<Exploration['system']>,
   bounds: ExplorationBounds,
+  work: ExplorationWork,
 ): ExploredModel<SystemNodeView, SystemFact, SystemHistory> {
+  const [eventually, durable] = [system.eventually, system.durable].map((group) => Object.keys(group ?? {}));
   const places = placeNodes(nodes);
   const entries = entryNodes(system, places);
   const judged = new Map<SystemHistory, { readonly violation: StateViolation | undefined }>();
@@ -111,7 +151,7 @@ function systemModel(
     goals: system.operations === undefined ? goals : [SUCCESS, ...goals],
     advice: SYSTEM_ADVICE,
     nameOf: (id) => places[id].name,
-    createReplica: (id, random) => new ExploredNode(system, places[id], random),
+    createReplica: (id, random) => new ExploredNode(system, places[id], random, work),
     operationsAt: (id) => (entries.includes(id) ? choices : []),
     mayCrash: (id) => !system.reliable?.includes(places[id].role),
     withFacts(before, facts) {
@@ -127,12 +167,32 @@ function systemModel(
         getOrCreate(judged, history, () => ({ violation: checkCalls(system, history.calls) })).violation
       );
     },
-    checked: () => [...FAILURES, ...propertiesOf(system)],
-    confirm(path) {
-      const { found } = explainSchedule(system, scheduleOfPath(system, nodes, path));
-      if (found === undefined) return undefined;
-      const { property, detail, steps, schedule } = found.counterexample;
-      return { property, detail, steps, transcript: JSON.stringify(schedule) };
+    checked: () => [...FAILURES, ...propertiesOf(system).filter((name) => !eventually.includes(name))],
+    confirm: (path) => counterexampleOf(system, scheduleOfPath(system, nodes, path)),
+    repeatsMoves: true,
+    whyVacuous(states) {
+      if (durable.length > 0 && !work.hasSent) return DOUBTS.noMessage(durable);
+      return states === 1 ? DOUBTS.idle : undefined;
     },
+    recovery:
+      eventually.length === 0
+        ? undefined
+        : {
+            properties: eventually,
+            check(path) {
+              const failed = failedRecovery(system, scheduleOfPath(system, nodes, path));
+              if (failed === undefined) return undefined;
+              const counterexample = counterexampleOf(system, failed);
+              demand(counterexample, MISUSE.notDeterministic(eventually.join(' or ')));
+              return counterexample;
+            },
+          },
   };
+}
+
+function counterexampleOf(system: SystemDefinition, path: StepSchedule): ShortestCounterexample | undefined {
+  const { found } = explainSchedule(system, path);
+  if (found === undefined) return undefined;
+  const { property, detail, steps, schedule } = found.counterexample;
+  return { property, detail, steps, transcript: JSON.stringify(schedule) };
 }

@@ -27,6 +27,7 @@ import {
   type SystemProcess,
 } from '../system.ts';
 import { createProcess, stateAfterRestart } from './restarted-copy.ts';
+import { runUserCode } from './user-code.ts';
 
 const BYTES = 64;
 /** So many of a node's last messages are checked again when its disk changes. That keeps long simulations linear. */
@@ -44,7 +45,7 @@ export class HostedNode implements Process {
   /** Set by the host before each `start`. */
   environment!: Environment;
 
-  private readonly system: SystemDefinition;
+  protected readonly system: SystemDefinition;
   private readonly note: (fact: SystemFact) => void;
   private readonly checksDurability: boolean;
   private process: SystemProcess = { state: undefined };
@@ -81,7 +82,8 @@ export class HostedNode implements Process {
   }
 
   request(drawn: unknown, call: number): void {
-    const operation = this.system.stamp ? asJson('an operation', this.system.stamp(copyOf(drawn), call)) : drawn;
+    const stamped = (): unknown => this.system.stamp?.(copyOf(drawn), call);
+    const operation = this.system.stamp ? asJson('an operation', runUserCode('stamp', stamped)) : drawn;
     this.note({ type: 'called', node: this.place.id, operation });
     this.handle(() => this.having('request').request(copyOf(operation), call));
   }
@@ -122,7 +124,8 @@ export class HostedNode implements Process {
 
   private handle(handler: () => unknown): void {
     try {
-      if (handler() instanceof Promise) throw new BadSystem(MISUSE.asynchronous(this.place.name));
+      if (runUserCode(this.place.name, handler) instanceof Promise)
+        throw new BadSystem(MISUSE.asynchronous(this.place.name));
       if (this.sent.length > 0) this.checkDurability();
     } catch (error) {
       if (error instanceof BadSystem) throw error;

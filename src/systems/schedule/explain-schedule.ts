@@ -4,6 +4,7 @@ import { counted } from '../../explore/messages.ts';
 import type { StateViolation } from '../../explore/properties/invariants.ts';
 import type { SpaceTime } from '../../report/space-time/space-time.ts';
 import { demand } from '../define-system.ts';
+import { watchingGlobals } from '../host/user-code.ts';
 import { MISUSE } from '../messages.ts';
 import { narrowSystem } from '../narrow-system.ts';
 import { shorten, show } from '../plain-data.ts';
@@ -12,7 +13,7 @@ import type { SystemDefinition } from '../system.ts';
 import { drawRows } from './draw-rows.ts';
 import { heal, isLiveness } from './heal.ts';
 import { RunNarrator } from './narrator.ts';
-import { readSchedule, type StepSchedule, type StoredSchedule, storeSchedule } from './schedule.ts';
+import { onSharedClock, readSchedule, type StepSchedule, type StoredSchedule, storeSchedule } from './schedule.ts';
 import { SteppedRun } from './stepped-run.ts';
 
 export interface SystemCounterexample extends StateViolation {
@@ -72,7 +73,14 @@ export function replayStored(system: SystemDefinition, stored: StoredSchedule): 
   const { property, nodes, transport } = stored;
   demand([...FAILURES, ...propertiesOf(system)].includes(property), MISUSE.uncheckedProperty(system.name, property));
   demand(deepEqual(Object.keys(nodes), Object.keys(system.nodes)), MISUSE.otherRoles(Object.keys(nodes)));
-  const replay = explainSchedule(narrowSystem(system, { nodes, transport }), schedule);
+  const narrowed = narrowSystem(system, { nodes, transport });
+  const replay = watchingGlobals(() => {
+    const asStored = explainSchedule(narrowed, schedule);
+    const omitsLiveness = schedule.seed === null && Object.keys(system.eventually ?? {}).length > 0;
+    return asStored.found || !omitsLiveness
+      ? asStored
+      : { ...asStored, found: explainSchedule(narrowed, onSharedClock(schedule)).found };
+  });
   const kinds = [...new Set(schedule.steps.flatMap((step) => ('kind' in step ? step.kind : [])))];
   demand(
     replay.found || kinds.length === 0 || kinds.some((kind) => replay.sentKinds.has(kind)),

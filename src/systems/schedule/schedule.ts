@@ -41,6 +41,9 @@ export interface StepSchedule extends RunSetup {
   readonly steps: readonly ScheduleStep[];
 }
 
+/** The clocks of an exploration jump and its random numbers are 0, which can prevent progress. These steps run as in a hunt. */
+export const onSharedClock = (schedule: StepSchedule): StepSchedule => ({ ...schedule, seed: 0 });
+
 export interface StoredSchedule extends RunSetup {
   readonly format: number;
   /** The property that it violated. A replay requires that the system has it. */

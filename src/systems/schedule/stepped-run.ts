@@ -49,12 +49,12 @@ export class SteppedRun {
   private readonly observe: ((run: SteppedRun) => void) | undefined;
 
   /** `observe` is called after the start, and after every step. */
-  constructor(system: SystemDefinition, setup: RunSetup, observe?: (run: SteppedRun) => void) {
+  constructor(system: SystemDefinition, setup: RunSetup, observe?: (run: SteppedRun) => void, NodeClass = ManualNode) {
     this.system = system;
     this.setup = setup;
     this.observe = observe;
     this.hasStreams = system.transport === 'stream';
-    this.nodes = placeNodes(setup.nodes).map((place) => this.createNode(place));
+    this.nodes = placeNodes(setup.nodes).map((place) => this.createNode(place, NodeClass));
     this.clocks = this.nodes.map(() => 0);
     for (const node of this.nodes) node.boot();
     this.check();
@@ -180,10 +180,10 @@ export class SteppedRun {
     this.observe?.(this);
   }
 
-  private createNode(place: RoleNode): ManualNode {
+  private createNode(place: RoleNode, NodeClass: typeof ManualNode): ManualNode {
     const { seed } = this.setup;
     let random: RandomStream | undefined;
-    return new ManualNode(this.system, place, {
+    return new NodeClass(this.system, place, {
       now: () => this.clocks[place.id],
       random() {
         random ??= seed === null ? () => 0 : randomStream(seed, `systems/node/${place.id}`);

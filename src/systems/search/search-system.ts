@@ -2,7 +2,9 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import { demand, faultsOf } from '../define-system.ts';
+import { RecordedNode } from '../host/recorded-node.ts';
 import { entryNodes } from '../host/restarted-copy.ts';
+import { watchingGlobals } from '../host/user-code.ts';
 import { placeNodes, rangesOf, totalOf } from '../layout.ts';
 import { DOUBTS, MISUSE } from '../messages.ts';
 import { FAILURES, isReached, propertiesOf } from '../properties.ts';
@@ -60,6 +62,8 @@ interface Failure {
 
 /** Shrinking ends in a local minimum, so a few more failures are sought and shrunk. */
 const RIVALS = { runs: 500, failures: 4 };
+/** In these runs each node repeats its inputs alone, as a test of determinism. */
+const REPEATED = { first: 20, every: 50 };
 const FAULT_OF: Partial<Record<ScheduleStep['type'], SystemFault>> = {
   crash: 'crash',
   lose: 'loss',
@@ -83,6 +87,7 @@ function count(counts: Record<string, number>, name: string | undefined, times =
 export class SystemSearch {
   runs = 0;
   failure: Failure | undefined;
+  private hasSent = false;
   private readonly system: SystemDefinition;
   private readonly seed: number;
   private readonly limits: WalkLimits;
@@ -102,7 +107,7 @@ export class SystemSearch {
 
   /** Makes one run. */
   advance(): void {
-    this.failure ??= this.attempt(this.runs++, this.tried);
+    this.failure ??= watchingGlobals(() => this.attempt(this.runs++, this.tried));
   }
 
   /** `shouldStop` cuts the shrinking short. */
@@ -111,7 +116,7 @@ export class SystemSearch {
     const notReached = Object.keys(system.sometimes ?? {}).filter((name) => !tried.reached[name]);
     return {
       system: system.name,
-      ...this.verdict(notReached, shouldStop),
+      ...watchingGlobals(() => this.verdict(notReached, shouldStop)),
       seed,
       runs,
       checked: [...FAILURES, ...propertiesOf(system)],
@@ -131,6 +136,8 @@ export class SystemSearch {
     if (system.operations !== undefined && !tried.operations.ok)
       return { verdict: 'inconclusive', reason: DOUBTS.noSuccess };
     if (tried.inputs === 0) return { verdict: 'inconclusive', reason: DOUBTS.idle };
+    const durable = Object.keys(system.durable ?? {});
+    if (durable.length > 0 && !this.hasSent) return { verdict: 'inconclusive', reason: DOUBTS.noMessage(durable) };
     return notReached.length > 0
       ? { verdict: 'inconclusive', reason: DOUBTS.notReached(notReached) }
       : { verdict: 'passed' };
@@ -157,8 +164,12 @@ export class SystemSearch {
       rangesOf(system).map(({ role, min, max }) => [role, min + randomInteger(random, max - min + 1)]),
     );
     const open = new Set(Object.keys(system.sometimes ?? {}));
-    const run = new SteppedRun(system, { nodes, seed: randomInteger(random, 2 ** 32) }, (each) =>
-      tallyStep(each, open, tried),
+    const isRepeated = number < REPEATED.first || number % REPEATED.every === 0;
+    const run = new SteppedRun(
+      system,
+      { nodes, seed: randomInteger(random, 2 ** 32) },
+      (each) => tallyStep(each, open, tried),
+      isRepeated ? RecordedNode : undefined,
     );
     if (run.violation !== undefined) return { property: run.violation.property, schedule: run.schedule() };
     const entries = getOrCreate(this.entries, JSON.stringify(nodes), () => entryNodes(system, placeNodes(nodes)));
@@ -167,12 +178,14 @@ export class SystemSearch {
     const walked = run.schedule();
     heal(run);
     tried.steps += run.length;
+    this.hasSent ||= run.nodes.some(({ sent }) => sent.length > 0);
     count(tried.faults, 'partition', walk.partitions);
     for (const { status } of run.history.calls) count(tried.operations, status);
     const property = run.history.violation?.property;
-    return property === undefined
-      ? undefined
-      : { property, schedule: isLiveness(system, property) ? walked : run.schedule() };
+    if (property !== undefined) return { property, schedule: isLiveness(system, property) ? walked : run.schedule() };
+    for (const node of run.nodes)
+      if (node instanceof RecordedNode) demand(node.isRepeatable(), MISUSE.notRepeatable(node.place.name));
+    return undefined;
   }
 }
 

@@ -27,6 +27,7 @@ export function consensusSystem(
     reliesOnClocks: whyClocksMatter(protocol.options, options) !== undefined,
     operations: [{ f: 'read' }, { f: 'write' }],
     stamp: withUniqueValue,
+    stateIsComplete: true,
     model: 'register',
     always: {
       'election-safety': agreeOn('led'),

@@ -51,6 +51,7 @@ export function schemeSystem(
     reliable: configured ? ['configuration'] : [],
     operations: leasedReads ? [{ f: 'write' }] : [{ f: 'read' }, { f: 'write' }],
     stamp: withUniqueValue,
+    stateIsComplete: true,
     model: linearizable && !leasedReads ? 'register' : undefined,
     always: {
       ...(ordersByDependencies && {

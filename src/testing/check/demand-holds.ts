@@ -35,7 +35,7 @@ export async function demandHolds(
       : await writeCounterexample(writeTo, { subject, transcript, report, replayOf, isShortest: true });
   const call = replayOf(files?.transcript);
   throw new FailedExploration(
-    [report, files && `Diagram: ${files.page}`, call && `Replay:  ${call}`].filter(Boolean).join('\n'),
+    [report, files && `Diagram: ${files.page}`, call && `Regression test:\n${call}`].filter(Boolean).join('\n'),
     exploration,
   );
 }

@@ -1,0 +1,92 @@
+/**
+ * Catches handlers and properties that use real time, real randomness or real timers. The globals are replaced only during synchronous
+ * work, and the replacements refuse only the user's code. A reference that was taken earlier escapes; `recorded-node.ts` finds its effects.
+ */
+import { MISUSE } from '../messages.ts';
+import { BadSystem } from '../system.ts';
+
+type Callable = (...given: unknown[]) => unknown;
+type Owner = Record<string, Callable>;
+
+const ENVIRONMENT_CALLS: Readonly<Record<string, readonly string[]>> = {
+  'env.random()': ['Math.random', 'crypto.getRandomValues', 'crypto.randomUUID'],
+  'env.now()': ['Date.now', 'Date', 'performance.now', 'process.hrtime', 'process.uptime'],
+  'env.setTimer()': ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'],
+};
+/** Test runners read the clock when they capture output. */
+const EXEMPT = ['log', 'info', 'warn', 'error', 'debug', 'dir', 'table', 'trace'].map((name) => `console.${name}`);
+
+/** The user's code that is running, and its first forbidden call, which it may have caught. */
+let running: string | undefined;
+let refusal: BadSystem | undefined;
+let isWatching = false;
+
+function forbid(path: string, instead: string): ProxyHandler<Callable> {
+  const check = (): void => {
+    if (running === undefined) return;
+    refusal ??= new BadSystem(MISUSE.realWorld(running, path, instead));
+    throw refusal;
+  };
+  return {
+    apply(target, self, given) {
+      check();
+      return Reflect.apply(target, self, given);
+    },
+    construct(target, given, subclass) {
+      // `new Date(time)` reads no clock.
+      if (given.length === 0) check();
+      return Reflect.construct(target, given, subclass);
+    },
+  };
+}
+
+const UNWATCHED: ProxyHandler<Callable> = {
+  apply: (target, self, given) => runAs(undefined, () => Reflect.apply(target, self, given)),
+};
+
+const TRAPS = [
+  ...Object.entries(ENVIRONMENT_CALLS).flatMap(([instead, paths]) =>
+    paths.map((path) => [path, forbid(path, instead)] as const),
+  ),
+  ...EXEMPT.map((path) => [path, UNWATCHED] as const),
+].map(([path, handler]) => {
+  const [key, ownerName = 'globalThis'] = path.split('.').reverse();
+  return { key, ownerName, handler };
+});
+
+/** Replacing the globals takes microseconds, so a loop over many handlers does it once, with this function. */
+export function watchingGlobals<T>(work: () => T): T {
+  if (isWatching) return work();
+  const replaced: [Owner, string, Callable][] = [];
+  for (const { key, ownerName, handler } of TRAPS) {
+    const owner = Reflect.get(globalThis, ownerName) as Owner | undefined;
+    const real = owner?.[key];
+    if (owner && real && Reflect.set(owner, key, new Proxy(real, handler))) replaced.push([owner, key, real]);
+  }
+  isWatching = true;
+  try {
+    return work();
+  } finally {
+    isWatching = false;
+    for (const [owner, key, real] of replaced) owner[key] = real;
+  }
+}
+
+function runAs<T>(who: string | undefined, code: () => T): T {
+  const outer = running;
+  running = who;
+  try {
+    return code();
+  } finally {
+    running = outer;
+  }
+}
+
+/** `who` names the node or the property. Throws BadSystem, or what the code throws. */
+export function runUserCode<T>(who: string, code: () => T): T {
+  if (!isWatching) return watchingGlobals(() => runUserCode(who, code));
+  if (running === undefined) refusal = undefined;
+  const result = runAs(who, code);
+  if (refusal !== undefined) throw refusal;
+  return result;
+}
