@@ -19,7 +19,7 @@ const PROBES_MIN = 10_000;
 const STATES_PER_PROBE = 500;
 
 /** Liveness is checked from at most so many states, evenly spaced in the order of the search. */
-const RECOVERIES_MAX = 1000;
+const RECOVERIES_MAX = 250;
 
 /** A violation is confirmed by a replay, so a model that merges too many states is still the fastest way to one. */
 export function* searchWithin(model: ExploredModel): Stoppable<BoundedSearch> {
