@@ -1,5 +1,5 @@
 /** The system of a plug-in on the command line. */
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fivenines, folderWith, PROJECT } from './fivenines.ts';
@@ -20,7 +20,7 @@ const cwd = folderWith({
   's.yaml': scenario,
   'stuck.mjs': stuck(''),
   'busy.mjs': stuck('env.setTimer(0, 60e6)'),
-  'testing.mjs': `if (globalThis.never) import('fivenines/testing');\n${stuck('')}`,
+  'testing.mjs': `import 'fivenines/testing';\n${stuck('')}`,
   'p.mjs': `export default ({ registerSystem }) => registerSystem({
     name: 'counter',
     nodes: { teller: 1, idle: 2 },
@@ -31,6 +31,8 @@ const cwd = folderWith({
     sometimes: { restarted: ({ nodes }) => nodes[0].incarnation > 0 },
   });`,
 });
+mkdirSync(join(cwd, 'node_modules'));
+symlinkSync(PROJECT, join(cwd, 'node_modules/fivenines'));
 const call = (command: string, ...words: string[]) =>
   fivenines([command, 's.yaml', '--plugin', 'p.mjs', ...words], { cwd });
 
