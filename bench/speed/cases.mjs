@@ -14,7 +14,7 @@ import { simpyVersion } from './cases/simpy.mjs';
 
 const MINUTE = 60e6;
 /** Calls between tiers are measured beside this commit. */
-const TIERS_BASELINE = '9fc92af';
+const TIERS_BASELINE = '8e3bc4e';
 /** The hunter is measured beside this commit. */
 const HUNT_BASELINE = 'cda9214';
 /** The estimate by incidents is measured beside this commit. */
@@ -53,7 +53,7 @@ function longScenarioRows(quick) {
     ...row(`${name} services`, subject, wanted, { file: `${LARGE}${name}-services.yaml`, ...more }),
     ...(!existsSync(LARGE) && { skipped: 'the large scenarios are not there' }),
   });
-  const [tenBefore, ten] = besideEarlier(large('ten', 'run', '0.67 ×'));
+  const [tenBefore, ten] = besideEarlier(large('ten', 'run', '1.5 ×'));
   const tenfold = (subject, wanted, values) => ({
     ...large('ten', `10 × the ${subject}`, `${wanted} of its run`, {
       words: values.flatMap((value) => ['--set', value]),
@@ -70,7 +70,7 @@ function longScenarioRows(quick) {
     ...besideEarlier(large('twelve', 'compare', '0.67 ×', { command: 'compare' })),
     tenBefore,
     ten,
-    ...besideEarlier(large('thirty', 'run', '0.67 ×')),
+    ...besideEarlier(large('thirty', 'run', '3 ×, 1,024 MiB')),
     tenfold('years', '1 ×', ['duration=10y']),
     tenfold('machines', '0.2 ×', ['services.web.instances=260', ...backends.map((path) => `${path}.instances=110`)]),
     tenfold('requests', '0.2 ×', [
@@ -156,7 +156,7 @@ export function cases(quick) {
     });
     return [
       row('simjs', 10),
-      { ...row('fivenines'), wanted: '1.2 ×' },
+      { ...row('fivenines'), wanted: servers === 1 ? '1.2 ×' : '1.75 ×' },
       python(group, 'pool.py', [servers, load, requests / 50], requests / 50),
     ];
   });
@@ -447,7 +447,7 @@ export function cases(quick) {
     },
     {
       title: 'Tiers',
-      rows: besideBaseline('10 services, 100 machines', 'tiers', { duration: 40 * share }, '3 ×', TIERS_BASELINE),
+      rows: besideBaseline('10 services, 100 machines', 'tiers', { duration: 40 * share }, '2 ×', TIERS_BASELINE),
       rate: ({ requests, seconds }) => `${(requests / seconds / 1000).toFixed(1)} k requests a CPU-second`,
       speed: ({ requests, seconds }) => requests / seconds,
       alone: !hasCommit(TIERS_BASELINE),

@@ -1,6 +1,6 @@
 /**
  * The timers of all processes: event handles by process and timer id. The first few ids, which is all that most
- * protocols use, stand side by side in one array. The next ids, for clients that number calls by slot, have one array
+ * protocols and callers use, stand side by side in one array. The next ids, for clients that number calls by slot, have one array
  * per process. All others are in a map, which forgets them when they have fired.
  */
 import type { ProcessId, TimerId } from '../algorithms/environment.ts';
@@ -8,7 +8,7 @@ import { cacheAlignedArray, enlarged } from '../core/cache-aligned-array.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
 import type { EventHandle } from '../kernel/event-queue.ts';
 
-const FIRST = 4;
+const FIRST = 8;
 const LOW_IDS = 1 << 16;
 /** It fired while the node was paused and waits for the process. No event has this handle. */
 export const HELD: EventHandle = -1;
@@ -28,7 +28,7 @@ export class Timers {
 
   /** 0 if there is none. */
   get(process: ProcessId, id: TimerId): EventHandle {
-    return id >= 0 && id < FIRST ? this.first[process * FIRST + id] : this.getFurther(process, id);
+    return id >>> 0 === id && id < FIRST ? this.first[process * FIRST + id] : this.getFurther(process, id);
   }
 
   set(process: ProcessId, id: TimerId, handle: EventHandle): void {

@@ -13,19 +13,23 @@ export function mix32(word: number): number {
 }
 
 /**
- * MurmurHash3_x86_32 (A. Appleby, 2011, public domain) of a text's UTF-8 bytes: for names, not on hot paths, and not
+ * MurmurHash3_x86_32 (A. Appleby, 2011, public domain) of a text's UTF-8 bytes: for names and keys, and not
  * against an adversary. Integers have `mix32`. An integer in [0, 2³²). Another `seed` makes another function.
  */
 export function murmur3(text: string, seed = 0): number {
-  const bytes = utf8(text);
+  const bytes = NON_ASCII.test(text) ? utf8(text) : text;
   const whole = bytes.length & ~3;
   let hash = seed | 0;
-  for (let i = 0; i < whole; i += 4) {
-    hash = mixIn(hash, bytes[i] | (bytes[i + 1] << 8) | (bytes[i + 2] << 16) | (bytes[i + 3] << 24));
-  }
-  let tail = 0;
-  for (let i = bytes.length - 1; i >= whole; i--) tail = (tail << 8) | bytes[i];
-  return mix32(hash ^ scramble(tail) ^ bytes.length);
+  for (let i = 0; i < whole; i += 4) hash = mixIn(hash, littleEndian(bytes, i, i + 4));
+  return mix32(hash ^ scramble(littleEndian(bytes, whole, bytes.length)) ^ bytes.length);
+}
+
+const NON_ASCII = /[\u0080-\uffff]/;
+
+function littleEndian(bytes: string, start: number, end: number): number {
+  let word = 0;
+  for (let i = end - 1; i >= start; i--) word = (word << 8) | bytes.charCodeAt(i);
+  return word;
 }
 
 /** One round of MurmurHash3: mixes the next input word into `hash`. Returns a signed integer. */
@@ -39,8 +43,8 @@ function scramble(word: number): number {
   return Math.imul((product << 15) | (product >>> 17), 0x1b873593);
 }
 
-/** Surrogates without a partner are encoded like any other code point. */
-function utf8(text: string): number[] {
+/** One character for each byte. Surrogates without a partner are encoded like any other code point. */
+function utf8(text: string): string {
   const bytes: number[] = [];
   for (const character of text) {
     const code = character.codePointAt(0) as number;
@@ -49,7 +53,7 @@ function utf8(text: string): number[] {
     else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), continuation(code >> 6), continuation(code));
     else bytes.push(0xf0 | (code >> 18), continuation(code >> 12), continuation(code >> 6), continuation(code));
   }
-  return bytes;
+  return bytes.map((byte) => String.fromCharCode(byte)).join('');
 }
 
 const continuation = (bits: number): number => 0x80 | (bits & 0x3f);

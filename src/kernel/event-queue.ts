@@ -35,6 +35,12 @@ import { FarEvents } from './far-events.ts';
 /** Names a pending event for `cancel` and `rearm`; stale handles are recognised and ignored. 0 is never a handle. */
 export type EventHandle = number;
 
+/**
+ * The first value of a field that will hold large numbers. V8 stores a field that begins as a small integer differently, and discards
+ * all code that was compiled for the object when the field outgrows that.
+ */
+export const UNSET_TIME: Micros = Number.NaN;
+
 /** Room for 2⁴⁶ events a run below each of the 128 priorities: both fit exactly into a double. */
 const ORDERS_PER_PRIORITY = 70_368_744_177_664;
 const SLOTS_MAX = 67_108_864;
@@ -124,8 +130,8 @@ export class EventQueue {
 
   /** `frontHandler` is `NO_HANDLER` while nothing waits there. */
   private frontHandler = NO_HANDLER;
-  private frontTime: Micros = 0;
-  private frontOrder = 0;
+  private frontTime: Micros = UNSET_TIME;
+  private frontOrder = UNSET_TIME;
   private frontA = 0;
   private frontB = 0;
 
@@ -138,7 +144,7 @@ export class EventQueue {
   private readonly far = new FarEvents(this.records, RECORD);
 
   /** The event that the last `pop` took off. */
-  poppedTime: Micros = 0;
+  poppedTime: Micros = UNSET_TIME;
   poppedHandler = 0;
   poppedA = 0;
   poppedB = 0;

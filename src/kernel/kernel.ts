@@ -7,7 +7,7 @@
  * simulated time: `simulated = start + machine + skipped`. Nodes cannot observe a skip.
  */
 import { type Micros, wholeMicros } from '../core/time.ts';
-import { type EventHandle, EventQueue, type Prefetch } from './event-queue.ts';
+import { type EventHandle, EventQueue, type Prefetch, UNSET_TIME } from './event-queue.ts';
 import type { EventKind, EventWatcher } from './event-watch.ts';
 import { Fingerprint } from './fingerprint.ts';
 import { PlannedEvents } from './planned-events.ts';
@@ -24,11 +24,11 @@ const UNNAMED: EventKind = { name: 'event' };
 
 export class Kernel {
   /** The simulated time of the event being delivered. Negative during a warm-up. */
-  now: Micros;
+  now: Micros = UNSET_TIME;
   /** Events delivered so far. */
   events = 0;
   /** The part of `skipped` that was passed by `fastForward`. */
-  frozen: Micros = 0;
+  frozen: Micros = UNSET_TIME;
   readonly fingerprint = new Fingerprint();
 
   private readonly sequence = { next: 0 };
@@ -39,9 +39,9 @@ export class Kernel {
   private readonly isRoutine: boolean[] = [];
   private readonly planned = new PlannedEvents(this.simulatedQueue);
   private watcher: EventWatcher | undefined;
-  private readonly start: Micros;
+  private readonly start: Micros = UNSET_TIME;
   /** Simulated time minus machine time. */
-  private offset: Micros;
+  private offset: Micros = UNSET_TIME;
   /**
    * No event in simulated time is due before this. It saves the run loop a look at that queue for each machine event.
    */
@@ -53,6 +53,7 @@ export class Kernel {
     this.now = start;
     this.start = start;
     this.offset = start;
+    this.frozen = 0;
   }
 
   /** Machine time: 0 at the start. It advances with simulated time, except during skips. */

@@ -3,19 +3,16 @@
 import type { Cluster } from '../cluster/cluster.ts';
 import type { NodePlan } from '../cluster/topology.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
-import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Period } from '../measure/measured-requests.ts';
 import { MetricMeter } from '../measure/meter.ts';
-import type { ReceivedCalls } from '../measure/throughput.ts';
 import type { KeySpace } from '../workload/probe-keys.ts';
 import { ONE_PARTITION } from '../workload/probe-keys.ts';
 import { coveringDeletions } from './backups/damaged-keys.ts';
+import { CallCounter, type CallEnded, CountedEgress } from './calls/call-counter.ts';
 import { CallPolicies } from './calls/policy/call-policies.ts';
 import type { Client } from './client.ts';
 import type { CallerSite, Egress } from './egress.ts';
-import type { Extrapolation, Meter } from './extrapolation/extrapolator.ts';
-import type { Estimate, Tally } from './extrapolation/tally.ts';
 import { installCallingClient } from './install-calling-client.ts';
 import { probeShares, type SessionPath } from './probe-path.ts';
 import { auxiliaryMachineOf, callGraphOf, dependenciesOf, kindOf, nodesOf, serviceKinds } from './registry.ts';
@@ -25,36 +22,11 @@ import type { Callable, ClientSite, InstallContext, ServiceKind, SystemSpec } fr
 export interface InstallerOptions
   extends Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed' | 'system' | 'hasControlPlane' | 'gates'> {
   /** Told of every call between services that has ended. Absent without monitoring. */
-  readonly callEnded?: (service: string, answered: boolean, took: Micros) => void;
+  readonly callEnded?: CallEnded;
   /** The cluster with which a service is installed, if that is not the plain one. */
   readonly host?: (service: string, cluster: Cluster) => Cluster;
   /** The measured period. */
   readonly period: Period;
-}
-
-/** Counts the calls that other services make to one service, whatever its kind, in simulated and in fast-forwarded time. */
-class CallCounter implements ReceivedCalls, Meter {
-  made = 0;
-  answered = 0;
-  private before: ReceivedCalls = { made: 0, answered: 0 };
-
-  beginWindow(): void {
-    this.before = { made: this.made, answered: this.answered };
-  }
-
-  endWindow(): Tally {
-    const { made, answered } = this.before;
-    return { counts: Float64Array.of(this.made - made, this.answered - answered), histograms: [] };
-  }
-
-  extrapolate({ rates: [made, answered] }: Estimate): Extrapolation {
-    return {
-      finish: (_from, load) => {
-        this.made += made * load;
-        this.answered += answered * load;
-      },
-    };
-  }
 }
 
 export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
@@ -78,6 +50,8 @@ export function createServiceInstaller({ callEnded, host, period, ...world }: In
   const services = new Map<string, Service>();
   const policies = new CallPolicies();
   const callCounters = new Map<string, CallCounter>();
+  const counterOf = (target: string): CallCounter =>
+    getOrCreate(callCounters, target, () => new CallCounter(target, kernel, callEnded));
   const meters = new Map<string, MetricMeter>();
   const context: InstallContext & { connect(caller: CallerSite, cluster: Cluster): Egress } = {
     auxiliaryNode: (spec) => auxiliaryNode(system.topology.nodes, spec),
@@ -95,29 +69,13 @@ export function createServiceInstaller({ callEnded, host, period, ...world }: In
       const { target, callable } = findCallable(system, caller.service, caller.call.target);
       const own = cluster ? { ...context, cluster } : context;
       const egress = policies.apply(callable.connect(target, caller, own), caller, target, own);
-      const counter = getOrCreate(callCounters, target.name, () => new CallCounter());
-      return {
-        ...egress,
-        call(request, done) {
-          const calledAt = kernel.now;
-          counter.made++;
-          return egress.call(request, (ok, failure) => {
-            if (ok) counter.answered++;
-            callEnded?.(target.name, ok, kernel.now - calledAt);
-            done(ok, failure);
-          });
-        },
-      };
+      return new CountedEgress(egress, counterOf(target.name));
     },
     countCalls(target) {
-      const counter = getOrCreate(callCounters, target, () => new CallCounter());
+      const counter = counterOf(target);
       return () => {
-        const calledAt = kernel.now;
-        counter.made++;
-        return (isAnswered) => {
-          if (isAnswered) counter.answered++;
-          callEnded?.(target, isAnswered, kernel.now - calledAt);
-        };
+        const calledAt = counter.begin();
+        return (isAnswered) => counter.end(isAnswered, calledAt);
       };
     },
     probePaths: (spec) => probePaths(system, spec),

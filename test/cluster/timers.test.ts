@@ -34,5 +34,5 @@ it('keep a handle for each process and id, whatever the ids', () => {
 it('have ids that an event can carry', () => {
   const timers = new Timers();
   timers.addProcess(0);
-  for (const id of [2 ** 31, 4.5, Number.NaN]) expect(() => timers.get(0, id)).toThrow(RangeError);
+  for (const id of [2 ** 31, 0.5, 40.5, Number.NaN]) expect(() => timers.get(0, id)).toThrow(RangeError);
 });

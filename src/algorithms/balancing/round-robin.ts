@@ -10,6 +10,9 @@ import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, previousPositions, weightsOf } from './parts/backend-records.ts';
 import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 
+/** One function for all instances, so that it stays in the CPU caches. */
+const ignore = (): void => {};
+
 export const roundRobin: BalancingAlgorithm = {
   name: 'round-robin',
   summary: 'picks the backends in turn, in proportion to their weights',
@@ -67,8 +70,8 @@ export const roundRobin: BalancingAlgorithm = {
         }
         return -1;
       },
-      sent() {},
-      ended() {},
+      sent: ignore,
+      ended: ignore,
     };
   },
 };

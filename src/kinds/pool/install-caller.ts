@@ -28,7 +28,7 @@ export interface CallerPlace {
 export interface InstalledCaller {
   readonly process: ProcessId;
   /** undefined while its machine is down. */
-  living(): PoolCaller | undefined;
+  readonly living: PoolCaller | undefined;
 }
 
 /** Before `cluster.boot`. */
@@ -40,8 +40,8 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
     backoff: randomStream(seed, `retry/${name}`),
     phase: randomStream(seed, `phase/${name}`),
   };
-  let caller: PoolCaller | undefined;
-  const process = cluster.addProcess({
+  const installed = { process: -1, living: undefined as PoolCaller | undefined };
+  installed.process = cluster.addProcess({
     name,
     service,
     node,
@@ -49,7 +49,7 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
     create(environment) {
       const pool = place.pool();
       const nodeOf = (server: number): NodeId => pool.servers[server].node;
-      caller = new PoolCaller(
+      installed.living = new PoolCaller(
         environment,
         {
           pool,
@@ -72,11 +72,11 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
           },
         },
       );
-      return caller;
+      return installed.living;
     },
     ended() {
-      caller = undefined;
+      installed.living = undefined;
     },
   });
-  return { process, living: () => caller };
+  return installed;
 }

@@ -107,7 +107,7 @@ function installMachine(
   /** `probed`: the key of a probe. Other requests draw theirs. */
   function request(asking: number, probed?: string): void {
     const row = source.next();
-    const living = callers[callers.length === 1 ? 0 : randomInteger(deal, callers.length)].living();
+    const living = callers[callers.length === 1 ? 0 : randomInteger(deal, callers.length)].living;
     if (living === undefined) throw new Error(`client ${client} calls before it was started`);
     const user = asking === ANY_USER ? source.users[row] : asking;
     call.key = probed === undefined ? source.hashes[row] : murmur3(probed);
@@ -178,12 +178,10 @@ function installMachine(
     call(done) {
       const { key, user, priority, work } = nextExtra();
       Object.assign(call, { key, session: firstSession + user, priority, work, tag: 0 });
-      callers[extras++ % callers.length]
-        .living()
-        ?.call(call, (outcome, _, lost, _calledAt, _session, _tag, failure) => {
-          const change = changeOf(outcome, lost);
-          done(change === FAILED || change === UNKNOWN ? { change, reason: outcome, failure } : undefined);
-        });
+      callers[extras++ % callers.length].living?.call(call, (outcome, _, lost, _calledAt, _session, _tag, failure) => {
+        const change = changeOf(outcome, lost);
+        done(change === FAILED || change === UNKNOWN ? { change, reason: outcome, failure } : undefined);
+      });
     },
   };
 
@@ -207,7 +205,7 @@ function installMachine(
   return {
     processes,
     load,
-    pending: () => callers.reduce((sum, caller) => sum + (caller.living()?.pending() ?? 0), 0),
+    pending: () => callers.reduce((sum, caller) => sum + (caller.living?.pending() ?? 0), 0),
   };
 }
 

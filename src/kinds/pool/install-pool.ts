@@ -12,7 +12,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
 import type { CalledServices } from './add-servers.ts';
 import { addServers } from './add-servers.ts';
-import { CallRecords } from './caller/in-flight-calls.ts';
+import { callRecordsOf } from './caller/in-flight-calls.ts';
 import { ServerDiagnosis } from './diagnose-server.ts';
 import { poolExtrapolator } from './extrapolation/pool-extrapolator.ts';
 import type { CallCounts } from './extrapolation/pool-tally.ts';
@@ -208,7 +208,7 @@ function callerView(
       lifecycle.autoscaler?.unanswered?.(1);
     },
     balancerShare: sharesOf(balancerZones),
-    callRecords: new CallRecords(),
+    callRecords: callRecordsOf(kernel),
     addCaller(process) {
       if (known.has(process)) return;
       known.add(process);

@@ -33,7 +33,7 @@ import { watchPoolHealth } from './measure/pool-health.ts';
 import { poolFamily } from './measure/pool-metrics.ts';
 import type { PoolSpec } from './pool.ts';
 import { isPool } from './pool.ts';
-import { createPoolEgress } from './pool-egress.ts';
+import { PoolEgress } from './pool-egress.ts';
 import { poolFailures } from './pool-failures.ts';
 import type { PoolRequest } from './pool-messages.ts';
 import { DISCIPLINES } from './queues/disciplines.ts';
@@ -104,7 +104,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
         { cluster, kernel, trace },
         { name, service, node, policy: call, target, pool, seed },
       );
-      const egress = createPoolEgress(caller, target, site, context);
+      const egress = new PoolEgress(caller, target, site, context);
       return cacheServiceOf(target) === undefined
         ? egress
         : createCacheEgress(target, site, { caller, egress }, context);

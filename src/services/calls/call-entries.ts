@@ -8,6 +8,8 @@ import type { CallSpec } from '../egress.ts';
 export interface CallOption {
   readonly call: CallSpec;
   readonly index: number;
+  /** That of `call`. Every request reads it, and calls have too many shapes for that to be fast. */
+  readonly share: number;
   fallback: CallOption | undefined;
 }
 
@@ -17,7 +19,7 @@ export type CallEntry = readonly CallOption[];
 export function entriesOf(calls: readonly CallSpec[]): CallEntry[] {
   const entries: CallOption[][] = [];
   calls.forEach((call, index) => {
-    const option = { call, index, fallback: undefined };
+    const option = { call, index, share: call.share, fallback: undefined };
     const entry = entries.at(-1);
     if (entry !== undefined && call.isFallback) entry[entry.length - 1].fallback = option;
     else if (entry !== undefined && (call.choice?.position ?? 0) > 0) entry.push(option);
@@ -43,7 +45,7 @@ export const placeOf = (word: number, other: number): number => mix32(word ^ oth
 export function pickOption(entry: CallEntry, u: number, shares?: readonly number[]): CallOption | undefined {
   let left = u;
   for (let i = 0; i < entry.length; i++) {
-    left -= shares === undefined ? entry[i].call.share : shares[entry[i].index];
+    left -= shares === undefined ? entry[i].share : shares[entry[i].index];
     if (left < 0) return entry[i];
   }
   return undefined;

@@ -120,6 +120,8 @@ export function leadingSalt({ all, byEndpoint }: CallSteps, endpoint?: string): 
 /** How far the calls of a request have got. */
 interface Progress<Job> {
   readonly job: Job;
+  /** See `requestIdOf`. */
+  readonly id: number;
   readonly steps: readonly Step[];
   failure: CallsFailure | undefined;
   /** The next to make, and how many have not come back. */
@@ -174,7 +176,8 @@ export class DownstreamCalls<Job> {
   start(job: Job, only?: readonly Step[]): void {
     this.requests++;
     const steps = only ?? this.byEndpoint?.get(this.plan.jobs.context(job)?.endpoint) ?? this.steps;
-    this.goOn({ job, steps, failure: undefined, next: 0, open: 0, slowest: undefined, held: undefined });
+    const id = requestIdOf(this.plan.jobs, job);
+    this.goOn({ job, id, steps, failure: undefined, next: 0, open: 0, slowest: undefined, held: undefined });
   }
 
   /** Why an attempt has no answer yet; undefined if it is not waiting for a call. */
@@ -202,21 +205,21 @@ export class DownstreamCalls<Job> {
     return undefined;
   }
 
-  private choose(job: Job, { entry, by, salt }: Step): CallOption | undefined {
+  private choose({ job, id }: Progress<Job>, { entry, by, salt }: Step): CallOption | undefined {
     const { jobs, paths } = this.plan;
     let shares: readonly number[] | undefined;
     for (let i = 0; paths !== undefined && i < paths.length; i++) {
       const session = jobs.session(job);
       if (session >= paths[i].first && session < paths[i].end) shares = paths[i].shares;
     }
-    return pickOption(entry, by === 'key' ? placeOf(jobs.key(job), salt) : drawOf(jobs, job, salt), shares);
+    return pickOption(entry, placeOf(by === 'key' ? jobs.key(job) : id, salt), shares);
   }
 
   /** Each call has an id of its own, except that a fallback repeats the call that has failed. */
-  private contextOf(job: Job, index: number): RequestContext {
+  private contextOf({ job, id }: Progress<Job>, index: number): RequestContext {
     const { jobs, calls, passesEndpoint } = this.plan;
     return {
-      id: mixIn(requestIdOf(jobs, job), calls[index].isFallback ? index - 1 : index),
+      id: mixIn(id, calls[index].isFallback ? index - 1 : index),
       endpoint: passesEndpoint ? jobs.context(job)?.endpoint : undefined,
     };
   }
@@ -227,7 +230,7 @@ export class DownstreamCalls<Job> {
       // One more, so that a call that is over at once does not go on from here a second time.
       progress.open = 1;
       do {
-        const option = this.choose(progress.job, steps[progress.next]);
+        const option = this.choose(progress, steps[progress.next]);
         if (option !== undefined) this.make(progress, option);
         progress.next++;
       } while (progress.next < steps.length && steps[progress.next].parallel);
@@ -264,7 +267,7 @@ export class DownstreamCalls<Job> {
       session: jobs.session(job),
       priority: jobs.priority(job),
       timeout: Math.min(call.timeout, left),
-      context: this.contextOf(job, index),
+      context: this.contextOf(progress, index),
       write: jobs.context(job)?.write,
       holder: call.holdConnection && this.holderOf(progress),
     };

@@ -69,7 +69,7 @@ function lookAside(
     process: lookups.process,
     helpers: [...(lookups.helpers ?? []), ...processesOf(origins.map(({ egress }) => egress))],
     call(request, done) {
-      const caller = servers.caller.living();
+      const caller = servers.caller.living;
       if (current === undefined || current.caller !== caller)
         current = { caller, calls: new CachedCalls(cacheOf(), place, remoteAccess(cacheOf(), lookups, place)) };
       const { exchange } = request;

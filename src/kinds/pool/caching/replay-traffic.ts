@@ -6,12 +6,11 @@
 
 import { balancingAlgorithms } from '../../../algorithms/balancing/registry.ts';
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
-import { getOrCreate } from '../../../core/get-or-create.ts';
 import { murmur3 } from '../../../core/hash.ts';
 import { hashSaltOf } from '../../../core/random/hash-salt.ts';
 import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
-import { permissionsOf } from '../../../services/access/access-spec.ts';
+import { type AccessSpec, permissionsOf } from '../../../services/access/access-spec.ts';
 import { type CallEntry, entriesOf, keySaltOf, pickOption, placeOf } from '../../../services/calls/call-entries.ts';
 import { arrivingMix, isMadeOn, NO_ENDPOINT, pickEndpoint, sentMix } from '../../../services/calls/endpoints.ts';
 import { branchKey } from '../../../services/calls/fan-out.ts';
@@ -22,6 +21,7 @@ import { createKeyChooser } from '../../../workload/keys/create-key-chooser.ts';
 import { rateCurveOf } from '../../../workload/rate-curve.ts';
 import { keyName } from '../../../workload/request-source.ts';
 import { Settling } from '../../cache/settling.ts';
+import type { WriteLog } from '../../cache/write-log.ts';
 import { distancesFrom } from '../distances.ts';
 import type { Pool } from '../install-pool.ts';
 import { isPool } from '../pool.ts';
@@ -41,15 +41,23 @@ const NO_SERVER = -1;
 interface Hop {
   readonly pool: Pool;
   readonly cache: PoolCache | undefined;
+  readonly entries: readonly CallEntry[];
   /** By the caller's zone: from a key to a server. */
   readonly routes: Map<string, (key: number) => number>;
+}
+
+/** What a call to a service needs, so that the service is looked up only once. */
+interface Target {
+  readonly hop: Hop | undefined;
+  readonly log: WriteLog | undefined;
+  readonly access: AccessSpec | undefined;
 }
 
 export class TrafficReplay {
   private readonly world: CacheWorld;
   private readonly context: InstallContext;
   private readonly random: RandomStream;
-  private readonly entries = new Map<string, readonly CallEntry[]>();
+  private readonly targets = new Map<string, Target>();
   private readonly hops = new Map<string, Hop>();
   private readonly clients: readonly { readonly spec: ClientSpec; readonly nextKey: () => number }[];
   private isWarming = false;
@@ -70,8 +78,12 @@ export class TrafficReplay {
       for (const { name, calls } of pools) {
         if (this.hops.has(name) || !calls.some(({ target }) => matters(target))) continue;
         const pool = context.service(name).groups[0] as Pool;
-        this.hops.set(name, { pool, cache: world.caches.get(name), routes: new Map() });
+        this.hops.set(name, { pool, cache: world.caches.get(name), entries: entriesOf(calls), routes: new Map() });
       }
+    }
+    for (const { name } of services) {
+      const access = context.system.security?.access.find(({ service }) => service === name);
+      this.targets.set(name, { hop: this.hops.get(name), log: world.logs.get(name), access });
     }
     // A recording is not replayed, because a cache would then know the keys that are to come.
     this.clients = clients
@@ -149,11 +161,8 @@ export class TrafficReplay {
     return verdicts();
   }
 
-  private permits(caller: string, target: string, isWrite: boolean): boolean {
-    const { system, kernel } = this.context;
-    const access = system.security?.access.find(({ service }) => service === target);
-    if (access === undefined) return true;
-    const permissions = permissionsOf(access, caller, kernel.now);
+  private permits(caller: string, access: AccessSpec, isWrite: boolean): boolean {
+    const permissions = permissionsOf(access, caller, this.context.kernel.now);
     return permissions.includes('call') || permissions.includes(isWrite ? 'write' : 'read');
   }
 
@@ -166,13 +175,12 @@ export class TrafficReplay {
     isWrite: boolean,
     sent?: EndpointMix,
   ): number | undefined {
-    const log = this.world.logs.get(target);
-    const hop = this.hops.get(target);
+    const { hop, log, access } = this.targets.get(target) as Target;
     const lookAside = hop?.cache?.spec.mode === 'look-aside' ? hop.cache.spec : undefined;
-    if (!this.permits(caller, target, isWrite))
+    if (access !== undefined && !this.permits(caller, access, isWrite))
       return lookAside && this.call(caller, lookAside.origin, zone, key, isWrite, sent);
     if (isWrite) log?.record(key, this.world.now());
-    const server = hop === undefined ? NO_SERVER : getOrCreate(hop.routes, zone, () => this.routeOf(hop, zone))(key);
+    const server = hop === undefined ? NO_SERVER : this.serverFor(hop, zone, key);
     if (hop === undefined || server === NO_SERVER) return log?.version ?? 0;
     const { pool, cache } = hop;
     if (cache !== undefined && cache.spec.mode !== 'local')
@@ -180,7 +188,7 @@ export class TrafficReplay {
     const mix = sent && arrivingMix(pool.spec, sent);
     const endpoints = mix ?? pool.spec.endpoints;
     const endpoint = endpoints === undefined ? NO_ENDPOINT : pickEndpoint(endpoints, this.random());
-    for (const entry of getOrCreate(this.entries, target, () => entriesOf(pool.spec.calls))) {
+    for (const entry of hop.entries) {
       const call = isMadeOn(endpoint, entry[0].call) ? this.choose(entry, key) : undefined;
       if (call === undefined) continue;
       const passed = endpoint === NO_ENDPOINT ? call.endpoints : sentMix(pool.spec, endpoint, call);
@@ -195,8 +203,8 @@ export class TrafficReplay {
 
   /** Nothing fails in a replay, so it makes no fallback. */
   private choose(entry: CallEntry, key: number): CallSpec | undefined {
-    const [{ call }] = entry;
-    if (call.share === 1) return call;
+    const { call, share } = entry[0];
+    if (share === 1) return call;
     return pickOption(
       entry,
       call.choice?.by === 'key' ? placeOf(key, keySaltOf(entry, this.context.seed)) : this.random(),
@@ -226,6 +234,15 @@ export class TrafficReplay {
     if (!isWrite || writes === 'through') node?.put(key, version, isFirstFill ? ttl * (1 - this.random()) : ttl);
     else if (writes === 'invalidate') node?.invalidate(key);
     return version;
+  }
+
+  private serverFor(hop: Hop, zone: string, key: number): number {
+    let route = hop.routes.get(zone);
+    if (route === undefined) {
+      route = this.routeOf(hop, zone);
+      hop.routes.set(zone, route);
+    }
+    return route(key);
   }
 
   /** A balancer that looks at the key or at zones is used as it is. Any other spreads keys at random. */

@@ -5,18 +5,22 @@
 import type { Micros } from '../../../core/time.ts';
 import type { PoolView, ServerPlace } from '../pool-view.ts';
 
-export interface BackendList {
-  readonly pool: PoolView;
-  readonly delay: Micros;
-  readonly createdAt: Micros;
+/** Its arrays never change, so the instances that know the same servers share them, and find them in the CPU caches. */
+interface Listing {
   /** By position, which is how balancers number them; in the order of the pool. */
   backends: readonly ServerPlace[];
   /** By position: the number of the server. */
   servers: Int32Array;
   /** By server: its position, −1 if it is not in the list. */
-  readonly positions: Int32Array;
+  positions: Int32Array;
   /** By server: how often it has left the list. A request that was sent before is none of the present backend's. */
-  readonly departures: Int32Array;
+  departures: Int32Array;
+}
+
+export interface BackendList extends Listing {
+  readonly pool: PoolView;
+  readonly delay: Micros;
+  readonly createdAt: Micros;
   /** By server: what the instance has been told, which `backends` follows at the next refresh. */
   readonly known: Uint8Array;
   stale: boolean;
@@ -73,18 +77,28 @@ function learn(list: BackendList, now: Micros): void {
 
 /** Whether the outcome differs: a server may have gone and come back in between. */
 function rebuild(list: BackendList): boolean {
-  const { pool, positions, departures, known } = list;
-  const backends: ServerPlace[] = [];
+  const { pool, positions, known } = list;
+  if (hasServers(list, known)) return false;
+  const departures = list.departures.map((count, server) => count + Number(positions[server] >= 0 && !known[server]));
+  const latest = latestListings.get(pool);
+  const isSame =
+    latest !== undefined &&
+    hasServers(latest, known) &&
+    departures.every((count, server) => count === latest.departures[server]);
+  const listing = isSame ? latest : listingOf(pool, known, departures);
+  latestListings.set(pool, listing);
+  Object.assign(list, listing);
+  return true;
+}
+
+const latestListings = new WeakMap<PoolView, Listing>();
+
+const hasServers = ({ positions }: Listing, known: Uint8Array): boolean =>
+  known.every((isKnown, server) => positions[server] >= 0 === (isKnown === 1));
+
+function listingOf(pool: PoolView, known: Uint8Array, departures: Int32Array): Listing {
   const servers: number[] = [];
-  let changed = false;
-  for (let server = 0; server < known.length; server++) {
-    const was = positions[server];
-    if (was >= 0 && known[server] === 0) departures[server]++;
-    if (was >= 0 !== (known[server] === 1)) changed = true;
-    positions[server] = known[server] === 1 ? servers.push(server) - 1 : -1;
-    if (known[server] === 1) backends.push(pool.servers[server]);
-  }
-  list.backends = backends;
-  list.servers = Int32Array.from(servers);
-  return changed;
+  const positions = Int32Array.from(known, (isKnown, server) => (isKnown === 1 ? servers.push(server) - 1 : -1));
+  const backends = servers.map((server) => pool.servers[server]);
+  return { backends, servers: Int32Array.from(servers), positions, departures };
 }

@@ -8,6 +8,7 @@ import type { BalancedRequest } from '../../../algorithms/balancing/balancer.ts'
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import { cacheAlignedArray, enlarged, integersOf } from '../../../core/cache-aligned-array.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
+import type { Kernel } from '../../../kernel/kernel.ts';
 import type { PoolCall, PoolCallEnd } from './pool-call.ts';
 
 /** The offset of a call's record. */
@@ -109,7 +110,7 @@ export class CallFields {
 }
 
 /**
- * The records of all callers of a pool. A tier has a caller on each machine for each service that it calls, and the views of so many
+ * The records of all callers in a simulation. A tier has a caller on each machine for each service that it calls, and the views of so many
  * callers would not stay in the CPU caches. A record belongs to one process for good.
  */
 export class CallRecords {
@@ -118,8 +119,11 @@ export class CallRecords {
   private doubles = cacheAlignedArray(SIZE);
   /** Others after `add`. */
   fields: CallFields = new CallFields(integersOf(this.integers), this.doubles);
-  /** By `recordOf`: the callback for the call's end. */
+  /** By `recordOf`: the callback for the call's end, and the fields of the `PoolCall` that are objects. */
   readonly done: PoolCallEnd[] = [];
+  readonly contexts: PoolCall['context'][] = [];
+  readonly exchanges: PoolCall['exchange'][] = [];
+  readonly replyTo: PoolCall['replyTo'][] = [];
   private readonly byProcess = new Map<ProcessId, CallHandle[]>();
 
   /** By slot, also those of the process' earlier incarnations. */
@@ -129,6 +133,7 @@ export class CallRecords {
 
   add(done: PoolCallEnd): CallHandle {
     const flight = SIZE * (this.done.push(done) - 1);
+    for (const objects of [this.contexts, this.exchanges, this.replyTo]) objects.push(undefined);
     if (flight === this.doubles.length) {
       this.integers = enlarged(this.integers);
       this.doubles = enlarged(this.doubles);
@@ -136,6 +141,14 @@ export class CallRecords {
     }
     return flight;
   }
+}
+
+const recordsByKernel = new WeakMap<Kernel, CallRecords>();
+
+export function callRecordsOf(kernel: Kernel): CallRecords {
+  const records = recordsByKernel.get(kernel) ?? new CallRecords();
+  recordsByKernel.set(kernel, records);
+  return records;
 }
 
 /** The calls of one incarnation of a caller. Messages and timers identify a call by its *slot*, which each caller counts from 0. */
@@ -168,10 +181,14 @@ export class InFlightCalls {
     let flight = this.free;
     if (flight === NO_CALL) flight = this.addSlot(done);
     else this.free = this.fields.failedServer[flight];
-    const { fields, done: ends } = this.records;
+    const { fields, done: ends, contexts, exchanges, replyTo } = this.records;
+    const record = recordOf(flight);
     this.inFlight++;
     // Mostly it is the same, and to write an object costs more than to compare it.
-    if (ends[recordOf(flight)] !== done) ends[recordOf(flight)] = done;
+    if (ends[record] !== done) ends[record] = done;
+    contexts[record] = request.context;
+    exchanges[record] = request.exchange;
+    replyTo[record] = request.replyTo;
     fields.number[hedgeOf(flight)] = NOT_HEDGED_YET;
     fields.sent[flight] = 0;
     fields.tries[flight] = 0;

@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../../core/time.ts';
 import type { CallFailure } from '../../../kernel/call-failure.ts';
-import type { RequestContext } from '../../../services/egress.ts';
+import type { EgressDone, RequestContext } from '../../../services/egress.ts';
 import type { CacheExchange } from '../../cache/cache-messages.ts';
 
 export interface PoolCall {
@@ -21,6 +21,8 @@ export interface PoolCall {
   readonly context?: RequestContext | undefined;
   /** For a cache. */
   readonly exchange?: CacheExchange;
+  /** It comes back at the end, so that one `PoolCallEnd` can serve all calls. */
+  readonly replyTo?: EgressDone;
 }
 
 /**
@@ -48,4 +50,5 @@ export type PoolCallEnd = (
   session: number,
   tag: number,
   failure?: CallFailure,
+  replyTo?: EgressDone,
 ) => void;

@@ -39,8 +39,6 @@ import { nextAttempt } from '../../../algorithms/retry/next-attempt.ts';
 import { type PersistentConnection, PersistentConnections } from '../../../algorithms/retry/persistent-connections.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { CallFailure } from '../../../kernel/call-failure.ts';
-import type { RequestContext } from '../../../services/egress.ts';
-import type { CacheExchange } from '../../cache/cache-messages.ts';
 import {
   ENVELOPE_BYTES,
   type PoolMessage,
@@ -113,9 +111,6 @@ export class PoolCaller implements Process {
   private readonly tried: Map<CallHandle, number[]> | undefined;
   /** Undefined if each attempt chooses its server. */
   private readonly persistent: CallConnections | undefined;
-  /** By slot; undefined until a call has had one. */
-  private exchanges: (CacheExchange | undefined)[] | undefined = undefined;
-  private contexts: (RequestContext | undefined)[] | undefined = undefined;
 
   constructor(environment: Environment<Message, unknown>, plan: CallerPlan, observer: CallerObserver) {
     const { retry, hedge, persistentConnections } = plan.policy;
@@ -157,13 +152,9 @@ export class PoolCaller implements Process {
     const { policy, hedgeBudget } = this;
     const now = this.environment.now();
     const flight = this.flights.take(request, done);
-    const { call, slot, calledAt, deadline, phase, refusal } = this.flights.fields;
+    const { call, calledAt, deadline, phase, refusal } = this.flights.fields;
     this.calls = (this.calls + 1) | 0;
     call[flight] = this.calls;
-    if (request.exchange !== undefined) this.exchanges ??= [];
-    if (this.exchanges !== undefined) this.exchanges[slot[flight]] = request.exchange;
-    if (request.context !== undefined) this.contexts ??= [];
-    if (this.contexts !== undefined) this.contexts[slot[flight]] = request.context;
     calledAt[flight] = this.pool.called();
     const delay = request.exchange?.delay ?? 0;
     deadline[flight] = now + delay + Math.min(request.timeout, policy.timeout);
@@ -334,13 +325,12 @@ export class PoolCaller implements Process {
   }
 
   private send(flight: CallHandle, attempt: Attempt, now: Micros): void {
-    const { fields } = this.flights;
-    const slot = fields.slot[flight];
-    const exchange = this.exchanges?.[slot];
+    const { fields, exchanges, contexts } = this.flights.records;
+    const exchange = exchanges[recordOf(flight)];
     const message: PoolRequest = {
       kind: 'pool/request',
       call: fields.call[flight],
-      slot,
+      slot: fields.slot[flight],
       attempt: fields.number[attempt],
       key: fields.key[flight],
       session: fields.session[flight],
@@ -348,7 +338,7 @@ export class PoolCaller implements Process {
       work: fields.work[flight],
       timeout: fields.expiresAt[flight] - now,
       command: exchange?.command,
-      context: this.contexts?.[slot],
+      context: contexts[recordOf(flight)],
     };
     this.environment.send(
       this.pool.processes[fields.server[attempt]],
@@ -395,7 +385,7 @@ export class PoolCaller implements Process {
     const answered = fields.number[flight] === attempt ? flight : hedgeOf(flight);
     if (!this.isInFlight(answered) || fields.number[answered] !== attempt) return;
     const now = this.environment.now();
-    const exchange = this.exchanges?.[slot];
+    const exchange = this.flights.records.exchanges[recordOf(flight)];
     if (exchange !== undefined) exchange.reply = reply;
     if (status === 'ok') this.succeed(flight, answered, now);
     else this.fail(flight, answered, status, now, failure);
@@ -484,7 +474,7 @@ export class PoolCaller implements Process {
   }
 
   private finish(flight: CallHandle, outcome: PoolOutcome): void {
-    const { fields, done } = this.flights.records;
+    const { fields, done, contexts, replyTo } = this.flights.records;
     const { sent, lost, calledAt, session, tag } = fields;
     this.environment.cancelTimer(this.timerOf(flight));
     this.flights.giveBack(flight);
@@ -494,8 +484,11 @@ export class PoolCaller implements Process {
       outcome === 'ok'
         ? undefined
         : this.failures.ofEnded(flight, outcome, this.environment.now(), this.breaker?.state === 'closed');
-    const end = done[recordOf(flight)];
-    end(outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight], why);
+    const at = recordOf(flight);
+    const reply = replyTo[at];
+    // Otherwise they would keep the objects of the whole request alive.
+    contexts[at] = replyTo[at] = undefined;
+    done[at](outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight], why, reply);
   }
 
   private callTimeout(flight: CallHandle): void {
