@@ -121,6 +121,8 @@ export interface ExploredModel<View = unknown, Fact = unknown, Past = unknown> {
   readonly repeatsMoves?: boolean;
   /** Default: the audit lets random numbers change a replica's state, which may hold the length of a timer. */
   readonly randomMustNotChangeState?: boolean;
+  /** Called after a complete search. Throws if the properties had side effects. */
+  auditProperties?(): void;
   /** A text ends the search as inconclusive. */
   whyTooLarge?(states: number): string | undefined;
   /** A text makes a complete search inconclusive. */

@@ -87,6 +87,7 @@ function* searchOnce(model: ExploredModel): Stoppable<BoundedSearch> {
       const reason = yield progress();
       if (reason !== undefined) return { verdict: 'stopped', reason };
     }
+    model.auditProperties?.();
     const unrecovered = model.recovery && (yield* checkRecovery(model.recovery));
     if (unrecovered !== undefined) return unrecovered;
     const missed = goals.filter(({ name }) => reached[name] === null);

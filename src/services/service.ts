@@ -89,6 +89,14 @@ export interface Service<Group = unknown> {
   statusOn?(node: NodeId, observed: ObservedState): readonly ServiceStatus[];
   /** For a service that checks its own runs, apart from the invariants. Called once, at the end of the run. */
   verdict?(check: { readonly historySteps?: number }): ServiceVerdict;
+  /** For a service whose own properties take the place of the built-in invariants. `isOver`: the run has ended. */
+  ownProperties?(isOver: boolean): ServiceProperties;
+}
+
+export interface ServiceProperties {
+  /** Those that have been checked up to now. Checking stops at the first violation, so it is empty after one. */
+  readonly holding: readonly { readonly name: string; readonly statement: string }[];
+  readonly violations: readonly Violation[];
 }
 
 export interface ServiceVerdict {

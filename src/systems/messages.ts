@@ -26,6 +26,12 @@ export const MISUSE = {
   asynchronous: (node: string): string =>
     `a handler of ${node} returns a promise; handlers must do their work before they return. ${USE_A_PROGRAM}`,
   noHandler: (node: string, handler: string): string => `the process of ${node} needs the handler ${handler}`,
+  misspeltHandler: (node: string, written: string, meant: string): string =>
+    `the process of ${node} has ${written}, which is not a handler: rename it to ${meant}. If it is a helper, add an empty handler ${meant}`,
+  staleState: (node: string, method: string): string =>
+    `${method} of ${node} assigns to the variable state, but properties would still see its first value: change it in place, or return { get state() { return state; }, … }`,
+  changedByProperty: (role: string): string =>
+    `the state or the events of a node with the role ${role} changed outside its handlers: change no state in a property (sort and pop do), and share no variable between nodes`,
   noEntry: 'the system has operations, but no process that could take them has the handler request(operation, call)',
   noSuchCall: (call: unknown): string => `a node answers ${show(call)}, which is not the number of a call`,
   noSuchNode: (to: unknown): string => `it sends to ${show(to)}, which is not the id of a node`,
@@ -73,6 +79,9 @@ export const UNCHECKED = {
   neverStarted: 'not checked, because a node never started',
 } as const;
 
+/** What the playground says beside the name of a system's property. */
+export const ownProperty = (service: string): string => `A property of ${service}.`;
+
 const CALLS_SHOWN = 20;
 
 export function describeBadHistory(calls: readonly SystemCall[]): string {
@@ -112,6 +121,13 @@ export function describeSystemReport(report: SystemReport): string {
     ['Runs', `${formatCount(runs)} of seed ${seed}, ${counted(tried.steps, 'step')}`],
     ['Checked', checked.join(', ')],
     ['Operations', listCounts(tried.operations)],
+    [
+      'Succeeded',
+      Object.entries(tried.operationKinds)
+        .map(([kind, { begun, succeeded }]) => `${kind} ${formatCount(succeeded)} of ${formatCount(begun)}`)
+        .sort()
+        .join(', '),
+    ],
     ['Faults', listCounts(tried.faults)],
     ['Delivered', listCounts(tried.messages)],
     [

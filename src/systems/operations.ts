@@ -66,6 +66,14 @@ export const simplerOperations = (
 
 export const asOperation = (value: unknown): unknown => asJson('an operation', value);
 
+const KIND_FIELDS = ['f', 'kind', 'type', 'op'];
+
+/** The name under which a report counts the operation. A drawn text is a value, and has no kind. */
+export function kindOfOperation({ operations }: SystemDefinition, operation: unknown): string | undefined {
+  if (typeof operation === 'string') return Array.isArray(operations) ? operation : undefined;
+  return KIND_FIELDS.map((field) => Object(operation)[field]).find((value) => typeof value === 'string');
+}
+
 const SAMPLE = 200;
 const CHOICES = { min: 3, max: 4 };
 

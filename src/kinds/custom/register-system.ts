@@ -33,7 +33,11 @@ export function systemKind(system: SystemDefinition): Kind {
       const service = installCustom({ ...about, server: (host) => simulated.server(host) }, spec, context, (index) =>
         simulated.ended(index),
       );
-      return { ...service, verdict: () => simulated.verdict() };
+      return {
+        ...service,
+        verdict: () => simulated.verdict(),
+        ownProperties: (isOver) => simulated.ownProperties(isOver),
+      };
     },
   });
 }

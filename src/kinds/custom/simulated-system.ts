@@ -3,17 +3,17 @@ import { overrideEnvironment } from '../../algorithms/override-environment.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import type { StateViolation } from '../../explore/properties/invariants.ts';
-import type { HistoryVerdict, UncheckedProperty } from '../../measure/result.ts';
-import type { ServiceVerdict } from '../../services/service.ts';
+import type { HistoryVerdict, UncheckedProperty, Violation } from '../../measure/result.ts';
+import type { ServiceProperties, ServiceVerdict } from '../../services/service.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import { addFact, judgeCalls, modelProperty, type SystemFact, type SystemHistory } from '../../systems/history.ts';
 import { HostedNode } from '../../systems/host/hosted-node.ts';
 import { watchingGlobals } from '../../systems/host/user-code.ts';
 import type { RoleNode } from '../../systems/layout.ts';
-import { UNCHECKED } from '../../systems/messages.ts';
+import { ownProperty, UNCHECKED } from '../../systems/messages.ts';
 import { asOperation, drawOperation } from '../../systems/operations.ts';
 import { shorten, show } from '../../systems/plain-data.ts';
-import { firstFalse, isReached } from '../../systems/properties.ts';
+import { FAILURES, firstFalse, isReached, propertiesOf } from '../../systems/properties.ts';
 import type { SystemDefinition, SystemView } from '../../systems/system.ts';
 import type { CustomSpec, RequestServer, ServerHost, ServerRequest } from './definition.ts';
 
@@ -103,23 +103,32 @@ export class SimulatedSystem {
   }
 
   verdict(): ServiceVerdict {
-    const { system, history, spec, context, violatedAt = context.kernel.now } = this;
+    const { system, history, spec } = this;
     const judged = judgeCalls(system, history.calls);
     const found = history.violation ?? judged?.violation ?? this.stuck();
     return {
-      violations: found
-        ? [
-            {
-              property: found.property,
-              detail: `${spec.name}: ${found.detail}`,
-              seed: context.seed,
-              atSeconds: toSeconds(violatedAt),
-            },
-          ]
-        : [],
+      violations: this.violationsOf(found),
       history: judged && { ...judged.summary, service: spec.name },
       unchecked: found ? [] : this.unchecked(judged?.summary.verdict),
     };
+  }
+
+  ownProperties(isOver: boolean): ServiceProperties {
+    const { system, history, spec } = this;
+    const { violations, unchecked = [] } = isOver
+      ? this.verdict()
+      : { violations: this.violationsOf(history.violation), unchecked: this.unchecked(undefined) };
+    const checked = propertiesOf(isOver ? system : { ...system, eventually: undefined });
+    const names = [...FAILURES, ...checked].filter((name) => !unchecked.some(({ property }) => property === name));
+    const statement = ownProperty(spec.name);
+    return { holding: violations.length > 0 ? [] : names.map((name) => ({ name, statement })), violations };
+  }
+
+  private violationsOf(found: StateViolation | undefined): Violation[] {
+    if (found === undefined) return [];
+    const { spec, context, violatedAt = context.kernel.now } = this;
+    const detail = `${spec.name}: ${found.detail}`;
+    return [{ property: found.property, detail, seed: context.seed, atSeconds: toSeconds(violatedAt) }];
   }
 
   private view(): SystemView {

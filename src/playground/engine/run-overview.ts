@@ -125,7 +125,7 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
       });
     }
   });
-  const { kernel } = simulation;
+  const { kernel, services } = simulation;
   const sampler = sampleLoads(simulation, nodes);
   const openings: Micros[] = [kernel.now];
   let broken: readonly Violation[] = [];
@@ -163,7 +163,9 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
         if (end === undefined && kernel.events >= EVENTS_MAX) end = 'event-limit';
       }
       const first = check.first();
-      if (end !== 'run') broken = first === undefined ? [] : [first];
+      const own = [...services.values()].flatMap((service) => service.ownProperties?.(end === 'run') ?? []);
+      if (end !== 'run') broken = [first ?? [], ...own.map(({ violations }) => violations)].flat();
+      const builtIn = own.length > 0 && own.length === services.size ? [] : check.invariants;
       const run = {
         machines,
         epoch: protocol?.logs === 'slots' ? ('ballot' as const) : ('term' as const),
@@ -198,7 +200,10 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
         openings,
         lines,
         violations,
-        rules: check.invariants.map(({ name, statement }) => ({ name, statement })),
+        rules: [...builtIn, ...own.flatMap(({ holding }) => holding)].map(({ name, statement }) => ({
+          name,
+          statement,
+        })),
         ...(check.unchecked.length === 0 ? {} : { unchecked: check.unchecked }),
         lives: lifelinesOf(observations, nodes, layout.start, kernel.now),
         ...(sampler === undefined ? {} : { loads: sampler.curves() }),

@@ -22,7 +22,7 @@ export function tracePanel(show: Show): TemplateResult {
     ${trouble === undefined ? nothing : html`<p class="bad">${trouble}</p>`}
     ${firstOfEach(broken).map((rule) => violation(show, rule))}
     ${(overview?.unchecked ?? []).map(({ service, property, reason }) => html`<p class="quiet"><b>${property}</b> of ${service}: ${reason}.</p>`)}
-    <div class="heading">${overview === undefined ? html`<span></span>` : rules(overview, event)}<label class="switch"><input type="checkbox" .checked=${live(show.everything)} @change=${toggle}> everything</label></div>
+    <div class="heading">${overview === undefined || overview.rules.length === 0 ? html`<span></span>` : rules(overview, event)}<label class="switch"><input type="checkbox" .checked=${live(show.everything)} @change=${toggle}> everything</label></div>
     <ol class="lines">${guard([overview, show.everything, present], () =>
       told.map(
         (line, i) =>

@@ -21,6 +21,7 @@ import type { SystemDefinition, SystemNodeView, SystemView } from '../system.ts'
 import { type ExplorationWork, ExploredNode } from './explored-node.ts';
 import { failedRecovery } from './recovery-from-path.ts';
 import { scheduleOfPath } from './schedule-of-path.ts';
+import { ShownNodes } from './shown-nodes.ts';
 
 export interface SystemExplorationRequest {
   readonly system: SystemDefinition;
@@ -121,8 +122,6 @@ function exactModel(
   };
 }
 
-const viewOf = ({ replicas, history }: State): SystemView => ({ nodes: replicas, history: history.calls });
-
 const SUCCESS: ExplorationGoal<State> = {
   name: 'a successful operation',
   isRequired: true,
@@ -139,6 +138,11 @@ function systemModel(
   const places = placeNodes(nodes);
   const entries = entryNodes(system, places);
   const judged = new Map<SystemHistory, { readonly violation: StateViolation | undefined }>();
+  const shown = new ShownNodes();
+  const viewOf = ({ replicas, history }: State): SystemView => {
+    shown.add(replicas);
+    return { nodes: replicas, history: [...history.calls] };
+  };
   const goals = Object.keys(system.sometimes ?? {}).map((name) => ({
     name,
     isRequired: true,
@@ -170,6 +174,7 @@ function systemModel(
     checked: () => [...FAILURES, ...propertiesOf(system).filter((name) => !eventually.includes(name))],
     confirm: (path) => counterexampleOf(system, scheduleOfPath(system, nodes, path)),
     repeatsMoves: true,
+    auditProperties: () => shown.demandUnchanged(),
     whyVacuous(states) {
       if (durable.length > 0 && !work.hasSent) return DOUBTS.noMessage(durable);
       return states === 1 ? DOUBTS.idle : undefined;

@@ -4,6 +4,7 @@ import type { RoleNode } from '../layout.ts';
 import { MISUSE } from '../messages.ts';
 import { copyOf } from '../plain-data.ts';
 import { BadSystem, type SystemDefinition, type SystemEnvironment, type SystemProcess } from '../system.ts';
+import { checkProcess } from './check-process.ts';
 
 const inertHost = (self: number, incarnation: number): SystemEnvironment => ({
   ...inertEnvironment(self, incarnation),
@@ -21,6 +22,7 @@ export function createProcess(
   if (process instanceof Promise) throw new BadSystem(MISUSE.asynchronous(name));
   if (typeof process !== 'object' || process === null)
     throw new BadSystem(MISUSE.expected('the result of create', 'an object with state and handlers'));
+  checkProcess(name, process);
   return process;
 }
 

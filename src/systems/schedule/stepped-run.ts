@@ -73,7 +73,7 @@ export class SteppedRun {
   }
 
   view(): SystemView {
-    return { nodes: this.nodes.map((node) => node.view()), history: this.history.calls };
+    return { nodes: this.nodes.map((node) => node.view()), history: [...this.history.calls] };
   }
 
   /** The earliest first. */

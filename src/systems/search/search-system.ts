@@ -7,12 +7,13 @@ import { entryNodes } from '../host/restarted-copy.ts';
 import { watchingGlobals } from '../host/user-code.ts';
 import { placeNodes, rangesOf, totalOf } from '../layout.ts';
 import { DOUBTS, MISUSE } from '../messages.ts';
+import { kindOfOperation } from '../operations.ts';
 import { FAILURES, isReached, propertiesOf } from '../properties.ts';
 import { explainSchedule, type SystemCounterexample } from '../schedule/explain-schedule.ts';
 import { heal, isLiveness } from '../schedule/heal.ts';
 import type { ScheduleStep, StepSchedule } from '../schedule/schedule.ts';
 import { SteppedRun } from '../schedule/stepped-run.ts';
-import type { SystemDefinition, SystemFault } from '../system.ts';
+import type { SystemCall, SystemDefinition, SystemFault } from '../system.ts';
 import { PriorityWalk, StepCensus, type WalkLimits } from './priority-walk.ts';
 import { shrinkSchedule } from './shrink-schedule.ts';
 
@@ -32,6 +33,8 @@ export interface SystemTally {
   inputs: number;
   /** By their last status. */
   readonly operations: Record<string, number>;
+  /** Operations by their field `f`, `kind`, `type` or `op`, or by their text in a list. Others are left out. */
+  readonly operationKinds: Record<string, { begun: number; succeeded: number }>;
   readonly faults: Record<string, number>;
   /** Deliveries, by kind. */
   readonly messages: Record<string, number>;
@@ -74,6 +77,7 @@ const emptyTally = (system: SystemDefinition): SystemTally => ({
   steps: 0,
   inputs: 0,
   operations: {},
+  operationKinds: Object.create(null),
   faults: Object.fromEntries(faultsOf(system).map((fault) => [fault, 0])),
   messages: Object.create(null),
   reached: Object.create(null),
@@ -180,13 +184,22 @@ export class SystemSearch {
     tried.steps += run.length;
     this.hasSent ||= run.nodes.some(({ sent }) => sent.length > 0);
     count(tried.faults, 'partition', walk.partitions);
-    for (const { status } of run.history.calls) count(tried.operations, status);
+    for (const call of run.history.calls) tallyCall(system, call, tried);
     const property = run.history.violation?.property;
     if (property !== undefined) return { property, schedule: isLiveness(system, property) ? walked : run.schedule() };
     for (const node of run.nodes)
       if (node instanceof RecordedNode) demand(node.isRepeatable(), MISUSE.notRepeatable(node.place.name));
     return undefined;
   }
+}
+
+function tallyCall(system: SystemDefinition, { operation, status }: SystemCall, tried: SystemTally): void {
+  count(tried.operations, status);
+  const kind = kindOfOperation(system, operation);
+  if (kind === undefined) return;
+  tried.operationKinds[kind] ??= { begun: 0, succeeded: 0 };
+  tried.operationKinds[kind].begun++;
+  if (status === 'ok') tried.operationKinds[kind].succeeded++;
 }
 
 /** `open`: the `sometimes` properties that this run has yet to reach. */
