@@ -21,6 +21,16 @@ const KEPT_KEYS = 1 << 16;
 
 export const keyName = (number: number): string => `k${number}`;
 
+/** By the number of the key, for all runs of the thread; 0 until it is known. */
+const keptHashes = new Uint32Array(KEPT_KEYS);
+
+/** The hash of the key's name, by which balancers and caches know it. */
+export function keyHash(number: number): number {
+  if (number >= KEPT_KEYS) return murmur3(keyName(number));
+  keptHashes[number] ||= murmur3(keyName(number));
+  return keptHashes[number];
+}
+
 /** Requests in rows. */
 export class RequestSource {
   private readonly rows = drawsAhead();
@@ -33,8 +43,6 @@ export class RequestSource {
   /** CPU time at nominal speed. */
   readonly works = new Float64Array(this.rows);
   private used = this.rows;
-  /** By key; 0: not known. */
-  private readonly kept = new Uint32Array(KEPT_KEYS);
   private readonly spec: ClientSpec;
   private readonly share: ClientLoadShare;
   private readonly chooseKey: KeyChooser;
@@ -71,13 +79,9 @@ export class RequestSource {
   }
 
   private drawKeys(): void {
-    const { keys, hashes, kept, chooseKey } = this;
+    const { keys, hashes, chooseKey } = this;
     for (let row = 0; row < keys.length; row++) keys[row] = chooseKey();
-    for (let row = 0; row < keys.length; row++) {
-      const key = keys[row];
-      if (key < KEPT_KEYS) kept[key] ||= murmur3(keyName(key));
-      hashes[row] = key < KEPT_KEYS ? kept[key] : murmur3(keyName(key));
-    }
+    for (let row = 0; row < keys.length; row++) hashes[row] = keyHash(keys[row]);
   }
 
   private drawWorks(): void {

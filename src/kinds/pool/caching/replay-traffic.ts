@@ -6,7 +6,6 @@
 
 import { balancingAlgorithms } from '../../../algorithms/balancing/registry.ts';
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
-import { murmur3 } from '../../../core/hash.ts';
 import { hashSaltOf } from '../../../core/random/hash-salt.ts';
 import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
@@ -19,7 +18,7 @@ import type { InstallContext } from '../../../services/service-kind.ts';
 import type { ClientSpec, EndpointMix, KeySpec } from '../../../workload/client.ts';
 import { createKeyChooser } from '../../../workload/keys/create-key-chooser.ts';
 import { rateCurveOf } from '../../../workload/rate-curve.ts';
-import { keyName } from '../../../workload/request-source.ts';
+import { keyHash } from '../../../workload/request-source.ts';
 import { Settling } from '../../cache/settling.ts';
 import type { WriteLog } from '../../cache/write-log.ts';
 import { distancesFrom } from '../distances.ts';
@@ -154,7 +153,7 @@ export class TrafficReplay {
       while (left >= 0 && client < rates.length - 1) left -= rates[++client];
       const { spec, nextKey } = this.clients[client];
       const zone = spec.zones[randomInteger(this.random, spec.zones.length)];
-      const key = murmur3(keyName(nextKey()));
+      const key = keyHash(nextKey());
       this.call(spec.name, spec.target, zone, key, this.random() < (spec.writeShare ?? 0), spec.endpoints);
       if (made % BATCH === 0 && made > 5 * BATCH && verdicts().every(([, verdict]) => verdict !== undefined)) break;
     }
