@@ -89,7 +89,10 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const forward = extrapolates ? new FastForward(simulation, onSlowRun, options.sample) : undefined;
 
   const limited = limitEvents(simulation);
+  const held = options.sample?.bootsIdle ? simulation.clients.flatMap(({ loads }) => loads) : [];
+  for (const load of held) load.suspend();
   limited.run(start);
+  for (const load of held) load.resume(start);
   // Copies: if the first records lived long, the engine would put the millions that follow where it seldom clears up.
   const before = scenario.topology.nodes.map(({ id }) => ({ ...cluster.statistics(id) }));
   observed.look(start);

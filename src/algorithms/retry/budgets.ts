@@ -43,6 +43,12 @@ export function budgetWindow({ attempts, budget }: RetrySpec): Micros {
   return attempts > 1 && share > 0 && Number.isFinite(share) ? ttl : 0;
 }
 
+/** The most attempts for each request that a busy caller makes in a period of that length. It may spend its whole budget in it. */
+export function mostAttempts({ attempts, budget }: RetrySpec, period: Micros): number {
+  const { share, ttl } = inFull(budget);
+  return Math.min(attempts, 1 + share * Math.ceil(ttl / period));
+}
+
 /**
  * A retry budget, so that retries cannot multiply an overload. It allows retries for a share of the requests of the
  * last `ttl`, plus `minimum` retries a second for callers that have just started or call rarely.

@@ -10,6 +10,7 @@ import type { World } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
+import { CheckRecord } from '../../services/health-checks/check-record.ts';
 import type { CalledServices } from './add-servers.ts';
 import { addServers } from './add-servers.ts';
 import { callRecordsOf } from './caller/in-flight-calls.ts';
@@ -209,6 +210,7 @@ function callerView(
     },
     balancerShare: sharesOf(balancerZones),
     callRecords: callRecordsOf(kernel),
+    checkRecord: spec.routing.healthChecks?.skipsReady === 'if reliable' ? new CheckRecord() : undefined,
     addCaller(process) {
       if (known.has(process)) return;
       known.add(process);

@@ -1,11 +1,15 @@
 /**
  * A pool under a part of its load, in a reduced sample of an estimate by incidents. Unless the incident hits it, it also keeps only that
  * part of its machines, which leaves the load of each server about the same. Its servers get no health checks that they would pass.
+ * With the whole load, the first checks have to show that.
  */
 
 import { balancerDeclares } from '../../algorithms/balancing/registry.ts';
-import { withScaledBudget } from '../../algorithms/retry/budgets.ts';
-import type { Involvement, LoadReduction } from '../../services/failure-model.ts';
+import { mostAttempts, withScaledBudget } from '../../algorithms/retry/budgets.ts';
+import { toSeconds } from '../../core/time.ts';
+import { peakCalls } from '../../services/calls/peak-calls.ts';
+import type { CallSpec } from '../../services/egress.ts';
+import type { Involvement, LoadReduction, ServiceStrain } from '../../services/failure-model.ts';
 import type { SystemSpec } from '../../services/service-kind.ts';
 import { createPlacement } from './placement.ts';
 import type { PoolSpec } from './pool.ts';
@@ -14,6 +18,8 @@ import { isGuided } from './releases/release.ts';
 
 /** Fewer slots would fill up by chance. */
 const SLOTS_MIN = 8;
+/** Slots are spare if the mean number of busy ones is this many standard deviations below their number. */
+const SPARE_DEVIATIONS = 4;
 /** With fewer keys or entries, the hit rate of a cache would change. */
 const KEYS_MIN = 50;
 const ENTRIES_MIN = 20;
@@ -24,12 +30,16 @@ const BLIND_BALANCERS: ReadonlySet<unknown> = new Set([
   ...['ring-hash', 'maglev', 'rendezvous', 'jump-hash'],
 ]);
 
+/** These give all servers of one weight the same load. */
+const EVEN_BALANCERS: ReadonlySet<unknown> = new Set(['round-robin', 'random']);
+
 export const poolReduction: LoadReduction<PoolSpec> = {
-  leastShare(spec, involvement, system) {
+  leastShare(spec, involvement, system, strain) {
     if (countsRequests(spec, involvement)) return 1;
     const { isDisturbed, awaitsDisturbed } = involvement;
     const machineShare = keptMachines(spec, 0, involvement, system) / spec.initial;
-    const forSlots = awaitsDisturbed ? Math.min(1, SLOTS_MIN / spec.concurrency) * machineShare : 0;
+    const mayFill = awaitsDisturbed && (strain === undefined || !hasSpareSlots(spec, involvement, system, strain));
+    const forSlots = mayFill ? Math.min(1, SLOTS_MIN / spec.concurrency) * machineShare : 0;
     if (spec.cache === undefined || !(isDisturbed || awaitsDisturbed)) return forSlots;
     const keys = system.clients.filter(({ kind }) => kind !== 'probe').map((client) => client.keys.count);
     return Math.max(forSlots, KEYS_MIN / Math.min(...keys), ENTRIES_MIN / spec.cache.capacity);
@@ -38,7 +48,8 @@ export const poolReduction: LoadReduction<PoolSpec> = {
     const { nodes, weights, initial, concurrency, queue, calls, cache, routing } = spec;
     const checks = routing.healthChecks;
     const readyServersPass = checks !== undefined && !involvement.mayLookDown && checks.queued !== true;
-    const healthChecks = involvement.isDisturbed && checks ? { ...checks, skipsReady: true as const } : undefined;
+    const skipsReady = share < 1 ? ('always' as const) : ('if reliable' as const);
+    const healthChecks = checks && (involvement.isDisturbed || share === 1) ? { ...checks, skipsReady } : undefined;
     const kept = keptMachines(spec, share, involvement, system);
     const perServer = (share * initial) / kept;
     const scaled = (count: number): number => Math.max(Math.min(count, SLOTS_MIN), Math.ceil(count * perServer));
@@ -72,6 +83,24 @@ function countsRequests(
     (each) => (each.bad?.load ?? 0) > 0 || (isGuided(each) && each.analysis !== undefined),
   );
   return isDisturbed && (!isBlind || isJudged || scaling !== undefined || startUp.slowdown > 0 || Boolean(startUp.cpu));
+}
+
+/**
+ * Whether its slots cannot fill up, even if every call to a disturbed service waits for its whole timeout and all callers retry. The
+ * number of busy slots has a Poisson distribution, whose mean follows from Little's law.
+ */
+function hasSpareSlots(
+  { name, initial, concurrency, calls, routing, cache }: PoolSpec,
+  { awaited }: Involvement,
+  system: SystemSpec,
+  { lost, utilization }: ServiceStrain,
+): boolean {
+  if (cache !== undefined || !EVEN_BALANCERS.has(routing.balancer) || lost >= 1) return false;
+  const waitingFor = ({ share, timeout }: CallSpec): number =>
+    share * toSeconds(timeout) * peakCalls(system, name, ({ retry }) => mostAttempts(retry, timeout));
+  const waiting = calls.reduce((sum, call) => sum + (awaited.includes(call.target) ? waitingFor(call) : 0), 0);
+  const busy = utilization * concurrency + waiting / (initial * (1 - lost));
+  return busy + SPARE_DEVIATIONS * Math.sqrt(busy) <= concurrency;
 }
 
 /** All of its servers, unless they are interchangeable, have their machines to themselves, and are not hit. Every zone keeps one. */

@@ -4,6 +4,7 @@ import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure, Symptom } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { CheckRecord } from '../../services/health-checks/check-record.ts';
 import type { PoolCache } from './caching/pool-cache.ts';
 import type { CallRecords } from './caller/in-flight-calls.ts';
 import type { PoolOutcome } from './caller/pool-call.ts';
@@ -57,6 +58,8 @@ export interface PoolView {
   /** Absent: failed calls carry no evidence. */
   readonly diagnosis?: PoolDiagnosis;
   readonly callRecords: CallRecords;
+  /** Present if health checks may stop asking the ready servers. */
+  readonly checkRecord?: CheckRecord;
   /** The process of each server, which is all that a request needs. */
   readonly processes: readonly ProcessId[];
   /**

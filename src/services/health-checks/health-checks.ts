@@ -29,8 +29,8 @@ export interface HealthCheckSpec {
   readonly queued?: true;
   /** A server that becomes unhealthy loses the caller's connections, with their requests in flight. */
   readonly closeConnections?: true;
-  /** In a reduced sample without lost messages: a ready server passes without being asked. */
-  readonly skipsReady?: true;
+  /** In a sample without lost messages: a ready server passes without being asked, always or once the `CheckRecord` is reliable. */
+  readonly skipsReady?: 'always' | 'if reliable';
 }
 
 export interface HealthChecks {

@@ -269,6 +269,11 @@ export class ChangeWatch {
     this.settleAt(settledAt + (isSimulated ? this.timeout : 0), isSimulated);
   }
 
+  /** Requests are simulated for that long from now on, before a window counts. */
+  simulateFor(length: Micros): void {
+    this.settleAt(this.simulation.kernel.now + length, true);
+  }
+
   private settleAt(time: Micros, isSimulated: boolean): void {
     if (isSimulated) this.simulateUntil = Math.max(this.simulateUntil, time);
     this.steadyFrom = Math.max(this.steadyFrom, time);

@@ -26,7 +26,7 @@ import { FirstAttempts } from './first-attempts.ts';
 import { reasons } from './messages.ts';
 import { Oversampler } from './oversampler.ts';
 import { Participants } from './participants.ts';
-import { type ExtrapolatedSegment, planSegment, type SystemState } from './plan-segment.ts';
+import { type ExtrapolatedSegment, LEAD_MIN, planSegment, type SystemState } from './plan-segment.ts';
 import { type IdleTimers, runSegment, type SegmentParts } from './run-segment.ts';
 import { SAMPLE_MIN, SampleAllowance } from './sample-size.ts';
 import { SampleStore } from './sample-store.ts';
@@ -38,6 +38,8 @@ export interface SampleOptions {
   readonly requests: number;
   /** How many times as long the run is that it stands for. The result then has `mayTip`, if that applies. */
   readonly standsFor?: number;
+  /** The clients send nothing during the scenario's warm-up, and then begin as they do after an extrapolated period. */
+  readonly bootsIdle?: boolean;
   /** Absent: the run is measured as a whole, and simulates as much around its changes as any other. */
   readonly focus?: Omit<SampleFocus, 'requests'>;
 }
@@ -94,6 +96,8 @@ export class FastForward {
   private readonly onSlowRun: ((notice: UnskippedTime) => void) | undefined;
   private readonly standsFor: number | undefined;
   private held: Hold | undefined;
+  /** See `SampleOptions.bootsIdle`. */
+  private lacksWarmUp: boolean;
   private extrapolated: Micros = 0;
   private impairedRequests = 0;
   private readonly simulated = new Map<string, Micros>();
@@ -149,6 +153,7 @@ export class FastForward {
     this.onSlowRun = onSlowRun;
     this.standsFor = sample?.standsFor;
     this.simulatedSince = this.toldAt = start;
+    this.lacksWarmUp = sample?.bootsIdle === true;
   }
 
   /**
@@ -158,6 +163,7 @@ export class FastForward {
   run(until: Micros, atMost = Number.POSITIVE_INFINITY): boolean {
     const { kernel } = this.simulation;
     const last = kernel.events + atMost;
+    if (this.lacksWarmUp) this.warmUp(until);
     while (kernel.now < until && kernel.events < last) {
       if (this.held === undefined) this.simulate(until);
       else this.extrapolate(this.held, until);
@@ -203,6 +209,18 @@ export class FastForward {
     );
     const withoutClients = this.simulation.clients.length === 0 && { extrapolatedSeconds, simulatedBecause };
     return { ...result, ...withoutClients, jobs: Object.fromEntries(jobs) };
+  }
+
+  /**
+   * Failed attempts leave state in retry budgets and circuit breakers, so a system that has any gets its whole warm-up after all. The
+   * requests that decide this are in no sample.
+   */
+  private warmUp(until: Micros): void {
+    const { kernel, scenario } = this.simulation;
+    const { changes } = this.parts;
+    this.lacksWarmUp = false;
+    kernel.run(Math.min(until, kernel.now + Math.max(LEAD_MIN, changes.timeout)));
+    if (changes.counts().failures > 0) changes.simulateFor(scenario.warmup);
   }
 
   private simulate(until: Micros): void {

@@ -31,7 +31,7 @@ export interface PlannerParts extends Pick<SamplerParts, 'participants' | 'offer
   readonly memory: Micros;
 }
 
-const LEAD_MIN: Micros = 2 * SECOND;
+export const LEAD_MIN: Micros = 2 * SECOND;
 /** The lead-in in units of the mean latency, without queueing. */
 const LEAD_LATENCIES = 20;
 /** A regime with a larger share of failures is simulated while the control plane has yet to act. */

@@ -36,9 +36,7 @@ export function* findSteadyState(survey: Survey): Sampling<string | undefined> {
       memoryOf(survey.scenario) === 0
         ? []
         : byLevel.map(worstOf).filter(({ outcome }, i) => i === 0 || i === byLevel.length - 1 || !outcome.isClean);
-    const later = yield* survey.run(
-      checked.map(({ drawn }) => steadyTask({ ...survey, lengths }, drawn, false, false).task),
-    );
+    const later = yield* survey.run(checked.map(({ drawn }) => steadyTask({ ...survey, lengths }, drawn, false).task));
     if (checked.every(({ outcome }, i) => agree(outcome, later[i]))) return whyUnsteady(survey, byLevel.flat());
     if (lengths.lead > LEAD.longest) return obstacles.slowStart;
     survey.lengths = lengths;

@@ -7,7 +7,7 @@
 import { hedgeMemory } from '../../scenario/hedge-memory.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { whyLimited } from '../../services/calls/service-limits.ts';
-import type { Involvement } from '../../services/failure-model.ts';
+import type { Involvement, ServiceStrain } from '../../services/failure-model.ts';
 import { dependenciesOf, kindOf } from '../../services/registry.ts';
 import type { DisturbanceType } from '../fault-schedule/disturbance.ts';
 import type { SampleOutcome } from './run-sample.ts';
@@ -49,22 +49,23 @@ export function involvementsIn(
   parts: readonly DisturbanceType[],
 ): (name: string) => Involvement {
   const disturbed = new Set(parts.flatMap((part) => part.services));
-  const awaiting = new Set<string>();
+  const awaiting = new Map<string, string[]>();
   for (let known = -1; known < awaiting.size; ) {
     known = awaiting.size;
-    for (const spec of services)
-      if (dependenciesOf(spec).some(({ target }) => disturbed.has(target) || awaiting.has(target)))
-        awaiting.add(spec.name);
+    for (const spec of services) {
+      const awaited = dependenciesOf(spec)
+        .map(({ target }) => target)
+        .filter((target) => disturbed.has(target) || awaiting.has(target));
+      if (awaited.length > 0) awaiting.set(spec.name, awaited);
+    }
   }
-  const mayLookDown = parts.some(({ reach }) => reach.cutsOff);
-  return (name) => ({ isDisturbed: disturbed.has(name), awaitsDisturbed: awaiting.has(name), mayLookDown });
-}
-
-export interface ServiceStrain {
-  /** The share of its servers that the incident takes. */
-  readonly lost: number;
-  /** That of the others at the highest load; as in the steady state if none is left. */
-  readonly utilization: number;
+  const mayLookDown = parts.some(({ reach }) => reach.cutsOff || reach.degrades);
+  return (name) => ({
+    isDisturbed: disturbed.has(name),
+    awaitsDisturbed: awaiting.has(name),
+    awaited: awaiting.get(name) ?? [],
+    mayLookDown,
+  });
 }
 
 /** By service. `steady`: the first samples of steady time. */
@@ -95,17 +96,14 @@ export function loadShareOf(
 ): number {
   if (reducibleShare(scenario) === 1 || parts.some(({ reach }) => reach.degrades)) return 1;
   const { few, afterFew, afterMore } = UTILIZATION_MAX;
-  if (
-    strainsOf(scenario, steady, parts).some(
-      ({ lost, utilization }) => utilization > (lost <= few ? afterFew : afterMore),
-    )
-  )
-    return 1;
+  const strains = strainsOf(scenario, steady, parts);
+  if (strains.some(({ lost, utilization }) => utilization > (lost <= few ? afterFew : afterMore))) return 1;
   const involvementOf = involvementsIn(scenario, parts);
   const share = Math.max(
     reducibleShare(scenario),
     ...scenario.services.map(
-      (spec) => kindOf(spec).failures?.reduction?.leastShare(spec, involvementOf(spec.name), scenario) ?? 1,
+      (spec, i) =>
+        kindOf(spec).failures?.reduction?.leastShare(spec, involvementOf(spec.name), scenario, strains[i]) ?? 1,
     ),
   );
   return share <= SHARE_MAX ? share : 1;

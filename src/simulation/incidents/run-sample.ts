@@ -33,6 +33,7 @@ export interface SampleTask {
   readonly requests: number;
   readonly standsFor?: number;
   readonly isClean?: boolean;
+  readonly bootsIdle?: boolean;
   /** What the system has to return to. Absent in a sample of steady time. */
   readonly usual?: UsualLevels;
   /** For a bad change: the time that a later revert would extend. Absent: from `start` to `end`. */
@@ -143,6 +144,7 @@ function attempt(task: SampleTask): { readonly outcome: SampleOutcome; readonly 
     sample: {
       requests: task.requests,
       standsFor: task.standsFor,
+      bootsIdle: task.bootsIdle,
       focus: { from: measured.from, isClean: task.isClean === true },
     },
     inspector: snapshots,

@@ -7,6 +7,7 @@ import { whyLimited } from '../../services/calls/service-limits.ts';
 import type { Involvement } from '../../services/failure-model.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { ArrivalSpec, ClientSpec, KeySpec } from '../../workload/client.ts';
+import { reducibleShare } from './reduce-load.ts';
 import { sumOf } from './sums.ts';
 
 /** Further probes may add this share to the lowest load of their target, and this share to the reduced load. */
@@ -42,11 +43,12 @@ export function withSampleLoad(
     return withScaledBudget({ ...client, every: Math.round(client.every / factor) }, factor);
   });
   const loaded = { ...short, clients };
-  return share === 1 ? loaded : withReducedServices(loaded, long, share + extraShare, involvementOf);
+  if (share === 1 && reducibleShare(long) === 1) return loaded;
+  return withReducedServices(loaded, long, share === 1 ? 1 : share + extraShare, involvementOf);
 }
 
 /** For the whole load, this only leaves out routine work that cannot fail, such as the health checks of healthy servers. */
-export const withReducedServices = (
+const withReducedServices = (
   short: Scenario,
   long: Scenario,
   share: number,

@@ -13,7 +13,7 @@ import { historyOf } from './history.ts';
 import { memoryOf, type RecoveryTimes } from './recovery-times.ts';
 import { involvementsIn, reducibleShare } from './reduce-load.ts';
 import type { SampleTask } from './run-sample.ts';
-import { withReducedServices, withSampleLoad } from './sample-load.ts';
+import { withSampleLoad } from './sample-load.ts';
 import type { UsualLevels } from './watch-recovery.ts';
 
 export interface SampleSetting {
@@ -79,6 +79,13 @@ function alignedShift({ clients }: Scenario, time: Micros): Micros {
 const leadOf = ({ scenario, lengths }: SampleSetting, { seed }: DrawnSample): Micros =>
   lengths.lead + Math.round(memoryOf(scenario) * randomStream(seed, 'incidents/lead')());
 
+/** A scenario with a longer warm-up than this needs its requests, or its author would not have chosen it. */
+const IDLE_WARMUP_MAX: Micros = MINUTE;
+
+/** Whether a sample boots without load, which saves time if there is much. An autoscaler, like any service with memory, would react to that. */
+const bootsIdle = (scenario: Scenario): boolean =>
+  reducibleShare(scenario) < 1 && memoryOf(scenario) === 0 && scenario.warmup <= IDLE_WARMUP_MAX;
+
 /** A task is identified by what it simulates, so it has no name. */
 function runOf(
   short: Scenario,
@@ -100,8 +107,8 @@ function runOf(
   };
 }
 
-/** `isLater`: it follows the first samples, and looks for rare failures. `isClean`: those have lost nothing. */
-export function steadyTask(setting: SampleSetting, drawn: DrawnSample, isLater: boolean, isClean: boolean): PlacedTask {
+/** `isLater`: it follows the first samples, and looks for rare failures. */
+export function steadyTask(setting: SampleSetting, drawn: DrawnSample, isLater: boolean): PlacedTask {
   const { scenario, schedule, lengths } = setting;
   const from = Math.round(drawn.moment - lengths.steady / 2);
   const history = historyOf(setting, drawn, from, lengths.tail);
@@ -113,15 +120,15 @@ export function steadyTask(setting: SampleSetting, drawn: DrawnSample, isLater: 
     history.map(({ type }) => type),
   );
   const isBusy = reducibleShare(scenario) < 1;
-  const lean = isLater && isClean && isBusy ? withReducedServices(short, scenario, 1, involvementOf) : short;
   const task = {
-    ...runOf(withSampleLoad(lean, scenario, 1, involvementOf, true), scenario, drawn.seed, 1),
+    ...runOf(withSampleLoad(short, scenario, 1, involvementOf, true), scenario, drawn.seed, 1),
     rates: setting.rates,
     start: from - shift,
     end,
     horizon: end,
     requests: isLater || isBusy ? REQUESTS.steadyLater : REQUESTS.steady,
     standsFor: scenario.duration / end,
+    bootsIdle: bootsIdle(scenario),
   };
   return { task, shift };
 }
@@ -163,6 +170,7 @@ export function episodeTask(
     requests: REQUESTS.incident,
     // The start of the run may lose what steady time does not.
     isClean: isClean && !isStart,
+    bootsIdle: !isStart && bootsIdle(scenario),
     usual,
     lasting,
   };
@@ -192,5 +200,6 @@ export function onsetTask(
     end,
     horizon: end,
     requests: 0,
+    bootsIdle: bootsIdle(scenario),
   };
 }

@@ -147,13 +147,7 @@ export class Survey {
     return drawSteady(level, Math.max(first, size), scenario.seed).map((drawn, i) => ({
       name: `${level.key} ${i} ${lengths.lead} ${this.historyStart(drawn)}`,
       drawn,
-      place: () =>
-        steadyTask(
-          this,
-          drawn,
-          i >= first,
-          this.pilot.every(({ isClean }) => isClean),
-        ),
+      place: () => steadyTask(this, drawn, i >= first),
     }));
   }
 

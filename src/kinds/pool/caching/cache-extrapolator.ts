@@ -59,10 +59,12 @@ export function withCache(
   // The ages of the entries take longer to settle than the keys do. They matter only for expiry and for the share of stale reads.
   steadiness.needsOneTurnover =
     isSample && cache.spec.ttl === Infinity && cachePolicies.get(cache.spec.policy.name)?.keepsRecentKeys === true;
-  trace.subscribe(
-    isElastic ? 'release' : 'instance',
-    ({ service, time }) => service === name && time > start && steadiness.disturb(),
-  );
+  trace.subscribe(isElastic ? 'release' : 'instance', (observation) => {
+    if (observation.service !== name || observation.time <= start) return;
+    // A running server that stops disturbs the cache by itself. No key moves from a dead one that no attempt has been sent to.
+    const isMoot = observation.kind === 'instance' && observation.change === 'stopped' && isLossFree();
+    if (!isMoot) steadiness.disturb();
+  });
   trace.subscribe(
     'routing',
     ({ service, event }) => service === name && /unhealthy|ejected/.test(event) && steadiness.disturb(),

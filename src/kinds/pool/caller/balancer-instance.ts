@@ -188,7 +188,7 @@ export class BalancerInstance {
     const server = this.serverOf(process);
     if (!this.checks || server < 0 || !takeAnswer(this.checks, server)) return;
     if (this.serverChecks) this.serverChecks.end(server, true);
-    else this.check(server, true);
+    else this.endCheck(server, true);
   }
 
   /** `process` has nothing to do. */
@@ -330,8 +330,9 @@ export class BalancerInstance {
 
   private startChecks({ timeout, skipsReady }: HealthCheckSpec): void {
     this.refresh(this.environment.now());
+    const skips = skipsReady === 'always' || this.pool.checkRecord?.isReliable === true;
     for (const server of this.list.servers) {
-      const isKnown = skipsReady === true && this.pool.isListening(server);
+      const isKnown = skips && this.pool.isListening(server);
       if (this.checks) this.checks.due[server] = isKnown ? 0 : 1;
       if (isKnown) this.check(server, true);
       else this.ask(server);
@@ -341,8 +342,15 @@ export class BalancerInstance {
 
   private judgeChecks({ every, timeout }: HealthCheckSpec): void {
     for (const server of this.list.servers)
-      if (this.checks && takeAnswer(this.checks, server)) this.check(server, false);
+      if (this.checks && takeAnswer(this.checks, server)) this.endCheck(server, false);
     this.environment.setTimer(CHECK, Math.max(0, every - timeout));
+  }
+
+  /** For a check that was sent. */
+  private endCheck(server: number, passed: boolean): void {
+    const { pool } = this;
+    if (pool.checkRecord !== undefined && pool.isListening(server)) pool.checkRecord.add(passed);
+    this.check(server, passed);
   }
 
   private check(server: number, passed: boolean): void {
