@@ -18,6 +18,8 @@ export interface ShortestCounterexample {
   readonly detail: string;
   /** The annotated trace: one sentence for each step. */
   readonly steps: readonly string[];
+  /** Counts the steps that a long trace leaves out, too. Default: the length of `steps`. */
+  readonly stepCount?: number;
   /** The steps as a transcript, which `explore --replay` and `replayCounterexample` run. */
   readonly transcript: string;
 }

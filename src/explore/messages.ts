@@ -135,8 +135,10 @@ function describeVerdict(search: BoundedSearch): string {
       return search.recovery === undefined
         ? 'holds within these bounds'
         : `safety holds within these bounds; liveness (${search.recovery.properties.join(', ')}) was only sampled`;
-    case 'broken':
-      return `broken: ${search.counterexample.property} is violated in ${counted(search.counterexample.steps.length, 'step')}`;
+    case 'broken': {
+      const { property, steps, stepCount = steps.length } = search.counterexample;
+      return `broken: ${property} is violated in ${counted(stepCount, 'step')}`;
+    }
     case 'stopped':
       return `stopped at depth ${search.depth}: ${STOPS[search.reason]}`;
     case 'inconclusive':

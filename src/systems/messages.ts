@@ -79,6 +79,17 @@ export const UNCHECKED = {
   neverStarted: 'not checked, because a node never started',
 } as const;
 
+/** The conditions of a run that a definition does not allow. */
+export const RULED_OUT = {
+  note: (system: string, conditions: readonly string[]): string =>
+    `(the definition of ${system} rules out what this run had: ${conditions.join(', ')})`,
+  size: (count: number, role: string): string => `${count} × ${role}`,
+  crash: (node: string): string => `a crash of ${node}`,
+  datagrams: 'datagrams',
+  loss: 'lost messages',
+  duplicates: 'duplicates',
+} as const;
+
 /** What the playground says beside the name of a system's property. */
 export const ownProperty = (service: string): string => `A property of ${service}.`;
 
@@ -95,7 +106,7 @@ export function describeBadHistory(calls: readonly SystemCall[]): string {
 
 export const describeSystemCounterexample = (name: string, found: SystemCounterexample): string =>
   [
-    `${name}: broken: ${found.property} is violated in ${counted(found.steps.length, 'step')}, with ${describeNodes(found.schedule.nodes)}`,
+    `${name}: broken: ${found.property} is violated in ${counted(found.stepCount, 'step')}, with ${describeNodes(found.schedule.nodes)}`,
     '',
     ...describeTrace(found.steps, found),
     '',

@@ -21,6 +21,19 @@ const cwd = folderWith({
   'stuck.mjs': stuck(''),
   'busy.mjs': stuck('env.setTimer(0, 60e6)'),
   'testing.mjs': `import 'fivenines/testing';\n${stuck('')}`,
+  'variants.mjs': `export default ({ registerSystem }) => {
+    const counter = {
+      name: 'counter',
+      nodes: { teller: { min: 2, max: 3 } },
+      reliable: ['teller'],
+      operations: [1],
+      create: (env) => ({ state: {}, request: (_, call) => env.reply(call) }),
+      always: { up: ({ nodes }) => nodes.every(({ up }) => up) },
+    };
+    registerSystem(counter);
+    registerSystem({ ...counter, name: 'variant' });
+    registerSystem({ ...counter, name: 'pair', nodes: { teller: 2 } });
+  };`,
   'p.mjs': `export default ({ registerSystem }) => registerSystem({
     name: 'counter',
     nodes: { teller: 1, idle: 2 },
@@ -50,6 +63,10 @@ describe('a system as a plug-in', () => {
       0,
       /none found\n +converged of bank: not checked.*\n +rare of bank: not reached/,
     ],
+    ['explore --plugin variants.mjs --protocol variant --operations 1', 0, /3 × teller/],
+    ['explore --plugin variants.mjs --protocol pair --operations 1', 2, /pair cannot run on 3 nodes/],
+    ['explore --plugin variants.mjs --protocol pair --operations 1 --replicas 2', 0, /2 × teller/],
+    ['run --no-report --plugin variants.mjs', 1, /rules\s+out[^)]*a\s+crash\s+of\s+teller0/],
     ['play --plugin testing.mjs', 2, /imports fivenines\/testing \(in testing.mjs\), which/],
   ])('%s ends with %i', (line, code, text) => {
     const [command, ...words] = line.split(' ');

@@ -75,7 +75,8 @@ function subjectOf(
   const wanted = last(args.protocol);
   const system = chosenSystem(services, wanted);
   if (system !== undefined) {
-    const service = services.find(({ kind }) => kind === system.name);
+    const service =
+      services.find(({ kind }) => kind === system.name) ?? services.find(({ kind }) => registeredSystems.has(kind));
     return systemSubject(narrowSystem(system, { transport }), {
       replicas: service && nodesOf(service).length,
       ...bounds,

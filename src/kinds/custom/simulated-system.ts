@@ -6,6 +6,7 @@ import type { StateViolation } from '../../explore/properties/invariants.ts';
 import type { HistoryVerdict, UncheckedProperty, Violation } from '../../measure/result.ts';
 import type { ServiceProperties, ServiceVerdict } from '../../services/service.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
+import { withBrokenAssumptions } from '../../systems/assumptions.ts';
 import { addFact, judgeCalls, modelProperty, type SystemFact, type SystemHistory } from '../../systems/history.ts';
 import { HostedNode } from '../../systems/host/hosted-node.ts';
 import { watchingGlobals } from '../../systems/host/user-code.ts';
@@ -34,6 +35,9 @@ export class SimulatedSystem {
   private readonly timers: readonly Set<number>[];
   /** Messages that were sent and not received. A lost one counts for ever. */
   private outstanding = 0;
+  /** The faults up to the first violation. */
+  private readonly crashed = new Set<RoleNode>();
+  private hasLoss = false;
   private violatedAt: Micros | undefined;
 
   constructor(system: SystemDefinition, places: readonly RoleNode[], spec: CustomSpec, context: InstallContext) {
@@ -48,6 +52,7 @@ export class SimulatedSystem {
 
   /** The process on the service's node with this index has ended. */
   ended(index: number): void {
+    if (this.violatedAt === undefined) this.crashed.add(this.nodes[index].place);
     this.nodes[index].crash(0);
     this.timers[index].clear();
     for (const call of this.open.keys()) if (this.history.calls[call].node === index) this.open.delete(call);
@@ -90,8 +95,11 @@ export class SimulatedSystem {
       },
       synced: () => step(() => node.synced()),
       storageFailed: (token, error) => step(() => node.storageFailed(token, error)),
-      disconnected(peer) {
-        if (servers.includes(peer)) step(() => node.disconnected(servers.indexOf(peer)));
+      disconnected: (peer) => {
+        if (!servers.includes(peer)) return;
+        // A crash breaks connections too.
+        this.hasLoss ||= this.violatedAt === undefined && this.crashed.size === 0;
+        step(() => node.disconnected(servers.indexOf(peer)));
       },
       request: (request) => {
         const call = this.history.calls.length;
@@ -127,7 +135,8 @@ export class SimulatedSystem {
   private violationsOf(found: StateViolation | undefined): Violation[] {
     if (found === undefined) return [];
     const { spec, context, violatedAt = context.kernel.now } = this;
-    const detail = `${spec.name}: ${found.detail}`;
+    const conditions = { crashed: [...this.crashed], hasLoss: this.hasLoss };
+    const detail = `${spec.name}: ${withBrokenAssumptions(found, this.system, conditions).detail}`;
     return [{ property: found.property, detail, seed: context.seed, atSeconds: toSeconds(violatedAt) }];
   }
 

@@ -198,6 +198,6 @@ function systemModel(
 function counterexampleOf(system: SystemDefinition, path: StepSchedule): ShortestCounterexample | undefined {
   const { found } = explainSchedule(system, path);
   if (found === undefined) return undefined;
-  const { property, detail, steps, schedule } = found.counterexample;
-  return { property, detail, steps, transcript: JSON.stringify(schedule) };
+  const { property, detail, steps, stepCount, schedule } = found.counterexample;
+  return { property, detail, steps, stepCount, transcript: JSON.stringify(schedule) };
 }

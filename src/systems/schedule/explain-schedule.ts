@@ -3,6 +3,7 @@ import { deepEqual } from '../../core/deep-equal.ts';
 import { counted } from '../../explore/messages.ts';
 import type { StateViolation } from '../../explore/properties/invariants.ts';
 import type { SpaceTime } from '../../report/space-time/space-time.ts';
+import { type RunConditions, withBrokenAssumptions } from '../assumptions.ts';
 import { demand } from '../define-system.ts';
 import { watchingGlobals } from '../host/user-code.ts';
 import { MISUSE } from '../messages.ts';
@@ -12,13 +13,15 @@ import { FAILURES, propertiesOf } from '../properties.ts';
 import type { SystemDefinition } from '../system.ts';
 import { drawRows } from './draw-rows.ts';
 import { heal, isLiveness } from './heal.ts';
-import { RunNarrator } from './narrator.ts';
+import { RunNarrator, type TraceRow } from './narrator.ts';
 import { onSharedClock, readSchedule, type StepSchedule, type StoredSchedule, storeSchedule } from './schedule.ts';
 import { SteppedRun } from './stepped-run.ts';
 
 export interface SystemCounterexample extends StateViolation {
   /** The annotated trace: one sentence for each step. */
   readonly steps: readonly string[];
+  /** Counts the steps that a long trace leaves out, too. */
+  readonly stepCount: number;
   /** The last state of each node. */
   readonly states: readonly string[];
   /** What `replaySystem` takes. */
@@ -35,7 +38,12 @@ export interface ScheduleReplay {
 const HEALED_STEPS_SHOWN = 30;
 const STATE_LENGTH_MAX = 500;
 
-export function explainSchedule(system: SystemDefinition, schedule: StepSchedule): ScheduleReplay {
+/** `declared`: the definition that `system` was narrowed from, if the violation must name its broken assumptions. */
+export function explainSchedule(
+  system: SystemDefinition,
+  schedule: StepSchedule,
+  declared?: SystemDefinition,
+): ScheduleReplay {
   const narrator = new RunNarrator();
   const { rows } = narrator;
   // The clocks of an exploration jump, so it says nothing about liveness.
@@ -48,9 +56,12 @@ export function explainSchedule(system: SystemDefinition, schedule: StepSchedule
   );
   const healedAt = rows.length;
   heal(run);
-  const { violation, nodes } = run;
+  const { nodes } = run;
   const sentKinds = new Set(rows.flatMap(({ sent }) => sent.map(({ message }) => message.kind)));
-  if (violation === undefined) return { skipped, sentKinds };
+  if (run.violation === undefined) return { skipped, sentKinds };
+  const violation = declared
+    ? withBrokenAssumptions(run.violation, declared, conditionsOf(run, schedule, rows))
+    : run.violation;
   if (isLiveness(system, violation.property) && healedAt < rows.length)
     rows[healedAt] = { ...rows[healedAt], text: `No faults from here on. ${rows[healedAt].text}` };
   const hidden = run.length + 1 - rows.length;
@@ -58,6 +69,7 @@ export function explainSchedule(system: SystemDefinition, schedule: StepSchedule
   const counterexample = {
     ...violation,
     steps: rows.slice(1).map(({ text }) => text),
+    stepCount: run.length,
     states: nodes.map(
       (node) => `${node.place.name}${node.up ? '' : ' (down)'}: ${shorten(show(node.view().state), STATE_LENGTH_MAX)}`,
     ),
@@ -65,6 +77,17 @@ export function explainSchedule(system: SystemDefinition, schedule: StepSchedule
   };
   const names = nodes.map(({ place }) => place.name);
   return { found: { counterexample, diagram: drawRows(names, rows, violation) }, skipped, sentKinds };
+}
+
+function conditionsOf({ system, nodes }: SteppedRun, schedule: StepSchedule, rows: readonly TraceRow[]): RunConditions {
+  const steps = rows.flatMap(({ step }) => step ?? []);
+  return {
+    nodes: schedule.nodes,
+    transport: system.transport,
+    crashed: steps.flatMap(({ type, node }) => (type === 'crash' ? nodes[node].place : [])),
+    hasLoss: steps.some(({ type }) => type === 'lose' || type === 'disconnect'),
+    hasDuplicate: steps.some(({ type }) => type === 'duplicate'),
+  };
 }
 
 /** Throws BadSystem instead of passing by omission: if the system lacks the property, the roles or the messages of the counterexample. */
@@ -75,11 +98,11 @@ export function replayStored(system: SystemDefinition, stored: StoredSchedule): 
   demand(deepEqual(Object.keys(nodes), Object.keys(system.nodes)), MISUSE.otherRoles(Object.keys(nodes)));
   const narrowed = narrowSystem(system, { nodes, transport });
   const replay = watchingGlobals(() => {
-    const asStored = explainSchedule(narrowed, schedule);
+    const asStored = explainSchedule(narrowed, schedule, system);
     const omitsLiveness = schedule.seed === null && Object.keys(system.eventually ?? {}).length > 0;
     return asStored.found || !omitsLiveness
       ? asStored
-      : { ...asStored, found: explainSchedule(narrowed, onSharedClock(schedule)).found };
+      : { ...asStored, found: explainSchedule(narrowed, onSharedClock(schedule), system).found };
   });
   const kinds = [...new Set(schedule.steps.flatMap((step) => ('kind' in step ? step.kind : [])))];
   demand(
