@@ -34,7 +34,6 @@ import { lateFsync } from './fault-patterns/late-fsync.ts';
 import { leaderChurn } from './fault-patterns/leader-churn.ts';
 import { logGaps } from './fault-patterns/log-gaps.ts';
 import { lostAnswers } from './fault-patterns/lost-answers.ts';
-import { lostHintedHandoff } from './fault-patterns/lost-hinted-handoff.ts';
 import { lostMessages } from './fault-patterns/lost-messages.ts';
 import { membershipChanges } from './fault-patterns/membership-changes.ts';
 import { missedWrites } from './fault-patterns/missed-writes.ts';
@@ -49,7 +48,6 @@ import { readsDuringWrites } from './fault-patterns/reads-during-writes.ts';
 import { reelectedLeader } from './fault-patterns/reelected-leader.ts';
 import { rejoin } from './fault-patterns/rejoin.ts';
 import { relocation } from './fault-patterns/relocation.ts';
-import { repeatedOutage } from './fault-patterns/repeated-outage.ts';
 import { replacedMajority } from './fault-patterns/replaced-majority.ts';
 import { replacedTail } from './fault-patterns/replaced-tail.ts';
 import { withReplayedMessages } from './fault-patterns/replayed-messages.ts';
@@ -69,25 +67,14 @@ import { staleRound } from './fault-patterns/stale-round.ts';
 import { staleVoters } from './fault-patterns/stale-voters.ts';
 import { supersededOperations } from './fault-patterns/superseded-operations.ts';
 import { withTriggeredFaults } from './fault-patterns/triggered-faults.ts';
-import { unequalQuorums } from './fault-patterns/unequal-quorums.ts';
 import { unfinishedCommands } from './fault-patterns/unfinished-commands.ts';
 import { unflushedWrites } from './fault-patterns/unflushed-writes.ts';
 import { unnoticedChange } from './fault-patterns/unnoticed-change.ts';
-import { unnoticedRemoval } from './fault-patterns/unnoticed-removal.ts';
 import { writesDuringHandoff } from './fault-patterns/writes-during-handoff.ts';
 
 /** Patterns that stay within the fault model. */
 export const FAULT_PATTERNS: readonly FaultPattern[] = [
-  ...[
-    deposedLeader,
-    staleLease,
-    staleRound,
-    unequalQuorums,
-    divergentLogTails,
-    reelectedLeader,
-    leaderChurn,
-    newLeader,
-  ],
+  ...[deposedLeader, staleLease, staleRound, divergentLogTails, reelectedLeader, leaderChurn, newLeader],
   ...[handover, disturbedElection, doubleVote, restarts, interruptedLeader, delayedReplies, preferredLeader],
   ...[crashAfterAppend, powerFailure, laggard, snapshotTransfer, staleIncarnation, badDisk, lateFsync, replacedTail],
   ...[split, partialMesh, lostMessages, lostAnswers, flakyNetwork],
@@ -102,15 +89,8 @@ export const FAULT_PATTERNS: readonly FaultPattern[] = [
     driftingLease,
   ],
   ...chainedFailovers(true),
-  ...withTriggeredFaults([snapshotTransfer, replacedTail, membershipChanges]),
-  ...withReplayedMessages([
-    handover,
-    disturbedElection,
-    leaderChurn,
-    interruptedLeader,
-    snapshotTransfer,
-    membershipChanges,
-  ]),
+  ...withTriggeredFaults([replacedTail, membershipChanges]),
+  ...withReplayedMessages([handover]),
   ...withFailedFirstAttempts([handover, preferredLeader, newLeader, snapshotTransfer, membershipChanges]),
 ];
 
@@ -128,7 +108,6 @@ const OF_CONFIGURED: readonly FaultPattern[] = [
     staleConfiguration,
     rejoin,
     readsDuringWrites,
-    unnoticedRemoval,
     splitConfiguration,
     delayedProposal,
     restartDuringFailover,
@@ -138,30 +117,19 @@ const OF_CONFIGURED: readonly FaultPattern[] = [
   ...[disturbedElection, interruptedLeader, laggard, snapshotTransfer, staleIncarnation, lateFsync, replacedTail],
   ...chainedFailovers(true),
   ...[restartedSenders(true), overtakingSnapshot, outlivedRequests],
-  ...withTriggeredFaults([rejoin]),
-  ...withReplayedMessages([handover, leaderChurn, rejoin]),
+  ...withReplayedMessages([handover]),
   ...withFailedFirstAttempts([handover, newLeader, rejoin]),
 ];
 const OF_LEADERLESS: readonly FaultPattern[] = [
   ...OF_SCHEMES,
-  ...[
-    concurrentWrites,
-    forgottenWrite,
-    lostHintedHandoff,
-    missedWrites,
-    partialWrite,
-    repeatedOutage,
-    writesDuringHandoff,
-  ],
+  ...[concurrentWrites, forgottenWrite, missedWrites, partialWrite, writesDuringHandoff],
   ...chainedFailovers(false),
   restartedSenders(false),
-  ...withReplayedMessages([missedWrites]),
-  ...withFailedFirstAttempts([missedWrites]),
 ];
 
 /** Leaderless consensus has no hints to hand off. */
 const OF_INSTANCES: readonly FaultPattern[] = [
-  ...OF_LEADERLESS.filter((pattern) => pattern !== lostHintedHandoff && pattern !== writesDuringHandoff),
+  ...OF_LEADERLESS.filter((pattern) => pattern !== writesDuringHandoff),
   ...unfinishedCommands,
 ];
 
