@@ -33,6 +33,7 @@ import { shortcuts } from './mutants/shortcuts.ts';
 import { slips } from './mutants/slips.ts';
 import { snapshots } from './mutants/snapshots.ts';
 import { storage } from './mutants/storage.ts';
+import { unseen } from './mutants/unseen.ts';
 import { upgrades } from './mutants/upgrades.ts';
 import { viewstamped } from './mutants/viewstamped.ts';
 
@@ -72,6 +73,7 @@ export const THEMES: Readonly<Record<string, readonly Mutant[]>> = {
   epaxos,
   chained,
   latent,
+  unseen,
 };
 
 export const MUTANTS: readonly Mutant[] = Object.values(THEMES).flat();

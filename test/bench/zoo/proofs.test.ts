@@ -10,7 +10,9 @@ import { MUTANTS, THEMES } from '../../../bench/zoo/mutants.ts';
 import { vsr } from '../../../examples/vsr/vsr.ts';
 import { multiPaxos } from '../../../src/algorithms/consensus/multi-paxos/multi-paxos.ts';
 import { raft } from '../../../src/algorithms/consensus/raft/raft.ts';
+import { craq } from '../../../src/algorithms/replication/chain/craq.ts';
 import { epaxos } from '../../../src/algorithms/replication/epaxos/epaxos.ts';
+import { quorum } from '../../../src/algorithms/replication/quorum/quorum.ts';
 import { tellInstances } from '../../../src/hunt/explain/tell-instances.ts';
 import { type StoreAlgorithm, withAlgorithm } from '../../../src/hunt/hunted-algorithm.ts';
 import { parseScenario, runScenario } from '../../../src/index.ts';
@@ -26,6 +28,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const SOURCES: Readonly<Record<string, readonly [string, string, StoreAlgorithm]>> = {
   vsr: ['examples/vsr/vsr.ts', 'vsr', vsr],
   epaxos: ['src/algorithms/replication/epaxos/epaxos.ts', 'epaxos', epaxos],
+  craq: ['src/algorithms/replication/chain/craq.ts', 'craq', craq],
+  quorum: ['src/algorithms/replication/quorum/quorum.ts', 'quorum', quorum],
   raft: ['src/algorithms/consensus/raft/raft.ts', 'raft', raft],
   'multi-paxos': ['src/algorithms/consensus/multi-paxos/multi-paxos.ts', 'multiPaxos', multiPaxos],
 };
@@ -77,6 +81,15 @@ describe('the wrong designs of Viewstamped Replication', () => {
     expect(explainRun(await planted(THEMES.viewstamped[0]), plan).join('\n')).toMatch(
       /n3 drops entry 1 of term 1 .*, on n2's commit of term 2 to n3, though n1 has committed it/,
     );
+  });
+});
+
+describe('the blind set', () => {
+  it.each(THEMES.unseen)('$id breaks its property in its scenario', async (mutant) => {
+    const { id, protocol, properties } = mutant;
+    const found = violated(await planted(mutant), id);
+    expect(found.filter((property) => properties.includes(property))).not.toEqual([]);
+    expect(violated(SOURCES[protocol][2], id)).toEqual([]);
   });
 });
 
