@@ -6,6 +6,7 @@ import type { ExplorationBounds } from './bounds.ts';
 import type { TranscriptReplay } from './counterexample/replay-transcript.ts';
 import type { BoundedSearch, Exploration, ExplorationStop } from './exploration.ts';
 import type { ReplicaAction } from './explored-model.ts';
+import { FAILURES } from './properties/failures.ts';
 import type { StateViolation } from './properties/invariants.ts';
 import type { AuditFinding } from './replicas/audit-states.ts';
 
@@ -132,6 +133,8 @@ const STOPS: Readonly<Record<ExplorationStop, string>> = {
 function describeVerdict(search: BoundedSearch): string {
   switch (search.verdict) {
     case 'holds':
+      if (search.recovery === undefined && search.invariants.every((name) => FAILURES.includes(name)))
+        return 'no node throws or halts within these bounds; there is no other property to check';
       return search.recovery === undefined
         ? 'holds within these bounds'
         : `safety holds within these bounds; liveness (${search.recovery.properties.join(', ')}) was only sampled`;

@@ -1,8 +1,9 @@
 /** Applies the options that the library and the command line share. */
+import { FAILURES } from '../explore/properties/failures.ts';
 import { demand, demandNames, faultsOf, isMapping, validSystem } from './define-system.ts';
 import { modelProperty } from './history.ts';
 import { MISUSE } from './messages.ts';
-import { FAILURES, PROPERTY_GROUPS, propertiesOf } from './properties.ts';
+import { PROPERTY_GROUPS, propertiesOf } from './properties.ts';
 import { SYSTEM_FAULTS, type SystemDefinition, type SystemFault } from './system.ts';
 
 /** `nodes`, `faults` and `transport` replace those of the definition. */

@@ -7,9 +7,6 @@ import { BadSystem, type SystemDefinition, type SystemView } from './system.ts';
 
 export const PROPERTY_GROUPS = ['always', 'eventually', 'sometimes', 'durable'] as const;
 
-/** They end a node, and are checked in every system. */
-export const FAILURES: readonly string[] = ['exception', 'halted'];
-
 /** The names of the system's own properties that a run can violate. */
 export const propertiesOf = (system: SystemDefinition): string[] =>
   [system.always, system.durable, system.eventually]

@@ -187,3 +187,8 @@ it('checkSystem finds a variable that nodes share, even if each run resets it', 
 it('exploreSystem is inconclusive if env.random() decides a state', async () => {
   await expect(explore(server((env) => env.random() > 0.5))).rejects.toThrow('makes random choices');
 });
+
+it('does not say that a system without properties holds', async () => {
+  const [headline] = describeExploration(await explore(server(() => 1))).split('\n');
+  expect(headline).toContain('there is no other property to check');
+});

@@ -1,7 +1,9 @@
 /** The nodes of a system as the servers of one service. Each request of a client becomes a drawn operation. */
+
 import { overrideEnvironment } from '../../algorithms/override-environment.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
+import { FAILURES } from '../../explore/properties/failures.ts';
 import type { StateViolation } from '../../explore/properties/invariants.ts';
 import type { HistoryVerdict, UncheckedProperty, Violation } from '../../measure/result.ts';
 import type { ServiceProperties, ServiceVerdict } from '../../services/service.ts';
@@ -14,7 +16,7 @@ import type { RoleNode } from '../../systems/layout.ts';
 import { ownProperty, UNCHECKED } from '../../systems/messages.ts';
 import { asOperation, drawOperation } from '../../systems/operations.ts';
 import { shorten, show } from '../../systems/plain-data.ts';
-import { FAILURES, firstFalse, isReached, propertiesOf } from '../../systems/properties.ts';
+import { firstFalse, isReached, propertiesOf } from '../../systems/properties.ts';
 import type { SystemDefinition, SystemView } from '../../systems/system.ts';
 import type { CustomSpec, RequestServer, ServerHost, ServerRequest } from './definition.ts';
 

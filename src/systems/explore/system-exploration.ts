@@ -1,10 +1,12 @@
 /** A system as the subject of an exploration. `eventually` is checked by healing the faults from a sample of its states. */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { completeBounds, type ExplorationBounds, hasBounds } from '../../explore/bounds.ts';
 import type { Exploration, ShortestCounterexample } from '../../explore/exploration.ts';
 import { searchModels } from '../../explore/explore.ts';
 import type { ExplorationGoal, ExploredModel, ModelState } from '../../explore/explored-model.ts';
 import { checkBounds } from '../../explore/explored-system.ts';
+import { FAILURES } from '../../explore/properties/failures.ts';
 import type { StateViolation } from '../../explore/properties/invariants.ts';
 import type { Stoppable } from '../../explore/search-within.ts';
 import { demand, faultsOf } from '../define-system.ts';
@@ -14,7 +16,7 @@ import { watchingGlobals } from '../host/user-code.ts';
 import { divideNodes, fewestNodes, placeNodes, totalOf } from '../layout.ts';
 import { DOUBTS, MISUSE, SYSTEM_ADVICE, TOO_MANY_HISTORIES } from '../messages.ts';
 import { typicalOperations } from '../operations.ts';
-import { FAILURES, firstFalse, isReached, propertiesOf } from '../properties.ts';
+import { firstFalse, isReached, propertiesOf } from '../properties.ts';
 import { explainSchedule } from '../schedule/explain-schedule.ts';
 import type { StepSchedule } from '../schedule/schedule.ts';
 import type { SystemDefinition, SystemNodeView, SystemView } from '../system.ts';

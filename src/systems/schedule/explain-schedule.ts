@@ -1,6 +1,8 @@
 /** Replays a schedule, and explains its violation. Steps that a fix has made impossible are skipped. */
+
 import { deepEqual } from '../../core/deep-equal.ts';
 import { counted } from '../../explore/messages.ts';
+import { FAILURES } from '../../explore/properties/failures.ts';
 import type { StateViolation } from '../../explore/properties/invariants.ts';
 import type { SpaceTime } from '../../report/space-time/space-time.ts';
 import { type RunConditions, withBrokenAssumptions } from '../assumptions.ts';
@@ -9,7 +11,7 @@ import { watchingGlobals } from '../host/user-code.ts';
 import { MISUSE } from '../messages.ts';
 import { narrowSystem } from '../narrow-system.ts';
 import { shorten, show } from '../plain-data.ts';
-import { FAILURES, propertiesOf } from '../properties.ts';
+import { propertiesOf } from '../properties.ts';
 import type { SystemDefinition } from '../system.ts';
 import { drawRows } from './draw-rows.ts';
 import { heal, isLiveness } from './heal.ts';

@@ -1,6 +1,8 @@
 /** The hunt of a system: random walks until one violates a property, which is then shrunk. It reads no clock. */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
+import { FAILURES } from '../../explore/properties/failures.ts';
 import { demand, faultsOf } from '../define-system.ts';
 import { RecordedNode } from '../host/recorded-node.ts';
 import { entryNodes } from '../host/restarted-copy.ts';
@@ -8,7 +10,7 @@ import { watchingGlobals } from '../host/user-code.ts';
 import { placeNodes, rangesOf, totalOf } from '../layout.ts';
 import { DOUBTS, MISUSE } from '../messages.ts';
 import { kindOfOperation } from '../operations.ts';
-import { FAILURES, isReached, propertiesOf } from '../properties.ts';
+import { isReached, propertiesOf } from '../properties.ts';
 import { explainSchedule, type SystemCounterexample } from '../schedule/explain-schedule.ts';
 import { heal, isLiveness } from '../schedule/heal.ts';
 import type { ScheduleStep, StepSchedule } from '../schedule/schedule.ts';
