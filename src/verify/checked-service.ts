@@ -13,7 +13,7 @@ import type { NodeId } from '../kernel/observation.ts';
 
 export interface CheckedService
   extends Pick<Guarantees, 'versionsAhead' | 'acknowledgement' | 'commitsWithin' | 'leasedReads'>,
-    Pick<Guarantees, 'evictsAfter' | 'beaconInterval'> {
+    Pick<Guarantees, 'evictsAfter' | 'beaconInterval' | 'transferEvictsLeader'> {
   readonly name: string;
   /** Absent if the service has no log for invariants to inspect. */
   readonly logs?: LogStructure;

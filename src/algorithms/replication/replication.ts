@@ -56,6 +56,8 @@ export interface Guarantees {
   readonly evictsAfter?: Micros;
   /** With `evictsAfter`: the longest time between two rounds of `group/beacon` from a running leader. */
   readonly beaconInterval?: Micros;
+  /** With `evictsAfter`: a leadership transfer removes the old leader, even before the first fault. */
+  readonly transferEvictsLeader?: boolean;
   /** With a configuration: only the leader, or only the members, of the latest configuration answer reads. */
   readonly leasedReads?: 'leader' | 'members';
   /** Once faults and calls have ended, every connected replica belongs to the store and reports `quiescence`. */

@@ -2,7 +2,8 @@
  * The counterpart of `steady-leader.ts` for replication schemes. An evicted replica rejoins and calls succeed meanwhile, so
  * liveness does not show that a healthy member was evicted.
  *
- * - No configuration removes a member before the first fault. Later, a stream that backs off may silence a healthy member.
+ * - No configuration removes a member before the first fault, except a leader in a forced switchover. Later, a stream that backs off may
+ *   silence a healthy member.
  * - Under any faults, a leader gives a new member `evictsAfter` to respond, unless the member may have asked to leave.
  * - Under any faults, a running leader sends its beacons in time. Members that it does not ask look silent.
  */
@@ -40,6 +41,7 @@ export const steadyMembers: Invariant = {
 function watchEvictions(trace: Pick<Trace, 'subscribe'>, timers: TimerBounds, context: InvariantContext): void {
   const isCalm = watchCalm(trace);
   const views = new Map<ProcessId, View>();
+  const leaders = new Set<ProcessId>();
   /** A member asks to leave when an operator drains it, or when it has lost its disk. */
   let mayLeave = false;
   const allowLeaving = (): void => {
@@ -52,19 +54,21 @@ function watchEvictions(trace: Pick<Trace, 'subscribe'>, timers: TimerBounds, co
 
   trace.subscribe('protocol', ({ time, service, process, event }) => {
     if (event.type !== 'membership' || mayLeave) return;
-    const { evictsAfter, nodeOfReplica } = context.service(service) ?? {};
+    const { evictsAfter, transferEvictsLeader, nodeOfReplica } = context.service(service) ?? {};
     if (evictsAfter === undefined) return;
     const { voters } = event.membership;
     const before = views.get(process);
     const joinedAt = new Map(voters.map((member) => [member, before?.joinedAt.get(member) ?? time]));
     views.set(process, { epoch: event.index, leader: voters[0], joinedAt });
+    leaders.add(voters[0]);
     const isOwnDecision = before?.epoch === event.index - 1 && before.leader === process && voters[0] === process;
     for (const [member, since] of before?.joinedAt ?? []) {
       const node = joinedAt.has(member) ? undefined : nodeOfReplica?.(member);
       if (node === undefined) continue;
       const evicted = `${service}: ${context.nodeName(node)} was evicted in epoch ${event.index}`;
       if (isCalm()) {
-        context.report(time, `${evicted}, although there had been no fault`);
+        const wasDeposed = transferEvictsLeader && leaders.has(member) && !isOwnDecision;
+        if (!wasDeposed) context.report(time, `${evicted}, although there had been no fault`);
       } else if (isOwnDecision && timers.isEarly(since, time, evictsAfter)) {
         const allowed = `it has ${toSeconds(evictsAfter)} s to respond`;
         context.report(time, `${evicted}, ${toSeconds(time - since)} s after it had joined; ${allowed}`);

@@ -65,6 +65,13 @@ describe('a primary that does not fence itself', () => {
     const store = backups(`${UNFENCED}, forcedSwitchover: true, demotionDelay: 5s`, TRANSFER);
     expect(run(store, '').lost).toBeCloseTo(51, -0.7);
   });
+
+  it('is evicted by a forced switchover without a violation, although there is no fault', () => {
+    const store = backups('acknowledge: asynchronous, forcedSwitchover: true', TRANSFER);
+    expect(
+      runText(scenario(store, '', '20s').replace('verify: {', 'verify: {steadyLeader: true, ')).violations,
+    ).toEqual([]);
+  });
 });
 
 describe('the steps of a change of primary', () => {

@@ -54,6 +54,7 @@ export const primaryBackup: ReplicationScheme = {
       answers: 'all' as const,
       waitsForNoTimer: true,
       ...groupGuarantees(values),
+      ...(forcedSwitchover && { transferEvictsLeader: true }),
       becomesIdle: true,
       survivesBlankDisk: true,
     };
