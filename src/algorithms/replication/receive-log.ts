@@ -26,13 +26,13 @@ export interface LogReceiver {
 }
 
 /**
- * `acknowledged`: the index that `tell` acknowledges. `keepsRest`: updates after the sender's last one may stay until
- * they are overwritten.
+ * `acknowledged`: the index that `tell` acknowledges. `keepsRest`: updates after the sender's last one, which has the
+ * index `end`, may stay until they are overwritten.
  */
 export function createLogReceiver(
   environment: Environment<Message, unknown>,
   { log, applied, stamp, term }: { log: UpdateLog; applied: AppliedState; stamp: () => number; term: () => number },
-  { acknowledged, keepsRest }: { acknowledged: () => number; keepsRest: () => boolean },
+  { acknowledged, keepsRest }: { acknowledged: () => number; keepsRest: (end: number) => boolean },
 ): LogReceiver {
   const state = { matched: 0 };
   /** A full copy that has arrived and is not on disk yet. */
@@ -101,7 +101,7 @@ export function createLogReceiver(
         log.write(news);
       }
       state.matched = Math.max(state.matched, before.index + updates.length);
-      if (!keepsRest() && state.matched >= position.index) {
+      if (!keepsRest(message.end) && state.matched >= position.index) {
         if (state.matched < applied.position.index) rewind(state.matched);
         log.cut(state.matched);
       }

@@ -34,7 +34,10 @@ export class Backup {
     this.receiver = createLogReceiver(
       group.environment,
       { log: store.log, applied: store.applied, stamp: term, term },
-      { acknowledged: () => this.receiver.durable(), keepsRest: () => group.isMember() },
+      {
+        acknowledged: () => this.receiver.durable(),
+        keepsRest: (end) => group.isMember() && !this.hasLostUpdates(end),
+      },
     );
   }
 
@@ -58,6 +61,11 @@ export class Backup {
       this.commitUpTo(message.committed);
       if (log.state.durable >= receiver.state.matched) receiver.tell(from);
     }
+  }
+
+  /** Whether it has applied updates of an earlier term beyond the end of the primary's log, as after a forced switchover. */
+  private hasLostUpdates(end: number): boolean {
+    return this.store.committed() > end && this.store.log.last.term < this.group.term();
   }
 
   receivePostponed(): void {
