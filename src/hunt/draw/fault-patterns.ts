@@ -1,5 +1,6 @@
 /** The registry of the fault patterns that plans are built from. */
 
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import { addedFaults } from '../../faults/registry.ts';
 import type { HuntSpace } from '../hunt-space.ts';
@@ -67,6 +68,7 @@ import { staleRound } from './fault-patterns/stale-round.ts';
 import { staleVoters } from './fault-patterns/stale-voters.ts';
 import { supersededOperations } from './fault-patterns/superseded-operations.ts';
 import { withTriggeredFaults } from './fault-patterns/triggered-faults.ts';
+import { unequalQuorums } from './fault-patterns/unequal-quorums.ts';
 import { unfinishedCommands } from './fault-patterns/unfinished-commands.ts';
 import { unflushedWrites } from './fault-patterns/unflushed-writes.ts';
 import { unnoticedChange } from './fault-patterns/unnoticed-change.ts';
@@ -141,7 +143,8 @@ function defaultPatterns(protocol: string): readonly FaultPattern[] {
   if (scheme?.ordersByDependencies) return OF_INSTANCES;
   if (scheme?.writesNeed !== undefined) return OF_LEADERLESS;
   if (scheme !== undefined) return [...FAULT_PATTERNS, failoverToStaleReplica, readsDuringWrites, blankDisk];
-  return FAULT_PATTERNS;
+  const hasQuorumSizes = consensusProtocols.get(protocol)?.options.phase1Quorum !== undefined;
+  return hasQuorumSizes ? [...FAULT_PATTERNS, unequalQuorums] : FAULT_PATTERNS;
 }
 
 /** Includes a pattern for each plug-in fault. `beyond` adds the patterns outside the fault model. */
