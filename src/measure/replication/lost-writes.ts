@@ -7,6 +7,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { grown } from '../../core/grown.ts';
 import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { subscribeToWrites } from './client-writes.ts';
 import { createSkippedAcknowledgements, type SkippedAcknowledgements } from './skipped-acknowledgements.ts';
@@ -26,8 +27,8 @@ interface StoreLog {
   readonly settled: Takeover[];
   /** The latest, as long as it has not: another replica may still come before it. */
   latest: Takeover | undefined;
-  /** The terms of all reported takeovers. */
-  readonly terms: Set<number>;
+  /** By the term of each reported takeover: its node, or undefined if that has lost its disk since. */
+  readonly terms: Map<number, NodeId | undefined>;
 }
 
 export interface LostWriteWatch {
@@ -48,7 +49,7 @@ export function watchLostWrites(
     skipped: createSkippedAcknowledgements(),
     settled: [],
     latest: undefined,
-    terms: new Set(),
+    terms: new Map(),
   });
   const settle = (service: string, store: StoreLog): void => {
     const { latest } = store;
@@ -59,17 +60,23 @@ export function watchLostWrites(
     if (gone > 0) lost(latest.time, service, gone);
   };
 
-  trace.subscribe('protocol', ({ time, service, event }) => {
+  trace.subscribe('node', ({ node, change }) => {
+    if (change !== 'wipe') return;
+    for (const { terms } of stores.values())
+      for (const [term, leader] of terms) if (leader === node) terms.set(term, undefined);
+  });
+  trace.subscribe('protocol', ({ time, service, node, event }) => {
     if (event.type !== 'takeover') return;
     const { term, index } = event;
     const store = getOrCreate(stores, service, newStore);
     // Terms start again when the configuration store has lost its disks too. Earlier takeovers then say nothing about new writes.
-    if (index === 0 && store.terms.has(term)) {
+    // A leader that has only restarted may repeat its own takeover.
+    if (index === 0 && store.terms.has(term) && store.terms.get(term) !== node) {
       settle(service, store);
       store.settled.length = 0;
       store.terms.clear();
     }
-    store.terms.add(term);
+    store.terms.set(term, node);
     const last = store.latest ?? store.settled.at(-1);
     // A takeover that is reported late has already been superseded by a later term.
     if (last === undefined || term > last.term) store.latest = { time, term, index };

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { createTrace } from '../../../src/kernel/trace.ts';
 import { metricsOf } from '../../../src/measure/metrics.ts';
+import { watchLostWrites } from '../../../src/measure/replication/lost-writes.ts';
 import { resultOfText } from '../../simulation/run-text.ts';
 
 it.each(['chain', 'craq', 'primary-backup'])(
@@ -21,3 +23,22 @@ faults: [{wipe: all nodes, at: 10s, for: 5s}]`);
     expect(lost).toBeLessThanOrEqual(50);
   },
 );
+
+it.each([
+  ['has restarted and repeats its old takeover', 'restart', 0],
+  ['has lost its disk and begins the first term again', 'wipe', 1],
+])('counts the losses if the first leader %s', (_, change, expected) => {
+  const trace = createTrace();
+  let lost = 0;
+  const watch = watchLostWrites(trace, (_time, _service, count) => (lost += count));
+  const publish = (observation: object) => trace.publish({ time: 0, service: 'db', ...observation } as never);
+  const takeOver = (node: number, term: number) =>
+    publish({ kind: 'protocol', node, event: { type: 'takeover', term, index: 0 } });
+  takeOver(0, 1);
+  takeOver(1, 2);
+  publish({ kind: 'server-write', type: 'ok', f: 'write', position: { index: 1, term: 2 } });
+  publish({ kind: 'node', node: 0, change });
+  takeOver(0, 1);
+  watch.finish();
+  expect(lost).toBe(expected);
+});
