@@ -49,7 +49,7 @@ describe('drawPlan', () => {
   });
 
   it('ends processes in every way', () => {
-    const kinds = Array.from({ length: 200 }, (_, seed) => drawPlan(RAFT, seed).faults.map(({ kind }) => kind));
+    const kinds = Array.from({ length: 1000 }, (_, seed) => drawPlan(RAFT, seed).faults.map(({ kind }) => kind));
     expect([...new Set(kinds.flat())]).toEqual(expect.arrayContaining(['crash', 'kill', 'stop', 'pause']));
   });
 
