@@ -28,6 +28,16 @@ export function extrapolationSentences({ fastForward, virtualSeconds, latency }:
   return isBatchOnly ? ofJobs : [...requestSentences(fastForward, virtualSeconds), ...ofJobs];
 }
 
+/** The part of `extrapolationSentences` that a brief summary needs: the bound, unless every availability has an interval that includes it. */
+export function boundSentence({
+  fastForward,
+  availability: { time, requests, userUptime },
+}: Summary): string | undefined {
+  if (fastForward === undefined || fastForward.backgroundBound === 0) return undefined;
+  if (![time, requests, userUptime].some((estimate) => estimate?.ci95 === null)) return undefined;
+  return `The samples of extrapolated time cannot rule out a further unavailability of ${formatRare(fastForward.backgroundBound)}.`;
+}
+
 function jobSentences(service: string, cluster: JobFastForward, virtualSeconds: number): string[] {
   const { extrapolatedSeconds, sampledJobs, simulatedBecause } = cluster;
   const [[reason, seconds] = ['', 0]] = Object.entries(simulatedBecause);

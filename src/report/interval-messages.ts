@@ -4,7 +4,7 @@ import { nines as ninesOf } from '../core/statistics/nines.ts';
 import type { IncidentEstimate } from '../measure/estimate-result.ts';
 import { INCIDENTS_MIN } from '../measure/intervals/observed-interval.ts';
 import type { AvailabilityEstimate, PrecisionOutcome, Result, Summary, UnvisitedState } from '../measure/result.ts';
-import { extrapolationSentences } from './fast-forward-messages.ts';
+import { boundSentence, extrapolationSentences } from './fast-forward-messages.ts';
 import { formatAvailability, formatCount, formatNines, formatRare } from './format.ts';
 
 type Shortcomings = Pick<AvailabilityEstimate, 'withheld' | 'unvisitedStates' | 'corrected'>;
@@ -53,6 +53,8 @@ export interface IntervalNote {
   readonly text: string;
   /** Whether the measured availability itself may be far off. */
   readonly isWarning: boolean;
+  /** What a brief summary shows if it leaves the note out. Default: nothing. */
+  readonly briefText?: string;
 }
 
 /** What belongs next to the availabilities of a result. */
@@ -60,7 +62,7 @@ export const intervalNotes = ({ summary, precision, runs }: Result): IntervalNot
   ...withheldNotes(summary),
   ...(summary.fastForward === undefined ? [] : [extrapolationSentences(summary).join(' ')])
     .filter((text) => text !== '')
-    .map((text) => ({ text, isWarning: false })),
+    .map((text) => ({ text, isWarning: false, briefText: boundSentence(summary) })),
   ...(summary.estimate
     ? estimateNotes(summary, summary.estimate)
     : precision === undefined

@@ -87,7 +87,10 @@ function availabilitySection(result: Result, paint: Paint, width: number, isBrie
   if (rows.length === 0) return [paint('bold', 'Availability'), '  not measured: no client and no probe'];
   const titles = ['Availability', 'mean', '95 % interval', 'nines', 'downtime a year'].slice(0, columns);
   const remarks = intervalNotes(result)
-    .filter(({ isWarning }) => isWarning || !isBrief || result.summary.estimate !== undefined)
+    .flatMap(({ text, isWarning, briefText }) => {
+      const shown = isWarning || !isBrief || result.summary.estimate !== undefined ? text : briefText;
+      return shown === undefined ? [] : [{ text: shown, isWarning }];
+    })
     .flatMap(({ text, isWarning }) =>
       wrap(plain(text, 800), width - 2).map((line) => paint(isWarning ? 'yellow' : 'dim', `  ${line}`)),
     );

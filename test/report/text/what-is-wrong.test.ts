@@ -13,6 +13,24 @@ const run = (services: string, rest: string): Result =>
 const STORE = 's: {kind: replicated-store, instances: 3, consensus: raft}';
 
 describe('the brief summary', () => {
+  it('says what the samples of extrapolated time cannot rule out, if an availability has no interval', () => {
+    const result = resultOfText(`
+name: rare losses
+duration: 1d
+runs: 1
+fastForward: always
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: pay}]}
+  pay: {kind: external, errors: 0.0001%}
+clients:
+  users: {target: web, arrivals: {poisson: 10/s}, retry: none}
+  probes: {kind: probe, target: web, every: 1min}
+expect: [violations == 0]`);
+    const text = brief(result).replace(/\s+/g, ' ');
+    expect(text).toContain('--full');
+    expect(text).toMatch(/samples of extrapolated time cannot rule out a further unavailability of \d/);
+  });
+
   it.each([
     [
       's missed its objective',
