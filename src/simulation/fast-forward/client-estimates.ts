@@ -5,6 +5,16 @@ import { burstOf, correlationOf, type RegimeSample } from './sample.ts';
 
 type Account = { -readonly [Field in keyof Omit<ClientSampling, 'probe' | 'requests'>]: number };
 
+/** The sampled requests that a client's extrapolated ones rest on. */
+export interface SegmentBasis {
+  /** The client itself, or a stand-in that gives all of its failures. */
+  readonly source: number;
+  /** Further requests without a failure, which are known to the bound only: see `first-attempts.ts`. */
+  readonly further: number;
+  /** The failure rate that a probe takes from its stand-in, and the stand-in's sampled requests. */
+  readonly borrowed: { readonly share: number; readonly sampled: number } | undefined;
+}
+
 export class ClientEstimates {
   /** By client. */
   readonly accounts: readonly Account[];
@@ -38,20 +48,26 @@ export class ClientEstimates {
   }
 
   /**
-   * `requests` of the client were extrapolated from the sampled requests of `source`: the client itself, or its stand-in. The weight of
-   * each of those n grows by `requests` / n, and the weights of the sample add up to what was extrapolated from it before. `further` requests
-   * without a failure are known to the bound only: see `first-attempts.ts`.
+   * `requests` of the client were extrapolated from the sample. The weight of each of the source's n sampled requests grows by
+   * `requests` / n, and the weights of the sample add up to what was extrapolated from it before.
    */
-  addSegment(client: number, source: number, sample: RegimeSample, requests: number, further: number): void {
+  addSegment(
+    client: number,
+    sample: RegimeSample,
+    requests: number,
+    { source, further, borrowed }: SegmentBasis,
+  ): void {
     const { outcomes, pilot, extrapolatedOf } = sample;
     const account = this.accounts[client];
     const sampled = Math.max(1, outcomes.ended[source]);
-    const squares = (requests * (2 * extrapolatedOf[client] + requests)) / (sampled + further);
-    const share = outcomes.failed[source] / sampled;
+    const products = requests * (2 * extrapolatedOf[client] + requests);
+    const varianceOf = (share: number, size: number): number =>
+      (products / size + requests) * share * (1 - share) * correlationOf(sample) * burstOf(sample);
     extrapolatedOf[client] += requests;
     account.extrapolated += requests;
-    account.weightSquares += squares;
-    account.failureVariance += (squares + requests) * share * (1 - share) * correlationOf(sample) * burstOf(sample);
+    account.weightSquares += products / (sampled + further);
+    if (source === client) account.failureVariance += varianceOf(outcomes.failed[client] / sampled, sampled + further);
+    if (borrowed !== undefined) account.failureVariance += varianceOf(borrowed.share, borrowed.sampled);
     if (pilot.failed[client] > 0) this.pilotFailures[client] += (requests * pilot.failed[client]) / pilot.ended[client];
   }
 }

@@ -20,7 +20,7 @@ import type { ClientSpec } from '../../workload/client.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { callsLike } from './calls-like.ts';
-import { ClientEstimates } from './client-estimates.ts';
+import { ClientEstimates, type SegmentBasis } from './client-estimates.ts';
 import type { ClientLoad } from './client-load.ts';
 import type { ClientCounter, ClientTally, KnownCaller } from './client-tally.ts';
 import type { FirstAttempts } from './first-attempts.ts';
@@ -209,21 +209,29 @@ export class ClientTraffic {
   extrapolate(parts: readonly WeightedSample[], from: Micros, carriedSince: Micros | undefined): void {
     const { kernel, trace } = this.simulation;
     const requests: ExtrapolatedCalls[] = [];
-    const add = (client: number, calls: ExtrapolatedCalls | undefined): void => {
+    const add = (known: KnownCaller, calls: ExtrapolatedCalls | undefined): void => {
       if (calls === undefined) return;
       requests.push(calls);
       const count = calls.failures.reduce((sum, failures) => sum + failures.count, calls.answered);
-      for (const { sample, weight } of parts) {
-        const source = this.sourceOf(sample, client);
-        const further = source === client ? this.firstAttempts.observed(sample, client) : 0;
-        this.estimates.addSegment(client, source, sample, weight * count, further);
-      }
+      for (const { sample, weight } of parts)
+        this.estimates.addSegment(known.client, sample, weight * count, this.basisOf(sample, known));
     };
     for (const known of this.counter.known) {
-      if (!known.caller.probe) add(known.client, this.extrapolateUsers(known, parts, from));
+      if (!known.caller.probe) add(known, this.extrapolateUsers(known, parts, from));
     }
-    for (const probe of this.probes) add(probe.client, this.extrapolateProbe(probe, parts));
+    for (const probe of this.probes) add(this.callerOf(probe) as KnownCaller, this.extrapolateProbe(probe, parts));
     trace.publish({ kind: 'extrapolation', time: kernel.now, from, requests, carriedSince });
+  }
+
+  private basisOf(sample: RegimeSample, known: KnownCaller): SegmentBasis {
+    const source = this.sourceOf(sample, known.client);
+    const further = source === known.client ? this.firstAttempts.observed(sample, source) : 0;
+    const standIn = this.standIn(sample, known.client);
+    if (standIn === undefined) return { source, further, borrowed: undefined };
+    const shares: FailureShares = new Map();
+    this.addStandInFailures(shares, known, standIn, { sample, weight: 1 });
+    const share = [...shares.values()].reduce((sum, each) => sum + each.share, 0);
+    return { source, further, borrowed: { share: Math.min(1, share), sampled: sample.outcomes.ended[standIn] } };
   }
 
   private callerOf(probe: Probe): KnownCaller | undefined {

@@ -127,3 +127,22 @@ describe('the first attempts of users', () => {
     expectWithin('downtime', downOf(fast), downOf(full), 0.2);
   });
 });
+
+describe('a probe that borrows its timeouts from the latencies of users', () => {
+  it('has a bound that includes their sampling error', () => {
+    const run = fastForwarded(
+      textOf({
+        services: `web: {${WEB}, serviceTime: 100us, calls: [{target: db}]}, db: {kind: external, latency: {exponential: 40ms}}`,
+        users: `arrivals: {poisson: 50/s}, ${ONCE}`,
+        probes: `timeout: 100ms, ${ONCE}`,
+        every: '1s',
+      }),
+    );
+    // The extrapolated probes are drawn one by one, so their count alone has this standard error.
+    const { extrapolated, requests, bound } = probesOf(run);
+    const error = Math.sqrt(extrapolated * downOf(run) * (1 - downOf(run))) / requests;
+    expect(downOf(run)).toBeGreaterThan(0.05);
+    expect(error).toBeGreaterThan(0.002);
+    expect(bound).toBeGreaterThan(1.64 * error);
+  });
+});
