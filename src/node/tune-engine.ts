@@ -33,10 +33,14 @@ const PROGRAM_FLAGS: readonly string[] = isNode20
   ? ['--interrupt-budget=5000000', '--ticks-before-optimization=3', '--always-sparkplug']
   : [];
 
-/** An estimate by incidents ends in under a minute, and each of its samples is a run of less than a second. */
-const SAMPLE_FLAGS: readonly string[] = isNode20
-  ? ['--interrupt-budget=300000', '--always-sparkplug', '--no-allocation-site-pretenuring']
-  : [];
+/**
+ * An estimate by incidents ends in under a minute, and each of its samples is a run of less than a second. A finished sample is garbage
+ * in the old generation, which V8 would let grow to four times the live data before it collects it.
+ */
+const SAMPLE_FLAGS: readonly string[] = [
+  '--heap-growing-percent=100',
+  ...(isNode20 ? ['--interrupt-budget=300000', '--always-sparkplug', '--no-allocation-site-pretenuring'] : []),
+];
 
 const FLAGS = { simulation: ENGINE_FLAGS, samples: SAMPLE_FLAGS, hunt: HUNT_FLAGS, programs: PROGRAM_FLAGS };
 
