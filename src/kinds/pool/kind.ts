@@ -21,6 +21,7 @@ import { cacheWorldOf } from './caching/cache-world.ts';
 import { missShare } from './caching/miss-share.ts';
 import { PoolCache } from './caching/pool-cache.ts';
 import { POOL_OUTCOMES } from './caller/pool-call.ts';
+import { whyChecksAreLate } from './extrapolation/late-checks.ts';
 import { poolCapacity } from './format/check-pool-load.ts';
 import { installCaller } from './install-caller.ts';
 import type { Pool } from './install-pool.ts';
@@ -127,7 +128,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       (spec.role !== undefined && spec.calls.some(({ proxy }) => proxy?.forwardTo === 'primary')),
   },
   fastForward: {
-    obstacle: (spec, system) => whyEveryRequest(spec) ?? cacheObstacle(spec, system),
+    obstacle: (spec, system) => whyEveryRequest(spec) ?? whyChecksAreLate(spec, system) ?? cacheObstacle(spec, system),
     longSamples: longCacheSamples,
     callerMemory: ({ routing }) => routing.circuitBreaker?.window ?? 0,
     timerPeriods: ({ routing: { healthChecks } }) => (healthChecks === undefined ? [] : [healthChecks.every]),

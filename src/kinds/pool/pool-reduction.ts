@@ -11,6 +11,7 @@ import { peakCalls } from '../../services/calls/peak-calls.ts';
 import type { CallSpec } from '../../services/egress.ts';
 import type { Involvement, LoadReduction, ServiceStrain } from '../../services/failure-model.ts';
 import type { SystemSpec } from '../../services/service-kind.ts';
+import { whyChecksAreLate } from './extrapolation/late-checks.ts';
 import { createPlacement } from './placement.ts';
 import type { PoolSpec } from './pool.ts';
 import { DISCIPLINES } from './queues/disciplines.ts';
@@ -47,7 +48,8 @@ export const poolReduction: LoadReduction<PoolSpec> = {
   reduce(spec, share, involvement, system) {
     const { nodes, weights, initial, concurrency, queue, calls, cache, routing } = spec;
     const checks = routing.healthChecks;
-    const readyServersPass = checks !== undefined && !involvement.mayLookDown && checks.queued !== true;
+    const mayFail = involvement.mayLookDown || checks?.queued === true || whyChecksAreLate(spec, system) !== undefined;
+    const readyServersPass = checks !== undefined && !mayFail;
     const skipsReady = share < 1 ? ('always' as const) : ('if reliable' as const);
     const healthChecks = checks && (involvement.isDisturbed || share === 1) ? { ...checks, skipsReady } : undefined;
     const kept = keptMachines(spec, share, involvement, system);

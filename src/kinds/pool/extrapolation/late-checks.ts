@@ -1,0 +1,70 @@
+/**
+ * Health checks of a working server that time out by chance, because the network is slow or loses packets. Checks stop in extrapolated
+ * time, and samples are too short to meet such failures, so their rate is computed from the links. The computation leaves out faults, and
+ * the time that a check waits behind other messages.
+ */
+
+import { linkBetween } from '../../../cluster/network/link.ts';
+import { STREAM_OPTIONS } from '../../../cluster/network/stream.ts';
+import type { LinkSpec, NodePlan, Transport } from '../../../cluster/topology.ts';
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { pow } from '../../../core/maths/pow.ts';
+import type { Micros } from '../../../core/time.ts';
+import { dependenciesOf, nodesOf } from '../../../services/registry.ts';
+import type { SystemSpec } from '../../../services/service-kind.ts';
+import { createDelayBounds } from '../../../simulation/skipping/delay-bound.ts';
+import type { PoolSpec } from '../pool.ts';
+
+/** Outages that take less of the time do not appear even in centuries of full simulation. */
+const OUTAGE_SHARE_MAX = 1e-7;
+
+/** Why the pool cannot be extrapolated, as a clause: its callers are left without a healthy server too often, once half of them are down. */
+export function whyChecksAreLate(spec: PoolSpec, system: SystemSpec): string | undefined {
+  const { name, routing, transport, initial, scaling } = spec;
+  const checks = routing.healthChecks;
+  if (checks === undefined || checks.connectOnly) return undefined;
+  const chances = roundTripsOf(spec, system).map(([out, back]) =>
+    lateCheckChance(out, back, transport, checks.timeout),
+  );
+  const late = Math.max(0, ...chances);
+  if (late === 0) return undefined;
+  const unhealthyShare = Math.min(1, checks.healthyAfter * pow(late, checks.unhealthyAfter));
+  const survivors = Math.max(1, Math.floor((scaling?.min ?? initial) / 2));
+  if (pow(unhealthyShare, survivors) <= OUTAGE_SHARE_MAX) return undefined;
+  return `the health checks of ${name} time out by chance and take working servers out, so every check is needed (raise their timeout or unhealthyAfter)`;
+}
+
+/** The probability that a check or its answer is so slow, or lost so often, that the check times out. */
+export function lateCheckChance(out: LinkSpec, back: LinkSpec, transport: Transport, timeout: Micros): number {
+  const bounds = createDelayBounds(timeout);
+  const delays = [out, back].map((link) => bounds.of(link, 'latency', createDistribution(link.latency).survival));
+  // A stream sends a packet that was lost k times in a row again after its timeout times 2ᵏ − 1.
+  let losses = 1;
+  while (transport === 'stream' && STREAM_OPTIONS.retransmitMin * (pow(2, losses) - 1) <= timeout) losses++;
+  return Math.min(1, bounds.exceeds(bounds.sum(delays), 1) + pow(out.loss, losses) + pow(back.loss, losses));
+}
+
+/** The distinct pairs of links from a caller to a server and back. */
+function roundTripsOf({ name, nodes }: PoolSpec, { topology, services, clients }: SystemSpec): [LinkSpec, LinkSpec][] {
+  const { links, nodes: plans } = topology;
+  const onePerZone = (all: readonly NodePlan[]): NodePlan[] => [
+    ...new Map(all.map((plan) => [plan.zone, plan])).values(),
+  ];
+  const clientZones = new Set(clients.flatMap(({ target, zones }) => (target === name ? zones : [])));
+  const callers = onePerZone([
+    ...plans.filter(({ role, zone }) => role === 'client' && clientZones.has(zone)),
+    ...services
+      .filter((each) => dependenciesOf(each).some(({ target }) => target === name))
+      .flatMap((each) => nodesOf(each).map((node) => plans[node])),
+  ]);
+  const linkOf = (from: NodePlan, to: NodePlan): LinkSpec =>
+    from.zone === to.zone ? links.sameZone : linkBetween(links, from, to);
+  const pairs: [LinkSpec, LinkSpec][] = [];
+  for (const server of onePerZone(nodes.map((node) => plans[node]))) {
+    for (const caller of callers) {
+      const [out, back] = [linkOf(caller, server), linkOf(server, caller)];
+      if (!pairs.some((pair) => pair[0] === out && pair[1] === back)) pairs.push([out, back]);
+    }
+  }
+  return pairs;
+}
