@@ -165,7 +165,7 @@ export function amountsOf(
   if (ofLost > 0)
     add(
       'userDown',
-      downtimeOfRareUsers(openLoopLosses(task, seconds, all)) ??
+      downtimeOfRareUsers(openLoopLosses(task, seconds, all), task.loadShare) ??
         ((1 - (result.availability.userUptime ?? 1)) * toSeconds(duration) * lostInRun) / (failed + unknown),
     );
   for (const row of result.lostRequests ?? []) add(`lost\n${attributionKey(row)}`, ofLost * row.count);

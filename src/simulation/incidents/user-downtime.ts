@@ -23,11 +23,14 @@ export interface ClientLoss {
 const SELDOM_SECONDS = 10;
 const CUTOFF_STEP = 1.05;
 
-/** In seconds of all active users. Undefined if the sample's own measurement holds. */
-export function downtimeOfRareUsers(all: readonly ClientLoss[]): number | undefined {
+/**
+ * In seconds of all active users. Undefined if the sample's own measurement holds. `loadShare`: a reduced sample has that share of the
+ * requests but all users, so each of them calls more seldom than in the scenario.
+ */
+export function downtimeOfRareUsers(all: readonly ClientLoss[], loadShare: number): number | undefined {
   const clients = all.filter(({ rate }) => rate > 0);
   const gaps = clients.map(({ users, rate }) => users / rate);
-  if (gaps.every((gap) => gap < SELDOM_SECONDS)) return undefined;
+  if (gaps.every((gap) => gap / loadShare < SELDOM_SECONDS)) return undefined;
   let cutoff = Math.min(...gaps);
   const activeShare = ({ users, rate }: ClientLoss): number => complementOfExp((cutoff * rate) / users);
   while (sumOf(clients, (client) => client.rate * (activeShare(client) - INACTIVITY_PERCENTILE)) < 0)
