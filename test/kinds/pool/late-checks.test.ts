@@ -35,6 +35,15 @@ describe('health checks that time out by chance', () => {
     }
   });
 
+  it('are found on the links within a rack', () => {
+    const scenario = system({
+      topology: { zones: ['a'], links: { 'same-rack': SLOW } },
+      services: { web: { ...WEB, calls: [{ target: 'api' }] }, api: { ...WEB, instances: 2, healthChecks: TIGHT } },
+      clients: { probes: PROBES },
+    });
+    expect(whyNoFastForward(scenario)).toMatch(/health checks of api time out by chance/);
+  });
+
   it('stay in the reduced samples of an estimate that is asked for', () => {
     const scenario = checked({});
     const api = scenario.services[1] as PoolSpec;

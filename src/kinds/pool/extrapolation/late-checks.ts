@@ -23,14 +23,20 @@ export function whyChecksAreLate(spec: PoolSpec, system: SystemSpec): string | u
   const { name, routing, transport, initial, scaling } = spec;
   const checks = routing.healthChecks;
   if (checks === undefined || checks.connectOnly) return undefined;
+  const survivors = Math.max(1, Math.floor((scaling?.min ?? initial) / 2));
+  const isHarmless = (late: number): boolean =>
+    late === 0 ||
+    pow(Math.min(1, checks.healthyAfter * pow(late, checks.unhealthyAfter)), survivors) <= OUTAGE_SHARE_MAX;
+  // Every sample asks this of every pool, so a cheap bound comes first: one of the two ways takes half of the timeout, or is lost.
+  const { regionPairs, ...usual } = system.topology.links;
+  const oneWay = [...Object.values(usual), ...Object.values(regionPairs)].map(
+    (link) => createDistribution(link.latency).survival(checks.timeout / 2) + link.loss,
+  );
+  if (isHarmless(Math.min(1, 2 * Math.max(...oneWay)))) return undefined;
   const chances = roundTripsOf(spec, system).map(([out, back]) =>
     lateCheckChance(out, back, transport, checks.timeout),
   );
-  const late = Math.max(0, ...chances);
-  if (late === 0) return undefined;
-  const unhealthyShare = Math.min(1, checks.healthyAfter * pow(late, checks.unhealthyAfter));
-  const survivors = Math.max(1, Math.floor((scaling?.min ?? initial) / 2));
-  if (pow(unhealthyShare, survivors) <= OUTAGE_SHARE_MAX) return undefined;
+  if (chances.every(isHarmless)) return undefined;
   return `the health checks of ${name} time out by chance and take working servers out, so every check is needed (raise their timeout or unhealthyAfter)`;
 }
 
@@ -47,20 +53,20 @@ export function lateCheckChance(out: LinkSpec, back: LinkSpec, transport: Transp
 /** The distinct pairs of links from a caller to a server and back. */
 function roundTripsOf({ name, nodes }: PoolSpec, { topology, services, clients }: SystemSpec): [LinkSpec, LinkSpec][] {
   const { links, nodes: plans } = topology;
-  const onePerZone = (all: readonly NodePlan[]): NodePlan[] => [
-    ...new Map(all.map((plan) => [plan.zone, plan])).values(),
+  const onePerRack = (all: readonly NodePlan[]): NodePlan[] => [
+    ...new Map(all.map((plan) => [`${plan.zone} ${plan.rack}`, plan])).values(),
   ];
   const clientZones = new Set(clients.flatMap(({ target, zones }) => (target === name ? zones : [])));
-  const callers = onePerZone([
+  const callers = onePerRack([
     ...plans.filter(({ role, zone }) => role === 'client' && clientZones.has(zone)),
     ...services
       .filter((each) => dependenciesOf(each).some(({ target }) => target === name))
       .flatMap((each) => nodesOf(each).map((node) => plans[node])),
   ]);
   const linkOf = (from: NodePlan, to: NodePlan): LinkSpec =>
-    from.zone === to.zone ? links.sameZone : linkBetween(links, from, to);
+    from === to ? links.sameRack : linkBetween(links, from, to);
   const pairs: [LinkSpec, LinkSpec][] = [];
-  for (const server of onePerZone(nodes.map((node) => plans[node]))) {
+  for (const server of onePerRack(nodes.map((node) => plans[node]))) {
     for (const caller of callers) {
       const [out, back] = [linkOf(caller, server), linkOf(server, caller)];
       if (!pairs.some((pair) => pair[0] === out && pair[1] === back)) pairs.push([out, back]);
