@@ -2,6 +2,7 @@
 
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import { erlangLoss } from '../../core/maths/erlang-loss.ts';
 import { pow } from '../../core/maths/pow.ts';
 import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import {
@@ -118,10 +119,7 @@ function releaseSeries(spec: PoolSpec, release: ReleaseSpec, index: number): Cha
 /** That a Poisson arrival finds all slots and the queue of a server full: Erlang's B formula, times the utilization for each place in the queue. */
 function overflowChance({ concurrency, queue }: PoolSpec, utilization: number): number {
   if (!Number.isFinite(concurrency + queue.limit) || utilization === 0) return 0;
-  const load = utilization * concurrency;
-  let chance = 1;
-  for (let slots = 1; slots <= concurrency && chance > 0; slots++) chance = (load * chance) / (slots + load * chance);
-  return chance * pow(utilization, queue.limit);
+  return erlangLoss(concurrency, utilization * concurrency) * pow(utilization, queue.limit);
 }
 
 function poolNeeds(pool: PoolSpec, { clients, topology }: SystemSpec): PoolNeeds {

@@ -36,6 +36,8 @@ export interface ClientSampling {
   readonly weightSquares: number;
   /** The variance of the number of extrapolated failures: that of the sample, and that which the requests would have had themselves. */
   readonly failureVariance: number;
+  /** A bound on its failures while a caller has ejected all servers of a pool, where samples have too few such outages. Absent: none. */
+  readonly unmeasuredFailures?: number;
 }
 
 export interface ClientBound extends ClientSampling {

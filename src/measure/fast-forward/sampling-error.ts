@@ -25,7 +25,9 @@ export function excessOf(variance: number, weight: number, confidence = CONFIDEN
 export function boundOf(clients: readonly ClientSampling[]): number {
   const requests = clients.reduce((sum, client) => sum + client.requests, 0);
   const variance = clients.reduce((sum, client) => sum + client.failureVariance, 0);
-  return requests > 0 ? Math.min(1, excessOf(variance, Math.max(...clients.map(weightOf))) / requests) : 0;
+  const unmeasured = clients.reduce((sum, { unmeasuredFailures = 0 }) => sum + unmeasuredFailures, 0);
+  const excess = excessOf(variance, Math.max(...clients.map(weightOf))) + unmeasured;
+  return requests > 0 ? Math.min(1, excess / requests) : 0;
 }
 
 /** The sums over runs, by client name. */
@@ -33,7 +35,8 @@ export function addSamplings(runs: readonly (RunSampling | undefined)[]): Map<st
   const sums = new Map<string, ClientSampling>();
   for (const [name, client] of runs.flatMap((run = {}) => Object.entries(run))) {
     const sum = sums.get(name);
-    const add = (field: Exclude<keyof ClientSampling, 'probe'>): number => client[field] + (sum?.[field] ?? 0);
+    const add = (field: Exclude<keyof ClientSampling, 'probe'>): number => (client[field] ?? 0) + (sum?.[field] ?? 0);
+    const unmeasuredFailures = add('unmeasuredFailures');
     sums.set(name, {
       probe: client.probe,
       requests: add('requests'),
@@ -42,6 +45,7 @@ export function addSamplings(runs: readonly (RunSampling | undefined)[]): Map<st
       sampledFailures: add('sampledFailures'),
       weightSquares: add('weightSquares'),
       failureVariance: add('failureVariance'),
+      ...(unmeasuredFailures > 0 && { unmeasuredFailures }),
     });
   }
   return sums;

@@ -111,6 +111,8 @@ export interface Pressure {
   readonly tail?: { readonly sojourn: Histogram; readonly limit: number };
   /** Present if requests drive a state that outlasts them, such as the ejection of a server. */
   readonly cycle?: RoutineCycle;
+  /** An upper bound on the share of the time in which a caller has ejected all servers, if the tally has too few such outages to measure it. */
+  readonly allEjected?: number;
 }
 
 /** Routine activity that is part of a steady state. */

@@ -4,6 +4,8 @@
  * Requests are simulated only until the exclusions have adapted to a disturbance.
  */
 import type { World } from '../../cluster/cluster.ts';
+import { erlangLoss } from '../../core/maths/erlang-loss.ts';
+import { gammaQuantile } from '../../core/maths/gamma-quantile.ts';
 import { MINUTE, type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import type { RoutingObservation } from '../../kernel/observation.ts';
 import type { ExtrapolatorContext, RoutineCycle } from './extrapolator.ts';
@@ -16,6 +18,9 @@ const PROBATION: Micros = 10 * SECOND;
 const IN_FORCE_MIN = 0.05;
 /** Fewer outages than this say nothing about their size. */
 const OUTAGES_MIN = 3;
+/** With this many outages in a sample, its own variance bounds their losses. */
+const OUTAGES_MEASURED = 20;
+const CONFIDENCE = 0.95;
 
 /** What a tally holds of exclusions. */
 export interface ExclusionCounts {
@@ -49,6 +54,9 @@ export class EjectionWatch {
   private readonly open = new Map<string, Exclusion>();
   /** The callers that are refusing calls. */
   private readonly refusing = new Set<number>();
+  /** The ejections without an active fault: by caller, those of the caller with the most, and all. */
+  private readonly routine = { byCaller: new Map<number, number>(), most: 0, all: 0 };
+  private readonly activeFaults = new Set<number>();
   /** The length of all exclusions that have ended. */
   private ended: Micros = 0;
   /** The last disturbance or change of a release, and the longest exclusion that began after it; 0 without any. */
@@ -65,7 +73,12 @@ export class EjectionWatch {
     const causeMayHaveEnded = (): void => {
       this.mayRecurUntil = Number.NEGATIVE_INFINITY;
     };
-    trace.subscribe('fault', ({ phase }) => phase === 'end' && causeMayHaveEnded());
+    trace.subscribe('fault', ({ id, phase }) => {
+      if (phase === 'start') this.activeFaults.add(id);
+      if (phase !== 'end') return;
+      this.activeFaults.delete(id);
+      causeMayHaveEnded();
+    });
     trace.subscribe('suspicion', causeMayHaveEnded);
     trace.subscribe('release', ({ time, change }) => {
       this.releasedAt = time;
@@ -103,6 +116,27 @@ export class EjectionWatch {
     return { length, settling: this.settling(length), burst: outages >= OUTAGES_MIN ? refused / outages : 1 };
   }
 
+  /**
+   * See `Pressure.allEjected`; for ejections of a fixed length that may take every server. The remaining servers get the requests of
+   * an ejected one, so a caller ejects at a constant rate until it has none left: Erlang's loss system. That does not hold under a fault,
+   * where the same server is ejected again and again.
+   */
+  allEjected({ excludedSeconds, outages }: ExclusionCounts, seconds: number, servers: number): number {
+    const { most, all } = this.routine;
+    if (!(excludedSeconds > 0) || all === 0 || outages >= OUTAGES_MEASURED || this.activeFaults.size > 0) return 0;
+    const length = toSeconds(this.context.times.first);
+    const ejections = ((excludedSeconds / length) * most) / all;
+    return erlangLoss(servers, (gammaQuantile(ejections + 1, CONFIDENCE) * length) / seconds);
+  }
+
+  private countRoutine(caller: number): void {
+    const { routine } = this;
+    const count = (routine.byCaller.get(caller) ?? 0) + 1;
+    routine.byCaller.set(caller, count);
+    routine.most = Math.max(routine.most, count);
+    routine.all++;
+  }
+
   /** How long it takes until exclusions last for `length`. Each ejection by Envoy's rules is longer than the last by the first. */
   private settling(length: Micros): Micros {
     const { first, longest, breaker } = this.context.times;
@@ -121,6 +155,7 @@ export class EjectionWatch {
       const until = time + length + PROBATION;
       this.open.set(key, { since: time, until });
       this.cause.longest ||= 1;
+      if (event === 'ejected' && this.activeFaults.size === 0) this.countRoutine(node);
       if (this.context.hasLastingEffects && event === 'ejected') this.mayRecurUntil = time + RECURRENCE;
       if (this.needsRequests()) this.options.wake();
     } else if (event === 'returned' || event === 'breaker-closed') {

@@ -65,6 +65,8 @@ export class ClientEstimates {
       (products / size + requests) * share * (1 - share) * correlationOf(sample) * burstOf(sample);
     extrapolatedOf[client] += requests;
     account.extrapolated += requests;
+    const { allEjected = 0 } = sample.bottleneck;
+    if (allEjected > 0) account.unmeasuredFailures = (account.unmeasuredFailures ?? 0) + requests * allEjected;
     account.weightSquares += products / (sampled + further);
     if (source === client) account.failureVariance += varianceOf(outcomes.failed[client] / sampled, sampled + further);
     if (borrowed !== undefined) account.failureVariance += varianceOf(borrowed.share, borrowed.sampled);

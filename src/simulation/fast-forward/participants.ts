@@ -257,6 +257,7 @@ export class Participants {
       waiting: Math.max(...all.map(({ waiting }) => waiting)),
       mean: Math.max(...all.map(({ mean }) => mean)),
       hasUnknownLimit: all.some(({ hasUnknownLimit }) => hasUnknownLimit),
+      allEjected: all.reduce((sum, { allEjected = 0 }) => sum + allEjected, 0),
       cycle: longestCycle(all.flatMap(({ cycle }) => cycle ?? [])),
     };
   }

@@ -20,7 +20,7 @@ export interface SampledWindow {
   readonly tallies: readonly Tally[];
 }
 
-/** The pressure of the service that is closest to saturation. `waiting`, `amplifies` and `cycle` are those of any service. */
+/** The pressure of the service that is closest to saturation. `waiting`, `amplifies`, `cycle` and `allEjected` are those of any service. */
 export interface PressedService extends Pressure {
   readonly service: string;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runMetrics } from '../../../src/compare/run-metrics.ts';
+import { backgroundBound } from '../../../src/measure/fast-forward/sampling-error.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { usesFastForward } from '../../../src/scenario/fast-forward-eligibility.ts';
 import { breadth } from '../../full.ts';
@@ -53,6 +54,26 @@ describe('routine ejections', () => {
       expectNoBias(text, [`pools.web.${count}`, 'errors']);
     },
   );
+
+  describe('that rarely leave no server', () => {
+    // 30 requests a second eject a server for 10 s at a rate of 0.003 a second. Erlang's formula gives the time without either of two.
+    const TRUTH = 1e-4 + 0.03 ** 2 / 2 / (1 + 0.03 + 0.03 ** 2 / 2);
+    const text = (instances: number): string => `name: rare
+duration: 2d
+topology: {zones: [a]}
+services: {web: {kind: pool, instances: ${instances}, serviceTime: 1ms, endpoints: {get: {errors: 0.01%}}, ${NGINX}}}
+clients: {users: {target: web, arrivals: {poisson: 30/s}, timeout: 1s, retry: none}}`;
+    const boundOf = (run: RunResult): number => backgroundBound('requests', [run.fastForward?.clients]);
+
+    it.each(SEEDS.slice(0, 2))('are within the bound, even if the sample has no such outage: seed %i', (seed) => {
+      const run = fastForwarded(text(2), seed);
+      expect(1 - runMetrics(run)['availability.requests'] + boundOf(run)).toBeGreaterThan(TRUTH);
+    });
+
+    it('do not widen the bound of a pool with many servers', () => {
+      expect(boundOf(fastForwarded(text(6), 1))).toBeLessThan(2e-4);
+    });
+  });
 
   it('are simulated if a repair rule acts on them', () => {
     const rest = 'duration: 20min\nrepair: {hung: {when: unhealthy, service: web, do: restart}}';

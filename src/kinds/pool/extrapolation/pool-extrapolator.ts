@@ -63,6 +63,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   const { discovery, healthChecks: checks, view } = spec.routing;
   const regime = new PoolRegime(context, pool.trafficSplit, lifecycle.releases);
   const ejections = watchEjections(context, options);
+  const mayEjectAll = spec.routing.outlierEjection !== undefined && 'maxFails' in spec.routing.outlierEjection;
   const counter = new PoolCounter(context, calls, ejections);
   const rounders = POOL_COUNTS.map(() => new Rounder());
   const { mean, standardDeviation } = serviceTimeOf(spec);
@@ -116,6 +117,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
     pressure: (tally, seconds) => ({
       ...poolPressure(context, regime.layout, tally, seconds),
       cycle: ejections.cycleOf(exclusionsOf(tally), seconds),
+      allEjected: mayEjectAll ? ejections.allEjected(exclusionsOf(tally), seconds, regime.layout.machines.length) : 0,
     }),
     headroom: (tally, seconds) => poolHeadroom(context, regime.layout, tally, seconds),
     skew: (tally, isTarget) => poolSkew(context, regime, tally, isTarget),
