@@ -47,7 +47,9 @@ export const poolFailures: FailureModel<PoolSpec> = {
     const worst = Math.max(
       ...work.map(({ serviceTime, waitTime, errors = 0 }) => errors + outlasts(serviceTime) + outlasts(waitTime)),
     );
-    return worst + (spec.hiccup?.chance ?? 0) * outlasts(spec.hiccup?.time) + overflowChance(spec, utilization);
+    const failing =
+      worst + (spec.hiccup?.chance ?? 0) * outlasts(spec.hiccup?.time) + overflowChance(spec, utilization);
+    return failing + allEjectedShare(spec, failing, utilization);
   },
   memory: ({ scaling, startUp, routing }) =>
     Math.max(
@@ -120,6 +122,17 @@ function releaseSeries(spec: PoolSpec, release: ReleaseSpec, index: number): Cha
 function overflowChance({ concurrency, queue }: PoolSpec, utilization: number): number {
   if (!Number.isFinite(concurrency + queue.limit) || utilization === 0) return 0;
   return erlangLoss(concurrency, utilization * concurrency) * pow(utilization, queue.limit);
+}
+
+/** A bound on the time in which this share of failing calls has made a caller eject every server by the rules of nginx: Erlang's B formula. */
+function allEjectedShare(spec: PoolSpec, failing: number, utilization: number): number {
+  const { routing, initial, concurrency, scaling } = spec;
+  const rules = routing.outlierEjection;
+  if (rules === undefined || !('maxFails' in rules) || (scaling?.max ?? initial) < 2) return 0;
+  // A call holds a slot for at least its service time.
+  const callsInTimeout = (utilization * concurrency * initial * rules.failTimeout) / serviceTimeOf(spec).mean;
+  const load = (failing * callsInTimeout) / rules.maxFails;
+  return Number.isFinite(load) ? erlangLoss(Math.max(2, scaling?.min ?? initial), load) : 0;
 }
 
 function poolNeeds(pool: PoolSpec, { clients, topology }: SystemSpec): PoolNeeds {

@@ -21,6 +21,8 @@ const TIPPING_SHARE = 1 / 4;
 /** Schedules leave out the time that repair rules take. Unless failures are exponential, it may be this share of the time between them. */
 const REPAIR_SHARE_MAX = 0.02;
 const ONSETS_MAX = 3;
+/** Outages that samples of steady time cannot measure may take this share of the time. */
+const UNMEASURED_SHARE_MAX = 1e-7;
 
 const lostShare = ({ amounts: { lost = 0, made } }: SampleOutcome): number => lost / made || 0;
 
@@ -72,6 +74,8 @@ function whyUnsteady({ scenario, lengths }: Survey, samples: readonly FinishedSa
 export function whyNoReturn({ strata, scenario }: Estimation): string | undefined {
   const stuck = strata.find(({ samples }) => samples.some(({ outcome }) => !outcome.hasReturned));
   if (stuck !== undefined) return stuck.order === 0 ? obstacles.unsteady : obstacles.noReturn(stuck.name);
+  const steady = strata.flatMap(({ order, samples }) => (order === 0 ? samples : []));
+  if (steady.some(({ outcome }) => (outcome.unmeasuredShare ?? 0) > UNMEASURED_SHARE_MAX)) return obstacles.allEjected;
   const repaired = strata
     .flatMap(({ order, samples }) => (order === 1 ? samples : []))
     .filter(({ drawn }) => drawn.disturbances[0].type.length === 'open');

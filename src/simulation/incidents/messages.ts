@@ -22,6 +22,7 @@ export const obstacles = {
   steadyRepairs: 'repair rules use their budget without a disturbance',
   noReturn: (incident: string) => `the system did not return to its steady state after a sample of "${incident}"`,
   mayTip: (service: string) => `a burst of requests can tip ${service} into a retry storm without a disturbance`,
+  allEjected: 'ejections can leave a caller without a server, too seldom for samples of steady time to measure it',
   unsteady: 'the system collapses, or a backlog grows, without a disturbance',
 } as const;
 

@@ -73,6 +73,8 @@ export interface SampleOutcome {
   readonly load: SampleLoad;
   /** A service that a burst could tip into a retry storm in the time that a steady sample stands for. */
   readonly mayTip?: string;
+  /** A bound on the share of a client's requests that fail in outages too rare for the sample: see `ClientSampling.unmeasuredFailures`. */
+  readonly unmeasuredShare?: number;
   readonly failovers: readonly Failover[];
   readonly violations: readonly Violation[];
   readonly system: RunSystem | undefined;
@@ -195,6 +197,7 @@ function attempt(task: SampleTask): { readonly outcome: SampleOutcome; readonly 
     utilization: utilizationOf(load, result),
     load,
     mayTip: result.fastForward?.mayTip,
+    unmeasuredShare: unmeasuredShareOf(result),
     failovers: result.failovers.filter(({ startSeconds }) => startSeconds * SECOND >= measured.from),
     violations: result.violations,
     system: result.system,
@@ -206,6 +209,14 @@ function attempt(task: SampleTask): { readonly outcome: SampleOutcome; readonly 
     isStuck: hasCollapsed && activity.open.size === 0 && activity.lastAt <= tail[tail.length - 1].from,
   };
 }
+
+const unmeasuredShareOf = ({ fastForward }: RunResult): number =>
+  Math.max(
+    0,
+    ...Object.values(fastForward?.clients ?? {}).map(
+      ({ unmeasuredFailures = 0, requests }) => unmeasuredFailures / requests || 0,
+    ),
+  );
 
 const utilizationOf = (load: SampleLoad, { system }: RunResult): SampleOutcome['utilization'] =>
   Object.fromEntries(
