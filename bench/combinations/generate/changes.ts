@@ -26,7 +26,8 @@ export function addChange(draw: Draw, system: System, careless: boolean): void {
 
 /** A release of the pool in front, whose servers fail every request. */
 export function addBadRelease(draw: Draw, system: System): void {
-  const release = { at: draw.seconds(5, 30), ...drawRelease(draw, false), bad: { errors: '100%' } };
+  const bad = { errors: '100%', takes: draw.maybe(0.4, () => '1ms') };
+  const release = { at: draw.seconds(5, 30), ...drawRelease(draw, false), bad };
   addRelease(frontService(system), release);
 }
 
@@ -57,7 +58,11 @@ function drawRelease(draw: Draw, careless: boolean): Mapping {
     minReady: draw.maybe(0.3, () => '10s'),
     analysis: draw.maybe(0.4, () => ({ failing: { expr: 'errors > 20%', window: '1min' } })),
     ...draw.maybe(careless ? 0.5 : 0, () => ({
-      bad: { errors: '50%', ...draw.maybe(0.5, () => ({ chance: '60%', revertAfter: draw.seconds(1, 40) })) },
+      bad: {
+        errors: '50%',
+        takes: draw.maybe(0.4, () => '0s'),
+        ...draw.maybe(0.5, () => ({ chance: '60%', revertAfter: draw.seconds(1, 40) })),
+      },
       preStop: '0s',
     })),
   };

@@ -17,7 +17,7 @@ import { addDataLoss } from './lost-data.ts';
 import { addOneSource, addSeveralFaults } from './one-source.ts';
 import { addOperations } from './operations.ts';
 import { addRegister, addResolver, withPlugInKinds } from './plug-in-kind.ts';
-import { addServerSettings } from './pools.ts';
+import { addResizing, addServerSettings } from './pools.ts';
 import { addConsumerSettings, addProducers } from './queues.ts';
 import { addCompression, addSecurity } from './security.ts';
 import { drawServices } from './services.ts';
@@ -39,6 +39,8 @@ interface Conditions {
   readonly constraints?: Partial<Constraints>;
   /** The least number of pools. */
   readonly tiers?: number;
+  /** An operator may set the size of a pool. */
+  readonly resizes?: true;
   disturb?(draw: Draw, system: System): void;
   /** Called when the system is complete. */
   finish?(draw: Draw, system: System): void;
@@ -48,6 +50,7 @@ const CONDITIONS = {
   healthy: { weight: 6, durationSeconds: 120 },
   faults: {
     weight: 20,
+    resizes: true,
     durationSeconds: HEALED_BY_SECONDS + RECOVERY_SECONDS + 20,
     disturb(draw, system) {
       if (draw.chance(0.25)) addChanges(draw, system, false);
@@ -71,6 +74,7 @@ const CONDITIONS = {
   },
   anything: {
     weight: 12,
+    resizes: true,
     durationSeconds: 120,
     constraints: { harsh: true },
     disturb(draw, system) {
@@ -88,6 +92,7 @@ const CONDITIONS = {
   },
   skipping: {
     weight: 2,
+    resizes: true,
     durationSeconds: 900,
     constraints: { skippable: true },
     disturb(draw, system) {
@@ -97,6 +102,7 @@ const CONDITIONS = {
   },
   'fast-forward': {
     weight: 1,
+    resizes: true,
     durationSeconds: 1200,
     disturb(draw, system) {
       if (draw.chance(0.25)) addChanges(draw, system, false);
@@ -164,6 +170,7 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   addConsumerSettings(draw, system, constraints);
   addServerSettings(draw, system);
   if (!constraints.skippable && draw.chance(0.4)) addConnections(draw, system, constraints, name !== 'fast-forward');
+  if (conditions.resizes) addResizing(draw, system, constraints);
   return { conditions: name, seed, system };
 }
 

@@ -109,6 +109,16 @@ const drawOverload = (draw: Draw): Mapping => ({
   drain: draw.pick(['0s', '1s']),
 });
 
+/** An operator resizes some pools. Only a harsh operator goes below the fewest servers that the system needs. */
+export function addResizing(draw: Draw, system: System, { harsh, redundant }: Constraints): void {
+  for (const { entry, nodes } of servicesOf(system, 'pool').filter((service) => service.entry.kind === 'pool')) {
+    const fewest = harsh ? 0 : Math.min(nodes.length, redundant ? 3 : 1);
+    entry.operations = draw.maybe(0.15, () =>
+      draw.list(1, 2, () => ({ at: draw.seconds(5, 60), scale: draw.integer(fewest, nodes.length) })),
+    );
+  }
+}
+
 /** Called last. It extends settings that pools already have. */
 export function addServerSettings(draw: Draw, system: System): void {
   for (const { entry } of servicesOf(system, 'pool').filter((service) => service.entry.kind === 'pool')) {

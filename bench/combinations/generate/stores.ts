@@ -49,6 +49,7 @@ export function addConsensusStore(
     consensus,
     options: { ...options, leaderWeights: options.leaderPreference === 'weight' ? '3' : undefined },
     shards,
+    strictReconfiguration: draw.maybe(0.15, () => true),
     stateMachine: single ? 'lock-service' : draw.maybe(0.2, () => draw.pick(stateMachines.keys())),
   };
   const store = add(draw, system, name, draw.pick(redundant ? [3, 3, 5] : [1, 2, 3, 3, 3, 4, 5]), entry, true);

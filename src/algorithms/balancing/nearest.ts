@@ -1,6 +1,8 @@
 /**
  * Sends every request to the nearest site that has a healthy backend, as GeoDNS and anycast do. A *site* is all backends at one distance
  * from the instance. Within it another algorithm chooses, with its own defaults. Load is ignored: an overloaded site keeps its traffic.
+ *
+ * By zone, the instance's own zone is a site of its own, as with Kubernetes' `trafficDistribution` and Istio's locality failover.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { defaultValues } from '../../core/parameters.ts';
@@ -10,8 +12,8 @@ import { createZoneView, type ZoneView } from './parts/zones.ts';
 /** `inner`: the algorithms that may choose within a site, by name. */
 export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
   name: 'nearest',
-  summary: 'picks a backend in the nearest region that has a healthy one, as with GeoDNS or anycast',
-  source: 'Amazon Route 53, latency-based routing',
+  summary: 'picks a backend in the nearest region or zone that has a healthy one, as with GeoDNS or anycast',
+  source: 'Amazon Route 53, latency-based routing; Kubernetes, trafficDistribution',
   complexity: 'pick O(n), update O(n log n), each plus the cost of the algorithm that the parameter `over` names',
   choosesSite: true,
   options: {
@@ -19,16 +21,24 @@ export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): Balanci
       get type() {
         return { oneOf: [...inner.keys()] };
       },
-      doc: 'the wrapped algorithm, which chooses a backend within a region',
+      doc: 'the wrapped algorithm, which chooses a backend within a site',
       default: 'round-robin',
       source: 'the default of pools',
       swarm: ['round-robin', 'ring-hash'],
     },
+    by: {
+      type: { oneOf: ['region', 'zone'] },
+      doc: "with zone, requests stay in the caller's zone while any backend there is healthy, whatever its load. They then go to the rest of the region, and then to the nearest other region (default: region)",
+      optional: true,
+    },
   },
-  create(environment, { over }) {
+  create(environment, { over, by }) {
     const algorithm = inner.get(over as string) as BalancingAlgorithm;
     const create = (seen: BalancerEnvironment) => algorithm.create(seen, defaultValues(algorithm.options));
-    const distanceOf = (zone: string): number => environment.distance?.(zone) ?? Number(zone !== environment.zone);
+    const distanceOf = (zone: string): number => {
+      const isHome = zone === environment.zone;
+      return isHome && by === 'zone' ? -1 : (environment.distance?.(zone) ?? Number(!isHome));
+    };
     const isHealthy = (backend: number): boolean => environment.healthy?.(backend) ?? environment.available(backend);
     let byDistance = new Map<number, ZoneView>();
     /** The nearest first. */

@@ -33,7 +33,7 @@ import { AnalysisFeed } from './releases/analysis-feed.ts';
 import { isGuided, routesTraffic } from './releases/release.ts';
 import { releasedPool } from './releases/released-pool.ts';
 import { ReleasesOfPool } from './releases/schedule-releases.ts';
-import type { ServerWatcher } from './scaling/server-watcher.ts';
+import { BY_OPERATOR, type ServerWatcher } from './scaling/server-watcher.ts';
 import type { ServerParts } from './server.ts';
 import { type ServerJob, ServerJobs } from './server-job.ts';
 import { type PoolContext, ServerLifecycle } from './server-lifecycle.ts';
@@ -54,6 +54,8 @@ export interface Pool extends PoolView, MachineControls, ControlPlaneControls, P
   leader(): never;
   /** Starts servers on free machines in place of abandoned ones. */
   replace(): void;
+  /** Sets the number of servers, as an operator does. */
+  resize(servers: number): void;
   /**
    * Drains a machine for maintenance: its server moves to a free machine, and nothing starts there until the returned function
    * is called. That function also restarts a server that has found no other machine.
@@ -76,13 +78,24 @@ const freeMachines = (pool: Pool): number[] =>
 
 /**
  * Keeps the number of servers of a pool when machines fail or are drained, as a Kubernetes ReplicaSet does. For a pool without an autoscaler:
- * starts servers on free machines until it has its initial size again.
+ * starts servers on free machines until it has `size` again.
  */
-function fillUp(pool: Pool): void {
-  const { placement, spec } = pool;
+function fillUp(pool: Pool, size: number): void {
+  const { placement } = pool;
   const occupied = placement.machines.filter(pool.wanted);
-  const missing = spec.initial - occupied.length;
+  const missing = size - occupied.length;
   for (const machine of placement.toStart(freeMachines(pool), occupied, missing)) pool.start(machine);
+}
+
+/** For a pool without an autoscaler: drains the servers beyond `size`, the unreachable ones first. */
+function shrink(pool: Pool, size: number): void {
+  const { placement } = pool;
+  for (const isHeard of [false, true]) {
+    const occupied = placement.machines.filter(pool.wanted);
+    const candidates = occupied.filter((machine) => pool.heard(machine) === isHeard);
+    for (const machine of placement.toStop(candidates, occupied, occupied.length - size))
+      pool.drainAndStop(machine, pool.preStop);
+  }
 }
 
 /**
@@ -143,6 +156,8 @@ export function installPool(
 
   const budgets = new Set<{ readonly servers: number }>();
   const calls: CallCounts = { answered: 0, unanswered: 0 };
+  /** The number of servers that a pool without an autoscaler is to have. */
+  let size = spec.initial;
   const pool: Pool = {
     ...callerView(context, lifecycle, ledger, { callers, calls }, services.balancerZones(service)),
     cache: services.cache,
@@ -157,7 +172,18 @@ export function installPool(
     leader() {
       throw new RangeError(`${service} is a pool of servers, none of which leads`);
     },
-    replace: () => (lifecycle.autoscaler === undefined ? fillUp(pool) : lifecycle.autoscaler.replace()),
+    replace: () => (lifecycle.autoscaler === undefined ? fillUp(pool, size) : lifecycle.autoscaler.replace()),
+    resize(to) {
+      if (lifecycle.autoscaler !== undefined) {
+        lifecycle.autoscaler.resize?.(to);
+        return;
+      }
+      if (to !== size)
+        trace.publish({ kind: 'scaling', time: kernel.now, service, from: size, to, reason: BY_OPERATOR });
+      size = to;
+      shrink(pool, size);
+      fillUp(pool, size);
+    },
     vacate: (machine) => vacate(pool, table, lifecycle, machine),
     moveDrained: () => moveServers(pool, table.drained, lifecycle.autoscaler),
     limitMissing(servers) {

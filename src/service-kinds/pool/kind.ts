@@ -40,6 +40,7 @@ import type { PoolRequest } from './pool-messages.ts';
 import { DISCIPLINES } from './queues/disciplines.ts';
 import { isGuided } from './releases/release.ts';
 import { installScaling } from './scaling/install-scaling.ts';
+import { scheduleResizing } from './scaling/schedule-resizing.ts';
 import type { PoolServer } from './server.ts';
 
 /**
@@ -149,7 +150,8 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
     };
   },
   overviewSeries: ({ name }, run) => hitRateSeries(run, name),
-  pricePerHour: ({ scaling, pricePerHour }) => (scaling === undefined ? pricePerHour : 'metered'),
+  pricePerHour: ({ scaling, operations, pricePerHour }) =>
+    (scaling ?? operations) === undefined ? pricePerHour : 'metered',
   failures: poolFailures,
   nodes: ({ nodes }) => nodes,
   dependencies: ({ calls }) => calls,
@@ -160,7 +162,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   label: (spec) => (cacheServiceOf(spec) === undefined ? spec.role : 'cache'),
   plannedChanges: ({ releases }) => ({ release: releases.length }),
   regionalRole: ({ routing, cache }) =>
-    balancingAlgorithms.get(routing.balancer)?.choosesSite ? 'edge' : cache && 'cache',
+    balancingAlgorithms.get(routing.balancer)?.choosesSite && routing.options.by !== 'zone' ? 'edge' : cache && 'cache',
   analyses: ({ releases }) => releases.filter(isGuided).flatMap(({ analysis }) => analysis ?? []),
   cachedTarget: ({ cache }) => cache?.origin,
   bypassedTo: ({ cache }) => (cache?.mode === 'look-aside' ? cache.origin : undefined),
@@ -181,6 +183,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
         const backlog = (): number =>
           (spec.consumes ?? []).reduce((sum, source) => sum + (context.service(source).backlog?.() ?? 0), 0);
         if (spec.scaling !== undefined) installScaling({ cluster, kernel, trace }, pool, spec.scaling, seed, backlog);
+        scheduleResizing(kernel, pool);
       },
       controlPlaneHooks: (node) => poolControlPlaneHooks(cluster, node, pool),
       maintenance: maintainPool(pool, () => kernel.now),

@@ -107,13 +107,15 @@ function hasSpareSlots(
 
 /** All of its servers, unless they are interchangeable, have their machines to themselves, and are not hit. Every zone keeps one. */
 function keptMachines(spec: PoolSpec, share: number, { isDisturbed }: Involvement, { topology }: SystemSpec): number {
-  const { name, initial, weights, scaling, cache } = spec;
+  const { name, initial, weights, scaling, cache, routing } = spec;
   const plans = spec.nodes.map((node) => topology.nodes[node]);
   const [{ machine: first }] = plans;
   const areAlike = plans.every(
     ({ owner, machine }, i) =>
       owner === name && weights[i] === weights[0] && machine.cores === first.cores && machine.speed === first.speed,
   );
+  // With zone-local routing, the load of a server depends on how many others its zone has.
+  if (routing.options.by === 'zone') return initial;
   if (isDisturbed || !areAlike || scaling !== undefined || cache !== undefined) return initial;
   return Math.min(initial, Math.max(2, new Set(plans.map(({ zone }) => zone)).size, Math.ceil(initial * share)));
 }

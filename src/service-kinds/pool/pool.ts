@@ -72,11 +72,20 @@ export interface PoolSpec {
   readonly routing: RoutingSpec;
   readonly scaling?: ScalingSpec;
   readonly releases: readonly ReleaseSpec[];
+  /** Ascending by time. Absent: none. */
+  readonly operations?: readonly PoolOperation[];
   /** US dollars per hour for a machine that is on. With an autoscaler, the prices of its node pools apply instead. */
   readonly pricePerHour: number;
   /** Bytes on the wire beside the headers. */
   readonly requestBytes: number;
   readonly responseBytes: number;
+}
+
+/** An operator sets the number of servers, as with `kubectl scale`. An autoscaler continues from that number. */
+export interface PoolOperation {
+  /** In simulated time. */
+  readonly at: Micros;
+  readonly scale: number;
 }
 
 export interface EndpointSpec {

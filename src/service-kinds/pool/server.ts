@@ -218,7 +218,7 @@ export class PoolServer implements Process {
     else this.checks?.computed(job);
   }
 
-  private waitOrCall(job: ServerJob): void {
+  protected waitOrCall(job: ServerJob): void {
     if (this.waits === undefined) this.callOrFinish(job);
     else this.waits.add(job, this.slowness(this.environment.now()));
   }
@@ -334,9 +334,14 @@ export class PoolServer implements Process {
     this.inProgress++;
     parts.jobs.start(job, now, parts.simulatedClock.now);
     parts.books.started(this.server);
-    const work = (parts.jobs.work(job) + this.hiccup()) * this.slowness(now);
+    const work = this.workOf(job, now);
     if (this.processor === undefined) parts.compute(this.environment.self, work, job);
     else this.processor.add(job, work);
+  }
+
+  /** The CPU time of a request that starts now. */
+  protected workOf(job: ServerJob, now: Micros): Micros {
+    return (this.parts.jobs.work(job) + this.hiccup()) * this.slowness(now);
   }
 
   /** Linear from `1 + slowdown` when it got ready to 1 when it is warm. */

@@ -2,13 +2,23 @@
 import type { LogPosition } from '../../algorithms/consensus/consensus.ts';
 import { finalization } from '../../algorithms/consensus/versions/mixed-versions.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
+import { endangersQuorum } from './reconfiguration/endangers-quorum.ts';
 import type { ReplicaSet, StoreContext } from './replica-set.ts';
 import type { OperatedStore } from './schedule-operations.ts';
 
 export function operatedStore(context: StoreContext, replicas: ReplicaSet): OperatedStore {
-  const { cluster, versions } = context;
+  const { cluster, spec, versions } = context;
   return {
     leader: () => replicas.leaderConsensus(),
+    refuses(change) {
+      const status = spec.strictReconfiguration && replicas.leaderConsensus()?.status();
+      if (status === undefined) return false;
+      const connected = replicas.connectedToLeader();
+      return endangersQuorum(change, status, (replica) => {
+        const node = cluster.nodeOf(replica);
+        return connected.includes(node) ? replicas.on(node)?.status().lastIndex : undefined;
+      });
+    },
     transferLeadership(to) {
       const leader = replicas.leaderConsensus();
       leader?.transferLeadership(to);

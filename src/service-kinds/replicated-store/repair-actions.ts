@@ -56,7 +56,8 @@ const spareOf = (store: ReplicatedStore, { isRunning }: RepairWorld): NodeId | u
 
 export const reReplicate: RepairAction = {
   name: 're-replicate',
-  summary: "adds one of a store's `spares` as a voter, and then removes the broken node's replica from that store",
+  summary:
+    "adds one of a store's `spares` as a voter, and then removes the broken node's replica from that store. With `strictReconfiguration`, it removes the replica first",
   sparesMachine: true,
   options: {},
   applies: ([node], world) =>
@@ -71,7 +72,12 @@ export const reReplicate: RepairAction = {
     for (const store of lacking) {
       const spare = spareOf(store, world);
       if (spare === undefined) over();
-      else {
+      else if (store.spec.strictReconfiguration) {
+        store.order({ type: 'remove', node, at: now(), for: RETRY_TIME }, () => {
+          if (hasMember(store, node) === true) over();
+          else store.order({ type: 'add-voter', node: spare, at: now(), for: RETRY_TIME }, over);
+        });
+      } else {
         // One after the other, so that a majority of the old set is one of the new set too.
         store.order({ type: 'add-voter', node: spare, at: now(), for: RETRY_TIME }, () => {
           if (hasMember(store, spare) === true) store.order({ type: 'remove', node, at: now(), for: RETRY_TIME }, over);

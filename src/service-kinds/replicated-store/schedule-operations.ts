@@ -22,6 +22,8 @@ export type SingleOperation = Exclude<ServiceOperation, { readonly type: 'run-on
 export interface OperatedStore {
   /** For changes of the membership. */
   leader(): Consensus | undefined;
+  /** The store refuses to propose the change now. Absent: it never does. */
+  refuses?(change: MembershipChange): boolean;
   /** Requests a leadership transfer. Returns false if no replica could take the request. */
   transferLeadership(to: ProcessId): boolean;
   /** RangeError if no replica is placed there. */
@@ -77,6 +79,7 @@ export function scheduleOperations(
     if (leader === undefined) return false;
     const status = leader.status();
     if (!shows(status, order.change)) {
+      if (store.refuses?.(order.change)) return false;
       const proposal = leader.changeMembership(order.change);
       if (proposal.status !== 'accepted') return false;
       acceptedAt = proposal.position.index;
@@ -126,7 +129,7 @@ export function scheduleOperations(
       if (!hasAccepted || order === undefined || !('change' in order)) return undefined;
       if (order.at > dueBy || order.until < Number.POSITIVE_INFINITY) return undefined;
       const voters = store.leader()?.status().membership.voters ?? [];
-      return leavesVoters(voters, order.change) ? order.change : undefined;
+      return leavesVoters(voters, order.change) && !store.refuses?.(order.change) ? order.change : undefined;
     },
   };
 }

@@ -43,6 +43,8 @@ export interface ReplicatedStoreSpec {
   readonly queueLimit: number;
   /** The time after which a supervisor restarts a replica that the fault `kill` has ended. Absent: there is no supervisor. */
   readonly restartInPlace?: DistributionSpec;
+  /** The store refuses membership changes that endanger its quorum. See `reconfiguration/endangers-quorum.ts`. */
+  readonly strictReconfiguration?: true;
   /** See `BaseSpec.callersLag`. */
   readonly callersLag?: Micros;
   /** Admin operations at given simulated times: membership changes, leadership transfers, restarts and upgrades. */

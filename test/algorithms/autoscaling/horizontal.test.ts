@@ -19,7 +19,11 @@ describe('the number that one metric asks for', () => {
     [[0.05, 0.05], 0.1, 1],
     [[0.109, 0.109], 0.1, 2],
     [[0.091, 0.091], 0.1, 2],
-    [[0.111, 0.111], 0.1, 3],
+    [[0.121, 0.121], 0.1, 3],
+    // `Tolerances.isWithin` includes both edges.
+    [new Array(10).fill(0.88), 0.8, 10],
+    [new Array(10).fill(0.89), 0.8, 12],
+    [new Array(10).fill(0.72), 0.8, 10],
   ])('%j of cores at a target of %d: %d', (usages, cpu, replicas) => {
     expect(create({ cpu, ...AT_ONCE }).decide(observed(usages)).replicas).toBe(replicas);
   });

@@ -184,5 +184,5 @@ export function replicasByShare(
 /** Converts to whole thousandths, like Kubernetes' `Quantity.MilliValue`. A positive value gives at least 1. */
 export const thousandths = (value: number): number => (value > 0 ? Math.max(1, Math.round(value * 1000)) : 0);
 
-/** The ratio of metric and target is so near to 1 that nothing changes. */
-const withinTolerance = (ratio: number, tolerance: number): boolean => Math.abs(1 - ratio) <= tolerance;
+/** `Tolerances.isWithin`, with its rounding: 88 / 80 is within 10 %, although |1 − 88 / 80| is above 0.1 in floating point. */
+const withinTolerance = (ratio: number, tolerance: number): boolean => 1 - tolerance <= ratio && ratio <= 1 + tolerance;

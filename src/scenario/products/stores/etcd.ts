@@ -6,6 +6,7 @@ import { milliseconds, protocolKeys } from './store-keys.ts';
 
 const HEARTBEAT = 'heartbeat-interval';
 const ELECTION = 'election-timeout';
+const STRICT = 'strict-reconfig-check';
 const ELECTION_MAX = 50_000;
 const ENVIRONMENT = 'a file of variables';
 const SHADOWED = 'a variable beside its flag';
@@ -23,6 +24,7 @@ export const etcd: Product = {
       default: '1000',
     },
     'pre-vote': { doc: 'a candidate first asks whether it could win', default: 'true' },
+    [STRICT]: { doc: 'membership changes that endanger the quorum are refused', default: 'true' },
     'snapshot-count': { doc: 'the number of entries between two snapshots', default: '10000' },
   },
   notModelled: {
@@ -49,7 +51,7 @@ export const etcd: Product = {
     if (election > ELECTION_MAX) settings.fail(ELECTION, `etcd allows an ${ELECTION} of at most ${ELECTION_MAX}`);
     const ticks = Math.floor(election / heartbeat);
     const timeouts = [ticks, 2 * ticks - 1].map((count) => milliseconds(count * heartbeat));
-    return protocolKeys(settings, scenario, 'consensus', 'raft', [
+    const protocol = protocolKeys(settings, scenario, 'consensus', 'raft', [
       ['heartbeatInterval', milliseconds(heartbeat), [HEARTBEAT]],
       ['electionTick', milliseconds(heartbeat), [HEARTBEAT]],
       ['electionTimeout', timeouts.join('..'), [ELECTION, HEARTBEAT]],
@@ -59,6 +61,7 @@ export const etcd: Product = {
       ['leaderWaitsForDisk', true],
       ['leaderStallsWithDisk', true],
     ]);
+    return [...protocol, { key: 'strictReconfiguration', value: String(isOn(settings, STRICT)), from: [STRICT] }];
   },
 };
 

@@ -21,6 +21,7 @@ import { compileConsumes } from './consumes.ts';
 import { withEdge } from './edge.ts';
 import { compileEndpoints } from './endpoints.ts';
 import { poolMessages } from './messages.ts';
+import { compileOperations } from './operations.ts';
 import type { PoolDraft } from './pool-shape.ts';
 import { initialServers } from './pool-size.ts';
 
@@ -107,6 +108,7 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
     releases: draft.releases.map((release) =>
       compileRelease(release, { name, initial, discovery: draft.balancers.discovery }, context),
     ),
+    ...compileOperations(draft.operations, nodes.length, context),
     pricePerHour: price,
     requestBytes: draft.requestSize,
     responseBytes: draft.responseSize,

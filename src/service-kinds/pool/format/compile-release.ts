@@ -41,12 +41,13 @@ export const revertAfterFor = ({ recurrence }: Timing): Micros =>
 type ReleaseDraft = Decoded<typeof releaseShape>;
 
 function compileDefect(
-  { chance, revertAfter, ...defect }: NonNullable<ReleaseDraft['bad']>,
+  { chance, takes, revertAfter, ...defect }: NonNullable<ReleaseDraft['bad']>,
   timing: Timing,
 ): DefectSpec {
   const delay = revertAfter ?? revertAfterFor(timing);
   return {
     ...defect,
+    ...(takes === undefined ? {} : { takes }),
     ...(chance === undefined ? {} : { chance }),
     ...(delay === Number.POSITIVE_INFINITY ? {} : { revertAfter: delay }),
   };

@@ -50,7 +50,7 @@ const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffec
     idle.push({ path: at('startUp', 'slowdown'), why: REASONS.slowForNoTime });
   if (startUp.slowdown === 0 && startUp.length > 0)
     idle.push({ path: at('startUp', 'length'), why: REASONS.notSlower });
-  if (scaling === undefined && releases.length === 0 && maintenance === undefined)
+  if (scaling === undefined && releases.length === 0 && (maintenance ?? pool.operations) === undefined)
     idle.push({ path: at('drain'), why: REASONS.nothingDrains });
   if (routing.options.load === 'in-flight') {
     idle.push(

@@ -40,6 +40,10 @@ export const poolMessages = {
     say('conflict', `the servers of ${target} have no roles`, {
       expected: 'no forwardTo, or a replicated store as target',
     }),
+  scaleAboveNodes: (servers: number, nodes: number) =>
+    say('conflict', `${count(servers)} servers need as many nodes, and this pool has ${count(nodes)}`, {
+      expected: `at most ${nodes}, or more nodes; beside \`instances\`, the key \`spares\` adds free ones`,
+    }),
   sparesWithoutInstances: () =>
     say('conflict', 'only a pool with nodes of its own has spares', {
       expected: 'instances beside spares, or more nodes than initial',

@@ -32,6 +32,7 @@ import { type CacheDraft, localCacheShape } from '../../cache/format/cache-field
 import type { QueueSpec } from '../pool.ts';
 import { DISCIPLINES, type DisciplineName } from '../queues/disciplines.ts';
 import { callsOfEndpoints, endpointsShape } from './endpoints.ts';
+import { operationsShape } from './operations.ts';
 import { releaseShape } from './release-shape.ts';
 import { balancersShape, edgeShape, outlierEjectionShape, slowStartShape } from './routing-shapes.ts';
 import { scalingShape } from './scaling-shape.ts';
@@ -248,6 +249,10 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),
     { text: '[]', source: 'none' },
     'deployments of new versions to the servers, which may be bad',
+  ),
+  operations: optional(
+    operationsShape,
+    'admin operations that set the number of servers at given times (default: none)',
   ),
   transport: transportField,
   requestSize: messageSize,

@@ -1,5 +1,6 @@
 /** An entry of `releases` of a pool: how a new version gets onto its servers, and what is wrong with it. */
 
+import { DAY } from '../../../core/time.ts';
 import type { CanaryStep } from '../../../engine/service-runtime/rollouts/rollout-spec.ts';
 import { either, oneKey, optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
@@ -114,6 +115,10 @@ const defect = record('a fault such as {errors: 5%}', {
     share,
     DEFAULTS.defectKeys,
     'the defect affects only the requests for this share of the data keys, such as user ids',
+  ),
+  takes: optional(
+    quantity('duration', { max: DAY }),
+    'the CPU time of a request that fails, which then makes no calls and has no waitTime. A server that fails fast has few requests in flight, so balancers such as least-connections send it more (default: a request fails after all of its usual work)',
   ),
   chance: optional(
     share,

@@ -1,6 +1,7 @@
-/** A server of a bad version: it fails some of the requests that it has computed. */
+/** A server of a bad version: it fails some of its requests, after their work or in place of it. */
 import type { Environment, Message } from '../../../algorithms/environment.ts';
 import { mix32 } from '../../../core/hash.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { ServerFailure } from '../pool-messages.ts';
 import { PoolServer, type ServerParts, type ServerPlan } from '../server.ts';
 import type { ServerJob } from '../server-job.ts';
@@ -14,6 +15,8 @@ export class DefectiveServer extends PoolServer {
   private readonly spoiled: (session: number) => ServerFailure;
   private readonly now: () => number;
   private readonly startedAt: number;
+  /** With `takes`: the requests in progress that will fail. */
+  private readonly doomed = new Set<ServerJob>();
 
   /** `random`: one draw for each request concerned. `spoiled` is called for each request that the defect fails, and names the release. */
   constructor(
@@ -32,8 +35,24 @@ export class DefectiveServer extends PoolServer {
     this.startedAt = environment.now();
   }
 
+  protected override workOf(job: ServerJob, now: Micros): Micros {
+    const { takes } = this.defect;
+    if (takes !== undefined && this.spoils(this.parts.jobs.key(job))) {
+      this.doomed.add(job);
+      return takes;
+    }
+    // A request that was cancelled in service may have had this record.
+    this.doomed.delete(job);
+    return super.workOf(job, now);
+  }
+
+  protected override waitOrCall(job: ServerJob): void {
+    if (this.doomed.has(job)) this.finish(job, undefined);
+    else super.waitOrCall(job);
+  }
+
   protected override finish(job: ServerJob, failure: ServerFailure | undefined): void {
-    const isSpoiled = this.spoils(this.parts.jobs.key(job));
+    const isSpoiled = this.defect.takes === undefined ? this.spoils(this.parts.jobs.key(job)) : this.doomed.delete(job);
     super.finish(job, isSpoiled ? this.spoiled(this.parts.jobs.session(job)) : failure);
   }
 

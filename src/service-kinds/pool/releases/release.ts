@@ -69,6 +69,8 @@ export interface DefectSpec {
   readonly after: Micros;
   /** The share of the keys that are affected, in 0..1. */
   readonly keys: number;
+  /** The CPU time of a request that fails, which skips its usual work, its wait and its calls. Absent: it fails after all of them. */
+  readonly takes?: Micros;
   /** The chance that a release has this defect, in 0..1. Absent: it always has. */
   readonly chance?: number;
   /** An operator rolls the release back this long after the defect can first show, if it is still there. Absent: never. */

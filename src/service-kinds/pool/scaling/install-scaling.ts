@@ -24,6 +24,7 @@ import { createMetricPipeline, type MetricReport } from './metric-pipeline.ts';
 import type { ScalablePlace } from './node-order.ts';
 import { nodeOrder } from './node-order.ts';
 import { Provisioner } from './provisioner.ts';
+import { BY_OPERATOR } from './server-watcher.ts';
 
 interface Resizer {
   /** The cores that every server should have. */
@@ -89,10 +90,27 @@ export function installScaling(
   /** See `ScalingObservation.unserved`. Undefined while the metrics of the servers show the load. */
   let unserved: number | undefined = replicas === 0 ? 0 : undefined;
 
-  function decide(): void {
+  function resize(to: number, reason: string): void {
+    if (to !== replicas) trace.publish({ kind: 'scaling', time: kernel.now, service, from: replicas, to, reason });
+    replicas = to;
+    if (replicas === 0) unserved ??= 0;
+    provisioner.scaleTo(replicas);
+  }
+
+  function forgetTerminated(): void {
     for (const { server } of order) {
       if (instances.phase(server) === 'terminating' && pool.state(server) === 'off')
         instances.setPhase(server, 'absent');
+    }
+  }
+
+  function decide(): void {
+    forgetTerminated();
+    // As in Kubernetes, the bounds come before any metric.
+    const bounded = Math.min(scaling.max, Math.max(scaling.min, replicas));
+    if (bounded !== replicas) {
+      resize(bounded, `the number of servers is outside ${scaling.min} to ${scaling.max}`);
+      return;
     }
     const report = metrics.latest();
     const seen = instances.observe(report, quotas.cores);
@@ -130,6 +148,10 @@ export function installScaling(
       if (state === 'ready') resizer.ready(server);
     },
     replace: () => provisioner.scaleTo(replicas),
+    resize(servers) {
+      forgetTerminated();
+      resize(servers, BY_OPERATOR);
+    },
     isReserved: (machine) => provisioner.isProvisioning(machine),
     moved(from, to) {
       instances.setPhase(from, 'terminating');

@@ -8,10 +8,15 @@ import type { ServerState } from '../server.ts';
  */
 export type ServerNews = ServerState | 'gone' | 'down' | 'silent' | 'abandoned';
 
+/** The reason of a scaling decision that no autoscaler has made. */
+export const BY_OPERATOR = 'an operator sets the number of servers';
+
 export interface ServerWatcher {
   state(server: number, state: ServerNews): void;
   /** Abandoned servers should be replaced. */
   replace(): void;
+  /** An operator has set the number of servers. */
+  resize?(servers: number): void;
   /** The machine is being provisioned for another server. */
   isReserved?(machine: number): boolean;
   /** A drain is about to stop the server on `from` and start one on `to`. */

@@ -60,8 +60,10 @@ export class DeliveryTracker {
     }
     const serial = plan.nextDelivery();
     const attempt = entries[0].failures + 1;
-    const timer = this.timers.after(deliveryLimitOf(plan.spec), () => this.expire(consumer, delivery));
-    const delivery: BatchDelivery = { serial, entries, attempt, position: 0, since, counted: UNCOUNTED, timer };
+    const limit = deliveryLimitOf(plan.spec);
+    const dueAt = this.environment.now() + limit;
+    const timer = this.timers.after(limit, () => this.expire(consumer, delivery));
+    const delivery: BatchDelivery = { serial, entries, attempt, dueAt, position: 0, since, counted: UNCOUNTED, timer };
     consumer.deliveries.set(serial, delivery);
     this.send(consumer, delivery);
   }
@@ -130,8 +132,10 @@ export class DeliveryTracker {
   /** The consumer is lost, so all its deliveries fail. */
   abandon(consumer: GroupMember): void {
     for (const delivery of [...consumer.deliveries.values()]) {
-      if (this.end(consumer, delivery))
-        this.fail(delivery, { failure: this.evidence.diagnose(consumer, delivery, 'disconnected') }, 0);
+      if (!this.end(consumer, delivery)) continue;
+      const delay =
+        this.plan.spec.whenConsumerLost === 'wait' ? Math.max(0, delivery.dueAt - this.environment.now()) : 0;
+      this.fail(delivery, { failure: this.evidence.diagnose(consumer, delivery, 'disconnected') }, delay);
     }
   }
 

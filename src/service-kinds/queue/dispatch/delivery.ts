@@ -25,6 +25,8 @@ export interface BatchDelivery {
   readonly serial: number;
   readonly entries: readonly QueueEntry[];
   readonly attempt: number;
+  /** When it times out, on the broker's clock. */
+  readonly dueAt: Micros;
   /** The entry in progress, and since when, in simulated time. */
   position: number;
   since: Micros;

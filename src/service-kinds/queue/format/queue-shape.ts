@@ -94,6 +94,11 @@ export const queueShape = (vocabulary: Vocabulary) =>
       { text: '45s', source: 'Kafka 4.2: consumer.session.timeout.ms' },
       'if a consumer is silent for this long, the messages and partitions that it holds are given to other consumers',
     ),
+    whenConsumerLost: withDefault(
+      choice('behaviour', ['redeliver', 'wait']),
+      { text: 'redeliver', source: 'RabbitMQ 4: a closed channel requeues its messages' },
+      'what happens to the messages of a consumer whose connection breaks or whose session ends. With redeliver they go to other consumers at once. With wait they stay hidden until ackTimeout has passed since their delivery, as in Amazon SQS',
+    ),
     partitions: optionalPart(
       quantity('integer', { min: 1, max: 10_000 }),
       'the number of partitions. Messages are assigned to partitions by a hash of their key, and each partition delivers one message at a time, so messages with the same key stay in order ' +

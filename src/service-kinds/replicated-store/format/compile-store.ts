@@ -234,6 +234,7 @@ export const compileStore = (
     messageCost: draft.cpu.message,
     queueLimit: draft.queueLimit,
     ...(draft.restartInPlace === undefined ? {} : { restartInPlace: draft.restartInPlace }),
+    ...(draft.strictReconfiguration === true && { strictReconfiguration: true }),
     operations,
   };
 };

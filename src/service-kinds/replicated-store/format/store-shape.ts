@@ -7,7 +7,7 @@ import { listOf } from '../../../scenario/decode/collections.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
-import { choice, references, text } from '../../../scenario/decode/scalars.ts';
+import { choice, references, text, truth } from '../../../scenario/decode/scalars.ts';
 import { type Decoded, type Definitions, type JsonSchema, later, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
@@ -135,6 +135,10 @@ export const storeRecord = (vocabulary: Vocabulary) =>
     restartInPlace: optional(
       randomDuration,
       'models a supervisor such as systemd: a replica that the fault `kill` has stopped is restarted after this time, even if the fault was to last longer. A primary that is back before the others detect its failure stays primary (default: a killed replica stays down until the fault ends)',
+    ),
+    strictReconfiguration: optional(
+      truth,
+      "refuses membership changes that endanger the quorum, as etcd's strict-reconfig-check does: a new member while a voter is unreachable, the promotion of a learner that has not caught up, and the removal of a voter that the quorum needs. The operator keeps retrying (default: false, but true with the product etcd)",
     ),
     operations: withDefault(
       listOf('a list of operations such as {at: 40s, add-voter: n6}', located(operationShape)),

@@ -16,6 +16,8 @@ export interface StoreNow {
   readonly leader: NodeId | undefined;
   /** The last change of the membership has not taken effect yet. */
   readonly changing: boolean;
+  /** The store takes no new member while a voter is down. */
+  readonly isStrict?: boolean;
   /** Its replica was started, whether it runs now or not. */
   isStarted(node: NodeId): boolean;
   isRunning(node: NodeId): boolean;
@@ -70,9 +72,9 @@ function learnerFirst(now: StoreNow, goal: Goal, { newcomers, leavers }: Change)
   const { voters, learners, leader } = now;
   const ready = newcomers.find((node) => learners.includes(node) && now.isWell(node));
   const dead = leavers.find((node) => !now.isRunning(node));
-  // A dead voter is removed as soon as a replacement is ready. Until then it may come back.
-  const makesRoom =
-    voters.length > goal.nodes.length || newcomers.length === 0 || (dead !== undefined && ready !== undefined);
+  // A dead voter is removed as soon as a replacement is ready. Until then it may come back. A strict store cannot wait for that.
+  const replacesDead = dead !== undefined && (ready !== undefined || now.isStrict === true);
+  const makesRoom = voters.length > goal.nodes.length || newcomers.length === 0 || replacesDead;
   if (makesRoom && leavers.length > 0) {
     const leaver = dead ?? leavers.find((node) => node !== leader) ?? leavers[0];
     return leave(now, goal, leaver);

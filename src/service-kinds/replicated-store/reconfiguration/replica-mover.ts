@@ -66,6 +66,7 @@ export class ReplicaMover {
       learners,
       leader,
       changing: (status?.membership.outgoing?.length ?? 0) > 0,
+      isStrict: store.spec.strictReconfiguration,
       isStarted: store.isStarted,
       isRunning,
       isWell(node) {
