@@ -14,8 +14,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { BALANCE_METRICS } from '../../src/engine/measure/overview/balance-result.ts';
 import { kindOf, nodesOf } from '../../src/engine/service-runtime/registry.ts';
-import { whyNoFastForward } from '../../src/scenario/fast-forward-eligibility.ts';
 import type { ScenarioSource } from '../../src/scenario/files/scenario-source.ts';
+import { whyNoFastForward } from '../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../src/scenario/print/print-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';

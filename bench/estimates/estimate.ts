@@ -2,7 +2,7 @@
 import type { Result } from '../../src/engine/measure/result.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { assembleEstimate } from '../../src/simulation/assemble-result.ts';
-import { whyNoEstimate } from '../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { whyNoEstimate } from '../../src/simulation/shortcuts/choose-method.ts';
 import { followPlan, planEstimates, USUAL_GOAL } from '../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 
 /** Some scenarios would take minutes to reach the usual precision. They stop earlier, with a wider interval. */

@@ -6,12 +6,7 @@ import { tuneEngine } from '../host/process/tune-engine.ts';
 import type { Problem } from '../scenario/problems/problem.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { sequentialCpuSeconds } from '../simulation/sequential-cost.ts';
-import {
-  chooseMethod,
-  isDecidedByEstimate,
-  LONG_RUN,
-  whyNoEstimate,
-} from '../simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod, isDecidedByEstimate, LONG_RUN, whyNoEstimate } from '../simulation/shortcuts/choose-method.ts';
 import { reasons } from '../simulation/shortcuts/incidents/messages.ts';
 import { UsageError } from './exit.ts';
 import { roughTime } from './long-run-notice.ts';

@@ -105,6 +105,9 @@ export type ValuesOf<Declared extends Parameters> = {
   readonly [Name in keyof Declared]: ValueOfType<Declared[Name]['type']>;
 };
 
+/** For how long the past matters: a duration in microseconds, or for ever, with the reason. */
+export type Memory = number | { readonly forEver: string };
+
 /** What the registry entries of all kinds of algorithms have. */
 export interface AlgorithmEntry {
   /** Kebab-case, as scenarios write it. */
@@ -114,7 +117,20 @@ export interface AlgorithmEntry {
   /** The paper that describes the algorithm, or the system that implements it. */
   readonly source: string;
   readonly options: Parameters;
+  /**
+   * For how long past requests and faults affect its decisions, apart from the data that it holds and from which node leads. 0 means
+   * seconds at most. The reason for `forEver` is a predicate, such as "never removes servers". Long scenarios choose their method by
+   * this. Absent: as long as its longest option of the type `duration`.
+   */
+  readonly memory?: Memory | ((options: ParameterValues) => Memory);
 }
+
+/** A built-in algorithm must declare its memory. */
+export type BuiltIn<Entry extends AlgorithmEntry> = Entry & Required<Pick<AlgorithmEntry, 'memory'>>;
+
+/** The first entries of a registry. */
+export const builtInsByName = <Entry extends AlgorithmEntry>(entries: readonly BuiltIn<Entry>[]): Map<string, Entry> =>
+  new Map(entries.map((entry) => [entry.name, entry]));
 
 export interface CheckedAlgorithmEntry extends AlgorithmEntry {
   /** Checks the options for conflicts when a scenario is read. Defaults are filled in, and each option is valid on its own. */

@@ -4,18 +4,15 @@
  */
 
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
-import { createDistribution } from '../core/distributions/create-distribution.ts';
 import { SECOND } from '../core/time.ts';
 import { formatBytes, formatCount } from '../core/units/format-quantity.ts';
-import { callsPerRequest } from '../engine/service-runtime/calls/call-entries.ts';
-import { callFlow, type EndpointLoad, totalOf } from '../engine/service-runtime/calls/call-flow.ts';
 import { rulesOf } from '../engine/service-runtime/control-plane/platform.ts';
 import { isMovable, kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../engine/service-runtime/service.ts';
-import type { ArrivalSpec, ClientSpec } from '../engine/workload/client.ts';
+import type { ClientSpec } from '../engine/workload/client.ts';
 import type { JobClassSpec } from '../engine/workload/job-class.ts';
-import { meanRate } from './compile/mean-rate.ts';
 import { watchRate } from './format/detector-fields.ts';
+import { arrivalRate, offered, requestRate } from './offered-load.ts';
 import type { Scenario } from './scenario.ts';
 import { EVENTS_PER_MESSAGE } from './service-format.ts';
 import { formatOf } from './service-formats.ts';
@@ -113,31 +110,6 @@ export const estimateCost = (scenario: Costed): CostEstimate => {
   };
 };
 
-/**
- * A client's requests per second over all its machines, to an order of magnitude. A recorded rate counts at its peak,
- * and individually listed requests count as 0.
- */
-const arrivalRate = (arrivals: ArrivalSpec): number =>
-  arrivals.kind === 'rates'
-    ? arrivals.steps.reduce((highest, { rate }) => Math.max(highest, rate), 0)
-    : meanRate(arrivals);
-
-export const requestRate = (client: ClientSpec): number => {
-  switch (client.kind) {
-    case 'probe':
-      return (client.zones.length * SECOND) / client.every;
-    case 'closed': {
-      // Assume at least a millisecond per call. Otherwise, clients without think time would have an infinite rate.
-      const cycle = createDistribution(client.think).mean + 1_000;
-      return (client.concurrency * SECOND) / cycle;
-    }
-    case 'scripted':
-      return 0;
-    case 'open':
-      return arrivalRate(client.arrivals);
-  }
-};
-
 /** A probe calls each shard of its target. */
 const probesOf = ({ kind, target }: ClientSpec, services: readonly ServiceSpec[]): number => {
   const spec = kind === 'probe' ? services.find(({ name }) => name === target) : undefined;
@@ -158,31 +130,3 @@ const jobEvents = ({ arrivals, tasks }: JobClassSpec, seconds: number): number =
   const listed = arrivals.kind === 'timestamps' ? arrivals.times.length : 0;
   return (arrivalRate(arrivals) * seconds + listed) * ((tasks.min + tasks.max) / 2) * EVENTS_PER_TASK;
 };
-
-/** A fallback adds no load while nothing fails, but its target does not count as uncalled. */
-const FALLBACK_SHARE = 1e-6;
-
-/**
- * The load that reaches each service, by name, including the calls that pools make. `of` gives a client's load, and the
- * result has the same unit. It assumes no rejections and no retries. A cycle of calls is followed once.
- */
-export const offeredByEndpoint = (
-  services: readonly ServiceSpec[],
-  clients: readonly ClientSpec[],
-  of: (client: ClientSpec) => number,
-  isSynchronous = false,
-): ReadonlyMap<string, EndpointLoad> =>
-  callFlow(
-    services,
-    clients,
-    of,
-    (call, service) => {
-      const made = call.isFallback ? FALLBACK_SHARE * call.share : callsPerRequest(call);
-      return made * (kindOf(service).missShare?.(service, call, clients) ?? 1);
-    },
-    isSynchronous,
-  );
-
-/** As `offeredByEndpoint`, over all endpoints. */
-export const offered = (...of: Parameters<typeof offeredByEndpoint>): ReadonlyMap<string, number> =>
-  new Map([...offeredByEndpoint(...of)].map(([name, load]) => [name, totalOf(load)]));

@@ -5,17 +5,14 @@ import type { Topology } from '../engine/cluster/topology.ts';
 import type { FaultSpec } from '../engine/faults/fault.ts';
 import type { ObjectiveSpec } from '../engine/measure/objective/objective.ts';
 import type { BackupSpec } from '../engine/service-runtime/backups/backup-spec.ts';
-import { connectionsRemember } from '../engine/service-runtime/calls/connection-memory.ts';
-import { whyLimited } from '../engine/service-runtime/calls/service-limits.ts';
 import type { CompressionSpec } from '../engine/service-runtime/channels/compression.ts';
 import type { SecuritySpec } from '../engine/service-runtime/channels/security-spec.ts';
 import type { ConfigChangeSpec } from '../engine/service-runtime/config-changes/config-change.ts';
 import type { ControlPlaneSpec } from '../engine/service-runtime/control-plane/platform.ts';
 import type { MaintenanceSpec } from '../engine/service-runtime/maintenance/maintenance.ts';
 import type { MonitoringSpec } from '../engine/service-runtime/monitoring/monitoring.ts';
-import { kindOf } from '../engine/service-runtime/registry.ts';
 import type { RepairRule } from '../engine/service-runtime/repair/repair.ts';
-import type { BaseSpec, ServiceSpec } from '../engine/service-runtime/service.ts';
+import type { ServiceSpec } from '../engine/service-runtime/service.ts';
 import type { VerifySpec } from '../engine/verify/verify-spec.ts';
 import type { ClientSpec } from '../engine/workload/client.ts';
 import type { JobClassSpec } from '../engine/workload/job-class.ts';
@@ -104,40 +101,3 @@ export interface RareEventsSpec {
 /** The core speeds that maintenance gives to machines during a run. */
 export const exchangedSpeeds = ({ maintenance = [] }: Pick<Scenario, 'maintenance'>): readonly number[] =>
   maintenance.flatMap(({ speed }) => speed ?? []);
-
-/** Arrivals that can be extrapolated, because their expected number is the same in every minute. */
-const STEADY: ReadonlySet<string> = new Set(['poisson', 'constant']);
-
-/** Why no simulated time of a scenario can be skipped, as the end of a sentence. Undefined if some may be. */
-export function whyNeverIdle({
-  services,
-  clients,
-  security,
-  skipIdle,
-  topology,
-  countMessages,
-}: Pick<Scenario, 'services' | 'clients' | 'security' | 'skipIdle' | 'topology' | 'countMessages'>):
-  | string
-  | undefined {
-  if (skipIdle === false) return 'the scenario sets skipIdle: false';
-  if (topology.streamTimeout !== undefined) return 'the topology sets streamTimeout';
-  if (countMessages) return 'the scenario sets countMessages';
-  const [checked] = security?.access ?? [];
-  if (checked !== undefined) return `${checked.service} checks the permissions of its callers`;
-  const busy = services.find((service) => kindOf(service).idle === undefined);
-  if (busy !== undefined) return `${busy.name} is a ${busy.kind}, which is never known to be idle`;
-  const [obstacle] = services.flatMap((service) => kindOf(service).idle?.obstacle?.(service) ?? []);
-  if (obstacle !== undefined) return obstacle;
-  const limited = whyLimited({ services, clients });
-  if (limited !== undefined) return limited;
-  const routed = services.find((service: BaseSpec) => service.callersLag !== undefined);
-  if (routed !== undefined) return `${routed.name} is called through a name or a proxy`;
-  const kept = services.map((service) => connectionsRemember(service, { services, clients })).find(Boolean);
-  if (kept !== undefined) return kept;
-  for (const client of clients) {
-    if (client.kind === 'closed') return `${client.name} sends whenever it has an answer`;
-    if (client.kind === 'scripted') return `${client.name} makes calls one by one`;
-    if (client.kind === 'open' && !STEADY.has(client.arrivals.kind)) return `${client.name} does not send at one rate`;
-  }
-  return undefined;
-}

@@ -5,7 +5,8 @@ import { type Micros, SECOND } from '../core/time.ts';
 import type { FaultSpec } from '../engine/faults/fault.ts';
 import { traitsOfFault } from '../engine/faults/registry.ts';
 import { isRepository } from '../engine/service-runtime/backups/backup-spec.ts';
-import { type Scenario, whyNeverIdle } from './scenario.ts';
+import { whyNeverIdle } from './memory/shortcuts.ts';
+import type { Scenario } from './scenario.ts';
 
 export type Skippable = Pick<Scenario, 'duration' | 'warmup' | 'services' | 'clients' | 'topology' | 'faults'>;
 
@@ -18,7 +19,7 @@ export function whyNoIdleSkips(scenario: Skippable): string | undefined {
   const { links } = scenario.topology;
   const nodes = scenario.topology.nodes.filter((node) => !isRepository(node));
   const disks = nodes.filter(({ role }) => role === 'server').map(({ machine }) => machine.disk);
-  const obstacle = whyNeverIdle(scenario);
+  const obstacle = whyNeverIdle(scenario as Scenario);
   if (obstacle !== undefined) return obstacle;
   if (
     disks.some(({ bandwidth, capacity, groupCommit }) => Number.isFinite(Math.min(bandwidth, capacity)) || !groupCommit)

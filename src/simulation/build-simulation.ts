@@ -26,7 +26,7 @@ import type { Service, Services } from '../engine/service-runtime/service.ts';
 import { groupsOf, membershipsOf } from '../engine/service-runtime/service.ts';
 import type { ServiceKind } from '../engine/service-runtime/service-kind.ts';
 import { pastRequests } from '../engine/workload/past-requests.ts';
-import { offered } from '../scenario/cost-estimate.ts';
+import { offered } from '../scenario/offered-load.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { withGates } from './gated-faults.ts';
 import { Channels } from './install-channels.ts';

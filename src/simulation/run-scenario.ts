@@ -13,7 +13,8 @@ import { watchSteadyStateLatencies } from '../engine/measure/steady-state-latenc
 import { isMovable, kindOf } from '../engine/service-runtime/registry.ts';
 import { haveDurability } from '../scenario/compile/compile-rare-events.ts';
 import { usesFastForward } from '../scenario/fast-forward-eligibility.ts';
-import { type Scenario, whyNeverIdle } from '../scenario/scenario.ts';
+import { whyNeverIdle } from '../scenario/memory/shortcuts.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from './build-simulation.ts';
 import { checkScenario, type ScenarioCheck } from './check-scenario.ts';
 import { limitEvents } from './event-limit.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { estimateCost } from '../../../src/scenario/cost-estimate.ts';
 import type { ScenarioSource } from '../../../src/scenario/files/scenario-source.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { whyNoEstimate } from '../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { whyNoEstimate } from '../../../src/simulation/shortcuts/choose-method.ts';
 import { addBandwidths } from '../../combinations/generate/bandwidths.ts';
 import { addCache, addCachingToPools } from '../../combinations/generate/caches.ts';
 import { addCallGraphs } from '../../combinations/generate/call-graphs.ts';

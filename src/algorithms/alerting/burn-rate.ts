@@ -4,7 +4,7 @@
  * objective of all requests) lasts exactly for the objective's period. The long window shows that the errors are
  * significant. The short one shows that they continue, and resolves the alert soon after they stop.
  */
-import type { ParameterValues } from '../../core/parameters.ts';
+import type { BuiltIn, ParameterValues } from '../../core/parameters.ts';
 import { HOUR, type Micros } from '../../core/time.ts';
 import { formatDecimal, formatShare } from '../../core/units/format-quantity.ts';
 import { type AlertElement, type AlertingRule, WHOLE_SERVICE } from './alerting.ts';
@@ -20,12 +20,13 @@ const windowsOf = ({ longWindow, shortWindow }: ParameterValues): readonly [long
   return [long, (shortWindow as Micros | undefined) ?? Math.round(long * SHORT_SHARE)];
 };
 
-export const burnRate: AlertingRule = {
+export const burnRate: BuiltIn<AlertingRule> = {
   name: 'burnRate',
   summary:
     'fires when the error budget of a service level objective (SLO) burns too fast over both a long and a short window',
   source: 'Google, "The Site Reliability Workbook", 2018, chapter 5',
   example: '{burnRate: 14.4, longWindow: 1h, shortWindow: 5min}',
+  memory: 0,
   options: {
     burnRate: {
       type: 'number',

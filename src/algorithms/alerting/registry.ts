@@ -1,10 +1,12 @@
 /** The registry of alerting rules, by the option that selects them. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry } from '../../core/add-to-registry.ts';
+import { builtInsByName } from '../../core/parameters.ts';
 import type { AlertingRule } from './alerting.ts';
 import { burnRate } from './burn-rate.ts';
 import { threshold } from './threshold.ts';
 
-const rules = new Map<string, AlertingRule>([threshold, burnRate].map((rule) => [rule.name, rule]));
+const rules = builtInsByName<AlertingRule>([threshold, burnRate]);
 
 export const alertingRules: ReadonlyMap<string, AlertingRule> = rules;
 

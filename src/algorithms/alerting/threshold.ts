@@ -2,7 +2,9 @@
  * A threshold on one metric, such as `errors > 5%`: the most common kind of alert. It is a small subset of Prometheus'
  * expression language.
  */
+
 import { nearestName } from '../../core/nearest-name.ts';
+import type { BuiltIn } from '../../core/parameters.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import { parseQuantity } from '../../core/units/parse-quantity.ts';
 import { type AlertElement, type AlertingRule, WHOLE_SERVICE } from './alerting.ts';
@@ -69,12 +71,13 @@ function comparisonOf(expression: unknown): Comparison {
 const WHOLE: readonly AlertElement[] = [WHOLE_SERVICE];
 const NONE: readonly AlertElement[] = [];
 
-export const threshold: AlertingRule = {
+export const threshold: BuiltIn<AlertingRule> = {
   name: 'expr',
   summary:
     'a threshold on a metric of a service or of each machine; a rate can be computed only if its window contains two scrapes (samples) of the metric',
   source: 'Prometheus 3, alerting rules: expr; promql/functions.go: extrapolatedRate',
   example: '{expr: errors > 5%, for: 10min}',
+  memory: 0,
   options: {
     expr: {
       type: 'text',

@@ -1,13 +1,15 @@
 /**
  * No autoscaling: the number of instances stays fixed. It is the baseline for the cost and availability of the others.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { AutoscalingAlgorithm } from './autoscaler.ts';
 import { decide } from './parts/decide.ts';
 
-export const fixed: AutoscalingAlgorithm = {
+export const fixed: BuiltIn<AutoscalingAlgorithm> = {
   name: 'fixed',
   summary: 'keeps the initial number of instances',
   source: 'a choice: the baseline',
+  memory: 0,
   options: {},
   decides: 'nothing',
   create: (_, bounds) => ({

@@ -7,7 +7,7 @@
  * CPU usage cannot exceed the capacity, so it understates the demand of a service that is overloaded at every daily
  * peak. The request rate does not have that flaw.
  */
-import type { OptionConflict, ParameterValues } from '../../core/parameters.ts';
+import type { BuiltIn, OptionConflict, ParameterValues } from '../../core/parameters.ts';
 import { DAY, MINUTE, type Micros } from '../../core/time.ts';
 import type { AutoscalingAlgorithm, ScalingObservation } from './autoscaler.ts';
 import { decide, say } from './parts/decide.ts';
@@ -59,11 +59,12 @@ const weight = (doc: string, usual: number, swarm: readonly number[]) =>
     swarm,
   }) as const;
 
-export const predictive: AutoscalingAlgorithm = {
+export const predictive: BuiltIn<AutoscalingAlgorithm> = {
   name: 'predictive',
   summary: 'forecasts the load from earlier days or weeks, and starts instances in time to be ready for it',
   source: 'Holt–Winters (Hyndman & Athanasopoulos, §8.3); AWS predictive scaling',
   wakesOnCall: true,
+  memory: { forEver: 'depends on the load of earlier seasons' },
   options: {
     cpu: {
       type: 'share',

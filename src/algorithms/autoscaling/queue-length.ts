@@ -8,16 +8,18 @@
  * scaled down to nothing. The messages of a queue that the pool consumes count too. Calls have no queue outside the
  * servers, so at zero those that have failed count as backlog.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { AutoscalingAlgorithm } from './autoscaler.ts';
-import { behaviourOptions, checkBehaviour, createBehaviour } from './horizontal/behaviour.ts';
+import { behaviourMemory, behaviourOptions, checkBehaviour, createBehaviour } from './horizontal/behaviour.ts';
 import { replicasByShare, thousandths } from './horizontal/replica-calculator.ts';
 import { decide, say } from './parts/decide.ts';
 
-export const queueLength: AutoscalingAlgorithm = {
+export const queueLength: BuiltIn<AutoscalingAlgorithm> = {
   name: 'queue-length',
   summary: 'scales instances in proportion to the backlog, down to zero if there is none and the bounds allow it',
   source: 'KEDA 2, queue scalers over the HorizontalPodAutoscaler of Kubernetes 1.37',
+  memory: (options) => behaviourMemory(options, Number(options.cooldown)),
   options: {
     target: {
       type: 'number',

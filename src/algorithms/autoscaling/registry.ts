@@ -1,5 +1,7 @@
 /** The autoscaling algorithms by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry } from '../../core/add-to-registry.ts';
+import { builtInsByName } from '../../core/parameters.ts';
 import type { AutoscalingAlgorithm } from './autoscaler.ts';
 import { fixed } from './fixed.ts';
 import { horizontal } from './horizontal/horizontal.ts';
@@ -10,12 +12,16 @@ import { stepScaling } from './step-scaling.ts';
 import { targetTracking } from './target-tracking.ts';
 import { vertical } from './vertical.ts';
 
-const algorithms = new Map<string, AutoscalingAlgorithm>(
-  [fixed, horizontal, stepScaling, targetTracking, scheduled, queueLength, predictive, vertical].map((algorithm) => [
-    algorithm.name,
-    algorithm,
-  ]),
-);
+const algorithms = builtInsByName<AutoscalingAlgorithm>([
+  fixed,
+  horizontal,
+  stepScaling,
+  targetTracking,
+  scheduled,
+  queueLength,
+  predictive,
+  vertical,
+]);
 
 export const autoscalingAlgorithms: ReadonlyMap<string, AutoscalingAlgorithm> = algorithms;
 

@@ -3,15 +3,17 @@
  * Scaling"; KEDA's cron scaler). It ignores the load, so it is never late for a predictable load and cannot react to
  * any other.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { AutoscalingAlgorithm } from './autoscaler.ts';
 import { decide } from './parts/decide.ts';
 import { entryAt, parseWeekPlan, parseWeekTime } from './parts/week-plan.ts';
 
-export const scheduled: AutoscalingAlgorithm = {
+export const scheduled: BuiltIn<AutoscalingAlgorithm> = {
   name: 'scheduled',
   summary: 'a number of instances for each time of the day or week',
   source: 'AWS EC2 Auto Scaling, scheduled scaling',
   followsClock: true,
+  memory: { forEver: 'depends on the clock' },
   options: {
     plan: {
       type: 'text',

@@ -6,11 +6,13 @@
  * lately counts against what a higher step adds: 1 of 10 is warming up, the next step says +30 %, so 2 more. Nothing is
  * removed while instances start or warm up.
  */
-import type { OptionConflict, ParameterValues } from '../../core/parameters.ts';
+
+import type { BuiltIn, OptionConflict, ParameterValues } from '../../core/parameters.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { AutoscalingAlgorithm, ObservedInstance } from './autoscaler.ts';
 import { createAlarm } from './parts/alarm.ts';
 import { decide } from './parts/decide.ts';
+import { NEVER_SCALES_IN } from './parts/memory.ts';
 import { inService, LEVEL_EXAMPLES, METRIC_WORDS, METRICS, type Metric, readMetric } from './parts/metric.ts';
 import { adjusted, parseSteps, type StepAdjustment, stepDownFor, stepUpFor } from './parts/step-adjustments.ts';
 
@@ -41,12 +43,14 @@ function stepsOf(options: ParameterValues, option: 'up' | 'down'): readonly Step
   return steps.value;
 }
 
-export const stepScaling: AutoscalingAlgorithm = {
+export const stepScaling: BuiltIn<AutoscalingAlgorithm> = {
   name: 'step-scaling',
   summary:
     'adds or removes a set number or share of instances once a metric has been beyond a threshold for a set time',
   source: 'AWS EC2 Auto Scaling, step scaling policies',
   wakesOnCall: true,
+  memory: ({ down, upAfter, downAfter, warmup, downCooldown }) =>
+    String(down).trim() === '' ? NEVER_SCALES_IN : Math.max(...[upAfter, downAfter, warmup, downCooldown].map(Number)),
   options: {
     metric: {
       type: { oneOf: METRICS },

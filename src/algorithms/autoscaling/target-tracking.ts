@@ -7,11 +7,13 @@
  * change is made; while one of scaling in lasts, nothing is removed, but adding ends it. The service's formulas are not
  * public; this is what its documentation promises.
  */
-import type { ParameterValues } from '../../core/parameters.ts';
+
+import type { BuiltIn, ParameterValues } from '../../core/parameters.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { AutoscalingAlgorithm } from './autoscaler.ts';
 import { type Alarm, createAlarm } from './parts/alarm.ts';
 import { decide, say } from './parts/decide.ts';
+import { NEVER_SCALES_IN } from './parts/memory.ts';
 import { inService, loadTargets, METRIC_WORDS, type Metric, readMetric } from './parts/metric.ts';
 
 interface Policy {
@@ -36,12 +38,14 @@ function policiesOf(options: ParameterValues): Policy[] {
   return policies;
 }
 
-export const targetTracking: AutoscalingAlgorithm = {
+export const targetTracking: BuiltIn<AutoscalingAlgorithm> = {
   name: 'target-tracking',
   summary:
     'keeps a metric at its target; by default scales out after 3 min above it, and scales in after 15 min below it',
   source: 'AWS Application Auto Scaling, target tracking',
   wakesOnCall: true,
+  memory: ({ scaleIn, outAfter, inAfter, outCooldown, inCooldown }) =>
+    scaleIn ? Math.max(...[outAfter, inAfter, outCooldown, inCooldown].map(Number)) : NEVER_SCALES_IN,
   options: {
     cpu: {
       type: 'share',

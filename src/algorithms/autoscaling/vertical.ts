@@ -12,7 +12,7 @@
  * (recommender.go, estimator.go), model/aggregate_container_state.go, pkg/updater/priority. One histogram for all
  * instances. Not here: memory, and so the reaction to running out of it.
  */
-import type { ParameterValues } from '../../core/parameters.ts';
+import type { BuiltIn, ParameterValues } from '../../core/parameters.ts';
 import { DAY, HOUR, MINUTE, type Micros } from '../../core/time.ts';
 import type { AutoscalingAlgorithm, ObservedInstance } from './autoscaler.ts';
 import { decayingHistogram } from './parts/decaying-histogram.ts';
@@ -70,12 +70,13 @@ export function createRecommender(options: ParameterValues): {
   };
 }
 
-export const vertical: AutoscalingAlgorithm = {
+export const vertical: BuiltIn<AutoscalingAlgorithm> = {
   name: 'vertical',
   summary:
     'sets the cores of each instance from a percentile of its recent use; the number of instances stays the same',
   source: 'Kubernetes, VerticalPodAutoscaler 1.5',
   decides: 'size',
+  memory: ({ halfLife, confidenceInterval }) => Math.max(Number(halfLife), Number(confidenceInterval)),
   options: {
     percentile: {
       type: 'share',

@@ -7,15 +7,17 @@
  * Loads are this instance's own in-flight requests, and capacities are proportional to the weights of the available
  * backends. The paper moves balls when the bound falls; here an in-flight request is never moved.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { createInFlight, previousPositions, weightsOf } from './parts/backend-records.ts';
 import { buildRing, type HashRing, ringIndex, virtualNodesOption } from './parts/hash-ring.ts';
 
-export const boundedLoadHash: BalancingAlgorithm = {
+export const boundedLoadHash: BuiltIn<BalancingAlgorithm> = {
   name: 'bounded-load-hash',
   summary: 'consistent hashing on a ring in which no backend gets more than c times the average load',
   source: 'Mirrokni, Thorup & Zadimoghaddam, SODA 2018; HAProxy hash-balance-factor',
   complexity: 'pick O(n + log vn) and 1/(c − 1)² steps on the ring, update O(vn log vn) for v virtual nodes',
+  memory: 0,
   options: {
     balance: {
       type: 'number',

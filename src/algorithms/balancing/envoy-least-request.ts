@@ -5,7 +5,7 @@
  * puts the next one off by (active + 1)^bias / weight.
  */
 import { pow } from '../../core/maths/pow.ts';
-import type { Parameters } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { createInFlight, previousPositions, weightsOf } from './parts/backend-records.ts';
 import { randomAvailable } from './parts/choose-available.ts';
@@ -31,12 +31,13 @@ const options = {
   },
 } satisfies Parameters;
 
-export const envoyLeastRequest: BalancingAlgorithm = {
+export const envoyLeastRequest: BuiltIn<BalancingAlgorithm> = {
   name: 'envoy-least-request',
   summary: 'picks, of two random backends, the one with fewer in-flight requests, if all backends have the same weight',
   source: 'Envoy LEAST_REQUEST',
   complexity: 'pick O(choices), O(n) with unequal weights; update O(n)',
   panicThreshold: 0.5,
+  memory: 0,
   options,
   create(environment, { choices, bias }) {
     const flight = createInFlight();

@@ -7,6 +7,7 @@
  * No backend falls below `floor` of the average, so that recovery is noticed. It reacts within a slice of the window
  * and not to queues: a burst is spread by the weights of a while ago.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { aliasTable } from './parts/alias-table.ts';
@@ -14,11 +15,12 @@ import { previousPositions, weightsOf } from './parts/backend-records.ts';
 import { weightedAvailable } from './parts/choose-available.ts';
 import { createResponseWindow } from './parts/response-window.ts';
 
-export const historyWeighted: BalancingAlgorithm = {
+export const historyWeighted: BuiltIn<BalancingAlgorithm> = {
   name: 'history-weighted',
   summary: 'picks a random backend, weighted by its recent latencies and failures',
   source: 'Netflix Ribbon, WeightedResponseTimeRule; gRPC gRFC A58',
   complexity: 'pick O(1), plus O(n) ten times per window to recompute the weights; update O(n)',
+  memory: ({ window }) => Number(window),
   options: {
     window: {
       type: 'duration',

@@ -6,15 +6,17 @@
  * Which instance an idle backend reports to is the host's choice (the paper's secondary balancing). A backend leaves the
  * queue when this instance sends it a request, whichever way it was chosen; that others keep it busy is not known.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { randomAvailable } from './parts/choose-available.ts';
 import { createIdleQueue } from './parts/idle-queue.ts';
 
-export const joinIdleQueue: BalancingAlgorithm = {
+export const joinIdleQueue: BuiltIn<BalancingAlgorithm> = {
   name: 'join-idle-queue',
   summary: 'picks the backend that has been longest on the list of idle backends, or a random one if the list is empty',
   source: 'Lu et al., Performance Evaluation 68 (2011)',
   complexity: 'pick O(1), O(n) when it must skip unavailable backends; update O(n)',
+  memory: 0,
   options: {},
   ignoresWeights: () => true,
   create(environment) {

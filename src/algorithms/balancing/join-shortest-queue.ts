@@ -4,15 +4,17 @@
  * 1977). It knows them as of the last poll: with old news all instances crowd onto the same backend (Mitzenmacher, "How
  * useful is old information?", IEEE TPDS 11, 2000). Weights do not count.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { createInFlight, loadBy, loadOption, previousPositions } from './parts/backend-records.ts';
 import { leastLoaded } from './parts/choose-available.ts';
 
-export const joinShortestQueue: BalancingAlgorithm = {
+export const joinShortestQueue: BuiltIn<BalancingAlgorithm> = {
   name: 'join-shortest-queue',
   summary: 'picks the backend with the shortest queue',
   source: 'Winston, J. Appl. Prob. 14 (1977)',
   complexity: 'pick O(n), update O(n)',
+  memory: 0,
   options: { load: loadOption('reported', 'Winston 1977: the length of the queue') },
   ignoresWeights: () => true,
   create(environment, { load: option }) {

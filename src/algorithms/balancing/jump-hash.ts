@@ -7,16 +7,19 @@
  * The paper has no unavailable buckets. Here the key is rehashed, up to once per backend, so that the keys of an
  * unavailable backend spread over all others. After that, the next available backend in the list is taken.
  */
+
 import { mix32 } from '../../core/hash.ts';
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { BalancingAlgorithm } from './balancer.ts';
 import { anyAvailable } from './parts/choose-available.ts';
 import { jumpBucket } from './parts/jump-bucket.ts';
 
-export const jumpHash: BalancingAlgorithm = {
+export const jumpHash: BuiltIn<BalancingAlgorithm> = {
   name: 'jump-hash',
   summary: 'consistent hashing to numbered backends without a table',
   source: 'Lamping & Veach, arXiv:1406.2294 (2014); Guava Hashing.consistentHash',
   complexity: 'pick O(log n), update O(1)',
+  memory: 0,
   options: {},
   ignoresWeights: () => true,
   hashesKey: true,

@@ -3,15 +3,17 @@
  * smooth weighted round robin, as in nginx (ngx_http_upstream_least_conn_module.c), so weights still count at low load.
  * Requests from other instances are unknown: with many instances of few requests each, this is close to round robin.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, createInFlight, previousPositions, weightsOf } from './parts/backend-records.ts';
 import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 
-export const leastConnections: BalancingAlgorithm = {
+export const leastConnections: BuiltIn<BalancingAlgorithm> = {
   name: 'least-connections',
   summary: 'picks the backend with the fewest in-flight requests from this balancer, relative to its weight',
   source: 'nginx least_conn, HAProxy leastconn',
   complexity: 'pick O(n), update O(n)',
+  memory: 0,
   options: {},
   create(environment) {
     const flight = createInFlight();

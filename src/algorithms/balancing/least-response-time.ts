@@ -5,15 +5,17 @@
  *
  * A backend that has not answered yet is tried with one request at a time.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, createInFlight, LATENCY_PENALTY, previousPositions, weightsOf } from './parts/backend-records.ts';
 import { leastLoaded } from './parts/choose-available.ts';
 
-export const leastResponseTime: BalancingAlgorithm = {
+export const leastResponseTime: BuiltIn<BalancingAlgorithm> = {
   name: 'least-response-time',
   summary: 'picks the backend with the lowest product of mean latency and in-flight requests',
   source: 'NGINX Plus least_time, NetScaler least response time',
   complexity: 'pick O(n), update O(n)',
+  memory: 0,
   options: {
     smoothing: {
       type: 'share',

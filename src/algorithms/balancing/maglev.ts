@@ -5,16 +5,19 @@
  * A backend that may not be used keeps its places, and a key that meets one takes the next available in the table: no
  * other key moves.
  */
+
 import { mix32 } from '../../core/hash.ts';
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { BalancingAlgorithm } from './balancer.ts';
 import { anyAvailable } from './parts/choose-available.ts';
 import { maglevTable, nextPrime } from './parts/maglev-table.ts';
 
-export const maglev: BalancingAlgorithm = {
+export const maglev: BuiltIn<BalancingAlgorithm> = {
   name: 'maglev',
   summary: 'consistent hashing with a lookup table that gives the backends equal shares',
   source: 'Eisenbud et al., NSDI 2016; Envoy MAGLEV (weights)',
   complexity: 'pick O(1), update O(m log m) for a table of m entries',
+  memory: 0,
   options: {
     tableSize: {
       type: 'integer',

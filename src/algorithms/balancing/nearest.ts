@@ -5,17 +5,18 @@
  * By zone, the instance's own zone is a site of its own, as with Kubernetes' `trafficDistribution` and Istio's locality failover.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { defaultValues } from '../../core/parameters.ts';
+import { type BuiltIn, defaultValues } from '../../core/parameters.ts';
 import type { BalancerEnvironment, BalancingAlgorithm } from './balancer.ts';
 import { createZoneView, type ZoneView } from './parts/zones.ts';
 
 /** `inner`: the algorithms that may choose within a site, by name. */
-export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
+export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn<BalancingAlgorithm> => ({
   name: 'nearest',
   summary: 'picks a backend in the nearest region or zone that has a healthy one, as with GeoDNS or anycast',
   source: 'Amazon Route 53, latency-based routing; Kubernetes, trafficDistribution',
   complexity: 'pick O(n), update O(n log n), each plus the cost of the algorithm that the parameter `over` names',
   choosesSite: true,
+  memory: 0,
   options: {
     over: {
       get type() {

@@ -7,17 +7,20 @@
  * As in Finagle, asking for a load counts as a sample of 0, which lets the cost of a backend that is avoided fade until
  * it is tried again; and failures count with their latency like answers.
  */
+
 import { exp } from '../../core/maths/exp.ts';
+import type { BuiltIn } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, createInFlight, LATENCY_PENALTY, previousPositions } from './parts/backend-records.ts';
 import { leastOfSample, randomAvailable, sampleOf } from './parts/choose-available.ts';
 
-export const peakEwma: BalancingAlgorithm = {
+export const peakEwma: BuiltIn<BalancingAlgorithm> = {
   name: 'peak-ewma',
   summary: 'picks, of two random backends, the one with the lower product of average latency and in-flight requests',
   source: 'Finagle, PeakEwma.scala; Linkerd',
   complexity: 'pick O(d), update O(n)',
+  memory: ({ decay }) => Number(decay),
   options: {
     d: {
       type: 'integer',

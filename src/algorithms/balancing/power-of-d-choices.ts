@@ -7,7 +7,7 @@
  * With unequal weights, candidates are drawn by weight and loads are compared for their weight (nginx, `random two
  * least_conn`). Candidates are distinct.
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { aliasTable } from './parts/alias-table.ts';
 import { createInFlight, loadBy, loadOption, previousPositions, weightsOf } from './parts/backend-records.ts';
@@ -26,11 +26,12 @@ const options = {
   load: loadOption('in-flight', 'Envoy API v3, LEAST_REQUEST: active requests'),
 } satisfies Parameters;
 
-export const powerOfDChoices: BalancingAlgorithm = {
+export const powerOfDChoices: BuiltIn<BalancingAlgorithm> = {
   name: 'power-of-d-choices',
   summary: 'picks the least loaded of d random backends',
   source: 'Mitzenmacher, IEEE TPDS 12 (2001); Envoy LEAST_REQUEST, nginx random two',
   complexity: 'pick O(d), update O(n)',
+  memory: 0,
   options,
   create(environment, { d, load: option }) {
     const flight = createInFlight();

@@ -1,12 +1,14 @@
 /** The power of d choices with d = 2, under its common name. */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { BalancingAlgorithm } from './balancer.ts';
 import { powerOfDChoices } from './power-of-d-choices.ts';
 
-export const powerOfTwo: BalancingAlgorithm = {
+export const powerOfTwo: BuiltIn<BalancingAlgorithm> = {
   name: 'power-of-two',
   summary: 'picks the less loaded of two random backends',
   source: powerOfDChoices.source,
   complexity: 'pick O(1), update O(n)',
+  memory: 0,
   options: { load: powerOfDChoices.options.load },
   create: (environment, options) => powerOfDChoices.create(environment, { ...options, d: 2 }),
 };

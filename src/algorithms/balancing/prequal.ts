@@ -7,7 +7,7 @@
  * The pool keeps one answer per backend. Synchronous probing, probing while idle and the avoidance of backends that fail fast are not
  * modelled.
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Backend, Balancer, BalancerEnvironment, BalancingAlgorithm, LoadReport } from './balancer.ts';
 import { previousPositions } from './parts/backend-records.ts';
@@ -164,11 +164,12 @@ class Prequal implements Balancer {
   }
 }
 
-export const prequal: BalancingAlgorithm = {
+export const prequal: BuiltIn<BalancingAlgorithm> = {
   name: 'prequal',
   summary: 'probes random backends, and picks the fastest of those that report few requests in flight',
   source,
   complexity: 'pick O(m log m) for a pool of m answers, update O(n)',
+  memory: 0,
   options,
   sendsProbes: true,
   ignoresWeights: () => true,

@@ -3,14 +3,16 @@
  * is exponential. It is the baseline for all other balancers. Weights are ignored. After an unavailable backend, it
  * draws again.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { BalancingAlgorithm } from './balancer.ts';
 import { randomAvailable } from './parts/choose-available.ts';
 
-export const random: BalancingAlgorithm = {
+export const random: BuiltIn<BalancingAlgorithm> = {
   name: 'random',
   summary: 'picks a backend uniformly at random',
   source: 'Mitzenmacher & Upfal, Probability and Computing (2005), ch. 5; Envoy RANDOM',
   complexity: 'pick O(1), update O(1)',
+  memory: 0,
   options: {},
   ignoresWeights: () => true,
   create(environment) {

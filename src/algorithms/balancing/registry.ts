@@ -2,6 +2,7 @@
 
 import { addToRegistry } from '../../core/add-to-registry.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
+import { type BuiltIn, builtInsByName } from '../../core/parameters.ts';
 import type { BalancingAlgorithm } from './balancer.ts';
 import { boundedLoadHash } from './bounded-load-hash.ts';
 import { envoyLeastRequest } from './envoy-least-request.ts';
@@ -27,11 +28,8 @@ import { threshold } from './threshold.ts';
 import { weightedRandom } from './weighted-random.ts';
 import { zoneAware } from './zone-aware.ts';
 
-const byName = (algorithms: readonly BalancingAlgorithm[]): Map<string, BalancingAlgorithm> =>
-  new Map(algorithms.map((algorithm) => [algorithm.name, algorithm]));
-
 /** From the plainest to the ones that know most; then by hash of the key. */
-const plain: readonly BalancingAlgorithm[] = [
+const plain: readonly BuiltIn<BalancingAlgorithm>[] = [
   random,
   roundRobin,
   smoothWeightedRoundRobin,
@@ -54,9 +52,14 @@ const plain: readonly BalancingAlgorithm[] = [
   boundedLoadHash,
 ];
 /** The algorithms that another one can wrap. */
-const withinZones = byName(plain);
-const withinSessions = byName([...plain, zoneAware(withinZones)]);
-const algorithms = byName([...withinSessions.values(), stickySessions(withinSessions), nearest(withinZones)]);
+const withinZones = builtInsByName<BalancingAlgorithm>(plain);
+const withZones = [...plain, zoneAware(withinZones)];
+const withinSessions = builtInsByName<BalancingAlgorithm>(withZones);
+const algorithms = builtInsByName<BalancingAlgorithm>([
+  ...withZones,
+  stickySessions(withinSessions),
+  nearest(withinZones),
+]);
 
 export const balancingAlgorithms: ReadonlyMap<string, BalancingAlgorithm> = algorithms;
 

@@ -6,19 +6,22 @@
  * With unequal weights the score is weight / −ln u for the hash as a uniform u, which makes shares proportional to
  * weights (the logarithmic method: Schindelhauer & Schomaker, "Weighted distributed hash tables", SPAA 2005).
  */
+
 import { mix32 } from '../../core/hash.ts';
 import { ln } from '../../core/maths/ln.ts';
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { weightsOf } from './parts/backend-records.ts';
 import { hashNames, hashWith } from './parts/name-hashes.ts';
 
 const TWO_TO_MINUS_32 = 2.3283064365386963e-10;
 
-export const rendezvous: BalancingAlgorithm = {
+export const rendezvous: BuiltIn<BalancingAlgorithm> = {
   name: 'rendezvous',
   summary: 'highest random weight hashing: picks the backend with the highest weighted hash of backend and key',
   source: 'Thaler & Ravishankar, IEEE/ACM ToN 6 (1998); Schindelhauer & Schomaker, SPAA 2005',
   complexity: 'pick O(n), update O(n)',
+  memory: 0,
   options: {},
   hashesKey: true,
   create(environment) {

@@ -3,15 +3,17 @@
  * that shares are even (to about 1/√points). When a backend leaves or is unavailable, only its keys move. They go to
  * the owners of the following points, which spreads them over all backends.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { BalancingAlgorithm } from './balancer.ts';
 import { anyAvailable } from './parts/choose-available.ts';
 import { buildRing, type HashRing, ringIndex, virtualNodesOption } from './parts/hash-ring.ts';
 
-export const ringHash: BalancingAlgorithm = {
+export const ringHash: BuiltIn<BalancingAlgorithm> = {
   name: 'ring-hash',
   summary: 'consistent hashing on a ring with virtual nodes',
   source: 'Karger et al., STOC 1997; ketama; Envoy RING_HASH',
   complexity: 'pick O(log vn), update O(vn log vn) for v virtual nodes',
+  memory: 0,
   options: { virtualNodes: virtualNodesOption },
   hashesKey: true,
   create(environment, { virtualNodes }) {

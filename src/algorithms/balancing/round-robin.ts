@@ -6,6 +6,7 @@
  * With unequal weights a round is as long as their sum, and each backend's turns are spread over it
  * (`parts/smooth-pick.ts`), as in nginx and Envoy.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, previousPositions, weightsOf } from './parts/backend-records.ts';
 import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
@@ -13,11 +14,12 @@ import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 /** One function for all instances, so that it stays in the CPU caches. */
 const ignore = (): void => {};
 
-export const roundRobin: BalancingAlgorithm = {
+export const roundRobin: BuiltIn<BalancingAlgorithm> = {
   name: 'round-robin',
   summary: 'picks the backends in turn, in proportion to their weights',
   source: 'nginx, Envoy ROUND_ROBIN, gRPC round_robin',
   complexity: 'pick O(1), O(n) with unequal weights or when it must skip unavailable backends; update O(n)',
+  memory: 0,
   options: {
     start: {
       type: { oneOf: ['random', 'first'] },

@@ -6,15 +6,17 @@
  * nginx also leaves a backend out for `fail_timeout` once it has failed `max_fails` times; here that is up to the outlier
  * ejection of the host, which `available` tells of.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, previousPositions, weightsOf } from './parts/backend-records.ts';
 import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 
-export const smoothWeightedRoundRobin: BalancingAlgorithm = {
+export const smoothWeightedRoundRobin: BuiltIn<BalancingAlgorithm> = {
   name: 'smooth-weighted-round-robin',
   summary: "weighted round robin that spreads each backend's turns as evenly as possible",
   source: 'nginx, ngx_http_upstream_round_robin.c',
   complexity: 'pick O(n), update O(n)',
+  memory: 0,
   options: {
     maxFails: {
       type: 'integer',

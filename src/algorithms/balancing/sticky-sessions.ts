@@ -6,20 +6,21 @@
  * Bindings are this instance's own, as in a proxy that learns them; with a cookie that names the backend, all instances
  * would share them.
  */
-import { defaultValues } from '../../core/parameters.ts';
+import { type BuiltIn, defaultValues } from '../../core/parameters.ts';
 import { MINUTE } from '../../core/time.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { previousPositions } from './parts/backend-records.ts';
 import { createSessionTable } from './parts/session-table.ts';
 
 /** `inner`: the algorithms that may choose for new sessions, by name. It includes `round-robin`, and may grow later. */
-export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
+export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn<BalancingAlgorithm> => ({
   name: 'sticky-sessions',
   summary: 'sends each session to the backend that served it before',
   source: 'NGINX Plus sticky learn, HAProxy stick-table',
   complexity:
     'pick O(1) for a known session, else the cost of the algorithm that the parameter `over` names; update O(n + sessions)',
   keepsSessions: true,
+  memory: ({ expiry }) => Number(expiry),
   options: {
     over: {
       get type() {

@@ -4,15 +4,17 @@
  * another, up to a limit. Very little is asked, and most of the gain is there. Their tasks stay where they arrived when
  * all probes fail; here the last one probed gets the request. Weights do not count.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { createInFlight, loadBy, loadOption, previousPositions } from './parts/backend-records.ts';
 import { randomAvailable } from './parts/choose-available.ts';
 
-export const threshold: BalancingAlgorithm = {
+export const threshold: BuiltIn<BalancingAlgorithm> = {
   name: 'threshold',
   summary: "picks a random backend, and picks again if the request would take that backend's load above the threshold",
   source: 'Eager, Lazowska & Zahorjan, IEEE TSE 12 (1986)',
   complexity: 'pick O(probes), update O(n)',
+  memory: 0,
   options: {
     threshold: {
       type: 'integer',

@@ -8,18 +8,19 @@
  * algorithm runs with its own defaults.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { defaultValues } from '../../core/parameters.ts';
+import { type BuiltIn, defaultValues } from '../../core/parameters.ts';
 import type { Balancer, BalancerEnvironment, BalancingAlgorithm } from './balancer.ts';
 import { weightsOf } from './parts/backend-records.ts';
 import { chooseZone, createZoneView, type ZoneView } from './parts/zones.ts';
 
 /** `inner`: the algorithms that may choose within a zone, by name. It includes `round-robin`, and may grow later. */
-export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
+export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn<BalancingAlgorithm> => ({
   name: 'zone-aware',
   summary: "keeps requests in the caller's zone, as far as that does not load its backends more than the others",
   source: 'Envoy, zone aware routing',
   panicThreshold: 0.5,
   complexity: 'pick O(n), update O(n), each plus the cost of the algorithm that the parameter `over` names',
+  memory: 0,
   options: {
     over: {
       get type() {

@@ -3,8 +3,10 @@
  * fails, so few copysets make a loss rare, and large when it happens. Each of ⌈S / (width − 1)⌉ permutations of the servers is cut
  * into copysets, where the scatter width S is the number of servers that share blocks with one server.
  */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { mix32 } from '../../core/hash.ts';
+import type { BuiltIn } from '../../core/parameters.ts';
 import { type RandomStream, randomInteger } from '../../core/random/random-stream.ts';
 import { type BlockLayout, type BlockPlacement, drawServer } from './block-placement.ts';
 
@@ -83,10 +85,11 @@ function substitute({ servers }: BlockLayout, holders: readonly number[], isElig
   return sameRack;
 }
 
-export const copysets: BlockPlacement = {
+export const copysets: BuiltIn<BlockPlacement> = {
   name: 'copysets',
   summary: 'keeps each block within one of a few fixed sets of servers, which span zones and racks',
   source: 'Cidon et al., "Copysets", USENIX ATC 2013',
+  memory: 0,
   options: {
     scatterWidth: {
       type: 'integer',

@@ -1,4 +1,5 @@
 /** Spreads the fragments of a block as evenly as possible over zones, and then over racks. It chooses at random among equal servers. */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { type BlockLayout, type BlockPlacement, drawServer } from './block-placement.ts';
 
 /** Numbers the distinct names from 0. */
@@ -25,10 +26,11 @@ function createCrowding({ servers, width }: BlockLayout) {
   };
 }
 
-export const rackAware: BlockPlacement = {
+export const rackAware: BuiltIn<BlockPlacement> = {
   name: 'rack-aware',
   summary: 'spreads the fragments of a block evenly over zones, then over racks, and otherwise at random',
   source: 'Ghemawat et al., "The Google File System", SOSP 2003',
+  memory: 0,
   options: {},
   create(layout) {
     const count = layout.servers.length;

@@ -1,10 +1,12 @@
 /** Random placement, which ignores racks. Nearly every set of servers shares a block, so any large failure loses some data. */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { type BlockPlacement, drawServer } from './block-placement.ts';
 
-export const randomPlacement: BlockPlacement = {
+export const randomPlacement: BuiltIn<BlockPlacement> = {
   name: 'random',
   summary: 'every fragment goes to a random server, regardless of racks',
   source: 'Cidon et al., "Copysets", USENIX ATC 2013 (random replication)',
+  memory: 0,
   options: {
     scatterWidth: {
       type: 'integer',

@@ -1,12 +1,14 @@
 /** The block placement policies by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry } from '../../core/add-to-registry.ts';
+import { builtInsByName } from '../../core/parameters.ts';
 import type { BlockPlacement } from './block-placement.ts';
 import { copysets } from './copysets.ts';
 import { rackAware } from './rack-aware.ts';
 import { randomPlacement } from './random.ts';
 import { twoRacks } from './two-racks.ts';
 
-const policies = new Map([rackAware, randomPlacement, copysets, twoRacks].map((policy) => [policy.name, policy]));
+const policies = builtInsByName<BlockPlacement>([rackAware, randomPlacement, copysets, twoRacks]);
 
 export const blockPlacements: ReadonlyMap<string, BlockPlacement> = policies;
 

@@ -2,14 +2,16 @@
  * The default placement of HDFS: one replica in one rack, and two in another. It ignores zones. The writer is taken to be outside the
  * cluster, so the first server is a random one. HDFS itself places erasure-coded blocks as `rack-aware` does.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { type BlockPlacement, drawServer } from './block-placement.ts';
 
 type Preference = (server: number) => boolean;
 
-export const twoRacks: BlockPlacement = {
+export const twoRacks: BuiltIn<BlockPlacement> = {
   name: 'two-racks',
   summary: 'one replica in one rack and two in another, whatever their zones; further ones at random',
   source: 'Apache Hadoop, BlockPlacementPolicyDefault.java',
+  memory: 0,
   options: {},
   create({ servers, width }) {
     const racksOf = (holders: readonly number[]): number => new Set(holders.map((each) => servers[each].rack)).size;

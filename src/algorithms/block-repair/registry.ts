@@ -1,10 +1,12 @@
 /** The block repair policies by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry } from '../../core/add-to-registry.ts';
+import { builtInsByName } from '../../core/parameters.ts';
 import type { BlockRepair } from './block-repair.ts';
 import { mostUrgentFirst } from './most-urgent-first.ts';
 import { oldestFirst } from './oldest-first.ts';
 
-const policies = new Map([mostUrgentFirst, oldestFirst].map((policy) => [policy.name, policy]));
+const policies = builtInsByName<BlockRepair>([mostUrgentFirst, oldestFirst]);
 
 export const blockRepairs: ReadonlyMap<string, BlockRepair> = policies;
 

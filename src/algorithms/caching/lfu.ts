@@ -1,13 +1,16 @@
 /** Least frequently used, counted while a key is cached. Counts never decay, so keys that were once popular stay. */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { CachePolicy } from './cache-policy.ts';
 import { EntryLinks, EntryQueue } from './parts/entry-queue.ts';
 import { EntryValues } from './parts/entry-values.ts';
 
-export const lfu: CachePolicy = {
+export const lfu: BuiltIn<CachePolicy> = {
   name: 'lfu',
   summary: 'evicts the entry with the fewest hits, and among those the least recently used',
   source: 'Shah, Mitra & Matani, "An O(1) algorithm for implementing the LFU cache eviction scheme", 2010',
+  memory: 0,
   options: {},
   create() {
     const links = new EntryLinks();

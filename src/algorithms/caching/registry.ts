@@ -1,5 +1,7 @@
 /** The eviction policies of caches by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry } from '../../core/add-to-registry.ts';
+import { builtInsByName } from '../../core/parameters.ts';
 import type { CachePolicy } from './cache-policy.ts';
 import { clock } from './clock.ts';
 import { fifo } from './fifo.ts';
@@ -9,7 +11,7 @@ import { s3Fifo } from './s3-fifo.ts';
 import { sieve } from './sieve.ts';
 import { wTinylfu } from './w-tinylfu.ts';
 
-const policies = new Map([fifo, lru, clock, lfu, sieve, s3Fifo, wTinylfu].map((policy) => [policy.name, policy]));
+const policies = builtInsByName<CachePolicy>([fifo, lru, clock, lfu, sieve, s3Fifo, wTinylfu]);
 
 export const cachePolicies: ReadonlyMap<string, CachePolicy> = policies;
 

@@ -3,6 +3,7 @@
  * reinserts an entry once for each of up to three hits. A ghost queue remembers the keys that left the small queue, and such a key goes
  * straight to the main queue when it returns.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { CachePolicy } from './cache-policy.ts';
 import { EntryQueue, NO_ENTRY } from './parts/entry-queue.ts';
 import { EntryValues } from './parts/entry-values.ts';
@@ -13,10 +14,11 @@ const SMALL = 0;
 const MAIN = 1;
 const HITS_MAX = 3;
 
-export const s3Fifo: CachePolicy = {
+export const s3Fifo: BuiltIn<CachePolicy> = {
   name: 's3-fifo',
   summary: 'a small FIFO queue filters out keys that are used once, before a main FIFO queue with reinsertion',
   source: 'Yang et al., "FIFO queues are all you need for cache eviction", SOSP 2023',
+  memory: 0,
   options: {
     small: {
       type: 'share',

@@ -2,15 +2,17 @@
  * SIEVE: a hand moves from the oldest entry to the newest, clears the visited bits, and evicts the first entry without one. Unlike in
  * CLOCK, the survivors keep their places, so new entries that are never hit leave quickly.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { CachePolicy } from './cache-policy.ts';
 import { EntryQueue, NO_ENTRY } from './parts/entry-queue.ts';
 import { EntryValues } from './parts/entry-values.ts';
 
-export const sieve: CachePolicy = {
+export const sieve: BuiltIn<CachePolicy> = {
   name: 'sieve',
   summary:
     'a pointer sweeps over the entries from old to new, and evicts the first that has had no hit since the last sweep; the others keep their places',
   source: 'Zhang et al., "SIEVE is simpler than LRU", NSDI 2024',
+  memory: 0,
   options: {},
   create() {
     const queue = new EntryQueue();

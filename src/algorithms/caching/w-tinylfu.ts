@@ -2,6 +2,7 @@
  * W-TinyLFU: new keys enter a small LRU window. A key that leaves the window replaces the victim of the main cache only if a frequency
  * sketch says that it is requested more often. The main cache is a segmented LRU. The window has a fixed size, and there is no doorkeeper.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { CachePolicy } from './cache-policy.ts';
 import { NO_ENTRY } from './parts/entry-queue.ts';
 import { FrequencySketch } from './parts/frequency-sketch.ts';
@@ -13,11 +14,12 @@ const PROTECTED = 2;
 /** The protected segment's share of the main cache. */
 const PROTECTED_SHARE = 0.8;
 
-export const wTinylfu: CachePolicy = {
+export const wTinylfu: BuiltIn<CachePolicy> = {
   name: 'w-tinylfu',
   summary:
     'a small LRU window before a segmented LRU, which admits a key only if it is more popular than the key that would be evicted for it',
   source: 'Einziger, Friedman & Manes, "TinyLFU: a highly efficient cache admission policy", ACM ToS 2017',
+  memory: 0,
   options: {
     window: {
       type: 'share',

@@ -1,12 +1,12 @@
 /** The client libraries of replicated stores by name. Plug-ins add theirs before a scenario is read. */
 import { addToRegistry } from '../../core/add-to-registry.ts';
-import { type AlgorithmChoice, defaultValues } from '../../core/parameters.ts';
+import { type AlgorithmChoice, builtInsByName, defaultValues } from '../../core/parameters.ts';
 import type { Environment, Message } from '../environment.ts';
 import { createClientIdentities } from './client-identity.ts';
 import type { ClientLibrary, ClientObserver, ClientPlan, StoreClient } from './client-library.ts';
 import { sessionClient } from './session-client.ts';
 
-const libraries = new Map<string, ClientLibrary>([[sessionClient.name, sessionClient]]);
+const libraries = builtInsByName<ClientLibrary>([sessionClient]);
 
 export const clientLibraries: ReadonlyMap<string, ClientLibrary> = libraries;
 

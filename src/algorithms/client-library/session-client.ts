@@ -16,6 +16,7 @@
  * That rests on the stream to the replica, which delivers a request at most once.
  */
 
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, ProcessId } from '../environment.ts';
 import { createRetryBudget, deposit } from '../retry/budgets.ts';
@@ -388,11 +389,12 @@ function historyValue({ op, value = null, expected = null }: KeyValueCommand): V
   return op === 'cas' ? [expected, value] : value;
 }
 
-export const sessionClient: ClientLibrary = {
+export const sessionClient: BuiltIn<ClientLibrary> = {
   name: 'session-client',
   summary:
     'sends requests to the leader, follows redirects, and retries writes within a session so that each is applied once',
   source: 'Ongaro 2014, §6.2 and §6.3',
+  memory: 0,
   options: {},
   create: createSessionClient,
 };

@@ -1,13 +1,13 @@
 /** The consensus protocols by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry, whileInRegistry } from '../../core/add-to-registry.ts';
+import { builtInsByName } from '../../core/parameters.ts';
 import type { ConsensusProtocol } from './consensus.ts';
 import { multiPaxos } from './multi-paxos/multi-paxos.ts';
 import { raft } from './raft/raft.ts';
 import { raft2 } from './raft-2/raft-2.ts';
 
-const protocols = new Map<string, ConsensusProtocol>(
-  [raft, raft2, multiPaxos].map((protocol) => [protocol.name, protocol]),
-);
+const protocols = builtInsByName<ConsensusProtocol>([raft, raft2, multiPaxos]);
 
 export const consensusProtocols: ReadonlyMap<string, ConsensusProtocol> = protocols;
 

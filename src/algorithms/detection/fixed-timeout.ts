@@ -5,7 +5,7 @@
  * Source: replica sets of MongoDB, whose defaults it has. Like them it acts on its own silence too: a member that was paused
  * for longer than the timeout accuses all others.
  */
-import type { Parameters, ValuesOf } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters, ValuesOf } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import type { DetectionAlgorithm } from './detector.ts';
 import { createHeartbeats } from './parts/heartbeats.ts';
@@ -31,10 +31,11 @@ const options = {
 
 type Options = ValuesOf<typeof options>;
 
-export const fixedTimeout: DetectionAlgorithm = {
+export const fixedTimeout: BuiltIn<DetectionAlgorithm> = {
   name: 'fixed-timeout',
   summary: 'heartbeats with one fixed timeout for all members',
   source: 'MongoDB, replica sets',
+  memory: 0,
   options,
   pairwise: true,
   rhythm: (values) => (values as Options).heartbeatInterval,

@@ -1,13 +1,15 @@
 /** The failure detectors by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry, whileInRegistry } from '../../core/add-to-registry.ts';
+import { type BuiltIn, builtInsByName } from '../../core/parameters.ts';
 import type { DetectionAlgorithm } from './detector.ts';
 import { fixedTimeout } from './fixed-timeout.ts';
 import { lifeguard } from './lifeguard.ts';
 import { phiAccrual } from './phi-accrual/phi-accrual.ts';
 import { swim } from './swim/swim.ts';
 
-const builtIn: readonly DetectionAlgorithm[] = [fixedTimeout, phiAccrual, swim, lifeguard];
-const algorithms = new Map(builtIn.map((algorithm) => [algorithm.name, algorithm]));
+const builtIn: readonly BuiltIn<DetectionAlgorithm>[] = [fixedTimeout, phiAccrual, swim, lifeguard];
+const algorithms = builtInsByName<DetectionAlgorithm>(builtIn);
 
 export const detectionAlgorithms: ReadonlyMap<string, DetectionAlgorithm> = algorithms;
 

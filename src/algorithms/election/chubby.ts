@@ -9,7 +9,7 @@
  * released in the normal way is free at once, so a worker that is stopped closes its session. That rule of §2.4 was checked
  * against quotations of the paper, not against the paper itself.
  */
-import type { Parameters, ValuesOf } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters, ValuesOf } from '../../core/parameters.ts';
 import { MINUTE, SECOND } from '../../core/time.ts';
 import type { Candidate, CandidateEnvironment, ElectionRecipe } from './election.ts';
 import { createSession } from './parts/session.ts';
@@ -107,11 +107,12 @@ function createCandidate(environment: CandidateEnvironment, { lease, grace, lock
   };
 }
 
-export const chubby: ElectionRecipe = {
+export const chubby: BuiltIn<ElectionRecipe> = {
   name: 'chubby',
   summary:
     'the leader holds a lock through its session. The lock is free at once after a clean shutdown, but after a crash it stays unavailable for the time in the option lockDelay. A simulated shutdown takes no time, so the simulator has another machine release the lock for the worker that is shut down',
   source: 'Burrows, Chubby (OSDI 2006), §2.4 and §2.8',
+  memory: 0,
   options,
   sessions: true,
   guarantees(values) {

@@ -11,7 +11,7 @@
  * its own. The fencing token is the record's count of transitions. A candidate that has lost the lease starts over at once;
  * most programs exit, and are started anew.
  */
-import type { Parameters, ValuesOf } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters, ValuesOf } from '../../core/parameters.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Scalar } from '../state-machine/key-value-command.ts';
 import type { Candidate, CandidateEnvironment, ElectionRecipe } from './election.ts';
@@ -188,11 +188,12 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
   };
 }
 
-export const clientGo: ElectionRecipe = {
+export const clientGo: BuiltIn<ElectionRecipe> = {
   name: 'client-go',
   summary:
     'a lease that its holder renews by compare-and-set, and that candidates take over once it is no longer renewed',
   source: 'Kubernetes, client-go: tools/leaderelection',
+  memory: 0,
   options,
   check(values) {
     const { leaseDuration, renewDeadline, retryPeriod, jitter } = values as Options;

@@ -1,12 +1,14 @@
 /** The election recipes by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry, whileInRegistry } from '../../core/add-to-registry.ts';
+import { type BuiltIn, builtInsByName } from '../../core/parameters.ts';
 import { chubby } from './chubby.ts';
 import { clientGo } from './client-go.ts';
 import type { ElectionRecipe } from './election.ts';
 import { zookeeper } from './zookeeper.ts';
 
-const builtIn: readonly ElectionRecipe[] = [clientGo, zookeeper, chubby];
-const recipes = new Map(builtIn.map((recipe) => [recipe.name, recipe]));
+const builtIn: readonly BuiltIn<ElectionRecipe>[] = [clientGo, zookeeper, chubby];
+const recipes = builtInsByName<ElectionRecipe>(builtIn);
 
 export const electionRecipes: ReadonlyMap<string, ElectionRecipe> = recipes;
 

@@ -7,7 +7,7 @@
  * Curator's leader latch does. The fencing token is the number of its node. A worker that is stopped closes its session,
  * which removes its node at once (apache/zookeeper, ZooKeeper.java: the Javadoc of `close`).
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import type { Candidate, CandidateEnvironment, ElectionRecipe } from './election.ts';
 import { createSession } from './parts/session.ts';
@@ -85,12 +85,13 @@ function createCandidate(environment: CandidateEnvironment, sessionTimeout: numb
   };
 }
 
-export const zookeeper: ElectionRecipe = {
+export const zookeeper: BuiltIn<ElectionRecipe> = {
   name: 'zookeeper',
   summary:
     'ephemeral sequential nodes: the owner of the first one leads, and each candidate watches its predecessor. ' +
     'A simulated shutdown takes no time, so the simulator has another machine close the session of a worker that is shut down',
   source: 'Apache ZooKeeper, recipes: Leader Election',
+  memory: 0,
   options,
   sessions: true,
   guarantees(values) {

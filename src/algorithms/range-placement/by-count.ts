@@ -1,11 +1,13 @@
 /** Gives every node the same number of replicas and of leaders, as far as failure domains allow. It ignores load. */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { balanceLeaders, balanceReplicaCounts, fewestReplicas } from './parts/balance.ts';
 import type { RangePlacement } from './range-placement.ts';
 
-export const byCount: RangePlacement = {
+export const byCount: BuiltIn<RangePlacement> = {
   name: 'by-count',
   summary: 'evens out the numbers of replicas and of leaders on the nodes',
   source: "after the balance-region and balance-leader schedulers of TiKV's placement driver",
+  memory: 0,
   options: {},
   create: () => ({
     chooseNode: fewestReplicas,

@@ -2,13 +2,15 @@
  * Evens out the requests that the nodes serve, by transferring leaders. Replicas are balanced by count, the busiest ranges first, so
  * that the parts of a hot range spread beyond the nodes on which it was split.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { balanceLeaders, balanceReplicaCounts, fewestReplicas } from './parts/balance.ts';
 import type { RangePlacement } from './range-placement.ts';
 
-export const byLoad: RangePlacement = {
+export const byLoad: BuiltIn<RangePlacement> = {
   name: 'by-load',
   summary: 'evens out the requests per node by transferring leaders, and moves the replicas of busy ranges first',
   source: "after the hot-region scheduler of TiKV's placement driver",
+  memory: 0,
   options: {
     tolerance: {
       type: 'share',

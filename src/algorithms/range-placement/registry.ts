@@ -1,11 +1,13 @@
 /** The placement policies of sharded stores by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry } from '../../core/add-to-registry.ts';
+import { builtInsByName } from '../../core/parameters.ts';
 import { byCount } from './by-count.ts';
 import { byLoad } from './by-load.ts';
 import { random } from './random.ts';
 import type { RangePlacement } from './range-placement.ts';
 
-const policies = new Map<string, RangePlacement>([byCount, byLoad, random].map((policy) => [policy.name, policy]));
+const policies = builtInsByName<RangePlacement>([byCount, byLoad, random]);
 
 export const rangePlacements: ReadonlyMap<string, RangePlacement> = policies;
 

@@ -1,5 +1,7 @@
 /** The replication schemes by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry, whileInRegistry } from '../../core/add-to-registry.ts';
+import { builtInsByName } from '../../core/parameters.ts';
 import { chain } from './chain/chain.ts';
 import { craq } from './chain/craq.ts';
 import { epaxos } from './epaxos/epaxos.ts';
@@ -7,9 +9,7 @@ import { primaryBackup } from './primary-backup/primary-backup.ts';
 import { quorum } from './quorum/quorum.ts';
 import type { ReplicationScheme } from './replication.ts';
 
-const schemes = new Map<string, ReplicationScheme>(
-  [primaryBackup, chain, craq, quorum, epaxos].map((scheme) => [scheme.name, scheme]),
-);
+const schemes = builtInsByName<ReplicationScheme>([primaryBackup, chain, craq, quorum, epaxos]);
 
 export const replicationSchemes: ReadonlyMap<string, ReplicationScheme> = schemes;
 

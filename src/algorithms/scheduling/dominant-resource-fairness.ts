@@ -3,7 +3,7 @@
  * smallest. The allocation is envy-free, gives each of n users at least an n-th of the cluster, and does not reward
  * inflated demands. With indivisible tasks, that holds to within one task per user.
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';
 import { BACKFILL, type Backfill } from './parts/pending-queue.ts';
 import { PLACEMENT, placementOf } from './placement-scores.ts';
@@ -12,10 +12,11 @@ import type { SchedulingAlgorithm } from './scheduler.ts';
 
 const options = { placement: PLACEMENT, backfill: BACKFILL } satisfies Parameters;
 
-export const dominantResourceFairness: SchedulingAlgorithm = {
+export const dominantResourceFairness: BuiltIn<SchedulingAlgorithm> = {
   name: 'dominant-resource-fairness',
   summary: 'serves the user with the smallest dominant resource share first',
   source: 'Ghodsi et al., "Dominant resource fairness", NSDI 2011',
+  memory: 0,
   options,
   create: ({ machines }, { placement, backfill }) =>
     composeScheduler(machines, {

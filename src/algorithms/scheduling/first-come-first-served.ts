@@ -1,5 +1,5 @@
 /** Tasks in the order of submission, each where there is room. Priorities and users do not count. */
-import type { Parameters } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';
 import { BACKFILL, type Backfill } from './parts/pending-queue.ts';
 import { PLACEMENT, placementOf } from './placement-scores.ts';
@@ -8,10 +8,11 @@ import type { SchedulingAlgorithm } from './scheduler.ts';
 
 const options = { placement: PLACEMENT, backfill: BACKFILL } satisfies Parameters;
 
-export const firstComeFirstServed: SchedulingAlgorithm = {
+export const firstComeFirstServed: BuiltIn<SchedulingAlgorithm> = {
   name: 'first-come-first-served',
   summary: 'starts tasks in the order of submission, ignoring priorities',
   source: 'Feitelson & Weil, IPPS 1998 (FCFS and backfilling)',
+  memory: 0,
   options,
   create: ({ machines }, { placement, backfill }) =>
     composeScheduler(machines, {

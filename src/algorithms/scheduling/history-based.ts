@@ -2,7 +2,7 @@
  * Shortest expected task first, by the runtimes that tasks of the class have had. Short mean waits; under constant overload
  * classes that run long wait for ever.
  */
-import type { Parameters } from '../../core/parameters.ts';
+import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';
 import { BACKFILL, type Backfill } from './parts/pending-queue.ts';
 import { PLACEMENT, placementOf } from './placement-scores.ts';
@@ -23,12 +23,13 @@ const options = {
   backfill: BACKFILL,
 } satisfies Parameters;
 
-export const historyBased: SchedulingAlgorithm = {
+export const historyBased: BuiltIn<SchedulingAlgorithm> = {
   name: 'history-based',
   summary:
     'starts the task with the shortest predicted runtime first. The prediction comes from earlier tasks of the same class, which is an entry under `jobs`',
   source:
     'Tsafrir, Etsion & Feitelson, "Backfilling using system-generated predictions", IEEE TPDS 18 (2007); Smith, Foster & Taylor 1998',
+  memory: 0,
   options,
   create: ({ machines }, { window, placement, backfill }) =>
     composeScheduler(machines, {

@@ -3,7 +3,7 @@
  * score gets the task; ties go to the first machine.
  */
 
-import type { Parameter, Parameters, ParameterValue } from '../../core/parameters.ts';
+import type { BuiltIn, Parameter, Parameters, ParameterValue } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';
 import { BACKFILL, type Backfill } from './parts/pending-queue.ts';
 import { PREEMPTION } from './parts/preemption.ts';
@@ -102,10 +102,11 @@ export const randomScore =
 export function byScore(
   described: Pick<SchedulingAlgorithm, 'name' | 'summary' | 'source'>,
   scoreFor: (environment: SchedulerEnvironment) => PlacementScore,
-): SchedulingAlgorithm {
+): BuiltIn<SchedulingAlgorithm> {
   const options: Parameters = { preemption: PREEMPTION, backfill: BACKFILL };
   return {
     ...described,
+    memory: 0,
     options,
     create: (environment, { preemption, backfill }: Readonly<Record<string, ParameterValue>>) =>
       composeScheduler(environment.machines, {

@@ -1,5 +1,7 @@
 /** The scheduling algorithms by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry } from '../../core/add-to-registry.ts';
+import { type BuiltIn, builtInsByName } from '../../core/parameters.ts';
 import { balancedAllocation } from './balanced-allocation.ts';
 import { bestFit } from './best-fit.ts';
 import { dominantResourceFairness } from './dominant-resource-fairness.ts';
@@ -12,7 +14,7 @@ import { random } from './random.ts';
 import type { SchedulingAlgorithm } from './scheduler.ts';
 
 /** Those that differ in the order first, then those that differ in the place. */
-const builtIn: readonly SchedulingAlgorithm[] = [
+const builtIn: readonly BuiltIn<SchedulingAlgorithm>[] = [
   firstComeFirstServed,
   priority,
   dominantResourceFairness,
@@ -23,7 +25,7 @@ const builtIn: readonly SchedulingAlgorithm[] = [
   balancedAllocation,
   bestFit,
 ];
-const algorithms = new Map(builtIn.map((algorithm) => [algorithm.name, algorithm]));
+const algorithms = builtInsByName<SchedulingAlgorithm>(builtIn);
 
 export const schedulingAlgorithms: ReadonlyMap<string, SchedulingAlgorithm> = algorithms;
 

@@ -6,6 +6,7 @@
  * or restoring one is O(1) and shares the maps; the next change copies them once, O(keys + sessions). With a snapshot
  * every N entries that is O((keys + sessions) / N) an entry. It knows no time-to-live, ranges or transactions.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { KeyValueCommand, KeyValueResponse, Scalar, Value } from './key-value-command.ts';
 import { admit, copySessionTable, createSessionTable, recordResponse, type SessionTable } from './session-table.ts';
 import type { Cell, ReplicatedStateMachine } from './state-machine.ts';
@@ -117,10 +118,11 @@ function appended(held: Value, element: Scalar): readonly Scalar[] {
   return typeof held === 'object' ? [...held, element] : [held, element];
 }
 
-export const keyValue: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot> = {
+export const keyValue: BuiltIn<ReplicatedStateMachine<KeyValueState, KeyValueSnapshot>> = {
   name: 'key-value',
   summary: 'a map in which each key holds a single value, or a list that appends extend',
   source: 'Ongaro 2014, §6.3',
+  memory: 0,
   options: {
     sessions: {
       type: 'integer',

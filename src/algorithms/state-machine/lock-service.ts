@@ -12,6 +12,7 @@
  * Source: ephemeral and sequential nodes as in Hunt et al., "ZooKeeper" (USENIX ATC 2010), §2.2; sessions and lock-delay as in
  * Burrows, "The Chubby lock service" (OSDI 2006), §2.4 and §2.8. Renewals are commands here, which both keep in memory.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { applyKeyValue, type KeyValueSnapshot, type KeyValueState, keyValue, readKeyValue } from './key-value.ts';
 import type { KeyValueCommand, KeyValueResponse, Scalar, Value } from './key-value-command.ts';
 import type { Lease, ReplicatedStateMachine } from './state-machine.ts';
@@ -93,7 +94,7 @@ function* leases({ cells }: KeyValueState): Iterable<Lease> {
   }
 }
 
-export const lockService: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot> = {
+export const lockService: BuiltIn<ReplicatedStateMachine<KeyValueState, KeyValueSnapshot>> = {
   ...keyValue,
   name: 'lock-service',
   summary:
@@ -101,4 +102,5 @@ export const lockService: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot
   source: 'Hunt et al., ZooKeeper (USENIX ATC 2010), §2.2; Burrows, Chubby (OSDI 2006), §2.4',
   apply: applyLockService,
   leases,
+  memory: 0,
 };

@@ -1,11 +1,13 @@
 /** The state machines of replicated stores by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry } from '../../core/add-to-registry.ts';
+import { type BuiltIn, builtInsByName } from '../../core/parameters.ts';
 import { keyValue } from './key-value.ts';
 import { lockService } from './lock-service.ts';
 import type { MachineState, ReplicatedStateMachine } from './state-machine.ts';
 
-const builtIn: readonly ReplicatedStateMachine[] = [keyValue, lockService as ReplicatedStateMachine];
-const machines = new Map(builtIn.map((machine) => [machine.name, machine]));
+const builtIn: readonly BuiltIn<ReplicatedStateMachine>[] = [keyValue, lockService as BuiltIn<ReplicatedStateMachine>];
+const machines = builtInsByName<ReplicatedStateMachine>(builtIn);
 
 export const stateMachines: ReadonlyMap<string, ReplicatedStateMachine> = machines;
 

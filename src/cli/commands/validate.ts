@@ -5,7 +5,7 @@ import { loadScenario } from '../../host/files/load-scenario.ts';
 import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';
 import { type PrintOptions, printScenario } from '../../scenario/print/print-scenario.ts';
 import { printExpansions } from '../../scenario/products/expand-products.ts';
-import { chooseMethod } from '../../simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../simulation/shortcuts/choose-method.ts';
 import { EXIT } from '../exit.ts';
 import { warningsFor } from '../method-option.ts';
 import {

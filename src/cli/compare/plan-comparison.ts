@@ -29,7 +29,7 @@ import { messages } from '../../simulation/compare/messages.ts';
 import { checkMetrics, mergeAxes, parseUntil, parseVary } from '../../simulation/compare/parse-options.ts';
 import type { RemedySubject } from '../../simulation/compare/remedies/derive-candidates.ts';
 import { USUAL_BUDGET } from '../../simulation/compare/remedies/search.ts';
-import { isDecidedByEstimate } from '../../simulation/shortcuts/incidents/choose-method.ts';
+import { isDecidedByEstimate } from '../../simulation/shortcuts/choose-method.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
 import { readMethod, warningsFor } from '../method-option.ts';

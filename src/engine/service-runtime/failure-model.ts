@@ -33,10 +33,6 @@ export interface FailureModel<Spec> {
   steadyFailures?(spec: Spec, attempt: { readonly timeout: Micros; readonly utilization: number }): number;
   /** Absent: a scenario that has it is sampled with its whole load. */
   readonly reduction?: LoadReduction<Spec>;
-  /** For how long past requests and disturbances affect its state, as they affect an autoscaler. Absent: for seconds at most. */
-  memory?(spec: Spec): Micros;
-  /** Why a short run cannot stand for any moment of a long one, as a clause; undefined if it can. */
-  historyDependence?(spec: Spec): string | undefined;
 }
 
 /** How a service that is far from saturation stands for itself under a part of its load. */

@@ -20,6 +20,7 @@ import type { KeySpace } from '../workload/probe-keys.ts';
 import type { AccessSpec } from './access/access-spec.ts';
 import type { ProxyRole } from './calls/store-routes.ts';
 import type { Client } from './client.ts';
+import type { DeclaredSettings } from './declared-settings.ts';
 import type { DurabilityModel } from './durability-model.ts';
 import type { CallerSite, CallSpec, Egress } from './egress.ts';
 import type { FailureModel } from './failure-model.ts';
@@ -31,7 +32,7 @@ import type { RequestGate, RequestProtocol } from './request-gate/request-gate.t
 import type { ReleaseAnalysis } from './rollouts/rollout-spec.ts';
 import type { BaseSpec, Service, ServiceSpec } from './service.ts';
 
-/** A kind needs `name`, `nodes` and `install`. Each capability is optional, and its members say what their absence means. */
+/** A kind needs `name`, `settings`, `nodes` and `install`. Each capability is optional, and its members say what their absence means. */
 export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown>
   extends Calling<Spec>,
     Storing<Spec>,
@@ -40,6 +41,8 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown>
     Accelerated<Spec> {
   /** The value of `kind` in a scenario file. */
   readonly name: Spec['kind'];
+  /** The memory of each key of `Spec`, apart from those of `BaseSpec`. */
+  readonly settings: DeclaredSettings;
   /** Every node on which it may run. */
   nodes(spec: Spec): readonly NodeId[];
   /** Adds its processes to the cluster, which has not booted yet. */
@@ -146,15 +149,11 @@ interface Measured<Spec, Group> {
 interface Accelerated<Spec extends BaseSpec> {
   /** Absent: simulated time is never skipped in a scenario that has it. With it, `Service.steadyState` is required. */
   readonly idle?: {
-    /** Why this service is never idle, as the end of a sentence; undefined if it can be. */
-    obstacle?(spec: Spec): string | undefined;
     /** Whether it makes no random draws while it is idle. */
     isPeriodic(spec: Spec): boolean;
   };
   /** Absent: a scenario that has it is never fast-forwarded statistically. With it, `Service.extrapolator` is required. */
   readonly fastForward?: {
-    /** Why this service cannot be extrapolated, as a clause; undefined if it can. */
-    obstacle?(spec: Spec, system: SystemSpec): string | undefined;
     /** Why a sequential run may simulate days in full before it extrapolates any time, as a clause. */
     longSamples?(spec: Spec): string | undefined;
     /** How long its callers remember their requests, as a circuit breaker does. Absent: only their retry budgets do. */
@@ -162,7 +161,7 @@ interface Accelerated<Spec extends BaseSpec> {
     /** The periods of the timers whose phase decides how soon a fault is detected, beyond those of `Service.steadyState`. */
     timerPeriods?(spec: Spec): readonly Micros[];
   };
-  /** Absent: it has no disturbances of its own, its nodes are alike, and it has no memory of earlier incidents. */
+  /** Absent: it has no disturbances of its own, its nodes are alike, and it is estimated only if the user asks for that. */
   readonly failures?: FailureModel<Spec>;
   /** `rareEvents` can estimate its downtime. */
   readonly hasRareDowntime?: boolean;

@@ -18,7 +18,7 @@ import { assembleComparison, type ComparedRun } from '../../simulation/compare/a
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { loadVariants, overridesOfGrid } from '../../simulation/compare/load-variants.ts';
 import { measureRun, type RunMeasurement } from '../../simulation/compare/measure-run.ts';
-import { chooseMethod } from '../../simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../simulation/shortcuts/choose-method.ts';
 import { type LabResults, labResults } from './lab-results.ts';
 import type { LabSpec } from './lab-spec.ts';
 import { axesOf, type LabState, tickedValues } from './lab-state.ts';

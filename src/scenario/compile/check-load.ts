@@ -6,8 +6,8 @@ import { admittedRate } from '../../engine/service-runtime/calls/service-limits.
 import { kindOf, nodesOf } from '../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
 import type { ClientSpec } from '../../engine/workload/client.ts';
-import { offeredByEndpoint } from '../cost-estimate.ts';
 import { messages } from '../messages.ts';
+import { offeredByEndpoint } from '../offered-load.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import type { LoadContext } from '../service-format.ts';

@@ -1,17 +1,15 @@
 /** The kind `batch`: a cluster whose scheduler runs jobs made of tasks. */
 
-import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { ManagedService } from '../../engine/service-runtime/control-plane/managed-service.ts';
-import { nodesOf } from '../../engine/service-runtime/registry.ts';
-import type { ServiceKind, SystemSpec } from '../../engine/service-runtime/service-kind.ts';
+import type { ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import type { BatchSpec } from './batch.ts';
 import { batchExtrapolator } from './extrapolation/batch-extrapolator.ts';
-import { periodsOf } from './extrapolation/job-schedule.ts';
 import type { Batch } from './install-batch.ts';
 import { installBatch } from './install-batch.ts';
 import { batchFamily } from './measure/batch-metrics.ts';
 import { watchBatches } from './measure/watch-batches.ts';
+import { batchSettings } from './settings.ts';
 import { submitJobs } from './submit-jobs.ts';
 
 /** Connects a batch cluster to the control plane. Its scheduler is told which machines are silent or gone, and restarts their tasks itself. */
@@ -23,39 +21,12 @@ const batchControlPlaneHooks = (batch: Batch): ManagedService => ({
   back: (machine) => batch.setHeard(machine, true),
 });
 
-/** Each is a clause that follows "because". */
-const obstacles = {
-  recordedJobs: (jobClass: string) => `the jobs of ${jobClass} follow a recording`,
-  periods: (service: string) => `the daily loads of ${service} have different periods`,
-  sharedNodes: (service: string, other: string) => `the tasks of ${service} compete with ${other} for the same nodes`,
-  loadAlert: (service: string, alert: string) => `the alert ${alert} reads the load of ${service}, a batch cluster`,
-} as const;
-
-/**
- * Which batch clusters cannot be fast-forwarded. See `ServiceKind.fastForward`. In a gap the nodes of a batch cluster are idle, so nothing
- * else may depend on their load.
- */
-function jobObstacle(spec: BatchSpec, { services, jobs = [], monitoring }: SystemSpec): string | undefined {
-  const { name } = spec;
-  const own = jobs.filter(({ target }) => target === name);
-  if (own.length === 0) return undefined;
-  const recorded = own.find(({ arrivals }) => arrivals.kind === 'timestamps' || arrivals.kind === 'rates');
-  if (recorded !== undefined) return obstacles.recordedJobs(recorded.name);
-  if (new Set(periodsOf(own)).size > 1) return obstacles.periods(name);
-  const nodes = new Set(spec.nodes);
-  const other = services.find((each) => each.name !== name && nodesOf(each).some((node) => nodes.has(node)));
-  if (other !== undefined) return obstacles.sharedNodes(name, other.name);
-  const alert = monitoring?.alerts.find(
-    ({ service = name, rule, options }) => service === name && alertingRules.get(rule)?.reads(options) === 'load',
-  );
-  return alert && obstacles.loadAlert(name, alert.name);
-}
-
 export const batchKind: ServiceKind<BatchSpec, Batch> = {
   name: 'batch',
+  settings: batchSettings,
   movable: true,
   hasLoad: true,
-  fastForward: { obstacle: jobObstacle },
+  fastForward: {},
   metrics: batchFamily,
   overTime: ({ name }, { batches }) => ({ backlog: batches?.[name]?.windows.map(({ waiting }) => waiting) }),
   overviewSeries({ name }, { batches }) {

@@ -3,7 +3,9 @@
 import { checkMembers } from '../../core/add-to-registry.ts';
 import type { ParameterValue } from '../../core/parameters.ts';
 import { MINUTE } from '../../core/time.ts';
+import { declareSettings, NO_MEMORY, within } from '../../engine/service-runtime/declared-settings.ts';
 import { addServiceKind, withKind } from '../../engine/service-runtime/registry.ts';
+import type { BaseSpec } from '../../engine/service-runtime/service.ts';
 import { groupOf } from '../../engine/service-runtime/service.ts';
 import type { ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import { compileCalls } from '../../scenario/compile/compile-calls.ts';
@@ -15,6 +17,7 @@ import type { Shape } from '../../scenario/decode/shape.ts';
 import { callsField } from '../../scenario/format/call-shape.ts';
 import { placementFields } from '../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
+import { callSettings } from '../../scenario/memory/call-settings.ts';
 import { say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
 import { writtenKinds } from '../../scenario/service-formats.ts';
@@ -109,8 +112,16 @@ export function customKind(
     },
     metrics: { section: sectionNameOf(name), title: `Services of kind ${name}`, metrics },
     invariants,
-    fastForward: { obstacle },
-    failures: definition.memory === undefined ? undefined : { memory: (spec) => memoryOf(definition, spec) },
+    settings: declareSettings<CustomSpec, keyof BaseSpec>({
+      nodes: NO_MEMORY,
+      calls: within(callSettings),
+      options: {
+        memory: (_, spec) => (definition.memory === undefined ? 0 : memoryOf(definition, spec)),
+        drift: (_, spec) => obstacle(spec),
+      },
+    }),
+    fastForward: {},
+    failures: definition.memory === undefined ? undefined : {},
     nodes: ({ nodes }) => nodes,
     dependencies: ({ calls }) => calls,
     install,

@@ -16,6 +16,7 @@ import { groupOf } from '../../engine/service-runtime/service.ts';
 import type { InstallContext, ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import type { ExternalSpec } from './external.ts';
 import { Outages } from './outages.ts';
+import { externalSettings } from './settings.ts';
 
 /** A sample is large enough to have `errors` of the errors that the scenario states, or else has `requestsMax` requests. */
 const SAMPLE = { errors: 10, requestsMax: 50_000 };
@@ -44,6 +45,7 @@ function externalExtrapolator(outages: Outages, errors: number, { disturb }: Ext
 
 export const externalKind: ServiceKind<ExternalSpec, Outages> = {
   name: 'external',
+  settings: externalSettings,
   callable: { connect },
   fastForward: {},
   metrics: {

@@ -19,6 +19,7 @@ import { type FileSystem, installFileSystem } from './install-file-system.ts';
 import { watchLostFiles } from './lost-files.ts';
 import { fileFamily } from './measure/file-metrics.ts';
 import { measureFiles } from './measure/measure-files.ts';
+import { fileSystemSettings } from './settings.ts';
 import { fileSteadyState } from './steady-state.ts';
 
 /**
@@ -52,6 +53,7 @@ function fileDurability(spec: FileSystemSpec, world: BlockWorld): DurabilityMode
 
 export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
   name: 'file-system',
+  settings: fileSystemSettings,
   hasLeader: true,
   holdsData: true,
   dataBytes: ({ blocks, blockSize }) => blocks * blockSize,

@@ -6,9 +6,11 @@ import { membershipSteadyState } from '../../engine/service-runtime/detection/st
 import type { ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import { installMembership } from './install-membership.ts';
 import type { MembershipSpec } from './membership.ts';
+import { membershipSettings } from './settings.ts';
 
 export const membershipKind: ServiceKind<MembershipSpec, MembershipGroup> = {
   name: 'membership',
+  settings: membershipSettings,
   detectsFailures: true,
   // Members choose at random whom to probe.
   idle: { isPeriodic: () => false },

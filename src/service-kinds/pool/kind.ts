@@ -1,6 +1,6 @@
 /** The kind `pool`: stateless servers behind load balancers. */
 
-import { balancerDeclares, balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
+import { balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
 import { mixIn } from '../../core/hash.ts';
 import type { Cluster } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
@@ -14,14 +14,13 @@ import { groupOf, groupsOf } from '../../engine/service-runtime/service.ts';
 import type { InstallContext, ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import { hasRecordedRequests } from '../../engine/workload/keys/recorded-keys.ts';
 import { cacheServiceOf, sourceOf } from '../cache/cache.ts';
-import { cacheObstacle, longCacheSamples, withCache } from '../cache/extrapolation/cache-extrapolator.ts';
+import { longCacheSamples, withCache } from '../cache/extrapolation/cache-extrapolator.ts';
 import { cacheFamily, hitRateSeries } from '../cache/measure/cache-metrics.ts';
 import { missShare } from '../cache/miss-share.ts';
 import { createCacheEgress } from '../cache/runtime/cache-egress.ts';
 import { cacheWorldOf } from '../cache/runtime/cache-world.ts';
 import { PoolCache } from '../cache/runtime/pool-cache.ts';
 import { POOL_OUTCOMES } from './caller/pool-call.ts';
-import { whyChecksAreLate } from './extrapolation/late-checks.ts';
 import { poolCapacity } from './format/check-pool-load.ts';
 import { installCaller } from './install-caller.ts';
 import type { Pool } from './install-pool.ts';
@@ -37,11 +36,11 @@ import { isPool } from './pool.ts';
 import { PoolEgress } from './pool-egress.ts';
 import { poolFailures } from './pool-failures.ts';
 import type { PoolRequest } from './pool-messages.ts';
-import { DISCIPLINES } from './queues/disciplines.ts';
 import { isGuided } from './releases/release.ts';
 import { installScaling } from './scaling/install-scaling.ts';
 import { scheduleResizing } from './scaling/schedule-resizing.ts';
 import type { PoolServer } from './server.ts';
+import { poolSettings } from './settings.ts';
 
 /**
  * Connects a pool to the control plane, which lists the reachable machines in service discovery and starts replacement servers on free
@@ -79,20 +78,9 @@ const poolRequests: RequestProtocol = {
     (server as PoolServer).failAtOnce(from, message as PoolRequest, { downstream: evidence }),
 };
 
-/** Why the pool cannot be fast-forwarded, as a clause. */
-function whyEveryRequest({ name, routing, queue }: PoolSpec): string | undefined {
-  if (routing.healthChecks?.queued)
-    return `the health checks of ${name} wait behind its requests, so they need every request`;
-  if (balancerDeclares(routing, 'sendsProbes'))
-    return `the balancer of ${name} sends load probes, so it needs every request`;
-  return (
-    DISCIPLINES[queue.discipline].sharesCores &&
-    `${name} uses processor sharing, so no queue shows whether it is steady`
-  );
-}
-
 export const poolKind: ServiceKind<PoolSpec, Pool> = {
   name: 'pool',
+  settings: poolSettings,
   movable: true,
   hasLoad: true,
   hasInstances: true,
@@ -130,7 +118,6 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       (spec.role !== undefined && spec.calls.some(({ proxy }) => proxy?.forwardTo === 'primary')),
   },
   fastForward: {
-    obstacle: (spec, system) => whyEveryRequest(spec) ?? whyChecksAreLate(spec, system) ?? cacheObstacle(spec, system),
     longSamples: longCacheSamples,
     callerMemory: ({ routing }) => routing.circuitBreaker?.window ?? 0,
     timerPeriods: ({ routing: { healthChecks } }) => (healthChecks === undefined ? [] : [healthChecks.every]),

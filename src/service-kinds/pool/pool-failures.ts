@@ -4,18 +4,12 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { erlangLoss } from '../../core/maths/erlang-loss.ts';
 import { pow } from '../../core/maths/pow.ts';
-import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
-import {
-  beyondUsualRecovery,
-  type ChangeSeries,
-  type FailureModel,
-  type NodeRole,
-  type PoolNeeds,
-} from '../../engine/service-runtime/failure-model.ts';
+import { MINUTE, SECOND } from '../../core/time.ts';
+import type { ChangeSeries, FailureModel, NodeRole, PoolNeeds } from '../../engine/service-runtime/failure-model.ts';
 import { withOccurrences } from '../../engine/service-runtime/recurrence.ts';
 import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import { isCached } from '../cache/miss-share.ts';
-import type { PoolSpec, RoutingSpec } from './pool.ts';
+import type { PoolSpec } from './pool.ts';
 import { poolReduction } from './pool-reduction.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 import { isGuided } from './releases/release.ts';
@@ -51,38 +45,8 @@ export const poolFailures: FailureModel<PoolSpec> = {
       worst + (spec.hiccup?.chance ?? 0) * outlasts(spec.hiccup?.time) + overflowChance(spec, utilization);
     return failing + allEjectedShare(spec, failing, utilization);
   },
-  memory: ({ scaling, startUp, routing }) =>
-    Math.max(
-      scaling ? scaling.every + scaling.metrics.window + scaling.metrics.delay : 0,
-      startUp.slowdown > 0 ? startUp.length : 0,
-      startUp.cpu ?? 0,
-      routing.slowStart?.window ?? 0,
-      beyondUsualRecovery(routingMemory(routing)),
-    ),
   reduction: poolReduction,
-  historyDependence({ name, scaling }) {
-    // Only a duration can be as large as an hour in microseconds.
-    const remembers = Object.values(scaling?.options ?? {}).some((value) => typeof value === 'number' && value >= HOUR);
-    return remembers || scaling?.algorithm === 'scheduled'
-      ? `the autoscaler of ${name} depends on the clock or on the load of earlier hours`
-      : undefined;
-  },
 };
-
-/** For how long callers may avoid or misjudge a server that works again. That loses no request by itself, so samples would not notice it. */
-function routingMemory({ view, discovery, healthChecks, outlierEjection, circuitBreaker }: RoutingSpec): Micros {
-  const { every = 0, everyInTransition = every, everyWhileUnhealthy = every, healthyAfter = 0 } = healthChecks ?? {};
-  const ejection =
-    outlierEjection && 'failTimeout' in outlierEjection
-      ? outlierEjection.failTimeout
-      : Math.max(outlierEjection?.baseTime ?? 0, outlierEjection?.maxTime ?? 0);
-  return Math.max(
-    view.poll + view.propagation,
-    discovery + everyWhileUnhealthy + Math.max(0, healthyAfter - 1) * everyInTransition,
-    ejection,
-    (circuitBreaker?.open ?? 0) + (circuitBreaker?.window ?? 0),
-  );
-}
 
 function poolRoles({ name, nodes, initial, scaling }: PoolSpec): NodeRole[] | undefined {
   if (initial >= nodes.length) return undefined;

@@ -17,18 +17,16 @@ import { queueFamily } from './measure/queue-metrics.ts';
 import { logOf, type QueueServiceSpec } from './queue.ts';
 import { createQueueEgress, QUEUE_FULL } from './queue-egress.ts';
 import { queueExtrapolator } from './queue-extrapolator.ts';
-
-const poisonObstacle = ({ name, poison: { share, at } }: QueueServiceSpec): string | undefined =>
-  share > 0 || at.length > 0 ? `${name} has poison messages, which can block others for any length of time` : undefined;
+import { queueSettings } from './settings.ts';
 
 const failures: FailureModel<QueueServiceSpec> = {
   needs: (spec, ...rest) => storeFailures.needs?.(logOf(spec), ...rest),
   roles: (spec, system) => storeFailures.roles?.(logOf(spec), system),
-  historyDependence: poisonObstacle,
 };
 
 export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
   name: 'queue',
+  settings: queueSettings,
   hasLeader: true,
   holdsData: true,
   mostDiskBytes: ({ messageSize }, _system, calls) => COPIES * calls * (messageSize + RECORD_BYTES),
@@ -43,7 +41,7 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
       return whenFull === 'block' ? blockWhileFull(egress, find, caller, context) : egress;
     },
   },
-  fastForward: { obstacle: poisonObstacle },
+  fastForward: {},
   metrics: queueFamily,
   overTime: ({ name }, { queues }) => ({ backlog: queues?.[name]?.overTime?.map(({ backlog }) => backlog) }),
   overviewSeries({ name }, { queues }) {

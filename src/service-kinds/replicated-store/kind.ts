@@ -22,6 +22,7 @@ import { disksOfShards } from './lost-shards.ts';
 import { mostDiskBytes } from './most-disk-bytes.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { installReplicatedStore } from './replicated-store.ts';
+import { storeSettings } from './settings.ts';
 import { shardsOf, viewOfShards } from './shards.ts';
 import { storeSteadyState } from './steady-state.ts';
 import { storeAsDisrupted } from './store-disruption.ts';
@@ -72,6 +73,7 @@ function routableRoles({ consensus, options, clientLibrary }: ReplicatedStoreSpe
 
 export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   name: 'replicated-store',
+  settings: storeSettings,
   hasLeader: true,
   holdsData: true,
   mostDiskBytes,

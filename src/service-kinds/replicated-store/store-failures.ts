@@ -21,9 +21,6 @@ export const storeFailures: FailureModel<ReplicatedStoreSpec> = {
     reduce: (spec, share, { isDisturbed }) =>
       isDisturbed ? { ...spec, queueLimit: Math.ceil(spec.queueLimit * share) } : spec,
   },
-  memory: ({ callersLag = 0 }) => callersLag,
-  historyDependence: ({ name, operations }) =>
-    operations.length > 0 ? `${name} has admin operations at set times` : undefined,
 };
 
 /** Undefined unless one replica leads and all others follow it. */

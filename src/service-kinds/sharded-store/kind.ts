@@ -20,7 +20,8 @@ import { rangeFamily } from './measure/range-metrics.ts';
 import { rangeMaintenance, watchRangeHealth } from './range-health.ts';
 import { DRIVER_GROUP, type ReplicaPlace } from './range-messages.ts';
 import { ROUTER } from './range-router.ts';
-import { loadDependence, rangeSteadyState } from './range-steady-state.ts';
+import { rangeSteadyState } from './range-steady-state.ts';
+import { shardedStoreSettings } from './settings.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 import { ShardedStore } from './sharded-store.ts';
 
@@ -29,6 +30,7 @@ const PROBED_PARTS_MIN = 32;
 
 export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   name: 'sharded-store',
+  settings: shardedStoreSettings,
   hasLeader: true,
   holdsData: true,
   mostDiskBytes: ({ name, data }, system, calls) =>
@@ -37,9 +39,9 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   hasLoad: true,
   isStore: true,
   callable: { ...calledAsStore((service) => [calledStore(service)]), keySpace },
-  idle: { obstacle: loadDependence, isPeriodic: () => false },
+  idle: { isPeriodic: () => false },
   failures: {},
-  fastForward: { obstacle: loadDependence },
+  fastForward: {},
   requests: storeRequests,
   metrics: rangeFamily,
   nodes: ({ nodes }) => nodes,

@@ -19,18 +19,8 @@ import type { ShardedStore } from './sharded-store.ts';
 const GROWTH_SHARE_MAX = 0.05;
 /** A range must be below this share of the load at which it splits. */
 const LOAD_SHARE_MAX = 0.5;
-/** Idle skips move requests closer together in machine time, up to about ten a second. */
-const SPLIT_LOAD_MIN = 100;
 /** A key's name, and the values that pools write. */
 const KEY_BYTES = 24;
-
-/** Why skipped requests would change the driver's decisions, whatever the state; undefined if they need not. */
-export function loadDependence({ name, scaling, placement, split }: ShardedStoreSpec): string | undefined {
-  if (scaling !== undefined) return `${name} has an autoscaler`;
-  if (placement.name !== 'by-count' && placement.name !== 'random')
-    return `the placement of ${name} may depend on the load`;
-  return split.load < SPLIT_LOAD_MIN ? `${name} splits its ranges at a very low load` : undefined;
-}
 
 export function rangeSteadyState(store: ShardedStore): SteadyState {
   const { spec } = store;

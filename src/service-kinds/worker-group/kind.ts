@@ -1,4 +1,5 @@
 /** The kind `worker-group`: workers that elect a leader through a lock in a replicated store. */
+
 import { electionRecipes } from '../../algorithms/election/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../core/time.ts';
@@ -12,6 +13,7 @@ import type { WorkerGroup } from './install-worker-group.ts';
 import { installWorkerGroup } from './install-worker-group.ts';
 import { electionFamily } from './measure/election-metrics.ts';
 import { watchElections } from './measure/watch-elections.ts';
+import { workerGroupSettings } from './settings.ts';
 import type { WorkerGroupSpec } from './worker-group.ts';
 
 /** When a worker group is idle: exactly one worker leads, and the store has answered every running worker since the last disturbance. */
@@ -50,14 +52,9 @@ function workerSteadyState(cluster: Cluster, group: WorkerGroup): SteadyState {
 
 export const workerGroupKind: ServiceKind<WorkerGroupSpec, WorkerGroup> = {
   name: 'worker-group',
+  settings: workerGroupSettings,
   hasLeader: true,
-  idle: {
-    obstacle: ({ name, election }) =>
-      electionRecipes.get(election)?.renewals === undefined
-        ? `the election recipe of ${name} does not declare its renewals`
-        : undefined,
-    isPeriodic: () => false,
-  },
+  idle: { isPeriodic: () => false },
   metrics: electionFamily,
   nodes: ({ nodes }) => nodes,
   auxiliaryMachine: ({ name, nodes }) => ({ name: `${name}/storage`, nodes }),

@@ -90,6 +90,7 @@ function idleState({ name, nodes: [node], delay }: EchoSpec): IdleState {
 
 const echoKind: ServiceKind<EchoSpec, Echo> = {
   name: 'echo',
+  settings: [],
   hasLeader: true,
   callable: { connect },
   idle: { isPeriodic: () => true },

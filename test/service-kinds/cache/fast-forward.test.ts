@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../src/engine/measure/result.ts';
-import { whyNoFastForward } from '../../../src/scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runMetrics } from '../../../src/simulation/compare/run-metrics.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';

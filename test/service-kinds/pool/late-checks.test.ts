@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { whyNoFastForward } from '../../../src/scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../src/scenario/memory/shortcuts.ts';
 import { lateCheckChance } from '../../../src/service-kinds/pool/extrapolation/late-checks.ts';
 import type { PoolSpec } from '../../../src/service-kinds/pool/pool.ts';
 import { poolReduction } from '../../../src/service-kinds/pool/pool-reduction.ts';
-import { chooseMethod } from '../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../../src/simulation/shortcuts/choose-method.ts';
 import { PROBES, system, WEB } from '../../simulation/shortcuts/incidents/estimated.ts';
 
 const SLOW = { latency: { exponential: '2ms' } };

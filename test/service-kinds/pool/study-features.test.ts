@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { whyNoFastForward } from '../../../src/scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runMetrics } from '../../../src/simulation/compare/run-metrics.ts';
-import { chooseMethod } from '../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../../src/simulation/shortcuts/choose-method.ts';
 import { runText } from '../../simulation/run-text.ts';
 
 const pool = ({

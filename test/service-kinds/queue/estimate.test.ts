@@ -4,7 +4,7 @@ import { lookUpMetric } from '../../../src/engine/measure/metrics.ts';
 import type { QueueSummary } from '../../../src/service-kinds/queue/measure/queue-metrics.ts';
 import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
 import { estimatedRuns } from '../../../src/simulation/compare/estimated-runs.ts';
-import { chooseMethod } from '../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../../src/simulation/shortcuts/choose-method.ts';
 import type { Estimation } from '../../../src/simulation/shortcuts/incidents/estimation.ts';
 import { followPlan, planEstimates, USUAL_GOAL } from '../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { compiled } from '../../scenario/describe-system.ts';

@@ -1,13 +1,13 @@
 /** Stores that are called through a DNS name or a load balancer. */
 import { describe, expect, it } from 'vitest';
 import { lookUpMetric } from '../../../src/engine/measure/metrics.ts';
+import { memoryOf } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import type { PoolSpec } from '../../../src/service-kinds/pool/pool.ts';
 import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
-import { chooseMethod } from '../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../../src/simulation/shortcuts/choose-method.ts';
 import type { Estimation } from '../../../src/simulation/shortcuts/incidents/estimation.ts';
 import { followPlan, planEstimates } from '../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
-import { memoryOf } from '../../../src/simulation/shortcuts/incidents/recovery-times.ts';
 import { measure } from '../../engine/service-runtime/calls/measure-text.ts';
 import { compiled, messagesOf } from '../../scenario/describe-system.ts';
 

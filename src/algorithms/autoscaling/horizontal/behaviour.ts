@@ -8,9 +8,11 @@
  * and down no lower than the highest one of the last `downWindow`, and no faster than the scaling policies allow; the
  * API server fills in the parts that are not given.
  */
-import type { OptionConflict, Parameters, ParameterValues } from '../../../core/parameters.ts';
+
+import type { Memory, OptionConflict, Parameters, ParameterValues } from '../../../core/parameters.ts';
 import { MINUTE, type Micros } from '../../../core/time.ts';
 import { say } from '../parts/decide.ts';
+import { NEVER_SCALES_IN } from '../parts/memory.ts';
 import {
   LONGEST_PERIOD,
   type PolicySelection,
@@ -100,6 +102,15 @@ export function checkBehaviour(options: ParameterValues): OptionConflict | undef
     if (!parsed.ok) return { option, message: parsed.message, expected: EXAMPLE };
   }
   return undefined;
+}
+
+/** The memory of an autoscaler with these rules, whose other timers are at most `own`. */
+export function behaviourMemory(options: ParameterValues, own: Micros): Memory {
+  const { upWindow, downWindow, upSelect, downSelect, upPolicies, downPolicies } = { ...FILLED_IN, ...options };
+  if (String(downSelect) === 'disabled') return NEVER_SCALES_IN;
+  if (String(upSelect) === 'disabled') return { forEver: 'never adds servers again' };
+  const periods = [upPolicies, downPolicies].flatMap(policiesOf).map(({ period }) => period);
+  return Math.max(own, Number(upWindow), Number(downWindow), ...periods);
 }
 
 export interface Behaviour {

@@ -7,12 +7,12 @@
  * Counts in whole per cent and thousandths, like Kubernetes, and so agrees with it to the last instance. Not here:
  * its rules for scaling to and from zero (see `wakesOnCall`), container metrics, per-direction tolerances (1.33).
  */
-import type { ParameterValues } from '../../../core/parameters.ts';
+import type { BuiltIn, ParameterValues } from '../../../core/parameters.ts';
 import { MINUTE, SECOND } from '../../../core/time.ts';
 import type { AutoscalingAlgorithm, ScalingObservation } from '../autoscaler.ts';
 import { decide, say } from '../parts/decide.ts';
 import { loadTargets } from '../parts/metric.ts';
-import { behaviourOptions, checkBehaviour, createBehaviour } from './behaviour.ts';
+import { behaviourMemory, behaviourOptions, checkBehaviour, createBehaviour } from './behaviour.ts';
 import {
   type ReadinessRules,
   type ReplicaProposal,
@@ -97,13 +97,14 @@ function targetsOf(options: ParameterValues): MetricTarget[] {
   return targets;
 }
 
-export const horizontal: AutoscalingAlgorithm = {
+export const horizontal: BuiltIn<AutoscalingAlgorithm> = {
   name: 'horizontal',
   summary:
     'scales the number of instances by the ratio of a metric to its target, with a tolerance, stabilisation ' +
     'windows and scaling policies',
   source: 'Kubernetes 1.37, HorizontalPodAutoscaler (autoscaling/v2)',
   wakesOnCall: true,
+  memory: (options) => behaviourMemory(options, Number(options.cpuInitializationPeriod)),
   options: {
     cpu: {
       type: 'share',

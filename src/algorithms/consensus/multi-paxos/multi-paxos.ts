@@ -11,6 +11,7 @@
  * forget what they promised).
  */
 
+import type { BuiltIn } from '../../../core/parameters.ts';
 import type { Environment, ProcessId, StorageError, TimerId } from '../../environment.ts';
 import { ballotOf, roundOf } from '../ballot.ts';
 import type {
@@ -57,10 +58,11 @@ import { abandonInstall, abandonSnapshot, finishInstall, finishSnapshot, handleS
 import { createState, type Leadership, type Paxos } from './state.ts';
 import { abortTransfer, continueTransfer, onPreferenceTimer, startTransfer } from './transfer.ts';
 
-export const multiPaxos: ConsensusProtocol = {
+export const multiPaxos: BuiltIn<ConsensusProtocol> = {
   name: 'multi-paxos',
   summary: 'Multi-Paxos: a stable leader runs Paxos for each slot of a replicated log',
   source: 'Lamport, Paxos Made Simple, 2001; van Renesse & Altinbuken, ACM Computing Surveys 47:3, 2015',
+  memory: 0,
   options: multiPaxosOptions,
   check: checkOptions,
   pause: (values) => readOptions(values).batchDelay,

@@ -7,6 +7,7 @@
  * replica can roll back. An incarnation of the first version leaves the new location unchanged.
  */
 
+import type { BuiltIn } from '../../../core/parameters.ts';
 import type { Environment, Message } from '../../environment.ts';
 import { overrideEnvironment } from '../../override-environment.ts';
 import type { Membership } from '../../protocol-event.ts';
@@ -42,7 +43,7 @@ type Message2 = RaftMessage | InstallBareSnapshot;
 
 const MEMBERS_BYTES = 64;
 
-export const raft2: ConsensusProtocol = {
+export const raft2: BuiltIn<ConsensusProtocol> = {
   ...raft,
   name: 'raft-2',
   summary: 'a second version of Raft for upgrade tests: it stores the cluster membership beside snapshots, not in them',

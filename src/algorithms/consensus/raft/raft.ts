@@ -8,6 +8,7 @@
  * under a new id (Raft assumes that storage is stable).
  */
 
+import type { BuiltIn } from '../../../core/parameters.ts';
 import type { Environment, ProcessId, StorageError, TimerId } from '../../environment.ts';
 import type {
   Command,
@@ -54,10 +55,11 @@ import { abandonInstall, abandonSnapshot, finishInstall, finishSnapshot, handleI
 import { createState, type Leadership, type Raft } from './state.ts';
 import { abortTransfer, continueTransfer, handOverBeforeStop, onPreferenceTimer, startTransfer } from './transfer.ts';
 
-export const raft: ConsensusProtocol = {
+export const raft: BuiltIn<ConsensusProtocol> = {
   name: 'raft',
   summary: 'Raft: a leader, elected for a term, replicates its log to the followers',
   source: 'Ongaro & Ousterhout, USENIX ATC 2014 (extended version); Ongaro, dissertation, Stanford 2014',
+  memory: 0,
   options: raftOptions,
   check: checkOptions,
   pause: (values) => readOptions(values).batchDelay,

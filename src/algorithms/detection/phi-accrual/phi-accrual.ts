@@ -10,7 +10,7 @@
  * exponential estimate it follows Cassandra, which monitors all and convicts none after a pause of its own (`interpret`).
  */
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import type { Parameters, ValuesOf } from '../../../core/parameters.ts';
+import type { BuiltIn, Parameters, ValuesOf } from '../../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import type { DetectionAlgorithm } from '../detector.ts';
 import { createHeartbeats, type HeartbeatPlan } from '../parts/heartbeats.ts';
@@ -94,10 +94,11 @@ const LONGEST = 2;
 const monitorsFew = ({ estimate, monitoredBy }: Options, peers: number): boolean =>
   estimate === 'normal' && monitoredBy > 0 && monitoredBy < peers;
 
-export const phiAccrual: DetectionAlgorithm = {
+export const phiAccrual: BuiltIn<DetectionAlgorithm> = {
   name: 'phi-accrual',
   summary: "heartbeats with a timeout that adapts to the regularity of each peer's heartbeats",
   source: 'Hayashibara et al., SRDS 2004; Akka and Cassandra',
+  memory: 0,
   options,
   pairwise: true,
   rhythm: (values) => (values as Options).heartbeatInterval,

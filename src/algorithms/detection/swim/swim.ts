@@ -7,7 +7,7 @@
  * can be switched on one by one; `lifeguard` has them all. Not here: that memberlist also probes over TCP, encryption,
  * and members that join or leave: the group is known. Reconnecting to failed members follows Serf.
  */
-import type { Parameters, ValuesOf } from '../../../core/parameters.ts';
+import type { BuiltIn, Parameters, ValuesOf } from '../../../core/parameters.ts';
 import { MILLISECOND, SECOND } from '../../../core/time.ts';
 import type { DetectionAlgorithm } from '../detector.ts';
 import { createMember } from './member.ts';
@@ -152,10 +152,11 @@ export const swimOptions = {
 
 export type SwimOptions = ValuesOf<typeof swimOptions>;
 
-export const swim: DetectionAlgorithm = {
+export const swim: BuiltIn<DetectionAlgorithm> = {
   name: 'swim',
   summary: 'each member probes one other per period, directly and then through other members, and gossips the results',
   source: 'Das, Gupta and Motivala, DSN 2002; hashicorp/memberlist',
+  memory: 0,
   options: swimOptions,
   rhythm: (values) => (values as SwimOptions).probeInterval,
   guarantees: (values) => ({ toleratedDelay: (values as SwimOptions).probeInterval / 2, swim: values }),

@@ -3,7 +3,7 @@
  * `chain-replica.ts`. The weak variant (§5) lets any replica answer from its own state.
  */
 
-import type { Parameters, ParameterValues } from '../../../core/parameters.ts';
+import type { BuiltIn, Parameters, ParameterValues } from '../../../core/parameters.ts';
 import { audited } from '../../durability.ts';
 import { checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
 import { promiseOf } from '../log-promises.ts';
@@ -25,10 +25,11 @@ const options = {
 
 const readsAnywhere = ({ reads }: ParameterValues): boolean => reads === 'any';
 
-export const chain: ReplicationScheme = {
+export const chain: BuiltIn<ReplicationScheme> = {
   name: 'chain',
   summary: 'chain replication: writes pass from the head to the tail, which acknowledges them and serves reads',
   source: 'van Renesse and Schneider, OSDI 2004',
+  memory: 0,
   options,
   check: checkGroupOptions,
   guarantees: (values) => ({

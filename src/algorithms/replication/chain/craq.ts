@@ -9,7 +9,7 @@
  * the tail's answer serves as an acknowledgement: the replica commits up to that position, and reads.
  */
 
-import type { Parameters } from '../../../core/parameters.ts';
+import type { BuiltIn, Parameters } from '../../../core/parameters.ts';
 import { audited } from '../../durability.ts';
 import type { Message, ProcessId } from '../../environment.ts';
 import { firstId } from '../../incarnation.ts';
@@ -59,11 +59,12 @@ type VersionMessage =
 const isVersionMessage = (message: Message): message is VersionMessage =>
   message.kind === 'version/query' || message.kind === 'version/is';
 
-export const craq: ReplicationScheme = {
+export const craq: BuiltIn<ReplicationScheme> = {
   name: 'craq',
   summary:
     'chain replication in which every replica serves reads, and asks the tail about keys with uncommitted writes',
   source: 'Terrace and Freedman, USENIX ATC 2009',
+  memory: 0,
   options,
   check: checkGroupOptions,
   guarantees: (values) => {

@@ -10,6 +10,7 @@
  * and the state machine is always the key-value store.
  */
 
+import type { BuiltIn } from '../../../core/parameters.ts';
 import type { Quiescence } from '../../consensus/consensus.ts';
 import { audited } from '../../durability.ts';
 import type { Environment, Message } from '../../environment.ts';
@@ -43,12 +44,13 @@ import { compact, isSnapshotDue, restore } from './snapshot.ts';
 
 const TICK = 1;
 
-export const epaxos: ReplicationScheme = {
+export const epaxos: BuiltIn<ReplicationScheme> = {
   name: 'epaxos',
   summary:
     'leaderless consensus: any replica commits a command in one round trip unless a concurrent command conflicts with it. ' +
     'Replicas neither join nor leave',
   source: 'Ryabinin, Gotsman & Sutra, Making Democracy Work (EPaxos*), OPODIS 2025',
+  memory: 0,
   options: epaxosOptions,
   check: checkOptions,
   guarantees: () => ({ linearizable: true, durable: true, convergent: true, becomesIdle: true }),

@@ -9,6 +9,7 @@
  * `primary.ts` and `backup.ts` are the two roles. This file passes each event to the role that handles it.
  */
 
+import type { BuiltIn } from '../../../core/parameters.ts';
 import type { Quiescence } from '../../consensus/consensus.ts';
 import { audited } from '../../durability.ts';
 import type { Environment, Message, ProcessId } from '../../environment.ts';
@@ -30,11 +31,12 @@ import { Primary } from './primary.ts';
 
 const TIMER = { group: 1, acknowledgement: 2 } as const;
 
-export const primaryBackup: ReplicationScheme = {
+export const primaryBackup: BuiltIn<ReplicationScheme> = {
   name: 'primary-backup',
   summary:
     'a primary orders all updates and ships its log to the others. Failover is built in, and a former primary discards its unreplicated writes when it returns; MySQL needs external tools for both',
   source: 'Lin et al., PacificA, Microsoft Research 2008; acknowledgements as in MySQL, PostgreSQL and Kafka',
+  memory: 0,
   options: primaryBackupOptions,
   check: checkOptions,
   guarantees(values) {

@@ -7,7 +7,7 @@
  * writes. The ring's membership is fixed.
  */
 
-import type { ParameterValues } from '../../../core/parameters.ts';
+import type { BuiltIn, ParameterValues } from '../../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import type { ConsensusStatus, Quiescence } from '../../consensus/consensus.ts';
 import { audited } from '../../durability.ts';
@@ -43,12 +43,13 @@ const HANDED_ON = 3 * SECOND;
 const SWEEP_INTERVAL_MIN = 10 * MILLISECOND;
 const TIMER = { requests: 1, handoff: 2, antiEntropy: 3, tombstones: 4 } as const;
 
-export const quorum: ReplicationScheme = {
+export const quorum: BuiltIn<ReplicationScheme> = {
   name: 'quorum',
   summary:
     'leaderless replication: a write waits for W of N copies and a read for R responses, and any replica can ' +
     'coordinate. The ring is fixed: replicas neither join nor leave',
   source: 'DeCandia et al., Dynamo, SOSP 2007; last write wins as in Cassandra',
+  memory: 0,
   options: quorumOptions,
   check: checkOptions,
   /**

@@ -7,7 +7,6 @@ import { plannedChanges } from '../planned-changes.ts';
 import { consumersOf, dependenciesOf, kindOf, nodesOf } from '../registry.ts';
 import type { BaseSpec } from '../service.ts';
 import type { SystemSpec } from '../service-kind.ts';
-import { connectionsRemember } from './connection-memory.ts';
 import { peakCalls } from './peak-calls.ts';
 import { DEVIATIONS } from './policy/limit-use.ts';
 
@@ -50,7 +49,7 @@ export const breakersOf = ({ name, limits }: BaseSpec, { services, clients }: Ca
 
 type System = Pick<SystemSpec, 'services' | 'clients'>;
 
-/** Why the limits of a service or the connections to it depend on much earlier load, as a clause; undefined if they do not, or cannot be reached. */
+/** Why the limits of a service depend on much earlier load, as a clause; undefined if they do not, or cannot be reached. */
 export function limitsRemember(spec: BaseSpec, system: System): string | undefined {
   const { name, limits: { rate, maxConnections } = {} } = spec;
   if (
@@ -61,7 +60,7 @@ export function limitsRemember(spec: BaseSpec, system: System): string | undefin
     return `the rate limit of ${name} takes more than a minute to refill`;
   return maxConnections !== undefined && poolsCanExceed(spec, system, maxConnections)
     ? `connection pools keep the limited connections of ${name} from one incident to the next`
-    : connectionsRemember(spec, system);
+    : undefined;
 }
 
 /** Per second, if every caller uses all of its attempts. Consumers that work off a backlog have no such bound. */

@@ -13,22 +13,6 @@ import { TTLS_PER_SAMPLE } from './cache-steadiness.ts';
 
 const READS = CACHE_COUNTS.indexOf('reads');
 
-/** With a longer TTL, the hit rate depends on the load of earlier hours, and not only on the present one. */
-const LAGGING_TTL = HOUR;
-
-/** See `ServiceKind.fastForward`. */
-export function cacheObstacle({ name, cache }: PoolSpec, { clients }: SystemSpec): string | undefined {
-  if (cache === undefined) return undefined;
-  const inOrder = clients.find(({ keys }) => keys.kind === 'recorded' || keys.kind === 'sequential');
-  if (inOrder !== undefined)
-    return `the keys of ${inOrder.name} come in a fixed order, which decides what ${name} holds`;
-  const varies = clients.some(
-    (client) => client.kind === 'open' && ['diurnal', 'rates', 'on-off'].includes(client.arrivals.kind),
-  );
-  const lags = varies && cache.ttl > LAGGING_TTL && Number.isFinite(cache.ttl);
-  return lags ? `the TTL of ${name} is longer than an hour, so its hit rate lags behind the changing load` : undefined;
-}
-
 /** See `ServiceKind.fastForward`. */
 export function longCacheSamples({ name, cache, scaling }: PoolSpec): string | undefined {
   const length = TTLS_PER_SAMPLE * (cache?.ttl ?? 0);

@@ -10,7 +10,7 @@ import { MINUTE, type Micros, SECOND } from '../../../core/time.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
 import { OK, OUTCOMES } from '../../../engine/kernel/observations/observation-columns.ts';
 import { isUpkeep } from '../../../engine/measure/steady-state-latencies.ts';
-import { hedgeMemory } from '../../../scenario/hedge-memory.ts';
+import { hedgeMemory } from '../../../scenario/memory/hedge-memory.ts';
 import type { Simulation } from '../../build-simulation.ts';
 import type { ClientCounter } from './client-tally.ts';
 import type { SampleFocus } from './fast-forward.ts';

@@ -9,13 +9,14 @@ import type { CallSpec } from '../../../engine/service-runtime/egress.ts';
 import type { ServiceNeeds } from '../../../engine/service-runtime/failure-model.ts';
 import { kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { ClientSpec } from '../../../engine/workload/client.ts';
+import { statedLength } from '../../../scenario/prepared-faults.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { formatOf } from '../../../scenario/service-formats.ts';
 import { leastProbeShares } from '../../probe-coverage.ts';
 import type { WeightedCaller } from './outage-of.ts';
 import { randomChanges } from './random-changes.ts';
 import type { ScheduleInput } from './schedule-model.ts';
-import { hasFixedTimes, statedLength } from './sources/faults.ts';
+import { hasFixedTimes } from './sources/faults.ts';
 import { createSurveyor, type ScheduleSurveyor } from './survey-schedule.ts';
 
 const isRandom = (spec: DistributionSpec | undefined): boolean => spec !== undefined && spec.kind !== 'constant';

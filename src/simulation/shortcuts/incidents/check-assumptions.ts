@@ -2,10 +2,12 @@
 
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { DAY, toSeconds } from '../../../core/time.ts';
-import { isOpenEnded, preparedFaults } from '../fault-schedule/sources/faults.ts';
+import { obstacles as ofSettings } from '../../../scenario/memory/messages.ts';
+import { memoryOf } from '../../../scenario/memory/shortcuts.ts';
+import { isOpenEnded, preparedFaults } from '../../../scenario/prepared-faults.ts';
 import type { Estimation, FinishedSample, Stratum } from './estimation.ts';
-import { names, obstacles } from './messages.ts';
-import { memoryOf, repairMemory } from './recovery-times.ts';
+import { obstacles } from './messages.ts';
+import { repairMemory } from './recovery-times.ts';
 import { agreeInOnset, hitsCache } from './reduce-load.ts';
 import { COLLAPSE_SHARE, type SampleOutcome } from './run-sample.ts';
 import { onsetTask, probeInterval, steadyTask } from './sample-task.ts';
@@ -89,7 +91,7 @@ export function whyNoReturn({ strata, scenario }: Estimation): string | undefine
         schedule.mtbf.kind !== 'exponential' &&
         repairSeconds > REPAIR_SHARE_MAX * toSeconds(createDistribution(schedule.mtbf).mean),
     );
-  return delayed && obstacles.followsSystem(names.fault(delayed.spec.name));
+  return delayed && ofSettings.followsSystem(ofSettings.fault(delayed.spec.name));
 }
 
 /** Repeats the onsets of a few reduced faults with the whole system: those of caches, then the costliest, and one of each sort. */

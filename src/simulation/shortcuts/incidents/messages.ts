@@ -3,19 +3,6 @@
 import { formatCount } from '../../../core/units/format-quantity.ts';
 
 export const obstacles = {
-  noClients: 'the scenario has no clients',
-  jobs: 'the scenario has jobs, whose queues outlast incidents',
-  rareEvents: 'the scenario sets rareEvents',
-  countsMessages: 'the scenario sets countMessages',
-  history: 'the scenario verifies whole runs',
-  scriptedClient: (client: string) => `${client} follows a script`,
-  scheduledLoad: (client: string) => `${client} follows a schedule of rates, which does not repeat`,
-  recordedLoad: (client: string) => `${client} follows a recorded load, which need not repeat`,
-  losesData: (source: string) => `${source} can lose or damage data`,
-  neverEnds: (source: string) => `nothing ends ${source}`,
-  lasting: (source: string) => `${source} changes the system for good`,
-  movedExpiry: 'a rotation of the CA moves the expiry of certificates that are not renewed',
-  followsSystem: (source: string) => `the schedule of ${source} depends on what the system does`,
   tooMany: (limit: number) => `a run has more than ${formatCount(limit)} faults and changes`,
   crowded: (source: string) => `the system is seldom free of "${source}" and its after-effects`,
   slowStart: 'the system takes more than a day to reach its steady state',
@@ -30,9 +17,9 @@ export const reasons = {
   asked: 'it was asked for',
   long: 'the scenario is long, and steady between its incidents',
   short: 'the scenario is shorter than four weeks',
-  idle: 'its idle time can be skipped, which is exact',
+  idle: 'its idle time can be skipped',
   undisturbed: 'nothing disturbs the system',
-  undeclared: (service: string) => `the kind of ${service} does not declare how long its past matters`,
+  undeclared: (service: string) => `the kind of ${service} does not declare how it fails`,
   noFastForward: (obstacle: string) => `incidents cannot be fast-forwarded: ${obstacle}`,
   metric: (metric: string) => `an estimate by incidents cannot decide ${metric}`,
 } as const;
@@ -45,7 +32,6 @@ const counted = (parts: readonly string[]): string[] =>
 
 export const names = {
   steady: 'steady time',
-  fault: (name: string) => `the fault ${name}`,
   together: (parts: readonly string[], areSeveral: boolean) =>
     `${areSeveral ? 'several together: ' : ''}${parts.join(' + ')}`,
   overlap: (parts: readonly string[]) =>

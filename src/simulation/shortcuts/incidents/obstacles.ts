@@ -2,19 +2,14 @@
 
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { DAY } from '../../../core/time.ts';
-import { traitsOf } from '../../../engine/faults/fault-traits.ts';
-import type { PreparedFault } from '../../../engine/faults/prepare-fault.ts';
-import { dependsOnRoles } from '../../../engine/faults/target.ts';
-import { limitsRemember } from '../../../engine/service-runtime/calls/service-limits.ts';
 import { kindOf } from '../../../engine/service-runtime/registry.ts';
-import { whyDisksFill } from '../../../scenario/fast-forward-eligibility.ts';
+import { whyPastMatters } from '../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { occurrencesOf } from '../../../scenario/simulated-seconds.ts';
 import { changesOf } from '../fault-schedule/change-series.ts';
 import { scheduleOf } from '../fault-schedule/schedule.ts';
-import { isOpenEnded, preparedFaults } from '../fault-schedule/sources/faults.ts';
 import { cutEpisodes } from './episodes.ts';
-import { names, obstacles } from './messages.ts';
+import { obstacles } from './messages.ts';
 import { RecoveryTimes } from './recovery-times.ts';
 import { sumOf } from './sums.ts';
 
@@ -26,69 +21,8 @@ const CROWDED_SHARE = 0.1;
 const LONG_EPISODE = { disturbances: 400, share: 0.2, length: DAY };
 const INSPECTED_RUNS = 10;
 
-export function whyNoEpisodes(scenario: Scenario): string | undefined {
-  const faults = preparedFaults(scenario);
-  return (
-    ofClients(scenario) ??
-    ofServices(scenario) ??
-    ofChanges(scenario) ??
-    faults.map((fault) => ofFault(fault, faults, scenario)).find(Boolean) ??
-    whyCrowded(scenario, new RecoveryTimes(scenario))
-  );
-}
-
-function ofClients({ clients, jobs = [], verify, rareEvents, countMessages }: Scenario): string | undefined {
-  if (clients.length === 0) return obstacles.noClients;
-  if (countMessages) return obstacles.countsMessages;
-  if (jobs.length > 0) return obstacles.jobs;
-  if (rareEvents !== undefined) return obstacles.rareEvents;
-  if (verify.linearizability || verify.liveness || verify.steadyLeader) return obstacles.history;
-  for (const client of clients) {
-    if (client.kind === 'scripted') return obstacles.scriptedClient(client.name);
-    if (client.kind === 'open' && 'schedule' in client.arrivals) return obstacles.scheduledLoad(client.name);
-    const isRecorded = client.kind === 'open' && 'source' in client.arrivals;
-    if (isRecorded || client.keys.kind === 'recorded') return obstacles.recordedLoad(client.name);
-  }
-  return undefined;
-}
-
-function ofServices(scenario: Scenario): string | undefined {
-  for (const spec of scenario.services) {
-    const { failures, adminOperations } = kindOf(spec);
-    const own = failures?.historyDependence?.(spec) ?? limitsRemember(spec, scenario);
-    if (own !== undefined) return own;
-    if (adminOperations?.(spec).length) return obstacles.lasting(`an admin operation of ${spec.name}`);
-  }
-  return whyDisksFill(scenario);
-}
-
-function ofChanges({ maintenance = [], security, duration }: Scenario): string | undefined {
-  const upgrade = maintenance.find(({ speed, version, rollback }) => (speed ?? version ?? rollback) !== undefined);
-  if (upgrade !== undefined) return obstacles.lasting(`the maintenance ${upgrade.name}`);
-  if (security === undefined) return undefined;
-  const revoking = security.access.find(({ grants }) => grants.some(({ until = duration }) => until < duration));
-  if (revoking !== undefined) return obstacles.lasting(`a revocation at ${revoking.service}`);
-  const { rotations, renewAt, lifetime, age, spread } = security.certificates;
-  const mayExpire = renewAt === undefined && lifetime - age - spread < duration;
-  return rotations.length > 0 && mayExpire ? obstacles.movedExpiry : undefined;
-}
-
-function ofFault(fault: PreparedFault, all: readonly PreparedFault[], { repair }: Scenario): string | undefined {
-  const { spec, kind, members } = fault;
-  const { schedule } = spec;
-  const name = names.fault(spec.name);
-  if (kind.losesData || kind.needsBackup || kind.attacksMessages || traitsOf(kind, fault.parameters).mayHalt)
-    return obstacles.losesData(name);
-  // An emptied cache fills again, which samples wait for. A clock that has jumped stays wrong.
-  if (!kind.lasting && kind.subject === undefined && kind.needs !== 'cache') return obstacles.lasting(name);
-  if (kind.reactive || (spec.burst !== undefined && members.some(({ targets }) => targets.some(dependsOnRoles))))
-    return obstacles.followsSystem(name);
-  if (!isOpenEnded(fault)) return undefined;
-  const isHealed = all.some((each) => each.kind.subject !== undefined);
-  if (!isHealed && repair === undefined) return obstacles.neverEnds(name);
-  const waitsForRepair = schedule.type === 'mtbf' && (isHealed || schedule.mtbf.kind === 'constant');
-  return waitsForRepair || (isHealed && repair !== undefined) ? obstacles.followsSystem(name) : undefined;
-}
+export const whyNoEpisodes = (scenario: Scenario): string | undefined =>
+  whyPastMatters(scenario) ?? whyCrowded(scenario, new RecoveryTimes(scenario));
 
 /** The answer names the setting that takes the most time in long episodes. */
 export function whyCrowded(scenario: Scenario, times: RecoveryTimes): string | undefined {

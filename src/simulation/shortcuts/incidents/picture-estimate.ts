@@ -6,7 +6,7 @@
 import { DAY, type Micros } from '../../../core/time.ts';
 import { summarizeBalance } from '../../../engine/measure/overview/summarize-balance.ts';
 import type { IncidentEstimate, Result, RunResult } from '../../../engine/measure/result.ts';
-import { whyNoFastForward } from '../../../scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { type RunInspector, runScenario } from '../../run-scenario.ts';
 import type { Estimation } from './estimation.ts';

@@ -1,37 +1,14 @@
 /** For how long each type of disturbance affects later ones. Samples measure it, and the schedules are cut again whenever it grows. */
 
-import { budgetWindow } from '../../../algorithms/retry/budgets.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
-import { breakersOf } from '../../../engine/service-runtime/calls/service-limits.ts';
-import { beyondUsualRecovery, RECOVERY_MIN } from '../../../engine/service-runtime/failure-model.ts';
-import { dependenciesOf, kindOf } from '../../../engine/service-runtime/registry.ts';
-import { hedgeMemory } from '../../../scenario/hedge-memory.ts';
+import { RECOVERY_MIN } from '../../../engine/service-runtime/failure-model.ts';
+import { memoryOf } from '../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { longestAccessCache } from '../../../scenario/secured-services.ts';
 import type { Disturbance, DisturbanceType } from '../fault-schedule/disturbance.ts';
 import type { SampleOutcome } from './run-sample.ts';
 
 /** Other incidents may take longer than the slowest sample, most of all if they wait for a repair. */
 const MARGIN = { usual: 1.25, open: 2 };
-
-/** The longest time for which one of these services, or a caller of it, depends on its past. Default: all services. */
-export function memoryOf(scenario: Scenario, names?: readonly string[]): Micros {
-  const { services, clients, security } = scenario;
-  const own = services.filter(({ name }) => names?.includes(name) ?? true);
-  const breakers = own.flatMap((spec) =>
-    breakersOf(spec, { clients, services }).map(({ open, window }) => open + beyondUsualRecovery(window)),
-  );
-  const budgets = [...clients, ...services.flatMap((spec) => dependenciesOf(spec))]
-    .filter(({ target }) => names?.includes(target) ?? true)
-    .map(({ retry }) => beyondUsualRecovery(budgetWindow(retry)));
-  return Math.max(
-    longestAccessCache({ security }),
-    hedgeMemory(scenario),
-    ...breakers,
-    ...budgets,
-    ...own.map((spec) => kindOf(spec).failures?.memory?.(spec) ?? 0),
-  );
-}
 
 /** For how long a repair action counts against the budget and the cool-down of its rule. */
 export const repairMemory = ({ repair = [] }: Scenario): Micros =>

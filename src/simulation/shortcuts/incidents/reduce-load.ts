@@ -7,7 +7,7 @@
 import { whyLimited } from '../../../engine/service-runtime/calls/service-limits.ts';
 import type { Involvement, ServiceStrain } from '../../../engine/service-runtime/failure-model.ts';
 import { dependenciesOf, kindOf } from '../../../engine/service-runtime/registry.ts';
-import { hedgeMemory } from '../../../scenario/hedge-memory.ts';
+import { hedgeMemory } from '../../../scenario/memory/hedge-memory.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { DisturbanceType } from '../fault-schedule/disturbance.ts';
 import type { SampleOutcome } from './run-sample.ts';

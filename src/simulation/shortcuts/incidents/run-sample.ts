@@ -5,7 +5,7 @@ import { MINUTE, type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { RunSystem } from '../../../engine/measure/causes/attribution.ts';
 import type { Failover, RunResult, Violation } from '../../../engine/measure/result.ts';
 import { kindOf } from '../../../engine/service-runtime/registry.ts';
-import { whyNoFastForward } from '../../../scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { runScenario } from '../../run-scenario.ts';
 import { type Amounts, amountsOf, downIn, lostOf } from './sample-amounts.ts';

@@ -3,14 +3,14 @@
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
 import { HOUR, MINUTE, type Micros, SECOND } from '../../../core/time.ts';
-import { whyNoFastForward } from '../../../scenario/fast-forward-eligibility.ts';
+import { memoryOf, whyNoFastForward } from '../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { FIXED_TIMES } from '../fault-schedule/disturbance.ts';
 import { type Schedule, START } from '../fault-schedule/schedule.ts';
 import type { DrawnSample } from './draw-sample.ts';
 import { endOf } from './episodes.ts';
 import { historyOf } from './history.ts';
-import { memoryOf, type RecoveryTimes } from './recovery-times.ts';
+import type { RecoveryTimes } from './recovery-times.ts';
 import { involvementsIn, reducibleShare } from './reduce-load.ts';
 import type { SampleTask } from './run-sample.ts';
 import { withSampleLoad } from './sample-load.ts';

@@ -2,7 +2,8 @@
 import { toSeconds } from '../../../core/time.ts';
 import type { Result } from '../../../engine/measure/result.ts';
 import { allowsRareEvents } from '../../../scenario/compile/compile-rare-events.ts';
-import { type RareEventsSpec, type Scenario, whyNeverIdle } from '../../../scenario/scenario.ts';
+import { whyNeverIdle } from '../../../scenario/memory/shortcuts.ts';
+import type { RareEventsSpec, Scenario } from '../../../scenario/scenario.ts';
 import { intervalContext } from '../fault-schedule/interval-context.ts';
 
 export interface CyclePlan {

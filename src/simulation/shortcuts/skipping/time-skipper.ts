@@ -13,7 +13,7 @@ import type { NodeId } from '../../../engine/kernel/observation.ts';
 import type { SteadyStateLatencies } from '../../../engine/measure/steady-state-latencies.ts';
 import { kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { Load } from '../../../engine/workload/load.ts';
-import { whyNeverIdle } from '../../../scenario/scenario.ts';
+import { whyNeverIdle } from '../../../scenario/memory/shortcuts.ts';
 import type { Simulation } from '../../build-simulation.ts';
 import { type AlertGuard, createAlertGuard } from './alert-guard.ts';
 import { createRequestDrain, type RequestDrain } from './drain-requests.ts';

@@ -1,7 +1,7 @@
 /** Notices when a long time is simulated without any skip, so that the user can be told why. */
 
 import { HOUR, type Micros } from '../../../core/time.ts';
-import { whyNeverIdle } from '../../../scenario/scenario.ts';
+import { whyNeverIdle } from '../../../scenario/memory/shortcuts.ts';
 import type { Simulation } from '../../build-simulation.ts';
 import { findIdle, steadyStatesOf } from './idle-check.ts';
 

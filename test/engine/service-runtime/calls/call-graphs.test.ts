@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { dependenciesOf } from '../../../../src/engine/service-runtime/registry.ts';
-import { offered } from '../../../../src/scenario/cost-estimate.ts';
+import { offered } from '../../../../src/scenario/offered-load.ts';
 import { probeCoverage } from '../../../../src/simulation/probe-coverage.ts';
 import { compiled, messagesOf } from '../../../scenario/describe-system.ts';
 import { measure, warningsOf } from './measure-text.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { whyNoFastForward } from '../../../../src/scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../../src/scenario/memory/shortcuts.ts';
 import { compiled, messagesOf } from '../../../scenario/describe-system.ts';
 import { measure, warningsOf } from './measure-text.ts';
 

@@ -1,8 +1,8 @@
 /** Connections that stay with their server, and connections that a request holds. */
 import { describe, expect, it } from 'vitest';
-import { whyNoFastForward } from '../../../../src/scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../../src/scenario/memory/shortcuts.ts';
 import { runScenario } from '../../../../src/simulation/run-scenario.ts';
-import { chooseMethod } from '../../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { compiled, messagesOf } from '../../../scenario/describe-system.ts';
 import { measure } from './measure-text.ts';
 

@@ -4,7 +4,7 @@ import { confidenceInterval } from '../../../../src/core/statistics/confidence-i
 import { lookUpMetric } from '../../../../src/engine/measure/metrics.ts';
 import { assembleEstimate } from '../../../../src/simulation/assemble-result.ts';
 import { estimatedRuns } from '../../../../src/simulation/compare/estimated-runs.ts';
-import { chooseMethod } from '../../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { Estimation } from '../../../../src/simulation/shortcuts/incidents/estimation.ts';
 import { followPlan, planEstimates } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { reducibleShare } from '../../../../src/simulation/shortcuts/incidents/reduce-load.ts';

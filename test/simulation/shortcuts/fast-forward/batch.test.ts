@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../../src/engine/measure/result.ts';
-import { whyNoFastForward } from '../../../../src/scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
 import type { RunBatch } from '../../../../src/service-kinds/batch/measure/batch-result.ts';
 import { expectWithin, extrapolatedShare, fastForwarded, pairedRuns, quantileOf } from './paired-runs.ts';

@@ -1,6 +1,6 @@
 /** A caller's hedging depends on its last few hundred calls, however long ago they were. */
 import { expect, it } from 'vitest';
-import { whyNoEstimate } from '../../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { whyNoEstimate } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { pilot, resultOf, system } from '../incidents/estimated.ts';
 import { expectWithin, failedOf, pairedRuns } from './paired-runs.ts';
 

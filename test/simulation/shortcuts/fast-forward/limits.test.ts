@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { whyDisksFill, whyNoFastForward } from '../../../../src/scenario/fast-forward-eligibility.ts';
+import { whyDisksFill } from '../../../../src/scenario/memory/disk-use.ts';
+import { whyNoFastForward } from '../../../../src/scenario/memory/shortcuts.ts';
 import { compiled } from '../../../scenario/describe-system.ts';
 import { expectWithin, extrapolatedShare, failedOf, fastForwarded, pairedRuns } from './paired-runs.ts';
 

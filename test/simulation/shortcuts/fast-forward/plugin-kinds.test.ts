@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { rateLimiter as example } from '../../../../examples/plugins/rate-limiter.ts';
 import { lookUpMetric } from '../../../../src/engine/measure/metrics.ts';
 import { summarize } from '../../../../src/engine/measure/summarize.ts';
-import { whyNoFastForward } from '../../../../src/scenario/fast-forward-eligibility.ts';
+import { whyNoFastForward } from '../../../../src/scenario/memory/shortcuts.ts';
 import type { ServiceKindDefinition } from '../../../../src/service-kinds/custom/definition.ts';
 import { withServiceKind } from '../../../../src/service-kinds/custom/register-service-kind.ts';
 import { compiled } from '../../../scenario/describe-system.ts';

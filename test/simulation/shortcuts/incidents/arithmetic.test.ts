@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { renderSummary } from '../../../../src/report/text/summary.ts';
 import { runScenario } from '../../../../src/simulation/run-scenario.ts';
-import { chooseMethod } from '../../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { lossOfClient } from '../../../../src/simulation/shortcuts/incidents/sample-amounts.ts';
 import { CRASH, estimate, PROBES, pilot, resultOf, system, WEB } from './estimated.ts';
 

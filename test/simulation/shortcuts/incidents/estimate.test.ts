@@ -5,7 +5,7 @@ import { YEAR } from '../../../../src/core/time.ts';
 import { lookUpMetric } from '../../../../src/engine/measure/metrics.ts';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../../src/scenario/print/print-scenario.ts';
-import { chooseMethod } from '../../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import type { Estimation } from '../../../../src/simulation/shortcuts/incidents/estimation.ts';
 import { rankedClasses, typicalIncident } from '../../../../src/simulation/shortcuts/incidents/incident-classes.ts';
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
-import { whyNoEstimate } from '../../../../src/simulation/shortcuts/incidents/choose-method.ts';
+import { whyNoEstimate } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { PROBES, pilot, resultOf, system, WEB } from './estimated.ts';
 
 describe('an estimate', () => {

@@ -1,12 +1,12 @@
 /** The faults of a scenario as disturbances. Random targets are chosen in the schedule, and roles such as the leader in the simulation. */
 
 import { createDistribution } from '../../../../core/distributions/create-distribution.ts';
-import { constantSpec, type DistributionSpec } from '../../../../core/distributions/distribution.ts';
+import { constantSpec } from '../../../../core/distributions/distribution.ts';
 import { getOrCreate } from '../../../../core/get-or-create.ts';
 import type { FaultSpec } from '../../../../engine/faults/fault.ts';
 import { traitsOf } from '../../../../engine/faults/fault-traits.ts';
 import { formatTarget } from '../../../../engine/faults/format-target.ts';
-import { type PreparedFault, prepareFault } from '../../../../engine/faults/prepare-fault.ts';
+import type { PreparedFault } from '../../../../engine/faults/prepare-fault.ts';
 import { resolveGroups } from '../../../../engine/faults/resolve-groups.ts';
 import { expandEach, type Surroundings } from '../../../../engine/faults/resolve-target.ts';
 import { dependsOnRoles, type Target } from '../../../../engine/faults/target.ts';
@@ -14,6 +14,7 @@ import type { NodeId } from '../../../../engine/kernel/observation.ts';
 import type { NodeRole } from '../../../../engine/service-runtime/failure-model.ts';
 import { kindOf, nodesOf } from '../../../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../../../engine/service-runtime/service.ts';
+import { isOpenEnded, preparedFaults, statedLength, surroundingsOf } from '../../../../scenario/prepared-faults.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import {
   type Disturbance,
@@ -35,25 +36,6 @@ interface FaultType extends DisturbanceType {
 
 /** Up to this many zones, racks or regions are each sampled by themselves. More are grouped by the services that they host. */
 const PLACES_MAX = 4;
-
-export const statedLength = ({ schedule, length }: FaultSpec): DistributionSpec | undefined =>
-  schedule.type === 'mtbf' ? schedule.repair : length;
-
-/** Whether only a repair rule, a supervisor or a `heal` ends it. */
-export const isOpenEnded = ({ spec, kind }: PreparedFault): boolean =>
-  kind.lasting && statedLength(spec) === undefined && kind.naturalLength === undefined;
-
-/** The first node of a service stands in for its leader. */
-const surroundingsOf = ({ topology, services }: Scenario): Surroundings => ({
-  topology,
-  services: services.map((spec) => {
-    const nodes = nodesOf(spec);
-    return { name: spec.name, replicas: () => nodes, leader: () => nodes[0] };
-  }),
-});
-
-export const preparedFaults = (scenario: Scenario): PreparedFault[] =>
-  scenario.faults.map((spec) => prepareFault(spec, surroundingsOf(scenario)));
 
 export const hasFixedTimes = ({ schedule }: FaultSpec): boolean =>
   schedule.type === 'at' ||

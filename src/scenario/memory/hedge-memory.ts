@@ -1,16 +1,16 @@
 /** Hedging remembers a number of calls, not a time: the tokens of its budget, and the latencies behind its quantile. */
 
-import { HEDGE_BURST } from '../algorithms/retry/budgets.ts';
-import type { HedgeSpec } from '../algorithms/retry/call-policy.ts';
-import { LATENCY_WINDOW } from '../algorithms/retry/latency-window.ts';
-import { type Micros, SECOND } from '../core/time.ts';
-import { isMadeOn } from '../engine/service-runtime/calls/endpoints.ts';
-import { dependenciesOf, kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
-import { offeredByEndpoint, requestRate } from './cost-estimate.ts';
-import type { Scenario } from './scenario.ts';
+import { HEDGE_BURST } from '../../algorithms/retry/budgets.ts';
+import type { HedgeSpec } from '../../algorithms/retry/call-policy.ts';
+import { LATENCY_WINDOW } from '../../algorithms/retry/latency-window.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
+import { isMadeOn } from '../../engine/service-runtime/calls/endpoints.ts';
+import type { SettingContext } from '../../engine/service-runtime/declared-settings.ts';
+import { dependenciesOf, kindOf, nodesOf } from '../../engine/service-runtime/registry.ts';
+import { offeredByEndpoint, requestRate } from '../offered-load.ts';
 
 /** The longest time in which a caller makes the calls that its hedging remembers, at the mean load. 0 if no caller hedges. */
-export function hedgeMemory({ services, clients, duration }: Scenario): Micros {
+export function hedgeMemory({ services, clients, duration }: SettingContext['system']): Micros {
   const calls = services.flatMap((service) => dependenciesOf(service).map((call) => ({ service, call })));
   if (![...clients, ...calls.map(({ call }) => call)].some(({ hedge }) => hedge !== undefined)) return 0;
   const loads = offeredByEndpoint(services, clients, requestRate);

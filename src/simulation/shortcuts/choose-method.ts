@@ -1,15 +1,15 @@
-/** Chooses between the sequential run and the estimate by incidents. */
+/** The planner: chooses the method of a scenario from the declarations of its settings, and gives the reason. */
 
-import { DAY, type Micros } from '../../../core/time.ts';
-import { type ChosenMethod, isEstimated } from '../../../engine/measure/estimate-result.ts';
-import { findMetric } from '../../../engine/measure/metric-families.ts';
-import { kindOf } from '../../../engine/service-runtime/registry.ts';
-import { whyNoFastForward } from '../../../scenario/fast-forward-eligibility.ts';
-import { type Scenario, whyNeverIdle } from '../../../scenario/scenario.ts';
-import { scheduleOf } from '../fault-schedule/schedule.ts';
-import { reasons } from './messages.ts';
-import { whyNoEpisodes } from './obstacles.ts';
-import { hasUserUptime } from './user-downtime.ts';
+import { DAY, type Micros } from '../../core/time.ts';
+import { type ChosenMethod, isEstimated } from '../../engine/measure/estimate-result.ts';
+import { findMetric } from '../../engine/measure/metric-families.ts';
+import { kindOf } from '../../engine/service-runtime/registry.ts';
+import { whyNeverIdle, whyStateDrifts } from '../../scenario/memory/shortcuts.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { scheduleOf } from './fault-schedule/schedule.ts';
+import { reasons } from './incidents/messages.ts';
+import { whyNoEpisodes } from './incidents/obstacles.ts';
+import { hasUserUptime } from './incidents/user-downtime.ts';
 
 /** From this duration on, the method is worth a choice and a sentence. */
 export const LONG_RUN: Micros = 28 * DAY;
@@ -38,9 +38,6 @@ export function chooseMethod(scenario: Scenario): ChosenMethod {
   if (schedule.random.length === 0 && schedule.draw(0).length === 1) return sequential(reasons.undisturbed);
   const undeclared = scenario.services.find((spec) => kindOf(spec).failures === undefined);
   if (undeclared !== undefined) return sequential(reasons.undeclared(undeclared.name));
-  // A service refuses the fast-forward if its state drifts. Limits and bursts only need every request, and samples have far fewer than a run.
-  const drifts = scenario.services.map((spec) => kindOf(spec).fastForward?.obstacle?.(spec, scenario)).find(Boolean);
-  const exact =
-    scenario.fastForward === 'never' || scenario.topology.streamTimeout ? whyNoFastForward(scenario) : drifts;
-  return exact === undefined ? { name: 'incidents', reason: reasons.long } : sequential(reasons.noFastForward(exact));
+  const drift = whyStateDrifts(scenario);
+  return drift === undefined ? { name: 'incidents', reason: reasons.long } : sequential(reasons.noFastForward(drift));
 }

@@ -1,0 +1,42 @@
+/** The memory of the settings that clients and the calls of services have in common, and of those that only calls have. */
+import { budgetWindow } from '../../algorithms/retry/budgets.ts';
+import type { CallPolicy, CircuitBreakerSpec } from '../../algorithms/retry/call-policy.ts';
+import type { Micros } from '../../core/time.ts';
+import { declareSettings, NO_MEMORY, type SettingsTable } from '../../engine/service-runtime/declared-settings.ts';
+import type { CallSpec } from '../../engine/service-runtime/egress.ts';
+import { beyondUsualRecovery } from '../../engine/service-runtime/failure-model.ts';
+import { hedgeMemory } from './hedge-memory.ts';
+import { obstacles } from './messages.ts';
+
+export const breakerMemory = ({ open, window }: CircuitBreakerSpec): Micros => open + beyondUsualRecovery(window);
+
+export const policySettings: SettingsTable<CallPolicy> = {
+  timeout: NO_MEMORY,
+  attemptTimeout: NO_MEMORY,
+  connectTimeout: NO_MEMORY,
+  retry: { memory: (retry) => beyondUsualRecovery(budgetWindow(retry)) },
+  hedge: { memory: (_, __, { system }) => hedgeMemory(system) },
+  circuitBreaker: { memory: breakerMemory, neverIdle: (_, __, { name }) => obstacles.limitedCall(name) },
+  // What connections remember depends on all callers of a service, so `service-settings.ts` declares it with the service.
+  connections: { memory: 0, neverIdle: (_, __, { name }) => obstacles.limitedCall(name) },
+  persistentConnections: NO_MEMORY,
+};
+
+export const callSettings = declareSettings<CallSpec>({
+  ...policySettings,
+  target: NO_MEMORY,
+  share: NO_MEMORY,
+  write: NO_MEMORY,
+  parallel: NO_MEMORY,
+  correlated: NO_MEMORY,
+  required: NO_MEMORY,
+  onEndpoint: NO_MEMORY,
+  endpoints: NO_MEMORY,
+  choice: NO_MEMORY,
+  fanOut: NO_MEMORY,
+  isFallback: NO_MEMORY,
+  holdConnection: NO_MEMORY,
+  // The target declares these two as its `callersLag`.
+  dns: NO_MEMORY,
+  proxy: NO_MEMORY,
+});

@@ -1,0 +1,31 @@
+/** The memory of the settings of a file system. */
+
+import { blockPlacements } from '../../algorithms/block-placement/registry.ts';
+import { blockRepairs } from '../../algorithms/block-repair/registry.ts';
+import { declareSettings, memoryOfAlgorithm, NO_MEMORY } from '../../engine/service-runtime/declared-settings.ts';
+import type { BaseSpec } from '../../engine/service-runtime/service.ts';
+import type { FileSystemSpec } from './file-system.ts';
+
+export const fileSystemSettings = declareSettings<FileSystemSpec, keyof BaseSpec>({
+  nodes: NO_MEMORY,
+  blocks: NO_MEMORY,
+  blockSize: NO_MEMORY,
+  width: NO_MEMORY,
+  needed: NO_MEMORY,
+  server: NO_MEMORY,
+  heartbeat: NO_MEMORY,
+  rebalance: NO_MEMORY,
+  scrub: NO_MEMORY,
+  lease: NO_MEMORY,
+  replaceLostAfter: NO_MEMORY,
+  joins: NO_MEMORY,
+  metadata: NO_MEMORY,
+  placement: {
+    memory: (choice, _, { name }) =>
+      memoryOfAlgorithm(`the block placement of ${name}`, blockPlacements.get(choice.name), choice.options),
+  },
+  repair: {
+    memory: ({ order }, { name }) =>
+      memoryOfAlgorithm(`the repair order of ${name}`, blockRepairs.get(order.name), order.options),
+  },
+});
