@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { HUNT_FLAGS } from './src/host/process/tune-engine.ts';
+import { BRIEF_FLAGS } from './src/host/process/tune-engine.ts';
 import { affectedTests } from './test/affected-tests.ts';
 import { suitesOf } from './test/suites.ts';
 
@@ -87,7 +87,7 @@ const COLLECTOR_FLAGS = [
 const shared = {
   pool: 'forks',
   // Like a hunt, a test process spreads its time over all functions of the simulator, and returns to them again and again.
-  execArgv: [...HUNT_FLAGS, '--no-flush-bytecode', ...COLLECTOR_FLAGS],
+  execArgv: [...BRIEF_FLAGS, '--no-flush-bytecode', ...COLLECTOR_FLAGS],
   setupFiles: ['test/register-kinds.ts'],
   testTimeout: 180_000,
   hookTimeout: 180_000,
@@ -99,8 +99,10 @@ const project = (test: TestProjectInlineConfiguration['test']) => ({
   test: { ...shared, ...test },
 });
 
-/** `--mode quick` and `--mode system` each select one suite. Without a mode every file can be run. */
+/** `--mode quick` and `--mode system` each select one suite. In any other mode every file can be run; `full` also sets `IS_FULL`. */
 function projectsOf(mode: string) {
+  // Test processes inherit it. An npm script cannot set a variable in every shell.
+  if (mode === 'full') process.env.FULL_TESTS = '1';
   const exclude = mode === 'quick' ? suitesOf(ROOT).system : mode === 'system' ? suitesOf(ROOT).quick : [];
   return [
     project({ name: 'alone', include: ALONE, exclude: [...exclude] }),

@@ -9,7 +9,7 @@ import { ClientLoad } from './shortcuts/fast-forward/client-load.ts';
 import { SAMPLE_MIN, sampleRatio } from './shortcuts/fast-forward/sample-size.ts';
 
 /** Measured with several tiers and a store, on one core of a cloud machine. */
-const EVENTS_PER_CPU_SECOND = 500_000;
+export const EVENTS_PER_CPU_SECOND = 500_000;
 /** Pilots and the oversampling of small clients make the samples this many times as large. */
 const SAMPLING_EFFORT = 4;
 /** The time that is simulated around the start and the end of a fault or planned change. */

@@ -19,6 +19,7 @@ import { watchRunTime } from '../long-run-notice.ts';
 import { followed, tellCampaign } from '../queueing.ts';
 import { checkFinished, checkMerging, noteShard, tellShard } from '../sharding.ts';
 import { createProgress, type ProgressLine } from '../terminal.ts';
+import { tuneForRuns } from '../tune-for-runs.ts';
 import type { CompareArguments } from './compare-arguments.ts';
 import type { ComparisonPlan } from './plan-comparison.ts';
 
@@ -113,6 +114,7 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
   const { args, plan, label, folder, signal } = call;
   const { scenarios, context, jobs, plugins } = plan;
   const { skip, resume } = args;
+  tuneForRuns(scenarios, jobs, skip);
   const { journal, keys, wanted } = openJournal(call);
   let progress: ProgressLine | undefined;
   let update: ProgressLine['update'] | undefined;

@@ -23,6 +23,7 @@ import { describeSlowRun } from '../report-problems.ts';
 import { checkFinished, checkMerging, noteShard } from '../sharding.ts';
 import { createProgress } from '../terminal.ts';
 import { sayFilling } from '../trace-options.ts';
+import { tuneForRuns } from '../tune-for-runs.ts';
 import type { Job } from './plan-jobs.ts';
 
 export interface MadeRuns {
@@ -40,6 +41,8 @@ export interface MadeRuns {
 export async function makeRuns(job: Job, connection: QueueConnection | undefined): Promise<MadeRuns> {
   const { scenario, args, timelineSeed, shard } = job;
   const seeds = seedsOf(scenario).filter((_, i) => isOwn(shard, i));
+  // The number of runs that a precision needs is not known beforehand.
+  if (job.precision === undefined) tuneForRuns([scenario], job.jobs, args.skip);
   const passes = args.verifyDeterminism && connection === undefined ? 2 : 1;
   let progress = createProgress(job.label, seeds.length * passes);
   const warn = (text: string) => {

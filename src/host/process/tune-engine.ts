@@ -9,14 +9,23 @@ import { setFlagsFromString } from 'node:v8';
 
 const isNode20 = process.versions.node.startsWith('20.');
 
-/** Bytes of code that a function runs through before it is optimized: fifteen times the default. */
-export const ENGINE_FLAGS: readonly string[] = isNode20 ? ['--interrupt-budget=1000000'] : [];
+/** A function runs through fifteen times the default bytes of code before it is optimized. The other flags undo `BRIEF_FLAGS`. */
+const LONG_RUN_FLAGS: readonly string[] = isNode20
+  ? [
+      '--interrupt-budget=1000000',
+      '--ticks-before-optimization=3',
+      '--max-inlined-bytecode-size-cumulative=920',
+      '--turbo-escape',
+      '--turbo-loop-peeling',
+      '--allocation-site-pretenuring',
+    ]
+  : [];
 
 /**
- * A hunt has no hot loop: its time is spread over all functions of the simulator. It gains most from optimizing many of them
- * early and cheaply, with little inlining. Long runs of one scenario would be slower with these flags.
+ * A hunt or a short command has no hot loop: its time is spread over all functions of the simulator. It gains most from optimizing
+ * many of them early and cheaply, with little inlining. Long runs of one scenario would be a tenth slower with these flags.
  */
-export const HUNT_FLAGS: readonly string[] = isNode20
+export const BRIEF_FLAGS: readonly string[] = isNode20
   ? [
       '--interrupt-budget=300000',
       '--ticks-before-optimization=1',
@@ -27,6 +36,9 @@ export const HUNT_FLAGS: readonly string[] = isNode20
       '--no-allocation-site-pretenuring',
     ]
   : [];
+
+/** A hunt soon needs nearly every function that it calls once, so it skips the interpreter. */
+const HUNT_FLAGS: readonly string[] = isNode20 ? [...BRIEF_FLAGS, '--always-sparkplug'] : [];
 
 /** The code of a simulated program is dropped with its context, usually before optimizing it has paid off. */
 const PROGRAM_FLAGS: readonly string[] = isNode20
@@ -42,7 +54,13 @@ const SAMPLE_FLAGS: readonly string[] = [
   ...(isNode20 ? ['--interrupt-budget=300000', '--always-sparkplug', '--no-allocation-site-pretenuring'] : []),
 ];
 
-const FLAGS = { simulation: ENGINE_FLAGS, samples: SAMPLE_FLAGS, hunt: HUNT_FLAGS, programs: PROGRAM_FLAGS };
+const FLAGS = {
+  simulation: LONG_RUN_FLAGS,
+  brief: BRIEF_FLAGS,
+  samples: SAMPLE_FLAGS,
+  hunt: HUNT_FLAGS,
+  programs: PROGRAM_FLAGS,
+};
 
 /** For all threads of the process. */
 export function tuneEngine(work: keyof typeof FLAGS = 'simulation'): void {
