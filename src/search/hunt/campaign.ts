@@ -32,7 +32,7 @@ export interface CampaignOptions {
    * them.
    */
   readonly past?: readonly MetStates[];
-  /** Whether to vary plans that reached something new. Default: except for a store, where that found no more bugs. */
+  /** Whether to vary plans that reached something new. Default: `isGuided`. */
   readonly guided?: boolean;
 }
 
@@ -106,8 +106,11 @@ const PRIORITIES_EVERY = 6;
 /** A placeholder for the violation of a past run, which an earlier call has already reported. */
 const KNOWN_VIOLATION = { property: '', seed: 0, atSeconds: 0, detail: '' };
 
+/** Whether a hunt mutates the plans that reached something new. For a store, that found no more bugs. */
+export const isGuided = (space: HuntSpace): boolean => !takesPriorities(space);
+
 export function createCampaign(space: HuntSpace, options: CampaignOptions): Campaign {
-  const { seed, firstRun = 0, past = [], guided = !takesPriorities(space) } = options;
+  const { seed, firstRun = 0, past = [], guided = isGuided(space) } = options;
   /** The first run of the stage that is being proposed. */
   let stage = firstRun;
   let corpus = createCorpus();

@@ -27,6 +27,7 @@ export function discoverMessageKinds(space: Omit<HuntSpace, keyof DiscoveredMess
   for (let seed = 0; seed < RUNS; seed++) {
     const { violations } = runPlan(buildPlan({ ...space, ...NO_MESSAGES }, { seed }), {
       reportsStorms: true,
+      coversBranches: false,
       watch: (trace) =>
         trace.subscribe('message', ({ message, bytes }) => {
           const size = getOrCreate(sizes, message.kind, () => ({ min: bytes, max: bytes }));

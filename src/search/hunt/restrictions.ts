@@ -63,4 +63,5 @@ export function satisfiesRestrictions(plan: Plan, restrictions: Restrictions = {
 export const huntedRunOptions = ({ ignored = [] }: Restrictions = {}): RunPlanOptions => ({
   counts: (property) => !ignored.includes(property),
   reportsStorms: true,
+  coversBranches: false,
 });

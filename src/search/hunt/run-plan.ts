@@ -42,6 +42,8 @@ export interface RunPlanOptions {
   readonly storm?: number;
   /** Reports an aborted run as `message-storm`, whatever counts. Default: as `liveness` if that is required, else `UNFINISHED`. */
   readonly reportsStorms?: boolean;
+  /** Whether `states` also has the branches that replicas took, which costs a tenth of the CPU time. Default: true. */
+  readonly coversBranches?: boolean;
 }
 
 /** The property that is broken when a protocol throws. */
@@ -154,7 +156,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
     (act: () => Simulation, version) => () => watchingBranches(version, note, act),
     assemble,
   );
-  const simulation = watchingAll();
+  const simulation = options.coversBranches === false ? assemble() : watchingAll();
   built = simulation;
   if (check === undefined) throw new Error('the simulation was not watched');
   const { kernel, cluster } = simulation;

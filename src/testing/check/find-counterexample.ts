@@ -88,7 +88,8 @@ function minimized(
   counts: (property: string) => boolean,
   isHopeless: IsHopeless = () => false,
 ): Counterexample | string {
-  const brokenBy = (plan: Plan): Violation | undefined => runPlan(plan, { counts }).violations[0];
+  const brokenBy = (plan: Plan): Violation | undefined =>
+    runPlan(plan, { counts, coversBranches: false }).violations[0];
   const property = brokenBy(original)?.property;
   if (property === undefined) throw new Error(UNREPEATABLE);
   let decisions = decisionsOf(original).length;

@@ -1,7 +1,7 @@
 /** The tasks of a hunt: to learn about its subject, to run a handful of trials, or to shrink one finding. Each is a pure function. */
 
 import { setImmediate } from 'node:timers/promises';
-import type { Trial } from '../../../search/hunt/campaign.ts';
+import { isGuided, type Trial } from '../../../search/hunt/campaign.ts';
 import { withCanary } from '../../../search/hunt/canary.ts';
 import {
   type DiscoveredMessages,
@@ -112,7 +112,7 @@ function learn({ space }: LearnTask): HuntAnswers['learn'] {
 
 /** All of them, whatever stops meanwhile: the campaign goes on behind the last run that has none missing before it. */
 function runTrials({ space, trials }: TrialsTask, watch: TaskWatch): readonly RanTrial[] {
-  const options = huntedRunOptions(space.restrictions);
+  const options = { ...huntedRunOptions(space.restrictions), coversBranches: isGuided(space) };
   // All plans first: a run evicts the generator's code from the CPU's caches.
   const plans = trials.map((trial) => buildPlan(space, trial));
   return plans.map((plan, i) => {
