@@ -11,11 +11,10 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
-import { buildStep, hasCommit, withTree } from '../speed/baseline.mjs';
+import { BASELINE, buildBaseline } from '../speed/baseline.mjs';
 import { LARGE } from '../speed/cases/long-scenario.mjs';
 import { CHROMIUM } from '../speed/cases/playground.mjs';
 
-const BASELINE = 'da46601';
 const ROUNDS = 3;
 const SHOP = 'scenarios/shop.yaml';
 const THIRTY = `${LARGE}thirty-services.yaml`;
@@ -51,8 +50,7 @@ const named = process.argv.slice(2);
 const files = [
   ...new Set([SHOP, ...(named.length > 0 ? named : ['bench/report/slow-server.yaml', THIRTY].filter(existsSync))]),
 ];
-const earlier = hasCommit(BASELINE) && (await withTree(BASELINE, (root) => root));
-if (earlier) buildStep(earlier, 'scripts/bundle.mjs');
+const earlier = buildBaseline();
 const folder = mkdtempSync(join(tmpdir(), 'fivenines-bench-'));
 const browser = await chromium.launch({ executablePath: CHROMIUM });
 try {

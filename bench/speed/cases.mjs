@@ -1,59 +1,51 @@
 /**
  * What is measured: sections of rows. A row is one subject at one size; within a `group` all are compared with
- * the first, unless a row names what it stands `beside`. `rate` says how a row's best measurement reads, or its `median`,
- * `wanted` what the project has set itself. `once`: it takes minutes, and one round will do.
+ * the first, unless a row names what it stands `beside`. `rate` says how a row's measurement reads, and `wanted` is the project's target.
+ * `rounds`: how often the row is measured by default. `unpaired`: the baseline cannot run it, or it measures another project.
+ * `onOtherNode`: `--node` measures it too.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
-import { hasCommit } from './baseline.mjs';
-import { SAMPLE } from './cases/find-bugs.mjs';
+import { join } from 'node:path';
+import { ROOT } from './baseline.mjs';
+import { compareHunts, SAMPLE } from './cases/find-bugs.mjs';
 import { LOGS } from './cases/linearizability.mjs';
 import { LARGE, ORDINARY, PLUGIN, TEMPLATES } from './cases/long-scenario.mjs';
 import { CHROMIUM } from './cases/playground.mjs';
 import { simpyVersion } from './cases/simpy.mjs';
 
 const MINUTE = 60e6;
-/** Calls between tiers are measured beside this commit. */
-const TIERS_BASELINE = '8e3bc4e';
-/** The hunter is measured beside this commit. */
-const HUNT_BASELINE = 'cda9214';
-/** The estimate by incidents is measured beside this commit. */
-const ESTIMATE_BASELINE = '8e3bc4e';
-/** Go programs are measured beside this commit, in which goroutines do not yield at locks and channels. */
-const YIELDS_BASELINE = 'dbce3417';
+/** The subjects that are other projects. */
+const PEERS = /simjs|SimPy|flatqueue|heap-js|lru-cache|^go test$/;
 const lacksGo = spawnSync('go', ['version']).status === 0 ? undefined : 'Go is not installed';
 const millions = ({ events, seconds }) => `${(events / seconds / 1e6).toFixed(2)} M events/s`;
 const thousands = (count, seconds) => `${Math.round(count / seconds / 1000)} k`;
 
-/** The wanted speeds are multiples of that of the first row, or of the row that they stand beside. */
+const SLOW_CASES = ['haproxy-cache-sentinel.yaml', 'bursty.yaml'];
+
+/** Other wanted speeds than those against the baseline are multiples of that of the first row, or of the row that they stand beside. */
 function longScenarioRows(quick) {
   const row = (group, subject, wanted, parameters) => ({
     group: 'long scenarios',
     subject: `${group}: ${subject}`,
     wanted,
     case: 'long-scenario',
-    once: true,
     parameters: { command: 'run', warm: false, repeats: 1, ...parameters },
   });
-  const earlier = (now) => ({
-    ...now,
-    subject: now.subject.replace(': ', `, commit ${ESTIMATE_BASELINE}: `),
-    wanted: undefined,
-    parameters: { ...now.parameters, commit: ESTIMATE_BASELINE },
-    ...(!hasCommit(ESTIMATE_BASELINE) && { skipped: 'the commit is not in the git history of this folder' }),
-  });
-  const besideEarlier = (now) => [earlier(now)].flatMap((before) => [before, { ...now, beside: before }]);
-  const shop = row('shop', 'run', '0.67 ×', { file: 'scenarios/shop.yaml' });
+  const shop = {
+    ...row('shop', 'run', '1 × the baseline', { file: join(ROOT, 'scenarios/shop.yaml') }),
+    onOtherNode: true,
+  };
   if (quick) return [shop];
   const inFolder = (group, folder, more) =>
     (existsSync(folder) ? readdirSync(folder) : []).map((name) =>
-      row(group, name, '0.25 ×', { file: folder + name, ...more }),
+      row(group, name, SLOW_CASES.includes(name) ? '2 × the baseline' : '0.25 ×', { file: folder + name, ...more }),
     );
   const large = (name, subject, wanted, more) => ({
     ...row(`${name} services`, subject, wanted, { file: `${LARGE}${name}-services.yaml`, ...more }),
     ...(!existsSync(LARGE) && { skipped: 'the large scenarios are not there' }),
   });
-  const [tenBefore, ten] = besideEarlier(large('ten', 'run', '1.5 ×'));
+  const ten = large('ten', 'run', '1.1 × the baseline');
   const tenfold = (subject, wanted, values) => ({
     ...large('ten', `10 × the ${subject}`, `${wanted} of its run`, {
       words: values.flatMap((value) => ['--set', value]),
@@ -63,14 +55,13 @@ function longScenarioRows(quick) {
   const backends = [0, 1, 2, 3, 4, 5].map((i) => `services.s${i}`);
   const faster = (path) => `${path}.serviceTime={lognormal: {median: 2ms, p99: 10ms}}`;
   return [
-    ...besideEarlier(shop),
+    shop,
     ...inFolder('template', TEMPLATES),
     ...inFolder('ordinary', ORDINARY, { words: ['--plugin', PLUGIN] }),
-    ...besideEarlier(large('twelve', 'run', '0.67 ×')),
-    ...besideEarlier(large('twelve', 'compare', '0.67 ×', { command: 'compare' })),
-    tenBefore,
+    large('twelve', 'run'),
+    large('twelve', 'compare', undefined, { command: 'compare' }),
     ten,
-    ...besideEarlier(large('thirty', 'run', '3 ×, 1,024 MiB')),
+    large('thirty', 'run', '1,024 MiB'),
     tenfold('years', '1 ×', ['duration=10y']),
     tenfold('machines', '0.2 ×', ['services.web.instances=260', ...backends.map((path) => `${path}.instances=110`)]),
     tenfold('requests', '0.2 ×', [
@@ -88,10 +79,24 @@ const remedyRows = (quick) =>
       subject: command,
       wanted: command === 'compare' ? '0.125 ×' : undefined,
       case: 'long-scenario',
-      once: true,
+      unpaired: true,
       parameters: { command, file: `bench/speed/scenarios/${name}`, warm: false, repeats: 1 },
     })),
   );
+
+/** Both trees read today's files. */
+const shortCommandRows = [
+  ['mine.yaml', 'run', 'bench/speed/scenarios/mine.yaml'],
+  ['lab 8', 'compare', 'scenarios/labs/8-retry-storm.yaml'],
+].map(([group, command, file]) => ({
+  group,
+  subject: command,
+  wanted: '1.4 × the baseline',
+  case: 'long-scenario',
+  rounds: 5,
+  onOtherNode: true,
+  parameters: { command, file: join(ROOT, file), warm: false, repeats: 1 },
+}));
 
 /** `quick`: less work, for a look; too little to be quoted, since the compiler has hardly warmed up. */
 export function cases(quick) {
@@ -127,7 +132,7 @@ export function cases(quick) {
   const queueRow = (subject) => ({ subject, case: 'mm1', parameters: { subject, customers } });
   const group = `${customers.toLocaleString('en')} customers`;
   const queueRows = [
-    { ...queueRow('fivenines'), wanted: '8 M events/s' },
+    queueRow('fivenines'),
     queueRow('bare loop on flatqueue'),
     queueRow('simjs'),
     python(undefined, 'mm1.py', [customers / 10], customers / 5),
@@ -141,8 +146,8 @@ export function cases(quick) {
     parameters: { subject, duration },
   });
   const beatRows = [
-    { ...beatRow('fivenines, datagrams'), wanted: '8 M events/s' },
-    { ...beatRow('fivenines, streams'), wanted: '8 M events/s' },
+    beatRow('fivenines, datagrams'),
+    beatRow('fivenines, streams'),
     beatRow('bare loop on flatqueue'),
     beatRow('simjs'),
     python(beatRow('').group, 'heartbeats.py', [duration / 10]),
@@ -205,7 +210,6 @@ export function cases(quick) {
     subject: jobs === 1 ? 'one core' : `${jobs} cores`,
     case: 'compare',
     parameters: { jobs, duration: Math.round(90 * share), warm: false, repeats: 1 },
-    once: true,
     ...more,
   });
 
@@ -217,7 +221,6 @@ export function cases(quick) {
     subject: workers === 1 ? 'one worker' : `${workers} workers`,
     case: 'queue',
     parameters: { workers, seeds, warm: false, repeats: 1 },
-    once: true,
     skipped: lacking && `${lacking} is not installed`,
     ...more,
   });
@@ -227,7 +230,6 @@ export function cases(quick) {
     subject: runs === 1 ? 'one run' : `${runs} runs`,
     case: 'start',
     parameters: { file: 'scenarios/hunt/raft.yaml', runs, warm: false, repeats: 1 },
-    once: true,
     ...more,
   });
 
@@ -238,18 +240,13 @@ export function cases(quick) {
     wanted: '250 runs/s',
     parameters: { protocol: 'raft', jobs: 2, runs: 3000 * share, warm: false, repeats: 1 },
   };
-  const besideBaseline = (group, name, parameters, wanted, earlier = HUNT_BASELINE) => {
-    const row = (subject, commit) => ({
-      group,
-      subject,
-      case: name,
-      once: true,
-      parameters: { ...parameters, commit, warm: false, repeats: 1 },
-    });
-    const baseline = row(`commit ${earlier}`, earlier);
-    if (hasCommit(earlier)) return [baseline, { ...row('this version'), wanted }];
-    return [{ ...baseline, skipped: 'the commit is not in the git history of this folder' }, row('this version')];
-  };
+  const ownRow = (group, name, parameters, more) => ({
+    group,
+    subject: 'this version',
+    case: name,
+    parameters: { ...parameters, warm: false, repeats: 1 },
+    ...more,
+  });
   const bugs = SAMPLE.filter((_, i) => i % (quick ? 19 : 3) === 0);
 
   /** What etcd's raft library makes in a bare loop (Go), measured elsewhere. */
@@ -278,7 +275,6 @@ export function cases(quick) {
     subject,
     case: 'scenario',
     parameters: { file: 'bench/speed/scenarios/ranges-hour.yaml', duration, skip, warm: false, repeats: 1 },
-    once: true,
     ...more,
   });
   const rangesRows = [
@@ -300,7 +296,6 @@ export function cases(quick) {
     case: 'years',
     parameters: { file: 'scenarios/file-system-year.yaml', years: 1, yearsPerRun: share, repeats: 1, warm: false },
     wanted: '60 s a year, 1,024 MiB',
-    once: true,
   };
 
   const withEtcd = 'configuration: etcd}\n  etcd: {kind: replicated-store, replication: raft}';
@@ -331,7 +326,6 @@ export function cases(quick) {
     subject,
     wanted,
     case: 'commands',
-    once: true,
     parameters: { replication: 'epaxos', keys: 10_000, duration: 30 * share, repeats: 1, ...parameters },
   });
   const hotKey = (times, wanted) =>
@@ -370,7 +364,6 @@ export function cases(quick) {
       ...parameters,
       ...(quick && { yearsPerRun: 0.02 }),
     },
-    once: parameters !== undefined,
     wanted,
   }));
 
@@ -383,9 +376,6 @@ export function cases(quick) {
     parameters: { nodes, events: Math.round(2e6 * share), ...(nodes >= 1e5 ? { warm: false, repeats: 1 } : {}) },
     ...(nodes > 10 ? { wanted: `${(1 / Math.log10(nodes)).toFixed(2)} ×` } : {}),
   }));
-  const largest = { nodes: sizes.at(-1), events: Math.round(2e6 * share) };
-  const setUpGroup = `set-up of ${largest.nodes.toLocaleString('en')} nodes`;
-  const setUpRows = besideBaseline(setUpGroup, 'scale', largest, '3 ×', ESTIMATE_BASELINE);
 
   const isolationRow = (kind, format, model, count, more = {}) => ({
     group: `${kind}, ${format.toUpperCase()}`,
@@ -393,7 +383,6 @@ export function cases(quick) {
     case: 'isolation',
     parameters: { kind, format, model, count: count * share, warm: false, repeats: 1, ...more },
     wanted: count < 1e6 ? undefined : '200 k/s; no slower than reading; 1,024 MiB',
-    once: true,
   });
   const isolationRows = [
     isolationRow('list-append', 'edn', 'strict-serializable', 1e5),
@@ -408,7 +397,7 @@ export function cases(quick) {
   const historyRow = (group, subject, parameters) => ({ group, subject, case: 'linearizability', parameters });
   const historyRows = [
     existsSync(LOGS)
-      ? historyRow('etcd', 'ten logs', { subject: 'etcd' })
+      ? { ...historyRow('etcd', 'ten logs', { subject: 'etcd' }), unpaired: true }
       : { group: 'etcd', subject: 'ten logs', skipped: "Porcupine's logs are not there" },
     ...['register', 'unique', 'append'].flatMap((kind) => {
       const many = { subject: 'made', kind, count: 100_000 * share, keys: 1000 * share, processes: 1000 * share };
@@ -439,7 +428,14 @@ export function cases(quick) {
     ...(existsSync(CHROMIUM) && { case: 'lab', parameters: { file } }),
   }));
 
-  return [
+  const sections = [
+    {
+      title: 'Short commands',
+      rows: shortCommandRows,
+      rate: ({ seconds, peakMebibytes }) => `${seconds.toFixed(1)} CPU-seconds, ${Math.round(peakMebibytes)} MiB`,
+      speed: ({ seconds }) => 1 / seconds,
+      alone: true,
+    },
     { title: 'Hold model', rows: holdRows, rate: millions },
     {
       title: 'M/M/1',
@@ -453,17 +449,16 @@ export function cases(quick) {
     {
       title: 'Server pools',
       rows: [...poolRows, manyRow],
-      median: true,
       rate: ({ requests, events, seconds, peakMebibytes }) =>
         `${thousands(requests ?? events, seconds)} requests/s${peakMebibytes === undefined ? '' : `, ${Math.round(peakMebibytes)} MiB`}`,
       speed: ({ requests, events, seconds }) => (requests ?? events) / seconds,
     },
     {
       title: 'Tiers',
-      rows: besideBaseline('10 services, 100 machines', 'tiers', { duration: 40 * share }, '2 ×', TIERS_BASELINE),
+      rows: [ownRow('10 services, 100 machines', 'tiers', { duration: 40 * share })],
       rate: ({ requests, seconds }) => `${(requests / seconds / 1000).toFixed(1)} k requests a CPU-second`,
       speed: ({ requests, seconds }) => requests / seconds,
-      alone: !hasCommit(TIERS_BASELINE),
+      alone: true,
     },
     {
       title: 'Recording',
@@ -495,24 +490,36 @@ export function cases(quick) {
     },
     {
       title: 'Hunted runs per CPU-second',
-      rows: besideBaseline(
-        `raft, ${1500 * share} runs with start-up`,
-        'hunt',
-        { protocol: 'raft', jobs: 1, runs: 1500 * share, cpu: true },
-        '2 ×',
-      ),
+      rows: [
+        ownRow(
+          `raft, ${1500 * share} runs with start-up`,
+          'hunt',
+          { protocol: 'raft', jobs: 1, runs: 1500 * share, cpu: true },
+          { onOtherNode: true },
+        ),
+      ],
       rate: ({ runs, seconds, states }) =>
         `${Math.round(runs / seconds)} runs/s, ${states.toLocaleString('en')} states`,
       speed: ({ runs, seconds }) => runs / seconds,
-      alone: !hasCommit(HUNT_BASELINE),
+      alone: true,
     },
     {
       title: 'CPU time to find a bug',
-      rows: besideBaseline(`${bugs.length} mutants`, 'find-bugs', { bugs, runs: 250 }, 'above 1 ×'),
-      rate: ({ seconds, total, found }) =>
-        `median ${seconds?.toFixed(2) ?? '∞'} s; ${found} found in ${Math.round(total)} s`,
-      speed: ({ seconds }) => 1 / (seconds ?? Infinity),
-      alone: !hasCommit(HUNT_BASELINE),
+      rows: [
+        ownRow(
+          `${bugs.length} mutants`,
+          'find-bugs',
+          { bugs, runs: 250 },
+          { wanted: '1.3 × the baseline, no bug lost' },
+        ),
+      ],
+      rate(now, _, before) {
+        const lost = before === undefined ? '' : `, lost: ${compareHunts(now, before).lost.join(', ') || 'none'}`;
+        return `${now.seconds.toFixed(2)} CPU-seconds (geometric mean); ${now.found} of ${bugs.length} in 250 runs${lost}`;
+      },
+      speed: ({ seconds }) => 1 / seconds,
+      compare: (now, before) => compareHunts(now, before).ratio,
+      alone: true,
     },
     {
       title: 'Raft at full load',
@@ -561,33 +568,24 @@ export function cases(quick) {
     },
     {
       title: 'Large clusters',
-      rows: [...scaleRows, ...setUpRows],
+      rows: scaleRows,
       rate: (best) =>
         `${Math.round((best.seconds / best.events) * 1e9)} ns/event, ${Math.round(best.bytes)} B/node, set up in ${best.setUp.toFixed(2)} s`,
-      speed: ({ events, seconds, setUp }, { group }) => (group === setUpGroup ? 1 / setUp : events / seconds),
     },
     {
       title: 'Go schedules',
       rows: [
-        ...[
-          ['go test', 5],
-          ['fivenines go test', 200, '10 ×'],
-        ].map(([subject, count, wanted]) => ({
-          group: 'a test that waits for 2 s',
-          subject,
-          wanted,
-          case: 'go-test',
-          once: true,
-          parameters: { isNative: subject === 'go test', count: Math.ceil(count * share), warm: false },
-        })),
-        ...besideBaseline('5 broadcast nodes', 'maelstrom', { count: 20, go: true }, '0.83 ×', YIELDS_BASELINE).map(
-          (row) => ({ ...row, once: false, parameters: { ...row.parameters, warm: !quick } }),
-        ),
-      ].map((row) => ({ ...row, skipped: lacksGo ?? row.skipped })),
-      rate: ({ seconds, events, simulatedSeconds }) =>
-        simulatedSeconds === undefined
-          ? `${(events / seconds).toFixed(1)} runs/s`
-          : `${Math.round(simulatedSeconds / seconds)} × real time`,
+        ['go test', 5],
+        ['fivenines go test', 200, '10 ×'],
+      ].map(([subject, count, wanted]) => ({
+        group: 'a test that waits for 2 s',
+        subject,
+        wanted,
+        case: 'go-test',
+        parameters: { isNative: subject === 'go test', count: Math.ceil(count * share), warm: false },
+        skipped: lacksGo,
+      })),
+      rate: ({ seconds, events }) => `${(events / seconds).toFixed(1)} runs/s`,
     },
     {
       title: 'Programs',
@@ -678,7 +676,6 @@ export function cases(quick) {
           // Only the first search of a process shows its peak memory.
           parameters: { transport: 'datagram', bounds: { terms: quick ? 1 : 2 }, warm: false, repeats: 1 },
           wanted: '200 k states/s, 60 bytes',
-          once: true,
         },
       ],
       rate: ({ seconds, states, bytes }) =>
@@ -715,4 +712,6 @@ export function cases(quick) {
       speed: ({ seconds }) => 1 / seconds,
     },
   ];
+  for (const row of sections.flatMap(({ rows }) => rows)) row.unpaired ??= PEERS.test(row.subject);
+  return sections;
 }

@@ -1,55 +1,52 @@
 /**
- * `npm run bench -- speed [--quick] [--only <text>] [--rounds <n>] [--write-docs]`: measures, prints a table, writes
- * reports/bench.json and, if asked to, what was measured into docs/speed.md and its data file. A section that fails
- * is reported and keeps its old values, and the exit code is 1.
+ * `npm run bench -- speed [--all | --only TEXT] [--rounds N] [--node PATH] [--baseline FOLDER] [--quick] [--write-docs]`
  *
- * Every measurement is a process of its own, in which a short row first runs once to warm the compiler up. With several rounds,
- * each goes through all rows in turn, so that a disturbance of the machine meets all subjects alike. The best round of a row
- * counts, or where a section says so, the median.
- * Ratios are to the first row of a group, of the same run: figures of different days or machines are not comparable.
+ * Measures the rows that docs/speed.md shows, all rows, or the sections whose title contains TEXT. It prints a table and writes
+ * reports/bench.json; `--write-docs` also updates that page and its data file. A row that fails is reported and keeps its old
+ * values, and the exit code is 1.
+ *
+ * Every measurement is a process of its own, in which a short row first runs once to warm the compiler up. Each row is paired with
+ * the baseline (`measure-row.mjs`), which is built from git history unless `--baseline` names a built checkout. `--node` names
+ * another Node, on which the whole commands are measured too. "Relative" is the ratio to the first row of a group.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { shareTrees } from './baseline.mjs';
+import { BASELINE, buildBaseline, ROOT } from './baseline.mjs';
 import { cases } from './cases.mjs';
-import { writeSpeed } from './write-speed.mjs';
+import { measureRow } from './measure-row.mjs';
+import { isOnPage, writeSpeed } from './write-speed.mjs';
 
 const { values: options } = parseArgs({
   options: {
-    quick: { type: 'boolean' },
+    all: { type: 'boolean' },
     only: { type: 'string' },
-    rounds: { type: 'string', default: '1' },
+    rounds: { type: 'string' },
+    node: { type: 'string' },
+    baseline: { type: 'string' },
+    quick: { type: 'boolean', default: false },
     'write-docs': { type: 'boolean' },
   },
 });
-if (options['write-docs'] && options.quick) {
-  console.error('--quick measures too little to be quoted: --write-docs does not go with it');
+
+function refuse(message) {
+  console.error(message);
   process.exit(2);
 }
-const ROUNDS = options.quick ? 1 : Number(options.rounds);
-
-const HERE = new URL('.', import.meta.url);
-const OUTPUT = new URL('../../reports/', HERE);
-
-function measure({ case: name, parameters }) {
-  // Another interpreter has nothing to gain from ours being warm.
-  const json = JSON.stringify({ warm: name !== 'simpy' && !options.quick, repeats: 1, ...parameters });
-  const command = ['--expose-gc', fileURLToPath(new URL('run-case.mjs', HERE)), name, json];
-  return JSON.parse(
-    execFileSync(process.execPath, command, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }),
-  );
-}
+if (options['write-docs'] && options.quick)
+  refuse('--quick measures too little to be quoted: --write-docs does not go with it');
+if (options.rounds !== undefined && !/^[1-9]\d*$/.test(options.rounds))
+  refuse(`--rounds takes a whole number above 0, not "${options.rounds}"`);
 
 function versionOf(name) {
-  const file = new URL(`../../node_modules/${name}/package.json`, HERE);
+  const file = join(ROOT, 'node_modules', name, 'package.json');
   return `${name} ${JSON.parse(readFileSync(file, 'utf8')).version}`;
 }
 
-/** Of all cores, while nothing is measured: from where on figures are to be doubted. */
+/** Measurements are marked if other programs used this share of all cores just before. */
 const BUSY = 0.2;
 
 async function busyShare() {
@@ -68,89 +65,104 @@ async function busyShare() {
 }
 
 const eventsPerSecond = ({ events, seconds }) => events / seconds;
-const best = (results) => results.reduce((x, y) => (y.seconds < x.seconds ? y : x));
-const median = (results) => results.toSorted((x, y) => x.seconds - y.seconds)[results.length >> 1];
+const times = (ratio) => `${ratio.toFixed(2)} ×`;
+const secondsSince = (start) => Math.round((performance.now() - start) / 1000);
 
-function line({ row, speed, first, rate }) {
-  const name = `  ${row.group} `.padEnd(28) + `${row.subject} `.padEnd(30);
-  if (row.skipped !== undefined) return `${name}skipped: ${row.skipped}`;
-  const relative = first === undefined ? '' : `${(speed / first).toFixed(2)} ×`;
-  return `${name}${rate.padEnd(48)}${relative.padEnd(10)}${row.wanted === undefined ? '' : `wanted: ${row.wanted}`}`;
+/** The row that a row's speed is relative to. */
+const referenceOf = ({ rows, alone }, row) =>
+  alone ? undefined : (row.beside ?? rows.find(({ group, skipped }) => group === row.group && skipped === undefined));
+
+function chosenRows(section) {
+  const { title, rows } = section;
+  if (options.only !== undefined) return title.toLowerCase().includes(options.only.toLowerCase()) ? rows : [];
+  if (options.all) return rows;
+  const shown = rows.filter((row) => isOnPage(title, row));
+  return rows.filter((row) => shown.some((each) => each === row || referenceOf(section, each) === row));
 }
+
+const all = cases(options.quick);
+const sections = all.filter((section) => chosenRows(section).length > 0);
+if (sections.length === 0)
+  refuse(`no section has "${options.only}" in its title: ${all.map(({ title }) => title).join('; ')}`);
 
 const machine = `${cpus()[0].model}, ${cpus().length} cores; Node ${process.versions.node}; ${process.platform} ${process.arch}`;
 const versions = ['flatqueue', 'heap-js', 'simjs'].map(versionOf);
+const otherVersion =
+  options.node && execFileSync(options.node, ['-p', 'process.versions.node'], { encoding: 'utf8' }).trim();
+const baseline = options.baseline === undefined ? buildBaseline() : resolve(options.baseline);
 console.log(`${machine}\n${versions.join(', ')}`);
-console.log(`${ROUNDS} round${ROUNDS === 1 ? '' : 's'}; × is relative to the first of its group`);
-console.log();
+console.log(baseline ? `The baseline is commit ${BASELINE}.\n` : `No baseline: git has no commit ${BASELINE} here.\n`);
 
-const all = cases(options.quick ?? false);
-const sections = all.filter(({ title }) => title.toLowerCase().includes((options.only ?? '').toLowerCase()));
-const report = {
-  machine,
-  versions,
-  at: new Date().toISOString(),
-  quick: options.quick ?? false,
-  sections: [],
-};
-const day = report.at.slice(0, 10);
+const report = { machine, versions, at: new Date().toISOString(), quick: options.quick, sections: [] };
 
-const secondsSince = (start) => Math.round((performance.now() - start) / 1000);
+/** `speeds`: of the section's earlier rows. Returns the row of the report. */
+function reportRow(section, row, speeds) {
+  const { group, subject, parameters, wanted } = row;
+  const speedOf = (result) => (section.speed ?? eventsPerSecond)(result, row);
+  const rounds = options.quick ? 1 : Number(options.rounds ?? row.rounds ?? 1);
+  const { result, before, ofBaseline, onOtherNode, seconds } = measureRow(row, {
+    rounds,
+    warm: !options.quick,
+    compare: section.compare ?? ((a, b) => speedOf(a) / speedOf(b)),
+    baseline,
+    otherNode: options.node,
+  });
+  speeds.set(row, speedOf(result));
+  const reference = speeds.get(referenceOf(section, row));
+  return {
+    group,
+    subject,
+    parameters,
+    wanted,
+    rounds,
+    rate: section.rate(result, row, before),
+    relative: reference && times(speedOf(result) / reference),
+    ofBaseline: ofBaseline && times(ofBaseline),
+    onOtherNode: onOtherNode && `${times(onOtherNode)} on Node ${otherVersion}`,
+    ...result,
+    before,
+    all: seconds,
+  };
+}
+
+function line({ rate, relative, ofBaseline, onOtherNode, wanted }) {
+  const parts = [
+    rate,
+    relative,
+    ofBaseline && `${ofBaseline} the baseline`,
+    onOtherNode,
+    wanted && `wanted: ${wanted}`,
+  ];
+  return parts.filter(Boolean).join(' | ');
+}
 
 async function measureSection(section) {
   const others = await busyShare();
   const busy = others > BUSY ? `others kept the machine ${Math.round(100 * others)} % busy` : undefined;
-  const measured = section.rows.map((row) => ({ row, results: [] }));
-  for (let round = 0; round < ROUNDS; round++) {
-    for (const { row, results } of measured) {
-      if (row.skipped !== undefined || (row.once && round > 0)) continue;
-      const start = performance.now();
-      results.push(...measure(row));
-      console.error(`    ${row.group}: ${row.subject} took ${secondsSince(start)} s`);
+  console.log(busy === undefined ? section.title : `${section.title} (${busy})`);
+  const speeds = new Map();
+  const rows = [];
+  for (const row of chosenRows(section)) {
+    const name = `  ${row.group} `.padEnd(28) + `${row.subject} `.padEnd(30);
+    const start = performance.now();
+    try {
+      if (row.skipped === undefined) rows.push(reportRow(section, row, speeds));
+      console.log(name + (row.skipped ? `skipped: ${row.skipped}` : `${line(rows.at(-1))} [${secondsSince(start)} s]`));
+    } catch (error) {
+      console.log(`${name}failed: ${error.message}`);
+      process.exitCode = 1;
     }
   }
-  const counted = section.median && ROUNDS > 1 ? `medians of ${ROUNDS} rounds` : undefined;
-  console.log(
-    `${section.title}${counted === undefined ? '' : `, ${counted}`}${busy === undefined ? '' : `: ${busy}, take none of this for a result`}`,
-  );
-  const firsts = new Map();
-  const speeds = new Map();
-  const rows = measured.map(({ row, results }) => {
-    if (row.skipped !== undefined) {
-      console.log(line({ row }));
-      return { group: row.group, subject: row.subject, skipped: row.skipped };
-    }
-    const figures = section.median ? median(results) : best(results);
-    const speed = (section.speed ?? eventsPerSecond)(figures, row);
-    if (!firsts.has(row.group)) firsts.set(row.group, speed);
-    speeds.set(row, speed);
-    const first = section.alone ? undefined : (speeds.get(row.beside) ?? firsts.get(row.group));
-    const rate = section.rate(figures, row);
-    console.log(line({ row, speed, first, rate }));
-    const { group, subject, parameters, wanted } = row;
-    const relative = first === undefined ? undefined : speed / first;
-    const spread = results.map(({ seconds }) => seconds);
-    return { group, subject, parameters, wanted, rate, relative, ...figures, all: spread };
-  });
   const peers = versions.filter((version) => rows.some(({ subject }) => subject.includes(version.split(' ')[0])));
-  const conditions = [machine, ...peers, counted, day, busy].filter((each) => each !== undefined).join('; ');
+  const conditions = [machine, ...peers, report.at.slice(0, 10), busy].filter(Boolean).join('; ');
   return { title: section.title, conditions, rows };
 }
 
-mkdirSync(OUTPUT, { recursive: true });
-const titles = all.map(({ title }) => title);
-shareTrees();
-for (const [index, section] of sections.entries()) {
-  const start = performance.now();
-  console.error(`[${index + 1}/${sections.length}] ${section.title}`);
-  try {
-    report.sections.push(await measureSection(section));
-  } catch (error) {
-    console.error(`${section.title} failed: ${error.message}`);
-    process.exitCode = 1;
-  }
-  console.error(`${section.title} took ${secondsSince(start)} s; ${(secondsSince(0) / 60).toFixed(1)} min so far\n`);
+mkdirSync(join(ROOT, 'reports'), { recursive: true });
+for (const section of sections) {
+  report.sections.push(await measureSection(section));
   // After every section, so that an interrupted run keeps what it has measured.
-  writeFileSync(new URL('bench.json', OUTPUT), `${JSON.stringify(report, null, 2)}\n`);
-  if (options['write-docs']) writeSpeed(report, titles);
+  writeFileSync(join(ROOT, 'reports/bench.json'), `${JSON.stringify(report, null, 2)}\n`);
+  if (options['write-docs']) writeSpeed(report, all);
 }
+console.log(`\n${(secondsSince(0) / 60).toFixed(1)} min in all`);

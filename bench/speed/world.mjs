@@ -1,12 +1,11 @@
 /** Simulated machines for the cases: `count` servers in one zone, all links alike. */
-import * as working from './simulator.mjs';
+import { createCluster, createTrace, Kernel } from './simulator.mjs';
 
 const UNLIMITED = Number.POSITIVE_INFINITY;
 export const constantly = (value) => ({ kind: 'constant', value });
 
-/** `latency` and `fsync` are distribution specs in microseconds; `drift` in ppm. `simulator`: the modules of another commit. */
-export function createWorld(count, { latency, fsync = constantly(0), drift = 0 }, simulator = working) {
-  const { createCluster, createTrace, Kernel } = simulator;
+/** `latency` and `fsync` are distribution specs in microseconds; `drift` in ppm. */
+export function createWorld(count, { latency, fsync = constantly(0), drift = 0 }) {
   const link = { latency, loss: 0, duplicate: 0, reorder: 0, bandwidth: UNLIMITED };
   const disk = { write: constantly(0), fsync, bandwidth: UNLIMITED, capacity: UNLIMITED, groupCommit: true };
   const machine = { cores: 1, speed: 1, disk, clock: { offset: constantly(0), drift } };

@@ -1,9 +1,8 @@
 /**
  * Large clusters: `nodes` machines that heartbeat within groups of five over exponential latency with mean 1 ms. Bytes
  * are what a node costs once it has talked to all of its peers: machine, process, links with their streams, messages.
- * The set-up lasts until then, so it includes two rounds of heartbeats. `commit`: measures that commit instead of the working tree.
+ * The set-up lasts until then, so it includes two rounds of heartbeats.
  */
-import { buildStep, importModule, TSC, withTree } from '../baseline.mjs';
 import { seconds } from '../seconds.mjs';
 import { createWorld } from '../world.mjs';
 import { addHeartbeats, INTERVAL } from './heartbeating.mjs';
@@ -18,22 +17,12 @@ function heldBytes() {
   return heapUsed + arrayBuffers;
 }
 
-const MODULES = ['cluster/create-cluster', 'kernel/kernel', 'kernel/trace'];
-
-const simulatorOf = (commit) =>
-  withTree(commit, async (root) => {
-    if (commit !== undefined) buildStep(root, TSC, '-p', 'src', '--noCheck');
-    const modules = MODULES.map((name) => importModule(root, `dist/engine/${name}.js`));
-    return Object.assign({}, ...(await Promise.all(modules)));
-  });
-
-export async function run({ nodes, events, commit }) {
-  const simulator = await simulatorOf(commit);
+export function run({ nodes, events }) {
   const before = heldBytes();
   let world;
   let received;
   const setUp = seconds(() => {
-    world = createWorld(nodes, { latency: { kind: 'exponential', mean: 1000 } }, simulator);
+    world = createWorld(nodes, { latency: { kind: 'exponential', mean: 1000 } });
     received = addHeartbeats(world.cluster, nodes, GROUP, 'datagram');
     world.cluster.boot();
     // Makes every link and its random stream.

@@ -1,4 +1,4 @@
-/** The data file of docs/speed.md, whose sections are replaced one by one, and the summary on that page. */
+/** The data file of docs/speed.md, whose rows are replaced one by one, and the summary on that page. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -6,25 +6,37 @@ import { describe, expect, it } from 'vitest';
 import { summaryOf, updated } from '../../../bench/speed/write-speed.mjs';
 import { PROJECT } from '../../cli/fivenines.ts';
 
-const TITLES = ['Hold model', 'Heartbeats', 'Compare'];
-const section = (title: string, rate: string) => ({
+const listed = (wanted: string) => ['ours', 'theirs'].map((subject) => ({ group: 'all', subject, wanted }));
+const catalogue = (wanted = '1 ×') => ['Hold model', 'Compare'].map((title) => ({ title, rows: listed(wanted) }));
+const section = (title: string, subject: string, rate: string) => ({
   title,
   conditions: 'a machine; a day',
-  rows: [
-    { group: 'all', subject: 'ours', rate, relative: 1.234, wanted: '1 ×' },
-    { group: 'all', subject: 'theirs', skipped: 'not installed' },
-  ],
+  rows: [{ group: 'all', subject, rate, ofBaseline: '1.23 ×', rounds: 3 }],
 });
-const row = (title: string, rate: string) => `${title}\ta machine; a day\tall\tours\t${rate}\t1.23 ×\t1 ×`;
+const row = (title: string, subject: string, rate: string, wanted = '1 ×') =>
+  [title, 'a machine; a day', 'all', subject, rate, '', wanted, '1.23 ×', '', 3].join('\t');
 const rowsOf = (data: string) => data.trim().split('\n').slice(1);
 
 describe('the measurements of speed', () => {
-  it('replace the older rows of their section, in order, and leave the others', () => {
-    const first = updated('', [section('Compare', '1 s'), section('Hold model', '2 s')], TITLES);
-    expect(rowsOf(first)).toEqual([row('Hold model', '2 s'), row('Compare', '1 s')]);
-    const second = updated(first, [section('Heartbeats', '3 s'), section('Compare', '4 s')], TITLES);
-    expect(rowsOf(second)).toEqual([row('Hold model', '2 s'), row('Heartbeats', '3 s'), row('Compare', '4 s')]);
-    expect(updated(second, [], TITLES)).toBe(second);
+  const first = updated('', [section('Compare', 'theirs', '1 s'), section('Hold model', 'ours', '2 s')], catalogue());
+
+  it('replace their older rows, in order, and leave the others', () => {
+    expect(rowsOf(first)).toEqual([row('Hold model', 'ours', '2 s'), row('Compare', 'theirs', '1 s')]);
+    const second = updated(
+      first,
+      [section('Compare', 'ours', '3 s'), section('Hold model', 'ours', '4 s')],
+      catalogue(),
+    );
+    expect(rowsOf(second)).toEqual([
+      row('Hold model', 'ours', '4 s'),
+      row('Compare', 'ours', '3 s'),
+      row('Compare', 'theirs', '1 s'),
+    ]);
+    expect(updated(second, [], catalogue())).toBe(second);
+  });
+
+  it('have the rows and targets of the catalogue', () => {
+    expect(rowsOf(updated(first, [], catalogue('2 ×').slice(1)))).toEqual([row('Compare', 'theirs', '1 s', '2 ×')]);
   });
 
   it('are the same on the page as in the data file', () => {
