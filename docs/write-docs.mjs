@@ -4,10 +4,19 @@
  * scenario. `--no-pictures` needs no browser.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { argv, execPath } from 'node:process';
+import { delimiter, join } from 'node:path';
+import { argv, env, execPath } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { referencePages } from './generator/reference.mjs';
 
@@ -18,7 +27,8 @@ export const COMMAND_AND_OUTPUT = /```sh\nnpx fivenines ([^\n]*?)(?: +#[^\n]*)?\
 /** A folder with the files that a page shows: their names stand in their first lines. */
 function readersFolder(text) {
   const cwd = mkdtempSync(join(tmpdir(), 'fivenines-docs-'));
-  for (const name of ['scenarios', 'examples', 'node_modules']) symlinkSync(join(ROOT, name), join(cwd, name));
+  for (const name of ['scenarios', 'examples', 'node_modules'])
+    symlinkSync(join(ROOT, name), join(cwd, name), 'junction');
   for (const [, file, name] of text.matchAll(/```yaml\n(# (\S+\.yaml)\n[\s\S]*?)```/g))
     writeFileSync(join(cwd, name), file);
   return cwd;
@@ -33,31 +43,47 @@ function outputOf(command, cwd) {
   return stdout.trim();
 }
 
+/** A block that ends with a line `…` shows only as many paragraphs of the output as it has now. */
+function shortenedLike(old, output) {
+  if (!old.endsWith('\n\n…\n')) return output;
+  return [...output.split('\n\n').slice(0, old.split('\n\n').length - 1), '…'].join('\n\n');
+}
+
 /** The page with each command's output as it is today. */
 export function withOutputs(text) {
   const cwd = readersFolder(text);
   const written = text.replace(COMMAND_AND_OUTPUT, (block, command, old) =>
-    block.replace(`\`\`\`text\n${old}\`\`\``, () => `\`\`\`text\n${outputOf(command, cwd)}\n\`\`\``),
+    block.replace(
+      `\`\`\`text\n${old}\`\`\``,
+      () => `\`\`\`text\n${shortenedLike(old, outputOf(command, cwd))}\n\`\`\``,
+    ),
   );
   rmSync(cwd, { recursive: true });
   return written;
 }
 
-/** The first screen of the page that each command of the README writes, once these keys were pressed. */
+/** The first screen of the page that a command of the docs writes, once these keys were pressed. */
 const PICTURES = {
-  run: [/^npx fivenines (run scenarios.*)$/m, 'reports/three-regions/index.html'],
-  hunt: [/^npx fivenines (hunt .*)$/m, 'reports/hunts/raft/leader-completeness-1.html'],
-  compare: [/^npx fivenines (compare .*)$/m, 'reports/compare/8-retry-storm/index.html'],
+  run: ['run scenarios/three-regions.yaml', 'reports/three-regions/index.html'],
+  hunt: [
+    'hunt scenarios/hunt/raft.yaml --plugin examples/your-own-protocol/view-log.js --protocol view-log --stop-after 1',
+    'reports/hunts/raft/leader-completeness-1.html',
+  ],
+  compare: ['compare scenarios/labs/8-retry-storm.yaml', 'reports/compare/8-retry-storm/index.html'],
   play: [
-    /^npx fivenines (play .*)$/m,
+    'play scenarios/scenes/03-log-repair.yaml',
     'reports/play/03-log-repair/index.html',
     [...Array(6).fill('Shift+ArrowRight'), 'ArrowRight', 'ArrowRight'],
   ],
 };
 
-const onPath = (name) => spawnSync('which', [name], { encoding: 'utf8' }).stdout.trim();
+const onPath = (name) =>
+  (env.PATH ?? '')
+    .split(delimiter)
+    .flatMap((folder) => [join(folder, name), join(folder, `${name}.exe`)])
+    .find(existsSync);
 
-async function takePictures(readme) {
+async function takePictures() {
   const folder = join(ROOT, 'docs/pictures');
   mkdirSync(folder, { recursive: true });
   const { chromium } = await import('playwright-core');
@@ -65,7 +91,7 @@ async function takePictures(readme) {
   try {
     for (const [name, [command, file, keys = []]] of Object.entries(PICTURES)) {
       const cwd = readersFolder('');
-      run(command.exec(readme)[1], cwd);
+      run(command, cwd);
       const page = await browser.newPage({
         viewport: { width: 1080, height: { run: 660, compare: 800 }[name] ?? 640 },
       });
@@ -102,6 +128,6 @@ if (argv[1] === fileURLToPath(import.meta.url)) {
   await writeReference();
   if (!argv.includes('--reference')) {
     writeOutputs();
-    if (!argv.includes('--no-pictures')) await takePictures(readFileSync(join(ROOT, 'README.md'), 'utf8'));
+    if (!argv.includes('--no-pictures')) await takePictures();
   }
 }

@@ -25,7 +25,7 @@ export const readPages = (root) =>
 
 /** A page belongs to the first section that matches its path. `index`: the page whose links give the order. */
 const SECTIONS = [
-  { text: 'Introduction', paths: /^(README|docs\/getting-started)\.md$/, index: 'README.md' },
+  { text: 'Introduction', paths: /^README\.md$/, index: 'README.md' },
   { text: 'Guides', paths: /^(docs\/guides|examples)\//, index: 'README.md' },
   { text: 'Manual', paths: /^docs\/(?!reference\/|design\/)/, index: 'docs/README.md' },
   { text: 'Reference', paths: /^docs\/reference\//, index: 'docs/reference/index.md', collapsed: true },

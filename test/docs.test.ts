@@ -4,6 +4,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 // @ts-expect-error: a plain module
+import { slug } from '../docs/generator/markdown.mjs';
+// @ts-expect-error: a plain module
 import { COMMAND_AND_OUTPUT, withOutputs } from '../docs/write-docs.mjs';
 import { HISTORY_BYTES_MAX } from '../src/host/files/read-history.ts';
 import { NODES_MAX } from '../src/scenario/compile/compile-topology.ts';
@@ -27,7 +29,10 @@ const filesOf = (page: string): [name: string, text: string][] => [
     const [, name] = /^# (\S+\.yaml)\n/.exec(text) ?? [];
     return name === undefined ? [] : [[name, text]];
   }),
-  ...blocks(page, 'jsonl').map((text): [string, string] => ['history.jsonl', text]),
+  // JSON has no comments, so the command that follows names the file.
+  ...[...textOf(page).matchAll(/```jsonl\n([^`]*)```\s+```sh\n.*? (\S+\.jsonl)/g)].map(
+    ([, text, name]): [string, string] => [name, text],
+  ),
 ];
 
 /** The same in less time. */
@@ -123,6 +128,15 @@ describe.each(PAGES.filter((page) => ownCommandsOf(page).length > 0))('%s', (pag
   });
 });
 
+/** A project that has fivenines installed. */
+function usersProject(): string {
+  const cwd = temporaryFolder();
+  mkdirSync(join(cwd, 'node_modules'));
+  symlinkSync(PROJECT, join(cwd, 'node_modules/fivenines'));
+  writeFileSync(join(cwd, 'package.json'), '{"name": "mine", "type": "module"}');
+  return cwd;
+}
+
 describe('the docs', () => {
   it('start with the two commands', () => {
     const [script] = blocks('README.md', 'sh');
@@ -154,7 +168,7 @@ describe('the docs', () => {
     for (const [page, pattern] of [
       ['docs/truth.md', /(\d+ of \d+) values are within/],
       ['docs/zoo.md', /(\d+ of \d+) found and named/],
-      ['docs/zoo.md', /finds (\d+ of the \d+) within/],
+      ['docs/zoo.md', /finds and names (\d+ of the \d+) within/],
     ] as const) {
       expect(readme).toContain(` ${pattern.exec(textOf(page).replace(/\s+/g, ' '))?.[1]}`);
     }
@@ -192,11 +206,36 @@ describe('the docs', () => {
     expect(replayed.status).toBe(1);
   });
 
+  it('show a property-based test in the README, with its shrunk failure and its fix', () => {
+    const cwd = usersProject();
+    const test = (script: string) => {
+      writeFileSync(join(cwd, 'lock.test.js'), script);
+      return spawnSync(process.execPath, ['--test', 'lock.test.js'], { cwd, encoding: 'utf8' });
+    };
+    const withoutIndents = (text: string): string => text.replace(/\s+/g, ' ');
+    const [script] = blocks('README.md', 'js');
+    const broken = test(script);
+    expect(withoutIndents(broken.stdout)).toContain(withoutIndents(blocks('README.md', 'console')[0]));
+    expect(broken.status).toBe(1);
+    expect(test(script.replace(/env.*the fix: /, '')).status).toBe(0);
+  });
+
+  it('link only to headings that exist', () => {
+    const anchorsOf = (page: string): string[] =>
+      [...textOf(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) => slug(heading));
+    const broken = [...PAGES, 'CHANGELOG.md', 'CONTRIBUTING.md', ...pagesIn('docs/reference')].flatMap((page) =>
+      [...textOf(page).matchAll(/\]\(([^)#:]*\.md)?#([^)]+?)(?:-\d)?\)/g)]
+        .filter(
+          ([, file, anchor]) =>
+            !anchorsOf(file ? join(dirname(page), file) : page).some((each) => each.replace(/-\d$/, '') === anchor),
+        )
+        .map(([link]) => `${page}: ${link}`),
+    );
+    expect(broken).toEqual([]);
+  });
+
   it('show how to test a protocol and how to run a scenario from a program', () => {
-    const cwd = temporaryFolder();
-    mkdirSync(join(cwd, 'node_modules'));
-    symlinkSync(PROJECT, join(cwd, 'node_modules/fivenines'));
-    writeFileSync(join(cwd, 'package.json'), '{"name": "mine", "type": "module"}');
+    const cwd = usersProject();
     writeFileSync(join(cwd, 'mine.yaml'), shorter(filesOf('docs/scenarios.md')[0][1]));
     const run = (script: string) => {
       writeFileSync(join(cwd, 'mine.js'), script);

@@ -74,8 +74,10 @@ export function updated(old, sections, catalogue) {
   );
   const known = [...fresh, ...rowsOf(old)];
   const rows = catalogue.flatMap(({ title, rows: listed }) =>
-    listed.flatMap(({ group, subject, wanted }) => {
-      const row = known.find((each) => each.section === title && each.group === group && each.subject === subject);
+    listed.flatMap(({ group, subject, wanted, skipped }) => {
+      // A program that is not installed has no version in its subject.
+      const isSame = (other) => (skipped === undefined ? other === subject : other.startsWith(subject));
+      const row = known.find((each) => each.section === title && each.group === group && isSame(each.subject));
       return row === undefined ? [] : [{ ...row, wanted }];
     }),
   );
@@ -102,7 +104,7 @@ export function summaryOf(data) {
     onOtherNode,
   ];
   return [
-    '| Task | Speed | Against the baseline | Target | Against this Node |\n| --- | --- | --- | --- | --- |',
+    '| Task | Speed | Against the baseline | Target | On a newer Node |\n| --- | --- | --- | --- | --- |',
     ...shown.map((row) => `| ${cellsOf(row).join(' | ')} |`),
     `\nMeasured ${when} (${machines.join(', and ')}).`,
   ].join('\n');

@@ -1,4 +1,4 @@
-/** The pages of docs/reference/: one per topic of `fivenines list`, one for the command line, and an index. */
+/** The pages of docs/reference/: one per topic of `fivenines list`, one each for the command line and the library, and an index. */
 import '../../dist/service-kinds/registry.js';
 
 import { describeValues } from '../../dist/cli/format-list.js';
@@ -182,6 +182,10 @@ const INTRODUCTION = [
 const indexPage = (groups) =>
   page('Reference', INTRODUCTION, [
     ['Command line', '[Command line](commands.md) lists the commands, their options and the exit codes.'],
+    [
+      'Library',
+      '[Library](library.md) lists the keys of protocol definitions and program adapters, and the options of their tests.',
+    ],
     ...groups.map(({ title, topics }) => [
       title,
       table(
@@ -191,12 +195,22 @@ const indexPage = (groups) =>
     ]),
   ]);
 
+const libraryPage = () =>
+  page(
+    'Library',
+    [
+      'The keys and options of the functions in `fivenines` and `fivenines/testing`. [Tests and scripts](../library.md) says which one to call.',
+    ],
+    detailSections('library'),
+  );
+
 /** The text of each page, by file name. */
 export async function referencePages() {
   const groups = topicGroups();
   return {
     'index.md': indexPage(groups),
     'commands.md': await commandsPage(),
+    'library.md': libraryPage(),
     ...Object.fromEntries(
       groups.flatMap((group) => group.topics.map((topic) => [`${topic}.md`, topicPage(topic, group)])),
     ),

@@ -17,7 +17,7 @@ export function requireKnown(option: string, what: string, name: string, known: 
 export function requireConfiguration(algorithm: StoreAlgorithm, given: ParameterValues): void {
   if (typeof algorithm?.create !== 'function' || 'nodes' in algorithm)
     throw new TypeError(
-      `${algorithm?.name ?? algorithm} is no consensus protocol or replication scheme: test a system with checkSystem, exploreSystem and replaySystem, and a kind of service with checkServiceKind`,
+      `${algorithm?.name ?? algorithm} is no consensus protocol or replication scheme: test a protocol definition with checkSystem, exploreSystem and replaySystem, and a kind of service with checkServiceKind`,
     );
   const { name: protocol, options } = algorithm;
   for (const [name, value] of Object.entries(given)) {

@@ -87,7 +87,7 @@ function subjectOf(
   }
   const store = services.find(isStore);
   const nothing = new UsageError(
-    `${file} has nothing to explore: it needs a replicated-store service, or the system of a plug-in`,
+    `${file} has nothing to explore: it needs a replicated-store service, or the protocol definition of a plug-in`,
   );
   const name = wanted ?? store?.consensus;
   if (name === undefined) throw nothing;
@@ -97,7 +97,9 @@ function subjectOf(
     const nearest = nearestName(name, names);
     const hint =
       nearest === undefined ? `explore takes ${names.join(', ')}, or one from --plugin` : `did you mean ${nearest}?`;
-    throw new UsageError(`"${name}" is not a consensus protocol, a replication scheme or a system: ${hint}`);
+    throw new UsageError(
+      `"${name}" is not a consensus protocol, a replication scheme or a protocol definition: ${hint}`,
+    );
   }
   if (store === undefined) throw nothing;
   const options = fixedOptions(readFileSync(file, 'utf8'), store, protocol);

@@ -22,7 +22,7 @@ export const huntCommand: CommandModule<object, HuntArguments> = {
       .positional(
         'file',
         oneWord(
-          'Scenario file. It selects what is tested: a replication protocol with its state machine and client library, a failure detector, a leader election, or the system of a plug-in. Options that the file sets stay fixed, and the others vary between runs',
+          'Scenario file. It selects what is tested: a replication protocol with its state machine and client library, a failure detector, a leader election, or the protocol definition of a plug-in. Options that the file sets stay fixed, and the others vary between runs',
         ),
       )
       .options(HUNT_OPTIONS)

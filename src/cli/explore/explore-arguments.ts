@@ -12,7 +12,10 @@ import { flag, last, PLUGIN_OPTION, quantityOption, secondsOption, wholeNumber }
 export type ExploreArguments = ArgumentsOf<typeof EXPLORE_OPTIONS> & { file: string };
 
 export const EXPLORE_OPTIONS = {
-  replicas: { string: true, describe: 'Number of replicas [the voters of the scenario, or the nodes of its system]' },
+  replicas: {
+    string: true,
+    describe: 'Number of replicas [the voters of the scenario, or the nodes of its protocol definition]',
+  },
   terms: {
     string: true,
     describe: 'Highest Raft term or Paxos round that the search may reach [as high as --timeouts allows]',
@@ -25,7 +28,7 @@ export const EXPLORE_OPTIONS = {
   heartbeats: { string: true, describe: 'How many timers, such as heartbeats, may fire on leaders [0]' },
   writes: {
     string: true,
-    describe: 'How many operations clients may send [1; for a replication scheme or a system, 2]',
+    describe: 'How many operations clients may send [1; for a replication scheme or a protocol definition, 2]',
   },
   operations: { string: true, describe: 'Another name for --writes' },
   crashes: {

@@ -1,4 +1,4 @@
-/** `fivenines hunt` for the system of a plug-in: the search of `checkSystem` as a campaign, up to the first finding. */
+/** `fivenines hunt` for the protocol definition of a plug-in: the search of `checkSystem` as a campaign, up to the first finding. */
 import { join } from 'node:path';
 import { systemSubject } from '../../host/campaigns/explore/subject.ts';
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
@@ -70,7 +70,8 @@ export async function huntSystem(definition: SystemDefinition, request: ChosenSy
   const { args, scenario, seed, shard, queue } = request;
   const given: Record<string, unknown> = { ...args };
   const useless = WITHOUT_EFFECT.find((option) => given[option]);
-  if (useless !== undefined) throw new UsageError(`a hunt of the system ${definition.name} does not take --${useless}`);
+  if (useless !== undefined)
+    throw new UsageError(`a hunt of the protocol ${definition.name} does not take --${useless}`);
   const [label] = labelFiles([args.file]);
   const folder = request.out ?? shardFolder(join('reports', 'hunts', label), shard);
   const signal = interruptSignal();

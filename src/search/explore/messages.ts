@@ -155,7 +155,7 @@ const INCONCLUSIVE = {
   goals: 'goals were not reached',
   'incomplete-state': 'the state is incomplete',
   'undeclared-state': 'the state is not declared complete',
-  'not-deterministic': 'the system is not deterministic',
+  'not-deterministic': 'the protocol is not deterministic',
   'random-choice': 'the protocol makes random choices',
   'not-reproduced': 'a counterexample does not replay',
 } as const;

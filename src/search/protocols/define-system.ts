@@ -91,7 +91,7 @@ export function faultBoundsOf({ faultBounds = {} }: SystemDefinition): Required<
 
 /** Throws BadSystem. */
 export function validSystem(given: unknown): SystemDefinition {
-  demand(isMapping(given), MISUSE.expected('a system', 'an object with name, nodes and create'));
+  demand(isMapping(given), MISUSE.expected('a protocol definition', 'an object with name, nodes and create'));
   const system = withOneCreate(given) as SystemDefinition;
   const {
     name,
@@ -104,7 +104,7 @@ export function validSystem(given: unknown): SystemDefinition {
     stateIsComplete = false,
   } = system;
   demand('nodes' in given || !('summary' in given), MISUSE.notASystem(name));
-  demandNames('a system', Object.keys(given), KEYS);
+  demandNames('a protocol definition', Object.keys(given), KEYS);
   demand(
     typeof name === 'string' && /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name),
     MISUSE.expected('name', 'lower-case words joined by hyphens'),

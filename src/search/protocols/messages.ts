@@ -14,18 +14,18 @@ export const MISUSE = {
   expected: (where: string, what: string): string => `${where} must be ${what}`,
   unknown: (where: string, name: string, hint: string): string => `${where}: unknown name "${name}": ${hint}`,
   notASystem: (name: string): string =>
-    `${name} is not a system from defineSystem: test a consensus protocol or a replication scheme with checkCluster and exploreCluster, and a kind of service with checkServiceKind`,
-  modelWithoutOperations: 'a model checks the results of operations, and the system has no operations',
-  probesWithoutOperations: 'succeedsAfterHealing makes new calls, and the system has no operations',
+    `${name} is not a protocol definition from defineSystem: test a consensus protocol or a replication scheme with checkCluster and exploreCluster, and a kind of service with checkServiceKind`,
+  modelWithoutOperations: 'a model checks the results of operations, and the protocol has no operations',
+  probesWithoutOperations: 'succeedsAfterHealing makes new calls, and the protocol has no operations',
   sameName: (name: string): string => `two properties are called "${name}": rename one`,
   notBoolean: (name: string, value: unknown): string =>
     `"${name}" must return true or false, and it returned ${show(value)}`,
   promised: (name: string): string =>
     `"${name}" must return true or false, and it returns a promise: a property cannot be async`,
   realWorld: (who: string, used: string, instead: string): string =>
-    `${who} uses ${used}, so the system is not deterministic and its runs cannot be repeated: use ${instead} in a handler`,
+    `${who} uses ${used}, so the protocol is not deterministic and its runs cannot be repeated: use ${instead} in a handler`,
   notRepeatable: (node: string): string =>
-    `the system is not deterministic: ${node} behaves differently when it gets the same inputs again. Keep its variables inside create, share none between nodes or runs, take time and random numbers from env, and change no state in a property`,
+    `the protocol is not deterministic: ${node} behaves differently when it gets the same inputs again. Keep its variables inside create, share none between nodes or runs, take time and random numbers from env, and change no state in a property`,
   asynchronous: (node: string): string =>
     `a handler of ${node} returns a promise; handlers must do their work before they return. ${USE_A_PROGRAM}`,
   promisedWork: (who: string): string =>
@@ -43,7 +43,7 @@ export const MISUSE = {
     `${method} of ${node} assigns to the variable state, but properties would still see its first value: change it in place, or return { get state() { return state; }, … }`,
   changedByProperty: (role: string): string =>
     `the state or the events of a node with the role ${role} changed outside its handlers: change no state in a property (sort and pop do), and share no variable between nodes`,
-  noEntry: 'the system has operations, but no process that could take them has the handler request(operation, call)',
+  noEntry: 'the protocol has operations, but no process that could take them has the handler request(operation, call)',
   noSuchCall: (call: unknown): string => `a node answers ${show(call)}, which is not the number of a call`,
   noSuchNode: (to: unknown): string => `it sends to ${show(to)}, which is not the id of a node`,
   notOfModel: (operation: unknown): string =>
@@ -54,13 +54,13 @@ export const MISUSE = {
   notDeterministic: (property: string): string =>
     `a run violated ${property}, but its steps do not reproduce that: a process or a property uses a real clock, Math.random or variables outside its node. To compare the states before and after a step, use everyStep`,
   notACounterexample:
-    'this is not a counterexample of a system: expected the object that a failure prints, or its .json file',
+    'this is not a counterexample of a protocol definition: expected the object that a failure prints, or its .json file',
   uncheckedProperty: (system: string, property: string): string =>
     `the counterexample violates "${property}", and ${system} has no such property, so the replay could not fail`,
   otherRoles: (roles: readonly string[]): string =>
-    `the counterexample needs a system with the roles ${roles.join(', ')}, in this order`,
+    `the counterexample needs a protocol with the roles ${roles.join(', ')}, in this order`,
   outdated: (kinds: readonly string[]): string =>
-    `the system no longer sends any of the counterexample's messages (${kinds.join(', ')}), so the replay tests nothing: search for a new one`,
+    `the protocol no longer sends any of the counterexample's messages (${kinds.join(', ')}), so the replay tests nothing: search for a new one`,
   reliesOnClocks: (name: string): string =>
     `${name} relies on clocks, and an exploration gives each node an unrelated clock. Use hunt or checkSystem`,
   ofConsensus: (bound: string, name: string): string =>
@@ -73,7 +73,7 @@ export const MISUSE = {
 
 export const IS_FALSE = 'the property is false';
 
-export const SYSTEM_ADVICE = 'Widen the bounds: the system may need more operations, timeouts or crashes.';
+export const SYSTEM_ADVICE = 'Widen the bounds: the protocol may need more operations, timeouts or crashes.';
 
 export const TOO_MANY_HISTORIES =
   'No violation was found among the states that differ in `state`. But a process may have variables outside `state`, and the histories ' +

@@ -24,7 +24,12 @@ export function registerSystem<State, Op, M extends Message, R>(definition: Syst
 export function systemKind(system: SystemDefinition): Kind {
   const { name, nodes, operations, options } = system;
   const placesOf = (spec: CustomSpec): RoleNode[] => placeNodes(divideNodes(system, spec.nodes.length) as RoleCounts);
-  const about = { name, summary: `a system with the roles ${Object.keys(nodes).join(', ')}`, holdsData: true, options };
+  const about = {
+    name,
+    summary: `a protocol with the roles ${Object.keys(nodes).join(', ')}`,
+    holdsData: true,
+    options,
+  };
   return customKind(about, {
     entries: operations && ((spec) => entryNodes(withOptions(system, spec.options), placesOf(spec))),
     hasLeader: system.isLeader !== undefined,

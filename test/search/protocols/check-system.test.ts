@@ -151,8 +151,8 @@ describe('checkSystem', () => {
   ])('rejects with "%s"', (message, more) => expect(check(relay(more))).rejects.toThrow(message));
 
   it('and checkCluster refuse the subjects of each other', async () => {
-    await expect(check(raft)).rejects.toThrow('raft is not a system');
-    expect(() => checkCluster(relay() as never)).toThrow('test a system with checkSystem');
+    await expect(check(raft)).rejects.toThrow('raft is not a protocol definition');
+    expect(() => checkCluster(relay() as never)).toThrow('test a protocol definition with checkSystem');
   });
 });
 

@@ -54,7 +54,7 @@ export interface StoredSchedule extends RunSetup {
   /** The property that it violated. A replay requires that the system has it. */
   readonly property: string;
   readonly transport: Transport;
-  /** The options of a replication scheme or a system. */
+  /** The options of a replication scheme or a protocol definition. */
   readonly options?: ParameterValues;
   /** Each is a type and its `FIELDS`. */
   readonly steps: readonly (readonly unknown[])[];
