@@ -4,7 +4,8 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 
 function store(duration: string, runs: number): Scenario {
-  const text = `duration: ${duration}
+  const text = `name: A store
+duration: ${duration}
 runs: ${runs}
 topology: {nodes: 5}
 services: {store: {kind: replicated-store, consensus: raft}}
