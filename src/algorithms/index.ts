@@ -30,6 +30,10 @@ export type * from './election/election.ts';
 export { electionRecipes, registerElection } from './election/registry.ts';
 export type * from './environment.ts';
 export { firstId } from './incarnation.ts';
+export type { EvictedEntry } from './one-function/evict.ts';
+export type { SeededRandom } from './one-function/one-function.ts';
+export type { PickedRequest, PickedServer } from './one-function/pick.ts';
+export type { ScaledPool } from './one-function/scale.ts';
 /** @deprecated Use `overrideEnvironment`. */
 export { overrideEnvironment, overrideEnvironment as alterEnvironment } from './override-environment.ts';
 export type * from './protocol-event.ts';

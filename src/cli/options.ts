@@ -118,18 +118,23 @@ export const PLUGIN_OPTION = {
 
 /**
  * Loads the `--plugin` modules, for every command that takes the option. Returns their absolute paths, so that other
- * threads can load them too.
+ * threads can load them too. `handIns`: further files, whose algorithms no scenario names.
  */
-export async function loadNamedPlugins({ plugin }: PluginArguments): Promise<readonly string[]> {
-  const files = plugin.map((file) => resolve(file));
+export async function loadNamedPlugins(
+  { plugin }: PluginArguments,
+  handIns: readonly string[] = [],
+): Promise<readonly string[]> {
+  const files = [...plugin, ...handIns].map((file) => resolve(file));
   if (files.length === 0) return files;
   // Loaded on demand, because it imports every registry.
   const { loadPlugins } = await import('../host/plugins/load-plugins.ts');
   const { guardPlugins, watchMainThread } = await import('../host/plugins/guard-plugins.ts');
+  const { requireOwnName } = await import('../host/plugins/one-function-files.ts');
   try {
     guardPlugins(files);
     watchMainThread(files, EXIT.usage);
     await loadPlugins(files);
+    for (const file of plugin) requireOwnName(resolve(file));
   } catch (error) {
     throw new UsageError(`--plugin: ${explain(error)}`);
   }

@@ -10,6 +10,8 @@ export interface CompareSpec {
   readonly tipping?: TippingSpec;
   /** Metric names, as in expectations, in order of importance. */
   readonly metrics: readonly string[];
+  /** A variant that misses an expectation ranks below all that meet them. */
+  readonly disqualify?: true;
   /** Explanatory text: what to look at, the expected result, and the literature. Empty if there is none. */
   readonly text: string;
   /**

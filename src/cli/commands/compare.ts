@@ -48,6 +48,7 @@ export const compareCommand: CommandModule<object, CompareArguments> = {
         '$0 compare a.yaml --vary services.store.options.heartbeatInterval=50ms..250ms:5',
         'Vary over evenly spaced values',
       )
+      .example('$0 compare lab.yaml --algorithms hand-ins', 'Rank the algorithms that a class has written')
       .epilogue(
         '--until stops adding seeds when the spread happens to look small, so its 95 % intervals contain the true mean slightly less often (93.6 % in the worst measured case). It checks the intervals after 10 seeds, and again each time the number of seeds has grown by 50 %.',
       ) as never,

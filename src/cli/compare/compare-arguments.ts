@@ -33,6 +33,11 @@ export const COMPARE_OPTIONS = {
       '[NAME:]path=value; repeatable. Try each change alone against the unchanged scenario, and rank them by downtime ' +
       'saved and cost added. Flags with the same NAME form one change',
   },
+  algorithms: {
+    string: true,
+    describe:
+      'A folder of files that each export one function: pick, scale or evict. Each becomes a variant, and those that miss an expectation rank last (executes their code)',
+  },
   budget: {
     string: true,
     describe: `With nothing named to compare: the work for finding remedies, in times one run of the scenario [${USUAL_BUDGET}]`,

@@ -41,6 +41,7 @@ import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { readShard } from '../sharding.ts';
 import { colorWanted } from '../terminal.ts';
 import { type CompareArguments, USUAL_MAX_RUNS } from './compare-arguments.ts';
+import { type HandIns, type HandInVariants, handInVariants, readHandIns, withHandIns } from './hand-ins.ts';
 import { tippingAxes } from './run-tipping.ts';
 
 export interface RemedyPlan {
@@ -56,6 +57,7 @@ export interface ComparisonPlan {
   readonly scenarios: readonly Scenario[];
   /** By variant: what it sets in the file. */
   readonly overrides: readonly (readonly Override[])[];
+  readonly handIns?: HandInVariants;
   readonly context: Omit<ComparisonContext, 'interrupted'>;
   /** The last two axes are its load and its trigger. */
   readonly tipping: TippingSpec | undefined;
@@ -71,10 +73,15 @@ export interface ComparisonPlan {
   readonly queue: ReturnType<typeof readQueue>;
 }
 
+const ONE_PROCESS = '--algorithms, which reports the files that fail';
+
 /** Undefined after it has reported problems of the scenario. Throws a UsageError for a wrong command line. */
 export async function planComparison(args: CompareArguments): Promise<ComparisonPlan | undefined> {
   const { runs, maxRuns, common, ...flags } = readFlags(args);
-  const plugins = await loadNamedPlugins(args);
+  const folder = last(args.algorithms);
+  const handIns = folder === undefined ? undefined : readHandIns(folder);
+  const sound = handIns?.files.flatMap(({ path, fault }) => (fault === undefined ? path : [])) ?? [];
+  const plugins = await loadNamedPlugins(args, sound);
   const read = readSource(args.file);
   if (!read.ok) return void reportProblems(read);
   const options = { overrides: common, force: args.force };
@@ -82,18 +89,25 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   if (!parsed.ok) return void reportProblems(parsed);
   const { name, description, sha256, expect, compare: spec } = parsed.scenario;
   const budget = readBudget(args, spec);
-  const { overrides, ...design } =
-    budget === undefined
-      ? chooseVariants(args, spec, parsed.scenario.runs)
-      : { axes: [], changes: [], overrides: [[]] };
+  const {
+    overrides,
+    handIns: handInsOfPlan,
+    ...design
+  }: Design = budget === undefined
+    ? chooseVariants(args, parsed.scenario, handIns)
+    : { axes: [], changes: [], overrides: [[]] };
   const until = readUntil(args, spec, runs, maxRuns);
   const shard = readShard(args, {
     'a scenario from standard input: merge has to read the file again': args.file === STANDARD_INPUT,
     'until, which needs the results of all runs: use --runs instead': until !== undefined,
     '--json: pass it to merge instead': args.json,
     '--csv: merge writes it': args.csv,
+    [ONE_PROCESS]: handIns !== undefined,
   });
-  const queue = readQueue(args, { '--shard: the queue already distributes the work': shard !== undefined });
+  const queue = readQueue(args, {
+    '--shard: the queue already distributes the work': shard !== undefined,
+    [ONE_PROCESS]: handIns !== undefined,
+  });
   const metrics = metricNames(last(args.metrics)) ?? spec?.metrics ?? [];
 
   const variants = loadVariants(read.source, overrides, options);
@@ -118,6 +132,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
       '--no-skip': !args.skip,
       '--shard': shard !== undefined || args.merging !== undefined,
       '--queue': queue !== undefined,
+      '--algorithms': handIns !== undefined,
     },
     [...metrics, ...expected, ...plots.flat()].find((metric) => !isComparedByIncidents(metric)),
   );
@@ -136,7 +151,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     sha256,
     text: read.source.text,
     overrides: common.map(([path, value]) => `${path}=${value}`),
-    plugins: usedPlugins(args.plugin),
+    plugins: usedPlugins([...args.plugin, ...sound]),
     assumptions: assumptionsOf(parsed.scenario),
     ...(aboutResults.length > 0 && { warnings: aboutResults.map(({ message }) => message) }),
   };
@@ -150,6 +165,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     ...design,
     metrics,
     expect,
+    disqualify: handIns !== undefined || spec?.disqualify,
     method,
     ...(until && { until }),
   };
@@ -157,6 +173,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     ...flags,
     scenarios: variants.scenarios,
     overrides,
+    handIns: handInsOfPlan,
     context,
     plots,
     plugins,
@@ -189,7 +206,7 @@ function readFlags(args: CompareArguments) {
 /** Undefined unless the command searches for remedies. */
 function readBudget(args: CompareArguments, spec: CompareSpec | undefined): number | undefined {
   const budget = wholeNumber('budget', last(args.budget), 2, BUDGET_MAX);
-  if (spec !== undefined || args.vary.length > 0 || args.change?.length) {
+  if (spec !== undefined || args.vary.length > 0 || args.change?.length || args.algorithms !== undefined) {
     if (budget !== undefined) throw new UsageError(messages.budgetBesideVariants());
     return undefined;
   }
@@ -201,16 +218,20 @@ function readBudget(args: CompareArguments, spec: CompareSpec | undefined): numb
 
 const BUDGET_MAX = 10_000;
 
-type Design = Pick<ComparisonContext, 'axes' | 'changes'> & Pick<ComparisonPlan, 'overrides'>;
+type Design = Pick<ComparisonContext, 'axes' | 'changes'> & Pick<ComparisonPlan, 'overrides' | 'handIns'>;
 
 /** A grid of axes, or the baseline and named changes. A flag of one sort replaces what the file says of the other. */
-function chooseVariants(args: CompareArguments, spec: CompareSpec | undefined, seeds: number): Design {
+function chooseVariants(args: CompareArguments, scenario: Scenario, handIns: HandIns | undefined): Design {
+  const { compare: spec, runs: seeds } = scenario;
   const { file, vary, change = [] } = args;
   if (vary.length > 0 && change.length > 0) throw new UsageError(messages.varyAndChange());
-  const changes = vary.length > 0 ? [] : usable(mergeChanges(spec?.changes ?? [], change));
+  if (handIns !== undefined && (change.length > 0 || spec?.tipping !== undefined))
+    throw new UsageError('--algorithms cannot be combined with --change or a tipping map');
+  const changes = vary.length > 0 || handIns !== undefined ? [] : usable(mergeChanges(spec?.changes ?? [], change));
   const added = vary.map((text) => usable(parseVary(text)));
   const varied = changes.length > 0 ? [axisOfChanges(changes)] : usable(mergeAxes(spec?.vary ?? [], added));
-  const axes = spec?.tipping === undefined ? varied : tippingAxes(args, varied, spec.tipping);
+  const handed = handIns && withHandIns(varied, handIns, scenario);
+  const axes = handed?.axes ?? (spec?.tipping === undefined ? varied : tippingAxes(args, varied, spec.tipping));
   const size = gridSize(
     axes.map(({ values }) => values.length),
     seeds,
@@ -219,7 +240,8 @@ function chooseVariants(args: CompareArguments, spec: CompareSpec | undefined, s
   if (absurd !== undefined) throw new UsageError(absurd);
   if (changes.length === 0) {
     const origin = (path: string) => (added.some((axis) => axis.path === path) ? '--vary' : `${file}, compare.vary`);
-    return { axes, overrides: overridesOfGrid(axes, origin) };
+    const overrides = overridesOfGrid(axes, origin);
+    return { axes, overrides, handIns: handed && handInVariants(handed, overrides) };
   }
   const overrides = changes.map((each) => {
     const origin = spec?.changes?.includes(each) ? `${file}, compare.changes` : '--change';

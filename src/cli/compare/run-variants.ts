@@ -140,6 +140,8 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
     ...(campaign && { all: (options) => followed(campaign, collectVariants(options, campaign)) }),
     scenarios,
     context,
+    failures: new Map(plan.handIns?.failures),
+    handedIn: plan.handIns?.handedIn,
     keys,
     journal,
     jobs,

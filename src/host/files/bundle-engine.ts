@@ -1,10 +1,11 @@
 /**
  * The playground's engine with plug-ins in it. A page loads no modules, so theirs are joined with the engine's by rolldown.
  */
-import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { parse, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
+import { exportedKinds, hasDefaultExport, nameOfAlgorithm, scriptOf } from '../../algorithms/one-function/source.ts';
 import { programs } from '../../engine/service-runtime/programs.ts';
 import { packagePlace } from '../process/package-version.ts';
 
@@ -30,6 +31,18 @@ export function engineWith(plugins: readonly string[]): Promise<string> {
   return known;
 }
 
+function loadingCode(file: string, index: number): string {
+  const text = readFileSync(file, 'utf8');
+  const kinds = hasDefaultExport(text) ? [] : exportedKinds(text);
+  if (kinds.length === 0) return `import plugin${index} from ${JSON.stringify(file)};\nplugin${index}(REGISTRIES);`;
+  const name = JSON.stringify(nameOfAlgorithm(parse(file).name));
+  const registrations = kinds.map(
+    ({ functionName }) =>
+      `registerOneFunction({ name: ${name}, kind: ONE_FUNCTION_KINDS.${functionName}, log() {}, factory: ${scriptOf(text, functionName)} });`,
+  );
+  return registrations.join('\n');
+}
+
 async function bundle(plugins: readonly string[]): Promise<string> {
   if (programs.size > 0) throw new BundleError('programs need Node.js, and cannot run in the playground');
   const rolldown = await import('rolldown');
@@ -37,8 +50,10 @@ async function bundle(plugins: readonly string[]): Promise<string> {
     `import { REGISTRIES } from ${JSON.stringify(builtModule('host/plugins/plugin.js'))};`,
     `import { seedMathRandom } from ${JSON.stringify(builtModule('host/plugins/seed-math-random.js'))};`,
     `import ${JSON.stringify(builtModule('playground/engine/worker.js'))};`,
+    `import { ONE_FUNCTION_KINDS } from ${JSON.stringify(builtModule('algorithms/one-function/kinds.js'))};`,
+    `import { registerOneFunction } from ${JSON.stringify(builtModule('algorithms/one-function/source.js'))};`,
     'seedMathRandom();',
-    ...plugins.map((file, i) => `import plugin${i} from ${JSON.stringify(file)};\nplugin${i}(REGISTRIES);`),
+    ...plugins.map(loadingCode),
   ].join('\n');
   const importers = new Map<string, string | undefined>();
   const { output } = await rolldown
@@ -61,7 +76,7 @@ async function bundle(plugins: readonly string[]): Promise<string> {
             importers.set(id, importer);
             return { id, external: true };
           },
-          load: (id) => (id === ENTRY ? entry : undefined),
+          load: (id) => (id === ENTRY ? { code: entry, moduleType: 'ts' } : undefined),
         },
       ],
       output: { format: 'iife', minify: true, codeSplitting: false },

@@ -1,6 +1,6 @@
 /**
  * Plug-ins are code, named on the command line and nowhere else. A plug-in's default export is called with the registries,
- * to add what it brings.
+ * to add what it brings. A file without one may be a one-function algorithm.
  */
 import { existsSync } from 'node:fs';
 import * as nodeModule from 'node:module';
@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { nameHint } from '../../core/nearest-name.ts';
 import type { ProgramAdapter } from '../../programs/adapter.ts';
 import { explain } from '../files/input.ts';
+import { kindsOfFile, loadOneFunction, OneFunctionError } from './one-function-files.ts';
 import { type Plugin, REGISTRIES } from './plugin.ts';
 import { moduleFiles } from './plugin-files.ts';
 import { shortPath } from './plugin-frames.ts';
@@ -20,21 +21,29 @@ export async function loadPlugins(files: readonly string[]): Promise<void> {
   for (const file of files) {
     if (loaded.has(file)) continue;
     try {
-      if ([...moduleFiles(file).keys()].some((each) => /\.m?ts$/.test(each))) admitTypeScript();
-      const module = (await import(pathToFileURL(file).href)) as { readonly default?: unknown };
-      if (typeof module.default !== 'function') {
-        throw new TypeError(
-          'its default export must be a function, such as ({ registerBalancing }) => registerBalancing(mine)',
-        );
-      }
-      const adapters: ProgramAdapter[] = [];
-      await (module.default as Plugin)({ ...REGISTRIES, registerProgram: (adapter) => void adapters.push(adapter) });
-      for (const adapter of adapters) await (await import('../../programs/load-program.ts')).loadProgram(adapter, file);
+      const kinds = kindsOfFile(file);
+      if (kinds.length > 0) loadOneFunction(file, kinds);
+      else await loadModule(file);
     } catch (error) {
+      if (error instanceof OneFunctionError) throw error;
       throw new Error(explainPlugin(file, error), { cause: error });
     }
     loaded.add(file);
   }
+}
+
+async function loadModule(file: string): Promise<void> {
+  if ([...moduleFiles(file).keys()].some((each) => /\.m?ts$/.test(each))) admitTypeScript();
+  const module = (await import(pathToFileURL(file).href)) as { readonly default?: unknown };
+  if (typeof module.default !== 'function') {
+    throw new TypeError(
+      'its default export must be a function, such as ({ registerBalancing }) => registerBalancing(mine), ' +
+        'unless it exports a function named pick, scale or evict',
+    );
+  }
+  const adapters: ProgramAdapter[] = [];
+  await (module.default as Plugin)({ ...REGISTRIES, registerProgram: (adapter) => void adapters.push(adapter) });
+  for (const adapter of adapters) await (await import('../../programs/load-program.ts')).loadProgram(adapter, file);
 }
 
 let admitted = false;

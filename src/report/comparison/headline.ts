@@ -56,6 +56,8 @@ export function answerOf(
   if (nothingDiffers(comparison))
     return only('No metric differs between the variants: the varied setting has no effect in these runs.');
   const last = metrics.findLast(({ outcome }) => outcome !== 'unmeasured');
+  const hasDisqualified = variants.some(({ disqualified }) => disqualified);
+  if (last === undefined && hasDisqualified) return only(qualifiedSentence(comparison, findings.pictured));
   if (last === undefined) return only('None of the requested metrics was measured in two variants with the same seed.');
   const caveat = caveatOf(comparison, findings);
   const noCatch = winner && caveat === '' ? noCatchSentence(comparison, winner) : [];
@@ -71,7 +73,22 @@ export function answerOf(
   const lead = pictured.outcome === 'no difference' ? leadSentence(comparison, pictured.effects[0]) : [];
   const [effect, ...details] = last.outcome === 'effect' ? effectSentences(comparison, last, winner) : [];
   const headline = [...opening, ...(effect === undefined ? [] : [effect])].join(' ');
-  return { headline, caveat, details: [...lead, ...others, ...details, ...noCatch] };
+  return {
+    headline: hasDisqualified ? `Among the variants that meet the expectations, ${lowerCased(headline)}` : headline,
+    caveat,
+    details: [...lead, ...others, ...details, ...noCatch],
+  };
+}
+
+/** For variants that have no rival left. */
+function qualifiedSentence(comparison: Comparison, metric: string): string {
+  const index = metricIndex(comparison, metric);
+  const left = comparison.variants.flatMap(({ runs, disqualified, means }, variant) => {
+    if (runs === 0 || disqualified) return [];
+    const value = means[index] && ` (${metricWords(comparison, metric)}: ${valuesOf(comparison, metric, [variant])})`;
+    return `${quoted(variantLabel(comparison, variant))}${value ?? ''}`;
+  });
+  return `Only ${inRow(left, 'and')} ${left.length === 1 ? 'meets' : 'meet'} the expectations.`;
 }
 
 /** The whole answer as one paragraph. */

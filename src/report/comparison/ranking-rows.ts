@@ -39,11 +39,12 @@ export function rankingRows({ axes, variants, metrics }: Comparison, ranking: Ra
   }
   return ranked.map(({ variant, places }) => {
     const pair = byOther.get(variant);
-    const value = variants[variant].means[metric];
+    const { at, means, disqualified, failure } = variants[variant];
+    const value = means[metric];
     return {
       place: placeOf(places),
-      name: valueText(axes[axis].values[variants[variant].at[axis]]),
-      mean: value === null ? 'none' : format.mean(value),
+      name: `${valueText(axes[axis].values[at[axis]])}${disqualified ? ' (disqualified)' : ''}`,
+      mean: value !== null ? format.mean(value) : failure === undefined ? 'none' : 'failed',
       interval: value === null ? '' : format.margin(value),
       ...(pair === undefined ? { difference: '', margin: '', told: '' } : against(format, pair, first)),
     };

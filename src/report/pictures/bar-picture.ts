@@ -22,11 +22,12 @@ function sortedVariants({ axes, variants, metrics }: Comparison, metric: number)
   const conditions = axes.flatMap(({ path }, axis) => (hasChoice && !isChosen(path) ? [axis] : []));
   const sign = metrics[metric].better === 'higher' ? -1 : 1;
   const keysOf = (variant: number): number[] => {
-    const { at, means } = variants[variant];
+    const { at, means, disqualified } = variants[variant];
     const value = means[metric];
     return [
       ...conditions.map((axis) => at[axis]),
-      value === null ? 2 : value.censored ? 1 : 0,
+      value === null ? 2 : Number(disqualified === true),
+      Number(value?.censored === true),
       sign * (value?.mean ?? 0),
     ];
   };
@@ -59,13 +60,13 @@ export function barPicture(comparison: Comparison, { pictured, winner }: Compari
   const bars = shown.map((variant): PictureBar => {
     const value = variants[variant].means[metric];
     const label = variantLabel(comparison, variant);
-    const { runs, failure } = variants[variant];
+    const { runs, failure, disqualified } = variants[variant];
     const text = value ? format.mean(value) : failure ? 'failed' : runs === 0 ? '…' : 'none';
     const [low = null, high = null] = value?.ci95 ?? [];
     return {
       variant,
-      label,
-      style: styles[variant],
+      label: disqualified ? `${label} (disqualified)` : label,
+      style: disqualified ? -1 : styles[variant],
       length: value && lengthOf(value),
       text,
       detail: `${label}: ${text} ${value === null ? '' : format.margin(value)}`.trimEnd(),
@@ -87,6 +88,7 @@ export function barPicture(comparison: Comparison, { pictured, winner }: Compari
   const caption = [
     showsLack && 'Bars show what is missing to 100 %.',
     values.some(({ ci95 }) => ci95 !== null) && 'Thin lines are 95 % intervals.',
+    variants.some(({ disqualified }) => disqualified) && 'A disqualified variant does not meet an expectation.',
     counts,
     values.some(({ censored }) => censored) && `≥ marks a lower bound, because ${whyCensored}.`,
     shown.length < sorted.length &&

@@ -192,7 +192,7 @@ export const compileCompare = (
   if (draft === undefined) return undefined;
   const { reporter } = context;
   const { vary = [], changes, tipping, metrics: asked = [], text = '', until } = draft.value;
-  const { picture, references, controls = [], prediction } = draft.value;
+  const { picture, references, controls = [], prediction, disqualify } = draft.value;
   const axes = tipping === undefined ? vary : [...vary, tipping.load, tipping.trigger];
   const at = draft.node.key ?? draft.node;
   const hasTipping = draft.node.type === 'map' && entryOf(draft.node, 'tipping') !== undefined;
@@ -217,6 +217,7 @@ export const compileCompare = (
     ...(changes === undefined ? {} : { changes: changes.map(compileChange) }),
     metrics: asked.map(({ value }) => value),
     text,
+    ...(disqualify && { disqualify }),
     ...(picture && { picture }),
     ...(references && { references: compileReferences(references, vary.map(compileAxis), { ...context, metrics }) }),
     ...(controls.length > 0 && { controls: controls.map(compileAxis) }),

@@ -4,7 +4,7 @@ import { parseLinearRange } from '../../core/units/parse-linear-range.ts';
 import { PICTURE_KINDS } from '../compare-spec.ts';
 import { listOf } from '../decode/collections.ts';
 import { optional, record, required } from '../decode/record.ts';
-import { choice, text } from '../decode/scalars.ts';
+import { choice, text, truth } from '../decode/scalars.ts';
 import {
   type Decoded,
   expectMap,
@@ -200,6 +200,10 @@ export const compareShape = record('a comparison such as {vary: {services.web.ba
   metrics: optional(
     listOf('a list of metrics such as latency.web.call.p99', located(text('a metric such as latency.web.call.p99'))),
     'the metrics by which variants are ranked, most important first; all other metrics are measured too',
+  ),
+  disqualify: optional(
+    truth,
+    'whether a variant of compare.vary that misses an expectation ranks below all that meet them, whatever its metrics (default: false, but true with `compare --algorithms`)',
   ),
   text: optional(
     text('a text'),

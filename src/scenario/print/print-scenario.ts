@@ -96,6 +96,7 @@ export const printCompare = ({
   changes,
   tipping,
   metrics,
+  disqualify,
   text,
   until,
   picture,
@@ -108,6 +109,7 @@ export const printCompare = ({
     ['tipping', tipping && mapping(['load', printAxes(tipping.load)], ['trigger', printAxes(tipping.trigger)])],
     ['changes', changes && mapping(...changes.map(({ name, settings }): WrittenField => [name, mapping(...settings)]))],
     ['metrics', metrics.length === 0 ? undefined : metrics.map(printText)],
+    ['disqualify', disqualify && 'true'],
     ['picture', picture],
     [
       'references',

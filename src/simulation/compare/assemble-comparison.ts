@@ -20,7 +20,7 @@ import { availabilitiesOf, type EstimateOfMetric, stepOf, withEstimate } from '.
 import { describeAxes } from './axes.ts';
 import type { Comparison, Interval, MetricInfo, UntilOutcome } from './comparison.ts';
 import { gridOf } from './grid.ts';
-import { judgeExpectations } from './judge-expectations.ts';
+import { disqualifiedOf, judgeExpectations } from './judge-expectations.ts';
 import { mergeProfiles } from './profiles/merge-profiles.ts';
 import type { RunProfile } from './profiles/profile.ts';
 import { rank } from './rank.ts';
@@ -61,6 +61,8 @@ export interface ComparisonContext extends Pick<Comparison, 'picture' | 'referen
   readonly metrics: readonly string[];
   /** The expectations of the scenario file. */
   readonly expect?: readonly Expectation[];
+  /** See `CompareSpec.disqualify`. Changes are ranked against their baseline, and ignore it. */
+  readonly disqualify?: boolean;
   /** By variant. The intervals of availability use their fault schedules. */
   readonly scenarios?: readonly Scenario[];
   /** By variant, in a comparison by incidents. Absent: they follow from the runs. */
@@ -139,6 +141,9 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
   const means = unbounded.map((row, metric) =>
     row.map((each, variant) => withinBounds(metrics[metric], byMetric[metric][variant], each)),
   );
+  const expectations = judgeExpectations(context.expect ?? [], { metrics, values }, estimates, hasCensored);
+  const ran = points.flatMap((_, variant) => (table[variant].some(Boolean) ? variant : []));
+  const disqualified = context.disqualify && !context.changes ? disqualifiedOf(expectations, ran) : new Set<number>();
   return {
     schema: 1,
     version,
@@ -154,13 +159,20 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
       at,
       runs: table[variant].filter((run) => run !== undefined).length,
       means: means.map((of) => of[variant]),
+      ...(disqualified.has(variant) && { disqualified: true as const }),
     })),
     metrics,
     values,
     rankings: metrics.flatMap((info, metric) =>
       info.asked
         ? rank(
-            { info, values: byMetric[metric], means: means[metric], step: stepOf(info.name, scenarios, runs) },
+            {
+              info,
+              values: byMetric[metric],
+              means: means[metric],
+              step: stepOf(info.name, scenarios, runs),
+              disqualified,
+            },
             sizes,
           )
         : [],
@@ -168,7 +180,7 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
     ...profilesOf(table),
     ...(context.picture && { picture: context.picture }),
     ...(context.references && { references: context.references }),
-    expectations: judgeExpectations(context.expect ?? [], { metrics, values }, estimates, hasCensored),
+    expectations,
     ...(until === undefined
       ? {}
       : {

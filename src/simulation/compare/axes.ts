@@ -23,6 +23,19 @@ export function describeAxes(axes: readonly CompareAxis[]): Axis[] {
   });
 }
 
+/** Appends values with names. The others keep the text that they have without them. */
+export function withValues(
+  axis: CompareAxis,
+  added: readonly { readonly value: string; readonly name: string }[],
+): CompareAxis {
+  const [{ values }] = describeAxes([axis]);
+  return {
+    ...axis,
+    values: [...axis.values, ...added.map(({ value }) => value)],
+    names: [...values.map(({ text }) => text), ...added.map(({ name }) => name)],
+  };
+}
+
 /** As many of the last parts of the path as tell it from the other axes. */
 function shortestLabel(path: string, axes: readonly CompareAxis[]): string {
   const parts = path.split('.');

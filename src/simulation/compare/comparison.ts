@@ -170,6 +170,8 @@ export interface Variant {
   readonly means: readonly (Interval | null)[];
   /** Present if its plug-in has thrown or looped for ever, with the user's stack frames. It then has no runs. */
   readonly failure?: string;
+  /** It misses an expectation that another variant meets, and so ranks below that one. See `CompareSpec.disqualify`. */
+  readonly disqualified?: true;
 }
 
 /**
@@ -201,8 +203,8 @@ export interface Ranking {
   readonly axis: number;
   readonly at: readonly number[];
   /**
-   * The variants by mean, best first (smallest first if neither direction is better), and those without the metric
-   * last. Their `places` show whether the order is significant.
+   * The variants by mean, best first (smallest first if neither direction is better), then the disqualified ones,
+   * and those without the metric last. Their `places` show whether the order is significant.
    */
   readonly order: readonly RankedVariant[];
   /** Every two of them, the better one as `a`; without those that have no seed in common. */

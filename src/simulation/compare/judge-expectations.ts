@@ -50,6 +50,14 @@ export function judgeExpectations(
   });
 }
 
+/** Those of the variants that `ran` which do not meet every expectation. Empty if none of them does, since none is then ahead. */
+export function disqualifiedOf(expectations: Comparison['expectations'], ran: readonly number[]): Set<number> {
+  const missing = ran.filter((variant) =>
+    expectations.some(({ missedBy, undecidedBy = [] }) => missedBy.includes(variant) || undecidedBy.includes(variant)),
+  );
+  return new Set(missing.length < ran.length ? missing : []);
+}
+
 function together(name: string, figures: readonly number[]): number {
   if (LARGEST.test(name)) return figures.reduce((most, figure) => Math.max(most, figure));
   const sum = figures.reduce((total, figure) => total + figure);

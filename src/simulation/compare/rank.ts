@@ -24,13 +24,16 @@ export interface RankedMetric {
   readonly means: readonly (Interval | null)[];
   /** The smallest change of the metric in one run, where it is known. */
   readonly step?: number;
+  /** The variants that rank below all others that have the metric. */
+  readonly disqualified?: ReadonlySet<number>;
 }
 
 /** `sizes`: how many values each axis has. */
-export function rank({ info, values, means, step }: RankedMetric, sizes: readonly number[]): Ranking[] {
+export function rank({ info, values, means, step, disqualified }: RankedMetric, sizes: readonly number[]): Ranking[] {
+  const tier = (variant: number): number => (means[variant] === null ? 2 : Number(disqualified?.has(variant) === true));
   const lines = linesOf(sizes).map((line) => ({
     ...line,
-    order: [...line.variants].sort((a, b) => byMean(info, means[a], means[b]) || a - b),
+    order: [...line.variants].sort((a, b) => tier(a) - tier(b) || byMean(info, means[a], means[b]) || a - b),
   }));
   const pairs = lines.flatMap(({ order }, line) =>
     order.flatMap((a, i) =>
@@ -45,11 +48,8 @@ export function rank({ info, values, means, step }: RankedMetric, sizes: readonl
     const own = pairs.flatMap(({ line: of, a, b }, i) => (of === line ? [{ a, b, ...judged[i] }] : []));
     const told = own.filter(({ distinguishable }) => distinguishable);
     const apart = new Set(told.map(({ a, b }) => `${a} ${b}`));
-    const places = placesOf(
-      info,
-      told,
-      order.filter((variant) => means[variant] !== null),
-    );
+    const [ahead, behind] = [0, 1].map((wanted) => order.filter((variant) => tier(variant) === wanted));
+    const places = new Map([...placesOf(info, told, ahead), ...placesOf(info, told, behind, ahead.length)]);
     return {
       metric: info.name,
       axis,
@@ -66,15 +66,18 @@ export function rank({ info, values, means, step }: RankedMetric, sizes: readonl
 
 /**
  * Source: D. Al Mohamad, J. Goeman, E. van Zwet, "Simultaneous Confidence Intervals for Ranks With Application to Ranking
- * Institutions" (2018): with any test of all pairs that errs at all with a chance of 5 %, Holm's here.
+ * Institutions" (2018): with any test of all pairs that errs at all with a chance of 5 %, Holm's here. `before`: the places that
+ * other variants have taken.
  */
 function placesOf(
   { better }: MetricInfo,
   told: readonly PairedDifference[],
   variants: readonly number[],
+  before = 0,
 ): Map<number, [first: number, last: number]> {
-  const places = new Map(variants.map((variant) => [variant, [1, variants.length]]));
+  const places = new Map(variants.map((variant) => [variant, [before + 1, before + variants.length]]));
   for (const { a, b, difference } of told) {
+    if (!places.has(a) || !places.has(b)) continue;
     const [ahead, behind] = difference.mean > 0 === (better === 'higher') ? [a, b] : [b, a];
     places.get(ahead)![1]--;
     places.get(behind)![0]++;

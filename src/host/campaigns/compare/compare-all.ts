@@ -7,7 +7,8 @@ import { estimateCost } from '../../../scenario/cost-estimate.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { ComparedRun } from '../../../simulation/compare/assemble-comparison.ts';
 import { createRunScheduler, type RunAssignment } from '../../../simulation/compare/run-order.ts';
-import { failureOfPlugin, type PluginFailure } from '../../plugins/plugin-failure.ts';
+import { failureOfPlugin, type PluginFailure, pluginFailure } from '../../plugins/plugin-failure.ts';
+import { OutOfMemory } from '../../process/memory.ts';
 import type { SimulateOptions } from '../run/simulate-all.ts';
 import { isOwn, pieceOf, type Shard } from '../shards/shard.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
@@ -34,6 +35,8 @@ export interface CompareAllOptions extends Pick<SimulateOptions, 'jobs' | 'plugi
   readonly onRun?: (run: TimedComparedRun) => void;
   /** By variant: those whose plug-in has failed, which are not run any further. It is added to. Absent: a failure ends everything. */
   readonly failures?: Map<number, PluginFailure>;
+  /** The variants whose plug-in is also to blame if a run lacks memory. */
+  readonly handedIn?: ReadonlySet<number>;
 }
 
 export interface ComparedAll {
@@ -75,7 +78,8 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
       return deal;
     },
     onError({ variant }, error) {
-      const failure = failureOfPlugin(plugins, error);
+      const isTooLarge = error instanceof OutOfMemory && options.handedIn?.has(variant);
+      const failure = isTooLarge ? pluginFailure([], undefined, 'ran out of memory') : failureOfPlugin(plugins, error);
       if (failures === undefined || failure === undefined) throw error;
       if (!failures.has(variant)) failures.set(variant, failure);
     },

@@ -53,11 +53,19 @@ export const throughJournal = (
 });
 
 export async function runComparison(options: RunComparisonOptions): Promise<RanComparison> {
-  const { scenarios, context, keys, journal, all = compareAll, onLook, ...how } = options;
+  const {
+    scenarios,
+    context,
+    keys,
+    journal,
+    all = compareAll,
+    onLook,
+    failures = new Map<number, PluginFailure>(),
+    ...how
+  } = options;
   const { until } = context;
   const [{ seed: first, runs: atLeast }] = scenarios;
   let seeds = until === undefined ? atLeast : Math.min(until.most, Math.max(SEEDS_FIRST, atLeast));
-  const failures = new Map<number, PluginFailure>();
   for (;;) {
     const needed = seeds * scenarios.length;
     onLook?.(needed);

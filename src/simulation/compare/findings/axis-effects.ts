@@ -32,8 +32,18 @@ const SIZABLE = 0.5;
 /** Two axes that share their worst variant have about the same effect. The axis that the comparison is about then comes first. */
 const ABOUT_EQUAL = 0.9;
 
-const linesOfAxis = ({ rankings, metrics }: Comparison, metric: number, axis: number): Ranking[] =>
-  rankings.filter((each) => each.metric === metrics[metric].name && each.axis === axis && each.pairs.length > 0);
+/** Without the disqualified variants. */
+function linesOfAxis({ rankings, metrics, variants }: Comparison, metric: number, axis: number): Ranking[] {
+  const counts = (variant: number): boolean => !variants[variant].disqualified;
+  return rankings
+    .filter((each) => each.metric === metrics[metric].name && each.axis === axis)
+    .map((line) => ({
+      ...line,
+      order: line.order.filter(({ variant }) => counts(variant)),
+      pairs: line.pairs.filter(({ a, b }) => counts(a) && counts(b)),
+    }))
+    .filter(({ pairs }) => pairs.length > 0);
+}
 
 function effectOnLine(
   { axes, variants, metrics, values }: Comparison,

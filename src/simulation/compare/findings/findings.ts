@@ -87,8 +87,12 @@ function bestVariant(comparison: Comparison, found: MetricFindings | undefined):
   const { axes, variants, metrics } = comparison;
   const metric = metricIndex(comparison, found.metric);
   const [choice] = choices;
-  const alternatives = [...variants.keys()].filter((variant) =>
-    variants[variant].at.every((value, axis) => isChosen(axes[axis].path) || value === variants[choice.best].at[axis]),
+  const alternatives = [...variants.keys()].filter(
+    (variant) =>
+      !variants[variant].disqualified &&
+      variants[variant].at.every(
+        (value, axis) => isChosen(axes[axis].path) || value === variants[choice.best].at[axis],
+      ),
   );
   const score = (variant: number): number => {
     const value = variants[variant].means[metric];

@@ -1,0 +1,76 @@
+/** A balancer from `export function pick(servers, random, request)`. */
+import { toSeconds } from '../../core/time.ts';
+import type { Backend, Balancer, BalancerEnvironment } from '../balancing/balancer.ts';
+import { balancingAlgorithms, registerBalancing } from '../balancing/registry.ts';
+import { chosenIndex, type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+
+/** An available server, as far as this balancer knows it. */
+export interface PickedServer extends Backend {
+  readonly index: number;
+  /** The requests that this balancer has sent there, and that have not ended. */
+  readonly inFlight: number;
+  /** Seconds that the last of its requests took, whether it succeeded or not; 0 before the first. */
+  readonly latency: number;
+  /** The requests that have failed there since the last success. */
+  readonly failures: number;
+  /** The requests that have ended there. */
+  readonly ended: number;
+}
+
+export interface PickedRequest {
+  /** The hash of its key, an integer in [0, 2³²). */
+  readonly key: number;
+  /** Seconds on the balancer's clock. */
+  readonly time: number;
+}
+
+type ServerRecord = { -readonly [Field in Exclude<keyof PickedServer, keyof Backend | 'index'>]: number };
+
+function createBalancer(name: string, instantiate: Instantiate, environment: BalancerEnvironment): Balancer {
+  const random = seededRandom(() => environment.random());
+  const pick = instantiate(random);
+  const subject = `the balancer ${name}`;
+  let backends: readonly Backend[] = [];
+  let records: ServerRecord[] = [];
+  return {
+    update(list) {
+      const known = new Map(backends.map((backend, position) => [backend.name, records[position]]));
+      records = list.map((backend) => known.get(backend.name) ?? { inFlight: 0, latency: 0, failures: 0, ended: 0 });
+      backends = list;
+    },
+    pick({ key }) {
+      const positions = [...backends.keys()].filter((position) => environment.available(position));
+      if (positions.length === 0) return -1;
+      const servers = positions.map((position, index): PickedServer => {
+        const { name, weight, zone } = backends[position];
+        const { inFlight, latency, failures, ended } = records[position];
+        return { index, name, weight, zone, inFlight, latency, failures, ended };
+      });
+      const request: PickedRequest = { key, time: toSeconds(environment.now()) };
+      return positions[chosenIndex(pick(servers, random, request), positions.length, subject, 'a server')];
+    },
+    sent(backend) {
+      records[backend].inFlight++;
+    },
+    ended(backend, latency, ok) {
+      const record = records[backend];
+      record.inFlight = Math.max(0, record.inFlight - 1);
+      record.latency = toSeconds(latency);
+      record.failures = ok ? 0 : record.failures + 1;
+      record.ended++;
+    },
+  };
+}
+
+export const pickKind: OneFunctionKind = {
+  functionName: 'pick',
+  noun: 'balancer',
+  key: 'balancer',
+  isRegistered: (name) => balancingAlgorithms.has(name),
+  register: (entry, instantiate) =>
+    registerBalancing({
+      ...entry,
+      complexity: 'pick O(n) and the work of the function, update O(n)',
+      create: (environment) => createBalancer(entry.name, instantiate, environment),
+    }),
+};

@@ -1,0 +1,100 @@
+/**
+ * Turns the text of a one-function file into a script. Node and a lab's worker evaluate the same script, in the same scope, and so get the
+ * same numbers. The scope keeps honest code repeatable; it is no sandbox.
+ */
+import { ONE_FUNCTION_KINDS } from './kinds.ts';
+import type { FunctionName, OneFunctionKind, SeededRandom, UserFunction } from './one-function.ts';
+
+/** The value of the script. It evaluates the file, and returns what the file calls by the name of the function. */
+export type FileFactory = (scope: Readonly<Record<string, unknown>>) => unknown;
+
+/** The lines of the script that precede the file. Columns are those of the file. */
+export const LINES_BEFORE_FILE = 1;
+
+const NAME_LENGTH_MAX = 50;
+
+const STATEMENT = String.raw`(?<=(?:^|[;}]|\*/)[ \t]*)`;
+const DECLARATION = new RegExp(String.raw`${STATEMENT}export(?=\s+(?:async|function|const|let|var|class)\b)`, 'gm');
+const LIST = new RegExp(String.raw`${STATEMENT}export\s*\{[\w\s,]*\}`, 'gm');
+const DEFAULT_EXPORT = new RegExp(String.raw`${STATEMENT}export\s*(?:default\b|\{[^}]*\bdefault\b)`, 'm');
+const BYTE_ORDER_MARK = /^\uFEFF/;
+
+const exportOf = (name: string): RegExp =>
+  new RegExp(
+    String.raw`${STATEMENT}export\s*(?:(?:(?:async\s+)?function|const|let|var)\s+|\{[^}]*\b)${name}(?![\w$])`,
+    'm',
+  );
+
+export const hasDefaultExport = (text: string): boolean => DEFAULT_EXPORT.test(text.replace(BYTE_ORDER_MARK, ''));
+
+/** The kinds whose functions the text exports. */
+export const exportedKinds = (text: string): OneFunctionKind[] =>
+  Object.values(ONE_FUNCTION_KINDS).filter(({ functionName }) =>
+    exportOf(functionName).test(text.replace(BYTE_ORDER_MARK, '')),
+  );
+
+/** Why the text is no algorithm of this kind, as far as that shows without evaluating it. */
+export function whyNotOfKind(text: string, { functionName, noun }: OneFunctionKind): string | undefined {
+  const wanted = `write \`export function ${functionName}(…) {…}\``;
+  if (hasDefaultExport(text)) return `the ${noun} must have no default export: ${wanted}`;
+  if (/^\s*import(?:\s+(?!type\b)\w|\s*[{*'"])/m.test(text))
+    return `the ${noun} cannot import other files: copy what it needs into it`;
+  const isExported = exportedKinds(text).some((kind) => kind.functionName === functionName);
+  return isExported ? undefined : `the ${noun} exports no function named ${functionName}: ${wanted}`;
+}
+
+/** What scenarios call the algorithm of a file with this name, without its extension: `Ada Lovelace` is `ada-lovelace`. */
+export function nameOfAlgorithm(stem: string): string {
+  const words =
+    stem
+      .normalize('NFKD')
+      .replace(/\p{M}/gu, '')
+      .toLowerCase()
+      .match(/[a-z0-9]+/g) ?? [];
+  const name = words.join('-').slice(0, NAME_LENGTH_MAX);
+  // YAML would read the others as something other than a name.
+  return /^[a-z]/.test(name) && !/^(true|false|null|none)$/.test(name) ? name : `file-${name}`;
+}
+
+/** An expression whose value is a `FileFactory`. */
+export function scriptOf(text: string, name: FunctionName): string {
+  const blank = (found: string): string => found.replace(/\S/g, ' ');
+  const body = text.replace(BYTE_ORDER_MARK, '').replace(DECLARATION, blank).replace(LIST, blank);
+  const scope = '{ Math, console, Date, performance, process }';
+  return `(function (${scope}) { return (() => { "use strict";\n${body}\n;return ${name}; })(); })`;
+}
+
+function refuseClock(): never {
+  throw new Error('the real clock would give other results in every run: use the time that the function is given');
+}
+
+const NO_CLOCK = Object.assign(refuseClock, { now: refuseClock });
+
+const printed = (value: unknown): string =>
+  typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value);
+
+export interface OneFunctionFile {
+  /** What scenarios call the algorithm. */
+  readonly name: string;
+  readonly kind: OneFunctionKind;
+  readonly factory: FileFactory;
+  /** Gets what the file passes to `console.log`. It calls `line` only if it has room for it. */
+  readonly log: (line: () => string) => void;
+}
+
+/** Registers the algorithm without evaluating the file. Throws if its name is taken. */
+export function registerOneFunction({ name, kind, factory, log }: OneFunctionFile): void {
+  const write = (...values: readonly unknown[]): void => log(() => values.map(printed).join(' '));
+  const console = { log: write, info: write, warn: write, error: write, debug: write, table: write };
+  const instantiate = (random: SeededRandom): UserFunction => {
+    const seededMath = Object.create(Math, { random: { value: random } });
+    const exported = factory({ Math: seededMath, console, Date: NO_CLOCK, performance: NO_CLOCK });
+    if (typeof exported === 'function') return exported as UserFunction;
+    throw new TypeError(`the ${kind.noun} ${name} exports a ${kind.functionName} that is no function`);
+  };
+  kind.register({ name, summary: `the function ${kind.functionName} of a file`, source: '', options: {} }, instantiate);
+}
+
+/** Makes a name valid in scenarios where its code must not run, or cannot. */
+export const registerPlaceholder = (name: string, kind: OneFunctionKind): void =>
+  registerOneFunction({ name, kind, factory: () => undefined, log: () => {} });
