@@ -6,7 +6,7 @@
  * values, and the exit code is 1.
  *
  * Every measurement is a process of its own, in which a short row first runs once to warm the compiler up. Each row is paired with
- * the baseline (`measure-row.mjs`), which is built from git history unless `--baseline` names a built checkout. `--node` names
+ * the baseline (`measure-row.mjs`), which is built from git history unless `--baseline` names a checkout after its `npm run build`. `--node` names
  * another Node, on which the whole commands are measured too. "Relative" is the ratio to the first row of a group.
  */
 import { execFileSync } from 'node:child_process';
