@@ -42,6 +42,7 @@ const AWAITING = { format: 'esm', postBanner: '(async () => {"use strict";', pos
 const BROWSER_SCRIPTS = {
   'playground-engine': { input: 'src/playground/engine/worker.ts' },
   'playground-page': { input: 'src/playground/page/main.ts', format: AWAITING },
+  'playground-editor': { input: 'src/playground/page/editor/main.ts' },
   'run-page': { input: 'src/report/browser/run-page.ts' },
   'comparison-page': { input: 'src/report/browser/comparison-page.ts' },
   'history-page': { input: 'src/report/browser/history-page.ts' },

@@ -23,14 +23,15 @@ compare:
     services.store.options.readQuorum: {label: read quorum, values: [1, 2, 3]}
   controls:
     services.store.options.writeQuorum: {label: write quorum, values: [1, 2, 3]}
-  metrics: [latency.users.read.p90, stores.store.staleReads, latency.users.write.p90]
+  metrics: [stores.store.staleReads, latency.users.read.p90, latency.users.write.p90]
+  picture: latency
   prediction:
     question: With W = 1, what is the smallest R at which no read can miss an acknowledged write?
     choices: [R = 1, R = 2, R = 3]
     answer: R = 3
   text: |-
-    A read is sure to meet the latest write only if R + W exceeds the three copies. The table shows how often reads miss
-    it otherwise.
+    A read is sure to meet the latest write only if R + W exceeds the three copies. That is what a larger quorum buys: the
+    first picture shows how often reads miss the write otherwise.
 
-    The picture shows the price. A read of one replica stays in its zone, a read of two waits for the faster of the
+    The picture below shows the price. A read of one replica stays in its zone, a read of two waits for the faster of the
     other replicas, and a read of three for the slower. Raise the write quorum to move that price to the writes.

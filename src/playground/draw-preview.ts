@@ -16,6 +16,11 @@ const ROWS_MAX = 9;
 /** The most points of a curve. */
 const POINTS_MAX = 120;
 
+export { HEIGHT as PREVIEW_HEIGHT, WIDTH as PREVIEW_WIDTH };
+
+export const previewSvg = (shapes: readonly string[]): string =>
+  `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}">${shapes.join('')}</svg>`;
+
 /** An SVG without anything from a scenario but numbers. */
 export function drawPreview(
   {
@@ -56,5 +61,5 @@ export function drawPreview(
     .filter(({ subject, routine }) => subject === 'fault' && !routine)
     .map(({ time }) => `<path d="M${x(time)} 0v5" stroke="${FAULT_COLOUR}" stroke-width="1.5"/>`);
   const broken = violations.map(({ time }) => `<path d="M${x(time)} 0v${HEIGHT}" stroke="${FAULT_COLOUR}"/>`);
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}">${[...drawn, ...faults, ...broken].join('')}</svg>`;
+  return previewSvg([...drawn, ...faults, ...broken]);
 }

@@ -23,6 +23,8 @@ export interface EmbeddedData {
   readonly version: string;
   /** The code of the worker, a classic script, gzipped and then encoded in base64. */
   readonly engine: string;
+  /** The code of the labs' editor, packed in the same way. The playgrounds of reports have none. */
+  readonly editor?: string;
   /** More than one: a menu comes first. */
   readonly scenes: readonly Scene[];
   /** The start position, if there is only one scene. */

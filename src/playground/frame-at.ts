@@ -19,6 +19,9 @@ export interface VisibleMessage {
   readonly isHeld?: true;
   /** 1 as it gets lost, down to 0 as it is forgotten; absent while it flies. */
   readonly fading?: number;
+  /** See `Hop`. Only clips have these two. */
+  readonly turn?: number;
+  readonly isRepeated?: boolean;
 }
 
 export interface Frame {

@@ -67,7 +67,27 @@ h2 { font-size: 1.0625rem; }
 .queue .box, .hash-ring .key { fill: none; stroke: var(--ink); }
 .queue .requests { stroke: var(--ink); }
 .cluster .queue text { font-size: 9px; }
-.hash-ring .arc { fill: none; stroke-width: 8; }
+.pool .ways { fill: none; stroke: var(--quiet); stroke-opacity: 0.3; }
+.pool .balancer rect { fill: var(--ink); }
+.cluster.pool .balancer text { fill: var(--paper); font-weight: 600; }
+.pool .lane { fill: var(--wash); }
+.pool .queue .requests { stroke-width: 6.2; stroke-linecap: round; }
+.pool .queue .requests.full { stroke: var(--bad); }
+.cluster.pool .queue .note { font-size: 12px; text-anchor: start; fill: var(--quiet); }
+.cluster.pool .queue .note.bad { font-weight: 600; fill: var(--bad); }
+.cluster.pool .queue :is(.note.rejected, .note.count) { text-anchor: end; }
+.pool .rejected { paint-order: stroke; stroke: var(--paper); stroke-width: 4px; }
+.pool .mean { stroke: var(--ink); stroke-dasharray: 3 2; }
+.pool .server { fill: var(--accent); fill-opacity: 0.12; }
+.pool .server.busy { fill-opacity: 0.32; }
+.pool .server.slow { fill: var(--bad); }
+.pool .server:not(.ready) { fill-opacity: 0; stroke: var(--quiet); stroke-dasharray: 3 3; }
+.pool .server.down { stroke: var(--bad); }
+.pool .answer { stroke-width: 1.6; }
+.pool .machine.off:has(.requested) { opacity: 1; }
+.cluster .vote { fill: none; stroke-width: 3; stroke-linecap: round; stroke-linejoin: round; }
+.hash-ring .disc { fill: var(--paper); stroke: var(--line); stroke-width: 10; }
+.hash-ring .arc { fill: none; stroke-width: 10; }
 .hash-ring text { font-weight: 650; }
 .cluster .ring { fill: none; stroke: var(--line); }
 .cluster .zone { fill: none; stroke: var(--wash); stroke-linecap: round; }

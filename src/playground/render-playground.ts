@@ -10,8 +10,8 @@ import { EMBEDDED_DATA_ID, type EmbeddedData } from './embedded-data.ts';
 import { LAB_STYLE } from './lab/lab-style.ts';
 import { PLAYGROUND_STYLE } from './playground-style.ts';
 
-/** `script`: the page's own code, a classic script. */
-export function renderPlayground(data: EmbeddedData, script: string): Promise<string> {
+/** `script`: the page's own code, a classic script. `editor`: the unpacked code of `data.editor`. */
+export function renderPlayground(data: EmbeddedData, script: string, editor?: string): Promise<string> {
   const { scenes, version } = data;
   return renderDocument({
     title: scenes.length === 1 ? scenes[0].title : 'A cluster to play with',
@@ -20,6 +20,7 @@ export function renderPlayground(data: EmbeddedData, script: string): Promise<st
 <p>This page simulates a cluster, and needs scripts for that.</p></div>`,
     footer: `Written by fivenines ${version}. The simulation runs in this page and makes no network requests.`,
     scripts: [script],
+    laterScripts: editor === undefined ? [] : [editor],
     data: { id: EMBEDDED_DATA_ID, value: data },
     worker: true,
   });

@@ -64,7 +64,13 @@ async function play(args: PlayArguments): Promise<void> {
   const release = await holdFolders([folder]);
   try {
     const page = join(folder, 'index.html');
-    await writePlayground(page, { version: packageVersion(), scenes, start: { seed, time }, plugins });
+    await writePlayground(page, {
+      version: packageVersion(),
+      scenes,
+      start: { seed, time },
+      plugins,
+      isEditable: true,
+    });
     process.stdout.write(`Written   ${page}\nOpen      ${pathToFileURL(resolve(page)).href}\n`);
   } catch (error) {
     throw error instanceof BundleError ? new UsageError(error.message) : explainFailure(error, folder);

@@ -10,6 +10,7 @@ import { drawPreview } from '../../playground/draw-preview.ts';
 import type { EmbeddedData, Scene } from '../../playground/embedded-data.ts';
 import { layoutOf } from '../../playground/engine/run-layout.ts';
 import { createOverviewBuilder } from '../../playground/engine/run-overview.ts';
+import { drawLabPreview } from '../../playground/lab/draw-lab-preview.ts';
 import { labSpecOf } from '../../playground/lab/lab-spec.ts';
 import { planLesson } from '../../playground/lesson/plan-lesson.ts';
 import { renderPlayground } from '../../playground/render-playground.ts';
@@ -23,18 +24,23 @@ import { readSource } from './load-scenario.ts';
 import { readBuilt } from './read-built.ts';
 import { writeFileWhole } from './write-file.ts';
 
-export interface Playground extends Omit<EmbeddedData, 'engine' | 'start'> {
+export interface Playground extends Omit<EmbeddedData, 'engine' | 'editor' | 'start'> {
+  /** Carry the editor, if a scene has a lab. */
+  readonly isEditable?: boolean;
   readonly start?: EmbeddedData['start'];
   /** Absolute paths of those that its scenarios need: see `engineWith`. */
   readonly plugins?: readonly string[];
 }
 
+const packed = (script: string): string => gzipSync(script, { level: 3 }).toString('base64');
+
 /** As a whole or not at all. */
 export async function writePlayground(file: string, playground: Playground): Promise<void> {
-  const { start = {}, plugins = [], ...rest } = playground;
+  const { start = {}, plugins = [], isEditable = false, ...rest } = playground;
   const code = plugins.length === 0 ? readBuilt('playground-engine.js') : await engineWith(plugins);
-  const engine = gzipSync(code, { level: 3 }).toString('base64');
-  writeFileWhole(file, await renderPlayground({ ...rest, start, engine }, readBuilt('playground-page.js')));
+  const editor = isEditable && rest.scenes.some(({ lab }) => lab) ? readBuilt('playground-editor.js') : undefined;
+  const data = { ...rest, start, engine: packed(code), editor: editor && packed(editor) };
+  writeFileWhole(file, await renderPlayground(data, readBuilt('playground-page.js'), editor));
 }
 
 export type ReadScene =
@@ -76,7 +82,7 @@ export function readScene(source: ScenarioSource, parts: SceneParts = {}): ReadS
       title,
       description,
       ...(scenario.compare && { lab: labSpecOf(source, scenario.compare) }),
-      ...(parts.preview === true && !scenario.compare ? { preview: previewOf(scenario) } : {}),
+      ...(parts.preview === true ? { preview: previewOf(scenario) } : {}),
       ...(planned === undefined ? {} : { lesson: { seed, steps: planned.steps } }),
     },
     warnings,
@@ -87,7 +93,7 @@ export function readScene(source: ScenarioSource, parts: SceneParts = {}): ReadS
 export const readScenes = (folder: string): ReadScene[] =>
   readdirSync(folder)
     .filter((name) => /\.ya?ml$/.test(name))
-    .sort()
+    .sort(new Intl.Collator('en', { numeric: true }).compare)
     .map((name) => {
       const read = readSource(join(folder, name));
       if (!read.ok) throw new Error(read.unreadable);
@@ -98,6 +104,8 @@ export const readScenes = (folder: string): ReadScene[] =>
 const PREVIEW_EVENTS = 30_000;
 
 function previewOf(scenario: Scenario): string {
+  const ofLab = scenario.compare && drawLabPreview(scenario, PREVIEW_EVENTS);
+  if (ofLab !== undefined) return ofLab;
   return drawPreview(createOverviewBuilder(scenario, scenario.seed).advance(PREVIEW_EVENTS), layoutOf(scenario).layout);
 }
 

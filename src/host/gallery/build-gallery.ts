@@ -69,7 +69,7 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
 
 async function writeScenes(folders: readonly string[], out: string, version: string): Promise<GalleryScene[]> {
   const scenes = folders.flatMap(readScenes).flatMap((read) => (read.ok ? [read.scene] : []));
-  await writePlayground(join(out, 'play', 'index.html'), { version, scenes });
+  await writePlayground(join(out, 'play', 'index.html'), { version, scenes, isEditable: true });
   return scenes.map(({ title, description, preview }, i) => ({
     title: scenes[i].lab ? `Lab: ${title}` : title,
     description,

@@ -140,7 +140,7 @@ function recordSegment(
   };
 }
 
-function faultStateOf(
+export function faultStateOf(
   { faults, cluster, scenario }: Simulation,
   nodes: readonly NodeId[],
   placeOf: IndexedLayout['placeOf'],

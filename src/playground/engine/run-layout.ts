@@ -3,6 +3,7 @@
 import type { NodePlan } from '../../engine/cluster/topology.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { isPool } from '../../service-kinds/pool/pool.ts';
 import { isStore } from '../../service-kinds/replicated-store/store-spec.ts';
 import { findTiers, type NodeTier } from './find-tiers.ts';
 import type { RunLayout } from './trace-segment.ts';
@@ -33,6 +34,7 @@ export function layoutOf(scenario: Scenario): IndexedLayout {
   const others = topology.nodes.filter(({ role }) => role !== 'server');
   const shown = [...shareOut(servers, tiers, SERVERS_MAX), ...shareOut(others, tiers, OTHERS_MAX)];
   const places = new Map(shown.map(({ id }, place) => [id, place]));
+  const [pool] = services.length === 1 ? services.filter(isPool) : [];
   return {
     layout: {
       machines: shown.map(({ name, zone, role }) => ({ name, zone, isServer: role === 'server' })),
@@ -44,6 +46,7 @@ export function layoutOf(scenario: Scenario): IndexedLayout {
       stores: services.filter(isStore).map(({ name }) => name),
       start: 0 - warmup,
       end: duration,
+      pool: pool && { balancer: pool.routing.balancer, capacity: pool.queue.limit + pool.concurrency },
     },
     nodes: shown.map(({ id }) => id),
     placeOf: (node) => places.get(node),

@@ -1,4 +1,4 @@
-/** The hash ring of a small pool, as its balancers build it. */
+/** The hash ring of a lone pool, as its balancers build it. */
 import { buildRing } from '../../algorithms/balancing/parts/hash-ring.ts';
 import { mix32, murmur3 } from '../../core/hash.ts';
 import { hashSaltOf } from '../../core/random/hash-salt.ts';
@@ -8,8 +8,8 @@ import { isPool } from '../../service-kinds/pool/pool.ts';
 import { layoutOf } from './run-layout.ts';
 import type { ShownRing } from './trace-segment.ts';
 
-const SERVERS_MAX = 7;
-const POINTS_MAX = 1200;
+/** More would take long to draw, and have no visible arcs. */
+const POINTS_MAX = 50_000;
 const KEYS_MAX = 26;
 const PLACES = 2 ** 32;
 
@@ -19,10 +19,16 @@ export function letteredKeys(clients: Scenario['clients']): number[] {
   return count > KEYS_MAX ? [] : Array.from({ length: count }, (_, key) => murmur3(keyName(key)));
 }
 
-/** Undefined unless the only service is such a pool, with equal weights. */
+/** Returns a function from the hash of a key to its position on the ring. */
+export function turnOfKey(seed: number): (hash: number) => number {
+  const salt = hashSaltOf(seed);
+  return (hash) => mix32(hash ^ salt) / PLACES;
+}
+
+/** Undefined unless the only service is a pool with a ring, with equal weights. */
 export function ringOf(scenario: Scenario, seed: number): ShownRing | undefined {
   const [pool, ...others] = scenario.services;
-  if (others.length > 0 || !isPool(pool) || pool.nodes.length < 2 || pool.nodes.length > SERVERS_MAX) return undefined;
+  if (others.length > 0 || !isPool(pool) || pool.nodes.length < 2) return undefined;
   const { virtualNodes } = pool.routing.options;
   if (
     typeof virtualNodes !== 'number' ||
@@ -39,6 +45,6 @@ export function ringOf(scenario: Scenario, seed: number): ShownRing | undefined 
   );
   return {
     points: Array.from(points, (point, i) => ({ turn: point / PLACES, place: placeOf(pool.nodes[owners[i]]) ?? -1 })),
-    keys: letteredKeys(scenario.clients).map((hash) => mix32(hash ^ salt) / PLACES),
+    keys: letteredKeys(scenario.clients).map(turnOfKey(seed)),
   };
 }

@@ -27,6 +27,8 @@ export interface RunLayout {
   /** Simulated times. The warm-up lies before 0. */
   readonly start: Micros;
   readonly end: Micros;
+  /** Present if the only service is a pool. `capacity`: the requests that a server can hold, queued or in progress. */
+  readonly pool?: { readonly balancer: string; readonly capacity: number };
   readonly ring?: ShownRing;
 }
 

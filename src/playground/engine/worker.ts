@@ -3,10 +3,16 @@
  * writes user actions into its text.
  */
 
+import type { FunctionName } from '../../algorithms/one-function/one-function.ts';
 import { openEmbedded } from '../../scenario/files/extract.ts';
+import type { ComparedRun } from '../../simulation/compare/assemble-comparison.ts';
+import type { Clip } from '../lab/clip/clip.ts';
+import { completeScenario, type Suggestions } from '../lab/complete-scenario.ts';
 import { LabComparison, type LabPlan } from '../lab/lab-comparison.ts';
 import type { LabSpec } from '../lab/lab-spec.ts';
 import type { LabState } from '../lab/lab-state.ts';
+import { type OwnScript, ownAlgorithm, ownScript } from '../lab/own-algorithm.ts';
+import { type ReadLab, readLab } from '../lab/read-lab.ts';
 import { ringOf } from './shown-ring.ts';
 import '../../service-kinds/registry.ts';
 import type { Micros } from '../../core/time.ts';
@@ -57,9 +63,14 @@ export interface Questions {
   findClockAdvance(time: Micros, place: number): Micros | undefined;
   /** See `Examiner`. */
   inspect(event: number, place: number): string;
+  readLab(script: PlayedScenario): ReadLab;
+  /** `script`: the last valid version of the text, which is known up to the cursor. */
+  completeScenario(script: PlayedScenario, before: string): Suggestions;
+  ownScript(text: string, name: FunctionName): OwnScript;
   /** See `LabComparison`, for this and the following. */
-  openLab(script: PlayedScenario, spec: LabSpec, state: LabState): LabPlan;
-  runLab: LabComparison['run'];
+  openLab(script: PlayedScenario, spec: LabSpec, state: LabState, hasOwn: boolean): LabPlan;
+  runLab(variant: number, seed: number): ComparedRun;
+  labClip(variant: number): Clip;
   labResults: LabComparison['results'];
   labMeans: LabComparison['means'];
   labText: LabComparison['text'];
@@ -71,7 +82,30 @@ export interface Question {
   readonly with: readonly unknown[];
 }
 
-export type EngineReply = { readonly id: number } & ({ readonly answer: unknown } | { readonly error: string });
+export type EngineReply =
+  | { readonly id: number; readonly answer: unknown }
+  /** `kind` and `frames`: the name and the stack of the error. */
+  | { readonly id: number; readonly error: string; readonly kind: string; readonly frames: string }
+  /** A simulation is advancing, or the reader's algorithm has printed a line. */
+  | { readonly id?: undefined; readonly line?: string };
+
+const PROGRESS_EVERY_MS = 200;
+const PRINTED = { lines: 30, characters: 500 };
+
+let progressAt = 0;
+let printedLines = 0;
+
+function reportProgress(): true {
+  if (performance.now() - progressAt < PROGRESS_EVERY_MS) return true;
+  progressAt = performance.now();
+  port.postMessage({});
+  return true;
+}
+
+function print(line: () => string): void {
+  if (printedLines++ < PRINTED.lines) port.postMessage({ line: line().slice(0, PRINTED.characters) });
+  else if (printedLines === PRINTED.lines + 1) port.postMessage({ line: '… and more' });
+}
 
 let recorder: () => Recorder = notOpen;
 let overviewBuilder: () => OverviewBuilder = notOpen;
@@ -128,12 +162,17 @@ const answers: Questions = {
   countViolations: (...question) => countViolations(played(), ...question),
   findClockAdvance: (time, place) => findClockAdvance(played().scenario, played().seed, time, place),
   inspect: (event, place) => inspector().inspect(event, place),
-  openLab(script, spec, state) {
-    lab = once(() => new LabComparison(sourceOf(script), spec, state));
+  readLab: (script) => readLab(sourceOf(script)),
+  completeScenario: (script, before) => completeScenario(before, () => readLab(sourceOf(script)).lab?.metrics ?? []),
+  ownScript,
+  openLab(script, spec, state, hasOwn) {
+    const own = hasOwn && spec.own ? ownAlgorithm(spec.own.functionName, print) : undefined;
+    lab = once(() => new LabComparison(sourceOf(script), spec, state, own));
     return lab().plan();
   },
-  runLab: (variant, seed) => lab().run(variant, seed),
-  labResults: (runs) => lab().results(runs),
+  runLab: (variant, seed) => lab().run(variant, seed, reportProgress),
+  labClip: (variant) => lab().clip(variant, reportProgress),
+  labResults: (runs, failure) => lab().results(runs, failure),
   labMeans: (runs) => lab().means(runs),
   labText: (variant, label) => lab().text(variant, label),
 };
@@ -149,6 +188,7 @@ port.onmessage = ({ data: { id, ask, with: parts } }) => {
   try {
     port.postMessage({ id, answer: (answers[ask] as (...parts: readonly unknown[]) => unknown)(...parts) });
   } catch (error) {
-    port.postMessage({ id, error: error instanceof Error ? error.message : String(error) });
+    const { message, name, stack = '' } = error instanceof Error ? error : new Error(String(error));
+    port.postMessage({ id, error: message, kind: name, frames: stack });
   }
 };

@@ -15,10 +15,14 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { applyOverrides } from '../../scenario/yaml/apply-overrides.ts';
 import { nodeAt, without } from '../../scenario/yaml/paths.ts';
 import { assembleComparison, type ComparedRun } from '../../simulation/compare/assemble-comparison.ts';
+import { withValues } from '../../simulation/compare/axes.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { loadVariants, overridesOfGrid } from '../../simulation/compare/load-variants.ts';
 import { measureRun, type RunMeasurement } from '../../simulation/compare/measure-run.ts';
+import { withRunNotes } from '../../simulation/compare/run-notes.ts';
 import { chooseMethod } from '../../simulation/shortcuts/choose-method.ts';
+import type { Clip } from './clip/clip.ts';
+import { recordClip } from './clip/record-clip.ts';
 import { type LabResults, labResults } from './lab-results.ts';
 import type { LabSpec } from './lab-spec.ts';
 import { axesOf, type LabState, tickedValues } from './lab-state.ts';
@@ -31,15 +35,28 @@ const messages = {
   needsCommand: (what: string) => `A lab does not run ${what}.`,
 };
 
+export interface LabRuns {
+  readonly kind: 'runs';
+  /** By variant: a text that stays the same when other variants are ticked. */
+  readonly keys: readonly string[];
+  readonly seeds: readonly number[];
+  readonly warnings: readonly string[];
+  /** The name of the reader's algorithm, and the variants that use it. */
+  readonly own?: { readonly name: string; readonly variants: readonly number[] };
+}
+
 export type LabPlan =
-  | {
-      readonly kind: 'runs';
-      readonly variants: number;
-      readonly seeds: readonly number[];
-      readonly warnings: readonly string[];
-    }
+  | LabRuns
   | { readonly kind: 'command'; readonly reason: string }
   | { readonly kind: 'invalid'; readonly problems: readonly string[] };
+
+function withOwn(spec: LabSpec, value: string): LabSpec {
+  const name = value.replace('mine', 'Mine');
+  return {
+    ...spec,
+    vary: spec.vary.map((axis, i) => (i === spec.own?.axis ? withValues(axis, [{ value, name }]) : axis)),
+  };
+}
 
 export class LabComparison {
   private readonly source: ScenarioSource;
@@ -48,9 +65,12 @@ export class LabComparison {
   private readonly spec: LabSpec;
   private readonly controlled: readonly Override[];
   private readonly overrides: readonly (readonly Override[])[];
+  private readonly own: LabRuns['own'];
   private scenarios: readonly Scenario[] = [];
 
-  constructor(source: ScenarioSource, whole: LabSpec, { set, off }: LabState) {
+  /** `ownName`: the registered algorithm of the reader, which becomes the last value of its axis. */
+  constructor(source: ScenarioSource, written: LabSpec, { set, off }: LabState, ownName?: string) {
+    const whole = ownName === undefined ? written : withOwn(written, ownName);
     const ticked = tickedValues(whole, off);
     const vary = whole.vary.map((axis, i): CompareAxis => {
       const pick = (all: readonly string[]): string[] => ticked[i].map((value) => all[value]);
@@ -66,6 +86,9 @@ export class LabComparison {
     this.overrides = changes
       ? [[], ...changes.map(({ settings }) => settings)]
       : overridesOfGrid(vary, () => 'compare.vary');
+    const isOwn = (variant: number): boolean => this.overrides[variant][whole.own?.axis ?? 0][1] === ownName;
+    this.own =
+      ownName === undefined ? undefined : { name: ownName, variants: [...this.overrides.keys()].filter(isOwn) };
   }
 
   /** Compiles the variants. It must precede `run` and `results`. */
@@ -91,18 +114,33 @@ export class LabComparison {
     this.scenarios = scenarios;
     return {
       kind: 'runs',
-      variants: scenarios.length,
+      keys: overrides.map((settings) => JSON.stringify(settings)),
+      own: this.own,
       seeds: Array.from({ length: runs }, (_, i) => seed + i),
       warnings: warnings.map(({ message }) => message),
     };
   }
 
-  run(variant: number, seed: number): ComparedRun {
-    return { ...(measureRun(this.scenarios[variant], seed) as RunMeasurement), variant, seed };
+  /** `onProgress`: called many times a second while the simulation advances. */
+  run(variant: number, seed: number, onProgress?: () => boolean): ComparedRun {
+    return { ...(measureRun(this.scenarios[variant], seed, { onProgress }) as RunMeasurement), variant, seed };
   }
 
-  results(runs: readonly ComparedRun[]): LabResults {
-    return labResults(this.assemble(runs), this.ticked);
+  /** The first run of a variant. */
+  clip(variant: number, onProgress?: () => void): Clip {
+    const scenario = this.scenarios[variant];
+    const ofCache = this.spec.metrics[0]?.startsWith('caches.') ?? this.spec.own?.functionName === 'evict';
+    return recordClip(scenario, scenario.seed, { ofCache, onProgress });
+  }
+
+  /** `failure`: why the reader's algorithm has no runs. */
+  results(runs: readonly ComparedRun[], failure?: string): LabResults {
+    const own = this.own?.variants ?? [];
+    const failed = failure === undefined ? [] : own;
+    const failures = new Map(failed.map((variant) => [variant, new Error(failure)]));
+    const comparison = this.assemble(runs, failed.length);
+    const { variants } = withRunNotes(comparison, [], failures);
+    return labResults({ ...comparison, variants }, this.ticked, own);
   }
 
   /** The text of means.csv. */
@@ -121,9 +159,9 @@ export class LabComparison {
     return variant === undefined ? `${system}${layOut([['compare', printCompare(spec)]]).join('\n')}\n` : system;
   }
 
-  private assemble(runs: readonly ComparedRun[]): Comparison {
+  private assemble(runs: readonly ComparedRun[], failed = 0): Comparison {
     const { scenarios } = this;
-    const { changes, metrics, text, picture, references } = this.spec;
+    const { changes, metrics, text, picture, references, disqualify } = this.spec;
     const [{ name, description, sha256, expect, runs: seeds }] = scenarios;
     return assembleComparison(runs, {
       version: '',
@@ -135,8 +173,9 @@ export class LabComparison {
       picture,
       references,
       expect,
+      disqualify,
       scenarios,
-      interrupted: runs.length < seeds * scenarios.length,
+      interrupted: runs.length < seeds * (scenarios.length - failed),
     });
   }
 }

@@ -9,6 +9,8 @@ import { comparisonPictures } from '../../report/pictures/comparison-pictures.ts
 import type { AnyPicture } from '../../report/pictures/picture.ts';
 import { SERIES_COLOURS } from '../../report/print/series-style.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
+import { findingsOf } from '../../simulation/compare/findings/findings.ts';
+import { type Standing, standingOf } from './standing.ts';
 
 export interface LabResults {
   readonly answer: ComparisonAnswer;
@@ -19,10 +21,14 @@ export interface LabResults {
   /** The others. If `hasMechanism`, the first of them shows how the answer comes about. */
   readonly pictures: readonly AnyPicture[];
   readonly hasMechanism: boolean;
+  /** The variants that the animation shows at first. Fewer than two if no more have runs. */
+  readonly pair: readonly number[];
+  readonly standing?: Standing;
   readonly metrics: readonly string[];
   /** By variant, with a cell for each of `metrics`. */
   readonly rows: readonly {
     readonly name: string;
+    readonly hasRuns: boolean;
     readonly cells: readonly (readonly [mean: string, margin: string])[];
   }[];
 }
@@ -42,8 +48,31 @@ function withFixedStyles(
     : { ...picture, lines: picture.lines.map(restyled) };
 }
 
-/** `ticked`: see `tickedValues`. */
-export function labResults(comparison: Comparison, ticked: readonly (readonly number[])[]): LabResults {
+/** The reader's algorithm and its best rival, or else the worst variant and the best. */
+function pairOf(comparison: Comparison, own: readonly number[]): number[] {
+  const { metrics, pictured } = findingsOf(comparison);
+  const [effect] = metrics.find(({ metric }) => metric === pictured)?.effects ?? [];
+  const hasRuns = (variant: number): boolean => comparison.variants[variant].runs > 0;
+  const lines = comparison.rankings
+    .filter(({ metric }) => metric === pictured)
+    .map(({ order }) => order.map(({ variant }) => variant).filter(hasRuns));
+  const mine = own.find(hasRuns);
+  const isWanted = (line: readonly number[]): boolean =>
+    mine === undefined
+      ? line.includes(effect?.best) && line.includes(effect?.worst)
+      : line.includes(mine) && line.some((variant) => !own.includes(variant));
+  const order = lines.find(isWanted) ?? lines[0] ?? [...comparison.variants.keys()].filter(hasRuns);
+  const best = order.find((variant) => variant !== mine);
+  const pair = mine === undefined ? [order.at(-1), best] : [best, mine];
+  return [...new Set(pair)].filter((variant) => variant !== undefined);
+}
+
+/** `ticked`: see `tickedValues`. `own`: the variants with the reader's algorithm. */
+export function labResults(
+  comparison: Comparison,
+  ticked: readonly (readonly number[])[],
+  own: readonly number[],
+): LabResults {
   const { first, all, main } = comparisonPictures(comparison);
   const asked = comparison.metrics.flatMap((info, metric) => (info.asked ? comparedMetric(comparison, metric) : []));
   const notes = (areWarnings: boolean): string[] =>
@@ -56,12 +85,17 @@ export function labResults(comparison: Comparison, ticked: readonly (readonly nu
     first: withFixedStyles(first, comparison, ticked),
     pictures: others.map((picture) => withFixedStyles(picture, comparison, ticked)),
     hasMechanism: main !== undefined,
+    pair: pairOf(comparison, own),
+    standing: standingOf(comparison, own),
     metrics: asked.map(({ title }) => title),
-    rows: comparison.variants.map(({ means, runs }, variant) => ({
+    rows: comparison.variants.map(({ means, runs, failure }, variant) => ({
       name: variantLabel(comparison, variant),
+      hasRuns: runs > 0,
       cells: asked.map(({ format }, metric) => {
         const value = means[metric];
-        return value === null ? [runs === 0 ? '…' : 'none', ''] : [format.mean(value), format.margin(value)];
+        return value === null
+          ? [failure ? 'failed' : runs === 0 ? '…' : 'none', '']
+          : [format.mean(value), format.margin(value)];
       }),
     })),
   };

@@ -1,4 +1,6 @@
 /** The comparison of a scenario as a page carries it. */
+import { kindAtPath } from '../../algorithms/one-function/kinds.ts';
+import type { FunctionName } from '../../algorithms/one-function/one-function.ts';
 import { quantityOf } from '../../scenario/axis-quantity.ts';
 import type { CompareAxis, CompareSpec } from '../../scenario/compare-spec.ts';
 import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
@@ -14,6 +16,8 @@ interface LabControl extends CompareAxis {
 
 export interface LabSpec extends CompareSpec {
   readonly controls?: readonly LabControl[];
+  /** The first axis that varies an algorithm which the reader can write. */
+  readonly own?: { readonly axis: number; readonly functionName: FunctionName };
 }
 
 /** Empty if the file has no value there, or different ones for the names that a `*` matches. */
@@ -55,5 +59,9 @@ export function labSpecOf(source: ScenarioSource, spec: CompareSpec): LabSpec {
     const initial = axis.values.findIndex(isOwn);
     return initial >= 0 ? { ...axis, initial } : withValueOfFile(axis, own);
   });
-  return { ...spec, controls };
+  const [own] = spec.vary.flatMap(({ path }, axis) => {
+    const kind = kindAtPath(path);
+    return kind === undefined ? [] : { axis, functionName: kind.functionName };
+  });
+  return { ...spec, controls, own };
 }

@@ -1,4 +1,4 @@
-/** The picture: machines on a circle with their clients below it, or in tiers, and the messages in flight between them. */
+/** The picture: machines on a circle with their clients below it, in the rows of a pool, or in tiers, and the messages in flight between them. */
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -8,12 +8,17 @@ import type { ServiceStatus } from '../../engine/service-runtime/service-status.
 import { FAULT_COLOUR, OUTCOME_COLOURS } from '../../report/theme.ts';
 import type { MachineView, RunLayout, ShownCall, ShownMachine } from '../engine/trace-segment.ts';
 import type { Frame, VisibleMessage } from '../frame-at.ts';
+import type { ClipFrame } from '../lab/clip/clip-frame.ts';
+import { serverColour } from '../server-colour.ts';
 import { termColour } from '../term-colour.ts';
 import { isAnswer, kindColour, shortKind } from './colours.ts';
 import { answerOf, shortName, stateOf, timeoutLeft } from './describe-view.ts';
-import { drawRing, serverColour } from './draw-ring.ts';
+import { drawBalancer, drawPoolServer, drawWays } from './draw-pool.ts';
+import { drawRing } from './draw-ring.ts';
+import { drawVotes } from './draw-votes.ts';
 import { formatCount, formatLeft } from './format-time.ts';
 import { type Arc, CENTRE, type MachinePlaces, placeMachines, RING } from './place-machines.ts';
+import { alongPool, type PoolPlaces, placePool } from './place-pool.ts';
 import { placeTiers, type Spot, type TierBox, type TierPlaces, WIDTH } from './place-tiers.ts';
 import type { Selection } from './show.ts';
 
@@ -37,15 +42,20 @@ export interface Hands {
   select(selection: Selection | undefined): void;
 }
 
-/** Either zones on a circle, or tiers. */
-type Stage = MachinePlaces & TierPlaces;
+/** Zones on a circle, the rows of a pool, or tiers. */
+type Stage = MachinePlaces & TierPlaces & { readonly pool?: PoolPlaces };
 
 const stages = new WeakMap<RunLayout, Stage>();
 
+function placeAll(layout: RunLayout): Stage {
+  if (layout.tiers.length > 0) return { ...placeTiers(layout), arcs: [] };
+  if (layout.pool === undefined) return { ...placeMachines(layout), boxes: [] };
+  const pool = placePool(layout);
+  return { spots: pool.spots, height: pool.height, arcs: [], boxes: [], pool };
+}
+
 function stageOf(layout: RunLayout): Stage {
-  const stage =
-    stages.get(layout) ??
-    (layout.tiers.length > 0 ? { ...placeTiers(layout), arcs: [] } : { ...placeMachines(layout), boxes: [] });
+  const stage = stages.get(layout) ?? placeAll(layout);
   stages.set(layout, stage);
   return stage;
 }
@@ -53,7 +63,7 @@ function stageOf(layout: RunLayout): Stage {
 export interface Drawn {
   readonly layout: RunLayout;
   /** Absent while nothing is known but who is there. */
-  readonly frame: Frame | undefined;
+  readonly frame: (Frame & Partial<ClipFrame>) | undefined;
   /** In words. */
   readonly label: string;
   /** Absent: only to look at. */
@@ -69,11 +79,12 @@ const UNKNOWN: MachineView = { power: 'up', parts: [] };
 const NONE: ReadonlySet<string> = new Set();
 
 export function drawCluster({ layout, frame, label, hands, marked, highlighted = NONE }: Drawn): TemplateResult {
-  const { spots, arcs, boxes, height } = stageOf(layout);
+  const stage = stageOf(layout);
+  const { spots, arcs, boxes, height, pool } = stage;
   const { views = [], faultState, flights = [], calls = [], time = 0 } = frame ?? {};
   const servers = layout.machines.filter(({ isServer }) => isServer).length;
   const isTiered = boxes.length > 0;
-  const isCaptioned = !isTiered && layout.machines.length - servers <= CAPTIONED;
+  const isCaptioned = !isTiered && !pool && layout.machines.length - servers <= CAPTIONED;
   const nameOf = ({ name, zone }: ShownMachine): string =>
     isTiered ? fitted(name) : servers > NAMED ? '' : arcs.length > 0 ? `${name} · ${zone}` : name;
   const machine = (shown: ShownMachine, place: number): SVGTemplateResult => {
@@ -87,16 +98,17 @@ export function drawCluster({ layout, frame, label, hands, marked, highlighted =
       highlighted.has(shortName(shown.name)) ||
       (!isTiered && view.parts.some(({ service }) => highlighted.has(service)));
     const classes = `${shown.isServer ? `machine ${view.power} ${view.parts[0]?.state ?? ''}` : 'caller'} ${isLit ? 'lit' : ''}`;
+    const marks = { isMarked: marked?.has(place), isSlow };
     const inside = shown.isServer
-      ? drawMachine(
-          view,
-          spots[place],
-          nameOf(shown),
-          { isMarked: marked?.has(place), isSlow, outline: layout.ring && serverColour(place) },
-          time,
-        )
+      ? pool
+        ? drawPoolServer({ name: shown.name, view, ...marks, ...poolFacts(layout, frame, place) }, pool, place)
+        : drawMachine(view, spots[place], nameOf(shown), marks, time)
       : drawCaller(
-          isTiered ? shortName(shown.name).replace(/^.*\//, '').slice(0, CALLER_NAME_MAX) : shortName(shown.name),
+          isTiered || pool
+            ? shortName(shown.name)
+                .replace(/^.*\//, '')
+                .slice(0, pool ? NAME_MAX - 2 : CALLER_NAME_MAX)
+            : shortName(shown.name),
           isTiered ? [] : own,
           isCaptioned ? saidBy(own) : '',
           spots[place],
@@ -109,18 +121,42 @@ export function drawCluster({ layout, frame, label, hands, marked, highlighted =
   const lit = ['terms', 'timeouts', 'messages']
     .map((topic) => (highlighted.has(topic) ? `lit-${topic}` : ''))
     .join(' ');
-  const messages = drawFlights(flights, spots, hands, highlighted.has('messages') && flights.length <= LABELLED);
+  const messages = drawFlights(flights, stage, hands, highlighted.has('messages') && flights.length <= LABELLED);
   // Tiers are crossed by many messages, which must not cover the nodes that a finger aims at.
-  return html`<svg class="cluster ${isTiered ? 'tiered' : ''} ${lit}" viewBox="0 0 ${WIDTH} ${height}" role=${hands === undefined ? 'img' : 'group'} aria-label=${label}>
-    ${servers > 1 && !isTiered ? svg`<circle class="ring" cx=${CENTRE.x} cy=${CENTRE.y} r=${RING}></circle>` : nothing}
+  return html`<svg class="cluster ${isTiered ? 'tiered' : ''} ${pool ? 'pool' : ''} ${lit}" viewBox="0 0 ${WIDTH} ${height}" role=${hands === undefined ? 'img' : 'group'} aria-label=${label}>
+    ${servers > 1 && !isTiered && !pool ? svg`<circle class="ring" cx=${CENTRE.x} cy=${CENTRE.y} r=${RING}></circle>` : nothing}
     ${arcs.map((arc) => drawZone(arc, spots[0].r))}
-    ${layout.ring ? drawRing(layout.ring, views) : nothing}
+    ${pool ? drawRouting(layout, pool, views) : nothing}
     ${guard([boxes, highlighted], () => boxes.map((box) => drawTier(box, highlighted)))}
-    ${faultState?.cut.map(([a, b]) => svg`<line class="cut" x1=${spots[a].x} y1=${spots[a].y} x2=${spots[b].x} y2=${spots[b].y} stroke=${FAULT_COLOUR}></line>`)}
+    ${(pool ? [] : faultState?.cut)?.map(([a, b]) => svg`<line class="cut" x1=${spots[a].x} y1=${spots[a].y} x2=${spots[b].x} y2=${spots[b].y} stroke=${FAULT_COLOUR}></line>`)}
     ${isTiered ? messages : nothing}
     ${layout.machines.map(machine)}
     ${isTiered ? nothing : messages}
+    ${pool && !layout.ring ? drawBalancer(layout, pool) : nothing}
+    ${frame?.votes && !isTiered ? drawVotes(frame.votes, spots, layout.machines.filter((_, place) => views[place].parts[0]?.votes ?? views[place].power === 'down').length) : nothing}
   </svg>`;
+}
+
+/** A ring has thousands of arcs, and is drawn again only when another server is ready. */
+function drawRouting(layout: RunLayout, pool: PoolPlaces, views: readonly MachineView[]) {
+  const { ring } = layout;
+  const isReady = views.map(({ parts }) => parts[0]?.state === 'ready');
+  return guard(
+    [layout, isReady.join()],
+    () => svg`${drawWays(layout, pool)}${ring && drawRing(ring, isReady, pool.balancer)}`,
+  );
+}
+
+/** What the row of a server shows beside its state. Only clips count requests. */
+function poolFacts({ pool, ring, machines }: RunLayout, frame: Drawn['frame'], place: number) {
+  const counts = ring && frame?.received?.filter((_, each) => machines[each].isServer);
+  const mean = counts ? counts.reduce((sum, count) => sum + count, 0) / counts.length : 0;
+  return {
+    capacity: pool?.capacity ?? Infinity,
+    colour: ring && serverColour(place),
+    rejected: frame?.rejected?.[place],
+    share: counts && { count: counts[place], mean, most: Math.max(3 * mean, ...counts) },
+  };
 }
 
 /** A name that fits a column of a tier. Its end tells the machines of a service from each other. */
@@ -170,19 +206,11 @@ function drawZone({ from, to }: Arc, r: number): SVGTemplateResult {
 interface MachineMarks {
   readonly isMarked?: boolean;
   readonly isSlow?: boolean;
-  /** Replaces the colour of its term. */
-  readonly outline?: string;
 }
 
-function drawMachine(
-  look: MachineView,
-  { r }: Spot,
-  name: string,
-  { isMarked, isSlow, outline }: MachineMarks,
-  time: Micros,
-) {
+function drawMachine(look: MachineView, { r }: Spot, name: string, { isMarked, isSlow }: MachineMarks, time: Micros) {
   const [part] = look.parts;
-  const colour = look.power === 'down' ? FAULT_COLOUR : (outline ?? termColour(part?.term ?? 0));
+  const colour = look.power === 'down' ? FAULT_COLOUR : termColour(part?.term ?? 0);
   const figure = figureOf(look, part);
   const fill =
     part?.state === 'leader' && look.power === 'up' ? colour : part?.load === undefined ? 'var(--card)' : 'none';
@@ -241,32 +269,28 @@ function drawCaller(name: string, calls: readonly ShownCall[], caption: string, 
 }
 
 /** Those that are held up wait where they were sent, one behind the other. */
-function drawFlights(
-  flights: readonly VisibleMessage[],
-  spots: readonly Spot[],
-  hands: Hands | undefined,
-  isLabelled: boolean,
-) {
+function drawFlights(flights: readonly VisibleMessage[], stage: Stage, hands: Hands | undefined, isLabelled: boolean) {
   const queues = new Map<string, number>();
   const drawn = flights.map((seen) => {
     const { from, to } = seen.flight;
     const sameLink = isLabelled ? flights.filter(({ flight }) => flight.from === from && flight.to === to) : [];
-    if (!seen.isHeld) return drawFlight(seen, spots, 0, hands, sameLink.indexOf(seen));
+    if (!seen.isHeld) return drawFlight(seen, stage, 0, hands, sameLink.indexOf(seen));
     const link = `${from}/${to}`;
     const before = queues.get(link) ?? 0;
     queues.set(link, before + 1);
-    return before < QUEUED ? drawFlight(seen, spots, before, hands) : nothing;
+    return before < QUEUED ? drawFlight(seen, stage, before, hands) : nothing;
   });
   const more = [...queues].map(([link, count]) => {
     if (count <= QUEUED) return nothing;
-    const { x, y } = alongLink(spots, link.split('/').map(Number), 0, QUEUED + 0.8);
+    const { x, y } = alongLink(stage, link.split('/').map(Number), 0, QUEUED + 0.8);
     return svg`<text class="more" x=${x} y=${y + 4}>+${count - QUEUED}</text>`;
   });
   return svg`${drawn}${more}`;
 }
 
 /** `share` of the way from one machine to the other, behind so many that wait. */
-function alongLink(spots: readonly Spot[], [from, to]: readonly number[], share: number, place: number) {
+function alongLink({ spots, pool }: Stage, [from, to]: readonly number[], share: number, place: number, turn?: number) {
+  if (pool) return alongPool(pool, from, to, Math.min(1, share + 0.06 * place), turn);
   const a = spots[from];
   const b = spots[to];
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
@@ -278,22 +302,24 @@ function alongLink(spots: readonly Spot[], [from, to]: readonly number[], share:
 
 /** `labelRow`: the line below the dot on which its kind is written; negative for none. */
 function drawFlight(
-  { flight, share, fading, isHeld }: VisibleMessage,
-  spots: readonly Spot[],
+  { flight, share, fading, isHeld, turn, isRepeated }: VisibleMessage,
+  stage: Stage,
   place: number,
   hands?: Hands,
   labelRow = -1,
 ) {
-  const { x, y } = alongLink(spots, [flight.from, flight.to], share, place + (isHeld ? 0.7 : 0));
-  const colour = kindColour(flight.kind);
+  const { x, y } = alongLink(stage, [flight.from, flight.to], share, place + (isHeld ? 0.7 : 0), turn);
+  // Without a legend, a request has the colour that it has in a queue.
+  const colour = stage.pool && hands === undefined ? 'var(--ink)' : kindColour(flight.kind);
+  const r = stage.pool ? 3.6 : 5.5;
   const isSelected = hands?.selection?.of === 'message' && hands.selection.id === flight.id;
   const choose = (): void => hands?.select(isSelected ? undefined : { of: 'message', id: flight.id });
   const mark =
     fading !== undefined
       ? svg`<path class="lost" d="M-5 -5L5 5M5 -5L-5 5" stroke=${FAULT_COLOUR} opacity=${fading}></path>`
-      : isAnswer(flight.kind)
-        ? svg`<circle class="answer" r="4.5" stroke=${colour}></circle>`
-        : svg`<circle r="5.5" fill=${colour}></circle>`;
+      : isAnswer(flight.kind) || isRepeated
+        ? svg`<circle class="answer" r=${r - 1} stroke=${colour}></circle>`
+        : svg`<circle r=${r} fill=${colour}></circle>`;
   const where = `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
   if (hands === undefined) return svg`<g transform=${where}>${mark}</g>`;
   return svg`<g class="flight ${isSelected ? 'selected' : ''} ${isHeld ? 'held' : ''}" transform=${where} @click=${choose}>

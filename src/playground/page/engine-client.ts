@@ -9,8 +9,25 @@ export interface Engine {
 
 export class Closed extends Error {}
 
-/** `url`: a blob URL of the engine's code, since pages on `file:` can load no other workers. */
-export function startEngine(url: string): Engine {
+/** A request to a worker is void if the worker is closed meanwhile. */
+export function ignoreClosed(error: unknown): undefined {
+  if (!(error instanceof Closed)) throw error;
+}
+
+/** What was thrown in the worker. */
+export class EngineError extends Error {
+  /** The name and the stack of the error. */
+  kind = 'Error';
+  frames = '';
+  /** Present if the worker's script itself has failed, at this line. */
+  line: number | undefined;
+}
+
+/**
+ * `url`: a blob URL of the engine's code, since pages on `file:` can load no other workers. `onProgress`: called while a lab's run
+ * advances, and with each line that it prints.
+ */
+export function startEngine(url: string, onProgress?: (line?: string) => void): Engine {
   const worker = new Worker(url);
   const waiting = new Map<
     number,
@@ -23,12 +40,17 @@ export function startEngine(url: string): Engine {
     waiting.clear();
   };
   worker.onmessage = ({ data }: MessageEvent<EngineReply>) => {
+    if (data.id === undefined) return onProgress?.(data.line);
     const question = waiting.get(data.id);
     waiting.delete(data.id);
-    if ('error' in data) question?.reject(new Error(data.error));
+    if ('error' in data)
+      question?.reject(Object.assign(new EngineError(data.error), { kind: data.kind, frames: data.frames }));
     else question?.resolve(data.answer as never);
   };
-  worker.onerror = (event) => failAll(new Error(event.message));
+  worker.onerror = (event) => {
+    event.preventDefault();
+    failAll(Object.assign(new EngineError(event.message?.replace(/^Uncaught /, '')), { line: event.lineno }));
+  };
   return {
     ask(ask, ...parts) {
       if (isClosed) return Promise.reject(new Closed('closed'));

@@ -4,7 +4,7 @@ import { html, nothing, render, type TemplateResult } from 'lit-html';
 import { EMBEDDED_DATA_ID, type EmbeddedData, opensAsLab, type Scene, sceneLink } from '../embedded-data.ts';
 import type { TraceSegment } from '../engine/trace-segment.ts';
 import type { Frame } from '../frame-at.ts';
-import { initialState, labAddress, readLabState } from '../lab/lab-state.ts';
+import { haveSameChoices, initialState, labAddress, readLabState } from '../lab/lab-state.ts';
 import { type Address, hashOf, readAddress, writeAddress } from './address.ts';
 import { type Branch, titleOf } from './branch.ts';
 import { forgetKinds, learnKinds } from './colours.ts';
@@ -17,8 +17,11 @@ import { otherSeed } from './fork.ts';
 import { formatCount } from './format-time.ts';
 import { Guide } from './guide.ts';
 import { chosen } from './interfere.ts';
-import { LabSession } from './lab-session.ts';
-import { labView } from './lab-view.ts';
+import { LabAnimation } from './lab/animation.ts';
+import { LabSession } from './lab/lab-session.ts';
+import { labView, type OpenLab } from './lab/lab-view.ts';
+import { saveWork } from './lab/saved-work.ts';
+import { Workbench } from './lab/workbench.ts';
 import { kindsIn, legend } from './legend.ts';
 import { lessonLink, onLessonKey } from './lesson-card.ts';
 import { lessonView } from './lesson-view.ts';
@@ -26,13 +29,13 @@ import { machineList } from './machine-list.ts';
 import { branchList, scenario } from './scenario-text.ts';
 import { type Selection, Show } from './show.ts';
 import { tracePanel } from './trace-panel.ts';
+import { scriptUrl, unpackScript } from './unpack-script.ts';
 
-const { engine, scenes, start, version } = JSON.parse(
+const { engine, editor, scenes, start, version } = JSON.parse(
   document.getElementById(EMBEDDED_DATA_ID)!.textContent!,
 ) as EmbeddedData;
-const gzipped = new Blob([Uint8Array.from(atob(engine), (byte) => byte.charCodeAt(0))]);
-const code = await new Response(gzipped.stream().pipeThrough(new DecompressionStream('gzip'))).blob();
-const url = URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
+const engineCode = await unpackScript(engine);
+const url = scriptUrl(engineCode);
 const root = document.getElementById('play')!;
 root.replaceChildren();
 const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -41,7 +44,9 @@ let scene: number | undefined;
 /** Absent unless the scene has a lesson. */
 let guide: Guide | undefined;
 /** Present while the scene is shown as a lab. */
-let lab: LabSession | undefined;
+let lab: OpenLab | undefined;
+/** For the lab that opens next. */
+let labNotice = '';
 /** While an address is being opened, the page must not write its own. */
 let isOpening = false;
 /** The selection for which the picture was scrolled into view. */
@@ -97,22 +102,38 @@ const notice = (): TemplateResult => html`<p class="bad notice" role="alert">${s
 
 function header(title: string, below: unknown): TemplateResult {
   const other = lab
-    ? html`· <a href="#scene=${scene}">watch one run</a>`
-    : html`· <a href=${lastLab.get(scene) ?? `#lab=${scene}`}>compare its variants</a>`;
+    ? html`· <a href="#scene=${scene}" @click=${watchEdited}>watch one run</a>`
+    : html`· <a href=${lastLab.get(scene) ?? `#lab=${scene}`} @click=${carryEdit}>compare its variants</a>`;
   return html`<header><p class="eyebrow">fivenines ${version} ${scenes.length > 1 ? html`· <a href="#" @click=${leave}>all scenes</a>` : nothing}
     ${scenes[scene ?? 0].lab ? other : nothing}</p><h1>${title}</h1>${below}</header>`;
 }
 
+function watchEdited(event: Event): void {
+  if (lab === undefined || lab.session.scene.text === lab.bench.original.text) return;
+  event.preventDefault();
+  playVariant(lab.session.scene.text);
+}
+
+/** What was changed in a run becomes the scenario of the lab, if it still has a comparison. */
+function carryEdit(): void {
+  const text = show.current?.script.text;
+  if (text === undefined || scene === undefined || text === scenes[scene].text) return;
+  if (/^compare\s*:/m.test(text)) saveWork(scenes[scene], { scenario: text });
+  else if (text !== show.branches[0].script.text)
+    labNotice = 'The run that you changed has no `compare`, so the lab does not have those changes.';
+}
+
 async function playVariant(text: string): Promise<void> {
+  const plan = lab?.session.plan;
   location.hash = await writeAddress(
-    { scene: scene ?? 0, branches: [{ text, seed: lab?.plan?.kind === 'runs' ? lab.plan.seeds[0] : 1 }], branch: 0 },
+    { scene: scene ?? 0, branches: [{ text, seed: plan?.kind === 'runs' ? plan.seeds[0] : 1 }], branch: 0 },
     scenes,
   );
 }
 
 function page(): TemplateResult {
   if (lab !== undefined)
-    return html`${header(lab.scene.title, html`<p class="about">${lab.scene.description}</p>`)}${notice()}${labView(lab, root.clientWidth, playVariant)}`;
+    return html`${header(lab.session.scene.title, html`<p class="about">${lab.session.scene.description}</p>`)}${notice()}${labView(lab, root.clientWidth, playVariant)}`;
   const { current } = show;
   if (current === undefined)
     return scene === undefined
@@ -238,8 +259,11 @@ function openLab(parts: URLSearchParams): boolean {
   show.close();
   document.title = scenes[index].title;
   scrollTo(0, 0);
-  const own = new LabSession(scenes[index], spec, state ?? initialState(spec), url, () => {
-    const next = labAddress(index, hashOf(own.scene.text), own.state);
+  const session = new LabSession({ scene: scenes[index], spec, state: state ?? initialState(spec) }, url, () => {
+    // An address describes the lab of the page, whose lists an edit may have changed.
+    const fitting = haveSameChoices(session.spec, spec) ? session.state : initialState(spec);
+    const guess = session.state.guess;
+    const next = labAddress(index, hashOf(scenes[index].text), { ...fitting, guess });
     lastLab.set(index, next);
     // Another address may be about to open.
     if (location.hash === address && next !== address) {
@@ -248,7 +272,8 @@ function openLab(parts: URLSearchParams): boolean {
     }
     redraw();
   });
-  lab = own;
+  const bench = new Workbench(session, { engineCode, url, editor }, redraw);
+  lab = { session, bench, animation: new LabAnimation(session, still) };
   return true;
 }
 
@@ -268,9 +293,10 @@ async function followAddress(): Promise<void> {
   if (location.hash === address && show.current !== undefined) return;
   isOpening = true;
   address = location.hash;
-  lab?.close();
+  for (const part of Object.values(lab ?? {})) (part as OpenLab[keyof OpenLab]).close();
   lab = undefined;
-  show.notice = '';
+  show.notice = labNotice;
+  labNotice = '';
   const parts = new URLSearchParams(address.slice(1));
   if (!parts.has('lab')) await openRun();
   else if (!openLab(parts)) await openStart();

@@ -12,6 +12,8 @@ export interface Document {
   readonly footer: string;
   /** Run in this order, each in an element of its own. */
   readonly scripts?: readonly string[];
+  /** Not in the page as they are, but its scripts may add them later. */
+  readonly laterScripts?: readonly string[];
   /** For the scripts, as JSON in the element with that id. */
   readonly data?: { readonly id: string; readonly value: unknown };
   /** Its scripts may make a worker of what they have. */
@@ -22,7 +24,7 @@ export interface Document {
 
 export async function renderDocument(document: Document): Promise<string> {
   const { title, style, content, footer, scripts = [], data, worker = false, reloadSeconds } = document;
-  const policy = await contentSecurityPolicy(scripts, style, worker);
+  const policy = await contentSecurityPolicy([...scripts, ...(document.laterScripts ?? [])], style, worker);
   return html`<!doctype html>
 <html lang="en">
 <head>

@@ -11,6 +11,8 @@ export interface CacheObservation extends OfServiceOnNode {
   readonly change: 'hit' | 'miss' | 'fill' | 'refuse' | 'invalidate' | 'write' | 'flush';
   /** The hash of the key. */
   readonly key: number;
+  /** For `hit` and `fill`: the entry that holds the key, as eviction policies number them; negative if none does. */
+  readonly entry?: number;
   /** The number of writes, to any key, that the source had taken when the value was read or written. */
   readonly version: number;
   /** How much of `cache-coherence` the cache promises: nothing, or what its setting of `rejoin` allows. */

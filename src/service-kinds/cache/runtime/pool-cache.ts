@@ -211,6 +211,7 @@ export class PoolCache {
       node,
       server,
       change,
+      entry: change === 'hit' || change === 'fill' ? this.servers[server]?.node.keys.peek(key) : undefined,
       key,
       version,
       promises: this.promises,

@@ -1,10 +1,10 @@
 /** The controls of a lab: tick boxes for the variants, sliders for quantities, and menus for other settings. */
 import { html, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { axisTitle, valueText } from '../../report/comparison/axis-words.ts';
-import { describeAxes } from '../../simulation/compare/axes.ts';
-import type { Axis } from '../../simulation/compare/comparison.ts';
-import { axesOf, mayLeaveOut } from '../lab/lab-state.ts';
+import { axisTitle, valueText } from '../../../report/comparison/axis-words.ts';
+import { describeAxes } from '../../../simulation/compare/axes.ts';
+import type { Axis } from '../../../simulation/compare/comparison.ts';
+import { axesOf, mayLeaveOut } from '../../lab/lab-state.ts';
 import type { LabSession } from './lab-session.ts';
 
 function tickBoxes(lab: LabSession, axis: Axis, index: number): TemplateResult {

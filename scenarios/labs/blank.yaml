@@ -1,0 +1,32 @@
+name: A blank lab
+description: Ask your own question. Change the scenario, and the comparison runs again.
+duration: 30s
+runs: 5
+
+topology:
+  nodes: 4
+  node: {cores: 1}
+
+services:
+  web:
+    kind: pool
+    serviceTime: {exponential: 100ms}
+
+clients:
+  users:
+    target: web
+    arrivals: {poisson: 30/s}
+    timeout: 5s
+
+# faults:
+#   - {crash: n1, at: 10s, for: 10s}
+
+compare:
+  # Any setting above, by its path.
+  vary:
+    services.web.balancer:
+      - random
+      - least-connections
+  metrics:
+    - latency.users.call.p99
+    - availability.requests

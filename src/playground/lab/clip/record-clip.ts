@@ -1,0 +1,126 @@
+/** Records a clip. It only observes, so the run is the one that the comparison has measured, simulated event by event. */
+import type { ProcessId } from '../../../algorithms/environment.ts';
+import type { Micros } from '../../../core/time.ts';
+import type { NodeId } from '../../../engine/kernel/observation.ts';
+import type { Trace } from '../../../engine/kernel/trace.ts';
+import type { ObservedState } from '../../../engine/service-runtime/service-status.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { isPool } from '../../../service-kinds/pool/pool.ts';
+import type { PoolRequest } from '../../../service-kinds/pool/pool-messages.ts';
+import { buildSimulation } from '../../../simulation/build-simulation.ts';
+import { createMachineViewer, isSameView } from '../../engine/machine-view.ts';
+import { faultStateOf } from '../../engine/recorder.ts';
+import { type IndexedLayout, layoutOf } from '../../engine/run-layout.ts';
+import { ringOf, turnOfKey } from '../../engine/shown-ring.ts';
+import type { FaultState, MachineView } from '../../engine/trace-segment.ts';
+import { watchMachines } from '../../engine/watch-machines.ts';
+import type { Clip, From, Hop, Vote } from './clip.ts';
+import { watchCache } from './watch-cache.ts';
+
+const SAMPLES = 1500;
+/** About a second of work. */
+const EVENTS_MAX = 300_000;
+
+export interface ClipOptions {
+  /** Show the entries of the first cache, if there is one. */
+  readonly ofCache: boolean;
+  /** How often the machines are looked at, and the events after which the clip ends. */
+  readonly samples?: number;
+  readonly events?: number;
+  /** Called after each sample. */
+  readonly onProgress?: () => void;
+}
+
+/** Of the messages of pools only the requests, since the replies would hide them. */
+function watchHops(trace: Trace, { layout, placeOf }: IndexedLayout, seed: number): Hop[] {
+  const hops: Hop[] = [];
+  const turnOf = turnOfKey(seed);
+  trace.subscribe('message', ({ type, time, fromNode, toNode, message }) => {
+    const from = placeOf(fromNode);
+    const to = placeOf(toNode);
+    if (type !== 'send' || time < 0 || from === undefined || to === undefined || from === to) return;
+    const { kind } = message;
+    if (kind === 'pool/request') {
+      const { attempt, key } = message as PoolRequest;
+      hops.push({ time, from, to, kind, isRepeated: attempt > 1, turn: layout.ring && turnOf(key) });
+    } else if (!kind.startsWith('pool/')) hops.push({ time, from, to, kind });
+  });
+  return hops;
+}
+
+function watchVotes(trace: Trace, { placeOf }: IndexedLayout): Vote[] {
+  const votes: Vote[] = [];
+  const nodes = new Map<ProcessId, NodeId>();
+  trace.subscribe('protocol', ({ time, node, process, event }) => {
+    nodes.set(process, node);
+    if (event.type !== 'promise') return;
+    const voter = placeOf(node);
+    const candidate = placeOf(nodes.get(event.proposer) ?? -1);
+    if (voter !== undefined && candidate !== undefined) votes.push({ time, voter, candidate, term: event.term });
+  });
+  return votes;
+}
+
+/** Probes count only if there is no other client. */
+function watchOutcomes(
+  trace: Trace,
+  { clients }: Scenario,
+  { nodes, placeOf }: IndexedLayout,
+): Pick<Clip, 'answered' | 'failed' | 'rejected'> {
+  const hasUsers = clients.some(({ kind }) => kind !== 'probe');
+  const answered: Micros[] = [];
+  const failed: Micros[] = [];
+  const rejected = nodes.map((): Micros[] => []);
+  trace.subscribe('operation', ({ type, time, invokedAt, probe }) => {
+    if (type !== 'invoke' && invokedAt >= 0 && !(probe && hasUsers)) (type === 'ok' ? answered : failed).push(time);
+  });
+  trace.subscribe('attempt', ({ time, node, outcome }) => {
+    if (time >= 0 && (outcome === 'refused' || outcome === 'dropped')) rejected[placeOf(node) ?? -1]?.push(time);
+  });
+  return { answered, failed, rejected };
+}
+
+function append<T>(changes: From<T>[], time: Micros, value: T, isSame: (a: T, b: T) => boolean): void {
+  const last = changes.at(-1);
+  if (last === undefined || !isSame(last.value, value)) changes.push({ time, value });
+}
+
+const isSameFaultState = (a: FaultState, b: FaultState): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+export function recordClip(scenario: Scenario, seed: number, options: ClipOptions): Clip {
+  const { ofCache, samples = SAMPLES, events = EVENTS_MAX, onProgress } = options;
+  const plain = layoutOf(scenario);
+  const indexed = { ...plain, layout: { ...plain.layout, ring: ringOf(scenario, seed) } };
+  const { layout, nodes, placeOf } = indexed;
+  const cache = ofCache ? scenario.services.filter(isPool).find((pool) => pool.cache !== undefined) : undefined;
+  let observed!: ObservedState;
+  let traffic!: Pick<Clip, 'hops' | 'votes' | 'answered' | 'failed' | 'rejected'>;
+  let cacheClip: ReturnType<typeof watchCache> | undefined;
+  const simulation = buildSimulation(scenario, seed, (trace, kernel) => {
+    observed = watchMachines(trace, kernel, scenario.clients, { nodes: new Set(), faults: false });
+    cacheClip = cache && watchCache(trace, cache);
+    traffic = {
+      hops: watchHops(trace, indexed, seed),
+      votes: watchVotes(trace, indexed),
+      ...watchOutcomes(trace, scenario, indexed),
+    };
+  });
+  const { kernel } = simulation;
+  const viewOf = createMachineViewer(simulation, observed);
+  const views = nodes.map((): From<MachineView>[] => []);
+  const faultState: From<FaultState>[] = [];
+  for (let sample = 0; sample <= samples && kernel.events < events; sample++) {
+    kernel.run(Math.round((layout.end * sample) / samples), events - kernel.events);
+    for (const [place, node] of nodes.entries()) append(views[place], kernel.now, viewOf(node), isSameView);
+    append(faultState, kernel.now, faultStateOf(simulation, nodes, placeOf), isSameFaultState);
+    onProgress?.();
+  }
+  return {
+    layout,
+    end: Math.max(0, kernel.events < events ? layout.end : kernel.now),
+    views,
+    faultState,
+    ...traffic,
+    cache: cacheClip?.(),
+  };
+}

@@ -1,0 +1,100 @@
+/**
+ * The editor of labs: CodeMirror 6, in a script of its own. It lives in a shadow root, where CodeMirror adopts its style sheets instead of
+ * adding elements that the page's policy would refuse. Tab is left to the page, so that the keyboard can leave the editor.
+ */
+import { autocompletion, type CompletionSource, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
+import { yamlLanguage } from '@codemirror/lang-yaml';
+import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
+import type { Extension, Text } from '@codemirror/state';
+import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+import type { TextProblem } from '../../lab/read-lab.ts';
+import { type CreateEditor, EDITOR_GLOBAL, type EditorOptions } from './editor-contract.ts';
+
+const THEME = EditorView.theme({
+  '&': { background: 'var(--wash)', borderRadius: '8px', fontSize: '13px', maxHeight: '27rem' },
+  '&.cm-focused': { outline: '2px solid var(--accent)' },
+  '.cm-scroller': { fontFamily: 'ui-monospace, "SF Mono", Menlo, Consolas, monospace', lineHeight: '1.55' },
+  '.cm-content': { padding: '10px 0', caretColor: 'var(--ink)' },
+  '.cm-gutters': { background: 'none', border: '0', color: 'var(--quiet)', opacity: '0.7' },
+  '.cm-tooltip': { background: 'var(--card)', color: 'var(--ink)', border: '1px solid var(--line)' },
+  '.cm-tooltip.cm-completionInfo': { maxWidth: '16rem', fontSize: '12px', lineHeight: '1.4' },
+  '.cm-lintRange-error': { backgroundColor: 'color-mix(in srgb, var(--bad) 16%, transparent)' },
+});
+
+const HIGHLIGHTS = HighlightStyle.define([
+  { tag: tags.keyword, fontWeight: '650' },
+  { tag: tags.comment, color: 'var(--quiet)' },
+  { tag: [tags.number, tags.string, tags.bool], color: 'var(--good)' },
+  { tag: tags.propertyName, color: 'var(--accent)' },
+]);
+
+/** Without a column, the whole line. */
+function rangeOf(text: Text, { line = 1, column, length }: TextProblem): { from: number; to: number } {
+  const { from: start, to: end, text: content } = text.line(Math.min(Math.max(line, 1), text.lines));
+  const from = Math.min(start + (column === undefined ? Math.max(0, content.search(/\S/)) : column - 1), end);
+  return { from, to: length === undefined ? end : Math.min(from + length, end) };
+}
+
+const completionOf =
+  ({ complete }: EditorOptions): CompletionSource =>
+  async (context) => {
+    if (!context.explicit && context.matchBefore(/[a-z][\w.-]*$|[\])]\.\w*$/i) === null) return null;
+    const found = await complete(context.state.sliceDoc(0, context.pos));
+    if (found === undefined) return null;
+    return { from: context.pos - found.replaces, options: found.options, validFor: /^[\w-]*$/ };
+  };
+
+function extensionsOf(options: EditorOptions): Extension {
+  const isCode = options.language === 'javascript';
+  const run = (): boolean => {
+    options.onRun();
+    return true;
+  };
+  return [
+    isCode ? javascriptLanguage : yamlLanguage,
+    THEME,
+    syntaxHighlighting(HIGHLIGHTS),
+    lineNumbers(),
+    history(),
+    indentOnInput(),
+    bracketMatching(),
+    closeBrackets(),
+    autocompletion({ override: [completionOf(options), ...(isCode ? [localCompletionSource] : [])], icons: false }),
+    keymap.of([{ key: 'Mod-Enter', run }, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
+    EditorView.lineWrapping,
+    EditorView.contentAttributes.of({ 'aria-label': options.label }),
+    EditorView.updateListener.of(({ docChanged, state }) => docChanged && options.onChange(state.doc.toString())),
+  ];
+}
+
+const createEditor: CreateEditor = (options) => {
+  const element = document.createElement('div');
+  const root = element.attachShadow({ mode: 'open' });
+  const view = new EditorView({ doc: options.text, extensions: extensionsOf(options), parent: root, root });
+  return {
+    element,
+    setText: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
+    setProblems(problems) {
+      const placed = problems.filter(({ line }) => line !== undefined);
+      const diagnostics = placed.map(
+        (problem): Diagnostic => ({
+          ...rangeOf(view.state.doc, problem),
+          severity: problem.isWarning ? 'warning' : 'error',
+          message: problem.message,
+        }),
+      );
+      view.dispatch(setDiagnostics(view.state, diagnostics));
+    },
+    goTo(problem) {
+      view.dispatch({ selection: { anchor: rangeOf(view.state.doc, problem).from }, scrollIntoView: true });
+      view.focus();
+    },
+    close: () => view.destroy(),
+  };
+};
+
+Reflect.set(globalThis, EDITOR_GLOBAL, createEditor);

@@ -1,0 +1,78 @@
+/**
+ * The only worker that runs the reader's code. Its script is that code followed by the engine, so it needs no `eval`, and it inherits the
+ * page's policy, which allows no network access. It is ended if it stops reporting progress.
+ */
+import type { OwnScript } from '../../lab/own-algorithm.ts';
+import type { TextProblem } from '../../lab/read-lab.ts';
+import { Closed, type Engine, EngineError, startEngine } from '../engine-client.ts';
+import { scriptUrl } from '../unpack-script.ts';
+
+const SILENCE_SECONDS_MAX = 5;
+const CHECK_MS = 250;
+const ENDLESS = `Your code did not return within ${SILENCE_SECONDS_MAX} s, and was stopped. Look for a loop that never ends.`;
+
+/** The reader's code has failed. */
+export class OwnFailure extends Error {
+  readonly problem: TextProblem;
+
+  constructor(problem: TextProblem) {
+    super(problem.message);
+    this.problem = problem;
+  }
+}
+
+export interface GuardedOptions {
+  readonly text: string;
+  readonly script: Extract<OwnScript, { code: string }>;
+  readonly engineCode: Blob;
+  onLog(line: string): void;
+}
+
+/** The innermost frame in the reader's code gives the place. */
+function problemOf({ message, kind, frames, line }: EngineError, { text, script }: GuardedOptions): TextProblem {
+  const lines = text.trimEnd().split('\n').length;
+  // A bracket that is never closed shows only after the end of the file.
+  if (line !== undefined) return { line: Math.min(line - script.linesBefore, lines), message };
+  const [place] = [...frames.matchAll(/:(\d+):(\d+)\)?$/gm)]
+    .map(([, row, column]) => ({ line: Number(row) - script.linesBefore, column: Number(column) }))
+    .filter((each) => each.line >= 1 && each.line <= lines);
+  return place === undefined ? { message } : { ...place, message: `${kind}: ${message}` };
+}
+
+/** Its questions reject with `OwnFailure`, or with `Closed`. */
+export function startGuardedEngine(options: GuardedOptions): Engine {
+  const url = scriptUrl(options.script.code, options.engineCode);
+  let waiting = 0;
+  /** Counted in checks and not by the clock, so that a computer that has slept does not look like a loop. */
+  let silentChecks = 0;
+  let hasHung = false;
+  const engine = startEngine(url, (line) => {
+    silentChecks = 0;
+    if (line !== undefined) options.onLog(line);
+  });
+  const close = (): void => {
+    clearInterval(watchdog);
+    engine.close();
+    URL.revokeObjectURL(url);
+  };
+  const watchdog = setInterval(() => {
+    silentChecks = waiting > 0 ? silentChecks + 1 : 0;
+    hasHung = silentChecks * CHECK_MS > SILENCE_SECONDS_MAX * 1000;
+    if (hasHung) close();
+  }, CHECK_MS);
+  return {
+    async ask(ask, ...parts) {
+      waiting++;
+      try {
+        return await engine.ask(ask, ...parts);
+      } catch (error) {
+        if (error instanceof Closed && hasHung) throw new OwnFailure({ message: ENDLESS });
+        throw error instanceof EngineError ? new OwnFailure(problemOf(error, options)) : error;
+      } finally {
+        waiting--;
+        silentChecks = 0;
+      }
+    },
+    close,
+  };
+}

@@ -1,0 +1,208 @@
+/** The two texts that the reader of a lab writes: the scenario, which runs as it is typed, and an algorithm, which runs on request. */
+import type { FunctionName } from '../../../algorithms/one-function/one-function.ts';
+import type { Scene } from '../../embedded-data.ts';
+import type { Suggestions } from '../../lab/complete-scenario.ts';
+import { haveSameChoices, initialState, type LabState, SKIPPED } from '../../lab/lab-state.ts';
+import type { TextProblem } from '../../lab/read-lab.ts';
+import { STARTERS } from '../../lab/starters.ts';
+import type { Editor, EditorOptions } from '../editor/editor-contract.ts';
+import { loadEditor } from '../editor/load-editor.ts';
+import { type Engine, ignoreClosed, startEngine } from '../engine-client.ts';
+import { startGuardedEngine } from './guarded-engine.ts';
+import type { LabSession } from './lab-session.ts';
+import { readWork, type SavedWork, saveWork } from './saved-work.ts';
+
+/** The pause in typing after which the scenario is read. */
+const PAUSE_MS = 500;
+
+export type Tab = FunctionName | 'scenario';
+
+export interface PageScripts {
+  readonly engineCode: Blob;
+  /** See `startEngine`. */
+  readonly url: string;
+  /** See `EmbeddedData.editor`. */
+  readonly editor: string | undefined;
+}
+
+export class Workbench {
+  /** As the page carries it. */
+  readonly original: Scene;
+  scenarioProblems: readonly TextProblem[] = [];
+  /** What the algorithm has printed. */
+  output: string[] = [];
+  /** The code that was last run. */
+  ranCode: string | undefined;
+  isStored = true;
+  private wantsScenario = false;
+  private work: SavedWork;
+  /** Why the code was not even started. */
+  private refusal: TextProblem | undefined;
+  private readonly editors = new Map<Tab, Editor>();
+  private markedFailure: TextProblem | undefined;
+  private isLoading = false;
+  private pause: ReturnType<typeof setTimeout> | undefined;
+  /** Reads and completes texts, so that typing never waits for a run. */
+  private assistant: Engine | undefined;
+  private readonly lab: LabSession;
+  private readonly scripts: PageScripts;
+  private readonly changed: () => void;
+
+  constructor(lab: LabSession, scripts: PageScripts, changed: () => void) {
+    this.lab = lab;
+    this.original = lab.scene;
+    this.scripts = scripts;
+    this.changed = changed;
+    this.work = readWork(lab.scene);
+    this.wantsScenario = lab.spec.prediction === undefined && lab.spec.text === '';
+    if (this.isEdited('scenario')) this.readScenario();
+  }
+
+  get hasEditor(): boolean {
+    return this.scripts.editor !== undefined;
+  }
+
+  get tab(): Tab {
+    return this.wantsScenario ? 'scenario' : (this.lab.spec.own?.functionName ?? 'scenario');
+  }
+
+  get codeProblem(): TextProblem | undefined {
+    return this.refusal ?? this.lab.ownFailure;
+  }
+
+  turnTo(tab: Tab): void {
+    this.wantsScenario = tab === 'scenario';
+    this.changed();
+  }
+
+  text(tab: Tab): string {
+    return this.work[tab] ?? this.initialText(tab);
+  }
+
+  isEdited(tab: Tab): boolean {
+    return this.text(tab) !== this.initialText(tab);
+  }
+
+  restore(tab: Tab): void {
+    const editor = this.editors.get(tab);
+    if (editor === undefined) this.edit(tab, this.initialText(tab));
+    else editor.setText(this.initialText(tab));
+  }
+
+  /** The editor of the open tab, which marks the present problems. Undefined until its script has loaded. */
+  editor(): Editor | undefined {
+    const { tab, codeProblem } = this;
+    const editor = this.editors.get(tab);
+    if (editor === undefined) this.addEditor(tab);
+    else if (tab !== 'scenario' && codeProblem !== this.markedFailure) {
+      this.markedFailure = codeProblem;
+      editor.setProblems(codeProblem === undefined ? [] : [codeProblem]);
+    }
+    return editor;
+  }
+
+  /** The only way in which the reader's code comes to run. */
+  async run(name: FunctionName): Promise<void> {
+    const text = this.text(name);
+    const script = await this.helper().ask('ownScript', text, name);
+    const onLog = (line: string): void => {
+      this.output.push(line);
+      this.changed();
+    };
+    this.ranCode = text;
+    this.output = [];
+    this.refusal = 'fault' in script ? { message: script.fault } : undefined;
+    if ('fault' in script) return this.lab.runOwn(undefined);
+    this.lab.runOwn(() => {
+      this.output = [];
+      return startGuardedEngine({ text, script, engineCode: this.scripts.engineCode, onLog });
+    });
+  }
+
+  close(): void {
+    clearTimeout(this.pause);
+    this.assistant?.close();
+    for (const editor of this.editors.values()) editor.close();
+  }
+
+  private initialText(tab: Tab): string {
+    return tab === 'scenario' ? this.original.text : STARTERS[tab].code;
+  }
+
+  private helper(): Engine {
+    this.assistant ??= startEngine(this.scripts.url);
+    return this.assistant;
+  }
+
+  private async addEditor(tab: Tab): Promise<void> {
+    if (this.isLoading || this.scripts.editor === undefined) return;
+    this.isLoading = true;
+    const createEditor = await loadEditor(this.scripts.editor);
+    const editor = createEditor(this.editorOptions(tab));
+    if (tab === 'scenario') editor.setProblems(this.scenarioProblems);
+    this.editors.set(tab, editor);
+    this.isLoading = false;
+    this.changed();
+  }
+
+  private editorOptions(tab: Tab): EditorOptions {
+    const common = { text: this.text(tab), onChange: (text: string) => this.edit(tab, text) };
+    if (tab === 'scenario')
+      return {
+        ...common,
+        language: 'yaml',
+        label: 'Scenario',
+        onRun: () => this.readScenario(),
+        complete: (before) => this.helper().ask('completeScenario', this.lab.scene, before).catch(ignoreClosed),
+      };
+    return {
+      ...common,
+      language: 'javascript',
+      label: STARTERS[tab].tab,
+      onRun: () => this.run(tab).catch(ignoreClosed),
+      complete: async (before) => completeField(tab, before),
+    };
+  }
+
+  private edit(tab: Tab, text: string): void {
+    this.work = { ...this.work, [tab]: text };
+    this.isStored = saveWork(this.original, { [tab]: text });
+    if (tab === 'scenario') {
+      clearTimeout(this.pause);
+      this.pause = setTimeout(() => this.readScenario(), PAUSE_MS);
+    }
+    this.changed();
+  }
+
+  private async readScenario(): Promise<void> {
+    const { lab } = this;
+    const text = this.text('scenario');
+    const read = await this.helper()
+      .ask('readLab', { ...this.original, text })
+      .catch(ignoreClosed);
+    if (read === undefined || text !== this.text('scenario')) return;
+    this.scenarioProblems = read.problems;
+    this.editors.get('scenario')?.setProblems(read.problems);
+    if (read.lab !== undefined && text !== lab.scene.text) {
+      const { title, description, spec } = read.lab;
+      const kept: LabState = haveSameChoices(spec, lab.spec) ? lab.state : initialState(spec);
+      // A question would hide the editor in which it is being written.
+      const state = { ...kept, guess: lab.state.guess ?? SKIPPED };
+      lab.replace({ scene: { ...this.original, text, title, description, lab: spec }, spec, state });
+    }
+    this.changed();
+  }
+}
+
+/** After a dot: the members of the arguments. */
+function completeField(name: FunctionName, before: string): Suggestions | undefined {
+  const [, owner, typed] = /(\w+|[\])])\.(\w*)$/.exec(before.slice(-100)) ?? [];
+  if (typed === undefined || /^(Math|console|Object|servers|entries|\d+)$/.test(owner)) return undefined;
+  const members: Readonly<Record<string, string>> =
+    owner === 'random'
+      ? { pick: 'one item of a list' }
+      : owner === 'request'
+        ? { key: 'the hash of its key', time: 'in seconds' }
+        : STARTERS[name].fields;
+  return { replaces: typed.length, options: Object.entries(members).map(([label, info]) => ({ label, info })) };
+}
