@@ -13,6 +13,8 @@ export interface PoolPlan {
   readonly balancer: string;
   /** Requests that count; a tenth of all, before them, is thrown away. */
   readonly requests: number;
+  /** Further settings. */
+  readonly overrides?: readonly Override[];
 }
 
 export interface PoolRun {
@@ -29,7 +31,7 @@ const SECOND = 1_000_000;
 const WARM_UP_SHARE = 0.1;
 
 /** What makes the scenario of a plan; enough time for twice the requests. */
-export function poolOverrides({ servers, cores, load, balancer, requests }: PoolPlan): Override[] {
+export function poolOverrides({ servers, cores, load, balancer, requests, overrides = [] }: PoolPlan): Override[] {
   const perSecond = (servers * cores * load * SECOND) / SERVICE;
   return [
     ['topology.nodes', String(servers)],
@@ -37,6 +39,7 @@ export function poolOverrides({ servers, cores, load, balancer, requests }: Pool
     ['services.web.balancer', balancer],
     ['clients.users.arrivals', `{poisson: ${perSecond}/s}`],
     ['duration', `${Math.ceil((2 * requests) / perSecond)}s`],
+    ...overrides,
   ];
 }
 

@@ -136,6 +136,37 @@ export const EXAMPLES = {
       faults('{kill: web-1, at: 20s, for: 10s}'),
     ),
   },
+  disciplines: {
+    about: 'Servers with one slot, which serve the shortest request first and interrupt none.',
+    scenario: pooled('Shortest job first', '1min', [
+      'concurrency: 1',
+      'queue: {discipline: {srpt: {preemptive: false}}}',
+    ]),
+  },
+  'admission-policies': {
+    about: 'Servers that lower their concurrency limit whenever a request takes more than 100 ms.',
+    scenario: pooled('Adaptive limit', '1min', ['admission: {adaptive-limit: {latency: 100ms}}']),
+  },
+  'retry-policies': {
+    about: 'Clients that earn one retry with five successful calls.',
+    scenario: scenario(
+      'Token bucket',
+      '1min',
+      nodes(4),
+      pool(),
+      users('web', POISSON, 'retry: {policy: {token-bucket: {refill: 0.2}}}'),
+    ),
+  },
+  'hedging-policies': {
+    about: 'Clients that hedge after 30 ms, and cancel the losing request even while it is served.',
+    scenario: scenario(
+      'Hedging',
+      '1min',
+      nodes(4),
+      pool(),
+      users('web', POISSON, 'hedge: {policy: {after-delay: {time: 30ms}}, cancel: in-service}'),
+    ),
+  },
   'cache-policies': {
     about: 'A cache that evicts by S3-FIFO, and gives the first of its two queues more room than the default.',
     scenario: cached('S3-FIFO', 'policy: {s3-fifo: {small: 20%}}'),

@@ -3,6 +3,7 @@
  * it.
  */
 
+import { admissionPolicies } from '../algorithms/admission/registry.ts';
 import { ALERT_OPTIONS } from '../algorithms/alerting/alerting.ts';
 import { alertPresets } from '../algorithms/alerting/presets.ts';
 import { alertingRules } from '../algorithms/alerting/registry.ts';
@@ -15,8 +16,11 @@ import { clientLibraries } from '../algorithms/client-library/registry.ts';
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import { electionRecipes } from '../algorithms/election/registry.ts';
+import { hedgePolicies } from '../algorithms/hedging/registry.ts';
+import { queueingDisciplines } from '../algorithms/queueing/registry.ts';
 import { rangePlacements } from '../algorithms/range-placement/registry.ts';
 import { replicationSchemes } from '../algorithms/replication/registry.ts';
+import { retryPolicies } from '../algorithms/retry/registry.ts';
 import { schedulingAlgorithms } from '../algorithms/scheduling/registry.ts';
 import { stateMachines } from '../algorithms/state-machine/registry.ts';
 import { DISTRIBUTION_KINDS } from '../core/distributions/distribution-kinds.ts';
@@ -30,6 +34,7 @@ import { findMetric } from '../engine/measure/metric-families.ts';
 import { namesOf } from '../engine/measure/metric-family.ts';
 import { metricInfo } from '../engine/measure/metric-info.ts';
 import type { MetricMeaning } from '../engine/measure/metric-meaning.ts';
+import { policyFamily } from '../engine/measure/policy-metrics.ts';
 import { trafficFamily } from '../engine/measure/traffic-metrics.ts';
 import { platforms } from '../engine/service-runtime/control-plane/platforms.ts';
 import { repairActions } from '../engine/service-runtime/repair/actions.ts';
@@ -160,6 +165,10 @@ export const allTopics = (): Readonly<Record<string, Topic>> => ({
     'policies that choose the data servers of each block in a file system',
   ),
   'block-repairs': listAlgorithms(blockRepairs, 'policies that order the repair of blocks in a file system'),
+  disciplines: listAlgorithms(queueingDisciplines, 'queueing disciplines of the servers of a pool'),
+  'admission-policies': listAlgorithms(admissionPolicies, 'admission control at the servers of a pool'),
+  'retry-policies': listAlgorithms(retryPolicies, 'policies that allow or delay the retries of a caller'),
+  'hedging-policies': listAlgorithms(hedgePolicies, 'policies that time and allow the hedges of a caller'),
   'cache-policies': listAlgorithms(cachePolicies, 'eviction policies of caches'),
   alerts: {
     summary: 'alert presets (alerts: sre-workbook) and the rule kinds of custom alerts',
@@ -273,6 +282,7 @@ export function metricEntries(): ListEntry[] {
       ...gatedMetrics(['<store>'], ['<name>']),
       ...channelMetrics(['<service>'], ['<service>']),
       ...namesOf(trafficFamily, '<service>'),
+      ...namesOf(policyFamily, '<owner>'),
     ],
   ).keys();
   const alike = new Map([...names].map((name) => [placeholders(name), name]));

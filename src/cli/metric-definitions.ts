@@ -360,6 +360,13 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     timeToRollBack: 'the mean time from the start of a change that was rolled back until no node had it',
     reach: 'the mean share of the nodes that a change had reached when it was rolled back',
   },
+  'policies.<owner>': {
+    preemptions: 'with srpt: how often a request was interrupted for a shorter one',
+    limit: 'with adaptive-limit: the mean limit that an arriving request found at its server',
+    overLimit: 'with adaptive-limit: the requests that it refused',
+    tokens: 'with token-bucket: the mean number of tokens that a caller had when it began a call',
+    retriesDenied: 'with token-bucket: the retries that were not sent for lack of a token',
+  },
   'compression.<service>': {
     ratio: "the uncompressed size of the service's messages, divided by their compressed size",
     bytesSent: 'the size of the messages after compression',

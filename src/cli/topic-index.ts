@@ -15,6 +15,7 @@ export function topicGroups(): TopicGroup[] {
     Algorithms: [
       ...['consensus', 'replication', 'state-machines', 'client-libraries', 'election-recipes', 'detection'],
       ...['balancers', 'autoscalers', 'schedulers'],
+      ...['disciplines', 'admission-policies', 'retry-policies', 'hedging-policies'],
       ...['block-placements', 'block-repairs', 'cache-policies', 'products'],
     ],
     Workload: ['clients', 'arrivals', 'keys', 'jobs', 'recordings', 'traces'],
@@ -52,6 +53,9 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   cache: ['caching', 'cdn', 'edge'],
   'cache-policies': ['eviction', 'eviction-policies'],
   autoscalers: ['autoscaling', 'scaling'],
+  disciplines: ['queueing', 'queueing-disciplines'],
+  'admission-policies': ['admission', 'admission-control', 'shedding'],
+  'hedging-policies': ['hedging', 'hedges'],
   schedulers: ['scheduling'],
   clients: ['probes', 'workloads', 'retries'],
   arrivals: ['arrival-processes', 'traffic', 'load'],

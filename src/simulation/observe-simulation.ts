@@ -8,6 +8,7 @@ import { watchDetection } from '../engine/measure/detection/watch-detection.ts';
 import type { ObserveRunOptions, ServiceObserver } from '../engine/measure/observe-options.ts';
 import { observeRun, type RunObserver } from '../engine/measure/observe-run.ts';
 import type { ObservedProbe } from '../engine/measure/observed-client.ts';
+import { policyFamily, policyMetersOf } from '../engine/measure/policy-metrics.ts';
 import { keySpaceOf } from '../engine/service-runtime/install-services.ts';
 import { latenessOf, type MonitoringSpec } from '../engine/service-runtime/monitoring/monitoring.ts';
 import { plannedChanges } from '../engine/service-runtime/planned-changes.ts';
@@ -60,7 +61,10 @@ function observeServices(simulation: Simulation, context: ObserveContext, sumsFr
     }),
   }));
   const detection = observeDetectors(simulation, context);
+  const policies = policyMetersOf(simulation.kernel);
+  policies.period = context.period;
   const finish = () => ({
+    [policyFamily.section]: policies.results(context.skipped() > 0),
     ...gated?.results(),
     ...channels?.results(context.skipped()),
     [detectionFamily.section]: detection(),

@@ -17,6 +17,7 @@ import { addDataLoss } from './lost-data.ts';
 import { addOneSource, addSeveralFaults } from './one-source.ts';
 import { addOperations } from './operations.ts';
 import { addRegister, addResolver, withPlugInKinds } from './plug-in-kind.ts';
+import { addPolicies } from './policies.ts';
 import { addResizing, addServerSettings } from './pools.ts';
 import { addConsumerSettings, addProducers } from './queues.ts';
 import { addCompression, addSecurity } from './security.ts';
@@ -171,6 +172,8 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   addServerSettings(draw, system);
   if (!constraints.skippable && draw.chance(0.4)) addConnections(draw, system, constraints, name !== 'fast-forward');
   if (conditions.resizes) addResizing(draw, system, constraints);
+  // Most policies rule out a fast-forward.
+  if (name !== 'fast-forward' && draw.chance(0.4)) addPolicies(draw, system, constraints);
   return { conditions: name, seed, system };
 }
 

@@ -1,7 +1,7 @@
 /** Pools of servers, each of which may call the stores and the pools that were added before it. */
 import { autoscalingAlgorithms } from '../../../src/algorithms/autoscaling/registry.ts';
 import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
-import { DISCIPLINES } from '../../../src/service-kinds/pool/queues/disciplines.ts';
+import { queueingDisciplines } from '../../../src/algorithms/queueing/registry.ts';
 import { type Draw, drawAlgorithm, type Mapping } from './draw.ts';
 import { placeService } from './machines.ts';
 import { type Constraints, callableServices, type Service, type System, servicesOf } from './system.ts';
@@ -29,7 +29,7 @@ export function addPool(draw: Draw, system: System, name: string, constraints: C
     serviceTime: draw.pick(['5ms', { exponential: '5ms' }, { lognormal: { median: '3ms', p99: '30ms' } }]),
     waitTime: draw.maybe(0.15, () => ({ exponential: '3ms' })),
     transport: draw.maybe(0.15, () => 'datagram'),
-    queue: draw.maybe(0.3, () => ({ discipline: draw.pick(Object.keys(DISCIPLINES)) })),
+    queue: draw.maybe(0.3, () => ({ discipline: draw.pick(queueingDisciplines.keys()) })),
     startUp: draw.maybe(0.3, () => ({ readiness: draw.seconds(1, 8), length: '10s', slowdown: 1 })),
     hiccup: draw.maybe(0.1, () => ({ chance: '2%', time: '50ms' })),
     weights: draw.maybe(0.15, () => nodes.map((_, i) => 1 + (i % 2))),
@@ -104,7 +104,7 @@ function drawCapacity(draw: Draw, nodes: readonly string[], fewest: number, hasO
 const drawOverload = (draw: Draw): Mapping => ({
   serviceTime: draw.pick(['300ms', { pareto: { min: '100ms', shape: 1.2 } }]),
   concurrency: draw.integer(1, 2),
-  queue: { discipline: draw.pick(Object.keys(DISCIPLINES)), limit: draw.integer(0, 5) },
+  queue: { discipline: drawAlgorithm(draw, queueingDisciplines), limit: draw.integer(0, 5) },
   shedding: draw.maybe(0.5, () => ({ expectedWait: '200ms' })),
   drain: draw.pick(['0s', '1s']),
 });

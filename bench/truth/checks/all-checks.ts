@@ -38,8 +38,10 @@ import { raftSplitVotes } from './raft-split-votes.ts';
 import { raftWanElections } from './raft-wan-elections.ts';
 import { rareQuorumLoss } from './rare-quorum-loss.ts';
 import { rebalancing } from './rebalancing.ts';
+import { redundancy } from './redundancy.ts';
 import { rollingUpdates } from './rolling-update.ts';
 import { silentMachines } from './silent-machines.ts';
+import { sizeBasedScheduling } from './size-based-scheduling.ts';
 import { smoothRoundRobin } from './smooth-round-robin.ts';
 import { swimAmongMany, swimDetection } from './swim.ts';
 
@@ -56,6 +58,8 @@ export const allChecks: readonly Check[] = [
   ...mm1,
   ...mmc,
   ...poolQueues,
+  ...sizeBasedScheduling,
+  ...redundancy,
   ...messageQueues,
   ...powerOfD,
   littlesLaw,
@@ -95,5 +99,6 @@ export const allChecks: readonly Check[] = [
 /** Reference values that no scenario can express yet. A value that is simulated and missed is a row with a `knownMiss`. */
 export const NOT_YET: readonly string[] = [
   "Envoy's least-request balancer with unequal weights, which divides each weight by (active requests + 1)^bias",
+  'redundancy-d with more than two copies, since a call has at most one hedge',
   'the correlated failures measured at Google (OSDI 2010), for which there is no preset',
 ];

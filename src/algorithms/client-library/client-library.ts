@@ -10,6 +10,7 @@ import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, Process, ProcessId } from '../environment.ts';
 import type { EntryPoints } from '../replication/replication.ts';
+import type { PolicyRecorder } from '../request-policy.ts';
 import type { ConnectionAttempt, RetryCondition, RetrySpec } from '../retry/call-policy.ts';
 import type { Value } from '../state-machine/key-value-command.ts';
 
@@ -59,6 +60,8 @@ export interface ClientPlan {
   readonly timeout: Micros;
   readonly attemptTimeout: Micros;
   readonly retry: RetrySpec;
+  /** For the metrics of `retry.policy`. Absent: they are discarded. */
+  readonly recorder?: PolicyRecorder;
   /** What becomes of a new connection to a replica now. Absent: a broken connection never counts as refused. */
   readonly connect?: (replica: ProcessId) => ConnectionAttempt;
   /** Chooses the replica of each attempt, so that the library follows no hints. Only the session client gets one. */

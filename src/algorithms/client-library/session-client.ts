@@ -19,9 +19,9 @@
 import type { BuiltIn } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, ProcessId } from '../environment.ts';
-import { createRetryBudget, deposit } from '../retry/budgets.ts';
 import type { RetryCondition } from '../retry/call-policy.ts';
-import { nextAttempt } from '../retry/next-attempt.ts';
+import { createRetrier, nextAttempt } from '../retry/next-attempt.ts';
+import type { Retrier } from '../retry/retry-policy.ts';
 import type { KeyValueCommand, Value } from '../state-machine/key-value-command.ts';
 import type {
   ClientLibrary,
@@ -105,7 +105,7 @@ class SessionClient {
   private readonly environment: Environment<Message, unknown>;
   private readonly plan: ClientPlan;
   private readonly observer: ClientObserver;
-  private readonly budget: ReturnType<typeof createRetryBudget>;
+  private readonly retrier: Retrier;
   private readonly sessions: ReturnType<typeof createSessionPool>;
   private readonly router: RequestRouter;
   /** The last value seen of each key, which a `cas` expects by default. */
@@ -116,7 +116,11 @@ class SessionClient {
     this.environment = environment;
     this.plan = plan;
     this.observer = observer;
-    this.budget = createRetryBudget(plan.retry.budget);
+    this.retrier = createRetrier(plan.retry, {
+      now: () => environment.now(),
+      random: plan.random,
+      recorder: plan.recorder,
+    });
     this.sessions = createSessionPool(environment.self);
     this.router = new RequestRouter(environment, plan);
   }
@@ -157,7 +161,7 @@ class SessionClient {
     };
     this.inFlight.set(id, operation);
     this.bySlot[slot] = operation;
-    deposit(this.budget, now);
+    this.retrier.called?.(now);
     this.observer.invoked(operation);
     this.attempt(operation);
   }
@@ -234,6 +238,7 @@ class SessionClient {
   private handleResult(operation: InFlight, { status, value, position }: StoreResult): void {
     const { f, key, command } = operation;
     operation.asked = undefined;
+    this.retrier.succeeded?.(operation.attempts);
     if (f !== 'append') this.lastSeen.set(key, f === 'read' || status === 'mismatch' ? value : (command.value ?? null));
     if (status === 'ok')
       this.complete(operation, { type: 'ok', value: f === 'read' ? value : operation.value, position });
@@ -329,7 +334,7 @@ class SessionClient {
     const condition = this.conditionOf(operation, reason);
     operation.choice?.failed?.(condition);
     const ended = { number, condition, timedOut, now: this.environment.now(), deadline };
-    const next = nextAttempt(retry, this.budget, random, ended);
+    const next = nextAttempt(retry, this.retrier, random, ended);
     if (typeof next === 'number') {
       operation.phase = 'waiting';
       this.environment.setTimer(operation.slot, next);

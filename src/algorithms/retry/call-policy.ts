@@ -1,4 +1,5 @@
 /** How a caller handles attempts that fail or are slow: plain data. */
+import type { AlgorithmChoice } from '../../core/parameters.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 
@@ -60,6 +61,8 @@ export interface RetrySpec {
   readonly backoff: Backoff;
   /** A number is its `share`: 0 for no retries at all, Infinity for no budget. */
   readonly budget: number | RetryBudgetSpec;
+  /** It replaces `budget`, which is then Infinity. */
+  readonly policy?: AlgorithmChoice;
   /** The failures that are retried. Absent: all. */
   readonly on?: readonly RetryCondition[];
   /** For calls to pools only, like the next. `untried`: the call ends when every available server has failed it. Absent: another than the last, if there is one. */
@@ -88,7 +91,7 @@ export const RETRY_CONDITIONS = ['refused', 'reset', 'timeout', 'error', 'overlo
 
 export type RetryCondition = (typeof RETRY_CONDITIONS)[number];
 
-/** Limits the number of retries (`budgets.ts`). */
+/** Limits the number of retries (`retry-budget.ts`). */
 export interface RetryBudgetSpec {
   /** Retries allowed as a share of the requests in the last `ttl`, 0..1. */
   readonly share: number;
@@ -106,6 +109,10 @@ export interface HedgeSpec {
   readonly after: { readonly time: Micros } | { readonly quantile: number };
   /** Hedges allowed per request, 0..1. */
   readonly budget: number;
+  /** It replaces `after` and `budget`. */
+  readonly policy?: AlgorithmChoice;
+  /** For calls to pools: whether the losing request is never cancelled, or also while it is served. Absent: only while it is queued. */
+  readonly cancel?: 'never' | 'in-service';
 }
 
 /**

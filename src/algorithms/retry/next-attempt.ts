@@ -1,21 +1,15 @@
 /** Decides whether and when a failed attempt is repeated. Every client library asks here, so a retry policy means the same for any target. */
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
-import { type RetryBudget, withdraw } from './budgets.ts';
+import { environmentOf } from '../policy-registry.ts';
+import type { PolicySite } from '../request-policy.ts';
+import { inFull } from './budgets.ts';
 import { fullJitter, type RetryCondition, type RetrySpec } from './call-policy.ts';
+import { retryPolicyNamed } from './registry.ts';
+import { retryBudget } from './retry-budget.ts';
+import type { EndedAttempt, Retrier } from './retry-policy.ts';
 
-export interface EndedAttempt {
-  /** From 1. */
-  readonly number: number;
-  readonly condition: RetryCondition;
-  /** The attempt has waited for a timeout. A connection that nothing answers is refused in this way. */
-  readonly timedOut: boolean;
-  readonly now: Micros;
-  /** The end of the whole call, on the same clock. */
-  readonly deadline: Micros;
-}
-
-/** `excluded`: `retry.on` does not list the failure. `used-up`: no attempt or no time is left. `retry-budget`: only the budget forbids it. */
+/** `excluded`: `retry.on` does not list the failure. `used-up`: no attempt or no time is left. `retry-budget`: only the retry policy forbids it. */
 export type NoRetry = 'excluded' | 'used-up' | 'retry-budget';
 
 /** `error` includes `overload`. */
@@ -25,16 +19,28 @@ export const includesCondition = (conditions: readonly RetryCondition[], conditi
 export const isRetried = ({ on }: Pick<RetrySpec, 'on'>, condition: RetryCondition): boolean =>
   on === undefined || includesCondition(on, condition);
 
-/** The back-off before the next attempt, which is then withdrawn from the budget; or why there is no further attempt. */
+/** For one incarnation of a caller. Throws a RangeError for an unknown policy. */
+export function createRetrier({ policy: chosen, budget }: RetrySpec, site: PolicySite): Retrier {
+  const policy = chosen === undefined ? retryBudget : retryPolicyNamed(chosen.name);
+  return policy.create(environmentOf(policy, site), chosen?.options ?? { ...inFull(budget) });
+}
+
+/** The back-off before the next attempt, or why there is no further attempt. Throws a RangeError if the retry policy returns no time. */
 export function nextAttempt(
   retry: RetrySpec,
-  budget: RetryBudget,
+  retrier: Retrier,
   random: RandomStream,
-  { number, condition, timedOut, now, deadline }: EndedAttempt,
+  ended: EndedAttempt,
 ): Micros | NoRetry {
+  const { number, condition, timedOut, now, deadline } = ended;
+  retrier.failed?.(ended);
   if (!isRetried(retry, condition)) return 'excluded';
   const backsOff = retry.backoffAfter === undefined || (condition === 'refused' && !timedOut);
   const delay = backsOff ? fullJitter(number, retry.backoff, random) : 0;
   if (number >= retry.attempts || now + delay >= deadline) return 'used-up';
-  return withdraw(budget, now) ? delay : 'retry-budget';
+  const chosen = retrier.retry(ended, delay);
+  if (chosen === undefined) return 'retry-budget';
+  if (typeof chosen !== 'number' || !(chosen >= 0))
+    throw new RangeError(`the retry policy ${retry.policy?.name} returns ${chosen}, and not a back-off or undefined`);
+  return now + Math.ceil(chosen) >= deadline ? 'used-up' : Math.ceil(chosen);
 }

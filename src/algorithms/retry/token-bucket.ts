@@ -1,35 +1,55 @@
-/** A rate limit as a token bucket. It starts full, fills at a constant rate, and each admitted request takes one token. */
+/**
+ * A token bucket for retries. It starts full, each retry takes one token, and each successful call adds a part of one. A caller therefore
+ * retries freely while failures are rare, and stops retrying when nothing succeeds. Time alone adds no token.
+ */
+import type { RetryPolicy } from './retry-policy.ts';
 
-import { type Micros, SECOND } from '../../core/time.ts';
-
-export interface RateLimitSpec {
-  readonly perSecond: number;
-  /** The size of the bucket, at least 1. */
-  readonly burst: number;
-  /** Each server of a pool has a bucket of its own. Absent: the service has one. */
-  readonly perInstance?: true;
-}
-
-/** Requests that arrive exactly at the rate must not be refused for a rounding error. */
+/** Ten times 0.1 is less than 1 in floating point. */
 const ROUNDING = 1e-9;
 
-export class TokenBucket {
-  private readonly spec: RateLimitSpec;
-  private tokens: number;
-  private filledAt: Micros | undefined = undefined;
-
-  constructor(spec: RateLimitSpec) {
-    this.spec = spec;
-    this.tokens = spec.burst;
-  }
-
-  /** Whether a request is admitted. `now` must not decrease. */
-  take(now: Micros): boolean {
-    const { perSecond, burst } = this.spec;
-    this.tokens = Math.min(burst, this.tokens + ((now - (this.filledAt ?? now)) * perSecond) / SECOND);
-    this.filledAt = now;
-    if (this.tokens < 1 - ROUNDING) return false;
-    this.tokens--;
-    return true;
-  }
-}
+export const tokenBucket: RetryPolicy = {
+  name: 'token-bucket',
+  summary: 'pays for each retry with a token, which successful calls earn',
+  source: 'M. Brooker, "Fixing retries with token buckets and circuit breakers", 2022',
+  options: {
+    capacity: {
+      type: 'integer',
+      doc: 'the tokens of a caller that starts, and the most that it can save',
+      default: 100,
+      source: 'AWS SDKs, standard retry mode: 500 tokens, and 5 for a retry',
+      min: 1,
+      max: 1_000_000_000,
+      swarm: [100, 1],
+    },
+    refill: {
+      type: 'number',
+      doc: 'the tokens that a successful call adds',
+      default: 0.1,
+      source: 'Brooker',
+      min: 0,
+      max: 1000,
+    },
+  },
+  metrics: {
+    tokens: { title: 'retry tokens at a call', measures: 'mean', unit: 'number' },
+    retriesDenied: { title: 'retries without a token', measures: 'sum', unit: 'count' },
+  },
+  create({ record }, options) {
+    const { capacity, refill } = options as Readonly<Record<string, number>>;
+    let tokens = capacity;
+    return {
+      called: () => record('tokens', tokens),
+      succeeded() {
+        tokens = Math.min(capacity, tokens + refill);
+      },
+      retry(_attempt, backoff) {
+        if (tokens < 1 - ROUNDING) {
+          record('retriesDenied', 1);
+          return undefined;
+        }
+        tokens = Math.max(0, tokens - 1);
+        return backoff;
+      },
+    };
+  },
+};

@@ -10,6 +10,7 @@ import { detectionFamily } from './detection/detection-metrics.ts';
 import { endpointFamily } from './endpoint-metrics.ts';
 import { type DeclaredMetric, type MetricFamily, sectionOf, WITHOUT_TOTALS } from './metric-family.ts';
 import { QUANTILE_METRICS } from './metric-meaning.ts';
+import { policyFamily } from './policy-metrics.ts';
 import { storeFamily } from './replication/store-metrics.ts';
 import type { RunResult, Summary } from './result.ts';
 import { trafficFamily } from './traffic-metrics.ts';
@@ -82,6 +83,7 @@ for (const family of [
   securityFamily,
   endpointFamily,
   trafficFamily,
+  policyFamily,
 ])
   addMetricFamily(family);
 

@@ -1,5 +1,6 @@
 /** The kinds of algorithms that one can change: where they lie, how a plug-in registers them, and a scenario that needs one. */
 
+import { admissionPolicies } from '../../algorithms/admission/registry.ts';
 import { autoscalingAlgorithms } from '../../algorithms/autoscaling/registry.ts';
 import { balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
 import { cachePolicies } from '../../algorithms/caching/registry.ts';
@@ -7,8 +8,11 @@ import { clientLibraries } from '../../algorithms/client-library/registry.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import { electionRecipes } from '../../algorithms/election/registry.ts';
+import { hedgePolicies } from '../../algorithms/hedging/registry.ts';
+import { queueingDisciplines } from '../../algorithms/queueing/registry.ts';
 import { rangePlacements } from '../../algorithms/range-placement/registry.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import { retryPolicies } from '../../algorithms/retry/registry.ts';
 import { schedulingAlgorithms } from '../../algorithms/scheduling/registry.ts';
 import { stateMachines } from '../../algorithms/state-machine/registry.ts';
 import type { Parameters } from '../../core/parameters.ts';
@@ -23,6 +27,8 @@ export interface AlgorithmKind {
   readonly algorithms: ReadonlyMap<string, { readonly options: Parameters }>;
   /** What the package calls them. */
   readonly registry: string;
+  /** A name that another kind has too means the other, unless this kind's folder is written before it. */
+  readonly yieldsNames?: true;
   /** It has `VARIANT` at work, and compares it with `ORIGINAL`. */
   readonly scenario: string;
 }
@@ -47,6 +53,22 @@ expect:
 
 compare:
   vary: {services.store.${key}: [ORIGINAL, VARIANT]}
+`;
+
+/** Four servers at 90 % of their capacity. `pool` and `client` are further keys, of which the one at `path` is varied. */
+const loadedPool = (pool: string, client: string, path: string): string => `duration: 1min
+runs: 5
+
+topology: {nodes: 4, node: {cores: 1}}
+
+services:
+  web: {kind: pool, serviceTime: {exponential: 10ms}, ${pool}}
+
+clients:
+  users: {target: web, arrivals: {poisson: 360/s}, ${client}}
+
+compare:
+  vary: {${path}: [ORIGINAL, VARIANT]}
 `;
 
 export const ALGORITHM_KINDS: readonly AlgorithmKind[] = [
@@ -146,6 +168,39 @@ clients:
 compare:
   vary: {services.web.balancer: [ORIGINAL, VARIANT]}
 `,
+  },
+  {
+    folder: 'queueing',
+    called: 'a queueing discipline',
+    register: 'registerQueueing',
+    algorithms: queueingDisciplines,
+    registry: 'queueingDisciplines',
+    yieldsNames: true,
+    scenario: loadedPool('queue: {discipline: VARIANT}', 'retry: none', 'services.web.queue.discipline'),
+  },
+  {
+    folder: 'admission',
+    called: 'an admission policy',
+    register: 'registerAdmission',
+    algorithms: admissionPolicies,
+    registry: 'admissionPolicies',
+    scenario: loadedPool('admission: VARIANT', 'retry: none', 'services.web.admission'),
+  },
+  {
+    folder: 'retry',
+    called: 'a retry policy',
+    register: 'registerRetryPolicy',
+    algorithms: retryPolicies,
+    registry: 'retryPolicies',
+    scenario: loadedPool('queue: 3', 'retry: {policy: VARIANT}', 'clients.users.retry.policy'),
+  },
+  {
+    folder: 'hedging',
+    called: 'a hedging policy',
+    register: 'registerHedgePolicy',
+    algorithms: hedgePolicies,
+    registry: 'hedgePolicies',
+    scenario: loadedPool('balancer: random', 'hedge: {policy: VARIANT}', 'clients.users.hedge.policy'),
   },
   {
     folder: 'autoscaling',

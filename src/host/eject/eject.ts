@@ -54,9 +54,10 @@ const packagesOf = (text: string): string[] =>
 
 function find(algorithm: string): { readonly kind: AlgorithmKind; readonly original: string } {
   const [original, of] = algorithm.split('/').reverse();
-  const known = ALGORITHM_KINDS.filter(
+  const named = ALGORITHM_KINDS.filter(
     ({ folder, algorithms }) => (of === undefined || folder === of) && algorithms.has(original),
   );
+  const known = named.length > 1 ? named.filter(({ yieldsNames }) => !yieldsNames) : named;
   if (known.length === 1) return { kind: known[0], original };
   if (known.length > 1) {
     const choices = known.map(({ folder }) => `${folder}/${original}`);

@@ -1,6 +1,8 @@
 /** The contract of a plug-in: `import type { Plugin } from 'fivenines'`. */
 
 import '../../service-kinds/registry.ts';
+import type { AdmissionPolicy } from '../../algorithms/admission/admission.ts';
+import { registerAdmission } from '../../algorithms/admission/registry.ts';
 import type { AlertingRule } from '../../algorithms/alerting/alerting.ts';
 import { registerAlertingRule } from '../../algorithms/alerting/registry.ts';
 import type { AutoscalingAlgorithm } from '../../algorithms/autoscaling/autoscaler.ts';
@@ -21,10 +23,16 @@ import type { DetectionAlgorithm } from '../../algorithms/detection/detector.ts'
 import { registerDetection } from '../../algorithms/detection/registry.ts';
 import type { ElectionRecipe } from '../../algorithms/election/election.ts';
 import { registerElection } from '../../algorithms/election/registry.ts';
+import type { HedgePolicy } from '../../algorithms/hedging/hedge-policy.ts';
+import { registerHedgePolicy } from '../../algorithms/hedging/registry.ts';
+import type { QueueingDiscipline } from '../../algorithms/queueing/discipline.ts';
+import { registerQueueing } from '../../algorithms/queueing/registry.ts';
 import type { RangePlacement } from '../../algorithms/range-placement/range-placement.ts';
 import { registerRangePlacement } from '../../algorithms/range-placement/registry.ts';
 import { registerReplication } from '../../algorithms/replication/registry.ts';
 import type { ReplicationScheme } from '../../algorithms/replication/replication.ts';
+import { registerRetryPolicy } from '../../algorithms/retry/registry.ts';
+import type { RetryPolicy } from '../../algorithms/retry/retry-policy.ts';
 import { registerScheduling } from '../../algorithms/scheduling/registry.ts';
 import type { SchedulingAlgorithm } from '../../algorithms/scheduling/scheduler.ts';
 import { registerStateMachine } from '../../algorithms/state-machine/registry.ts';
@@ -53,6 +61,10 @@ export interface PluginRegistries {
   registerRangePlacement(policy: RangePlacement): void;
   registerBalancing(algorithm: BalancingAlgorithm): void;
   registerAutoscaling(algorithm: AutoscalingAlgorithm): void;
+  registerQueueing(discipline: QueueingDiscipline): void;
+  registerAdmission(policy: AdmissionPolicy): void;
+  registerRetryPolicy(policy: RetryPolicy): void;
+  registerHedgePolicy(policy: HedgePolicy): void;
   registerScheduling(algorithm: SchedulingAlgorithm): void;
   registerElection(recipe: ElectionRecipe): void;
   registerDetection(algorithm: DetectionAlgorithm): void;
@@ -85,6 +97,10 @@ export const REGISTRIES: PluginRegistries = {
   registerRangePlacement,
   registerBalancing,
   registerAutoscaling,
+  registerQueueing,
+  registerAdmission,
+  registerRetryPolicy,
+  registerHedgePolicy,
   registerScheduling,
   registerElection,
   registerDetection,

@@ -16,9 +16,9 @@ import type {
 } from '../../algorithms/client-library/client-library.ts';
 import { createLastSeen } from '../../algorithms/client-library/client-state.ts';
 import type { Environment, Message, ProcessId, TimerId } from '../../algorithms/environment.ts';
-import { createRetryBudget, deposit, type RetryBudget } from '../../algorithms/retry/budgets.ts';
 import type { RetryCondition } from '../../algorithms/retry/call-policy.ts';
-import { isRetried, nextAttempt } from '../../algorithms/retry/next-attempt.ts';
+import { createRetrier, isRetried, nextAttempt } from '../../algorithms/retry/next-attempt.ts';
+import type { Retrier } from '../../algorithms/retry/retry-policy.ts';
 import type { Value } from '../../algorithms/state-machine/key-value-command.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
@@ -53,7 +53,7 @@ export class ProgramClient implements StoreClient {
   private readonly node: NodeId;
   private readonly adapter: AdapterProcess;
   private readonly isTransactional: boolean;
-  private readonly budget: RetryBudget;
+  private readonly retrier: Retrier;
   private readonly lastSeen = createLastSeen();
   private readonly inFlight = new Map<TimerId, InFlight>();
   /** The position of the node that gets the next operation. */
@@ -68,7 +68,11 @@ export class ProgramClient implements StoreClient {
     this.node = world.context.cluster.nodeOf(environment.self);
     this.adapter = new AdapterProcess(world, environment, this.node);
     this.isTransactional = isolationModelOf(world.program.adapter) !== undefined;
-    this.budget = createRetryBudget(plan.retry.budget);
+    this.retrier = createRetrier(plan.retry, {
+      now: () => environment.now(),
+      random: plan.random,
+      recorder: plan.recorder,
+    });
     this.preferred = plan.first;
   }
 
@@ -94,7 +98,7 @@ export class ProgramClient implements StoreClient {
       target: demand.via === undefined ? this.preferred : world.processes.indexOf(demand.via),
     };
     this.inFlight.set(operation.timer, operation);
-    deposit(this.budget, environment.now());
+    this.retrier.called?.(environment.now());
     this.observer.invoked(operation);
     this.record(operation, 'invoke', argumentOf(operation.request));
     this.attempt(operation);
@@ -210,7 +214,7 @@ export class ProgramClient implements StoreClient {
     const { attempts: number, deadline, value } = operation;
     const timedOut = condition === 'timeout';
     const ended = { number, condition, timedOut, now: environment.now(), deadline };
-    const pause = nextAttempt(plan.retry, this.budget, plan.random, ended);
+    const pause = nextAttempt(plan.retry, this.retrier, plan.random, ended);
     if (typeof pause !== 'number') {
       const reason: FailureReason = timedOut ? 'timeout' : 'failed';
       this.complete(operation, { type: 'fail', value, reason: pause === 'retry-budget' ? pause : reason });
@@ -226,6 +230,7 @@ export class ProgramClient implements StoreClient {
     const { f, key, request, target } = operation;
     const { judge, spec, program } = this.world;
     this.preferred = target;
+    this.retrier.succeeded?.(operation.attempts);
     if (request.f === 'cas' && result === false) {
       this.complete(operation, { type: 'fail', value: operation.value, reason: MISMATCH });
       return;

@@ -28,6 +28,7 @@ const REASONS = {
   noRoundTrips: ['it applies to the times in round-trips, and there are none', 'round-trips: {eu: {us: 68ms}}'],
   nobodyWatched: ['it applies to pools and batch clusters, and there is none', 'a pool or a batch cluster'],
   oneAttempt: ['there is only one attempt', 'attempts: 2 or more'],
+  byPolicy: ['`policy` replaces it', 'one of the two'],
   poolsOnly: ['only calls to a pool use it', 'a pool as the target'],
   tooLate: ['the attempt has timed out by then', 'a time below the timeout of an attempt'],
   noAlerts: ['it evaluates alerts, and there are none', 'alerts: sre-workbook, for example'],
@@ -90,15 +91,22 @@ const idleInPolicy = (
   if (retry.attempts === 1) {
     idle.push({ path: [...path, 'retry', 'backoff'], why: REASONS.oneAttempt });
     idle.push({ path: [...path, 'retry', 'budget'], why: REASONS.oneAttempt });
-  }
+    idle.push({ path: [...path, 'retry', 'policy'], why: REASONS.oneAttempt });
+  } else if (retry.policy !== undefined) idle.push({ path: [...path, 'retry', 'budget'], why: REASONS.byPolicy });
   if (target !== undefined && kindOf(target).callable?.hasConnections !== true) {
-    for (const keys of [['retry', 'server'], ...(hasRoute(policy) ? [] : [['connectTimeout'], ['retry', 'limitLast']])])
+    for (const keys of [
+      ['retry', 'server'],
+      ['hedge', 'cancel'],
+      ...(hasRoute(policy) ? [] : [['connectTimeout'], ['retry', 'limitLast']]),
+    ])
       idle.push({ path: [...path, ...keys], why: REASONS.poolsOnly });
   }
   if (hedge === undefined) return idle;
   // The last attempt has all the time that is left.
   const longest = retry.attempts === 1 ? timeout : attemptTimeout;
-  if ('time' in hedge.after && hedge.after.time >= longest)
+  if (hedge.policy !== undefined)
+    for (const key of ['after', 'budget']) idle.push({ path: [...path, 'hedge', key], why: REASONS.byPolicy });
+  else if ('time' in hedge.after && hedge.after.time >= longest)
     idle.push({ path: [...path, 'hedge', 'after'], why: REASONS.tooLate });
   const callable = target && kindOf(target).callable;
   if (target !== undefined && callable !== undefined && !callable.viaLeader && nodesOf(target).length === 1)

@@ -1,11 +1,14 @@
 /** The policy for failed or slow attempts, for clients and for the calls that a service makes. */
 
+import { hedgePolicies } from '../../algorithms/hedging/registry.ts';
 import { type HedgeSpec, RETRY_CONDITIONS, type RetrySpec } from '../../algorithms/retry/call-policy.ts';
+import { retryPolicies } from '../../algorithms/retry/registry.ts';
 import { SECOND } from '../../core/time.ts';
+import { algorithmShape } from '../decode/algorithm-shape.ts';
 import { either, optionalPart, orNone } from '../decode/alternatives.ts';
 import { listOf } from '../decode/collections.ts';
 import { positive, quantity, quantityRange, type ShareOr, share, shareOr, unlimitedOr } from '../decode/quantity.ts';
-import { inherited, optional, record, withDefault } from '../decode/record.ts';
+import { inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
 import { choice, truth } from '../decode/scalars.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -46,6 +49,10 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
   ),
   jitter: optional(truth, 'whether backoffs are randomised; with false, each has its full length (default: true)'),
   budget: inherited(budget, DEFAULTS.budget, 'limits the retries of each client machine to a share of its requests'),
+  policy: optionalPart(
+    algorithmShape('retry policy', retryPolicies),
+    'the algorithm that allows or delays each retry, in place of `budget` (default: that budget)',
+  ),
   on: optional(
     listOf('a list of conditions such as [refused, reset]', choice('condition', RETRY_CONDITIONS)),
     'the kinds of failure that are retried. refused: no connection could be made, or a replica of a store is not its leader; reset: the connection broke, or the leader was deposed during a write; timeout: no reply came in time; error: any ' +
@@ -97,7 +104,7 @@ function printAfter(value: HedgeSpec['after']): string {
   throw new RangeError(`the quantile ${value.quantile} cannot be written in per cent`);
 }
 
-export const hedgeShape = record('hedging such as {after: 95%, budget: 5%}', {
+const hedgeRecord = record('hedging such as {after: 95%, budget: 5%}', {
   after: withDefault(
     { ...after, print: printAfter },
     DEFAULTS.hedgeAfter,
@@ -108,7 +115,25 @@ export const hedgeShape = record('hedging such as {after: 95%, budget: 5%}', {
     DEFAULTS.hedgeBudget,
     'the maximum share of requests that are hedged',
   ),
+  policy: optionalPart(
+    algorithmShape('hedging policy', hedgePolicies),
+    'the algorithm that times and allows each hedge, in place of `after` and `budget` (default: those two)',
+  ),
+  cancel: withDefault(
+    choice('time', ['never', 'queued', 'in-service']),
+    { text: 'queued', source: 'Dean and Barroso, "The tail at scale": tied requests' },
+    'for calls to a pool: until when the losing request is cancelled. queued: while it waits for a slot; in-service: also during its CPU time and its waitTime, but not once it makes calls. Other targets always complete it',
+  ),
 });
+
+export const hedgeShape: Shape<HedgeSpec> = {
+  ...refine(hedgeRecord, ({ policy: chosen, cancel, ...timing }) => ({
+    ...timing,
+    ...(chosen && { policy: chosen }),
+    ...(cancel !== 'queued' && { cancel }),
+  })),
+  print: (hedge: HedgeSpec) => printRecord(hedgeRecord, { ...hedge }),
+};
 
 const inARow = quantity('integer', { min: 1, max: 1e6 });
 

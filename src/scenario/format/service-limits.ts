@@ -1,7 +1,7 @@
 /** The keys with which a service of any kind limits its callers: shape, compile step and printer. */
 
+import type { RateLimitSpec } from '../../algorithms/admission/rate-limiter.ts';
 import type { CircuitBreakerSpec } from '../../algorithms/retry/call-policy.ts';
-import type { RateLimitSpec } from '../../algorithms/retry/token-bucket.ts';
 import type { ServiceLimits } from '../../engine/service-runtime/calls/service-limits.ts';
 import { either, optionalPart } from '../decode/alternatives.ts';
 import { quantity, unlimitedOr } from '../decode/quantity.ts';

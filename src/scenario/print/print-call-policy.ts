@@ -24,7 +24,7 @@ const printRetry = ({ backoff: { jitter, ...backoff }, ...retry }: RetrySpec, st
     jitter,
     attempts: unlessSame(retry.attempts, standard.attempts),
     backoff: unlessSame(backoff, standard.backoff),
-    budget: unlessSame(retry.budget, standard.budget),
+    budget: retry.policy ? undefined : unlessSame(retry.budget, standard.budget),
   });
 
 /** `target`: what is called. */

@@ -1,6 +1,7 @@
 /** Adds the processes of a pool's servers to the cluster, and fills the slot table with them. */
 
 import type { ProcessId } from '../../algorithms/environment.ts';
+import { disciplineNamed } from '../../algorithms/queueing/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { createDraw } from '../../core/distributions/create-draw.ts';
 import type { Distribution } from '../../core/distributions/distribution.ts';
@@ -21,14 +22,13 @@ import type { PoolCache } from '../cache/runtime/pool-cache.ts';
 import type { PoolSpec } from './pool.ts';
 import type { PoolLedger } from './pool-ledger.ts';
 import type { ServerFailure } from './pool-messages.ts';
-import { DISCIPLINES } from './queues/disciplines.ts';
-import { SharedProcessor } from './queues/processor-sharing.ts';
 import { DefectiveServer } from './releases/defective-server.ts';
 import { PoolServer, type ServerParts } from './server.ts';
 import type { CallsOver } from './server-calls.ts';
 import type { PoolContext, ServerLifecycle } from './server-lifecycle.ts';
 import { BEFORE_THE_RUN, initialState } from './server-slot.ts';
 import { hasWaitTime } from './service-time.ts';
+import { SharedProcessor } from './shared-processor.ts';
 
 /** How a pool finds the services that it calls, and its own callers. */
 export interface CalledServices extends Pick<InstallContext, 'connect'> {
@@ -136,8 +136,9 @@ function processFactory(
             : cachedServerCalls(cache, server, environment, callsPlan, finish);
         const calls = egresses.length === 0 && cache === undefined ? undefined : createCalls;
         const { cores } = cluster.topology.nodes[node].machine;
-        const processor =
-          DISCIPLINES[spec.queue.discipline].sharesCores && new SharedProcessor(cluster, environment.self, cores);
+        const processor = disciplineNamed(spec.queue.discipline).sharesCores
+          ? new SharedProcessor(cluster, environment.self, cores)
+          : undefined;
         const plan = { server, processor, readiness, hiccup, waitTime, errs, calls, established };
         const { version: release } = slot;
         const defect = lifecycle.releases?.defectOf(release);

@@ -1,4 +1,4 @@
-/** Finds waiting requests by what a cancellation says of them. */
+/** Finds requests by what a cancellation says of them. */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { NO_JOB, type ServerJob, type ServerJobs } from './server-job.ts';
@@ -8,27 +8,25 @@ const ATTEMPTS = 1024;
 
 export class CancelIndex {
   /** By caller, then by call and attempt. */
-  private readonly waiting = new Map<ProcessId, Map<number, ServerJob>>();
+  private readonly known = new Map<ProcessId, Map<number, ServerJob>>();
   private readonly jobs: ServerJobs;
 
-  constructor(jobs: ServerJobs, server: number) {
+  constructor(jobs: ServerJobs, first: readonly ServerJob[]) {
     this.jobs = jobs;
-    for (const job of jobs.at(server)) if (jobs.waits(job)) this.add(job);
+    for (const job of first) this.add(job);
   }
 
-  /** It waits. */
   add(job: ServerJob): void {
-    const ofCaller = getOrCreate(this.waiting, this.jobs.from(job), () => new Map<number, ServerJob>());
+    const ofCaller = getOrCreate(this.known, this.jobs.from(job), () => new Map<number, ServerJob>());
     ofCaller.set(this.nameOf(job), job);
   }
 
-  /** It waits no longer. */
   remove(job: ServerJob): void {
-    this.waiting.get(this.jobs.from(job))?.delete(this.nameOf(job));
+    this.known.get(this.jobs.from(job))?.delete(this.nameOf(job));
   }
 
   find(from: ProcessId, call: number, attempt: number): ServerJob {
-    return this.waiting.get(from)?.get(call * ATTEMPTS + attempt) ?? NO_JOB;
+    return this.known.get(from)?.get(call * ATTEMPTS + attempt) ?? NO_JOB;
   }
 
   private nameOf(job: ServerJob): number {

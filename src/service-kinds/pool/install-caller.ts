@@ -6,6 +6,7 @@ import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { World } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
+import { policyMetersOf } from '../../engine/measure/policy-metrics.ts';
 import { tryConnection } from '../../engine/service-runtime/calls/try-connection.ts';
 import { PoolCaller } from './caller/pool-caller.ts';
 import { distancesFrom } from './distances.ts';
@@ -40,6 +41,7 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
     backoff: randomStream(seed, `retry/${name}`),
     phase: randomStream(seed, `phase/${name}`),
   };
+  const recorder = policyMetersOf(kernel).recorderOf(service);
   const installed = { process: -1, living: undefined as PoolCaller | undefined };
   installed.process = cluster.addProcess({
     name,
@@ -61,6 +63,7 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
           reachable: (server) => cluster.connected(node, nodeOf(server)),
           connect: (server) => tryConnection(cluster, node, nodeOf(server), pool.isListening(server)),
           random,
+          recorder,
         },
         {
           event(event, server) {

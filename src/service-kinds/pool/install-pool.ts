@@ -4,11 +4,12 @@
  * operations that other components call.
  */
 
+import { TokenBucket } from '../../algorithms/admission/rate-limiter.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
-import { TokenBucket } from '../../algorithms/retry/token-bucket.ts';
 import type { Micros } from '../../core/time.ts';
 import type { World } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
+import { policyMetersOf } from '../../engine/measure/policy-metrics.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../engine/service-runtime/extrapolation/extrapolator.ts';
 import { CheckRecord } from '../../engine/service-runtime/health-checks/check-record.ts';
 import type { CalledServices } from './add-servers.ts';
@@ -146,6 +147,8 @@ export function installPool(
     spec,
     simulatedClock: kernel,
     compute: cluster.compute,
+    cpu: cluster,
+    recorder: policyMetersOf(kernel).recorderOf(service),
     callers,
     observer: lifecycle,
     books,

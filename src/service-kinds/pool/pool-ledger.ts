@@ -85,6 +85,10 @@ export class PoolLedger implements RequestObserver {
     this.books[this.account(server) + WAITING]--;
   }
 
+  preempted(server: number): void {
+    this.books[this.account(server) + WAITING]++;
+  }
+
   ended(server: number, job: ServerJob, outcome: Outcome, late: boolean): void {
     const { books, jobs } = this;
     const { now } = this.kernel;
@@ -93,7 +97,7 @@ export class PoolLedger implements RequestObserver {
     let startedOn = jobs.startedOn(job);
     if (startedOn === NOT_STARTED) {
       books[at + WAITING]--;
-      startedOn = now;
+      startedOn = now - jobs.served(job);
     }
     books[at + PRESENT]--;
     if (outcome === 'ok') this.plan.answered(now - arrivedOn, job);
@@ -156,7 +160,7 @@ export class PoolLedger implements RequestObserver {
       inProgress: living?.inProgress ?? 0,
       arrivals: present.map((job) => jobs.arrivedOn(job)),
       waited: present.reduce(
-        (sum, job) => sum + (jobs.waits(job) ? until : jobs.startedOn(job)) - jobs.arrivedOn(job),
+        (sum, job) => sum + (jobs.waits(job) ? until - jobs.served(job) : jobs.startedOn(job)) - jobs.arrivedOn(job),
         0,
       ),
       until,

@@ -61,6 +61,8 @@ export interface PoolCancel extends Message {
   readonly kind: 'pool/cancel';
   readonly call: number;
   readonly attempt: number;
+  /** It is also dropped while it computes or waits for `waitTime`. */
+  readonly inService?: boolean;
 }
 
 export interface PoolHealthCheck extends Message {

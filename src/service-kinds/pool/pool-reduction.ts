@@ -5,6 +5,7 @@
  */
 
 import { balancerDeclares } from '../../algorithms/balancing/registry.ts';
+import { disciplineNamed } from '../../algorithms/queueing/registry.ts';
 import { mostAttempts, withScaledBudget } from '../../algorithms/retry/budgets.ts';
 import { toSeconds } from '../../core/time.ts';
 import { peakCalls } from '../../engine/service-runtime/calls/peak-calls.ts';
@@ -14,7 +15,6 @@ import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import { whyChecksAreLate } from './extrapolation/late-checks.ts';
 import { createPlacement } from './placement.ts';
 import type { PoolSpec } from './pool.ts';
-import { DISCIPLINES } from './queues/disciplines.ts';
 import { isGuided } from './releases/release.ts';
 
 /** Fewer slots would fill up by chance. */
@@ -79,7 +79,7 @@ function countsRequests(
   { isDisturbed }: Involvement,
 ): boolean {
   if (routing.circuitBreaker !== undefined || routing.outlierEjection !== undefined) return true;
-  if (DISCIPLINES[queue.discipline].sharesCores || balancerDeclares(routing, 'sendsProbes')) return true;
+  if (disciplineNamed(queue.discipline).sharesCores || balancerDeclares(routing, 'sendsProbes')) return true;
   const isBlind = BLIND_BALANCERS.has(routing.balancer === 'nearest' ? routing.options.over : routing.balancer);
   const isJudged = releases.some(
     (each) => (each.bad?.load ?? 0) > 0 || (isGuided(each) && each.analysis !== undefined),

@@ -2,7 +2,7 @@
 
 import type { CircuitBreakerSpec } from '../../algorithms/retry/call-policy.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
-import type { ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmChoice, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Transport } from '../../engine/cluster/topology.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
@@ -11,7 +11,6 @@ import type { CallSpec } from '../../engine/service-runtime/egress.ts';
 import type { HealthCheckSpec } from '../../engine/service-runtime/health-checks/health-checks.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
 import type { CacheSpec } from '../cache/cache.ts';
-import type { DisciplineName } from './queues/disciplines.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 
 export interface PoolSpec {
@@ -39,6 +38,8 @@ export interface PoolSpec {
   readonly queue: QueueSpec;
   /** Absent: only the queue's limit refuses requests. */
   readonly shedding?: SheddingSpec;
+  /** Asked after `shedding`. Absent: none. */
+  readonly admission?: AlgorithmChoice;
   /** Drops queued requests whose caller has given up by now. */
   readonly dropExpired: boolean;
   /** Absent: its calls end by the deadline of their request. */
@@ -100,11 +101,10 @@ export interface EndpointSpec {
 }
 
 export interface QueueSpec {
-  /**
-   * `fifo`, `lifo`; `priority`: highest first, then fifo; `codel`: fifo that drops from the head while the wait has been
-   * above `target` for `interval` (Nichols & Jacobson, "Controlling queue delay", ACM Queue 10, 2012).
-   */
-  readonly discipline: DisciplineName;
+  /** Name of the queueing discipline in its registry. */
+  readonly discipline: string;
+  /** Absent if the discipline has none. */
+  readonly options?: ParameterValues;
   /**
    * The maximum number of queued requests. Beyond it one request is refused (`lifo`: the oldest; `priority`: the newest
    * of the lowest priority).

@@ -6,6 +6,7 @@
  */
 
 import type { ProcessId } from '../../algorithms/environment.ts';
+import type { RequestRecords } from '../../algorithms/queueing/discipline.ts';
 import { cacheAlignedArray, enlarged, integersOf } from '../../core/cache-aligned-array.ts';
 import type { Micros } from '../../core/time.ts';
 import type { RequestContext } from '../../engine/service-runtime/egress.ts';
@@ -28,6 +29,7 @@ const NEXT = 1;
 const PREVIOUS = 2;
 const PRIORITY = 3;
 /** doubles: */
+const SERVED = 2;
 const WORK = 3;
 const TIMEOUT = 4;
 const ARRIVED_AT = 5;
@@ -50,7 +52,7 @@ const NO_SERVER = -1;
  * Times named *at* are on the server's clock. Times named *on* are simulated time, for statistics only. Other fields
  * are as in `PoolRequest`.
  */
-export class ServerJobs {
+export class ServerJobs implements RequestRecords {
   private numbers = cacheAlignedArray(16 * NUMBERS);
   private words = integersOf(this.numbers);
   private made = 0;
@@ -76,6 +78,7 @@ export class ServerJobs {
     words[word + CALL] = request.call;
     words[word + ATTEMPT] = request.attempt;
     words[word + PRIORITY] = request.priority;
+    numbers[number + SERVED] = 0;
     numbers[number + WORK] = request.work;
     numbers[number + TIMEOUT] = request.timeout;
     numbers[number + ARRIVED_AT] = at;
@@ -89,10 +92,26 @@ export class ServerJobs {
     return job;
   }
 
-  /** It has left the queue to be served. */
+  /** It has left the queue to be served. After a preemption its start is backdated, so that all its waits seem to come first. */
   start(job: ServerJob, at: Micros, on: Micros): void {
-    this.numbers[job * NUMBERS + STARTED_AT] = at;
-    this.numbers[job * NUMBERS + STARTED_ON] = on;
+    const served = this.served(job);
+    this.numbers[job * NUMBERS + STARTED_AT] = at - served;
+    this.numbers[job * NUMBERS + STARTED_ON] = on - served;
+  }
+
+  /** It is preempted, and waits again. */
+  suspend(job: ServerJob, on: Micros): void {
+    this.numbers[job * NUMBERS + SERVED] = on - this.startedOn(job);
+    this.numbers[job * NUMBERS + STARTED_ON] = NOT_STARTED;
+  }
+
+  /** For how long it had a slot before its last preemption. */
+  served(job: ServerJob): Micros {
+    return this.numbers[job * NUMBERS + SERVED];
+  }
+
+  setWork(job: ServerJob, work: Micros): void {
+    this.numbers[job * NUMBERS + WORK] = work;
   }
 
   /** Moves the simulated times of all jobs forward. */
@@ -179,7 +198,7 @@ export class ServerJobs {
     return this.numbers[job * NUMBERS + TIMEOUT] - (now - this.arrivedAt(job));
   }
 
-  /** Neighbours in a `JobList`. */
+  /** Neighbours in a `RequestList`. */
   next(job: ServerJob): ServerJob {
     return this.words[job * WORDS + NEXT];
   }

@@ -1,7 +1,7 @@
 /**
  * A server of a pool: queues requests, computes them on the cores of its machine, waits for `waitTime`, calls the services that it depends on,
  * and answers. A request is in progress, and counts towards `concurrency`, from when it leaves the queue until it is
- * answered. Requests in progress are not interrupted, also when their caller cancels them.
+ * answered. Only a preemptive discipline, or a caller that cancels in service, interrupts a request in progress.
  *
  * Starting, it answers `not-ready` until it is ready; from then on it is slow and warms up. Draining, it answers
  * `not-ready` and finishes what it has, including its batches of messages. The code that started it decides when it ends.
@@ -9,8 +9,11 @@
  * A class, since there may be ten thousand of them: methods of their own would fill the caches.
  */
 
+import type { AdmissionController } from '../../algorithms/admission/admission.ts';
+import { TokenBucket } from '../../algorithms/admission/rate-limiter.ts';
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
-import { TokenBucket } from '../../algorithms/retry/token-bucket.ts';
+import type { RequestQueue } from '../../algorithms/queueing/discipline.ts';
+import type { PolicyRecorder } from '../../algorithms/request-policy.ts';
 import { MILLISECOND, type Micros } from '../../core/time.ts';
 import type { AttemptObservation } from '../../engine/kernel/observation.ts';
 import { CancelIndex } from './cancel-index.ts';
@@ -18,23 +21,25 @@ import { OpenBatches } from './open-batches.ts';
 import type { PoolSpec } from './pool.ts';
 import {
   ENVELOPE_BYTES,
+  type PoolCancel,
   type PoolLoadReport,
   type PoolMessage,
   type PoolRequest,
   type PoolResponse,
   type ServerFailure,
 } from './pool-messages.ts';
+import { type CpuControl, Preemption, workLeft } from './preemption.ts';
 import { QueuedChecks } from './queued-checks.ts';
-import { DISCIPLINES } from './queues/disciplines.ts';
-import { type SharedProcessor, SLICE } from './queues/processor-sharing.ts';
-import type { RequestQueue } from './queues/request-queue.ts';
 import { RecentLatencies } from './recent-latencies.ts';
 import type { CallsOver, ServerCalls } from './server-calls.ts';
 import { NO_JOB, type ServerJob, type ServerJobs } from './server-job.ts';
-import { createShedding, type Shedding } from './shedding.ts';
+import { createAdmission, createQueue } from './server-policies.ts';
+import { type SharedProcessor, SLICE } from './shared-processor.ts';
 import { WaitingJobs } from './waiting-jobs.ts';
 
 export type ServerState = 'starting' | 'ready' | 'draining';
+
+type Outcome = Exclude<AttemptObservation['outcome'], 'lost'>;
 
 /** What all servers of a pool share. */
 export interface ServerParts {
@@ -43,6 +48,9 @@ export interface ServerParts {
   readonly simulatedClock: { readonly now: Micros };
   /** On a core of the machine of the process; its `computed` answers. */
   compute(process: ProcessId, work: Micros, token: number): void;
+  readonly cpu: CpuControl;
+  /** For the metrics of the discipline and of admission control. */
+  readonly recorder: PolicyRecorder;
   /** Balancer instances that want to hear of idle servers: one is drawn at random each time. */
   readonly callers: readonly ProcessId[];
   readonly observer: ServerObserver;
@@ -85,8 +93,10 @@ export interface RequestObserver {
   arrived(server: number): void;
   /** One has left the queue to be served. */
   started(server: number): void;
+  /** One in progress has returned to the queue. */
+  preempted(server: number): void;
   /** `late`: of `ok`, its caller had given up by then. */
-  ended(server: number, job: ServerJob, outcome: Exclude<AttemptObservation['outcome'], 'lost'>, late: boolean): void;
+  ended(server: number, job: ServerJob, outcome: Outcome, late: boolean): void;
   /** On arrival. */
   refused(server: number, request: PoolRequest): void;
 }
@@ -108,9 +118,12 @@ export class PoolServer implements Process {
   inProgress = 0;
   /** There is none before the first cancellation: most callers never cancel. */
   private cancels: CancelIndex | undefined = undefined;
+  /** The same for all requests at the server, from the first cancellation in service on. */
+  private present: CancelIndex | undefined = undefined;
   /** There are none before the first health check that has to queue. */
   private checks: QueuedChecks | undefined = undefined;
-  private readonly shedding: Shedding;
+  private readonly admission: AdmissionController | undefined;
+  private readonly preemption: Preemption | undefined;
   readonly calls: ServerCalls | undefined;
   readonly waits: WaitingJobs | undefined;
   readonly processor: SharedProcessor | undefined;
@@ -128,7 +141,7 @@ export class PoolServer implements Process {
   private readonly readiness: () => Micros;
 
   constructor(environment: Environment<Message, unknown>, parts: ServerParts, plan: ServerPlan) {
-    const { queue, shedding, concurrency, limits } = parts.spec;
+    const { queue, concurrency, limits } = parts.spec;
     this.environment = environment;
     this.parts = parts;
     this.server = plan.server;
@@ -139,8 +152,16 @@ export class PoolServer implements Process {
     this.rateLimit = limits?.rate?.perInstance ? new TokenBucket(limits.rate) : parts.rateLimit;
     this.processor = plan.processor;
     this.waits = plan.waitTime && new WaitingJobs(environment, READY_TIMER + 1, plan.waitTime);
-    this.queue = DISCIPLINES[queue.discipline].create(parts.jobs, queue, (job) => this.turnAway(job, 'dropped'));
-    this.shedding = createShedding(shedding, concurrency);
+    const site = { now: () => environment.now(), random: () => environment.random(), recorder: parts.recorder };
+    this.queue = createQueue(queue, site, parts.jobs, (job) => this.turnAway(job, 'dropped'));
+    this.admission = createAdmission(parts.spec, site, {
+      concurrency,
+      inProgress: () => this.inProgress,
+      waiting: () => this.queue.length,
+      ahead: (priority) => this.queue.ahead(priority),
+    });
+    const preempts = this.queue.preempt !== undefined && plan.processor === undefined;
+    this.preemption = preempts ? new Preemption(parts.cpu, environment.self, parts.jobs) : undefined;
     this.calls = plan.calls?.((job, failure) => this.finish(job, failure));
   }
 
@@ -171,7 +192,7 @@ export class PoolServer implements Process {
     jobs.start(job, now, simulatedClock.now);
     books.started(server);
     this.answerJob(job, 'failed', failure);
-    this.leave(job, 'failed', false);
+    this.release(job, 'failed', false);
     if (this.inProgress === 0) this.reportIdle();
     this.reportIfDrained();
   }
@@ -202,7 +223,7 @@ export class PoolServer implements Process {
   receive(from: ProcessId, received: Message): void {
     const message = received as PoolMessage;
     if (message.kind === 'pool/request') this.arrive(from, message);
-    else if (message.kind === 'pool/cancel') this.cancel(from, message.call, message.attempt);
+    else if (message.kind === 'pool/cancel') this.cancel(from, message);
     else if (message.kind === 'pool/health-check' && this.state === 'ready') this.check(from);
     else if (message.kind === 'pool/health-check' && message.isHeartbeat && this.state === 'draining')
       this.environment.send(from, DRAINING, ENVELOPE_BYTES);
@@ -289,9 +310,8 @@ export class PoolServer implements Process {
   private arrive(from: ProcessId, request: PoolRequest): void {
     const { server } = this;
     const { spec, books, jobs, simulatedClock } = this.parts;
-    const busy = this.inProgress >= spec.concurrency;
     const isAccepting = this.state === 'ready' || this.batches?.has(from, request.slot) === true;
-    if (!isAccepting || (busy && this.sheds(request))) {
+    if (!isAccepting || (this.admission !== undefined && !this.admission.admits(request))) {
       books.refused(server, request);
       const { call, slot, attempt } = request;
       this.answer(from, call, slot, attempt, isAccepting ? 'overload' : 'not-ready');
@@ -300,6 +320,7 @@ export class PoolServer implements Process {
     if (this.rateLimit?.take(simulatedClock.now) === false) {
       books.refused(server, request);
       this.answer(from, request.call, request.slot, request.attempt, 'overload', RATE_LIMITED);
+      this.admission?.ended?.('cancelled', 0, 0);
       this.reportIfDrained();
       return;
     }
@@ -310,17 +331,29 @@ export class PoolServer implements Process {
     this.batches?.arrived(from, request, now);
     this.calls?.arrived?.(job, request);
     this.latencies?.arrived(job, this.inProgress + this.queue.length, now);
-    if (!busy) {
-      this.serve(job, now);
-      return;
-    }
-    const leaving = this.queue.push(job);
-    if (leaving !== job) this.cancels?.add(job);
-    if (leaving !== NO_JOB) this.turnAway(leaving, leaving === job ? 'refused' : 'dropped');
+    this.present?.add(job);
+    if (this.inProgress < spec.concurrency) this.serve(job, now);
+    else if (!this.preempts(job, now)) this.enqueue(job, 'refused');
   }
 
-  private sheds({ priority }: PoolRequest): boolean {
-    return this.shedding.sheds(priority, this.queue);
+  /** Gives the job the slot of another, if the discipline wants that. */
+  private preempts(job: ServerJob, now: Micros): boolean {
+    const interrupted = this.preemption?.interruptFor(job, this.queue) ?? NO_JOB;
+    if (interrupted === NO_JOB) return false;
+    const { jobs, books, simulatedClock } = this.parts;
+    this.inProgress--;
+    jobs.suspend(interrupted, simulatedClock.now);
+    books.preempted(this.server);
+    this.serve(job, now);
+    this.enqueue(interrupted, 'dropped');
+    return true;
+  }
+
+  /** `ifFull`: the job's outcome if the queue does not take it. */
+  private enqueue(job: ServerJob, ifFull: 'refused' | 'dropped'): void {
+    const leaving = this.queue.push(job);
+    if (leaving !== job) this.cancels?.add(job);
+    if (leaving !== NO_JOB) this.turnAway(leaving, leaving === job ? ifFull : 'dropped');
   }
 
   /** It has left the queue and is not served. */
@@ -334,7 +367,7 @@ export class PoolServer implements Process {
     this.inProgress++;
     parts.jobs.start(job, now, parts.simulatedClock.now);
     parts.books.started(this.server);
-    const work = this.workOf(job, now);
+    const work = this.preemption?.started(job) ? parts.jobs.work(job) : this.workOf(job, now);
     if (this.processor === undefined) parts.compute(this.environment.self, work, job);
     else this.processor.add(job, work);
   }
@@ -369,28 +402,67 @@ export class PoolServer implements Process {
     const { jobs } = this.parts;
     const now = this.environment.now();
     this.inProgress--;
-    this.shedding.served(now - jobs.startedAt(job));
     this.answerJob(job, failure === undefined ? 'ok' : 'failed', failure);
     if (failure !== undefined) this.leave(job, 'failed', false);
     else this.leave(job, 'ok', jobs.timeLeft(job, now) <= 0);
+    this.slotFreed(now);
+  }
+
+  private slotFreed(now: Micros): void {
     this.serveNext(now);
     if (this.inProgress > 0) return;
     if (this.state === 'draining') this.reportIfDrained();
     else this.reportIdle();
   }
 
-  private leave(job: ServerJob, outcome: Exclude<AttemptObservation['outcome'], 'lost'>, late: boolean): void {
+  /** The job was admitted, and has ended. */
+  private leave(job: ServerJob, outcome: Outcome, late: boolean): void {
+    if (this.admission?.ended !== undefined) {
+      const { jobs } = this.parts;
+      const now = this.environment.now();
+      const inProgress = jobs.waits(job) ? jobs.served(job) : now - jobs.startedAt(job);
+      const isDropped = outcome === 'refused' || outcome === 'expired';
+      this.admission.ended(isDropped ? 'dropped' : outcome, now - jobs.arrivedAt(job), inProgress);
+    }
+    this.present?.remove(job);
+    this.preemption?.left(job);
+    this.release(job, outcome, late);
+  }
+
+  private release(job: ServerJob, outcome: Outcome, late: boolean): void {
     if (this.cancels !== undefined && this.parts.jobs.waits(job)) this.cancels.remove(job);
     this.parts.books.ended(this.server, job, outcome, late);
     this.latencies?.left(job, outcome === 'ok' || outcome === 'failed', this.environment.now());
     this.parts.jobs.giveBack(job);
   }
 
-  private cancel(from: ProcessId, call: number, attempt: number): void {
-    this.cancels ??= new CancelIndex(this.parts.jobs, this.server);
-    const job = this.cancels.find(from, call, attempt);
+  private cancel(from: ProcessId, { call, attempt, inService }: PoolCancel): void {
+    const { jobs } = this.parts;
+    if (inService) this.present ??= new CancelIndex(jobs, jobs.at(this.server));
+    else
+      this.cancels ??= new CancelIndex(
+        jobs,
+        jobs.at(this.server).filter((each) => jobs.waits(each)),
+      );
+    const job = (inService ? this.present : this.cancels)?.find(from, call, attempt) ?? NO_JOB;
     if (job === NO_JOB) return;
-    this.queue.remove(job);
-    this.leave(job, 'cancelled', false);
+    if (jobs.waits(job)) {
+      this.queue.remove(job);
+      this.leave(job, 'cancelled', false);
+    } else if (this.interrupt(job)) {
+      this.inProgress--;
+      this.leave(job, 'cancelled', false);
+      this.slotFreed(this.environment.now());
+    }
+  }
+
+  /** Ends the CPU work or the wait of a job in progress. Returns false if it is making its calls, which run to their end. */
+  private interrupt(job: ServerJob): boolean {
+    const { cpu } = this.parts;
+    const { self } = this.environment;
+    if (this.waits?.cancel(job) || this.processor?.remove(job)) return true;
+    if (workLeft(cpu, self, job) === undefined) return false;
+    cpu.cancelCompute(self, job);
+    return true;
   }
 }

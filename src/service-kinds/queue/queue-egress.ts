@@ -3,6 +3,7 @@
 import type { StoreOperation } from '../../algorithms/client-library/client-library.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
+import { policyMetersOf } from '../../engine/measure/policy-metrics.ts';
 import type { CallerSite, Egress } from '../../engine/service-runtime/egress.ts';
 import type { InstallContext } from '../../engine/service-runtime/service-kind.ts';
 import { createStoreCaller, type StoreCaller } from '../replicated-store/store-caller.ts';
@@ -39,7 +40,17 @@ export function createQueueEgress(
       const { timeout, attemptTimeout, retry } = call;
       const { processes: replicas, createClient } = queue.log;
       const first = index % replicas.length;
-      const plan = { replicas, first, timeout, attemptTimeout, retry, valueBytes: queue.spec.messageSize, random };
+      const recorder = policyMetersOf(kernel).recorderOf(service);
+      const plan = {
+        replicas,
+        first,
+        timeout,
+        attemptTimeout,
+        retry,
+        valueBytes: queue.spec.messageSize,
+        random,
+        recorder,
+      };
       evidence = new StoreEvidence({ service: call.target, caller: node, replicas, cluster, kernel });
       caller = createStoreCaller(createClient, environment, plan, evidence.attemptLost);
       return caller.client;

@@ -19,6 +19,7 @@ import type { World } from '../../engine/cluster/cluster.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
 import type { NodeId, OperationObservation } from '../../engine/kernel/observation.ts';
 import type { Trace } from '../../engine/kernel/trace.ts';
+import { policyMetersOf } from '../../engine/measure/policy-metrics.ts';
 import type { CalledService, Client, WaitingOperation } from '../../engine/service-runtime/client.ts';
 import type { BaseSpec, Service } from '../../engine/service-runtime/service.ts';
 import type { Callable } from '../../engine/service-runtime/service-kind.ts';
@@ -93,7 +94,17 @@ function installMachine(
         const { timeout, attemptTimeout, retry, valueBytes } = spec;
         const random = randomStream(seed, `retry/${name.replace('@', '/')}`);
         const first = index % service.processes.length;
-        const plan = { replicas: service.processes, first, timeout, attemptTimeout, retry, valueBytes, random };
+        const recorder = policyMetersOf(kernel).recorderOf(client);
+        const plan = {
+          replicas: service.processes,
+          first,
+          timeout,
+          attemptTimeout,
+          retry,
+          valueBytes,
+          random,
+          recorder,
+        };
         caller.living = service.createClient(environment, plan, {
           invoked: observer.invoked,
           attemptLost: evidence.attemptLost,

@@ -12,6 +12,7 @@ import type { Cluster } from '../../engine/cluster/cluster.ts';
 import type { ServerWriteObservation } from '../../engine/kernel/observation.ts';
 import type { CallFailure } from '../../engine/kernel/observations/call-failure.ts';
 import type { Trace } from '../../engine/kernel/trace.ts';
+import { policyMetersOf } from '../../engine/measure/policy-metrics.ts';
 import { hasRoute } from '../../engine/service-runtime/calls/store-routes.ts';
 import type { CallerSite, Egress } from '../../engine/service-runtime/egress.ts';
 import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
@@ -74,7 +75,8 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
     create(environment) {
       const { processes: replicas, createClient } = store();
       const first = index % replicas.length;
-      const calls = { replicas, first, timeout, attemptTimeout, retry, valueBytes: VALUE_BYTES, random };
+      const recorder = policyMetersOf(kernel).recorderOf(service);
+      const calls = { replicas, first, timeout, attemptTimeout, retry, valueBytes: VALUE_BYTES, random, recorder };
       evidence = new StoreEvidence({ service: call.target, caller: node, replicas, cluster, kernel });
       const create = (more?: Partial<ClientPlan>): StoreCaller =>
         createStoreCaller(createClient, environment, more ? { ...calls, ...more } : calls, evidence.attemptLost);

@@ -2,16 +2,21 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   createHedgeBudget,
-  createRetryBudget,
-  deposit,
   earnHedge,
   HEDGE_BURST,
   spendHedge,
-  withdraw,
-} from '../../../src/algorithms/retry/budgets.ts';
+} from '../../../src/algorithms/hedging/parts/hedge-budget.ts';
 import { fullJitter, type RetrySpec } from '../../../src/algorithms/retry/call-policy.ts';
+import { createRetrier } from '../../../src/algorithms/retry/next-attempt.ts';
+import type { Retrier } from '../../../src/algorithms/retry/retry-policy.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { SECOND } from '../../../src/core/time.ts';
+
+const createRetryBudget = (budget: RetrySpec['budget']): Retrier =>
+  createRetrier({ attempts: 2, backoff: { min: 0, max: 0 }, budget }, { now: () => 0, random: () => 0 });
+const deposit = (retrier: Retrier, now: number): void => retrier.called?.(now);
+const withdraw = (retrier: Retrier, now: number): boolean =>
+  retrier.retry({ number: 1, condition: 'error', timedOut: false, now, deadline: Infinity }, 0) !== undefined;
 
 describe('retry budget', () => {
   /** Retries that it allows at one instant to callers that send `requests` and try each of them again. */

@@ -5,6 +5,10 @@ import { describe, expect, it } from 'vitest';
 import type { Mapping } from '../../../bench/combinations/generate/draw.ts';
 import { experiments } from '../../../bench/combinations/generate/experiments.ts';
 import { writeScenario } from '../../../bench/combinations/write-scenario.ts';
+import { admissionPolicies } from '../../../src/algorithms/admission/registry.ts';
+import { hedgePolicies } from '../../../src/algorithms/hedging/registry.ts';
+import { queueingDisciplines } from '../../../src/algorithms/queueing/registry.ts';
+import { retryPolicies } from '../../../src/algorithms/retry/registry.ts';
 import { platforms } from '../../../src/engine/service-runtime/control-plane/platforms.ts';
 import { serviceKinds } from '../../../src/engine/service-runtime/registry.ts';
 import { repairActions } from '../../../src/engine/service-runtime/repair/actions.ts';
@@ -60,7 +64,8 @@ describe('the generator of whole scenarios', () => {
 
   it('draws every algorithm, fault, arrival process, platform, product and repair action', () => {
     const words = new Set(sample.flatMap((experiment) => writeScenario(experiment).text.split(/[^\w-]+/)));
-    const registries = [...Object.values(builtInVocabulary), platforms, products, repairActions];
+    const policies = [queueingDisciplines, admissionPolicies, retryPolicies, hedgePolicies];
+    const registries = [...Object.values(builtInVocabulary), ...policies, platforms, products, repairActions];
     const names = [...registries.flatMap((registry) => [...registry.keys()]), ...ARRIVAL_KINDS.map(({ name }) => name)];
     expect(names.filter((name) => !words.has(name))).toEqual([]);
   });

@@ -5,6 +5,7 @@
 
 import { beforeAll, describe, expect, it } from 'vitest';
 import { raidRebuild } from '../../../examples/plugins/raid-rebuild.ts';
+import { adaptiveLimit } from '../../../src/algorithms/admission/adaptive-limit.ts';
 import { type AlertingRule, WHOLE_SERVICE } from '../../../src/algorithms/alerting/alerting.ts';
 import { horizontal } from '../../../src/algorithms/autoscaling/horizontal/horizontal.ts';
 import { leastConnections } from '../../../src/algorithms/balancing/least-connections.ts';
@@ -15,8 +16,11 @@ import { sessionClient } from '../../../src/algorithms/client-library/session-cl
 import { raft } from '../../../src/algorithms/consensus/raft/raft.ts';
 import { swim } from '../../../src/algorithms/detection/swim/swim.ts';
 import { clientGo } from '../../../src/algorithms/election/client-go.ts';
+import { afterDelay } from '../../../src/algorithms/hedging/after-delay.ts';
+import { srpt } from '../../../src/algorithms/queueing/srpt.ts';
 import { byCount } from '../../../src/algorithms/range-placement/by-count.ts';
 import { primaryBackup } from '../../../src/algorithms/replication/primary-backup/primary-backup.ts';
+import { tokenBucket } from '../../../src/algorithms/retry/token-bucket.ts';
 import { bestFit } from '../../../src/algorithms/scheduling/best-fit.ts';
 import { keyValue } from '../../../src/algorithms/state-machine/key-value.ts';
 import { allTopics } from '../../../src/cli/list-topics.ts';
@@ -91,6 +95,10 @@ const OWN: Kinds = {
   registerBlockPlacement: { ...copysets, name: 'own-blocks' },
   registerBlockRepair: { ...oldestFirst, name: 'own-block-repair' },
   registerCachePolicy: { ...sieve, name: 'own-cache-policy' },
+  registerQueueing: { ...srpt, name: 'own-discipline' },
+  registerAdmission: { ...adaptiveLimit, name: 'own-admission' },
+  registerRetryPolicy: { ...tokenBucket, name: 'own-retries' },
+  registerHedgePolicy: { ...afterDelay, name: 'own-hedges' },
   registerAlertingRule: fewerServers,
   registerRepairAction: { ...restart, name: 'own-action' },
   registerProduct: {
@@ -124,7 +132,7 @@ services:
   copies: {kind: replicated-store, nodes: [n1, n2, n3], replication: own-scheme}
   ranges: {kind: sharded-store, nodes: [n4, n5, n6], placement: own-placement}
   web:
-    {kind: pool, product: own-product, nodes: [n4, n5], serviceTime: 1ms, balancer: own-balancer, autoscaler: own-autoscaler, scaling: {min: 1, max: 2}}
+    {kind: pool, product: own-product, nodes: [n4, n5], serviceTime: 1ms, balancer: own-balancer, queue: own-discipline, admission: own-admission, autoscaler: own-autoscaler, scaling: {min: 1, max: 2}}
   grid: {kind: batch, nodes: [n6], scheduler: own-scheduler, memory: 1GiB}
   workers: {kind: worker-group, nodes: [n6], store: store, election: own-election}
   members: {kind: membership, detector: own-detector}
@@ -132,7 +140,7 @@ services:
   files: {kind: file-system, blocks: 100, placement: own-blocks, repair: {order: own-block-repair}}
 clients:
   probes: {kind: probe, target: store, every: 1s, timeout: 1s}
-  users: {target: web, arrivals: {poisson: 1/s}}
+  users: {target: web, arrivals: {poisson: 1/s}, retry: {policy: own-retries}, hedge: {policy: own-hedges}}
 jobs:
   small: {target: grid, arrivals: {poisson: 1/s}, tasks: 1, runtime: 1s, memory: 1MiB}
 faults:

@@ -4,11 +4,11 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { queueingDisciplines } from '../../../src/algorithms/queueing/registry.ts';
 import { constantSpec } from '../../../src/core/distributions/distribution.ts';
 import { MILLISECOND, SECOND } from '../../../src/core/time.ts';
 import type { ClientSpec } from '../../../src/engine/workload/client.ts';
 import type { PoolSpec } from '../../../src/service-kinds/pool/pool.ts';
-import { DISCIPLINES, type DisciplineName } from '../../../src/service-kinds/pool/queues/disciplines.ts';
 import type { ReleaseSpec } from '../../../src/service-kinds/pool/releases/release.ts';
 import { openClient, type PoolScenario, poolScenario, poolSpec, routing, watched } from './pool-world.ts';
 
@@ -37,7 +37,7 @@ const RELEASES: Readonly<Record<string, ReleaseSpec>> = {
 };
 
 const chaos = fc.record({
-  discipline: fc.constantFrom(...(Object.keys(DISCIPLINES) as DisciplineName[])),
+  discipline: fc.constantFrom(...queueingDisciplines.keys()),
   limit: fc.constantFrom(0, 1, 5, 50),
   concurrency: fc.integer({ min: 1, max: 6 }),
   cores: fc.integer({ min: 1, max: 3 }),
@@ -46,6 +46,7 @@ const chaos = fc.record({
   shed: fc.boolean(),
   dropExpired: fc.boolean(),
   hedge: fc.boolean(),
+  cancel: fc.constantFrom(undefined, 'never' as const, 'in-service' as const),
   timeout: fc.constantFrom(30, 200, 2000),
   calls: fc.boolean(),
   transport: fc.constantFrom('stream', 'datagram' as const),
@@ -65,13 +66,19 @@ function chaotic(c: Chaos): PoolScenario {
     timeout: c.timeout * MILLISECOND,
     attemptTimeout: (c.timeout / 2) * MILLISECOND,
     retry: retries,
-    hedge: c.hedge ? { after: { time: 15 * MILLISECOND }, budget: 0.5 } : undefined,
+    hedge: c.hedge ? { after: { time: 15 * MILLISECOND }, budget: 0.5, cancel: c.cancel } : undefined,
   };
   const web = poolSpec(4, {
     initial: 3,
     concurrency: c.concurrency,
     transport: c.transport,
-    queue: { discipline: c.discipline, limit: c.limit, target: 5 * MILLISECOND, interval: 50 * MILLISECOND },
+    queue: {
+      discipline: c.discipline,
+      options: { preemptive: true },
+      limit: c.limit,
+      target: 5 * MILLISECOND,
+      interval: 50 * MILLISECOND,
+    },
     shedding: c.shed ? { expectedWait: 40 * MILLISECOND, exempt: 2 } : undefined,
     dropExpired: c.dropExpired,
     startUp: { readiness: constantSpec(100 * MILLISECOND), length: SECOND, slowdown: 1 },

@@ -1,14 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { queueingDisciplines } from '../../../src/algorithms/queueing/registry.ts';
 import { MILLISECOND } from '../../../src/core/time.ts';
 import type { PoolRequest } from '../../../src/service-kinds/pool/pool-messages.ts';
-import { DISCIPLINES, type DisciplineName } from '../../../src/service-kinds/pool/queues/disciplines.ts';
 import { NO_JOB, type ServerJob, ServerJobs } from '../../../src/service-kinds/pool/server-job.ts';
+import { createQueue } from '../../../src/service-kinds/pool/server-policies.ts';
 
 const jobs = new ServerJobs();
 
-const queueOf = (discipline: DisciplineName, limit = 100, drop: (job: ServerJob) => void = () => {}) =>
-  DISCIPLINES[discipline].create(jobs, { limit, target: 5 * MILLISECOND, interval: 100 * MILLISECOND }, drop);
+const queueOf = (discipline: string, limit = 100, drop: (job: ServerJob) => void = () => {}) =>
+  createQueue(
+    { discipline, limit, target: 5 * MILLISECOND, interval: 100 * MILLISECOND },
+    { now: () => 0, random: () => 0 },
+    jobs,
+    drop,
+  );
 
 function jobOf(number: number, priority = 0, arrivedAt = 0): ServerJob {
   const request: PoolRequest = {
@@ -26,7 +32,7 @@ function jobOf(number: number, priority = 0, arrivedAt = 0): ServerJob {
 }
 
 /** Queues jobs of these priorities, numbered from 0; says who had to go, and in which order the others are served. */
-function play(discipline: DisciplineName, limit: number, priorities: readonly number[]) {
+function play(discipline: string, limit: number, priorities: readonly number[]) {
   const queue = queueOf(discipline, limit);
   const refused = priorities
     .map((priority, number) => queue.push(jobOf(number, priority)))
@@ -46,13 +52,13 @@ describe('a queue', () => {
   });
 
   it('takes no request where no request may wait', () => {
-    for (const discipline of Object.keys(DISCIPLINES) as DisciplineName[]) {
+    for (const discipline of queueingDisciplines.keys()) {
       expect(play(discipline, 0, [0, 3])).toEqual({ refused: [0, 1], served: [] });
     }
   });
 
   it('says how many are ahead of a newcomer', () => {
-    const ahead = (discipline: DisciplineName, priority: number): number => {
+    const ahead = (discipline: string, priority: number): number => {
       const queue = queueOf(discipline);
       [0, 2, 1, 2].forEach((of, number) => void queue.push(jobOf(number, of)));
       return queue.ahead(priority);
@@ -69,7 +75,7 @@ describe('a queue', () => {
       fc.record({ do: fc.constant('shift' as const), priority: fc.constant(0) }),
       fc.record({ do: fc.constant('remove' as const), priority: fc.nat(30) }),
     );
-    const discipline = fc.constantFrom(...(Object.keys(DISCIPLINES) as DisciplineName[]));
+    const discipline = fc.constantFrom(...queueingDisciplines.keys());
     const property = fc.property(discipline, fc.nat(6), fc.array(step, { maxLength: 60 }), (of, limit, steps) => {
       const dropped: ServerJob[] = [];
       const queue = queueOf(of, limit, (job) => void dropped.push(job));

@@ -1,7 +1,7 @@
 /** What a service allows its callers, over all of its instances. */
 
+import type { RateLimitSpec } from '../../../algorithms/admission/rate-limiter.ts';
 import type { CallPolicy, CircuitBreakerSpec } from '../../../algorithms/retry/call-policy.ts';
-import type { RateLimitSpec } from '../../../algorithms/retry/token-bucket.ts';
 import { toSeconds } from '../../../core/time.ts';
 import { plannedChanges } from '../planned-changes.ts';
 import { consumersOf, dependenciesOf, kindOf, nodesOf } from '../registry.ts';

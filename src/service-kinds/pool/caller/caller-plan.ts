@@ -1,5 +1,6 @@
 /** What one caller of a pool is made from. */
 
+import type { PolicyRecorder } from '../../../algorithms/request-policy.ts';
 import type { CallPolicy, ConnectionAttempt } from '../../../algorithms/retry/call-policy.ts';
 import type { RandomStream } from '../../../core/random/random-stream.ts';
 import type { RoutingObservation } from '../../../engine/kernel/observation.ts';
@@ -20,9 +21,12 @@ export interface CallerPlan {
   reachable(server: number): boolean;
   /** Stands for the handshake of TCP, which the network does not model. */
   connect(server: number): ConnectionAttempt;
+  /** For the metrics of its retry and hedging policies. Absent: they are discarded. */
+  readonly recorder?: PolicyRecorder;
   readonly random: {
     /** For the balancing algorithm alone. */
     readonly balancer: RandomStream;
+    /** Also for the retry and hedging policies. */
     readonly backoff: RandomStream;
     /** When in their period polls and health checks fall. Two draws at the start, and then the ages of persistent connections. */
     readonly phase: RandomStream;

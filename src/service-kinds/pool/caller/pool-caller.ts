@@ -5,19 +5,21 @@
  * A call is a series of *attempts*. An attempt is a request to the server that the balancer picks, and possibly a
  * hedge: a second request, to another server, when the first takes long. The first good answer ends the call, and the
  * other request is cancelled. An attempt fails when all of its requests have failed, or when its time is over; then
- * comes the next, after a back-off, while attempts, retry budget and deadline allow. A call has at most one hedge, on top
+ * comes the next, after a back-off, while attempts, retry policy and deadline allow. A call has at most one hedge, on top
  * of the attempts that the policy allows. Answers to what was given up are ignored.
  *
- * This file has that control flow. `server-choice.ts` picks the servers, `request-sender.ts` sends the requests, `hedging.ts`
+ * This file has that control flow. `server-choice.ts` picks the servers, `request-sender.ts` sends the requests, a hedger
  * times the hedges, and `caller-breaker.ts` decides whether anything is sent at all.
  */
 
 import type { BalancedRequest } from '../../../algorithms/balancing/balancer.ts';
 import type { Environment, Message, Process, ProcessId, TimerId } from '../../../algorithms/environment.ts';
+import { createHedger } from '../../../algorithms/hedging/create-hedger.ts';
+import type { Hedger } from '../../../algorithms/hedging/hedge-policy.ts';
 import { firstId } from '../../../algorithms/incarnation.ts';
-import { createRetryBudget, deposit, type RetryBudget } from '../../../algorithms/retry/budgets.ts';
 import type { CallPolicy, RetryCondition } from '../../../algorithms/retry/call-policy.ts';
-import { nextAttempt } from '../../../algorithms/retry/next-attempt.ts';
+import { createRetrier, nextAttempt } from '../../../algorithms/retry/next-attempt.ts';
+import type { Retrier } from '../../../algorithms/retry/retry-policy.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { CallFailure } from '../../../engine/kernel/observations/call-failure.ts';
 import type { PoolMessage, PoolResponse, ServerFailure } from '../pool-messages.ts';
@@ -26,7 +28,6 @@ import { BalancerInstance } from './balancer-instance.ts';
 import { CallerBreaker } from './caller-breaker.ts';
 import type { CallerObserver, CallerPlan } from './caller-plan.ts';
 import { FailedAttempts } from './failed-attempts.ts';
-import { Hedging } from './hedging.ts';
 import {
   ATTEMPTING,
   type Attempt,
@@ -62,8 +63,8 @@ export class PoolCaller implements Process {
   private readonly servers: ServerChoice;
   private readonly requests: RequestSender;
   private readonly breaker: CallerBreaker | undefined;
-  private readonly hedging: Hedging | undefined;
-  private readonly retryBudget: RetryBudget;
+  private readonly hedging: Hedger | undefined;
+  private readonly retrier: Retrier;
   readonly flights: InFlightCalls;
   /** The id of the last call; it wraps around at 32 bits. */
   private calls: number;
@@ -84,8 +85,9 @@ export class PoolCaller implements Process {
       this.disconnected(plan.pool.processes[server]),
     );
     this.breaker = circuitBreaker && new CallerBreaker(circuitBreaker, observer);
-    this.hedging = hedge && new Hedging(hedge);
-    this.retryBudget = createRetryBudget(retry.budget);
+    const site = { now: () => environment.now(), random: plan.random.backoff, recorder: plan.recorder };
+    this.hedging = hedge && createHedger(hedge, site);
+    this.retrier = createRetrier(retry, site);
     this.servers = new ServerChoice(environment, plan, this.instance, this.flights);
     this.requests = new RequestSender(environment, plan, this.instance, this.flights, this.breaker);
     this.failures = new FailedAttempts(plan.pool, this.flights, environment.self);
@@ -102,8 +104,8 @@ export class PoolCaller implements Process {
     calledAt[flight] = this.pool.called();
     const delay = request.exchange?.delay ?? 0;
     deadline[flight] = now + delay + Math.min(request.timeout, policy.timeout);
-    if (policy.retry.attempts > 1) deposit(this.retryBudget, now);
-    this.hedging?.called();
+    if (policy.retry.attempts > 1) this.retrier.called?.(now);
+    this.hedging?.called?.();
     if (delay > 0) {
       this.backOff(flight, delay);
       return flight;
@@ -177,7 +179,7 @@ export class PoolCaller implements Process {
     const tries = ++fields.tries[flight];
     if (tries > 1) this.observer.event('retry');
     fields.expiresAt[flight] = this.requests.endOfAttempt(flight, now);
-    if (hedging !== undefined && this.mayHedge(flight)) fields.hedgeAt[flight] = now + hedging.delay;
+    if (hedging !== undefined && this.mayHedge(flight)) fields.hedgeAt[flight] = now + hedging.delay();
     this.requests.transmit(flight, flight, server, now);
     this.arm(flight, now);
     return undefined;
@@ -202,7 +204,7 @@ export class PoolCaller implements Process {
     const allowed = breaker === undefined || breaker.admitsHedge();
     const server = allowed ? this.instance.choose(flights.requestOf(flight), flights.fields.server[flight], now) : -1;
     flights.fields.number[hedgeOf(flight)] = 0;
-    if (server >= 0 && hedging?.spend()) {
+    if (server >= 0 && hedging?.allows()) {
       this.observer.event('hedge');
       this.requests.transmit(flight, hedgeOf(flight), server, now);
     }
@@ -226,9 +228,10 @@ export class PoolCaller implements Process {
   private succeed(flight: CallHandle, answered: Attempt, now: Micros): void {
     const { fields } = this.flights;
     const { hedging } = this;
-    if (hedging !== undefined && this.requests.isInFlight(flight)) hedging.observe(now - fields.sentAt[flight]);
+    if (hedging !== undefined && this.requests.isInFlight(flight)) hedging.observed?.(now - fields.sentAt[flight]);
     this.requests.end(answered, 'ok', now);
     if (hedging !== undefined) this.requests.cancel(flight, answered === flight ? hedgeOf(flight) : flight, now);
+    this.retrier.succeeded?.(fields.tries[flight]);
     this.pool.answered(fields.calledAt[flight]);
     this.finish(flight, 'ok');
   }
@@ -246,7 +249,7 @@ export class PoolCaller implements Process {
   private expire(flight: CallHandle, now: Micros): void {
     const { sentAt, lost } = this.flights.fields;
     const first = this.requests.isInFlight(flight);
-    if (first) this.hedging?.observe(now - sentAt[flight]);
+    if (first) this.hedging?.observed?.(now - sentAt[flight]);
     lost[flight] = 1;
     if (this.requests.isInFlight(hedgeOf(flight))) this.fail(flight, hedgeOf(flight), 'timeout', now);
     if (first) this.fail(flight, flight, 'timeout', now);
@@ -257,7 +260,7 @@ export class PoolCaller implements Process {
     const { tries, deadline } = this.flights.fields;
     const timedOut = failure === 'timeout';
     const ended = { number: tries[flight], condition, timedOut, now, deadline: deadline[flight] };
-    const next = nextAttempt(this.policy.retry, this.retryBudget, this.random.backoff, ended);
+    const next = nextAttempt(this.policy.retry, this.retrier, this.random.backoff, ended);
     if (typeof next === 'number') this.backOff(flight, next);
     else this.finish(flight, next === 'retry-budget' && !timedOut ? next : failure);
   }

@@ -120,8 +120,10 @@ export class RequestSender {
   cancel(flight: CallHandle, other: Attempt, now: Micros): void {
     if (!this.isInFlight(other)) return;
     const { call, number, server } = this.flights.fields;
-    const message: PoolMessage = { kind: 'pool/cancel', call: call[flight], attempt: number[other] };
-    this.environment.send(this.pool.processes[server[other]], message, ENVELOPE_BYTES);
+    const when = this.policy.hedge?.cancel;
+    const inService = when === 'in-service';
+    const message: PoolMessage = { kind: 'pool/cancel', call: call[flight], attempt: number[other], inService };
+    if (when !== 'never') this.environment.send(this.pool.processes[server[other]], message, ENVELOPE_BYTES);
     this.end(other, 'cancelled', now);
   }
 

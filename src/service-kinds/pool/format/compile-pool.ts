@@ -14,7 +14,7 @@ import { compileLimits } from '../../../scenario/format/service-limits.ts';
 import { highestPrice } from '../../../scenario/machine-price.ts';
 import { compileCache } from '../../cache/format/compile-cache.ts';
 import type { PoolSpec, RoutingSpec } from '../pool.ts';
-import { defaultConcurrency } from '../queues/disciplines.ts';
+import { defaultConcurrency } from '../server-policies.ts';
 import { checkReleases, compileRelease } from './compile-release.ts';
 import { compileScaling } from './compile-scaling.ts';
 import { compileConsumes } from './consumes.ts';
@@ -94,6 +94,7 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
     concurrency: draft.concurrency ?? defaultConcurrency(draft.queue.discipline, mostCores(nodes, places)),
     queue: draft.queue,
     ...(shedding === undefined ? {} : { shedding }),
+    ...(draft.admission === undefined ? {} : { admission: draft.admission }),
     dropExpired: draft.dropExpired,
     ...(draft.propagateDeadline === false && { propagateDeadline: false }),
     startUp: draft.startUp,

@@ -1,17 +1,24 @@
 /** Settings of pools that have no effect. */
 
+import { admissionNamed } from '../../../algorithms/admission/registry.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
+import { disciplineNamed } from '../../../algorithms/queueing/registry.ts';
 import type { Ineffective } from '../../../scenario/compile/ineffective-settings.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { idleInCache } from '../../cache/format/compile-cache.ts';
 import type { PoolSpec } from '../pool.ts';
 import { isPool } from '../pool.ts';
-import { DISCIPLINES } from '../queues/disciplines.ts';
+import { admissionChoices } from '../server-policies.ts';
+import { serviceTimeOf } from '../service-time.ts';
 
 /** Why a setting has no effect, and what would give it one. */
 const REASONS = {
   codelOnly: ['only the codel discipline uses it', 'discipline: codel'],
   onePriority: ['all requests have the same priority', 'priorities: {0: 90%, 1: 10%} at a client'],
+  oneSize: [
+    'all requests need the same CPU time, and the discipline does not see waitTime',
+    'a serviceTime such as {exponential: 10ms}',
+  ],
   prioritiesUnread: ['no pool uses priorities', 'queue: priority, or shedding with exempt, at a pool'],
   slowForNoTime: ['the slow start has a length of zero', 'length: how long, such as 30s'],
   notSlower: ['the slow start has no slowdown', 'slowdown: how much, such as 2'],
@@ -26,9 +33,9 @@ const REASONS = {
   firstCall: ['there is no call before it', 'parallel at the second call'],
 } as const;
 
-const looksAtPriorities = ({ queue, shedding }: PoolSpec): boolean =>
-  DISCIPLINES[queue.discipline].byPriority === true ||
-  (shedding !== undefined && shedding.exempt !== Number.POSITIVE_INFINITY);
+const looksAtPriorities = (pool: PoolSpec): boolean =>
+  disciplineNamed(pool.queue.discipline).byPriority === true ||
+  admissionChoices(pool).some(({ name, options }) => admissionNamed(name).readsPriorities?.(options) ?? true);
 
 const decidesOnNumber = (algorithm: string): boolean => autoscalingAlgorithms.get(algorithm)?.decides === undefined;
 
@@ -36,7 +43,9 @@ const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffec
   const { queue, startUp, routing, scaling, releases, calls } = pool;
   const at = (...path: readonly (string | number)[]) => ['services', pool.name, ...path];
   const idle: Ineffective[] = [];
-  const { byWait, byPriority } = DISCIPLINES[queue.discipline];
+  const { byWait, byPriority, bySize } = disciplineNamed(queue.discipline);
+  if (bySize && pool.endpoints === undefined && serviceTimeOf(pool).standardDeviation === 0)
+    idle.push({ path: at('queue'), why: REASONS.oneSize });
   if (!byWait) {
     idle.push(
       { path: at('queue', 'target'), why: REASONS.codelOnly },

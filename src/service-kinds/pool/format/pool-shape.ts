@@ -1,23 +1,15 @@
 /** A `services.<name>` of kind pool: servers that queue and serve requests, and how callers reach them. */
 
+import { admissionPolicies } from '../../../algorithms/admission/registry.ts';
 import { DAY } from '../../../core/time.ts';
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { either, optionalPart, orNone } from '../../../scenario/decode/alternatives.ts';
 import { forNodes, listOfParts, mapOf } from '../../../scenario/decode/collections.ts';
 import { duration, quantity, share, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
-import type { KeyValues } from '../../../scenario/decode/record.ts';
-import {
-  decodeDefault,
-  longRecord,
-  optional,
-  printRecord,
-  record,
-  required,
-  withDefault,
-} from '../../../scenario/decode/record.ts';
+import { longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
-import { attempted, type Decoded, expectScalar, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
+import { attempted, type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { circuitBreakerShape } from '../../../scenario/format/call-policy-shape.ts';
 import { callsField } from '../../../scenario/format/call-shape.ts';
@@ -29,62 +21,12 @@ import { messages } from '../../../scenario/messages.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { entryOf } from '../../../scenario/yaml/tree.ts';
 import { type CacheDraft, localCacheShape } from '../../cache/format/cache-fields.ts';
-import type { QueueSpec } from '../pool.ts';
-import { DISCIPLINES, type DisciplineName } from '../queues/disciplines.ts';
 import { callsOfEndpoints, endpointsShape } from './endpoints.ts';
 import { operationsShape } from './operations.ts';
+import { queueShape } from './queue-shape.ts';
 import { releaseShape } from './release-shape.ts';
 import { balancersShape, edgeShape, outlierEjectionShape, slowStartShape } from './routing-shapes.ts';
 import { scalingShape } from './scaling-shape.ts';
-
-const NAMES = Object.keys(DISCIPLINES) as DisciplineName[];
-
-const discipline = choice('discipline', NAMES);
-const limit = quantity('integer', { min: 0, max: 1e9 });
-
-const full: Shape<QueueSpec> = record('a queue such as {discipline: codel, limit: 100}', {
-  discipline: withDefault(discipline, DEFAULTS.queue, `the queueing discipline: ${NAMES.join(', ')}`),
-  limit: withDefault(
-    limit,
-    DEFAULTS.poolQueueLimit,
-    'the maximum number of queued requests; when the queue is full, a new request is rejected. With lifo the oldest request is dropped instead, and with priority the one of the lowest priority',
-  ),
-  target: withDefault(
-    quantity('duration', { min: 1 }),
-    DEFAULTS.codelTarget,
-    'with the discipline codel: the acceptable queueing delay',
-  ),
-  interval: withDefault(
-    quantity('duration', { min: 1 }),
-    DEFAULTS.codelInterval,
-    'with the discipline codel: requests are dropped from the head of the queue once the delay has been above the target for this long',
-  ),
-});
-
-const standard = decodeDefault(full, '{}');
-
-const short: Shape<QueueSpec> = {
-  what: `${NAMES.join(', ')} or a limit such as 100`,
-  schema: (definitions) => ({ anyOf: [discipline.schema(definitions), limit.schema(definitions)] }),
-  decode: (node, reporter) => {
-    const scalar = expectScalar(node, short.what, reporter);
-    if (scalar === undefined) return undefined;
-    if (/^[\d.+-]/.test(scalar.text)) {
-      const read = limit.decode(scalar, reporter);
-      return read === undefined ? undefined : { ...standard().value, limit: read };
-    }
-    const read = discipline.decode(scalar, reporter);
-    return read && { ...standard().value, discipline: read };
-  },
-};
-
-const queueShape: Shape<QueueSpec> = {
-  ...either(short, full),
-  print(queue: KeyValues) {
-    const { fields } = printRecord(full, queue);
-    return fields.length === 1 && ['discipline', 'limit'].includes(fields[0][0]) ? fields[0][1] : { fields };
-  },
-};
 
 const count = (max = 1e6) => quantity('integer', { min: 1, max });
 
@@ -175,6 +117,10 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     'the queueing discipline and the maximum queue length',
   ),
   shedding: optionalPart(shedding, 'load shedding: rejects requests on arrival if they would wait too long'),
+  admission: optionalPart(
+    algorithmShape('admission policy', admissionPolicies),
+    'admission control: each server decides whether to accept a request as it arrives, after `shedding`; none by default',
+  ),
   dropExpired: withDefault(truth, DEFAULTS.dropExpired, 'drops queued requests whose caller has already timed out'),
   propagateDeadline: optional(
     truth,

@@ -15,9 +15,9 @@ import { type Mapping, mapping, same, unlessEmpty, unlessSame } from '../../../s
 import type { PrintContext } from '../../../scenario/service-format.ts';
 import { printCacheService, printLocalCache } from '../../cache/format/print-cache.ts';
 import type { PoolSpec, ScalingSpec } from '../pool.ts';
-import { defaultConcurrency } from '../queues/disciplines.ts';
 import type { ReleaseSpec } from '../releases/release.ts';
 import { isGuided } from '../releases/release.ts';
+import { defaultConcurrency } from '../server-policies.ts';
 import { preStopFor, ROLLING, revertAfterFor, usualTimes } from './compile-release.ts';
 import { standardNodePool } from './compile-scaling.ts';
 import { printConsumes } from './consumes.ts';

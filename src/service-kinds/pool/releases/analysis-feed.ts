@@ -39,6 +39,7 @@ export class AnalysisFeed {
       present: (server) => ledger.present(server),
       arrived: (server) => ledger.arrived(server),
       started: (server) => ledger.started(server),
+      preempted: (server) => ledger.preempted(server),
       ended: (server, job, outcome, late) => {
         if (this.current?.version === slots[server].version && outcome !== 'cancelled') {
           this.current.count(outcome === 'ok' && !late, kernel.now - jobs.arrivedOn(job));

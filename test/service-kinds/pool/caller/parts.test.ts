@@ -1,6 +1,6 @@
 /** The smaller parts, where a whole caller would hide what they do. */
 import { describe, expect, it } from 'vitest';
-import { createLatencyWindow, see } from '../../../../src/algorithms/retry/latency-window.ts';
+import { createLatencyWindow, see } from '../../../../src/algorithms/hedging/parts/latency-window.ts';
 import { countCheck, createHealthChecks } from '../../../../src/engine/service-runtime/health-checks/health-checks.ts';
 import {
   createAvailability,

@@ -7,11 +7,13 @@
  * A call that needs none of them gets the client library itself, and pays nothing.
  */
 
+import { TokenBucket } from '../../../../algorithms/admission/rate-limiter.ts';
+import { createHedger } from '../../../../algorithms/hedging/create-hedger.ts';
 import { isRetried } from '../../../../algorithms/retry/next-attempt.ts';
-import { TokenBucket } from '../../../../algorithms/retry/token-bucket.ts';
 import { getOrCreate } from '../../../../core/get-or-create.ts';
 import { randomStream } from '../../../../core/random/random-stream.ts';
 import type { CallFailure, Symptom } from '../../../kernel/observations/call-failure.ts';
+import { policyMetersOf } from '../../../measure/policy-metrics.ts';
 import type { CallerSite, Egress } from '../../egress.ts';
 import type { BaseSpec } from '../../service.ts';
 import type { InstallContext } from '../../service-kind.ts';
@@ -99,6 +101,7 @@ export class CallPolicies {
     const shared = (): ServerState =>
       getOrCreate(this.servers, serverOf(caller), () => ({ breakers: new Map(), pools: new Map() }));
     const useOf = (): LimitUse => getOrCreate(this.limitUse, target.name, () => new LimitUse());
+    const recorder = policyMetersOf(kernel).recorderOf(caller.service);
     const layers: Layer[] = [];
     const refusals: Symptom[] = [];
     if (rate !== undefined && !handles.includes('rateLimit')) {
@@ -123,7 +126,12 @@ export class CallPolicies {
         return (request, done) => pool.call(send, host, request, done);
       });
     }
-    if (hedge !== undefined && !handles.includes('hedge')) layers.push((send, host) => hedging(send, host, hedge));
+    if (hedge !== undefined && !handles.includes('hedge')) {
+      const random = randomStream(seed, `hedge/${name}`);
+      layers.push((send, host) =>
+        hedging(send, host, createHedger(hedge, { now: () => host.timers.now(), random, recorder })),
+      );
+    }
     if (circuitBreaker !== undefined) {
       const use = useOf();
       const key = `${serverOf(caller)} ${keyOf(circuitBreaker)}`;
@@ -142,7 +150,7 @@ export class CallPolicies {
     const mayRetry = refusals.some((symptom) => isRetried(call.retry, CONDITION_OF_SYMPTOM[symptom]!));
     if (call.retry.attempts > 1 && (onlyIf === undefined || mayRetry)) {
       const random = randomStream(seed, `retry/${name}${onlyIf ? '/policy' : ''}`);
-      layers.push((send, host) => retrying(send, host, call, random, onlyIf));
+      layers.push((send, host) => retrying(send, host, call, random, recorder, onlyIf));
     }
     return layers;
   }

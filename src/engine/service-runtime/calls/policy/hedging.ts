@@ -1,17 +1,14 @@
-/** Sends a second request if the first takes long. The first success counts, and the other request is not cancelled. */
+/** Sends a second request if the first takes long. The first success counts. The other request is not cancelled, as only pools can do that. */
 
-import { createHedgeBudget, earnHedge, spendHedge } from '../../../../algorithms/retry/budgets.ts';
-import type { HedgeSpec } from '../../../../algorithms/retry/call-policy.ts';
-import { createLatencyWindow, see } from '../../../../algorithms/retry/latency-window.ts';
+import type { Hedger } from '../../../../algorithms/hedging/hedge-policy.ts';
 import type { EgressDone } from '../../egress.ts';
 import type { InspectCall, PolicyHost, SendCall } from './policy-layer.ts';
 
-export function hedging(send: SendCall, { timers }: PolicyHost, { after, budget: share }: HedgeSpec): SendCall {
-  const budget = createHedgeBudget(share);
-  const latencies = 'quantile' in after ? createLatencyWindow(after.quantile) : undefined;
+export function hedging(send: SendCall, { timers }: PolicyHost, hedger: Hedger): SendCall {
   return (request, done) => {
+    hedger.called?.();
     const sentAt = timers.now();
-    const delay = 'time' in after ? after.time : (latencies?.value ?? Number.POSITIVE_INFINITY);
+    const delay = hedger.delay();
     let open = 1;
     let isOver = false;
     let [first, second]: (InspectCall | undefined)[] = [];
@@ -24,16 +21,15 @@ export function hedging(send: SendCall, { timers }: PolicyHost, { after, budget:
     };
     const hedge = (): void => {
       timer = undefined;
-      if (!spendHedge(budget)) return;
+      if (!hedger.allows()) return;
       open++;
       second = send({ ...request, timeout: request.timeout - delay }, ended);
     };
     let timer = delay < request.timeout ? timers.after(delay, hedge) : undefined;
-    earnHedge(budget);
     first = send(request, (ok, failure, end) => {
       const took = timers.now() - sentAt;
       first = undefined;
-      if (latencies !== undefined && (ok || took >= request.timeout)) see(latencies, took);
+      if (ok || took >= request.timeout) hedger.observed?.(took);
       ended(ok, failure, end);
     });
     return () => (open > 0 ? (first ?? second)?.() : undefined);

@@ -1,8 +1,8 @@
-/** Repeats a failed call after a back-off, while its conditions, attempts, the retry budget and the deadline allow. */
+/** Repeats a failed call after a back-off, while its conditions, attempts, the retry policy and the deadline allow. */
 
-import { createRetryBudget, deposit } from '../../../../algorithms/retry/budgets.ts';
+import type { PolicyRecorder } from '../../../../algorithms/request-policy.ts';
 import type { CallPolicy, RetryCondition } from '../../../../algorithms/retry/call-policy.ts';
-import { nextAttempt } from '../../../../algorithms/retry/next-attempt.ts';
+import { createRetrier, nextAttempt } from '../../../../algorithms/retry/next-attempt.ts';
 import type { RandomStream } from '../../../../core/random/random-stream.ts';
 import type { CallFailure, Symptom } from '../../../kernel/observations/call-failure.ts';
 import type { InspectCall, PolicyHost, SendCall } from './policy-layer.ts';
@@ -35,9 +35,10 @@ export function retrying(
   { timers, simulatedClock }: PolicyHost,
   { retry, attemptTimeout, target }: CallPolicy & { readonly target: string },
   random: RandomStream,
+  recorder: PolicyRecorder,
   onlyIf?: (failure: CallFailure | undefined) => boolean,
 ): SendCall {
-  const budget = createRetryBudget(retry.budget);
+  const retrier = createRetrier(retry, { now: () => timers.now(), random, recorder });
   const mayRepeat = onlyIf ?? ((failure) => failure?.symptom !== 'breaker-open');
   return (request, done) => {
     const deadline = timers.now() + request.timeout;
@@ -52,11 +53,14 @@ export function retrying(
       const inFlight = send({ ...request, timeout }, (ok, failure, end) => {
         isOver = true;
         inspect = () => failure;
-        if (!ok && !isLast && mayRepeat(failure)) {
+        if (ok) retrier.succeeded?.(number);
+        else if (mayRepeat(failure)) {
           const now = timers.now();
           const timedOut = now >= expiresAt;
           const condition = conditionOf(failure, target, timedOut);
-          const pause = nextAttempt(retry, budget, random, { number, condition, timedOut, now, deadline });
+          const ended = { number, condition, timedOut, now, deadline };
+          if (isLast) retrier.failed?.(ended);
+          const pause = isLast ? undefined : nextAttempt(retry, retrier, random, ended);
           if (typeof pause === 'number') {
             timers.after(pause, () => attempt(number + 1));
             return;
@@ -66,7 +70,7 @@ export function retrying(
       });
       if (!isOver) inspect = inFlight;
     };
-    deposit(budget, timers.now());
+    retrier.called?.(timers.now());
     attempt(1);
     return () => inspect();
   };

@@ -6,21 +6,12 @@
  * names and order of the steps are taken. Where it has packets of less than `maxpacket` bytes left, this has an empty
  * queue: the last request is never dropped. `count` starts anew as in the paper, not as in RFC 8289.
  */
-import type { Micros } from '../../../core/time.ts';
-import type { QueueSpec } from '../pool.ts';
-import { NO_JOB, type ServerJob, type ServerJobs } from '../server-job.ts';
-import { JobList } from './job-list.ts';
-import type { RequestQueue } from './request-queue.ts';
+import type { Micros } from '../../core/time.ts';
+import type { QueuedRequest, QueueEnvironment, QueueingDiscipline, RequestQueue } from './discipline.ts';
+import { NO_REQUEST, RequestList } from './parts/request-list.ts';
 
-export type CodelOptions = Omit<QueueSpec, 'discipline'>;
-
-/** `drop` is told of the requests that are dropped; they have left the queue. */
-export function createCodel(
-  jobs: ServerJobs,
-  { limit, target, interval }: CodelOptions,
-  drop: (job: ServerJob) => void,
-): RequestQueue {
-  const list = new JobList(jobs);
+function createCodel({ requests, limit, target, interval, drop }: QueueEnvironment): RequestQueue {
+  const list = new RequestList(requests);
   /** When it is above `target` for too long; 0 while it is below. */
   let firstAboveTime = 0;
   let dropNext = 0;
@@ -31,58 +22,67 @@ export function createCodel(
 
   const controlLaw = (time: Micros): Micros => time + interval / Math.sqrt(count);
 
-  function doDequeue(now: Micros): ServerJob {
-    const job = list.first;
+  function doDequeue(now: Micros): QueuedRequest {
+    const request = list.first;
     okToDrop = false;
-    if (job === NO_JOB) {
+    if (request === NO_REQUEST) {
       firstAboveTime = 0;
-      return NO_JOB;
+      return NO_REQUEST;
     }
-    list.remove(job);
-    if (now - jobs.arrivedAt(job) < target || list.length === 0) firstAboveTime = 0;
+    list.remove(request);
+    if (now - requests.arrivedAt(request) < target || list.length === 0) firstAboveTime = 0;
     else if (firstAboveTime === 0) firstAboveTime = now + interval;
     else if (now >= firstAboveTime) okToDrop = true;
-    return job;
+    return request;
   }
 
-  function dequeue(now: Micros): ServerJob {
-    let job = doDequeue(now);
-    if (job === NO_JOB) {
+  function dequeue(now: Micros): QueuedRequest {
+    let request = doDequeue(now);
+    if (request === NO_REQUEST) {
       dropping = false;
-      return NO_JOB;
+      return NO_REQUEST;
     }
     if (dropping) {
       if (!okToDrop) dropping = false;
-      while (dropping && job !== NO_JOB && now >= dropNext) {
-        drop(job);
+      while (dropping && request !== NO_REQUEST && now >= dropNext) {
+        drop(request);
         count++;
-        job = doDequeue(now);
+        request = doDequeue(now);
         if (!okToDrop) dropping = false;
         else dropNext = controlLaw(dropNext);
       }
     } else if (okToDrop && (now - dropNext < interval || now - firstAboveTime >= interval)) {
-      drop(job);
-      job = doDequeue(now);
+      drop(request);
+      request = doDequeue(now);
       dropping = true;
       // Close to the last time: the rate that controlled the queue then is a good start.
       if (now - dropNext < interval) count = count > 2 ? count - 2 : 1;
       else count = 1;
       dropNext = controlLaw(now);
     }
-    return job;
+    return request;
   }
 
   return {
     get length() {
       return list.length;
     },
-    push(job) {
-      if (list.length >= limit) return job;
-      list.append(job);
-      return NO_JOB;
+    push(request) {
+      if (list.length >= limit) return request;
+      list.append(request);
+      return NO_REQUEST;
     },
     shift: dequeue,
-    remove: (job) => list.remove(job),
+    remove: (request) => list.remove(request),
     ahead: () => list.length,
   };
 }
+
+export const codel: QueueingDiscipline = {
+  name: 'codel',
+  summary: 'is fifo, but drops from the head once the wait has been above queue.target for queue.interval',
+  source: 'K. Nichols, V. Jacobson, "Controlling queue delay", ACM Queue 10, 2012',
+  byWait: true,
+  options: {},
+  create: createCodel,
+};

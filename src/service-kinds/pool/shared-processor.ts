@@ -5,11 +5,11 @@
  * The server keeps one *slice*, an ordinary job of the machine's CPU, on each core that it can use. The slices are as long as the next
  * completion is away, and their progress is divided among the requests. Pauses, slowdowns and other processes therefore act as usual.
  */
-import type { ProcessId } from '../../../algorithms/environment.ts';
-import { firstIndex } from '../../../core/first-index.ts';
-import type { Micros } from '../../../core/time.ts';
-import type { Cluster } from '../../../engine/cluster/cluster.ts';
-import type { ServerJob } from '../server-job.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import { firstIndex } from '../../core/first-index.ts';
+import type { Micros } from '../../core/time.ts';
+import type { Cluster } from '../../engine/cluster/cluster.ts';
+import type { ServerJob } from './server-job.ts';
 
 /** The token of all slices. It lies below those of health checks. */
 export const SLICE = -(1 << 30) - 1;
@@ -46,6 +46,16 @@ export class SharedProcessor {
     const place = firstIndex(this.requests, (other) => other.doneAt > doneAt);
     this.requests.splice(place, 0, { job, doneAt });
     this.plan();
+  }
+
+  /** Returns false if the request is not being computed. */
+  remove(job: ServerJob): boolean {
+    const place = this.requests.findIndex((request) => request.job === job);
+    if (place < 0) return false;
+    this.advance();
+    this.requests.splice(place, 1);
+    this.plan();
+    return true;
   }
 
   /** A slice has ended. Returns the requests that are complete. */

@@ -4,8 +4,8 @@
  * An abandoned attempt counts with the time that it was given. It would have taken longer, but all that matters is that
  * it lies above the quantile. Leaving it out would make hedging lower its own threshold.
  */
-import { shareOf } from '../../core/maths/share-of.ts';
-import type { Micros } from '../../core/time.ts';
+import { shareOf } from '../../../core/maths/share-of.ts';
+import type { Micros } from '../../../core/time.ts';
 
 export interface LatencyWindow {
   readonly quantile: number;

@@ -2,36 +2,35 @@
  * The highest priority first, first in, first out among equals, without preemption. For one more than `limit` the lowest has
  * to go, the latest of equals, which may be the one that arrives. O(number of different priorities).
  */
-import { NO_JOB, type ServerJob, type ServerJobs } from '../server-job.ts';
-import { JobList } from './job-list.ts';
-import type { RequestQueue } from './request-queue.ts';
+import type { QueuedRequest, QueueEnvironment, QueueingDiscipline, RequestQueue } from './discipline.ts';
+import { NO_REQUEST, RequestList } from './parts/request-list.ts';
 
 interface PriorityLevel {
   readonly priority: number;
-  readonly list: JobList;
+  readonly list: RequestList;
 }
 
-export function createPriorityQueue(jobs: ServerJobs, limit: number): RequestQueue {
+function createPriorityQueue({ requests, limit }: QueueEnvironment): RequestQueue {
   /** Every priority ever seen, the highest first. */
   const levels: PriorityLevel[] = [];
   let length = 0;
 
-  function levelOf(priority: number): JobList {
+  function levelOf(priority: number): RequestList {
     let at = 0;
     while (at < levels.length && levels[at].priority > priority) at++;
     if (levels[at]?.priority === priority) return levels[at].list;
-    const list = new JobList(jobs);
+    const list = new RequestList(requests);
     levels.splice(at, 0, { priority, list });
     return list;
   }
 
-  function remove(job: ServerJob): ServerJob {
+  function remove(request: QueuedRequest): QueuedRequest {
     length--;
-    return levelOf(jobs.priority(job)).remove(job);
+    return levelOf(requests.priority(request)).remove(request);
   }
 
-  /** The last job of the lowest priority. The queue must not be empty. */
-  function lowest(): ServerJob {
+  /** The last request of the lowest priority. The queue must not be empty. */
+  function lowest(): QueuedRequest {
     let at = levels.length - 1;
     while (levels[at].list.length === 0) at--;
     return levels[at].list.last;
@@ -41,14 +40,14 @@ export function createPriorityQueue(jobs: ServerJobs, limit: number): RequestQue
     get length() {
       return length;
     },
-    push(job) {
-      levelOf(jobs.priority(job)).append(job);
+    push(request) {
+      levelOf(requests.priority(request)).append(request);
       length++;
-      return length <= limit ? NO_JOB : remove(lowest());
+      return length <= limit ? NO_REQUEST : remove(lowest());
     },
     shift() {
       for (const { list } of levels) if (list.length > 0) return remove(list.first);
-      return NO_JOB;
+      return NO_REQUEST;
     },
     remove,
     ahead(priority) {
@@ -58,3 +57,12 @@ export function createPriorityQueue(jobs: ServerJobs, limit: number): RequestQue
     },
   };
 }
+
+export const priority: QueueingDiscipline = {
+  name: 'priority',
+  summary: 'serves the highest priority first without preemption, and drops the lowest when the queue is full',
+  source: 'A. Cobham, "Priority assignment in waiting line problems", 1954',
+  byPriority: true,
+  options: {},
+  create: createPriorityQueue,
+};

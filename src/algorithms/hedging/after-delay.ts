@@ -1,0 +1,38 @@
+/** Hedges a request that has taken longer than a fixed time, or than a quantile of the recent latencies, within a budget. */
+import type { Micros } from '../../core/time.ts';
+import type { HedgePolicy } from './hedge-policy.ts';
+import { createHedgeBudget, earnHedge, spendHedge } from './parts/hedge-budget.ts';
+import { createLatencyWindow, see } from './parts/latency-window.ts';
+
+const SOURCE = 'Dean and Barroso';
+
+export const afterDelay: HedgePolicy = {
+  name: 'after-delay',
+  summary: 'hedges slow requests within a budget; the keys `hedge.after` and `hedge.budget` are short for it',
+  source: 'J. Dean, L. Barroso, "The tail at scale", CACM 56, 2013',
+  options: {
+    quantile: {
+      type: 'share',
+      doc: 'a hedge is due after this quantile of the recent latencies',
+      default: 0.95,
+      source: SOURCE,
+    },
+    time: {
+      type: 'duration',
+      doc: 'a fixed delay, which replaces `quantile` (default: none)',
+      optional: true,
+      swarm: [20_000],
+    },
+    budget: { type: 'share', doc: 'the maximum share of calls that are hedged', default: 0.05, source: SOURCE },
+  },
+  create(_environment, { quantile, time, budget: share }) {
+    const budget = createHedgeBudget(share as number);
+    const latencies = time === undefined ? createLatencyWindow(quantile as number) : undefined;
+    return {
+      called: () => earnHedge(budget),
+      delay: () => latencies?.value ?? (time as Micros),
+      allows: () => spendHedge(budget),
+      observed: latencies && ((latency) => see(latencies, latency)),
+    };
+  },
+};
