@@ -1,5 +1,6 @@
 /** What the registries of the policies share: the check of their metrics, and the look-up for a run. */
 import { addToRegistry, checkMembers } from '../core/add-to-registry.ts';
+import { type BuiltIn, builtInsByName } from '../core/parameters.ts';
 import type { PolicyEnvironment, PolicyMetric, PolicySite, RequestPolicy } from './request-policy.ts';
 
 const metrics = new Map<string, PolicyMetric>();
@@ -52,10 +53,10 @@ export interface PolicyRegistry<Policy> {
 /** `called`: the name of the kind in messages, with its article. */
 export function createPolicyRegistry<Policy extends RequestPolicy>(
   called: string,
-  builtIn: readonly Policy[],
+  builtIn: readonly BuiltIn<Policy>[],
 ): PolicyRegistry<Policy> {
   const kind = { called, needs: ['options', 'create(environment, options)'] };
-  const byName = new Map(builtIn.map((policy) => [policy.name, policy]));
+  const byName = builtInsByName<Policy>(builtIn);
   builtIn.forEach(declareMetrics);
   return {
     byName,

@@ -16,6 +16,10 @@ export interface PolicyMetric {
   readonly better?: 'lower' | 'higher';
 }
 
+/**
+ * Long runs skip or extrapolate time only if `memory` is 0. A policy that declares none is taken to remember for ever, because its state
+ * usually follows requests and not time.
+ */
 export interface RequestPolicy extends CheckedAlgorithmEntry {
   /** By name, in camel case. Policies that use the same name must agree in `measures` and `unit`. Absent: none. */
   readonly metrics?: Readonly<Record<string, PolicyMetric>>;

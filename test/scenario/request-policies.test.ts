@@ -1,5 +1,6 @@
 /** The keys that choose the policies on the path of a request, and their metrics. */
 import { describe, expect, it } from 'vitest';
+import { whyNeverIdle, whyNoFastForward, whyPastMatters } from '../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../src/simulation/run-scenario.ts';
 import { compiled, messagesOf } from './describe-system.ts';
@@ -50,7 +51,7 @@ describe('a token bucket', () => {
   ])('is emptied by failures and refilled by successes of {%s}', (target) => {
     const tokensWith = (faultAt: string): number => {
       const call =
-        '{target: db, timeout: 2s, attemptTimeout: 100ms, retry: {attempts: 3, policy: {token-bucket: {capacity: 5}}}}';
+        '{target: db, timeout: 2s, attemptTimeout: 100ms, retry: {attempts: 3, policy: {token-bucket: {capacity: 5, refill: 1}}}}';
       const fault = `faults: [{stop: nodes of db, at: ${faultAt}}]`;
       const text = `${textOf(`concurrency: 500, calls: [${call}]`, '', `db: {${target}}`).replace('90/s', '20/s')}\n${fault}`;
       const { policies } = runScenario(compiled(text), 1) as { policies?: Record<string, { tokens: number }> };
@@ -62,6 +63,21 @@ describe('a token bucket', () => {
 });
 
 describe('a scenario', () => {
+  it.each([
+    ['queue: srpt, admission: expected-wait', 'hedge: {cancel: in-service}', [false, false, false]],
+    ['admission: adaptive-limit', '', [true, true, true]],
+    ['', 'retry: {policy: token-bucket}', [true, true, true]],
+    ['', 'hedge: {policy: after-delay}', [true, true, true]],
+    ['operations: [{at: 1s, scale: 1}]', '', [false, false, true]],
+  ])('with {%s} and {%s} rules out idle skips, fast-forwards and estimates: %j', (pool, client, expected) => {
+    const scenario = compiled(textOf(pool, client));
+    expect(
+      [whyNeverIdle, whyNoFastForward, whyPastMatters].map((why) =>
+        /policy|operation|discipline/.test(why(scenario) ?? ''),
+      ),
+    ).toEqual(expected);
+  });
+
   it('knows the metrics of the policies that it uses, and no others', () => {
     const expectation = '\nexpect: [policies.web.limit > 1]';
     expect(messagesOf(textOf('admission: adaptive-limit') + expectation)).toEqual([]);

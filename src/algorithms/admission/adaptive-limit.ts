@@ -4,16 +4,18 @@
  *
  * Source: AIMDLimit of Netflix's concurrency-limits. That counts the requests in flight when a request starts, and this when it ends.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import type { AdmissionPolicy } from './admission.ts';
 
 const SOURCE = 'concurrency-limits: AIMDLimit';
 const COUNT = { type: 'integer', min: 1, max: 1_000_000 } as const;
 
-export const adaptiveLimit: AdmissionPolicy = {
+export const adaptiveLimit: BuiltIn<AdmissionPolicy> = {
   name: 'adaptive-limit',
   summary: 'limits the requests at a server, raises the limit while they are fast, and lowers it when one is slow',
   source: 'Netflix, concurrency-limits: AIMDLimit',
+  memory: { forEver: 'keeps a limit that only requests change' },
   options: {
     latency: {
       type: 'duration',
@@ -34,8 +36,8 @@ export const adaptiveLimit: AdmissionPolicy = {
     max: { ...COUNT, doc: 'the highest limit', default: 200, source: SOURCE },
   },
   metrics: {
-    limit: { title: 'concurrency limit at an arrival', measures: 'mean', unit: 'number' },
-    overLimit: { title: 'requests refused by the limit', measures: 'sum', unit: 'count', better: 'lower' },
+    limit: { title: 'mean concurrency limit', measures: 'mean', unit: 'number' },
+    overLimit: { title: 'over the limit', measures: 'sum', unit: 'count', better: 'lower' },
   },
   check: ({ min, max }) =>
     min > max ? { option: 'min', message: `min is above max, which is ${max}`, expected: `at most ${max}` } : undefined,

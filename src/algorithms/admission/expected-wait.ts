@@ -3,14 +3,16 @@
  * is in progress, over the number of slots. That time is a moving average with a weight of 1/8, as TCP smooths round-trip times. Nothing
  * is shed while a slot is free, or before the first request has been served.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { AdmissionPolicy } from './admission.ts';
 
 const WEIGHT = 1 / 8;
 
-export const expectedWait: AdmissionPolicy = {
+export const expectedWait: BuiltIn<AdmissionPolicy> = {
   name: 'expected-wait',
   summary: 'refuses a request whose expected queueing delay is too long; the key `shedding` is short for it',
   source: 'the moving average of V. Jacobson, "Congestion avoidance and control", SIGCOMM 1988',
+  memory: 0,
   options: {
     wait: {
       type: 'duration',

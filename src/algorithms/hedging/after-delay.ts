@@ -1,4 +1,5 @@
 /** Hedges a request that has taken longer than a fixed time, or than a quantile of the recent latencies, within a budget. */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { HedgePolicy } from './hedge-policy.ts';
 import { createHedgeBudget, earnHedge, spendHedge } from './parts/hedge-budget.ts';
@@ -6,10 +7,11 @@ import { createLatencyWindow, see } from './parts/latency-window.ts';
 
 const SOURCE = 'Dean and Barroso';
 
-export const afterDelay: HedgePolicy = {
+export const afterDelay: BuiltIn<HedgePolicy> = {
   name: 'after-delay',
   summary: 'hedges slow requests within a budget; the keys `hedge.after` and `hedge.budget` are short for it',
   source: 'J. Dean, L. Barroso, "The tail at scale", CACM 56, 2013',
+  memory: { forEver: 'remembers a number of calls, and not a time' },
   options: {
     quantile: {
       type: 'share',

@@ -6,6 +6,7 @@
  * names and order of the steps are taken. Where it has packets of less than `maxpacket` bytes left, this has an empty
  * queue: the last request is never dropped. `count` starts anew as in the paper, not as in RFC 8289.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { QueuedRequest, QueueEnvironment, QueueingDiscipline, RequestQueue } from './discipline.ts';
 import { NO_REQUEST, RequestList } from './parts/request-list.ts';
@@ -78,11 +79,12 @@ function createCodel({ requests, limit, target, interval, drop }: QueueEnvironme
   };
 }
 
-export const codel: QueueingDiscipline = {
+export const codel: BuiltIn<QueueingDiscipline> = {
   name: 'codel',
   summary: 'is fifo, but drops from the head once the wait has been above queue.target for queue.interval',
   source: 'K. Nichols, V. Jacobson, "Controlling queue delay", ACM Queue 10, 2012',
   byWait: true,
+  memory: 0,
   options: {},
   create: createCodel,
 };

@@ -1,4 +1,5 @@
 /** First in, first out; one more than `limit` is refused. */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { QueuedRequest, QueueingDiscipline, RequestQueue, RequestRecords } from './discipline.ts';
 import { NO_REQUEST, RequestList } from './parts/request-list.ts';
 
@@ -25,10 +26,11 @@ class Fifo extends RequestList implements RequestQueue {
   }
 }
 
-export const fifo: QueueingDiscipline = {
+export const fifo: BuiltIn<QueueingDiscipline> = {
   name: 'fifo',
   summary: 'serves requests in the order of their arrival, and refuses a new one when the queue is full',
   source: 'the accept queue of TCP, and most thread pools',
+  memory: 0,
   options: {},
   create: ({ requests, limit }) => new Fifo(requests, limit),
 };

@@ -2,6 +2,7 @@
  * Last in, first out: under overload the newest requests, whose callers still wait, are served, and the oldest one has to
  * go for one more than `limit` (B. Maurer, "Fail at scale", ACM Queue 13, 2015: adaptive LIFO, here without the adapting).
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { QueueEnvironment, QueueingDiscipline, RequestQueue } from './discipline.ts';
 import { NO_REQUEST, RequestList } from './parts/request-list.ts';
 
@@ -23,10 +24,11 @@ function createLifo({ requests, limit }: QueueEnvironment): RequestQueue {
   };
 }
 
-export const lifo: QueueingDiscipline = {
+export const lifo: BuiltIn<QueueingDiscipline> = {
   name: 'lifo',
   summary: 'serves the newest request first, and drops the oldest when the queue is full',
   source: 'B. Maurer, "Fail at scale", ACM Queue 13, 2015',
+  memory: 0,
   options: {},
   create: createLifo,
 };

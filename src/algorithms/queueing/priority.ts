@@ -2,6 +2,7 @@
  * The highest priority first, first in, first out among equals, without preemption. For one more than `limit` the lowest has
  * to go, the latest of equals, which may be the one that arrives. O(number of different priorities).
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { QueuedRequest, QueueEnvironment, QueueingDiscipline, RequestQueue } from './discipline.ts';
 import { NO_REQUEST, RequestList } from './parts/request-list.ts';
 
@@ -58,11 +59,12 @@ function createPriorityQueue({ requests, limit }: QueueEnvironment): RequestQueu
   };
 }
 
-export const priority: QueueingDiscipline = {
+export const priority: BuiltIn<QueueingDiscipline> = {
   name: 'priority',
   summary: 'serves the highest priority first without preemption, and drops the lowest when the queue is full',
   source: 'A. Cobham, "Priority assignment in waiting line problems", 1954',
   byPriority: true,
+  memory: 0,
   options: {},
   create: createPriorityQueue,
 };

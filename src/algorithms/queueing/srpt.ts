@@ -5,7 +5,9 @@
  *
  * Source: L. Schrage, L. Miller, "The queue M/G/1 with the shortest remaining processing time discipline", Operations Research 14 (1966).
  */
+
 import { firstIndex } from '../../core/first-index.ts';
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { QueuedRequest, QueueEnvironment, QueueingDiscipline, RequestQueue } from './discipline.ts';
 import { NO_REQUEST } from './parts/request-list.ts';
 
@@ -38,11 +40,12 @@ function createSrpt({ requests, limit, record }: QueueEnvironment, isPreemptive:
   };
 }
 
-export const srpt: QueueingDiscipline = {
+export const srpt: BuiltIn<QueueingDiscipline> = {
   name: 'srpt',
   summary: 'serves the request with the shortest remaining CPU time, and interrupts a longer one for it',
   source: 'L. Schrage, L. Miller, Operations Research 14, 1966',
   bySize: true,
+  memory: 0,
   options: {
     preemptive: {
       type: 'boolean',

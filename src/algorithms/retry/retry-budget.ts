@@ -6,6 +6,7 @@
  * tenths of `ttl`, and the oldest is dropped as a whole. The invariant, over the ten current slices:
  * retries ≤ share · requests + minimum · ttl.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { RetryPolicy } from './retry-policy.ts';
 
@@ -79,10 +80,11 @@ function turn(budget: RetryBudget, now: Micros): void {
 
 const SOURCE = 'Finagle 24, RetryBudget';
 
-export const retryBudget: RetryPolicy = {
+export const retryBudget: BuiltIn<RetryPolicy> = {
   name: 'retry-budget',
   summary: 'allows retries for a share of the recent calls; the key `retry.budget` is short for it',
   source: "Finagle's RetryBudget, which Linkerd adopted",
+  memory: ({ ttl }) => Number(ttl),
   options: {
     share: { type: 'share', doc: 'retries as a share of the calls within `ttl`', default: 0.2, source: SOURCE },
     minimum: {

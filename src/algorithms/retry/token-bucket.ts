@@ -2,15 +2,17 @@
  * A token bucket for retries. It starts full, each retry takes one token, and each successful call adds a part of one. A caller therefore
  * retries freely while failures are rare, and stops retrying when nothing succeeds. Time alone adds no token.
  */
+import type { BuiltIn } from '../../core/parameters.ts';
 import type { RetryPolicy } from './retry-policy.ts';
 
 /** Ten times 0.1 is less than 1 in floating point. */
 const ROUNDING = 1e-9;
 
-export const tokenBucket: RetryPolicy = {
+export const tokenBucket: BuiltIn<RetryPolicy> = {
   name: 'token-bucket',
   summary: 'pays for each retry with a token, which successful calls earn',
   source: 'M. Brooker, "Fixing retries with token buckets and circuit breakers", 2022',
+  memory: { forEver: 'keeps tokens that only calls change' },
   options: {
     capacity: {
       type: 'integer',
@@ -31,8 +33,8 @@ export const tokenBucket: RetryPolicy = {
     },
   },
   metrics: {
-    tokens: { title: 'retry tokens at a call', measures: 'mean', unit: 'number' },
-    retriesDenied: { title: 'retries without a token', measures: 'sum', unit: 'count' },
+    tokens: { title: 'mean retry tokens', measures: 'mean', unit: 'number' },
+    retriesDenied: { title: 'retries denied', measures: 'sum', unit: 'count' },
   },
   create({ record }, options) {
     const { capacity, refill } = options as Readonly<Record<string, number>>;

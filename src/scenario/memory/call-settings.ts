@@ -1,21 +1,34 @@
 /** The memory of the settings that clients and the calls of services have in common, and of those that only calls have. */
+
+import { hedgePolicies } from '../../algorithms/hedging/registry.ts';
 import { budgetWindow } from '../../algorithms/retry/budgets.ts';
-import type { CallPolicy, CircuitBreakerSpec } from '../../algorithms/retry/call-policy.ts';
+import type { CallPolicy, CircuitBreakerSpec, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
+import { retryPolicies } from '../../algorithms/retry/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import { declareSettings, NO_MEMORY, type SettingsTable } from '../../engine/service-runtime/declared-settings.ts';
 import type { CallSpec } from '../../engine/service-runtime/egress.ts';
 import { beyondUsualRecovery } from '../../engine/service-runtime/failure-model.ts';
 import { hedgeMemory } from './hedge-memory.ts';
 import { obstacles } from './messages.ts';
+import { declarePolicy } from './policy-memory.ts';
 
 export const breakerMemory = ({ open, window }: CircuitBreakerSpec): Micros => open + beyondUsualRecovery(window);
+
+const retrySettings = declareSettings<Pick<RetrySpec, 'policy'>>({
+  policy: declarePolicy('retry policy', retryPolicies),
+});
+
+const hedgeSettings = declareSettings<HedgeSpec, 'after' | 'budget'>({
+  policy: declarePolicy('hedging policy', hedgePolicies),
+  cancel: NO_MEMORY,
+});
 
 export const policySettings: SettingsTable<CallPolicy> = {
   timeout: NO_MEMORY,
   attemptTimeout: NO_MEMORY,
   connectTimeout: NO_MEMORY,
-  retry: { memory: (retry) => beyondUsualRecovery(budgetWindow(retry)) },
-  hedge: { memory: (_, __, { system }) => hedgeMemory(system) },
+  retry: { memory: (retry) => beyondUsualRecovery(budgetWindow(retry)), inner: retrySettings },
+  hedge: { memory: (_, __, { system }) => hedgeMemory(system), inner: hedgeSettings },
   circuitBreaker: { memory: breakerMemory, neverIdle: (_, __, { name }) => obstacles.limitedCall(name) },
   // What connections remember depends on all callers of a service, so `service-settings.ts` declares it with the service.
   connections: { memory: 0, neverIdle: (_, __, { name }) => obstacles.limitedCall(name) },

@@ -1,8 +1,8 @@
 /** Hedging remembers a number of calls, not a time: the tokens of its budget, and the latencies behind its quantile. */
 
-import { HEDGE_BURST } from '../../algorithms/retry/budgets.ts';
+import { HEDGE_BURST } from '../../algorithms/hedging/parts/hedge-budget.ts';
+import { LATENCY_WINDOW } from '../../algorithms/hedging/parts/latency-window.ts';
 import type { HedgeSpec } from '../../algorithms/retry/call-policy.ts';
-import { LATENCY_WINDOW } from '../../algorithms/retry/latency-window.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import { isMadeOn } from '../../engine/service-runtime/calls/endpoints.ts';
 import type { SettingContext } from '../../engine/service-runtime/declared-settings.ts';
@@ -29,7 +29,7 @@ export function hedgeMemory({ services, clients, duration }: SettingContext['sys
 }
 
 function memoryAt(callsPerSecond: number, hedge: HedgeSpec | undefined): Micros {
-  if (hedge === undefined || hedge.budget === 0 || callsPerSecond === 0) return 0;
+  if (hedge === undefined || hedge.policy !== undefined || hedge.budget === 0 || callsPerSecond === 0) return 0;
   const calls = Math.max(HEDGE_BURST / hedge.budget, 'quantile' in hedge.after ? LATENCY_WINDOW : 0);
   return Math.ceil((calls / callsPerSecond) * SECOND);
 }

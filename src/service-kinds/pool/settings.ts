@@ -1,20 +1,24 @@
 /** The memory of the settings of a pool. */
 
+import { admissionPolicies } from '../../algorithms/admission/registry.ts';
 import { autoscalingAlgorithms } from '../../algorithms/autoscaling/registry.ts';
 import { balancerDeclares, balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
+import { disciplineNamed, queueingDisciplines } from '../../algorithms/queueing/registry.ts';
 import {
   declareSettings,
   memoryOfAlgorithm,
   NO_MEMORY,
+  type SettingContext,
   within,
 } from '../../engine/service-runtime/declared-settings.ts';
 import { beyondUsualRecovery } from '../../engine/service-runtime/failure-model.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
 import { callSettings } from '../../scenario/memory/call-settings.ts';
+import { obstacles } from '../../scenario/memory/messages.ts';
+import { declarePolicy, everyRequestIf, whyPolicyRemembers } from '../../scenario/memory/policy-memory.ts';
 import { cacheSettings } from '../cache/settings.ts';
 import { whyChecksAreLate } from './extrapolation/late-checks.ts';
 import type { PoolSpec, QueueSpec, RoutingSpec, ScalingSpec } from './pool.ts';
-import { DISCIPLINES } from './queues/disciplines.ts';
 
 /** These timers make callers avoid or misjudge a server that works again. That loses no request by itself, so samples would not notice it. */
 const routingSettings = declareSettings<RoutingSpec>({
@@ -46,14 +50,23 @@ const routingSettings = declareSettings<RoutingSpec>({
   slowStart: { memory: ({ window }) => window },
 });
 
+const whyDisciplineRemembers = (
+  name: string,
+  { options = {} }: QueueSpec,
+  context: SettingContext,
+): string | undefined => whyPolicyRemembers('queueing discipline', queueingDisciplines, { name, options }, context);
+
 const queueSettings = declareSettings<QueueSpec>({
   limit: NO_MEMORY,
   target: NO_MEMORY,
   interval: NO_MEMORY,
+  options: NO_MEMORY,
   discipline: {
-    memory: 0,
-    drift: (discipline, _, { name }) =>
-      DISCIPLINES[discipline].sharesCores && `${name} uses processor sharing, so no queue shows whether it is steady`,
+    ...everyRequestIf(whyDisciplineRemembers),
+    drift: (discipline, queue, context) =>
+      disciplineNamed(discipline).sharesCores
+        ? `${context.name} uses processor sharing, so no queue shows whether it is steady`
+        : whyDisciplineRemembers(discipline, queue, context),
   },
 });
 
@@ -81,12 +94,14 @@ export const poolSettings = declareSettings<PoolSpec, keyof BaseSpec>({
   hiccup: NO_MEMORY,
   concurrency: NO_MEMORY,
   shedding: NO_MEMORY,
+  admission: declarePolicy('admission policy', admissionPolicies),
   dropExpired: NO_MEMORY,
   propagateDeadline: NO_MEMORY,
   drain: NO_MEMORY,
   consumes: NO_MEMORY,
   consumeOrder: NO_MEMORY,
   releases: NO_MEMORY,
+  operations: { memory: (_, __, { name }) => ({ forEver: obstacles.resized(name) }) },
   pricePerHour: NO_MEMORY,
   requestBytes: NO_MEMORY,
   responseBytes: NO_MEMORY,

@@ -30,6 +30,7 @@ export const queueSettings = declareSettings<QueueServiceSpec, keyof BaseSpec>({
   retryDelay: NO_MEMORY,
   sessionTimeout: NO_MEMORY,
   rebalance: NO_MEMORY,
+  whenConsumerLost: NO_MEMORY,
   replication: {
     memory: (protocol, { options }, { name }) =>
       memoryOfAlgorithm(

@@ -27,6 +27,7 @@ export const storeSettings = declareSettings<ReplicatedStoreSpec, keyof BaseSpec
   messageCost: NO_MEMORY,
   queueLimit: NO_MEMORY,
   restartInPlace: NO_MEMORY,
+  strictReconfiguration: NO_MEMORY,
   consensus: {
     memory: (protocol, { options }, { name }) =>
       memoryOfAlgorithm(

@@ -70,7 +70,7 @@ describe('a cancellation at 20 ms', () => {
       [10, work],
     ]);
     const cancel: PoolCancel = { kind: 'pool/cancel', call: 1, attempt: 1, inService };
-    world.when(20, () => world.client.environment.send(world.pool.processes[0], cancel, 0));
+    world.when(20, () => world.client.env.send(world.pool.processes[0], cancel, 0));
     expect(answersOf(world)).toEqual(answers);
   });
 });
