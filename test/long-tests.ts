@@ -26,6 +26,7 @@ export const LONG_TESTS: readonly string[] = [
   'simulation/compare/seeds-cover-chance',
   'core/distributions/distributions',
   'examples/plugins',
+  'playground/lab-claims',
   'runners/go-test/run-test',
   'search/hunt/campaign',
   'search/hunt/chained-faults',

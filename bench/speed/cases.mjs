@@ -424,9 +424,13 @@ export function cases(quick) {
     playRow('frame', 'below 16.7 ms: 60 a second'),
   ];
   const labRows = readdirSync(new URL('../../scenarios/labs', import.meta.url)).map((file) => ({
-    ...playRow(file, '3 × the first picture of the playground'),
+    ...playRow(file, '1.5 × the first picture of the playground'),
     ...(existsSync(CHROMIUM) && { case: 'lab', parameters: { file } }),
   }));
+  const typingRow = {
+    ...playRow('typing during a run', 'below 50 ms from a key to the next frame'),
+    ...(existsSync(CHROMIUM) && { case: 'lab', parameters: { file: '10-beat-the-autoscalers.yaml', typing: true } }),
+  };
 
   const sections = [
     {
@@ -693,8 +697,11 @@ export function cases(quick) {
     },
     {
       title: 'Labs',
-      rows: labRows,
-      rate: ({ ratio }) => `${ratio.toFixed(1)} × the first picture`,
+      rows: [...labRows, typingRow],
+      rate: ({ ratio, seconds, longest }) =>
+        ratio === undefined
+          ? `${(1000 * seconds).toFixed(0)} ms, at most ${(1000 * longest).toFixed(0)} ms`
+          : `${ratio.toFixed(1)} × the first picture`,
       speed: ({ seconds }) => 1 / seconds,
     },
     {

@@ -22,6 +22,7 @@ compare:
     clients.users.keys:
       values: {equally popular: {uniform: 10000}, a few hot ones: {zipf: 1.3, count: 10000}}
   metrics: [load.web.peakToMean]
+  picture: load
   prediction:
     question: With one point for each server, how much does the busiest server get?
     choices: [About the mean, A quarter more than the mean, More than twice the mean]

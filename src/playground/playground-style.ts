@@ -79,12 +79,13 @@ h2 { font-size: 1.0625rem; }
 .pool .rejected { paint-order: stroke; stroke: var(--paper); stroke-width: 4px; }
 .pool .mean { stroke: var(--ink); stroke-dasharray: 3 2; }
 .pool .server { fill: var(--accent); fill-opacity: 0.12; }
-.pool .server.busy { fill-opacity: 0.32; }
+.pool .server.ready.busy { fill-opacity: 0.32; }
 .pool .server.slow { fill: var(--bad); }
-.pool .server:not(.ready) { fill-opacity: 0; stroke: var(--quiet); stroke-dasharray: 3 3; }
+.pool .server:where(:not(.ready)) { fill-opacity: 0; stroke: var(--quiet); stroke-dasharray: 3 3; }
 .pool .server.down { stroke: var(--bad); }
 .pool .answer { stroke-width: 1.6; }
-.pool .machine.off:has(.requested) { opacity: 1; }
+.pool .server.starting { fill: var(--open); fill-opacity: 0.25; }
+.cluster.pool .machine.off { opacity: 0.3; }
 .cluster .vote { fill: none; stroke-width: 3; stroke-linecap: round; stroke-linejoin: round; }
 .hash-ring .disc { fill: var(--paper); stroke: var(--line); stroke-width: 10; }
 .hash-ring .arc { fill: none; stroke-width: 10; }

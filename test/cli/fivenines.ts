@@ -1,8 +1,8 @@
 /** Runs the built command line as a user would. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { IS_FULL } from '../full.ts';
 import { startWarmProcess, type WarmProcess } from './warm-process.ts';
 
@@ -96,6 +96,9 @@ expect:
 /** A folder with the small scenario in it. */
 export function folderWith(files: Readonly<Record<string, string>> = { 'small.yaml': SMALL }): string {
   const folder = temporaryFolder();
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
   return folder;
 }

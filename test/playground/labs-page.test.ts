@@ -60,14 +60,14 @@ describe.skipIf(!hasBrowser)('a lab', () => {
     expect(shown.join(' ').replace(/\s+/g, ' ').trim()).toBe(JSON.parse(stdout).answer);
   }
 
-  it.each(readdirSync(LABS))(
+  it.each(readdirSync(LABS).filter((name) => textOf(name).includes('prediction:')))(
     '%s works by mouse and keyboard at both widths, and has the numbers of the command',
     async (name) => {
       await visit(textOf(name));
       await page.waitForSelector('.choices');
       expect(await page.locator('.plot').count()).toBe(0);
       await page.locator('.choices button').first().press('Enter');
-      const [slider, box] = ['range', 'checkbox'].map((type) => page.locator(`[type=${type}]`).last());
+      const [slider, box] = ['range', 'checkbox'].map((type) => page.locator(`.lab-controls [type=${type}]`).last());
       // Each change comes while the runs of the one before are in progress.
       for (const width of [1280, 390]) {
         await page.setViewportSize({ width, height: 900 });
@@ -83,6 +83,7 @@ describe.skipIf(!hasBrowser)('a lab', () => {
       }
       await finished();
       await expectNumbersOfCommand();
+      await expect.poll(() => page.locator('.side .cluster').count(), { timeout: 60_000 }).toBe(2);
       for (const more of await page.locator('details:not([open]) > summary:text-is("More pictures")').all())
         await more.click();
       for (const width of [390, 1280]) {
@@ -120,7 +121,7 @@ describe.skipIf(!hasBrowser)('a lab', () => {
     await visit(textOf('8-retry-storm.yaml').replace('runs: 5', 'runs: 150'), '#lab=0&guess=0');
     await page.waitForSelector('[data-busy=true] .plot svg');
     const closed = page.workers().map((worker) => new Promise((resolve) => worker.on('close', resolve)));
-    await page.locator('[type=range]').press('Home');
+    await page.locator('.lab-controls [type=range]').press('Home');
     expect((await Promise.all(closed)).length).toBeGreaterThan(0);
   });
 

@@ -21,8 +21,6 @@ const timeUntil = (selector) => `new Promise((resolve) => {
     look();
   })`;
 
-const ADDRESSES = { 'first picture': '', 'first chart': '#lab=0&guess=0' };
-
 /** Run in the page; each answers seconds. */
 const IN_PAGE = {
   jump: `(async () => {
@@ -64,17 +62,40 @@ const LOOKED_AHEAD = `(async () => {
   while (Number(document.querySelector('.slider').max) < 59e6) await new Promise(requestAnimationFrame);
 })()`;
 
+const KEY_DELAYS = `{
+  globalThis.delays = [];
+  addEventListener('keydown', ({ timeStamp }) => {
+    if (document.querySelector('[data-busy=true]'))
+      requestAnimationFrame(() => delays.push((performance.now() - timeStamp) / 1000));
+  });
+}`;
+
+/** The median and the longest time from a key to the next frame, while the lab simulates. */
+async function timeOfKeys(page) {
+  await page.locator('.cm-content').click();
+  await page.keyboard.press('Control+Enter');
+  await page.evaluate(KEY_DELAYS);
+  await page.keyboard.type('// the quick brown fox jumps over the lazy dog', { delay: 40 });
+  const delays = (await page.evaluate('delays')).sort((a, b) => a - b);
+  if (delays.length === 0) throw new Error('the lab had finished before the first key');
+  return { seconds: delays[delays.length >> 1], longest: delays.at(-1), keys: delays.length };
+}
+
 export async function run({ subject, scenario = SCENARIO }) {
   const folder = mkdtempSync(join(tmpdir(), 'fivenines-bench-'));
   const browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
   try {
     const { source } = readSource(scenario);
     const file = join(folder, 'index.html');
-    await writePlayground(file, { version: '0', scenes: [readScene(source).scene] });
+    const { scene } = readScene(source);
+    await writePlayground(file, { version: '0', scenes: [scene], isEditable: true });
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-    await page.goto(`${pathToFileURL(file).href}${ADDRESSES[subject] ?? '#time=2'}`);
+    await page.goto(
+      `${pathToFileURL(file).href}${scene.lab ? '#lab=0&guess=-1' : subject === 'first picture' ? '' : '#time=2'}`,
+    );
     const shown = await page.evaluate(timeUntil('[data-ready], .lab .plot svg'));
-    if (subject in ADDRESSES) return { seconds: shown };
+    if (subject === 'typing') return await timeOfKeys(page);
+    if (subject.startsWith('first')) return { seconds: shown };
     await page.evaluate(LOOKED_AHEAD);
     const seconds = subject === 'frame' ? await timeOfFrame(page) : await page.evaluate(IN_PAGE[subject]);
     return { seconds, messages: await page.locator('.flight').count() };

@@ -61,7 +61,8 @@ export const LAB_STYLE = `
 .side .scene { flex: 1; }
 .side .cluster { max-height: none; margin: 0 auto; }
 .side .cluster:not(.pool, .tiered) { max-height: 19rem; }
-.side .cluster:not(.pool, .tiered) :is(.name, .role, .tally) { font-size: 16px; }
+.side .cluster:not(.pool, .tiered) :is(.name, .role, .tally) { font-size: 16px; paint-order: stroke; stroke: var(--paper); stroke-width: 4px; }
+.animation .legend { margin: 0.3rem 0 0; }
 .side .cluster:not(.pool, .tiered) .role { transform: translateY(3px); }
 .side .cluster g { cursor: default; pointer-events: none; }
 .history, .cache { display: block; width: 100%; margin-top: 0.4rem; }

@@ -30,7 +30,7 @@ const NOTHING_VARIED =
 
 export function readLab(source: ScenarioSource): ReadLab {
   const inText = ({ file, line, column, length, message, expected, suggestion }: Problem): TextProblem => {
-    const hint = suggestion ? `; did you mean "${suggestion}"?` : expected ? `; expected ${expected}` : '';
+    const hint = suggestion ? `; did you mean ${suggestion}?` : expected ? `; expected ${expected}` : '';
     return file === source.name
       ? { line, column, length, message: message + hint }
       : { message: `${file}:${line}: ${message}${hint}` };

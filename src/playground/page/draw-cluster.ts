@@ -130,12 +130,15 @@ export function drawCluster({ layout, frame, label, hands, marked, highlighted =
     ${guard([boxes, highlighted], () => boxes.map((box) => drawTier(box, highlighted)))}
     ${(pool ? [] : faultState?.cut)?.map(([a, b]) => svg`<line class="cut" x1=${spots[a].x} y1=${spots[a].y} x2=${spots[b].x} y2=${spots[b].y} stroke=${FAULT_COLOUR}></line>`)}
     ${isTiered ? messages : nothing}
+    ${frame?.votes && !isTiered ? drawVotes(frame.votes, spots, views.filter(isVoter).length) : nothing}
     ${layout.machines.map(machine)}
     ${isTiered ? nothing : messages}
     ${pool && !layout.ring ? drawBalancer(layout, pool) : nothing}
-    ${frame?.votes && !isTiered ? drawVotes(frame.votes, spots, layout.machines.filter((_, place) => views[place].parts[0]?.votes ?? views[place].power === 'down').length) : nothing}
   </svg>`;
 }
+
+/** A replica that is down does not say whether it votes. */
+const isVoter = ({ power, parts }: MachineView): boolean => parts[0]?.votes ?? power === 'down';
 
 /** A ring has thousands of arcs, and is drawn again only when another server is ready. */
 function drawRouting(layout: RunLayout, pool: PoolPlaces, views: readonly MachineView[]) {

@@ -70,7 +70,7 @@ export function drawPoolServer(
   const left = queueStart - x;
   const right = -SERVER_WIDTH / 2 - 4;
   const half = Math.min(r, 8);
-  const status = view.power === 'up' || state === 'requested' ? state : view.power;
+  const status = view.power === 'up' ? state : view.power;
   const shown = name.length > NAME_MAX ? `…${name.slice(1 - NAME_MAX)}` : name;
   const box = { x: -SERVER_WIDTH / 2, width: SERVER_WIDTH };
   return svg`<rect class="halo" x=${left - 2} y=${-r - 1} width=${SERVER_WIDTH / 2 - left + 4} height=${2 * r + 2} rx="6"></rect>

@@ -24,7 +24,7 @@ export function drawVotes(votes: readonly Vote[], spots: readonly Spot[], voters
     const { x, y, r } = spots[candidate];
     const count = current.filter((vote) => vote.candidate === candidate).length;
     // Above a machine is the only free side, except for the topmost one.
-    const at = y < CENTRE.y - 100 ? { x: x + r + 56, y: y + 4 } : { x, y: y - r - 13 };
+    const at = y < CENTRE.y - 100 ? { x: x + r + 68, y: y + 4 } : { x, y: y - r - 13 };
     return svg`<text class="label tally" x=${at.x} y=${at.y} fill=${termColour(term)}>${count} of ${voters} votes</text>`;
   });
   return svg`${current.flatMap((vote) => (vote.voter === vote.candidate ? [] : drawArrow(vote, spots)))}${counts}`;

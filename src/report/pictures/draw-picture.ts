@@ -36,11 +36,18 @@ function stroke(line: PictureLine, path: string): Html {
 const ofVariant = ({ variant, series }: PictureLine, content: Html): Html =>
   html`<g${variant !== undefined && html` data-variant="${variant}"`}><title>${series}</title>${content}</g>`;
 
-function drawLine(
-  { along, lines }: Picture,
-  line: PictureLine,
-  { x, y, panelWidth, panelHeight, barWidth }: Layout,
-): Html {
+/** A dashed line across the bars. There is none if some servers have no bar. */
+function drawMeanOfRanks({ points }: PictureLine, { y, panelWidth, panelHeight }: Layout): Html | false {
+  if (points.at(-1)?.x !== points.length) return false;
+  const mean = points.reduce((sum, point) => sum + (point.y?.[0] ?? 0), 0) / points.length;
+  const at = rounded(panelHeight * (1 - shareOn(y, y.place(mean))));
+  // Near the axis, the line and its label would cover the bars.
+  if (at > panelHeight - LINE) return false;
+  return html`<path d="M0,${at}H${rounded(panelWidth)}" stroke="currentColor" stroke-dasharray="4 3"/>${text(['mean'], panelWidth, at - 5, 'end')}`;
+}
+
+function drawLine({ along, lines }: Picture, line: PictureLine, layout: Layout): Html {
+  const { x, y, panelWidth, panelHeight, barWidth } = layout;
   const { colour, marker } = styleOfLine(line);
   const pieces: {
     at: number;
@@ -81,7 +88,7 @@ function drawLine(
   if (along === 'rank') {
     const bars = points.map(({ at, mean }) => `M${at},${panelHeight}V${mean}`).join('');
     const ranges = points.map(({ at, low, high }) => `M${at},${low}V${high}`).join('');
-    return html`<path d="${bars}" stroke="${colour}" stroke-width="${rounded(barWidth)}"/><path d="${ranges}" stroke="currentColor" opacity="0.6"/>${labels}`;
+    return html`<path d="${bars}" stroke="${colour}" stroke-width="${rounded(barWidth)}"/><path d="${ranges}" stroke="currentColor" opacity="0.6"/>${labels}${drawMeanOfRanks(line, layout)}`;
   }
   // Over time, a value holds for its whole window. A slope would show a change before it happens.
   const through = (piece: typeof points, end: 'mean' | 'low' | 'high'): string =>

@@ -71,6 +71,7 @@ describe('each lab shows what its text says:', () => {
   it('virtual nodes even out keys, but not hot ones', () => {
     const { main, means } = lab('3-virtual-nodes');
     expect(between(main, 1)[0] / between(main, 1, 8)[0]).toBeCloseTo(means()[0], 1);
+    expect(drawPicture(main, 700).html.match(/>mean</g)).toHaveLength(3);
     expect(means().map((ratio) => ratio > 2)).toEqual([true, false, false]);
     expect(lab('3-virtual-nodes', ['clients.users.keys', '{zipf: 1.3}']).means()[2]).toBeGreaterThan(2);
   });
@@ -90,7 +91,7 @@ describe('each lab shows what its text says:', () => {
   });
 
   it('only overlapping quorums have no stale reads', () => {
-    expect(lab('6-quorum-sizes').means(1).map(Math.sign)).toEqual([1, 1, 0]);
+    expect(lab('6-quorum-sizes').means().map(Math.sign)).toEqual([1, 1, 0]);
   });
 
   it('the queue length overshoots the demand while the CPU lags', () => {

@@ -51,7 +51,8 @@ export interface Vote {
 
 /** The first server of a cache. */
 export interface CacheClip {
-  readonly title: string;
+  /** The cache has further servers. */
+  readonly isOneOfSeveral: boolean;
   /** By entry, for the first few hundred. */
   readonly entries: readonly (readonly From<CachedKey>[])[];
   /** The entries that are not shown. */

@@ -80,6 +80,18 @@ function watchOutcomes(
   return { answered, failed, rejected };
 }
 
+/** The servers that an autoscaler has asked for, and whose machines are still off. */
+function watchProvisioning(trace: Trace): ReadonlySet<NodeId> {
+  const nodes = new Set<NodeId>();
+  trace.subscribe('instance', ({ node, change }) => (change === 'requested' ? nodes.add(node) : nodes.delete(node)));
+  return nodes;
+}
+
+const asStarting = ({ parts }: MachineView): MachineView => ({
+  power: 'up',
+  parts: parts.map((part) => ({ ...part, state: 'starting' })),
+});
+
 function append<T>(changes: From<T>[], time: Micros, value: T, isSame: (a: T, b: T) => boolean): void {
   const last = changes.at(-1);
   if (last === undefined || !isSame(last.value, value)) changes.push({ time, value });
@@ -94,10 +106,12 @@ export function recordClip(scenario: Scenario, seed: number, options: ClipOption
   const { layout, nodes, placeOf } = indexed;
   const cache = ofCache ? scenario.services.filter(isPool).find((pool) => pool.cache !== undefined) : undefined;
   let observed!: ObservedState;
+  let provisioning!: ReadonlySet<NodeId>;
   let traffic!: Pick<Clip, 'hops' | 'votes' | 'answered' | 'failed' | 'rejected'>;
   let cacheClip: ReturnType<typeof watchCache> | undefined;
   const simulation = buildSimulation(scenario, seed, (trace, kernel) => {
     observed = watchMachines(trace, kernel, scenario.clients, { nodes: new Set(), faults: false });
+    provisioning = watchProvisioning(trace);
     cacheClip = cache && watchCache(trace, cache);
     traffic = {
       hops: watchHops(trace, indexed, seed),
@@ -106,7 +120,11 @@ export function recordClip(scenario: Scenario, seed: number, options: ClipOption
     };
   });
   const { kernel } = simulation;
-  const viewOf = createMachineViewer(simulation, observed);
+  const viewer = createMachineViewer(simulation, observed);
+  const viewOf = (node: NodeId): MachineView => {
+    const view = viewer(node);
+    return view.power === 'off' && provisioning.has(node) ? asStarting(view) : view;
+  };
   const views = nodes.map((): From<MachineView>[] => []);
   const faultState: From<FaultState>[] = [];
   for (let sample = 0; sample <= samples && kernel.events < events; sample++) {

@@ -36,7 +36,7 @@ export function watchCache(trace: Trace, { name, nodes }: PoolSpec): () => Cache
     }
   });
   return () => ({
-    title: nodes.length > 1 ? `the first server of ${name}` : name,
+    isOneOfSeveral: nodes.length > 1,
     entries,
     unseen: keys.length - entries.length,
     hits,

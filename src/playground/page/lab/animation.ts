@@ -3,13 +3,14 @@
  * while it is out of sight. With reduced motion it opens as a still picture, and moves only on request.
  */
 import { html, nothing, render, type TemplateResult } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { Clip } from '../../lab/clip/clip.ts';
 import { type ClipFrame, clipFrames, tellingTime, usualPace } from '../../lab/clip/clip-frame.ts';
 import type { LabResults } from '../../lab/lab-results.ts';
 import { Closed } from '../engine-client.ts';
-import { clipKey, drawClip } from './draw-clip.ts';
+import { clipKey, clipLegend, drawClip } from './draw-clip.ts';
 import type { LabSession } from './lab-session.ts';
 
 /** How long a message is seen at the usual pace. */
@@ -146,12 +147,20 @@ export class LabAnimation {
     const setSpeed = (event: Event): void => {
       this.speed = numberIn(event);
     };
-    const [{ clip }] = this.sides;
     return html`<div class="player"><button class="action" @click=${() => this.toggle()}>${isPlaying ? 'Pause' : time >= end ? 'Replay' : 'Play'}</button>
         <input type="range" aria-label="Time" aria-valuetext=${clock} max="400" .value=${live(String(Math.round((400 * time) / end)))} @input=${(event: Event) => this.seek((numberIn(event) * end) / 400)}>
         <span class="time">${clock}</span>
         <select aria-label="Speed" @change=${setSpeed}>${Object.entries(SPEEDS).map(([name, speed]) => html`<option value=${speed} ?selected=${speed === this.speed}>${name}</option>`)}</select></div>
       <div class="sides">${this.sides.map((side, index) => this.side(side, index))}</div>
-      <p class="key">The first run of each variant, with the same seed${end < clip.layout.end ? '; only its beginning is shown' : ''}. ${clipKey(this.sides.map((side) => side.clip))}</p>`;
+      ${guard([this.sides], () => this.key())}`;
+  }
+
+  private key(): TemplateResult {
+    const clips = this.sides.map(({ clip }) => clip);
+    const isCut = clips.some(({ layout }) => this.end < layout.end);
+    const unseen = clips[0].cache ? 0 : clips[0].layout.unseen;
+    return html`${clipLegend(clips, this.sides[0].frameAt(0))}
+      <p class="key">The ${isCut ? 'beginning of the ' : ''}first run of each variant, with the same seed. ${clipKey(clips)}
+      ${unseen > 0 ? `${unseen} more machines are not shown.` : nothing}</p>`;
   }
 }

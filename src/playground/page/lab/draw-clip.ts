@@ -7,6 +7,7 @@ import { binned, type ClipFrame, changeAt, timesUntil } from '../../lab/clip/cli
 import { termColour } from '../../term-colour.ts';
 import { drawCluster } from '../draw-cluster.ts';
 import { formatCount } from '../format-time.ts';
+import { legend } from '../legend.ts';
 import { WIDTH } from '../place-tiers.ts';
 
 const BINS = 70;
@@ -59,11 +60,16 @@ function drawHistory(clip: Clip, time: Micros, clips: readonly Clip[]): Template
     : html`${formatCount(good)} answered, <span class=${bad > 0 ? 'bad' : ''}>${formatCount(bad)} failed</span>`;
   return html`<svg class="history" viewBox="0 0 ${WIDTH} ${height}" aria-hidden="true">
       ${guard([...clips], () => svg`${drawBars(clip, clips, end)}${hasElections(clip) ? drawLeaders(clip, end) : nothing}`)}
-      <rect class="to-come" x=${now} width=${Math.max(0, WIDTH - now)} height=${height}></rect></svg>
+      <rect class="to-come" x=${now} width=${Math.max(0, WIDTH - now)} y="-1" height=${height + 2}></rect></svg>
     <p class="counts">${counts}</p>`;
 }
 
-function drawCache({ entries, title, unseen }: CacheClip, time: Micros, end: Micros, label: string): TemplateResult {
+function drawCache(
+  { entries, isOneOfSeveral, unseen }: CacheClip,
+  time: Micros,
+  end: Micros,
+  label: string,
+): TemplateResult {
   const columns = Math.max(10, Math.ceil(Math.sqrt(4 * entries.length)));
   const pitch = WIDTH / columns;
   const cells = entries.map((changes, i) => {
@@ -74,7 +80,7 @@ function drawCache({ entries, title, unseen }: CacheClip, time: Micros, end: Mic
   });
   const once = entries.filter((changes) => changeAt(changes, time).value.reads === 1).length;
   return html`<svg class="cache" viewBox="0 0 ${WIDTH} ${Math.ceil(entries.length / columns) * pitch}" role="img" aria-label=${label}>${cells}</svg>
-    <p class="counts">${once} of ${unseen > 0 ? 'the first ' : ''}${entries.length} entries of ${title} were read only once</p>`;
+    <p class="counts">${once} of ${unseen > 0 ? 'the first ' : ''}${entries.length} entries${isOneOfSeveral ? ' of one server' : ''} hold a key that was read only once</p>`;
 }
 
 /** `clips`: those of both sides. `name`: that of the variant. */
@@ -84,6 +90,12 @@ export function drawClip(clip: Clip, frame: ClipFrame, clips: readonly Clip[], n
     ? drawCache(clip.cache, frame.time, clip.end, label)
     : drawCluster({ layout: clip.layout, frame, label });
   return html`<div class="scene">${picture}</div>${drawHistory(clip, frame.time, clips)}`;
+}
+
+/** The colours of the kinds of messages, where there are several. */
+export function clipLegend(clips: readonly Clip[], frame: ClipFrame): TemplateResult | typeof nothing {
+  if (clips.every(({ cache, layout }) => cache ?? layout.pool)) return nothing;
+  return legend([...new Set(clips.flatMap(({ hops }) => hops.map(({ kind }) => kind)))], frame);
 }
 
 /** What the marks mean. */
@@ -96,8 +108,7 @@ export function clipKey(clips: readonly Clip[]): string {
     has(({ hops }) => hops.some(({ isRepeated }) => isRepeated)) && 'A hollow dot on its way is a retry.',
     has(({ layout }) => layout.ring) &&
       'Its key falls on the ring, and the colour there names its server. A bar counts the requests of a server, and the dashed line is their mean.',
-    has(hasElections) &&
-      'The number in a circle is its term, and the arc around it is its election timeout. An arrow is a vote.',
+    has(hasElections) && 'The number in a circle is its term or ballot, and an arrow is a vote.',
     'The bars at the bottom count answered and failed requests over time.',
   ];
   return sentences.filter(Boolean).join(' ');

@@ -29,7 +29,8 @@ function verdict(lab: LabSession, bench: Workbench, name: FunctionName): Templat
   const { codeProblem, ranCode } = bench;
   const standing = lab.plan?.kind === 'runs' ? lab.results?.standing : undefined;
   if (codeProblem !== undefined) return problemLine(bench, codeProblem);
-  if (ranCode === undefined) return html`<p class="quiet">Run it, and it is ranked beside the others as “Mine”.</p>`;
+  if (ranCode === undefined || (!lab.isBusy && lab.plan?.kind === 'runs' && !lab.plan.own))
+    return html`<p class="quiet">Run it, and it is ranked beside the others as “Mine”.</p>`;
   if (lab.isBusy) return html`<p class="quiet">Running …</p>`;
   return html`<p class="standing ${standing?.isWin ? 'good' : ''}">${holdNumbers(standing?.text ?? '')}
     ${ranCode === bench.text(name) ? nothing : html`<span class="quiet">You have changed the code since.</span>`}</p>`;

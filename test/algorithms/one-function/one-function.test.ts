@@ -1,0 +1,122 @@
+import { runInThisContext } from 'node:vm';
+import { describe, expect, it } from 'vitest';
+import { autoscalingAlgorithms } from '../../../src/algorithms/autoscaling/registry.ts';
+import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
+import { BoundedCache } from '../../../src/algorithms/caching/bounded-cache.ts';
+import { cachePolicies } from '../../../src/algorithms/caching/registry.ts';
+import { pickKind } from '../../../src/algorithms/one-function/pick.ts';
+import {
+  exportedKinds,
+  nameOfAlgorithm,
+  registerOneFunction,
+  scriptOf,
+  whyNotOfKind,
+} from '../../../src/algorithms/one-function/source.ts';
+import { randomStream } from '../../../src/core/random/random-stream.ts';
+
+let count = 0;
+
+function register(text: string): string {
+  const [kind] = exportedKinds(text);
+  const name = `own-${++count}`;
+  registerOneFunction({ name, kind, factory: runInThisContext(scriptOf(text, kind.functionName)), log() {} });
+  return name;
+}
+
+/** Over four backends, of which the second is down. */
+function balancer(name: string) {
+  const environment = {
+    zone: 'a',
+    now: () => 0,
+    random: randomStream(1, 'a'),
+    available: (i: number) => i !== 1,
+    reportedLoad: () => 0,
+  };
+  const made = balancingAlgorithms.get(name)!.create(environment, {});
+  made.update(['a', 'b', 'c', 'd'].map((each) => ({ name: each, weight: 1, zone: 'a' })));
+  return { ...made, picks: (length: number) => Array.from({ length }, () => made.pick({ key: 0, session: -1 })) };
+}
+
+describe('a balancer', () => {
+  it.each([
+    'let n = 0;\nexport function pick(servers) { return n++ % servers.length; }',
+    '\uFEFFlet n = 0;\r\nexport const pick = (servers) => servers[n++ % 3]; // the end',
+    'let n = 0; function pick(servers) { return servers.reverse()[2 - (n++ % 3)]; }\nexport { pick };',
+  ])('sees only available servers, and has new variables in each instance: %j', (text) => {
+    const name = register(text);
+    expect([balancer(name).picks(4), balancer(name).picks(4)]).toEqual([
+      [0, 2, 3, 0],
+      [0, 2, 3, 0],
+    ]);
+  });
+
+  it('knows what it has sent, and how that ended', () => {
+    const own = balancer(
+      register(
+        'export const pick = (all) => all.find((s) => s.inFlight === 1 && s.latency === 0.5 && s.failures === 1);',
+      ),
+    );
+    own.sent(3);
+    own.sent(3);
+    own.ended(3, 500_000, false);
+    own.update(['d', 'b', 'a'].map((name) => ({ name, weight: 1, zone: 'a' })));
+    expect(own.picks(1)).toEqual([0]);
+  });
+
+  it('draws Math.random from its own stream', () => {
+    const [a, b] = ['Math.floor(Math.random() * 3)', 'random.pick(servers)'].map((choice) =>
+      balancer(register(`export const pick = (servers, random) => ${choice};`)).picks(20),
+    );
+    expect(a).toEqual(b);
+  });
+
+  it.each([
+    ['export function pick() {}', /returned nothing, but must return a server or its index, from 0 to 2/],
+    ['export const pick = () => 3;', /returned 3/],
+    ['export const pick = () => "0";', /returned "0"/],
+    ['export async function pick() { return 0; }', /returned a promise/],
+    ['export const pick = () => Date.now() % 2;', /real clock/],
+    ['export const pick = () => new Date() % 2;', /real clock/],
+    ['export const pick = 1;', /no function/],
+  ])('fails with a reason: %s', (text, reason) => {
+    expect(() => balancer(register(text)).picks(1)).toThrow(reason);
+  });
+});
+
+it('an eviction policy can be exactly LRU', () => {
+  const own = register('export const evict = (entries) => entries.reduce((a, b) => (b.idle > a.idle ? b : a));');
+  const [mine, lru] = [own, 'lru'].map((name) => {
+    const random = randomStream(1, 'keys');
+    const cache = new BoundedCache(cachePolicies.get(name)!, {}, { capacity: 8, random });
+    return Array.from({ length: 2000 }, (_, i) => {
+      const key = Math.floor(20 * random());
+      if (i % 50 === 0) cache.delete(key);
+      return cache.lookup(key) >= 0 || (cache.insert(key, 1) && false);
+    });
+  });
+  expect(mine).toEqual(lru);
+});
+
+it('an autoscaler is rounded up, kept within its bounds, and asked only once there are metrics', () => {
+  const autoscaler = autoscalingAlgorithms
+    .get(register('export const scale = (pool) => pool.rate;'))!
+    .create({}, { min: 2, max: 9 });
+  const wanted = (requestsPerSecond?: number): number =>
+    autoscaler.decide({ now: 0, replicas: 4, instances: [], requestsPerSecond, queueLength: requestsPerSecond })
+      .replicas;
+  expect([undefined, 0, 5.1, Infinity].map(wanted)).toEqual([4, 2, 6, 9]);
+  expect(() => wanted(Number.NaN)).toThrow(/returned NaN/);
+});
+
+it.each([
+  ['function pick() {}', /exports no function named pick/],
+  ['// export function pick() {}', /exports no function named pick/],
+  ['export default function pick() {}', /no default export/],
+  ['import x from "y";\nexport function pick() {}', /cannot import/],
+])('%j is no balancer', (text, reason) => {
+  expect(whyNotOfKind(text, pickKind)).toMatch(reason);
+});
+
+it('names an algorithm so that a scenario can write it', () => {
+  expect(['Zoë Müller (2)', '42', 'true'].map(nameOfAlgorithm)).toEqual(['zoe-muller-2', 'file-42', 'file-true']);
+});
