@@ -143,7 +143,7 @@ const isVoter = ({ power, parts }: MachineView): boolean => parts[0]?.votes ?? p
 /** A ring has thousands of arcs, and is drawn again only when another server is ready. */
 function drawRouting(layout: RunLayout, pool: PoolPlaces, views: readonly MachineView[]) {
   const { ring } = layout;
-  const isReady = views.map(({ parts }) => parts[0]?.state === 'ready');
+  const isReady = layout.machines.map((_, place) => views[place]?.parts[0]?.state === 'ready');
   return guard(
     [layout, isReady.join()],
     () => svg`${drawWays(layout, pool)}${ring && drawRing(ring, isReady, pool.balancer)}`,

@@ -6,7 +6,7 @@ import { nameOfKey } from './machine-list.ts';
 import { onRing, type Point, RING_RADIUS as RADIUS } from './place-pool.ts';
 
 /** The letters of keys that are closer than this share of a turn would overlap. */
-const LETTER_TURN = 0.04;
+const LETTER_TURN = 0.055;
 
 /** `isReady`: by place. The points of a server that the layout leaves out are grey. */
 export function drawRing({ points, keys }: ShownRing, isReady: readonly boolean[], centre: Point): SVGTemplateResult {

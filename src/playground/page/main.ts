@@ -255,6 +255,7 @@ function openLab(parts: URLSearchParams): boolean {
     show.notice = 'This link is damaged, or was made for another lab. Its settings were not used.';
   if (spec === undefined) return false;
   scene = index;
+  forgetKinds();
   guide = undefined;
   show.close();
   document.title = scenes[index].title;

@@ -1,5 +1,6 @@
 /** Records a clip. It only observes, so the run is the one that the comparison has measured, simulated event by event. */
 import type { ProcessId } from '../../../algorithms/environment.ts';
+import type { Role } from '../../../algorithms/protocol-event.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
 import type { Trace } from '../../../engine/kernel/trace.ts';
@@ -31,9 +32,18 @@ export interface ClipOptions {
   readonly onProgress?: () => void;
 }
 
-/** Of the messages of pools only the requests, since the replies would hide them. */
+/**
+ * Of the messages of pools only the requests, since the replies would hide them. Those between replicas that have roles get one of two
+ * kinds, since two protocols together have more kinds than there are colours.
+ */
 function watchHops(trace: Trace, { layout, placeOf }: IndexedLayout, seed: number): Hop[] {
   const hops: Hop[] = [];
+  const roles = new Map<NodeId, Role>();
+  trace.subscribe('protocol', ({ node, event }) => event.type === 'role' && roles.set(node, event.role));
+  const kindBetween = (...nodes: readonly NodeId[]): string | undefined => {
+    if (!nodes.every((node) => roles.has(node))) return undefined;
+    return nodes.some((node) => roles.get(node)?.endsWith('candidate')) ? 'election' : 'replication or heartbeat';
+  };
   const turnOf = turnOfKey(seed);
   trace.subscribe('message', ({ type, time, fromNode, toNode, message }) => {
     const from = placeOf(fromNode);
@@ -43,7 +53,7 @@ function watchHops(trace: Trace, { layout, placeOf }: IndexedLayout, seed: numbe
     if (kind === 'pool/request') {
       const { attempt, key } = message as PoolRequest;
       hops.push({ time, from, to, kind, isRepeated: attempt > 1, turn: layout.ring && turnOf(key) });
-    } else if (!kind.startsWith('pool/')) hops.push({ time, from, to, kind });
+    } else if (!kind.startsWith('pool/')) hops.push({ time, from, to, kind: kindBetween(fromNode, toNode) ?? kind });
   });
   return hops;
 }
