@@ -87,6 +87,10 @@ export const CATALOGUE = {
       file: 'bench/programs/validate.mjs',
       summary: 'published packages and frameworks on the virtual clock',
     },
+    compose: {
+      file: 'bench/compose/main.ts',
+      summary: 'the reader of Compose files against docker compose config',
+    },
     traces: {
       file: 'bench/traces/validate.mjs',
       summary: 'scenarios drafted from traces against the traced latencies',

@@ -35,6 +35,8 @@ export interface DeployedUnit {
   readonly variables: readonly Setting[];
   /** The texts of its configuration files. */
   readonly files: readonly string[];
+  /** The paths of those files, on the host or in the container. Absent: they are not known. */
+  readonly fileNames?: readonly string[];
   /** Why it does not run all the time. */
   readonly inactive?: string;
   /** The hosts that must be up before it starts. */

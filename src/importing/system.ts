@@ -40,6 +40,8 @@ export interface ImportedCall {
   readonly evidence: CallEvidence;
   /** Why its failure does not fail the request. Undefined for a required call. */
   readonly optional?: string;
+  /** As one of a router's alternatives, it gets few of the requests. */
+  readonly isMinor?: boolean;
 }
 
 /** One service of the draft. */
@@ -102,6 +104,8 @@ export interface DeployedWorkload {
   readonly gatewayPolicy?: Keys;
   readonly outlierEjection?: Keys;
   readonly balancer?: string;
+  /** Requests stay in their caller's zone while it has an instance. */
+  readonly isZoneLocal?: boolean;
 }
 
 /** A workload that no deployment file describes. */

@@ -11,6 +11,13 @@ function valuesSentence({ values, loss }: ScenarioAssumptions, whose: string): s
   return `${count}, and ${percent(loss.share)} of ${whose} ${basis} on ${values === 1 ? 'it' : 'them'}.${first && ` Replace first: ${first}.`}`;
 }
 
+/** Undefined unless users reach less than half of the services of a draft, whose availability then says little about the system. */
+export function partialReachSentence(assumptions: ScenarioAssumptions | undefined): string | undefined {
+  const { services = 0, unreached = [] } = assumptions ?? {};
+  if (2 * unreached.length <= services || services === 0) return undefined;
+  return `Users reach only ${services - unreached.length} of ${services} services, so this is not the availability of the system.`;
+}
+
 /** `whose` precedes "downtime". */
 export function assumptionSentences(assumptions: ScenarioAssumptions | undefined, whose = 'the'): string[] {
   if (assumptions === undefined) return [];

@@ -82,6 +82,7 @@ export function assumptionsOf(scenario: Scenario, causes?: CauseTables): Scenari
   const gaps = {
     values: assumed.length,
     leftOut,
+    services: services.length,
     unreached: services.map(({ name }) => name).filter((name) => !reached.has(name)),
   };
   const basis = causes?.downtime.total ? 'downtime' : 'lostRequests';

@@ -69,6 +69,119 @@ services: {web: {extends: {file: base.yaml, service: app}, scale: $COUNT, volume
   );
 });
 
+describe('a project is read as by Compose', () => {
+  const web = (keys: string): string => withVariables(`services: {web: {image: web, ports: ["80:80"], ${keys}}}`);
+  const counted = web('scale: "#{COUNT}"');
+
+  it.each<[string, Record<string, string>]>([
+    [
+      'COMPOSE_FILE',
+      { '.env': 'COMPOSE_FILE=compose.yaml:live.yaml', 'compose.yaml': web('scale: 2'), 'live.yaml': web('scale: 7') },
+    ],
+    ['.yml before .yaml', { 'docker-compose.yaml': web('scale: 2'), 'docker-compose.yml': web('scale: 7') }],
+    [
+      'env_file of include',
+      {
+        'compose.yaml': 'include: [{path: a/c.yaml, env_file: live.env}]',
+        'a/c.yaml': counted,
+        'a/.env': 'COUNT=2',
+        'live.env': 'COUNT=7',
+      },
+    ],
+    [
+      'project_directory',
+      {
+        'compose.yaml': 'include: [{path: a/c.yaml, project_directory: b}]',
+        'a/c.yaml': counted,
+        'a/.env': 'COUNT=2',
+        'b/.env': 'COUNT=7',
+      },
+    ],
+  ])('%s', (_, files) => {
+    expect(draftFrom(files).written.web.instances).toBe(7);
+  });
+
+  it('paths in an extended file start at its own folder', () => {
+    const { written } = draftFrom({
+      'compose.yaml':
+        'services: {web: {extends: {file: a/base.yaml, service: web}}, pg: {image: postgres}, kv: {image: redis}}',
+      'a/base.yaml': web('env_file: web.env'),
+      'a/web.env': 'DB_HOST=pg',
+      'web.env': 'DB_HOST=kv',
+    });
+    expect(written.web.calls[0].target).toBe('pg');
+  });
+
+  it('a dependency in a list is required', () => {
+    const { written } = draftFrom({
+      'compose.yaml': 'services: {web: {image: web, depends_on: {pg: {required: false}}}, pg: {image: postgres}}',
+      'compose.override.yaml': 'services: {web: {depends_on: [pg]}}',
+    });
+    expect(written.web.calls[0]).toEqual({ target: 'pg' });
+  });
+
+  it('a missing file in COMPOSE_FILE is an error', () => {
+    expect(() => draftFrom({ '.env': 'COMPOSE_FILE=gone.yaml', 'compose.yaml': web('') })).toThrow(
+      'COMPOSE_FILE names',
+    );
+  });
+});
+
+describe('a proxy', () => {
+  const draftWith = (locations: string) =>
+    draftFrom({
+      'compose.yaml': `services:
+        edge: {image: nginx, ports: ["80:80"], depends_on: [shop, blog], volumes: [./edge.conf:/etc/nginx/edge.conf]}
+        shop: {image: shop, environment: {BLOG_HOST: blog}}
+        blog: {image: blog}`,
+      'edge.conf': `server { server_name x; ${locations} }`,
+    });
+  const OUTSIDE = 'proxy_pass https://stats.example.org/;';
+
+  it('reaches what it depends on, names the rules that are missing, and sends little to an outside host', () => {
+    const { written, warnings } = draftWith(
+      `location /shop { include /srv/shop.inc; } location /blog { proxy_pass http://blog; } location /stats { ${OUTSIDE} }`,
+    );
+    expect(written.edge.calls[0].oneOf).toEqual([
+      { target: 'blog' },
+      { target: 'edge-backend-external', share: '1%' },
+      { target: 'shop' },
+    ]);
+    expect(warnings.join('\n')).toContain('include files that are not in the input: shop.inc');
+  });
+
+  it('does not call a dependency that its backend calls, and gives an outside host at / an even share', () => {
+    const { written } = draftWith(`location /shop { proxy_pass http://shop; } location / { ${OUTSIDE} }`);
+    expect(written.edge.calls[0].oneOf).toEqual([{ target: 'shop' }, { target: 'edge-backend-external' }]);
+  });
+});
+
+it('a worker stays a consumer if only its own helper calls it', () => {
+  const { written } = draftFrom({
+    'compose.yaml': `services:
+      web: {image: web, ports: ["80:80"], environment: {QUEUE_HOST: kv}}
+      mail-worker: {image: web, command: worker, environment: {QUEUE_HOST: kv}}
+      renderer: {image: renderer, environment: {OWNER_URL: "http://mail-worker:9000"}}
+      kv: {image: redis}`,
+  });
+  expect([written.kv.kind, written['mail-worker'].consumes]).toEqual(['queue', 'kv']);
+});
+
+it('a Kubernetes Service with trafficDistribution keeps requests in their zone', () => {
+  const { written } = draftFrom({
+    'web.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec: {template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, trafficDistribution: PreferClose}`,
+  });
+  expect(written.web.balancer).toEqual({ nearest: { by: 'zone' } });
+});
+
 describe('interpolation', () => {
   const variables = readVariables(withVariables("A=1\nEMPTY=\nB='$A'\nC=#{A}2"));
 

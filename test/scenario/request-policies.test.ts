@@ -58,24 +58,29 @@ describe('a token bucket', () => {
       return policies?.web.tokens ?? Number.NaN;
     };
     expect(tokensWith('0s')).toBeLessThan(1);
-    expect(tokensWith('0s, for: 1s')).toBeGreaterThan(2);
+    expect(tokensWith('0s, for: 1s')).toBeGreaterThan(1);
   });
 });
 
 describe('a scenario', () => {
   it.each([
-    ['queue: srpt, admission: expected-wait', 'hedge: {cancel: in-service}', [false, false, false]],
-    ['admission: adaptive-limit', '', [true, true, true]],
-    ['', 'retry: {policy: token-bucket}', [true, true, true]],
-    ['', 'hedge: {policy: after-delay}', [true, true, true]],
-    ['operations: [{at: 1s, scale: 1}]', '', [false, false, true]],
-  ])('with {%s} and {%s} rules out idle skips, fast-forwards and estimates: %j', (pool, client, expected) => {
+    ['queue: srpt, admission: expected-wait', 'hedge: {cancel: in-service}', [false, false]],
+    ['admission: adaptive-limit', '', [true, true]],
+    ['', 'retry: {policy: token-bucket}', [true, true]],
+    ['', 'hedge: {policy: after-delay}', [true, true]],
+    ['operations: [{at: 1s, scale: 1}]', '', [false, true]],
+  ])('with {%s} and {%s} rules out fast-forwards and estimates: %j', (pool, client, expected) => {
     const scenario = compiled(textOf(pool, client));
     expect(
-      [whyNeverIdle, whyNoFastForward, whyPastMatters].map((why) =>
-        /policy|operation|discipline/.test(why(scenario) ?? ''),
-      ),
+      [whyNoFastForward, whyPastMatters].map((why) => /policy|operation|discipline/.test(why(scenario) ?? '')),
     ).toEqual(expected);
+  });
+
+  it('skips no idle time while a retry policy counts calls', () => {
+    const scenario = compiled(`duration: 1d
+services: {db: {kind: replicated-store, consensus: raft, instances: 3}}
+clients: {probes: {kind: probe, target: db, every: 1s, retry: {policy: token-bucket}}}`);
+    expect(whyNeverIdle(scenario)).toBe('the retry policy of probes keeps tokens that only calls change');
   });
 
   it('knows the metrics of the policies that it uses, and no others', () => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { findingsOf } from '../../src/report/findings/findings.ts';
+import { answerSentences } from '../../src/report/findings/messages.ts';
 import { renderHeader } from '../../src/report/html/header.ts';
 import { renderSummary } from '../../src/report/text/summary.ts';
 import { assembleResult } from '../../src/simulation/assemble-result.ts';
@@ -54,6 +55,25 @@ it('names the values to replace first, the gaps and the error budget in the term
     expect(text).toMatch(/budget used/);
   }
   expect(page).not.toContain('<b>');
+});
+
+it('does not give nines as the answer if users reach less than half of the services', () => {
+  const [{ result: run }] = runs;
+  const idle = scenario.services.find(({ name }) => name === 'idle')!;
+  const answerWith = (more: number): string => {
+    const services = [...scenario.services, ...Array.from({ length: more }, (_, i) => ({ ...idle, name: `idle${i}` }))];
+    const about = { version: '0', interrupted: false, text: '', overrides: [] };
+    const result = assembleResult(
+      { ...scenario, services, assumed: ['faults.kernel'] },
+      [{ result: run, wallSeconds: 0 }],
+      about,
+    );
+    return answerSentences(findingsOf(result), result)[0];
+  };
+  expect(answerWith(1)).not.toContain('Users reach');
+  expect(answerWith(2)).toMatch(
+    /^Users reach only 2 of 5 services, so this is not the availability of the system. For that part: /,
+  );
 });
 
 it('gives a comparison of changes the shares that a run of the unchanged system has', () => {

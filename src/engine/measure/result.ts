@@ -276,6 +276,8 @@ export interface ScenarioAssumptions {
   readonly leftOut: readonly string[];
   /** The services that no request reaches. */
   readonly unreached: readonly string[];
+  /** The number of all services. Absent in the results of earlier versions. */
+  readonly services?: number;
   /** The share of the loss that assumed values affect, and the three to replace first. Absent without a loss or an assumed value. */
   readonly loss?: {
     readonly basis: keyof CauseTables;

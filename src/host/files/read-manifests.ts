@@ -1,8 +1,9 @@
 /** Reads the input of `init --from`: a file, standard input, or the manifests in a folder and its subfolders. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, isAbsolute, join } from 'node:path';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { ReadBeside } from '../../importing/compose/merge-files.ts';
+import { readVariables } from '../../importing/compose/variables.ts';
 import { IMPORT_LIMITS, ImportError, printable } from '../../importing/import-error.ts';
 import type { ImportInput } from '../../importing/import-scenario.ts';
 import { CONFIGURATION_FILE, type InputFile, unrenderedTemplate } from '../../importing/read-documents.ts';
@@ -11,8 +12,11 @@ import { foreignFormatOf } from '../../scenario/foreign-format.ts';
 import { decodeText, explain, NOT_TEXT, readAtMost, STANDARD_INPUT } from './input.ts';
 
 /** In the order in which Compose prefers them. */
-const COMPOSE_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
-const OVERRIDE_NAMES = COMPOSE_NAMES.map((name) => name.replace('.', '.override.'));
+const COMPOSE_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
+const OVERRIDE_NAMES = ['compose', 'docker-compose'].flatMap((name) => [
+  `${name}.override.yml`,
+  `${name}.override.yaml`,
+]);
 /** For the files that a Compose file names: the size of one, and the entries of a folder. */
 const BESIDE = { bytes: 1 << 20, entries: 50 };
 const SMALLER = 'name a smaller file or folder';
@@ -79,7 +83,18 @@ function readerBeside(folder: string): ReadBeside {
   return (path) => (path.startsWith('.') ? getOrCreate(known, join(folder, path), () => read(join(folder, path))) : []);
 }
 
-/** A folder with a Compose file is read as `docker compose` reads it: that file and its override. */
+/** The files that `COMPOSE_FILE` names in the folder's `.env`. */
+function chosenComposeFiles(folder: string): string[] {
+  const variables = readVariables(readerBeside(folder)('./.env')[0]?.text ?? '');
+  const names = variables.get('COMPOSE_FILE')?.split(variables.get('COMPOSE_PATH_SEPARATOR') || ':') ?? [];
+  const paths = names.filter((name) => name !== '').map((name) => (isAbsolute(name) ? name : join(folder, name)));
+  if (paths.every(existsSync)) return paths;
+  throw new ImportError(
+    `${printable(join(folder, '.env'), 200)}: COMPOSE_FILE names a file that does not exist: correct it, or name each layer with a --from of its own`,
+  );
+}
+
+/** A folder with a Compose file is read as `docker compose` reads it: the files that `.env` names, or else that file and its override. */
 function readFolder(folder: string, except: ReadonlySet<string>): Omit<ImportInput, 'source'> {
   const own = (names: readonly string[]) =>
     names
@@ -87,8 +102,9 @@ function readFolder(folder: string, except: ReadonlySet<string>): Omit<ImportInp
       .filter(existsSync)
       .slice(0, 1);
   const compose = own(COMPOSE_NAMES);
-  if (compose.length > 0) {
-    const names = [...compose, ...own(OVERRIDE_NAMES)];
+  const chosen = chosenComposeFiles(folder);
+  if (compose.length + chosen.length > 0) {
+    const names = chosen.length > 0 ? chosen : [...compose, ...own(OVERRIDE_NAMES)];
     const others = readdirSync(folder)
       .filter((name) => /\.ya?ml$/.test(name))
       .map((name) => join(folder, name));

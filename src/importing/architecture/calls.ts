@@ -4,7 +4,7 @@ import type { DeployedUnit, Notes } from '../deployment.ts';
 import { isHostKey, isRemoteHost } from '../host-names.ts';
 import { printable } from '../import-error.ts';
 import type { CallEvidence } from '../system.ts';
-import type { Mention } from './mentions.ts';
+import { type Mention, missingIncludes } from './mentions.ts';
 import { isFrontName, listed, subjectOf } from './names.ts';
 import { holdsData, looksLikeWorker } from './roles.ts';
 import type { InferredService } from './services.ts';
@@ -13,6 +13,7 @@ export interface ServiceCall {
   readonly target: InferredService;
   readonly evidence: CallEvidence;
   readonly optional?: string;
+  readonly isMinor?: boolean;
 }
 
 export interface Links {
@@ -115,8 +116,12 @@ class Graph {
       mentionsOf(proxy)
         .filter(({ evidence }) => evidence === 'route')
         .flatMap((each) => this.targetsOf(each));
+    // Rules that are built into the image may lead to an application that the visible ones do not name. Labels are all visible.
+    if (caller.software?.role === 'proxy' && caller.members.some(({ unit }) => unit.routes?.length)) return true;
     if (caller.software?.role === 'proxy')
-      return routes(caller).length > 0 || (holdsData(target.software) && !forwardsToStores(caller));
+      return routes(caller).length > 0
+        ? !isApplication(target)
+        : holdsData(target.software) && !forwardsToStores(caller);
     if (
       routes(target).includes(caller) ||
       (target.software?.role === 'proxy' &&
@@ -166,7 +171,12 @@ class Graph {
         add(store, 'secret');
     }
     if (doubted.some((target) => !calls.has(target))) this.ambiguous.add(caller);
-    return [...calls.values()].map((call) => ({ ...call, optional: optional.get(call.target) }));
+    const atRoot = mentionsOf(caller).flatMap((mention) => (mention.isRoot ? this.targetsOf(mention) : []));
+    return [...calls.values()].map((call) => ({
+      ...call,
+      optional: optional.get(call.target),
+      isMinor: call.target.software?.role === 'external' && !atRoot.includes(call.target),
+    }));
   }
 
   /** The store with the longest name that begins the Secret's: `pg-app` belongs to `pg`. */
@@ -195,9 +205,15 @@ function consumed(
     const target = own.find((each) => all.includes(each)) ?? (all.length === 1 ? all[0] : undefined);
     if (target !== undefined) return { target, why: 'KEDA scales it on that backlog' };
   }
-  const isCalled = [...calls.values()].some((some) =>
-    some.some(({ target, evidence }) => target === service && evidence !== 'dependency'),
-  );
+  const callersOf = (callee: InferredService): InferredService[] =>
+    graph.services.filter((each) =>
+      calls.get(each)?.some(({ target, evidence }) => target === callee && evidence !== 'dependency'),
+    );
+  const hasEntry = graph.services.some((each) => each.isPublic && !holdsData(each.software));
+  // A helper that only this service uses brings it no requests of users.
+  const isHelper = (caller: InferredService): boolean =>
+    hasEntry && !caller.isPublic && !isWorker(caller) && callersOf(caller).every((each) => each === service);
+  const isCalled = !callersOf(service).every(isHelper);
   const isAwaited = [...calls.values()].some((some) => some.some(({ target }) => target === service));
   const brokers = own.filter(({ software }) => software?.role === 'broker');
   if (isWorker(service) && !isCalled) {
@@ -211,10 +227,7 @@ function consumed(
     return target && { target, why: 'its name or command is that of a worker' };
   }
   // In Kubernetes, a Service shows that something calls it.
-  const isServer =
-    service.kind === 'service'
-      ? service.isPublic || !graph.services.some((each) => each.isPublic && !holdsData(each.software))
-      : service.exposure !== 'none';
+  const isServer = service.kind === 'service' ? service.isPublic || !hasEntry : service.exposure !== 'none';
   const isIdle =
     !isAwaited && !isServer && !isFrontName(service.name) && !/scheduler|producer|publisher/.test(service.name);
   return isIdle && brokers.length > 0 ? { target: brokers[0], why: NOTHING_CALLS_IT } : undefined;
@@ -233,6 +246,11 @@ function reportGaps(graph: Graph, links: ReadonlyMap<InferredService, Links>, { 
       (each.isPublic || each.members[0].unit.files.length === 0),
   );
   report(gaps, proxies, (names) => `the input shows no backend for the proxy ${names}`);
+  for (const { name, members } of servers) {
+    const missing = members.flatMap(({ unit }) => missingIncludes(unit)).map((file) => printable(file));
+    if (missing.length > 0)
+      gaps.push(`the rules of ${printable(name)} include files that are not in the input: ${listed(missing)}`);
+  }
   report(
     gaps,
     [...graph.ambiguous],
@@ -287,7 +305,8 @@ function withoutIndirect(
     const named = own
       .filter(({ evidence, optional }) => evidence === 'host' && optional === undefined)
       .map(({ target }) => target);
-    const behind = new Set(named.length > 1 ? named : []);
+    const routed = own.filter(({ evidence }) => evidence === 'route').map(({ target }) => target);
+    const behind = new Set([...(named.length > 1 ? named : []), ...(caller.software?.role === 'proxy' ? routed : [])]);
     for (const each of behind)
       for (const { target } of calls.get(each) ?? []) if (target !== caller) behind.add(target);
     const isCall = ({ target, evidence }: ServiceCall): boolean => {

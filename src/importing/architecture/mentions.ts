@@ -14,9 +14,11 @@ export interface Mention {
   /** The hosts at which no unit answers. */
   readonly unknown: readonly string[];
   readonly isRequired: boolean;
+  /** A proxy's rule for the path `/`, which gets all requests that no other rule matches. */
+  readonly isRoot?: boolean;
 }
 
-type ServerGroup = readonly [name: string, hosts: readonly string[]];
+type ServerGroup = readonly [name: string, hosts: readonly string[], isRoot?: boolean];
 
 const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, capture]) => capture);
 const hostOf = (address: string): string =>
@@ -36,11 +38,33 @@ function nginxGroups(text: string): ServerGroup[] {
     text,
     /\b(?:(?:proxy|fastcgi|uwsgi|scgi|grpc)_pass|set\s+\$\w*(?:upstream|backend|target|host)\w*)\s+([^\s;]+)/g,
   );
+  const atRoot = captures(text, /\blocation\s+\/\s*\{[^{}]{0,2000}?_pass\s+([^\s;]+)/g).map(hostOf);
   const direct = passes.filter((address) => !upstreams.some(([name]) => name.toLowerCase() === hostOf(address)));
   return [
-    ...upstreams,
-    ...direct.map((address): ServerGroup => [address.replace(/^\w+:\/\/|\/[^/].*|\/$/g, ''), [hostOf(address)]]),
+    ...upstreams.map(([name, hosts]): ServerGroup => [name, hosts, atRoot.includes(name.toLowerCase())]),
+    ...direct.map(
+      (address): ServerGroup => [
+        address.replace(/^\w+:\/\/|\/[^/].*|\/$/g, ''),
+        [hostOf(address)],
+        atRoot.includes(hostOf(address)),
+      ],
+    ),
   ];
+}
+
+const withoutComments = (text: string): string => text.replace(/(^|\s)#.*/g, '$1');
+const baseName = (path: string): string => path.replace(/.*[/\\]/, '');
+
+/** The names of the files that may hold the backend of a location of nginx, and that the input lacks. */
+export function missingIncludes({ files, fileNames }: DeployedUnit): string[] {
+  if (fileNames === undefined) return [];
+  const locations = files.flatMap((text) =>
+    captures(withoutComments(text), /\blocation\s[^{};]{1,200}\{([^{}]{0,2000})\}/g),
+  );
+  const included = locations
+    .filter((block) => !/_pass\s|\b(root|alias|return|try_files)\s/.test(block))
+    .flatMap((block) => captures(block, /\binclude\s+["']?([\w./-]+)["']?\s*;/g).map(baseName));
+  return [...new Set(included)].filter((name) => !fileNames.some((path) => baseName(path) === name));
 }
 
 const haproxyGroups = (text: string): ServerGroup[] =>
@@ -93,7 +117,7 @@ export function mentionsOf(unit: DeployedUnit, deployment: Deployment): Mention[
     const unknown = found.filter(({ units }) => units.length === 0).map(({ host }) => host);
     return found.length === 0 ? [] : [{ evidence, key, id: `${key}=${value}`, targets, unknown, isRequired }];
   };
-  const files = unit.files.map((text) => text.replace(/(^|\s)#.*/g, '$1'));
+  const files = unit.files.map(withoutComments);
   const isRules = (text: string): boolean => RULE_FORMATS.some(([pattern]) => pattern.test(text));
   // The rules of one proxy may be spread over several files.
   const rules = files.filter(isRules).join('\n');
@@ -104,7 +128,9 @@ export function mentionsOf(unit: DeployedUnit, deployment: Deployment): Mention[
     ...files.filter((text) => !isRules(text)).flatMap(settingsOf),
   ];
   return [
-    ...groups.flatMap(([name, hosts]) => mention('route', [name, ''], hosts)),
+    ...groups.flatMap(([name, hosts, isRoot]) =>
+      mention('route', [name, ''], hosts).map((each) => ({ ...each, isRoot })),
+    ),
     ...(unit.routes ?? []).flatMap((host) => mention('route', ['', host], [host])),
     ...settings.flatMap((setting) => mention('host', setting, hostsIn(setting))),
     ...(unit.dependencies ?? []).flatMap(({ host, isRequired }) =>

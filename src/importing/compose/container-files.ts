@@ -8,6 +8,7 @@ import { interpolate, readVariables } from './variables.ts';
 export interface ContainerFiles {
   readonly variables: readonly Setting[];
   readonly files: readonly string[];
+  readonly fileNames: readonly string[];
   /** From its Dockerfile. */
   readonly software: Software | undefined;
   readonly hasHiddenAddresses: boolean;
@@ -39,11 +40,11 @@ function mountsOf({ root }: ComposeService): Mount[] {
 }
 
 function readDockerfile(
-  { root, folder }: ComposeService,
+  { root }: ComposeService,
   readBeside: ReadBeside,
 ): { software?: Software; copies: Mount[]; defaults: Setting[] } {
   if (!root.at('build').exists) return { copies: [], defaults: [] };
-  const context = pathIn(folder, root.at('build.context').text() ?? '.');
+  const context = root.at('build.context').text() ?? '.';
   const text =
     root.at('build.dockerfile_inline').text() ??
     readBeside(pathIn(context, root.at('build.dockerfile').text() ?? 'Dockerfile'))[0]?.text ??
@@ -75,35 +76,47 @@ export function readContainerFiles(
   project: ComposeProject,
   readBeside: ReadBeside,
 ): ContainerFiles {
-  const { root, folder } = service;
+  const { root } = service;
   const lists = root
     .at('env_file')
     .items()
     .map((entry) => ({
-      text: readBeside(pathIn(folder, entry.text() ?? entry.at('path').text() ?? ''))[0]?.text,
+      text: readBeside(entry.text() ?? entry.at('path').text() ?? '')[0]?.text,
       isRequired: entry.at('required').text() !== 'false',
     }));
   const { software, copies, defaults } = readDockerfile(service, readBeside);
+  const written = root
+    .at('environment')
+    .entries()
+    .map(([key, value]) => [key, value.text() ?? (value.exists ? service : project).variables.get(key)] as const);
+  const known = written.filter((entry): entry is Setting => entry[1] !== undefined);
+  // The files of an included service are read with the variables of the whole project.
+  const listed = readVariables(
+    lists.map(({ text = '' }) => text),
+    new Map([...known, ...project.variables]),
+  );
   const variables = new Map([
     ...defaults,
-    ...lists.flatMap(({ text = '' }) => [...readVariables(text, service.variables)]),
-    ...root
-      .at('environment')
-      .entries()
-      .map(([key, value]): Setting => [key, value.text() ?? service.variables.get(key) ?? `\${${key}}`]),
+    ...listed,
+    ...written.map(([key, value = `\${${key}}`]): Setting => [key, value]),
   ]);
   const names = root
     .at('configs')
     .items()
     .map((entry) => entry.text() ?? entry.at('source').text());
+  const targets = root
+    .at('configs')
+    .items()
+    .flatMap((entry) => entry.at('target').texts());
   const configs = project.configs.entries().flatMap(([name, config]) => (names.includes(name) ? [config] : []));
 
-  const mounts = [...copies, ...mountsOf(service).map(([source, target]): Mount => [pathIn(folder, source), target])];
+  const mounts = [...copies, ...mountsOf(service)];
   const paths = [
     ...mounts.filter(isConfiguration).map(([source]) => source),
-    ...configs.flatMap((each) => each.at('file').texts()).map((path) => pathIn(folder, path)),
+    ...configs.flatMap((each) => each.at('file').texts()),
   ];
-  const texts = [...new Set(paths)].flatMap((path) => readBeside(path)).map(({ text }) => text.replace(/\r\n?/g, '\n'));
+  const found = [...new Set(paths)].flatMap((path) => readBeside(path));
+  const texts = found.map(({ text }) => text.replace(/\r\n?/g, '\n'));
   const hasUnsetHost = [...variables].some(
     ([key, value]) => isHostKey(key) && /(^|\/\/|@)\$\{\w+\}(?![^/@]*@)/.test(value),
   );
@@ -117,6 +130,7 @@ export function readContainerFiles(
     files: [...texts, ...configs.flatMap((each) => each.at('content').texts())].map((text) =>
       text.replace(/\$\{(\w+)\}/g, (whole, name) => variables.get(name)?.slice(0, 200) ?? whole),
     ),
+    fileNames: [...found.map(({ name }) => name), ...mounts.map(([, target]) => target), ...targets],
     software,
     hasHiddenAddresses: hasUnsetHost || lists.some(({ text, isRequired }) => text === undefined && isRequired),
   };

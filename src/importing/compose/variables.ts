@@ -39,17 +39,30 @@ export function interpolate(text: string, variables: Variables, depth = 0): stri
 }
 
 const ENTRY =
-  /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*[=:][ \t]*(?:'([^']{0,10000})'|"((?:\\.|[^"\\]){0,10000})"|(.*))/gm;
+  /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*(?:$|[=:][ \t]*(?:'([^']{0,10000})'|"((?:\\.|[^"\\]){0,10000})"|(.*)))/gm;
+/** Within double quotes. An escaped dollar sign is doubled, which protects it from interpolation. */
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', $: '$$' };
 
-/** The variables of a file. Its values may use earlier ones, and those of `outer`. */
-export function readVariables(text: string, outer: Variables = new Map()): Map<string, string> {
+const unescaped = (text: string): string => text.replace(/\\(.)/g, (whole, letter) => ESCAPES[letter] ?? whole);
+
+/**
+ * The variables of several files, of which a later one overrides an earlier one. A value may use those of `outer`, or else earlier ones.
+ * A name without a value gets that of `outer`.
+ */
+export function readVariables(texts: string | readonly string[], outer: Variables = new Map()): Map<string, string> {
   const own = new Map<string, string>();
   const visible = new Map(outer);
-  for (const [, name, literal, quoted, bare] of text
-    .replace(/^\uFEFF/, '')
-    .replace(/\r\n?/g, '\n')
-    .matchAll(ENTRY)) {
-    const value = literal ?? interpolate(quoted ?? bare.replace(/(^|\s)#.*/, '').trim(), visible).slice(0, 10_000);
+  const entries = [texts].flat().flatMap((text) => [
+    ...text
+      .replace(/^\uFEFF/, '')
+      .replace(/\r\n?/g, '\n')
+      .matchAll(ENTRY),
+  ]);
+  for (const [, name, literal, quoted, bare] of entries) {
+    const template = quoted === undefined ? bare?.replace(/(^|\s)#.*/, '').trim() : unescaped(quoted);
+    const value =
+      literal ?? (template === undefined ? outer.get(name) : interpolate(template, visible).slice(0, 10_000));
+    if (value === undefined) continue;
     own.set(name, value);
     if (!outer.has(name)) visible.set(name, value);
   }

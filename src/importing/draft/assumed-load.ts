@@ -1,5 +1,12 @@
 /** Manifests say nothing about traffic. These assumptions keep every tier lightly loaded and every timeout far from the latency. */
-import { alternativesOf, type DraftService, type InferredCalls, isPool } from './call-graph.ts';
+import {
+  alternativesOf,
+  type DraftService,
+  type InferredCalls,
+  isPool,
+  MINOR_SHARE,
+  minorAmong,
+} from './call-graph.ts';
 
 /** Calls that one user request may cause on a service. In a dense graph they would otherwise grow exponentially. */
 export const VISITS_MAX = 10;
@@ -31,7 +38,12 @@ export function assumeLoad({ services, entries }: InferredCalls): AssumedLoad {
   const shareOf = (target: DraftService): number => Math.min(1, VISITS_MAX / (offered.get(target) || 1));
   const partsOf = (caller: DraftService): [DraftService, number][] => {
     const alternatives = alternativesOf(caller);
-    return caller.calls.map((call) => [call.target, alternatives.includes(call) ? 1 / alternatives.length : 1]);
+    const minor = minorAmong(alternatives);
+    const even = (1 - minor.length * MINOR_SHARE) / (alternatives.length - minor.length);
+    return caller.calls.map((call) => [
+      call.target,
+      minor.includes(call) ? MINOR_SHARE : alternatives.includes(call) ? even : 1,
+    ]);
   };
   for (const caller of services) {
     const messages = caller.consumers.map((each) => [each, 1 / caller.consumers.length] as const);

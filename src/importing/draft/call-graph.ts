@@ -56,6 +56,15 @@ export function alternativesOf({ workload, calls }: DraftService): DraftCall[] {
   return routed.length > 1 ? routed : [];
 }
 
+/** The share of a router's requests that a minor route gets. */
+export const MINOR_SHARE = 0.01;
+
+/** The alternatives that get `MINOR_SHARE`. The others split the rest evenly. */
+export function minorAmong(alternatives: readonly DraftCall[]): DraftCall[] {
+  const minor = alternatives.filter(({ isMinor }) => isMinor);
+  return minor.length < alternatives.length && minor.length * MINOR_SHARE < 0.5 ? minor : [];
+}
+
 /** The nodes of `web` are called `web-1` and so on, so no service's name may end in a dash and a number. */
 function serviceNames(workloads: readonly Workload[]): string[] {
   const taken = new Set<string>();

@@ -1,7 +1,16 @@
 /** The calls of a pool, each with its evidence and the reason for its share. */
 import type { CallEvidence } from '../system.ts';
 import { VISITS_MAX } from './assumed-load.ts';
-import { alternativesOf, type DraftCall, type DraftService, isPool, isQueue, isStore } from './call-graph.ts';
+import {
+  alternativesOf,
+  type DraftCall,
+  type DraftService,
+  isPool,
+  isQueue,
+  isStore,
+  MINOR_SHARE,
+  minorAmong,
+} from './call-graph.ts';
 import { assumed, inBraces, indent } from './lines.ts';
 import type { DraftContext } from './service-lines.ts';
 
@@ -49,11 +58,19 @@ export function callLines(service: DraftService, context: DraftContext): string[
   const whyOf = ({ target, evidence }: DraftCall): string =>
     `${EVIDENCE[evidence]}${(target.workload.callPolicy?.timeout ?? target.workload.callPolicy?.retry) ? '; the policy is from a VirtualService' : ''}`;
   const alternatives = alternativesOf(service);
+  const minor = minorAmong(alternatives);
+  const shareOf = (call: DraftCall): string | undefined => (minor.includes(call) ? percentOf(MINOR_SHARE) : undefined);
   const choice = [
-    assumed('- oneOf:', 'each request goes to one of these, in even shares'),
+    assumed(
+      '- oneOf:',
+      `each request goes to one of these, in even shares${minor.length > 0 ? ', but few to an outside host' : ''}`,
+    ),
     ...indent(
       indent(
-        alternatives.map((call) => `- ${inBraces({ target: call.target.name, ...keysOf(call) })}  # ${whyOf(call)}`),
+        alternatives.map(
+          (call) =>
+            `- ${inBraces({ target: call.target.name, share: shareOf(call), ...keysOf(call) })}  # ${whyOf(call)}`,
+        ),
       ),
     ),
   ];

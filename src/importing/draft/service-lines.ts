@@ -93,7 +93,7 @@ function checkLine({ workload }: DraftService, check: Check, { platform }: Draft
 }
 
 function lifecycleLines(service: DraftService, context: DraftContext): string[] {
-  const { startSeconds, drainSeconds, outlierEjection, balancer } = service.workload;
+  const { startSeconds, drainSeconds, outlierEjection, balancer, isZoneLocal } = service.workload;
   const { platform, backends } = context;
   // A proxy on the same host does not know the results of Docker's checks.
   const check = platform === 'compose' && [...backends.values()].includes(service) ? undefined : rotationCheck(service);
@@ -107,7 +107,9 @@ function lifecycleLines(service: DraftService, context: DraftContext): string[] 
         : assumed(start, 'it needs all of its start_period'),
     ...(drainSeconds === undefined || !isEverStopped ? [] : [from(`drain: ${drainSeconds}s`, 'grace period')]),
     ...(check === undefined ? [] : [checkLine(service, check, context)]),
-    ...pairs({ balancer }).map((line) => from(line, 'DestinationRule')),
+    ...(isZoneLocal
+      ? [from(`balancer: {nearest: ${inBraces({ by: 'zone', over: balancer })}}`, 'trafficDistribution')]
+      : pairs({ balancer }).map((line) => from(line, 'DestinationRule'))),
     ...(outlierEjection === undefined
       ? []
       : [from(`outlierEjection: ${inBraces(outlierEjection)}`, 'DestinationRule')]),
@@ -186,7 +188,7 @@ export function productBackends(services: readonly DraftService[]): Map<DraftSer
     const [{ target, optional }] = service.calls;
     const isPlain =
       target.workload.software === undefined &&
-      (optional ?? target.workload.callPolicy ?? target.workload.balancer) === undefined;
+      (optional ?? target.workload.callPolicy ?? target.workload.balancer ?? target.workload.isZoneLocal) === undefined;
     if (isPlain && ![...backends.values()].includes(target)) backends.set(service, target);
   }
   return backends;

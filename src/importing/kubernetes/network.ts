@@ -15,7 +15,7 @@ const TOP_LEVEL_DOMAIN = /\.(com|org|net|info|dev|app|cloud|[a-z]{2})$/;
 
 export type Networking = Pick<
   DeployedWorkload,
-  'exposure' | 'aliases' | 'callPolicy' | 'gatewayPolicy' | 'outlierEjection' | 'balancer' | 'routed'
+  'exposure' | 'aliases' | 'callPolicy' | 'gatewayPolicy' | 'outlierEjection' | 'balancer' | 'isZoneLocal' | 'routed'
 >;
 
 export interface WorkloadsAtAddress {
@@ -200,6 +200,9 @@ export class ClusterNetwork {
     if (/^(LoadBalancer|NodePort)$/.test(root.at('spec.type').text() ?? ''))
       this.update(workloads, { exposure: 'public' });
     if (root.at('spec.type').text() === 'LoadBalancer') this.update(workloads, { routed: 'path' });
+    // `PreferSameNode` falls back on the zone, and a caller has no node in common with its target here.
+    if (/^Prefer(Close|SameZone|SameNode)$/.test(root.at('spec.trafficDistribution').text() ?? ''))
+      this.update(workloads, { isZoneLocal: true });
     const isWeak = root.at('spec.clusterIP').text() === 'None' || /metrics|memberlist|gossip/.test(name);
     this.addresses.push({ name, workloads, isWeak, why: 'one Service selects them' });
   }

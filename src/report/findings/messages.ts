@@ -1,6 +1,7 @@
 /** The sentences about availability and its causes. A name from the scenario stands as a label, so that any name fits. */
 
 import type { Result, SecondsSpan } from '../../engine/measure/result.ts';
+import { partialReachSentence } from '../assumption-messages.ts';
 import { formatAvailability, formatCount, formatInterval, formatNinesInterval, formatSeconds } from '../format.ts';
 import { countOf } from '../interval-messages.ts';
 import { classRows, formatChance } from '../sections/estimate.ts';
@@ -83,7 +84,12 @@ export function answerSentences(findings: RunFindings, result: Result): string[]
     );
     return [work.length > 0 ? `${work.join('; ')}.` : 'Availability is not measured: no client made a request.'];
   }
-  return [availabilitySentence(findings.availability, result), causeSentence(findings) ?? []].flat();
+  const partial = partialReachSentence(result.scenario.assumptions);
+  const answer =
+    partial === undefined
+      ? availabilitySentence(findings.availability, result)
+      : `${partial} For that part: ${availabilitySentence({ ...findings.availability, nines: null }, result)}`;
+  return [answer, causeSentence(findings) ?? []].flat();
 }
 
 /** How well the answer is known, and the other measure of availability. */
