@@ -8,6 +8,7 @@ import {
   checkFault,
   checkInvariant,
   checkModel,
+  checkQueueingDiscipline,
   checkScheduler,
   checkServiceKind,
   checkStateMachine,
@@ -15,6 +16,7 @@ import {
 import { it } from 'vitest';
 import { alignment } from './alignment.ts';
 import { anyReplica } from './any-replica.ts';
+import { earliestDeadline } from './earliest-deadline.ts';
 import { raidRebuild } from './raid-rebuild.ts';
 import { rateLimiter } from './rate-limiter.ts';
 import { realTimeOrder } from './real-time-order.ts';
@@ -26,6 +28,7 @@ import { withMemory } from './with-memory.ts';
 
 it('passes the conformance tests for balancers', () => checkBalancer(withMemory));
 it('passes the conformance tests for autoscalers', () => checkAutoscaler(squareRootStaffing));
+it('passes the conformance tests for disciplines', () => checkQueueingDiscipline(earliestDeadline));
 it('passes the conformance tests for schedulers', () => checkScheduler(alignment));
 it('passes the conformance tests for state machines', () => checkStateMachine(sortedRows));
 it('passes the conformance tests for client libraries', () => checkClientLibrary(anyReplica));
