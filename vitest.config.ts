@@ -19,6 +19,8 @@ const ALONE = [
   'test/service-kinds/custom/simulated-system.test.ts',
   'test/service-kinds/pool/caller/{laws,in-a-pool}.test.ts',
   'test/testing/conformance.test.ts',
+  'test/algorithms/one-function/one-function.test.ts',
+  'test/playground/lab-claims.test.ts',
 ];
 /** They take longest, in this order, and begin first: a new machine knows no lengths, and one that began last would be waited for alone. */
 const LONGEST = [

@@ -90,7 +90,10 @@ const shown = (page: string): ReadonlySet<string> =>
 function readersFolder(page: string): string {
   const cwd = temporaryFolder();
   for (const name of ['scenarios', 'examples', 'node_modules']) symlinkSync(join(PROJECT, name), join(cwd, name));
-  for (const [name, text] of filesOf(page)) writeFileSync(join(cwd, name), shorter(text));
+  for (const [name, text] of filesOf(page)) {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    writeFileSync(join(cwd, name), shorter(text));
+  }
   return cwd;
 }
 

@@ -16,7 +16,7 @@ services:
     balancer: least-connections
     dropExpired: true
     initial: 4
-    autoscaler: horizontal
+    autoscaler: {horizontal: {cpu: 40%, downWindow: 1min}}
     scaling:
       min: 1
       max: 16

@@ -10,7 +10,7 @@ seed: 1
 topology: {nodes: 8, node: {cores: 1}}
 
 services:
-  web: {kind: pool, serviceTime: {gamma: {shape: 4, scale: 25ms}}, queue: 20, balancer: round-robin}
+  web: {kind: pool, serviceTime: {gamma: {shape: 4, scale: 25ms}}, queue: 20, balancer: least-connections}
 
 clients:
   users: {target: web, arrivals: {poisson: 30/s}, timeout: 30s, retry: none}

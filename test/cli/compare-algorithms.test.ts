@@ -34,7 +34,7 @@ it('ranks a folder, with a row for each file that fails, and those that miss an 
     'class/wrong.js': 'export const evict = () => 0;',
     'class/notes.txt': 'no code',
   });
-  const { status, stdout } = call(
+  const { status, stdout, stderr } = call(
     cwd,
     'compare',
     'a.yaml',
@@ -45,6 +45,7 @@ it('ranks a folder, with a row for each file that fails, and those that miss an 
     ...QUIET,
   );
   expect(status).toBe(1);
+  expect(stderr).toContain('leaves out what is no .js or .ts file: notes.txt');
   expect(stdout).toMatch(/ 3 +first\.js \(disqualified\).*\n +– +hangs\.js +failed/);
   const { variants } = comparisonIn(cwd);
   expect(

@@ -4,6 +4,7 @@ import { basename, join, resolve } from 'node:path';
 import { kindAtPath } from '../../algorithms/one-function/kinds.ts';
 import type { OneFunctionKind } from '../../algorithms/one-function/one-function.ts';
 import { registerPlaceholder } from '../../algorithms/one-function/source.ts';
+import { replaceHidden } from '../../core/sanitize-text.ts';
 import { explain } from '../../host/files/input.ts';
 import {
   compileOneFunction,
@@ -16,7 +17,6 @@ import { PluginFailure } from '../../host/plugins/plugin-failure.ts';
 import type { CompareAxis } from '../../scenario/compare-spec.ts';
 import type { Override } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isPool } from '../../service-kinds/pool/pool.ts';
 import { withValues } from '../../simulation/compare/axes.ts';
 import { UsageError } from '../exit.ts';
 
@@ -26,10 +26,12 @@ const messages = {
   unreadable: (folder: string, error: unknown) => `--algorithms: ${folder}: ${explain(error)}`,
   noFolder: (folder: string) => `--algorithms takes a folder, and ${folder} is a file: load one file with --plugin`,
   empty: (folder: string) => `--algorithms: ${folder} has no .js or .ts file that exports pick, scale or evict`,
+  leftOut: (names: readonly string[]) =>
+    `--algorithms leaves out what is no .js or .ts file: ${replaceHidden(names.join(', '))}`,
   noPlace: ({ noun, key }: OneFunctionKind, services: number) =>
     services === 0
       ? `--algorithms: the files are of the kind ${noun}, and no service of the scenario has one`
-      : `--algorithms: several services have a ${key}: choose one, as in --vary services.NAME.${key}=A_BUILT_IN_ONE`,
+      : `--algorithms: several services take a ${key}: choose one, as in --vary services.NAME.${key}=A_BUILT_IN_ONE`,
 };
 
 export interface HandIns {
@@ -39,14 +41,18 @@ export interface HandIns {
   readonly files: readonly { readonly path: string; readonly fault?: string }[];
 }
 
+/** Warns of the other entries, since each may be the work of a student. */
 function filesIn(folder: string): string[] {
   try {
     if (!statSync(folder).isDirectory()) throw new UsageError(messages.noFolder(folder));
-    return readdirSync(folder)
-      .filter((name) => CODE.test(name) && !name.startsWith('.'))
-      .sort()
-      .map((name) => join(folder, name))
-      .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
+    const names = readdirSync(folder)
+      .filter((name) => !name.startsWith('.'))
+      .sort();
+    const isCode = (name: string): boolean =>
+      CODE.test(name) && statSync(join(folder, name), { throwIfNoEntry: false })?.isFile() === true;
+    const others = names.filter((name) => !isCode(name));
+    if (others.length > 0) process.stderr.write(`fivenines: warning: ${messages.leftOut(others)}\n`);
+    return names.filter(isCode).map((name) => join(folder, name));
   } catch (error) {
     throw error instanceof UsageError ? error : new UsageError(messages.unreadable(folder, error));
   }
@@ -72,15 +78,22 @@ export function readHandIns(folder: string): HandIns {
   return { kind, files: paths.map((path) => ({ path, fault: faultOf(path, kind) })) };
 }
 
-/** The setting that the files take: the one of their kind that is varied already, or else the only one in the scenario. */
-function pathFor(kind: OneFunctionKind, axes: readonly CompareAxis[], { services }: Scenario): string {
+/** The scenario that the files are ranked on. */
+export interface HandInSubject {
+  readonly scenario: Scenario;
+  /** Whether it is still valid with this setting. */
+  accepts(setting: Override): boolean;
+}
+
+/** The setting that the files take: the one of their kind that is varied already, or else the only one that accepts `value`. */
+function pathFor(kind: OneFunctionKind, value: string, axes: readonly CompareAxis[], subject: HandInSubject): string {
   const varied = axes.find(({ path }) => kindAtPath(path) === kind);
   if (varied !== undefined) return varied.path;
-  const takers = services
-    .filter(isPool)
-    .filter(({ scaling, cache }) => ({ pick: true, scale: scaling, evict: cache })[kind.functionName]);
-  if (takers.length !== 1) throw new UsageError(messages.noPlace(kind, takers.length));
-  return `services.${takers[0].name}.${kind.key}`;
+  const paths = subject.scenario.services
+    .map(({ name }) => `services.${name}.${kind.key}`)
+    .filter((path) => subject.accepts([path, value]));
+  if (paths.length !== 1) throw new UsageError(messages.noPlace(kind, paths.length));
+  return paths[0];
 }
 
 export interface HandInAxes {
@@ -90,9 +103,11 @@ export interface HandInAxes {
 }
 
 /** Adds the files to the values of their axis. Those without a fault must have been loaded. */
-export function withHandIns(axes: readonly CompareAxis[], { kind, files }: HandIns, scenario: Scenario): HandInAxes {
-  const path = pathFor(kind, axes, scenario);
-  const own = axes.find((axis) => axis.path === path) ?? { path, values: [] };
+export function withHandIns(
+  axes: readonly CompareAxis[],
+  { kind, files }: HandIns,
+  subject: HandInSubject,
+): HandInAxes {
   const faults = new Map<string, PluginFailure | undefined>();
   const added = files.map(({ path: file, fault }) => {
     const value = fault === undefined ? (oneFunctionNames.get(resolve(file)) as string) : freeName(file, [kind]);
@@ -100,6 +115,8 @@ export function withHandIns(axes: readonly CompareAxis[], { kind, files }: HandI
     faults.set(value, fault === undefined ? undefined : new PluginFailure(fault));
     return { value, name: basename(file) };
   });
+  const path = pathFor(kind, added[0].value, axes, subject);
+  const own = axes.find((axis) => axis.path === path) ?? { path, values: [] };
   const whole = withValues(own, added);
   return { axes: axes.includes(own) ? axes.with(axes.indexOf(own), whole) : [...axes, whole], faults };
 }

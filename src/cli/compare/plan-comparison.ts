@@ -41,7 +41,14 @@ import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { readShard } from '../sharding.ts';
 import { colorWanted } from '../terminal.ts';
 import { type CompareArguments, USUAL_MAX_RUNS } from './compare-arguments.ts';
-import { type HandIns, type HandInVariants, handInVariants, readHandIns, withHandIns } from './hand-ins.ts';
+import {
+  type HandInSubject,
+  type HandIns,
+  type HandInVariants,
+  handInVariants,
+  readHandIns,
+  withHandIns,
+} from './hand-ins.ts';
 import { tippingAxes } from './run-tipping.ts';
 
 export interface RemedyPlan {
@@ -89,12 +96,13 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   if (!parsed.ok) return void reportProblems(parsed);
   const { name, description, sha256, expect, compare: spec } = parsed.scenario;
   const budget = readBudget(args, spec);
+  const accepts = (setting: Override): boolean => loadVariants(read.source, [[setting]], options).problems.length === 0;
   const {
     overrides,
     handIns: handInsOfPlan,
     ...design
   }: Design = budget === undefined
-    ? chooseVariants(args, parsed.scenario, handIns)
+    ? chooseVariants(args, { scenario: parsed.scenario, accepts }, handIns)
     : { axes: [], changes: [], overrides: [[]] };
   const until = readUntil(args, spec, runs, maxRuns);
   const shard = readShard(args, {
@@ -221,8 +229,8 @@ const BUDGET_MAX = 10_000;
 type Design = Pick<ComparisonContext, 'axes' | 'changes'> & Pick<ComparisonPlan, 'overrides' | 'handIns'>;
 
 /** A grid of axes, or the baseline and named changes. A flag of one sort replaces what the file says of the other. */
-function chooseVariants(args: CompareArguments, scenario: Scenario, handIns: HandIns | undefined): Design {
-  const { compare: spec, runs: seeds } = scenario;
+function chooseVariants(args: CompareArguments, subject: HandInSubject, handIns: HandIns | undefined): Design {
+  const { compare: spec, runs: seeds } = subject.scenario;
   const { file, vary, change = [] } = args;
   if (vary.length > 0 && change.length > 0) throw new UsageError(messages.varyAndChange());
   if (handIns !== undefined && (change.length > 0 || spec?.tipping !== undefined))
@@ -230,7 +238,7 @@ function chooseVariants(args: CompareArguments, scenario: Scenario, handIns: Han
   const changes = vary.length > 0 || handIns !== undefined ? [] : usable(mergeChanges(spec?.changes ?? [], change));
   const added = vary.map((text) => usable(parseVary(text)));
   const varied = changes.length > 0 ? [axisOfChanges(changes)] : usable(mergeAxes(spec?.vary ?? [], added));
-  const handed = handIns && withHandIns(varied, handIns, scenario);
+  const handed = handIns && withHandIns(varied, handIns, subject);
   const axes = handed?.axes ?? (spec?.tipping === undefined ? varied : tippingAxes(args, varied, spec.tipping));
   const size = gridSize(
     axes.map(({ values }) => values.length),

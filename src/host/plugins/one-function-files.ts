@@ -13,6 +13,7 @@ import {
   whyNotOfKind,
 } from '../../algorithms/one-function/source.ts';
 import { replaceHidden } from '../../core/sanitize-text.ts';
+import { decodeText } from '../files/input.ts';
 import { shortPath } from './plugin-frames.ts';
 import { stripTypes } from './typescript-hooks.ts';
 
@@ -27,9 +28,11 @@ const names = new Map<string, string>();
 /** What scenarios call the algorithm of a loaded file, by its absolute path. */
 export const oneFunctionNames: ReadonlyMap<string, string> = names;
 
+const textOf = (file: string): string => decodeText(readFileSync(file)) ?? readFileSync(file, 'utf8');
+
 /** Empty for any other plug-in. */
 export function kindsOfFile(file: string): OneFunctionKind[] {
-  const text = readFileSync(file, 'utf8');
+  const text = textOf(file);
   return hasDefaultExport(text) ? [] : exportedKinds(text);
 }
 
@@ -45,7 +48,7 @@ export function freeName(file: string, kinds: readonly OneFunctionKind[]): strin
 
 /** Parses the file without running any of it. Throws a OneFunctionError. */
 export function compileOneFunction(file: string, kind: OneFunctionKind): Script {
-  const written = readFileSync(file, 'utf8');
+  const written = textOf(file);
   const fault = whyNotOfKind(written, kind);
   if (fault !== undefined) throw new OneFunctionError(`${shortPath(file)}: ${fault}`);
   try {

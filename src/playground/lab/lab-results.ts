@@ -10,7 +10,7 @@ import type { AnyPicture } from '../../report/pictures/picture.ts';
 import { SERIES_COLOURS } from '../../report/print/series-style.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { findingsOf } from '../../simulation/compare/findings/findings.ts';
-import { type Standing, standingOf } from './standing.ts';
+import { type OwnStanding, standingOf } from './standing.ts';
 
 export interface LabResults {
   readonly answer: ComparisonAnswer;
@@ -23,7 +23,7 @@ export interface LabResults {
   readonly hasMechanism: boolean;
   /** The variants that the animation shows at first. Fewer than two if no more have runs. */
   readonly pair: readonly number[];
-  readonly standing?: Standing;
+  readonly standing?: OwnStanding;
   readonly metrics: readonly string[];
   /** By variant, with a cell for each of `metrics`. */
   readonly rows: readonly {

@@ -3,13 +3,13 @@ import { quoted, variantLabel } from '../../report/comparison/axis-words.ts';
 import { comparedMetric } from '../../report/comparison/compared-metric.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 
-export interface Standing {
+export interface OwnStanding {
   readonly text: string;
   readonly isWin: boolean;
 }
 
 /** `own`: its variants. Undefined if there are several, or if the first metric does not rank them. */
-export function standingOf(comparison: Comparison, own: readonly number[]): Standing | undefined {
+export function standingOf(comparison: Comparison, own: readonly number[]): OwnStanding | undefined {
   const { rankings, metrics, variants, expectations } = comparison;
   const [variant] = own;
   const line = rankings.find(({ metric }) => metric === metrics[0].name);

@@ -22,7 +22,7 @@ export const drawBalancer = ({ pool }: RunLayout, { balancer: { x, y } }: PoolPl
   svg`<g class="balancer" transform="translate(${x} ${y})"><title>${pool?.balancer}</title>
     <rect x=${-BALANCER_WIDTH / 2} y="-15" width=${BALANCER_WIDTH} height="30" rx="7"></rect><text y="4">balancer</text></g>`;
 
-export interface PoolServer {
+export interface DrawnServer {
   readonly name: string;
   readonly view: MachineView;
   /** The requests that it can hold. */
@@ -46,7 +46,7 @@ function drawRequests(load: number, isFull: boolean, left: number, right: number
 }
 
 function drawShare(
-  { share, colour }: PoolServer,
+  { share, colour }: DrawnServer,
   left: number,
   right: number,
   r: number,
@@ -60,7 +60,7 @@ function drawShare(
 
 /** Around the centre of the server's box, which is at `place`. */
 export function drawPoolServer(
-  server: PoolServer,
+  server: DrawnServer,
   { spots, queueStart }: PoolPlaces,
   place: number,
 ): SVGTemplateResult {

@@ -1,13 +1,13 @@
 /** The votes of an election: an arrow from each voter to its candidate, in the colour of the term, and the count beside the candidate. */
 import { type SVGTemplateResult, svg } from 'lit-html';
-import type { Vote } from '../lab/clip/clip.ts';
+import type { CastVote } from '../lab/clip/clip.ts';
 import { termColour } from '../term-colour.ts';
 import { CENTRE } from './place-machines.ts';
 import type { Spot } from './place-tiers.ts';
 
 const CLEARANCE = 11;
 
-function drawArrow({ voter, candidate, term }: Vote, spots: readonly Spot[]): SVGTemplateResult {
+function drawArrow({ voter, candidate, term }: CastVote, spots: readonly Spot[]): SVGTemplateResult {
   const from = spots[voter];
   const to = spots[candidate];
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
@@ -17,7 +17,7 @@ function drawArrow({ voter, candidate, term }: Vote, spots: readonly Spot[]): SV
 }
 
 /** `voters`: how many there are. */
-export function drawVotes(votes: readonly Vote[], spots: readonly Spot[], voters: number): SVGTemplateResult {
+export function drawVotes(votes: readonly CastVote[], spots: readonly Spot[], voters: number): SVGTemplateResult {
   const latest = new Map(votes.toSorted((a, b) => a.term - b.term).map(({ candidate, term }) => [candidate, term]));
   const current = votes.filter(({ candidate, term }) => latest.get(candidate) === term);
   const counts = [...latest].map(([candidate, term]) => {

@@ -5,14 +5,14 @@
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { Frame, VisibleMessage } from '../../frame-at.ts';
-import type { Clip, From, Hop, Vote } from './clip.ts';
+import type { CastVote, Clip, From, Hop } from './clip.ts';
 
 export interface ClipFrame extends Frame {
   /** By machine, so far: the messages that it was sent, and the requests that it has turned away. */
   readonly received: readonly number[];
   readonly rejected: readonly number[];
   /** The votes of elections that are open, or were decided a moment ago. */
-  readonly votes: readonly Vote[];
+  readonly votes: readonly CastVote[];
 }
 
 /** The dots of one kind that a link shows at once. Further messages are left out. */
@@ -85,7 +85,7 @@ export function clipFrames(clip: Clip, flight: Micros): (time: Micros) => ClipFr
       }),
     );
     const cast = clip.votes.slice(0, countUntil(clip.votes, time, timeOf));
-    const isShown = ({ time: at, candidate }: Vote): boolean =>
+    const isShown = ({ time: at, candidate }: CastVote): boolean =>
       time - at < VOTE_STAYS * flight || views[candidate].parts[0]?.state === 'candidate';
     return {
       time,

@@ -14,7 +14,7 @@ export interface Clip {
   readonly faultState: readonly From<FaultState>[];
   /** This list and the following ones are in the order of time. */
   readonly hops: readonly Hop[];
-  readonly votes: readonly Vote[];
+  readonly votes: readonly CastVote[];
   /** When the clients' requests succeeded, and when they failed. */
   readonly answered: readonly Micros[];
   readonly failed: readonly Micros[];
@@ -42,7 +42,7 @@ export interface Hop {
   readonly turn?: number;
 }
 
-export interface Vote {
+export interface CastVote {
   readonly time: Micros;
   readonly voter: number;
   readonly candidate: number;

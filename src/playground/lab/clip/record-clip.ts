@@ -15,7 +15,7 @@ import { type IndexedLayout, layoutOf } from '../../engine/run-layout.ts';
 import { ringOf, turnOfKey } from '../../engine/shown-ring.ts';
 import type { FaultState, MachineView } from '../../engine/trace-segment.ts';
 import { watchMachines } from '../../engine/watch-machines.ts';
-import type { Clip, From, Hop, Vote } from './clip.ts';
+import type { CastVote, Clip, From, Hop } from './clip.ts';
 import { watchCache } from './watch-cache.ts';
 
 const SAMPLES = 1500;
@@ -58,8 +58,8 @@ function watchHops(trace: Trace, { layout, placeOf }: IndexedLayout, seed: numbe
   return hops;
 }
 
-function watchVotes(trace: Trace, { placeOf }: IndexedLayout): Vote[] {
-  const votes: Vote[] = [];
+function watchVotes(trace: Trace, { placeOf }: IndexedLayout): CastVote[] {
+  const votes: CastVote[] = [];
   const nodes = new Map<ProcessId, NodeId>();
   trace.subscribe('protocol', ({ time, node, process, event }) => {
     nodes.set(process, node);

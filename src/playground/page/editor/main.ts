@@ -1,5 +1,5 @@
 /**
- * The editor of labs: CodeMirror 6, in a script of its own. It lives in a shadow root, where CodeMirror adopts its style sheets instead of
+ * The editor of labs: CodeMirror 6, in a script of its own. It stands in a shadow root, where CodeMirror adopts its style sheets instead of
  * adding elements that the page's policy would refuse. Tab is left to the page, so that the keyboard can leave the editor.
  */
 import { autocompletion, type CompletionSource, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
