@@ -29,6 +29,10 @@ const filesOf = (page: string): [name: string, text: string][] => [
     const [, name] = /^# (\S+\.yaml)\n/.exec(text) ?? [];
     return name === undefined ? [] : [[name, text]];
   }),
+  ...blocks(page, 'js').flatMap((text): [string, string][] => {
+    const [, name] = /^\/\/ (\S+\.js)\n/.exec(text) ?? [];
+    return name === undefined ? [] : [[name, text]];
+  }),
   // JSON has no comments, so the command that follows names the file.
   ...[...textOf(page).matchAll(/```jsonl\n([^`]*)```\s+```sh\n.*? (\S+\.jsonl)/g)].map(
     ([, text, name]): [string, string] => [name, text],

@@ -17,7 +17,7 @@ import { decodeText } from '../files/input.ts';
 import { shortPath } from './plugin-frames.ts';
 import { stripTypes } from './typescript-hooks.ts';
 
-/** Of one file in one thread. A function is called thousands of times in a run. */
+/** The limit is for one file in one thread. A function is called thousands of times in a run. */
 const LOGGED_LINES_MAX = 20;
 
 /** The message begins with the place in the file. */

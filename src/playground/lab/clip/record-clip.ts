@@ -33,7 +33,7 @@ export interface ClipOptions {
 }
 
 /**
- * Of the messages of pools only the requests, since the replies would hide them. Those between replicas that have roles get one of two
+ * A pool shows only its requests, since the replies would hide them. Messages between replicas that have roles get one of two
  * kinds, since two protocols together have more kinds than there are colours.
  */
 function watchHops(trace: Trace, { layout, placeOf }: IndexedLayout, seed: number): Hop[] {
