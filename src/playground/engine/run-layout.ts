@@ -34,6 +34,8 @@ export function layoutOf(scenario: Scenario): IndexedLayout {
   const others = topology.nodes.filter(({ role }) => role !== 'server');
   const shown = [...shareOut(servers, tiers, SERVERS_MAX), ...shareOut(others, tiers, OTHERS_MAX)];
   const places = new Map(shown.map(({ id }, place) => [id, place]));
+  const isClient = ({ name }: NodePlan): boolean =>
+    scenario.clients.some((client) => client.name === name.split('@')[0]);
   const [pool] = services.length === 1 ? services.filter(isPool) : [];
   return {
     layout: {
@@ -46,7 +48,11 @@ export function layoutOf(scenario: Scenario): IndexedLayout {
       stores: services.filter(isStore).map(({ name }) => name),
       start: 0 - warmup,
       end: duration,
-      pool: pool && { balancer: pool.routing.balancer, capacity: pool.queue.limit + pool.concurrency },
+      pool: pool && {
+        balancer: pool.routing.balancer,
+        capacity: pool.queue.limit + pool.concurrency,
+        places: shown.flatMap((node, place) => (isClient(node) || pool.nodes.includes(node.id) ? place : [])),
+      },
     },
     nodes: shown.map(({ id }) => id),
     placeOf: (node) => places.get(node),

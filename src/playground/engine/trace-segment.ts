@@ -27,9 +27,17 @@ export interface RunLayout {
   /** Simulated times. The warm-up lies before 0. */
   readonly start: Micros;
   readonly end: Micros;
-  /** Present if the only service is a pool. `capacity`: the requests that a server can hold, queued or in progress. */
-  readonly pool?: { readonly balancer: string; readonly capacity: number };
+  /** Present if the only service is a pool. */
+  readonly pool?: ShownPool;
   readonly ring?: ShownRing;
+}
+
+export interface ShownPool {
+  readonly balancer: string;
+  /** The requests that a server can hold, queued or in progress. */
+  readonly capacity: number;
+  /** The places of its servers and of its clients, without those of other machines such as the control plane. */
+  readonly places: readonly number[];
 }
 
 /** A hash ring. Positions are shares of a full turn. */

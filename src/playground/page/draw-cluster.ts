@@ -152,13 +152,15 @@ function drawRouting(layout: RunLayout, pool: PoolPlaces, views: readonly Machin
 
 /** What the row of a server shows beside its state. Only clips count requests. */
 function poolFacts({ pool, ring, machines }: RunLayout, frame: Drawn['frame'], place: number) {
-  const counts = ring && frame?.received?.filter((_, each) => machines[each].isServer);
+  const received = frame?.received ?? [];
+  const isInPool = (each: number): boolean => machines[each].isServer && pool?.places.includes(each) === true;
+  const counts = ring && frame?.received?.filter((_, each) => isInPool(each));
   const mean = counts ? counts.reduce((sum, count) => sum + count, 0) / counts.length : 0;
   return {
     capacity: pool?.capacity ?? Infinity,
     colour: ring && serverColour(place),
     rejected: frame?.rejected?.[place],
-    share: counts && { count: counts[place], mean, most: Math.max(3 * mean, ...counts) },
+    share: counts && { count: received[place], mean, most: Math.max(3 * mean, ...counts) },
   };
 }
 

@@ -11,9 +11,14 @@ const NUMBER_DOTS = 5;
 const NEARLY_FULL = 0.9;
 const NAME_MAX = 8;
 
-export function drawWays({ machines }: RunLayout, { spots, balancer, queueStart }: PoolPlaces): SVGTemplateResult {
-  const ways = spots.map((spot, place) =>
-    machines[place].isServer ? curvePath(balancer, { x: queueStart, y: spot.y }) : curvePath(spot, balancer),
+export function drawWays(
+  { machines, pool }: RunLayout,
+  { spots, balancer, queueStart }: PoolPlaces,
+): SVGTemplateResult {
+  const ways = (pool?.places ?? []).map((place) =>
+    machines[place].isServer
+      ? curvePath(balancer, { x: queueStart, y: spots[place].y })
+      : curvePath(spots[place], balancer),
   );
   return svg`<path class="ways" d=${ways.join('')}></path>`;
 }

@@ -6,6 +6,8 @@ import { CENTRE } from './place-machines.ts';
 import type { Spot } from './place-tiers.ts';
 
 const CLEARANCE = 11;
+/** A count gives way to the arrows, which come from the centre. */
+const ASIDE = 32;
 
 function drawArrow({ voter, candidate, term }: CastVote, spots: readonly Spot[]): SVGTemplateResult {
   const from = spots[voter];
@@ -24,7 +26,8 @@ export function drawVotes(votes: readonly CastVote[], spots: readonly Spot[], vo
     const { x, y, r } = spots[candidate];
     const count = current.filter((vote) => vote.candidate === candidate).length;
     // Above a machine is the only free side, except for the topmost one.
-    const at = y < CENTRE.y - 100 ? { x: x + r + 68, y: y + 4 } : { x, y: y - r - 13 };
+    const at =
+      y < CENTRE.y - 100 ? { x: x + r + 68, y: y + 4 } : { x: x + (x < CENTRE.x ? -ASIDE : ASIDE), y: y - r - 13 };
     return svg`<text class="label tally" x=${at.x} y=${at.y} fill=${termColour(term)}>${count} of ${voters} votes</text>`;
   });
   return svg`${current.flatMap((vote) => (vote.voter === vote.candidate ? [] : drawArrow(vote, spots)))}${counts}`;

@@ -54,7 +54,7 @@ export function barPicture(comparison: Comparison, { pictured, winner }: Compari
       const texts = variants.map(({ means }) => (means[index] ? side.format.mean(means[index]) : '—'));
       return { ...side, texts, isCatch: winner?.catches.some((each) => each.metric === side.name) === true };
     })
-    .filter(({ texts }) => new Set(texts).size > 1);
+    .filter(({ texts }) => new Set(texts.filter((_, variant) => variants[variant].failure === undefined)).size > 1);
   const kept = columns.toSorted((a, b) => Number(b.isCatch) - Number(a.isCatch)).slice(0, COLUMNS_MAX);
   const styles = variantStyles(comparison, metric);
   const bars = shown.map((variant): PictureBar => {

@@ -32,7 +32,8 @@ function verdict(lab: LabSession, bench: Workbench, name: FunctionName): Templat
   if (ranCode === undefined || (!lab.isBusy && lab.plan?.kind === 'runs' && !lab.plan.own))
     return html`<p class="quiet">Run it, and it is ranked beside the others as “Mine”.</p>`;
   if (lab.isBusy) return html`<p class="quiet">Running …</p>`;
-  return html`<p class="standing ${standing?.isWin ? 'good' : ''}">${holdNumbers(standing?.text ?? '')}
+  if (lab.plan?.kind !== 'runs') return html`<p class="bad">The lab cannot run this comparison.</p>`;
+  return html`<p class="standing ${standing?.isWin ? 'good' : ''}">${holdNumbers(standing?.text ?? 'Yours has run. The results have it beside the others.')}
     ${ranCode === bench.text(name) ? nothing : html`<span class="quiet">You have changed the code since.</span>`}</p>`;
 }
 
