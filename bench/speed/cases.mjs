@@ -426,10 +426,13 @@ export function cases(quick) {
   const labRows = readdirSync(new URL('../../scenarios/labs', import.meta.url)).map((file) => ({
     ...playRow(file, '1.5 × the first picture of the playground'),
     ...(existsSync(CHROMIUM) && { case: 'lab', parameters: { file } }),
+    // The baseline has only the first eight.
+    unpaired: !/^[1-8]-/.test(file),
   }));
   const typingRow = {
     ...playRow('typing during a run', 'below 50 ms from a key to the next frame'),
     ...(existsSync(CHROMIUM) && { case: 'lab', parameters: { file: '10-beat-the-autoscalers.yaml', typing: true } }),
+    unpaired: true,
   };
 
   const sections = [
