@@ -1,8 +1,15 @@
 /** The criteria of the campaign, over all scenarios. */
+import type { RoughBasis } from '../../src/engine/measure/estimate-result.ts';
 import { estimate, mean } from '../truth/statistics.ts';
 import type { ComparedScenario, Comparison } from './compare.ts';
 
-export type Outcome = { readonly number: number } & (
+export type Outcome = {
+  readonly number: number;
+  /** The main availability of its rough answer. */
+  readonly rough?: Comparison & { readonly basis: RoughBasis };
+  /** Present if a check has refused the estimate. */
+  readonly alarm?: 'true' | 'false';
+} & (
   | ({ readonly kind: 'compared' } & ComparedScenario)
   | { readonly kind: 'refused' | 'failed'; readonly reason: string }
 );
@@ -19,6 +26,9 @@ const MEAN_ERROR_MAX = 0.05;
 const SHARP = 0.25;
 /** An estimator must not pass by refusing what is hard. */
 const REFUSED_MAX = 0.25;
+const FALSE_ALARMS_MAX = 0.05;
+/** This share of the rough answers must be within that factor of their references. */
+const ROUGH = { share: 0.9, factor: 2 };
 const CHANCE_BINS = [0, 0.1, 0.5, 0.9];
 /** In each bin, the claimed chance may differ from the observed one by this much, and two standard errors. */
 const CHANCE_ERROR_MAX = 0.05;
@@ -46,11 +56,36 @@ export function judge(outcomes: readonly Outcome[]): Criterion[] {
       outcomes.filter(({ kind }) => kind === 'refused'),
     ),
     atMost(
+      'false alarms',
+      FALSE_ALARMS_MAX,
+      outcomes.filter(({ alarm }) => alarm === 'false'),
+    ),
+    roughAnswers(outcomes.flatMap(({ rough }) => rough ?? [])),
+    atMost(
       'crashed or timed out',
       0,
       outcomes.filter(({ kind }) => kind === 'failed'),
     ),
   ];
+}
+
+/** Only references that are sharp can judge a factor of two. */
+const isSharp = ({ reference, standardError }: Comparison): boolean => standardError < SHARP * reference;
+
+export const isRoughlyWrong = (rough: Comparison): boolean =>
+  isSharp(rough) &&
+  (rough.claimed.mean > ROUGH.factor * rough.reference || rough.reference > ROUGH.factor * rough.claimed.mean);
+
+function roughAnswers(all: readonly NonNullable<Outcome['rough']>[]): Criterion {
+  const sharp = all.filter(isSharp);
+  const counted = (own: readonly Comparison[]): string =>
+    `${own.filter((each) => !isRoughlyWrong(each)).length} of ${own.length}`;
+  const chained = sharp.filter(({ basis }) => basis === 'chained run');
+  return {
+    name: 'rough answers',
+    measured: `${counted(sharp)} within a factor of two; from chained runs ${counted(chained)}`,
+    holds: sharp.filter(isRoughlyWrong).length <= (1 - ROUGH.share) * sharp.length,
+  };
 }
 
 const isFar = (outcome: Outcome): boolean =>
@@ -80,7 +115,7 @@ function coverage(group: string, comparisons: readonly Comparison[]): Criterion 
 
 /** Errors are relative to the mean of both values, so that half and double count alike. */
 function meanError(group: string, comparisons: readonly Comparison[]): Criterion {
-  const sharp = comparisons.filter(({ reference, standardError }) => standardError < SHARP * reference);
+  const sharp = comparisons.filter(isSharp);
   const errors = sharp.map(({ claimed, reference }) => (2 * (claimed.mean - reference)) / (claimed.mean + reference));
   const { value, standardError = 0 } = estimate(errors);
   const noise = mean(sharp.map((each) => each.standardError / each.reference));

@@ -2,6 +2,7 @@
  * `npm run validate:estimates` compares estimates with sequential runs of generated scenarios; `options.ts` has its flags. Exit code 1 if a
  * criterion fails, or if a planted error goes unnoticed.
  */
+import { isRoughlyWrong } from './judge.ts';
 import '../../src/service-kinds/registry.ts';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -92,7 +93,7 @@ async function check(
   } catch (error) {
     outcome = { number: generated.number, kind: 'failed', reason: String(error) };
   }
-  const details = outcome === undefined ? [] : detailsOf(outcome);
+  const details = outcome === undefined ? [] : [...detailsOf(outcome), ...roughDetails(outcome)];
   print(
     `${generated.name} (${reference?.runs.length ?? 0} runs, ${((performance.now() - startedAt) / 1000).toFixed(1)} s)`,
   );
@@ -102,13 +103,19 @@ async function check(
 }
 
 function detailsOf(outcome: Outcome): string[] {
-  if (outcome.kind !== 'compared') return [`${outcome.kind}: ${outcome.reason}`];
+  if (outcome.kind !== 'compared')
+    return [`${outcome.kind}${outcome.alarm ? ` (${outcome.alarm} alarm)` : ''}: ${outcome.reason}`];
   const { comparisons, chance } = outcome;
   if (!options.showsAll)
     return comparisons.filter(({ verdict }) => verdict === 'misses' || verdict === 'far').map(describe);
   const chances =
     chance === undefined ? [] : [`chance ${percent(chance.claimed)}, observed ${percent(chance.observed)}`];
   return [...comparisons.map(describe), ...chances];
+}
+
+function roughDetails({ rough }: Outcome): string[] {
+  if (rough === undefined || !(options.showsAll || isRoughlyWrong(rough))) return [];
+  return [`rough answer from the ${rough.basis}: ${describe(rough).replace(/^\w+: /, '')}`];
 }
 
 function describe({ measure, verdict, claimed, reference, standardError }: Comparison): string {

@@ -20,7 +20,7 @@ export interface LongRuns {
   readonly skip: boolean;
 }
 
-const cpuSecondsOfProcess = (): number => {
+export const cpuSecondsOfProcess = (): number => {
   const { user, system } = process.cpuUsage();
   return (user + system) / SECOND;
 };
@@ -56,8 +56,8 @@ function reasonOf(scenarios: readonly Scenario[], skip: boolean): string {
   return `; a run has about ${formatCount(count)} faults and planned changes, and the time around each is simulated in full`;
 }
 
-/** One digit of minutes, hours or days. */
+/** One digit of seconds, minutes, hours or days. */
 export function roughTime(seconds: number): string {
-  const unit = [86_400, 3600].find((each) => seconds >= each) ?? 60;
-  return formatDuration(Number((seconds / unit).toPrecision(1)) * unit * SECOND);
+  const unit = [86_400, 3600, 60].find((each) => seconds >= each) ?? 1;
+  return formatDuration(Math.max(1, Number((seconds / unit).toPrecision(1))) * unit * SECOND);
 }

@@ -3,11 +3,15 @@
 import type { ChosenMethod } from '../engine/measure/estimate-result.ts';
 import { type EstimatedAll, type EstimateOptions, estimateAll } from '../host/campaigns/run/estimate-all.ts';
 import { tuneEngine } from '../host/process/tune-engine.ts';
+import type { Shortcuts } from '../scenario/fast-forward-eligibility.ts';
+import { shortcutOf } from '../scenario/fast-forward-eligibility.ts';
 import type { Problem } from '../scenario/problems/problem.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { sequentialCpuSeconds } from '../simulation/sequential-cost.ts';
 import { chooseMethod, isDecidedByEstimate, LONG_RUN, whyNoEstimate } from '../simulation/shortcuts/choose-method.ts';
+import { estimateCpuSeconds } from '../simulation/shortcuts/incidents/estimate-cost.ts';
 import { reasons } from '../simulation/shortcuts/incidents/messages.ts';
+import { sumOf } from '../simulation/shortcuts/incidents/sums.ts';
 import { UsageError } from './exit.ts';
 import { roughTime } from './long-run-notice.ts';
 import { last } from './options.ts';
@@ -62,16 +66,34 @@ export function readMethod(
 export const warningsFor = (method: ChosenMethod | undefined, warnings: readonly Problem[]): readonly Problem[] =>
   method?.name === 'incidents' ? warnings.filter(({ code }) => code !== 'too-costly') : warnings;
 
-/** Says before the run which expectations alone rule out an estimate, and what sequential runs cost instead. */
-export function noteUnestimated(label: string, scenario: Scenario, method: ChosenMethod | undefined): void {
+/** Says before a long scenario runs which method it gets, why, and what that should cost. Returns those CPU-seconds. */
+export function announceMethod(label: string, scenarios: readonly Scenario[], { name, reason }: ChosenMethod): number {
+  const [first] = scenarios;
+  const forecast = sumOf(scenarios, name === 'incidents' ? estimateCpuSeconds : sequentialCpuSeconds);
+  if (scenarios.every(({ duration }) => duration < LONG_RUN)) return forecast;
+  const method =
+    name === 'incidents' ? 'estimating by incidents' : `making sequential runs ${SHORTCUTS[shortcutOf(first)]}`;
+  const sentences = [
+    `${method}, because ${reason}`,
+    `Forecast: about ${roughTime(forecast)} of CPU time`,
+    ...hintOf(first, reason),
+  ];
+  process.stderr.write(`${label}: ${sentences.join('. ')}.\n`);
+  return forecast;
+}
+
+const SHORTCUTS: Readonly<Record<Shortcuts, string>> = {
+  'fast-forward': 'that extrapolate steady time',
+  skipping: 'that skip idle time',
+  none: 'of every event',
+};
+
+/** Names the expectations that alone rule out an estimate. */
+function hintOf(scenario: Scenario, reason: string): string[] {
   const missing = scenario.expect.filter(({ metric }) => !isDecidedByEstimate(metric));
-  if (missing.length === 0 || method?.reason !== reasons.metric(missing[0].metric)) return;
-  if (chooseMethod({ ...scenario, expect: [] }).name !== 'incidents') return;
-  const metrics = [...new Set(missing.map(({ metric }) => metric))].join(', ');
-  const cost = roughTime(sequentialCpuSeconds(scenario));
-  process.stderr.write(
-    `${label}: an estimate by incidents cannot decide ${metrics}, so the runs are sequential: about ${cost} of CPU time. Remove it from expect to get an estimate.\n`,
-  );
+  if (missing.length === 0 || reason !== reasons.metric(missing[0].metric)) return [];
+  if (chooseMethod({ ...scenario, expect: [] }).name !== 'incidents') return [];
+  return [`To get an estimate, remove ${[...new Set(missing.map(({ metric }) => metric))].join(', ')} from expect`];
 }
 
 const impossible = (obstacle: string): UsageError =>
@@ -103,12 +125,11 @@ export async function estimateWithProgress(
     say(
       `interrupted after ${finished} samples${options.journal ? '; repeat the command with --resume to continue' : ''}`,
     );
-  if (typeof estimations === 'string') continueSequentially(label, args, estimations);
+  if (typeof estimations === 'string') refuseIfAsked(args, estimations);
   return estimations;
 }
 
-/** Says that the samples have ruled out an estimate. Throws a UsageError if an estimate was asked for. */
-export function continueSequentially(label: string, args: MethodArguments, obstacle: string): void {
+/** Throws a UsageError if an estimate was asked for, which the samples have ruled out. */
+export function refuseIfAsked(args: MethodArguments, obstacle: string): void {
   if (asksForIncidents(args)) throw impossible(obstacle);
-  process.stderr.write(`${label}: continuing with sequential runs, because ${obstacle}\n`);
 }

@@ -41,6 +41,11 @@ const CLEAR_LINE = '\r\x1b[2K';
 /** Before this share, and before these seconds, the time left is a guess that would jump about. */
 const ETA_FROM = { share: 0.03, seconds: 5 };
 
+/** A line on standard error that replaces any progress line, which returns with its next update. */
+export function sayAside(text: string): void {
+  process.stderr.write(`${process.stderr.isTTY ? CLEAR_LINE : ''}${text}\n`);
+}
+
 /** One line on a terminal's standard error, rewritten in place; silent everywhere else. */
 export function createProgress(label: string, runs: number, stream: NodeJS.WriteStream = process.stderr): ProgressLine {
   if (stream.isTTY !== true) return SILENT;

@@ -1,6 +1,7 @@
 /** The notes that accompany the metrics of a result, on the page and in the terminal. */
 
 import { formatShare } from '../core/units/format-quantity.ts';
+import type { IncidentEstimate } from '../engine/measure/estimate-result.ts';
 import { UNANSWERED } from '../engine/measure/measured-requests.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../engine/measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../engine/measure/rare-events/rare-events-summary.ts';
@@ -17,7 +18,8 @@ export function coverageSentence(result: Result): string {
     const { samples, classes, events } = estimate;
     const made = `${formatCount(samples)} short runs of ${classes.length} ${classes.length === 1 ? 'class' : 'classes'}, ${formatCount(events)} events`;
     const basis = ` Counts and sums without a stated basis are those expected in ${formatSeconds(virtualSeconds)}.`;
-    return `Estimated by incidents${because}: ${made}.${basis}`;
+    if (result.rough !== undefined) return `Roughly estimated from ${made}.${basis}`;
+    return [`Estimated by incidents${because}: ${made}.${basis}`, checkSentence(estimate) ?? []].flat().join(' ');
   }
   const runs = result.runs.length;
   const events = result.runs.reduce((sum, run) => sum + run.events, 0);
@@ -42,12 +44,31 @@ export function coverageSentence(result: Result): string {
   return `${covered}; ${passed}; ${formatCount(events)} events.${stopped}${totals}${because && ` The runs are sequential${because}.`}`;
 }
 
-export const stoppedSentence = ({ runs, scenario }: Result): string =>
-  `Stopped early, after ${formatCount(runs.length)} of ${formatCount(scenario.runs)} runs.`;
+/** Why the result is not the one that was asked for. Empty if it is. */
+export function stoppedSentences(result: Result): string[] {
+  const { runs, scenario, interrupted, rough } = result;
+  if (rough !== undefined) return [roughSentences(result).join(' ')];
+  return interrupted ? [`Stopped early, after ${formatCount(runs.length)} of ${formatCount(scenario.runs)} runs.`] : [];
+}
+
+const ROUGH_BASES = { 'first samples': 'the first samples of an estimate', 'chained run': 'a chained run' } as const;
+
+export const roughSentences = ({ rough }: Result): string[] =>
+  rough === undefined ? [] : [`This is a rough answer, from ${ROUGH_BASES[rough.basis]}.`, ...rough.assumptions];
+
+/** What the estimate's own experiments have shown. */
+export function checkSentence({ checked }: IncidentEstimate): string | undefined {
+  if (checked === undefined) return undefined;
+  const { incidents, triggers } = checked;
+  const chained = `${incidents} ${incidents === 1 ? 'incident' : 'incidents'} of a chained run showed no cost that contradicts the samples.`;
+  const forced = `The system recovered from ${triggers} forced ${triggers === 1 ? 'mechanism' : 'mechanisms'} that can trigger by chance.`;
+  return [incidents > 0 && chained, triggers > 0 && forced].filter(Boolean).join(' ') || undefined;
+}
 
 /** The method in a few words. */
-export function methodLine({ runs, scenario, summary }: Result): string {
+export function methodLine({ runs, scenario, summary, rough }: Result): string {
   const { estimate, fastForward, skippedSeconds, virtualSeconds } = summary;
+  if (rough !== undefined) return `A rough answer, from ${ROUGH_BASES[rough.basis]}.`;
   if (estimate !== undefined)
     return `Estimated by incidents: ${formatCount(estimate.samples, ' ')} short runs of ${estimate.classes.length} ${estimate.classes.length === 1 ? 'class' : 'classes'}.`;
   const first = runs[0]?.seed;

@@ -4,6 +4,7 @@ import type { Result, ScenarioText } from '../engine/measure/result.ts';
 import type { Comparison } from '../simulation/compare/comparison.ts';
 import { whatCounts } from './comparison/compared-metric.ts';
 import { formatSeconds } from './format.ts';
+import { roughSentences } from './messages.ts';
 import { remedyMethod } from './remedies/messages.ts';
 
 type Stored = Pick<Result, 'version' | 'engine' | 'interrupted'> & {
@@ -19,6 +20,7 @@ interface TimeSpent {
 
 export function resultMethods(result: Result): string {
   const { scenario, runs, summary, precision } = result;
+  if (result.rough !== undefined) return paragraph(provenance(result), ...roughSentences(result));
   if (summary.estimate !== undefined) {
     const { samples, classes } = summary.estimate;
     return paragraph(

@@ -15,9 +15,17 @@ export function usesFastForward(scenario: Scenario): boolean {
   return whyNoIdleSkips(scenario) !== undefined && estimateCost({ ...scenario, runs: 1 }).events >= EXACT_EVENTS_MAX;
 }
 
+/** How a sequential run avoids simulating every event. */
+export type Shortcuts = 'fast-forward' | 'skipping' | 'none';
+
+export function shortcutOf(scenario: Scenario): Shortcuts {
+  if (usesFastForward(scenario)) return 'fast-forward';
+  return whyNoIdleSkips(scenario) === undefined ? 'skipping' : 'none';
+}
+
 /** Why every second of the scenario is simulated, as a clause; undefined if time is skipped or extrapolated. */
 export function whyAllIsSimulated(scenario: Scenario): string | undefined {
-  if (usesFastForward(scenario) || whyNoIdleSkips(scenario) === undefined) return undefined;
+  if (shortcutOf(scenario) !== 'none') return undefined;
   const obstacle = whyNoFastForward(scenario);
   return obstacle === undefined
     ? 'runs of this length are simulated in full'

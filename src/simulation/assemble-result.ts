@@ -27,7 +27,7 @@ export function summarizeRuns(scenario: Scenario, finished: readonly FinishedRun
   return summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
 }
 
-type ResultContext = Pick<Result, 'version' | 'engine' | 'interrupted'> &
+export type ResultContext = Pick<Result, 'version' | 'engine' | 'interrupted'> &
   Pick<ScenarioText, 'text' | 'overrides' | 'plugins'>;
 
 /** Requires at least one run. */

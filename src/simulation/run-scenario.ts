@@ -13,7 +13,7 @@ import { watchSteadyStateLatencies } from '../engine/measure/steady-state-latenc
 import { isMovable, kindOf } from '../engine/service-runtime/registry.ts';
 import { haveDurability } from '../scenario/compile/compile-rare-events.ts';
 import { usesFastForward } from '../scenario/fast-forward-eligibility.ts';
-import { whyNeverIdle } from '../scenario/memory/shortcuts.ts';
+import { whyEveryRequest, whyNeverIdle } from '../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from './build-simulation.ts';
 import { checkScenario, type ScenarioCheck } from './check-scenario.ts';
@@ -83,7 +83,9 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const onSlowRun = options.onSlowRun ?? options.onStandstill;
   const extrapolates =
     options.skip !== false &&
-    usesFastForward({ ...scenario, fastForward: options.fastForward ?? scenario.fastForward });
+    (options.sample?.isRough
+      ? whyEveryRequest(scenario) === undefined
+      : usesFastForward({ ...scenario, fastForward: options.fastForward ?? scenario.fastForward }));
   const skips = options.skip !== false && !extrapolates && whyNeverIdle(scenario) === undefined;
   const steady = skips ? watchSteadyStateLatencies(simulation.trace) : undefined;
   if (steady && simulation.channels) simulation.channels.onFirstHandshake = steady.awaitHandshake;

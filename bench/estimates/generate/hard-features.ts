@@ -125,13 +125,46 @@ const FEATURES = {
       file: { controlPlane: undefined, repair: { auto: { when: 'silent', do: ['restart', { page }], budget } } },
     };
   },
+  'spares and eviction': (draw, { gapSeconds, faultSeconds }) => ({
+    services: { [SITE]: pool(4, { initial: 2 }) },
+    faults: [
+      {
+        outage: 'each zone',
+        mtbf: { exponential: seconds(4 * gapSeconds) },
+        repair: seconds(draw.pick([3, 4]) * Math.max(faultSeconds, 150)),
+      },
+    ],
+    file: { controlPlane: undefined },
+  }),
+  'no scale-in': (draw, scale) => {
+    const autoscaler = draw.pick([
+      { 'target-tracking': { requests: rate(scale, 1), scaleIn: false } },
+      { horizontal: { requests: rate(scale, 1), downSelect: 'disabled' } },
+    ]);
+    const burst = {
+      rate: rate(scale, 3),
+      on: seconds(4 * scale.faultSeconds),
+      off: drawAround(draw, scale.gapSeconds),
+    };
+    return {
+      services: { [SITE]: pool(3, { initial: 1, autoscaler }) },
+      client: { arrivals: { 'on-off': burst } },
+      faults: [kills(SITE, 2 * scale.gapSeconds, scale.faultSeconds)],
+    };
+  },
 } satisfies Readonly<Record<string, (draw: Draw, scale: Scale) => Feature>>;
 
 export type FeatureName = keyof typeof FEATURES;
 export const FEATURE_NAMES = Object.keys(FEATURES) as FeatureName[];
 
 /** A month would have too many heartbeats for repair, and has too few requests to reach a limit. */
-const NOT_IN_A_MONTH: readonly FeatureName[] = ['repair budget', 'bursts', 'peak near the limit'];
+const NOT_IN_A_MONTH: readonly FeatureName[] = [
+  'repair budget',
+  'bursts',
+  'peak near the limit',
+  'spares and eviction',
+  'no scale-in',
+];
 
 /** The features take turns. Two of every five scenarios have the scale `tiers`, which gets most of them. */
 export function hardFeatureOf(number: number, scale: Scale): FeatureName {

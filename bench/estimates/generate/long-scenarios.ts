@@ -36,6 +36,7 @@ const CONSTRAINTS: Constraints = { redundant: false, skippable: false, harsh: fa
 const RUNS = 20;
 /** The cheapest of this many systems is taken. Those whose settings rule out an estimate are drawn again, up to `tries` in all. */
 const CANDIDATES = { wanted: 5, tries: 16 };
+const FEATURE_CHANCES = { whole: 0.1, tiers: 0.8, month: 0.8, busy: 0 };
 const KEYS_WITH_TIMERS = ['healthChecks', 'balancers', 'outlierEjection', 'autoscaler', 'scaling', 'balancer'];
 
 /** Every kind gets its turn, or the choice of cheap systems would leave out the costly kinds. */
@@ -75,6 +76,7 @@ function drawTiers(draw: Draw, scale: Scale): System {
     if (entry.nodes === undefined) entry.instances ??= nodes.length;
     return system;
   }
+  if (scale.name === 'busy') return system;
   if (draw.chance(0.25)) addCache(draw, system, 'cache', CONSTRAINTS);
   if (draw.chance(0.6)) addPool(draw, system, 'web', CONSTRAINTS);
   if (draw.chance(0.25)) addLoadBalancer(draw, system, CONSTRAINTS);
@@ -118,7 +120,7 @@ function costOf(generated: LongScenario): number {
 
 function drawCheapScenario(draw: Draw, number: number): LongScenario {
   const scale = scaleOf(number);
-  const feature = draw.maybe(scale.name === 'whole' ? 0.1 : 0.8, () => hardFeatureOf(number, scale));
+  const feature = draw.maybe(FEATURE_CHANCES[scale.name], () => hardFeatureOf(number, scale));
   const candidates: LongScenario[] = [];
   const costs: number[] = [];
   while (costs.filter(Number.isFinite).length < CANDIDATES.wanted && costs.length < CANDIDATES.tries) {

@@ -2,8 +2,8 @@
 import type { Draw, Mapping } from '../../combinations/generate/draw.ts';
 
 export interface Scale {
-  /** `whole`: any services. `tiers`: pools, caches and load balancers. `month`: pools without timers, for the chance of a month. */
-  readonly name: 'whole' | 'tiers' | 'month';
+  /** `whole`: any services. `tiers`: pools, caches and load balancers. `month`: pools without timers, for the chance of a month. `busy`: a pool with enough load for reduced samples. */
+  readonly name: 'whole' | 'tiers' | 'month' | 'busy';
   readonly durationSeconds: number;
   /** The mean time between two occurrences of one source of disturbances. */
   readonly gapSeconds: number;
@@ -25,7 +25,13 @@ const MONTH: Scale = {
   requestSeconds: 360,
 };
 
-export const scaleOf = (number: number): Scale => [MONTH, WHOLE, TIERS, MONTH, TIERS][number % 5];
+const BUSY: Scale = { name: 'busy', durationSeconds: 1800, gapSeconds: 900, faultSeconds: 30, requestSeconds: 1 / 220 };
+
+/** A reference of a busy scenario takes ten times as long as others. */
+const BUSY_EVERY = 25;
+
+export const scaleOf = (number: number): Scale =>
+  number % BUSY_EVERY === BUSY_EVERY - 1 ? BUSY : [MONTH, WHOLE, TIERS, MONTH, TIERS][number % 5];
 
 export const seconds = (value: number): string => `${Math.max(1, Math.round(value * 1000))}ms`.replace(/000ms$/, 's');
 

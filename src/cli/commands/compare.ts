@@ -11,6 +11,7 @@ import { renderComparison } from '../../report/text/comparison.ts';
 import { assembleComparison } from '../../simulation/compare/assemble-comparison.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { estimatedAvailabilities, estimatedRuns, withoutSeedsNeeded } from '../../simulation/compare/estimated-runs.ts';
+import { afterObstacle } from '../../simulation/shortcuts/choose-method.ts';
 import { USUAL_GOAL } from '../../simulation/shortcuts/incidents/plan-estimates.ts';
 import { summarizeEstimate } from '../../simulation/shortcuts/incidents/summarize-estimate.ts';
 import { commandLine, currentBuild } from '../command-line.ts';
@@ -20,7 +21,7 @@ import { planComparison } from '../compare/plan-comparison.ts';
 import { runTipping } from '../compare/run-tipping.ts';
 import { type CompareCall, type RanVariants, runShard, runVariants } from '../compare/run-variants.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
-import { estimateWithProgress } from '../method-option.ts';
+import { announceMethod, estimateWithProgress } from '../method-option.ts';
 import { oneWord } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
 import { openQueue } from '../queueing.ts';
@@ -125,11 +126,16 @@ async function estimateVariants(call: CompareCall): Promise<RanVariants | Chosen
 
 async function compareHere(call: CompareCall, connection: QueueConnection | undefined): Promise<ExitCode> {
   const { plan } = call;
+  if (plan.context.method !== undefined) announceMethod(call.label, plan.scenarios, plan.context.method);
   if (plan.context.method?.name !== 'incidents') return report(call, await runVariants(call, connection));
   const estimated = await estimateVariants(call);
   if (estimated === undefined) return EXIT.interrupted;
   if ('comparison' in estimated) return report(call, estimated);
-  return compareHere({ ...call, plan: { ...plan, context: { ...plan.context, method: estimated } } }, connection);
+  const scenarios = plan.scenarios.map((scenario) => afterObstacle(scenario, estimated.reason));
+  return compareHere(
+    { ...call, plan: { ...plan, scenarios, context: { ...plan.context, method: estimated } } },
+    connection,
+  );
 }
 
 /** Only the unchanged scenario decides the exit code: a candidate that violates an invariant is reported as harm. */

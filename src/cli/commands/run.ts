@@ -4,15 +4,13 @@ import type { CommandModule } from 'yargs';
 import type { Result } from '../../engine/measure/result.ts';
 import type { QueueConnection } from '../../host/campaigns/queue/connection.ts';
 import { resultToJson } from '../../host/files/write-report.ts';
-import { EXIT, type ExitCode, explainFailure, interruptSignal } from '../exit.ts';
+import { EXIT, type ExitCode, interruptSignal } from '../exit.ts';
 import { severalWords } from '../options.ts';
 import { holdFolders } from '../output-folders.ts';
 import { openQueue } from '../queueing.ts';
-import { estimateJob } from '../run/estimate-job.ts';
-import { makeRuns } from '../run/make-runs.ts';
-import { type Job, planJobs } from '../run/plan-jobs.ts';
-import { type JobOutcome, reportRuns } from '../run/report-runs.ts';
+import { planJobs } from '../run/plan-jobs.ts';
 import { RUN_OPTIONS, type RunArguments, readRunRequest } from '../run/run-arguments.ts';
+import { runJob } from '../run/run-job.ts';
 import { printParts } from '../terminal.ts';
 
 export const runCommand: CommandModule<object, RunArguments> = {
@@ -47,7 +45,7 @@ async function run(args: RunArguments): Promise<void> {
     if (request.queue !== undefined) connection = await openQueue(request.queue);
     for (const [i, job] of jobs.entries()) {
       if (i > 0 && signal.aborted) break;
-      const outcome = await runJob(job, connection);
+      const outcome = await runJob(job, connection, request.seconds);
       if (outcome.result !== undefined) results.push(outcome.result);
       exit = worse(exit, outcome.exit);
     }
@@ -57,16 +55,6 @@ async function run(args: RunArguments): Promise<void> {
   }
   if (args.json && results.length > 0) await printParts(resultToJson(args.files.length > 1 ? results : results[0]));
   process.exitCode = signal.aborted ? EXIT.interrupted : exit;
-}
-
-async function runJob(job: Job, connection: QueueConnection | undefined): Promise<JobOutcome> {
-  try {
-    const estimated = job.method?.name === 'incidents' ? await estimateJob(job) : job.method;
-    if (estimated !== undefined && 'exit' in estimated) return estimated;
-    return await reportRuns({ ...job, method: estimated }, await makeRuns(job, connection));
-  } catch (error) {
-    throw explainFailure(error, job.args.report ? job.folder : undefined);
-  }
 }
 
 /** The more severe of two exit codes. */

@@ -1,15 +1,19 @@
 /** `fivenines compare` for a scenario that names nothing to compare: it searches for remedies. */
+
 import { runRemedySearch } from '../../host/campaigns/compare/search-remedies.ts';
 import { followOnWorkers } from '../../host/campaigns/run/estimate-all.ts';
 import { tuneEngine } from '../../host/process/tune-engine.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { assembleRemedies } from '../../simulation/compare/remedies/assemble-remedies.ts';
+import type { RemedySubject } from '../../simulation/compare/remedies/derive-candidates.ts';
 import type { RemedyOutcome } from '../../simulation/compare/remedies/search.ts';
 import { IncidentSearch } from '../../simulation/compare/remedies/search-by-incidents.ts';
 import { RunSearch } from '../../simulation/compare/remedies/search-by-runs.ts';
+import { afterObstacle } from '../../simulation/shortcuts/choose-method.ts';
 import { USUAL_GOAL } from '../../simulation/shortcuts/incidents/plan-estimates.ts';
 import { currentBuild } from '../command-line.ts';
-import { continueSequentially } from '../method-option.ts';
+import { announceMethod, refuseIfAsked } from '../method-option.ts';
 import { createProgress } from '../terminal.ts';
 import type { RemedyPlan } from './plan-comparison.ts';
 import type { CompareCall } from './run-variants.ts';
@@ -44,18 +48,28 @@ export async function findRemedies(
     outcome && assembleRemedies(outcome, subject, { ...plan.context, method, interrupted: signal.aborted }, budget);
   try {
     if (method?.name === 'incidents') {
+      announceMethod(label, [subject.scenario], method);
       tuneEngine('samples');
       const search = new IncidentSearch(subject, budget, asked);
       const { value: obstacle } = await followOnWorkers(search.plan({ ...USUAL_GOAL, precision }), options);
       if (obstacle === undefined) return assembled(search.outcome());
       progress.end();
-      continueSequentially(label, args, obstacle);
+      refuseIfAsked(args, obstacle);
       method = { name: 'sequential', reason: obstacle };
     }
-    const search = new RunSearch(subject, budget, asked);
+    const scenario = afterObstacle(subject.scenario, method?.reason ?? '');
+    if (method !== undefined) announceMethod(label, [scenario], method);
+    const search = new RunSearch(scenario === subject.scenario ? subject : inFull(subject, scenario), budget, asked);
     await runRemedySearch(search, options);
     return assembled(search.outcome());
   } finally {
     progress.end();
   }
 }
+
+/** The candidates are read from the source again, so they need the override too. */
+const inFull = ({ source, options }: RemedySubject, scenario: Scenario): RemedySubject => ({
+  source,
+  options: { ...options, overrides: [...(options.overrides ?? []), ['fastForward', 'never']] },
+  scenario,
+});

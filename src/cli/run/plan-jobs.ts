@@ -12,7 +12,7 @@ import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
 import type { Override } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { UsageError } from '../exit.ts';
-import { asksForIncidents, noteUnestimated, readMethod, warningsFor } from '../method-option.ts';
+import { asksForIncidents, readMethod, warningsFor } from '../method-option.ts';
 import { type choices, loadNamedPlugins } from '../options.ts';
 import { labelFiles } from '../output-folders.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
@@ -82,7 +82,6 @@ export async function planJobs(
     const values = options.overrides.map(([path, value]) => `${path}=${value}`);
     const method = readMethod(args, [scenario], {
       '--runs': runs !== undefined && !asksForIncidents(args),
-      '--max-runs': args.maxRuns !== undefined && !asksForIncidents(args),
       '--no-skip': !args.skip,
       '--trace': trace !== undefined,
       '--timeline-seed': chosenSeed !== undefined,
@@ -91,7 +90,6 @@ export async function planJobs(
       '--queue': request.queue !== undefined,
     });
     reportWarnings(warningsFor(method, each.warnings));
-    noteUnestimated(label, scenario, method);
     return [
       {
         scenario,

@@ -17,6 +17,7 @@ import {
   PLUGIN_OPTION,
   SET_OPTION,
   SKIP_OPTIONS,
+  secondsOption,
   wholeNumber,
 } from '../options.ts';
 import { PRECISION_OPTIONS, readPrecision } from '../precision-options.ts';
@@ -37,6 +38,11 @@ export const RUN_OPTIONS = {
   },
   ...METHOD_OPTION,
   ...PRECISION_OPTIONS,
+  time: {
+    string: true,
+    describe:
+      'Wall-clock time limit for each scenario, such as 2min. It ends the work as Ctrl-C does, with the best answer so far [none]',
+  },
   'rare-events': {
     string: true,
     describe:
@@ -86,6 +92,7 @@ export function readRunRequest(args: RunArguments) {
   const jobs = jobsOption(args.jobs);
   const chosenSeed = wholeNumber('timeline-seed', last(args.timelineSeed), 0, Number.MAX_SAFE_INTEGER);
   const formats = choices('charts', last(args.charts), CHART_FORMATS);
+  const seconds = secondsOption('time', args.time);
   const out = last(args.out);
   const trace = readTraceOptions(args);
   const cycles = wholeNumber('rare-events', last(args.rareEvents), 1, CYCLES_MAX);
@@ -118,5 +125,5 @@ export function readRunRequest(args: RunArguments) {
     '--trace: trace the seed in a separate run': trace !== undefined,
   });
   if (trace !== undefined && args.files.length > 1) throw new UsageError('--trace takes one scenario at a time');
-  return { runs, seed, jobs, chosenSeed, formats, out, trace, overrides, precision, shard, queue };
+  return { runs, seed, jobs, chosenSeed, formats, out, trace, overrides, precision, shard, queue, seconds };
 }

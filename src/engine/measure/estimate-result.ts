@@ -23,6 +23,8 @@ export interface IncidentEstimate {
   readonly fingerprint: string;
   /** The runs whose schedules were drawn, and the share of their incidents and overlaps that lies in strata without a sample. */
   readonly schedules?: { readonly runs: number; readonly unsampledShare: number };
+  /** The incidents that cost the same in a chained run as from a fresh start, and the triggers that were forced. Absent in a rough answer. */
+  readonly checked?: { readonly incidents: number; readonly triggers: number };
   readonly steady: SteadyLoss;
   /** The availability by request of each client and probe. */
   readonly clients?: Readonly<Record<string, AvailabilityEstimate>>;
@@ -112,3 +114,6 @@ const ESTIMATED =
 /** Whether an estimate by incidents has the metric. Its counts and sums are expected values. */
 export const isEstimated = (metric: string): boolean =>
   ESTIMATED.test(metric) || findMetric(metric)?.metric.estimated !== undefined;
+
+/** What a rough answer comes from: the unchecked samples of an estimate, or incidents that follow each other in one run. */
+export type RoughBasis = 'first samples' | 'chained run';

@@ -19,7 +19,7 @@ import type {
 import type { CauseTables, LostRequestCount, RunSystem, SystemSummary } from './causes/attribution.ts';
 import type { ChangeSummary, RunChange } from './changes/change-result.ts';
 import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';
-import type { ChosenMethod, IncidentEstimate } from './estimate-result.ts';
+import type { ChosenMethod, IncidentEstimate, RoughBasis } from './estimate-result.ts';
 import type { FastForwardSummary, RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { Failover, Incident } from './incidents/incident-result.ts';
 import type { MetricFamily } from './metric-family.ts';
@@ -322,6 +322,8 @@ export interface Result {
   readonly interrupted: boolean;
   /** Present if the scenario is long enough for a choice, or if a method was asked for. Absent: sequential runs. */
   readonly method?: ChosenMethod;
+  /** Present if the command stopped before its method had a result. The summary then has the form of an estimate, without intervals. */
+  readonly rough?: { readonly basis: RoughBasis; readonly assumptions: readonly string[] };
   /** Empty in an estimate by incidents, which makes no run of the whole scenario. */
   readonly runs: readonly (RunRecord & { readonly wallSeconds: number; readonly incidents: readonly Incident[] })[];
   readonly summary: Summary;

@@ -31,8 +31,32 @@ export interface FailureModel<Spec> {
   only?(spec: Spec, occurrences: readonly PlannedOccurrence[], isStart: boolean): Spec;
   /** The chance that an attempt fails in the steady state. It only says how long samples must look for rare failures. Absent: 0. */
   steadyFailures?(spec: Spec, attempt: { readonly timeout: Micros; readonly utilization: number }): number;
+  /** Its mechanisms that failures in the steady state can trigger. An estimate forces the rare ones. Absent: none. */
+  triggers?(spec: Spec, attempts: SteadyAttempts, system: SystemSpec): readonly ChanceTrigger[];
   /** Absent: a scenario that has it is sampled with its whole load. */
   readonly reduction?: LoadReduction<Spec>;
+}
+
+/** The attempts that a service gets in the steady state. */
+export interface SteadyAttempts {
+  readonly perSecond: number;
+  /** A bound on the share of them that fail. */
+  readonly failing: number;
+  /** The processes that make them, each with a view of its own. */
+  readonly callers: number;
+  /** The longest time that one of them may take. */
+  readonly timeout: Micros;
+}
+
+/** A mechanism that acts without any fault, such as an ejection after errors in a row. */
+export interface ChanceTrigger {
+  /** A noun with its article. */
+  readonly name: string;
+  /** About how often it acts. */
+  readonly perSecond: number;
+  /** It is forced by stopping these for that long. */
+  readonly hits: 'one server' | 'all servers';
+  readonly length: Micros;
 }
 
 /** How a service that is far from saturation stands for itself under a part of its load. */

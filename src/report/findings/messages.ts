@@ -40,7 +40,7 @@ export function spanText({ startSeconds, endSeconds }: SecondsSpan): string {
   return from === to ? `at ${from}` : `from ${from} to ${to}`;
 }
 
-function availabilitySentence(availability: AvailabilityFinding, { scenario, runs, summary }: Result): string {
+function availabilitySentence(availability: AvailabilityFinding, { scenario, runs, summary, rough }: Result): string {
   const { measure, mean, nines, per, downSeconds, lostRequests, requests, isCorrected } = availability;
   const length = formatSeconds(scenario.durationSeconds);
   const isMean = summary.estimate !== undefined || runs.length > 1 || per === 'year';
@@ -51,7 +51,7 @@ function availabilitySentence(availability: AvailabilityFinding, { scenario, run
   // One digit of an estimate's nines is all that its interval supports.
   const percent = formatAvailability(mean, mean < 0.99 ? 1 : undefined);
   const inNines = nines !== null && nines >= NINES_FROM ? ` (${(Math.floor(10 * nines) / 10).toFixed(1)} nines)` : '';
-  const about = isCorrected ? 'About ' : '';
+  const about = rough ? 'Roughly ' : isCorrected ? 'About ' : '';
   if (measure === 'requests') {
     const lost =
       per === 'year'

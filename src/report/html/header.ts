@@ -14,7 +14,7 @@ import {
   holdNumbers,
 } from '../format.ts';
 import { countOf, intervalNotes } from '../interval-messages.ts';
-import { repairSentence, stoppedSentence } from '../messages.ts';
+import { repairSentence, stoppedSentences } from '../messages.ts';
 import { formatTarget } from '../sections/objective.ts';
 import { bottleneckSentences } from '../system/messages.ts';
 import { verdictOf } from '../verdict.ts';
@@ -92,7 +92,7 @@ export function renderHeader(
   const warnings = [
     ...(result.warnings ?? []),
     ...ofSections,
-    ...(result.interrupted ? [stoppedSentence(result)] : []),
+    ...stoppedSentences(result),
     ...assumptionSentences(result.scenario.assumptions),
     ...intervalNotes(result).flatMap(({ isWarning, text }) => (isWarning ? text : [])),
     ...bottleneckSentences(result.summary).slice(0, MISSED_MAX),

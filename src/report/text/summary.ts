@@ -27,7 +27,7 @@ import {
   methodLine,
   rareEventsSentences,
   seenCauses,
-  stoppedSentence,
+  stoppedSentences,
 } from '../messages.ts';
 import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
@@ -223,7 +223,7 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
       ...answerSection(findings, result, paint, width),
       ...warn([
         ...(result.warnings ?? []),
-        ...(result.interrupted ? [stoppedSentence(result)] : []),
+        ...stoppedSentences(result),
         ...assumptionSentences(result.scenario.assumptions),
         ...intervalNotes(result).flatMap(({ isWarning, text }) => (isWarning ? text : [])),
       ]),

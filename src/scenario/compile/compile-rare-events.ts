@@ -65,13 +65,13 @@ export const compileRareEvents = (
 };
 
 /** Closed: `messages.ts` has a sentence for each. */
-export type Memory = 'fixed-time' | 'gap' | 'bounds' | 'burst' | 'endless' | 'heal';
+export type FaultMemory = 'fixed-time' | 'gap' | 'bounds' | 'burst' | 'endless' | 'heal';
 
 /**
  * Why a fault cannot be biased: its behaviour must depend only on the currently active faults. That leaves failures at
  * exponential gaps, without bounds in time or number, each of which ends by itself. undefined if it has no memory.
  */
-function memoryOfFault({ kind, schedule, length, parameters, burst, ...bounds }: FaultSpec): Memory | undefined {
+function memoryOfFault({ kind, schedule, length, parameters, burst, ...bounds }: FaultSpec): FaultMemory | undefined {
   const known = faultKinds.get(kind);
   if (known?.subject !== undefined) return 'heal';
   if (schedule.type === 'at') return 'fixed-time';

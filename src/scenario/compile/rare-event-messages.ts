@@ -1,9 +1,9 @@
 /** The messages about scenarios that rare-event sampling cannot handle. */
 import { quote, say } from '../problems/phrases.ts';
-import type { Memory } from './compile-rare-events.ts';
+import type { FaultMemory } from './compile-rare-events.ts';
 
 /** Why rare-event sampling cannot handle a fault, and what it can handle. */
-const MEMORIES: Readonly<Record<Memory, readonly [why: string, expected: string]>> = {
+const MEMORIES: Readonly<Record<FaultMemory, readonly [why: string, expected: string]>> = {
   'fixed-time': ['a fault cannot be injected at fixed times', 'mtbf or every, with an exponential distribution'],
   gap: ['the time between failures must be memoryless', 'an exponential distribution, such as {exponential: 30d}'],
   bounds: ['a fault must be equally likely at all times', 'no from, to or limit'],
@@ -49,6 +49,6 @@ export const rareEventMessages = {
         expected: 'no maintenance, or no rareEvents',
       },
     ),
-  rareEventsWithMemory: (memory: Memory) =>
+  rareEventsWithMemory: (memory: FaultMemory) =>
     say('conflict', `with rareEvents, ${MEMORIES[memory][0]}`, { expected: MEMORIES[memory][1] }),
 };

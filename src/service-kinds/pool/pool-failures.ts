@@ -11,6 +11,7 @@ import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import { isCached } from '../cache/miss-share.ts';
 import type { PoolSpec } from './pool.ts';
 import { poolReduction } from './pool-reduction.ts';
+import { poolTriggers } from './pool-triggers.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 import { isGuided } from './releases/release.ts';
 import { serviceTimeOf } from './service-time.ts';
@@ -45,6 +46,7 @@ export const poolFailures: FailureModel<PoolSpec> = {
       worst + (spec.hiccup?.chance ?? 0) * outlasts(spec.hiccup?.time) + overflowChance(spec, utilization);
     return failing + allEjectedShare(spec, failing, utilization);
   },
+  triggers: poolTriggers,
   reduction: poolReduction,
 };
 

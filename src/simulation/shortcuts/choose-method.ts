@@ -7,7 +7,7 @@ import { kindOf } from '../../engine/service-runtime/registry.ts';
 import { whyNeverIdle, whyStateDrifts } from '../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { scheduleOf } from './fault-schedule/schedule.ts';
-import { reasons } from './incidents/messages.ts';
+import { reasons, rulesOutFastForward } from './incidents/messages.ts';
 import { whyNoEpisodes } from './incidents/obstacles.ts';
 import { hasUserUptime } from './incidents/user-downtime.ts';
 
@@ -41,3 +41,7 @@ export function chooseMethod(scenario: Scenario): ChosenMethod {
   const drift = whyStateDrifts(scenario);
   return drift === undefined ? { name: 'incidents', reason: reasons.long } : sequential(reasons.noFastForward(drift));
 }
+
+/** The scenario for the sequential runs that replace an estimate which has met this obstacle. */
+export const afterObstacle = (scenario: Scenario, obstacle: string): Scenario =>
+  rulesOutFastForward(obstacle) ? { ...scenario, fastForward: 'never' } : scenario;

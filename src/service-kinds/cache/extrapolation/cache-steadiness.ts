@@ -11,6 +11,8 @@ const OUTAGE_FAILURES = 5;
 const UNUSED_AFTER: Micros = MINUTE;
 /** A stale read that is older than this was no race with a write in flight. */
 const RACE_MAX: Micros = 30 * SECOND;
+/** A cache with this share of its usual entries has its stale answers back. */
+const REFILLED = 0.999;
 /** Keys that were filled together expire in waves, so a sample covers this many TTLs, or as many stages of a new server. */
 export const TTLS_PER_SAMPLE = 4;
 
@@ -26,9 +28,12 @@ export class CacheSteadiness {
   private wasDisturbed = false;
   private failures = 0;
   private entriesBeforeFailures = 0;
+  /** The entries of the steady state, with the expired ones. Unknown at first in a cache that starts empty. */
+  private usualEntries: number;
 
   constructor(cache: PoolCache) {
     this.cache = cache;
+    this.usualEntries = cache.spec.start === 'warm' ? 0 : Number.POSITIVE_INFINITY;
   }
 
   /** Servers have lost entries, or keys have moved between servers. */
@@ -67,11 +72,25 @@ export class CacheSteadiness {
     const { name, world } = this.cache;
     if (this.failures > 0) return fastForwardMessages.failingFills(name);
     const { test, since } = this.watch();
+    if (this.lacksStaleAnswers(world.now() - since)) return fastForwardMessages.warmingCache(name);
     this.verdict ??= test.verdict(world.now());
     const isUnused = test.lookups === 0 && world.now() - since >= UNUSED_AFTER;
     return this.verdict !== undefined || isUnused || (trustsStart && !this.wasDisturbed)
       ? undefined
       : fastForwardMessages.warmingCache(name);
+  }
+
+  /** Expired entries cause as many calls as missing ones, so only their number shows whether a cache has them back. */
+  private lacksStaleAnswers(elapsed: Micros): boolean {
+    const { spec } = this.cache;
+    const { ttl, staleIfError } = spec;
+    if (staleIfError === 0) return false;
+    const entries = this.entries();
+    const isFull = this.cache
+      .nodes()
+      .every(({ keys }) => keys.used >= REFILLED * spec.capacity);
+    this.usualEntries = isFull || elapsed >= ttl + staleIfError ? entries : Math.max(this.usualEntries, entries);
+    return entries < REFILLED * this.usualEntries;
   }
 
   /** See `Extrapolator.sampleSize`. `rate`: the lookups per second. */

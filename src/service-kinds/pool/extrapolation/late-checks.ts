@@ -10,6 +10,7 @@ import type { Micros } from '../../../core/time.ts';
 import { linkBetween } from '../../../engine/cluster/network/link.ts';
 import { STREAM_OPTIONS } from '../../../engine/cluster/network/stream.ts';
 import type { LinkSpec, NodePlan, Transport } from '../../../engine/cluster/topology.ts';
+import type { HealthCheckSpec } from '../../../engine/service-runtime/health-checks/health-checks.ts';
 import { dependenciesOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { SystemSpec } from '../../../engine/service-runtime/service-kind.ts';
 import { createDelayBounds } from '../../../simulation/shortcuts/skipping/delay-bound.ts';
@@ -20,7 +21,7 @@ const OUTAGE_SHARE_MAX = 1e-7;
 
 /** Why the pool cannot be extrapolated, as a clause: its callers are left without a healthy server too often, once half of them are down. */
 export function whyChecksAreLate(spec: PoolSpec, system: SystemSpec): string | undefined {
-  const { name, routing, transport, initial, scaling } = spec;
+  const { name, routing, initial, scaling } = spec;
   const checks = routing.healthChecks;
   if (checks === undefined || checks.connectOnly) return undefined;
   const survivors = Math.max(1, Math.floor((scaling?.min ?? initial) / 2));
@@ -33,12 +34,13 @@ export function whyChecksAreLate(spec: PoolSpec, system: SystemSpec): string | u
     (link) => createDistribution(link.latency).survival(checks.timeout / 2) + link.loss,
   );
   if (isHarmless(Math.min(1, 2 * Math.max(...oneWay)))) return undefined;
-  const chances = roundTripsOf(spec, system).map(([out, back]) =>
-    lateCheckChance(out, back, transport, checks.timeout),
-  );
-  if (chances.every(isHarmless)) return undefined;
+  if (isHarmless(highestLateChance(spec, checks, system))) return undefined;
   return `the health checks of ${name} time out by chance and take working servers out, so every check is needed (raise their timeout or unhealthyAfter)`;
 }
+
+/** Over all pairs of a caller and a server. */
+export const highestLateChance = (spec: PoolSpec, { timeout }: HealthCheckSpec, system: SystemSpec): number =>
+  Math.max(0, ...roundTripsOf(spec, system).map(([out, back]) => lateCheckChance(out, back, spec.transport, timeout)));
 
 /** The probability that a check or its answer is so slow, or lost so often, that the check times out. */
 export function lateCheckChance(out: LinkSpec, back: LinkSpec, transport: Transport, timeout: Micros): number {

@@ -18,10 +18,20 @@ import { lossOf } from './judge-trial.ts';
 import { allowedWork, type CandidateTrial, diagnose, type RemedyOutcome, WORK } from './search.ts';
 
 /** The same in two variants if they simulate the same incident in the same way. Undefined for a sample of steady time. */
-function incidentKey({ scenario, start, end, loadShare, isClean, disturbed }: SampleTask): string | undefined {
+function incidentKey({ scenario, start, end, loadShare, isClean, disturbed, links }: SampleTask): string | undefined {
   return (
     disturbed &&
-    JSON.stringify([scenario.seed, scenario.duration, scenario.faults, start, end, loadShare, isClean, disturbed])
+    JSON.stringify([
+      scenario.seed,
+      scenario.duration,
+      scenario.faults,
+      start,
+      end,
+      loadShare,
+      isClean,
+      disturbed,
+      links,
+    ])
   );
 }
 

@@ -40,6 +40,8 @@ export interface SampleOptions {
   readonly standsFor?: number;
   /** The clients send nothing during the scenario's warm-up, and then begin as they do after an extrapolated period. */
   readonly bootsIdle?: boolean;
+  /** It is for a rough answer, and extrapolates although the state may drift. */
+  readonly isRough?: boolean;
   /** Absent: the run is measured as a whole, and simulates as much around its changes as any other. */
   readonly focus?: Omit<SampleFocus, 'requests'>;
 }

@@ -45,6 +45,8 @@ export interface DisturbanceType {
   readonly meanLength: Micros;
   /** It is planned to lose nothing, like a good release. */
   readonly isRoutine?: boolean;
+  /** It follows from the time since the start of the run, so a chain cannot move it. */
+  readonly isPinned?: boolean;
   /** The scenario limits its number, so a higher rate need not mean more of them. */
   readonly isLimited?: boolean;
   /** What it takes away, and the share of the requests that fail there. Default share: 1. */
@@ -81,6 +83,8 @@ export interface Excerpt {
   readonly isStart: boolean;
   /** It is to be written as a scenario file, so it may leave out what the format cannot express. */
   readonly isPrinted: boolean;
+  /** Each disturbance that meets no other one hits the role that it was drawn for, wherever earlier ones have moved that role. */
+  readonly keepsRoles?: boolean;
 }
 
 /** One feature's part of the schedule. */

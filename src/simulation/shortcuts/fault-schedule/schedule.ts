@@ -18,6 +18,8 @@ import { certificateSource } from './sources/certificates.ts';
 import { changeSource } from './sources/changes.ts';
 import { faultSource } from './sources/faults.ts';
 import { loadSource } from './sources/load.ts';
+import type { ServiceTrigger } from './sources/triggers.ts';
+import { triggerSource } from './sources/triggers.ts';
 
 const SOURCES = [faultSource, changeSource, loadSource, backupSource, certificateSource];
 
@@ -33,6 +35,7 @@ export const START: DisturbanceType = {
   length: 'expected',
   meanLength: 0,
   isRoutine: true,
+  isPinned: true,
   reach: {},
 };
 
@@ -44,8 +47,11 @@ export interface Schedule {
   excerpt(disturbances: readonly Disturbance[], duration: Micros, excerpt: Excerpt): Scenario;
 }
 
-export function scheduleOf(scenario: Scenario): Schedule {
-  const sources: DisturbanceSource[] = SOURCES.map((create) => create(scenario));
+export function scheduleOf(scenario: Scenario, triggers: readonly ServiceTrigger[] = []): Schedule {
+  const sources: DisturbanceSource[] = [
+    ...SOURCES.map((create) => create(scenario)),
+    triggerSource(scenario, triggers),
+  ];
   const streamsOf = createRunStreams(scenario.seed);
   return {
     random: sources.flatMap(({ random }) => random),

@@ -35,6 +35,7 @@ export function describeEstimate(estimation: Estimation, wanted: number): Incide
     events: sumOf(outcomes, ({ events }) => events),
     fingerprint: [0, 1].map((seed) => (murmur3(fingerprints, seed) >>> 0).toString(16).padStart(8, '0')).join(''),
     schedules: { runs: census.runs, unsampledShare: countOf(unsampled) / (countOf(strata) + countOf(unsampled)) },
+    ...(estimation.data.checked && { checked: estimation.data.checked }),
     steady: {
       downtimeSecondsPerYear:
         (partsOfLoss(estimation, headline)(steady) / estimation.whole(headline) || 0) * toSeconds(YEAR),

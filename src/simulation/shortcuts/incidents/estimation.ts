@@ -13,6 +13,7 @@ import { exp } from '../../../core/maths/exp.ts';
 import { log10 } from '../../../core/maths/log10.ts';
 import { studentTQuantile } from '../../../core/maths/student-t-quantile.ts';
 import { toSeconds } from '../../../core/time.ts';
+import type { IncidentEstimate } from '../../../engine/measure/estimate-result.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { Schedule } from '../fault-schedule/schedule.ts';
 import { type Census, GROUPS } from './census.ts';
@@ -70,6 +71,8 @@ export interface EstimationData {
   readonly strata: readonly Stratum[];
   /** All runs that were made, with those that only checked an assumption. */
   readonly outcomes: readonly SampleOutcome[];
+  /** Absent until it has passed its checks. */
+  readonly checked?: IncidentEstimate['checked'];
 }
 
 /** An interval is symmetric in nines up to this natural logarithm of its factor. */

@@ -1,6 +1,6 @@
 /**
- * Leaders and servers stay where earlier faults have moved them. Where that matters to a sample, it first replays the last such faults of
- * its own schedule, without the steady time between them. They are not measured.
+ * Leaders and servers stay where earlier faults have moved them. Where that matters to a sample, it is the last link of a chain that has
+ * the last such faults of its own schedule. They are not measured.
  */
 
 import { MINUTE, type Micros } from '../../../core/time.ts';
@@ -9,6 +9,7 @@ import type { ServiceSpec } from '../../../engine/service-runtime/service.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { type Disturbance, hasMovingRoles } from '../fault-schedule/disturbance.ts';
 import type { Schedule } from '../fault-schedule/schedule.ts';
+import { placeLinks } from './chain.ts';
 import type { DrawnSample } from './draw-sample.ts';
 import type { RecoveryTimes } from './recovery-times.ts';
 
@@ -56,13 +57,12 @@ export function historyOf(
       return [...own.slice(-count), ...lastOfEachSetting.values()];
     }),
   );
-  let next = until;
-  const latestFirst = earlier.filter((each) => wanted.has(each)).reverse();
-  return latestFirst
-    .map(({ type, start, end }) => {
-      const endsAt = next - Math.max(pause, times.of(type).memory);
-      next = endsAt - (type.length === 'set' ? Math.min(LENGTH_MAX, end - start) : end - start);
-      return { type, start: next, end: endsAt };
-    })
-    .reverse();
+  const links = earlier
+    .filter((each) => wanted.has(each))
+    .map(({ type, start, end }) => ({
+      disturbances: [{ type, start, end: type.length === 'set' ? Math.min(start + LENGTH_MAX, end) : end }],
+      gap: Math.max(pause, times.of(type).memory),
+    }));
+  const length = placeLinks(links, 0).at(-1)?.until ?? 0;
+  return placeLinks(links, until - length).flatMap(({ disturbances }) => disturbances);
 }

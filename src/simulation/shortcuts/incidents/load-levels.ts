@@ -31,8 +31,8 @@ const GOLDEN_RATIO = 0.618_033_988_75;
 
 export function loadLevelsOf({ clients, duration }: Scenario): LoadLevels {
   const cycles = clients.flatMap((client) => {
-    const curve =
-      client.kind === 'open' && client.arrivals.kind === 'diurnal' ? rateCurveOf(client.arrivals) : undefined;
+    const varies = client.kind === 'open' && (client.arrivals.kind === 'diurnal' || client.arrivals.kind === 'rates');
+    const curve = varies ? rateCurveOf(client.arrivals) : undefined;
     return curve === undefined ? [] : [{ target: client.target, curve }];
   });
   const times = Array.from({ length: POINTS.run }, (_, i) =>

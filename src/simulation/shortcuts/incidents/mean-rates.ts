@@ -27,6 +27,8 @@ function rateOf(arrivals: ArrivalSpec, { duration, warmup }: Scenario): number {
       toSeconds(duration)
     );
   }
+  if (arrivals.kind === 'rates')
+    return requestsUntil(rateCurveOf(arrivals) as RateCurve, duration) / toSeconds(duration);
   if (arrivals.kind !== 'on-off') return meanRate(arrivals);
   const bursts = duration / (createDistribution(arrivals.on).mean + createDistribution(arrivals.off).mean);
   if (bursts >= BURSTS.many) return meanRate(arrivals);

@@ -2,6 +2,24 @@
 
 import { formatCount } from '../../../core/units/format-quantity.ts';
 
+interface Difference {
+  readonly earlier: number;
+  readonly chained: number;
+  readonly fresh: number;
+}
+
+function lossText(amount: string, loss: number): string {
+  const value = formatCount(loss < 100 ? Number(loss.toPrecision(2)) : Math.round(loss));
+  if (amount === 'down') return `${value} s of downtime`;
+  const [, client] = amount.split('\n');
+  return `${value} ${amount === 'bad' ? 'bad' : 'lost'} requests${client === undefined ? '' : ` of ${client}`}`;
+}
+
+const IN_FULL = ', which only a simulation of every request meets';
+
+/** Whether the obstacle is one that extrapolated time would hide from sequential runs too. */
+export const rulesOutFastForward = (obstacle: string): boolean => obstacle.endsWith(IN_FULL);
+
 export const obstacles = {
   tooMany: (limit: number) => `a run has more than ${formatCount(limit)} faults and changes`,
   crowded: (source: string) => `the system is seldom free of "${source}" and its after-effects`,
@@ -10,6 +28,10 @@ export const obstacles = {
   noReturn: (incident: string) => `the system did not return to its steady state after a sample of "${incident}"`,
   mayTip: (service: string) => `a burst of requests can tip ${service} into a retry storm without a disturbance`,
   allEjected: 'ejections can leave a caller without a server, too seldom for samples of steady time to measure it',
+  differs: (incident: string, amount: string, { earlier, chained, fresh }: Difference) =>
+    `in a chained run, ${incident === names.steady ? incident : `"${incident}"`} cost ${lossText(amount, chained)} after ${earlier} earlier ${earlier === 1 ? 'incident' : 'incidents'}, and ${lossText(amount, fresh)} from a fresh start`,
+  triggerCollapses: (trigger: string) => `the system did not recover from ${trigger}${IN_FULL}`,
+  triggerCosts: (trigger: string) => `${trigger} costs more than the samples of steady time show${IN_FULL}`,
   unsteady: 'the system collapses, or a backlog grows, without a disturbance',
 } as const;
 

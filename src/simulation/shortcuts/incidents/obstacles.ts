@@ -24,8 +24,7 @@ const INSPECTED_RUNS = 10;
 export const whyNoEpisodes = (scenario: Scenario): string | undefined =>
   whyPastMatters(scenario) ?? whyCrowded(scenario, new RecoveryTimes(scenario));
 
-/** The answer names the setting that takes the most time in long episodes. */
-export function whyCrowded(scenario: Scenario, times: RecoveryTimes): string | undefined {
+export function hasTooManyDisturbances(scenario: Scenario): boolean {
   const { duration, faults, backups = [] } = scenario;
   const periods = [
     ...changesOf(scenario).flatMap(({ recurrence }) => (recurrence ? [createDistribution(recurrence.every).mean] : [])),
@@ -36,7 +35,13 @@ export function whyCrowded(scenario: Scenario, times: RecoveryTimes): string | u
   ];
   const expected =
     sumOf(faults, (fault) => occurrencesOf(fault, scenario)) + sumOf(periods, (period) => duration / period);
-  if (expected > DISTURBANCES_MAX) return obstacles.tooMany(DISTURBANCES_MAX);
+  return expected > DISTURBANCES_MAX;
+}
+
+/** The answer names the setting that takes the most time in long episodes. */
+export function whyCrowded(scenario: Scenario, times: RecoveryTimes): string | undefined {
+  const { duration } = scenario;
+  if (hasTooManyDisturbances(scenario)) return obstacles.tooMany(DISTURBANCES_MAX);
   const schedule = scheduleOf(scenario);
   const byOrigin = new Map<string, number>();
   let crowded = 0;

@@ -2,7 +2,7 @@
  * The control flow of an estimate by incidents, as a generator that hands out rounds of runs and takes their outcomes. It is pure, so the
  * result does not depend on how or in which order the runs of a round are made. docs/design/incidents.md has the method.
  *
- *   find the steady state ─▶ count the episodes ─▶ sample incidents ─▶ add the overlaps that can matter ─▶ allocate by variance and cost
+ *   find the steady state ─▶ count the episodes ─▶ sample incidents ─▶ add the overlaps that can matter ─▶ allocate by variance and cost ─▶ check
  *                                  ▲                                                                              │
  *                                  └────────── a recovery took longer, or the counts are too rough ───────────────┘
  */
@@ -11,10 +11,12 @@ import type { Scenario } from '../../../scenario/scenario.ts';
 import { needsMoreRuns, overlapSizes, pilotSizes, type SampleSizes, wantedSizes } from './allocate.ts';
 import { GROUPS } from './census.ts';
 import { checkReduction, findSteadyState, whyNoReturn } from './check-assumptions.ts';
-import type { Estimation } from './estimation.ts';
+import { checkChain } from './check-chain.ts';
+import { checkTriggers } from './check-triggers.ts';
+import { Estimation } from './estimation.ts';
 import { whyCrowded, whyNoEpisodes } from './obstacles.ts';
 import { runSample } from './run-sample.ts';
-import { sumOf } from './sums.ts';
+import { meanOf, sumOf } from './sums.ts';
 import { type Sampling, Survey } from './survey.ts';
 
 export interface EstimateGoal {
@@ -26,6 +28,8 @@ export interface EstimateGoal {
   readonly eventsMax?: number;
   /** The first scenario is a baseline. The others need not be known more closely than it is, in seconds of downtime. */
   readonly hasBaseline?: boolean;
+  /** Gets the unchecked estimate of the first scenario after each round. With it, the first round cuts its costly samples short. */
+  onRound?(estimation: Estimation): void;
 }
 
 export const USUAL_GOAL: EstimateGoal = { precision: 0.1, samplesMax: 400 };
@@ -37,18 +41,27 @@ export type EstimatePlan = Sampling<Estimations>;
 
 /** The disturbances that are drawn: the range of the first census, the factor from one census to the next, and the limit. */
 const DRAWS = { firstMin: 40_000, firstMax: 160_000, growth: 4, most: 3_000_000 };
+/** A sample of the first round may take this many events, or this many times those of a sample of steady time. It has at most so many overlaps. */
+const FIRST_ROUND = { events: 300_000, ofSteady: 3, overlaps: 6 };
 /** The chance of reaching a target needs this many runs. */
 const RUNS_MIN = 100;
 
 /** Several scenarios are variants of one. They have the same drawn runs, and strata with the same key get the same number of samples. */
 export function* planEstimates(scenarios: readonly Scenario[], goal: EstimateGoal): EstimatePlan {
-  const { precision, samplesMax, eventsMax = Infinity, hasBaseline } = goal;
   const refusal = scenarios.map(whyNoEpisodes).find(Boolean);
   if (refusal !== undefined) return refusal;
   const surveys = scenarios.map((scenario) => new Survey(scenario));
   const unsteady = (yield* inParallel(surveys.map(findSteadyState))).find(Boolean);
   if (unsteady !== undefined) return unsteady;
 
+  const estimations = yield* sampleToPrecision(surveys, goal);
+  if (typeof estimations === 'string') return estimations;
+  const checked = yield* inParallel(surveys.map((survey, i) => check(survey, estimations[i])));
+  return checked.find((each) => typeof each === 'string') ?? (checked as Estimation[]);
+}
+
+function* sampleToPrecision(surveys: readonly Survey[], goal: EstimateGoal): EstimatePlan {
+  const { precision, samplesMax, eventsMax = Infinity, hasBaseline, onRound } = goal;
   // Each node has a stream to start in each run, even if it never fails.
   const work = Math.max(
     ...surveys.map(({ schedule, scenario }) => schedule.draw(0).length + scenario.topology.nodes.length / 4),
@@ -63,11 +76,19 @@ export function* planEstimates(scenarios: readonly Scenario[], goal: EstimateGoa
   );
   const runs = [GROUPS * Math.ceil(first / work / GROUPS)];
   const sizes: SampleSizes = new Map();
+  if (onRound !== undefined) {
+    const estimation = yield* sampleFirstRound(surveys[0], runs[0]);
+    // A collapse by chance would make even a rough answer worthless.
+    const forced = yield* checkTriggers(surveys[0], estimation);
+    if (typeof forced === 'string') return forced;
+    onRound(estimation);
+  }
   for (;;) {
     const sampled = yield* inParallel(surveys.map((survey) => sampleSoundly(survey, runs, sizes)));
     const obstacle = sampled.find((each) => typeof each === 'string');
     if (obstacle !== undefined) return obstacle;
     const estimations = sampled as Estimation[];
+    onRound?.(estimations[0]);
     const baseline = hasBaseline ? estimations[0] : undefined;
     const grows = (wanted: typeof wantedSizes): boolean =>
       estimations.map((estimation) => raise(sizes, wanted(estimation, precision, baseline))).includes(true);
@@ -105,8 +126,33 @@ export function* planEstimateLike(
     if (typeof estimation === 'string') return estimation;
     if (raise(sizes, pilotSizes(estimation))) continue;
     const isSpent = sumOf(estimation.strata, ({ samples }) => samples.length) >= goal.samplesMax;
-    if (isSpent || !raise(sizes, overlapSizes(estimation, goal.precision, baseline))) return estimation;
+    if (isSpent || !raise(sizes, overlapSizes(estimation, goal.precision, baseline)))
+      return yield* check(survey, estimation);
   }
+}
+
+/** One sample of each stratum of incidents, and of the overlaps whose predicted outage could be most of the loss. */
+function* sampleFirstRound(survey: Survey, runs: number): Sampling<Estimation> {
+  survey.census.extend(runs);
+  const eventsMax = Math.max(
+    FIRST_ROUND.events,
+    FIRST_ROUND.ofSteady * meanOf(survey.outcomes, ({ events }) => events),
+  );
+  const first = yield* survey.sample(new Map(), eventsMax);
+  const seconds = (first.total(first.headline) / first.whole(first.headline)) * first.total('seconds');
+  const overlaps = first.unsampled
+    .filter(({ count, outage }) => count * outage > seconds / FIRST_ROUND.overlaps)
+    .sort((a, b) => b.count * b.outage - a.count * a.outage)
+    .slice(0, FIRST_ROUND.overlaps);
+  return yield* survey.sample(new Map(overlaps.map(({ key }) => [key, 1])), eventsMax);
+}
+
+/** The experiments that need no declarations. Returns an obstacle if one fails. */
+function* check(survey: Survey, estimation: Estimation): Sampling<Estimation | string> {
+  const [triggers, incidents] = yield* inParallel([checkTriggers(survey, estimation), checkChain(survey, estimation)]);
+  if (typeof triggers === 'string') return triggers;
+  if (typeof incidents === 'string') return incidents;
+  return new Estimation({ ...estimation.data, checked: { incidents, triggers } });
 }
 
 /** Returns whether a size has grown. */

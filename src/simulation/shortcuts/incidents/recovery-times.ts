@@ -32,14 +32,19 @@ export class RecoveryTimes {
   private readonly repaired = new Set<string>();
   private readonly known = new Map<DisturbanceType, Aftermath>();
 
-  constructor(scenario: Scenario) {
+  private readonly ignoresMemory: boolean;
+
+  /** `ignoresMemory`: the declared memories do not join incidents into episodes, since the gaps of a chain keep them. */
+  constructor(scenario: Scenario, ignoresMemory = false) {
+    this.ignoresMemory = ignoresMemory;
     this.scenario = scenario;
   }
 
   of(type: DisturbanceType): Aftermath {
     const known = this.known.get(type);
     if (known !== undefined) return known;
-    const recovery = Math.max(this.measured.get(type.name) ?? RECOVERY_MIN, memoryOf(this.scenario, type.services));
+    const declared = this.ignoresMemory ? 0 : memoryOf(this.scenario, type.services);
+    const recovery = Math.max(this.measured.get(type.name) ?? RECOVERY_MIN, declared);
     const aftermath = { recovery, memory: recovery + (this.repaired.has(type.name) ? repairMemory(this.scenario) : 0) };
     this.known.set(type, aftermath);
     return aftermath;

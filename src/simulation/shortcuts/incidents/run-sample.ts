@@ -1,25 +1,19 @@
-/** Runs one sample, which is an ordinary run, and measures what clients lose from the start of its episode until it is really over. */
+/** Runs one sample, which is an ordinary run, for as long as its episode needs to be really over. */
 
 import type { HistogramData } from '../../../core/statistics/histogram.ts';
-import { MINUTE, type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import { MINUTE, type Micros } from '../../../core/time.ts';
+import type { Kernel } from '../../../engine/kernel/kernel.ts';
 import type { RunSystem } from '../../../engine/measure/causes/attribution.ts';
 import type { Failover, RunResult, Violation } from '../../../engine/measure/result.ts';
-import { kindOf } from '../../../engine/service-runtime/registry.ts';
-import { whyNoFastForward } from '../../../scenario/memory/shortcuts.ts';
+import { whyEveryRequest, whyNoFastForward } from '../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { runScenario } from '../../run-scenario.ts';
-import { type Amounts, amountsOf, downIn, lostOf } from './sample-amounts.ts';
-import { loadBetween, type SampleLoad, Snapshots } from './snapshots.ts';
-import { sumOf } from './sums.ts';
-import {
-  type Activity,
-  type ObservedPeriod,
-  ratiosIn,
-  recoveredAt,
-  type UsualLevels,
-  watchActivity,
-} from './watch-recovery.ts';
-import { type TimeWindow, type WindowCounts, watchWindows } from './watch-windows.ts';
+import type { Amounts } from './sample-amounts.ts';
+import type { MeasuredSample } from './sample-meter.ts';
+import { SampleMeter } from './sample-meter.ts';
+import { type SampleLoad, Snapshots } from './snapshots.ts';
+import type { UsualLevels } from './watch-recovery.ts';
+import type { TimeWindow } from './watch-windows.ts';
 
 /** Plain data. The seed is that of the scenario. */
 export interface SampleTask {
@@ -45,7 +39,16 @@ export interface SampleTask {
   readonly scales: Readonly<Record<string, number>>;
   /** See `meanRatesOf`. Absent: all requests are counted. */
   readonly rates?: readonly (number | null)[];
+  /** For a chain: its links, each of which is measured as a sample of its own. */
+  readonly links?: readonly MeasuredLink[];
+  /** A run that needs more events is cut short. Absent: no limit. */
+  readonly eventsMax?: number;
+  /** See `SampleOptions`. */
+  readonly isRough?: boolean;
 }
+
+/** The link is measured until the next one begins. */
+export type MeasuredLink = Pick<SampleTask, 'start' | 'end' | 'lasting'> & { readonly until: Micros };
 
 /** Plain data. */
 export interface SampleOutcome {
@@ -82,168 +85,103 @@ export interface SampleOutcome {
   readonly system: RunSystem | undefined;
   readonly events: number;
   readonly fingerprint: string;
+  /** For a chain: the links that ended within its events. */
+  readonly links?: readonly SampleOutcome[];
+  /** For a link: the time before it, and the last part of the gap after it. */
+  readonly around?: { readonly before: Amounts; readonly after: Amounts };
+  /** It was cut short. An incident that had not ended is assumed to go on losing at its mean rate. */
+  readonly isCut?: true;
 }
 
 /** A sample that has not returned is repeated with this many times its time after the episode, at most that often. */
 const LONGER = { factor: 6, times: 4 };
-/** The time after the episode is cut at these shares. The system must have recovered before its last part. */
-const TAIL_PARTS = [1 / 32, 1 / 8, 1 / 4, 1 / 2, 1];
-/** A system that loses this share of its requests beyond the usual has collapsed. */
-export const COLLAPSE_SHARE = 0.3;
-/** Queues may end a steady sample with this many messages, plus this share of the requests. */
-const DRAINED = { messages: 50, share: 0.002 };
-const BEFORE: Micros = 10 * MINUTE;
-const SUMS_LEAD: Micros = 10 * MINUTE;
+/** A sample is not cut short before this time of its first incident has passed. */
+const BEFORE_CUT: Micros = MINUTE;
 
 export function runSample(task: SampleTask): SampleOutcome {
+  const { eventsMax = Infinity, links } = task;
   let tail = task.scenario.duration - task.end;
   let events = 0;
   for (let attempts = 0; ; attempts++) {
-    const duration = Math.min(task.horizon, task.end + tail);
-    const { outcome, isStuck } = attempt({ ...task, scenario: { ...task.scenario, duration } });
+    const made = attempt(lastingUntil(task, Math.min(task.horizon, task.end + tail)), {
+      eventsMax: eventsMax - events,
+    });
+    if ('cutAt' in made) return cutShort(task, made.cutAt, events + made.events);
+    const { outcome, isStuck } = made;
     events += outcome.events;
-    if (outcome.hasReturned || tail === 0 || attempts === LONGER.times || (isStuck && attempts > 0))
-      return { ...outcome, events };
+    const isLast = tail === 0 || links !== undefined || attempts === LONGER.times;
+    if (outcome.hasReturned || isLast || (isStuck && attempts > 0)) return { ...outcome, events };
     tail *= LONGER.factor;
   }
 }
 
-/** Runs a sample that ended at `until` again, event for event, to see it over time. */
-export const overviewOfSample = (task: SampleTask, until: Micros): RunResult['overview'] =>
-  attempt({ ...task, scenario: { ...task.scenario, duration: until } }, true).overview;
+const lastingUntil = (task: SampleTask, duration: Micros): SampleTask => ({
+  ...task,
+  scenario: { ...task.scenario, duration },
+});
 
-function windowsOf({ scenario, start, end, lasting = { from: start, to: end } }: SampleTask) {
-  const { duration, clients, services } = scenario;
-  // A request that was made before the incident can fail in it.
-  const reach = Math.max(...clients.map((client) => client.timeout + (client.kind === 'probe' ? client.every : 0)));
-  // So can a message, which may wait for much longer than a request.
-  const hasSums = services.some((spec) => kindOf(spec).metrics?.sums !== undefined);
-  const lead = hasSums ? Math.max(reach, Math.min(SUMS_LEAD, duration - end)) : reach;
-  const from = Math.round(Math.max(start / 2, start - lead));
-  const tailFrom = duration > end ? end : start;
-  const edges = TAIL_PARTS.map((share) => tailFrom + Math.ceil(share * (duration - tailFrom)));
+/** A run has no result before its end, so it is repeated with an earlier one: that of its last whole link, or half way into its first. */
+function cutShort(task: SampleTask, cutAt: Micros, events: number): SampleOutcome {
+  const whole = task.links?.filter(({ until }) => until <= cutAt) ?? [];
+  const until = whole.at(-1)?.until ?? Math.round((task.start + cutAt) / 2);
+  const first = task.links?.[0] ?? task;
+  const part = { start: first.start, end: Math.min(first.end, until), until };
+  const links = task.links && (whole.length > 0 ? whole : [part]);
+  const short = { ...lastingUntil(task, until), end: Math.min(task.end, until), lasting: undefined, links };
+  const { outcome } = attempt(short) as Attempt;
+  const extended = (own: SampleOutcome): SampleOutcome => {
+    const factor = Math.max(1, (first.end - own.window.from) / (until - own.window.from));
+    const amounts = Object.entries(own.amounts).map(([name, amount]) => [name, factor * amount]);
+    return { ...own, amounts: Object.fromEntries(amounts), around: undefined, isCut: true };
+  };
   return {
-    measured: { from, to: duration },
-    lastQuarter: { from: lasting.to - (lasting.to - lasting.from) / 4, to: lasting.to },
-    before: { from: Math.max(Math.round(from / 2), from - BEFORE), to: from },
-    tail: edges.map((to, i) => ({ from: edges[i - 1] ?? tailFrom, to })),
+    ...extended(outcome),
+    links: whole.length > 0 ? outcome.links : outcome.links?.map(extended),
+    events: events + outcome.events,
   };
 }
 
-/** `isStuck`: it has collapsed, and nothing is in progress that could end that. */
+/** Runs a sample that ended at `until` again, event for event, to see it over time. */
+export const overviewOfSample = (task: SampleTask, until: Micros): RunResult['overview'] =>
+  (attempt(lastingUntil(task, until), { keepsOverview: true }) as Attempt).overview;
+
+interface Attempt extends MeasuredSample, Pick<RunResult, 'overview'> {}
+
 function attempt(
   task: SampleTask,
-  keepsOverview = false,
-): { readonly outcome: SampleOutcome; readonly isStuck: boolean } & Pick<RunResult, 'overview'> {
-  const { scenario, start, end, usual } = task;
-  const { duration, clients } = scenario;
-  const { measured, lastQuarter, before, tail } = windowsOf(task);
-  const loadUntil = end > start ? end : tail[1].to;
-  const snapshots = new Snapshots([
-    before.from,
-    before.to,
-    tail[0].from,
-    start,
-    loadUntil,
-    ...tail.map(({ to }) => to),
-  ]);
-  let counts!: ReturnType<typeof watchWindows>;
-  let activity!: Activity;
+  {
+    eventsMax = Infinity,
+    keepsOverview = false,
+  }: { readonly eventsMax?: number; readonly keepsOverview?: boolean } = {},
+): Attempt | { readonly cutAt: Micros; readonly events: number } {
+  const { scenario, isRough, links = [] } = task;
+  const whole = new SampleMeter(task);
+  const ofLinks = links.map(({ until, ...link }) => new SampleMeter({ ...lastingUntil(task, until), ...link }, true));
+  const meters = [whole, ...ofLinks];
+  const snapshots = new Snapshots(meters.flatMap(({ looks }) => looks));
+  let kernel!: Kernel;
+  const mayGoOn = (): boolean =>
+    kernel.events <= eventsMax || kernel.now < task.start + BEFORE_CUT || kernel.now >= scenario.duration;
   const result = runScenario(scenario, scenario.seed, {
-    skip: whyNoFastForward(scenario) === undefined,
+    skip: (isRough ? whyEveryRequest(scenario) : whyNoFastForward(scenario)) === undefined,
     fastForward: scenario.fastForward ?? 'always',
     sample: {
       requests: task.requests,
       standsFor: task.standsFor,
       bootsIdle: task.bootsIdle,
-      focus: { from: measured.from, isClean: task.isClean === true },
+      isRough,
+      focus: { from: whole.from, isClean: task.isClean === true },
     },
     inspector: snapshots,
     overview: keepsOverview,
-    watch(trace) {
-      counts = watchWindows(trace, [{ from: 0, to: duration }, measured, lastQuarter, before, ...tail]);
-      activity = watchActivity(trace, task);
+    onProgress: eventsMax < Infinity ? mayGoOn : undefined,
+    watch(trace, own) {
+      kernel = own;
+      for (const meter of meters) meter.watch(trace);
     },
-  }) as RunResult;
-
-  const [inRun, inMeasured, inLastQuarter, inBefore, ...inTail] = counts();
-  const periodOf = ({ from, to }: TimeWindow, own: readonly WindowCounts[]): ObservedPeriod => ({
-    counts: own,
-    first: snapshots.at(from),
-    state: snapshots.at(to),
   });
-  const parts = tail.map((window, i) => periodOf(window, inTail[i]));
-  const final = parts[parts.length - 1];
-  const lostShare = (own: readonly WindowCounts[]): number => sumOf(own, lostOf) / sumOf(own, ({ made }) => made) || 0;
-  const hasCollapsed = lostShare(final.counts) > COLLAPSE_SHARE + lostShare(inBefore);
-  const isSteady =
-    !hasCollapsed && final.state.backlog <= DRAINED.messages + DRAINED.share * sumOf(inMeasured, ({ made }) => made);
-  const recovered =
-    usual && duration > end ? recoveredAt(task, usual, activity, periodOf(before, inBefore), parts) : end;
-  const countsProbes = clients.every(({ kind }) => kind === 'probe');
-  const byName = <T>(own: readonly WindowCounts[], of: (each: WindowCounts) => T): Record<string, T> =>
-    Object.fromEntries(own.map((each) => [`${each.caller.client}.${each.caller.f}`, of(each)]));
-  const load = loadBetween(snapshots.at(start), snapshots.at(loadUntil), scenario, result);
-  const outcome: SampleOutcome = {
-    window: measured,
-    amounts: amountsOf(task, result, measured, inMeasured),
-    lasting: {
-      down: 4 * downIn(result, lastQuarter),
-      lost:
-        4 *
-        sumOf(inLastQuarter, (each) =>
-          countsProbes || !each.caller.probe ? lostOf(each) * task.scales[each.caller.client] : 0,
-        ),
-      seconds: 4 * toSeconds(lastQuarter.to - lastQuarter.from),
-    },
-    isClean: inRun.every((each) => lostOf(each) === 0),
-    lengthSeconds: toSeconds((activity.causeEndedAt > start ? activity.causeEndedAt : end) - start),
-    recoverySeconds: toSeconds(recovered - end),
-    hasReturned: usual === undefined ? isSteady : duration === task.horizon || recovered <= tail[tail.length - 1].from,
-    levels: { ratios: ratiosIn(periodOf(measured, inMeasured), scenario), backlog: final.state.backlog },
-    repairs: activity.repairs,
-    latency: byName(inMeasured, ({ latencies }) => latencies.toData()),
-    simulated: byName(inRun, ({ simulated }) => simulated),
-    utilization: utilizationOf(load, result),
-    load,
-    mayTip: result.fastForward?.mayTip,
-    unmeasuredShare: unmeasuredShareOf(result),
-    failovers: result.failovers.filter(({ startSeconds }) => startSeconds * SECOND >= measured.from),
-    violations: result.violations,
-    system: result.system,
-    events: result.events,
-    fingerprint: result.fingerprint,
-  };
-  return {
-    outcome,
-    overview: result.overview,
-    isStuck: hasCollapsed && activity.open.size === 0 && activity.lastAt <= tail[tail.length - 1].from,
-  };
+  if (result === undefined) return { cutAt: kernel.now, events: kernel.events };
+  const { outcome, isStuck } = whole.read(result, snapshots);
+  const measuredLinks = task.links && { links: ofLinks.map((meter) => meter.read(result, snapshots).outcome) };
+  return { outcome: { ...outcome, ...measuredLinks }, isStuck, overview: result.overview };
 }
-
-const unmeasuredShareOf = ({ fastForward }: RunResult): number =>
-  Math.max(
-    0,
-    ...Object.values(fastForward?.clients ?? {}).map(
-      ({ unmeasuredFailures = 0, requests }) => unmeasuredFailures / requests || 0,
-    ),
-  );
-
-const utilizationOf = (load: SampleLoad, { system }: RunResult): SampleOutcome['utilization'] =>
-  Object.fromEntries(
-    Object.entries(load).map(([name, nodes]) => {
-      const slots = system?.services[name]?.slotUtilization ?? 0;
-      const busy = Math.max(slots, ...nodes.map(({ busyShare }) => busyShare));
-      return [
-        name,
-        {
-          slots,
-          busy,
-          servers: Math.max(
-            1,
-            sumOf(nodes, ({ onShare }) => onShare),
-          ),
-        },
-      ];
-    }),
-  );

@@ -131,6 +131,46 @@ function openLoopLosses(
   });
 }
 
+function adderOf(amounts: Map<string, number>): AddAmount {
+  return (name, amount) => {
+    if (amount !== 0 || name.startsWith(`${endpointFamily.section}\n`))
+      amounts.set(name, (amounts.get(name) ?? 0) + amount);
+  };
+}
+
+/** Returns what `addRequests` does. */
+function addWindow(
+  task: SampleTask,
+  result: RunResult,
+  window: TimeWindow,
+  all: readonly WindowCounts[],
+  add: AddAmount,
+): number {
+  const seconds = toSeconds(window.to - window.from);
+  add('seconds', seconds);
+  add('cost', ((result.cost ?? 0) * seconds) / result.virtualSeconds);
+  for (const incident of result.incidents) {
+    const share = shareOfIncident(incident, window);
+    add('down', share * incident.downSeconds);
+    add(`incidents\n${incident.cause}`, share);
+    for (const segment of incident.segments)
+      add(`down\n${attributionKey({ service: '', ...NO_SOURCE, ...segment })}`, share * segment.seconds);
+  }
+  return addRequests(task, window, all, add);
+}
+
+/** Only the amounts that are known for any window of a run, as a link of a chain needs them. */
+export function amountsInWindow(
+  task: SampleTask,
+  result: RunResult,
+  window: TimeWindow,
+  all: readonly WindowCounts[],
+): Amounts {
+  const amounts = new Map<string, number>();
+  addWindow(task, result, window, all, adderOf(amounts));
+  return Object.fromEntries(amounts);
+}
+
 export function amountsOf(
   task: SampleTask,
   result: RunResult,
@@ -139,10 +179,7 @@ export function amountsOf(
 ): Amounts {
   const { duration } = task.scenario;
   const amounts = new Map<string, number>();
-  const add: AddAmount = (name, amount) => {
-    if (amount !== 0 || name.startsWith(`${endpointFamily.section}\n`))
-      amounts.set(name, (amounts.get(name) ?? 0) + amount);
-  };
+  const add = adderOf(amounts);
   const seconds = toSeconds(window.to - window.from);
   // A sum of 0 is kept, since a metric without its sum is left out.
   const addSums = (section: string, subject: string, sums: Sums): void => {
@@ -150,16 +187,7 @@ export function amountsOf(
   };
   for (const { family, service, measured } of measurementsOf(result))
     addSums(family.section, service, family.sums?.(measured, seconds) ?? {});
-  add('seconds', seconds);
-  add('cost', ((result.cost ?? 0) * seconds) / toSeconds(duration));
-  for (const incident of result.incidents) {
-    const share = shareOfIncident(incident, window);
-    add('down', share * incident.downSeconds);
-    add(`incidents\n${incident.cause}`, share);
-    for (const segment of incident.segments)
-      add(`down\n${attributionKey({ service: '', ...NO_SOURCE, ...segment })}`, share * segment.seconds);
-  }
-  const lostInRun = addRequests(task, window, all, add);
+  const lostInRun = addWindow(task, result, window, all, add);
   // These tables cover the whole run, of which the measured time has nearly all losses.
   const { failed, unknown } = result.availability.counts;
   const ofLost = failed + unknown > 0 ? (amounts.get('lost') ?? 0) / (failed + unknown) : 0;

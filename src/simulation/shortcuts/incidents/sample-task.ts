@@ -3,10 +3,12 @@
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
 import { HOUR, MINUTE, type Micros, SECOND } from '../../../core/time.ts';
-import { memoryOf, whyNoFastForward } from '../../../scenario/memory/shortcuts.ts';
+import { memoryOf, whyEveryRequest, whyNoFastForward } from '../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import type { Disturbance } from '../fault-schedule/disturbance.ts';
 import { FIXED_TIMES } from '../fault-schedule/disturbance.ts';
 import { type Schedule, START } from '../fault-schedule/schedule.ts';
+import type { PlacedLink } from './chain.ts';
 import type { DrawnSample } from './draw-sample.ts';
 import { endOf } from './episodes.ts';
 import { historyOf } from './history.ts';
@@ -30,6 +32,8 @@ export interface SampleLengths {
   /** After an episode, at first. */
   readonly tail: Micros;
   readonly steady: Micros;
+  /** The lead varies by this much. */
+  readonly memory: Micros;
 }
 
 export interface PlacedTask {
@@ -41,7 +45,7 @@ export interface PlacedTask {
 /** Time costs little if it is fast-forwarded. */
 const LENGTHS = {
   forwarded: { margin: 20 * MINUTE, steady: HOUR },
-  exact: { margin: 4 * MINUTE, steady: 10 * MINUTE },
+  inFull: { margin: 4 * MINUTE, steady: 10 * MINUTE },
 };
 /** The requests that a fast-forward samples of each regime: around an incident, and in the first and the later steady samples. */
 const REQUESTS = { incident: 150, steady: 1000, steadyLater: 8000 };
@@ -50,19 +54,22 @@ const COUNTED_REQUESTS = 200;
 export const probeInterval = ({ clients }: Scenario): Micros =>
   Math.max(0, ...clients.map((client) => (client.kind === 'probe' ? client.every : 0)));
 
-export function firstLengths(scenario: Scenario, schedule: Schedule): SampleLengths {
+export function firstLengths(scenario: Scenario, schedule: Schedule, isRough = false): SampleLengths {
   const undisturbed = schedule.excerpt([], HOUR, { shift: 0, isStart: false, isPrinted: false });
-  const { margin, steady } = LENGTHS[whyNoFastForward(undisturbed) === undefined ? 'forwarded' : 'exact'];
+  const obstacle = isRough ? whyEveryRequest(undisturbed) : whyNoFastForward(undisturbed);
+  const { margin, steady } = LENGTHS[obstacle === undefined ? 'forwarded' : 'inFull'];
+  const memory = Math.min(memoryOf(scenario), isRough ? margin / 2 : Infinity);
   // The requests of a closed loop have to be counted, since its rate is not known.
   const counted = scenario.clients.map((client) =>
     client.kind === 'closed'
       ? Math.ceil((COUNTED_REQUESTS * createDistribution(client.think).mean) / client.concurrency)
       : 0,
   );
-  const least = 2 * Math.max(memoryOf(scenario), probeInterval(scenario));
+  const least = 2 * Math.max(memory, probeInterval(scenario));
   return {
     lead: Math.max(margin, least),
     tail: Math.max(margin, least),
+    memory,
     steady: Math.max(Math.min(Math.max(steady, ...counted), Math.ceil(scenario.duration / 8)), least),
   };
 }
@@ -76,8 +83,8 @@ function alignedShift({ clients }: Scenario, time: Micros): Micros {
 }
 
 /** What a service renews periodically, such as a cached permission, must not have the same age in every sample. */
-const leadOf = ({ scenario, lengths }: SampleSetting, { seed }: DrawnSample): Micros =>
-  lengths.lead + Math.round(memoryOf(scenario) * randomStream(seed, 'incidents/lead')());
+const leadOf = ({ lengths }: SampleSetting, { seed }: Pick<DrawnSample, 'seed'>): Micros =>
+  lengths.lead + Math.round(lengths.memory * randomStream(seed, 'incidents/lead')());
 
 /** A scenario with a longer warm-up than this needs its requests, or its author would not have chosen it. */
 const IDLE_WARMUP_MAX: Micros = MINUTE;
@@ -158,10 +165,6 @@ export function episodeTask(
     all.map(({ type }) => type),
   );
   const mayAddProbes = disturbances.every(({ type }) => type.family !== FIXED_TIMES);
-  const [lasting] = disturbances.flatMap(({ type: { defect }, start }) => {
-    const from = start - shift + (defect?.after ?? 0);
-    return defect?.length ? [{ from, to: from + defect.length }] : [];
-  });
   const task = {
     ...runOf(withSampleLoad(short, scenario, loadShare, involvementOf, mayAddProbes), scenario, seed, loadShare),
     rates: setting.rates,
@@ -174,7 +177,51 @@ export function episodeTask(
     bootsIdle: !isStart && bootsIdle(scenario),
     ...(!isStart && { disturbed: [...new Set(all.flatMap(({ type }) => type.services))] }),
     usual,
-    lasting,
+    lasting: defectWindow(disturbances, shift),
+  };
+  return { task, shift };
+}
+
+/** See `SampleTask.lasting`. */
+const defectWindow = (disturbances: readonly Disturbance[], shift: Micros): SampleTask['lasting'] =>
+  disturbances.flatMap(({ type: { defect }, start }) => {
+    const from = start - shift + (defect?.after ?? 0);
+    return defect?.length ? [{ from, to: from + defect.length }] : [];
+  })[0];
+
+/** The links have times of the long run, but may reach beyond its end. */
+export function chainTask(
+  setting: SampleSetting,
+  links: readonly PlacedLink[],
+  seed: number,
+  { loadShare, usual, isClean }: EpisodeLoad,
+): PlacedTask {
+  const { scenario, schedule } = setting;
+  const all = links.flatMap(({ disturbances }) => disturbances);
+  const shift = alignedShift(scenario, links[0].start - leadOf(setting, { seed }));
+  const { end, until } = links[links.length - 1];
+  const short = schedule.excerpt(all, until - shift, { shift, isStart: false, isPrinted: false, keepsRoles: true });
+  const types = all.map(({ type }) => type);
+  const loaded = withSampleLoad(short, scenario, loadShare, involvementsIn(scenario, types), true);
+  // Requests can fail in an incident that begins after them, and then belong to it.
+  const reach = Math.max(...scenario.clients.map(({ timeout }) => timeout)) + probeInterval(scenario);
+  const task = {
+    ...runOf(loaded, scenario, seed, loadShare),
+    rates: setting.rates,
+    start: links[0].start - shift,
+    end: end - shift,
+    horizon: Number.MAX_SAFE_INTEGER,
+    requests: REQUESTS.incident,
+    isClean,
+    bootsIdle: bootsIdle(scenario),
+    disturbed: [...new Set(types.flatMap(({ services }) => services))],
+    usual,
+    links: links.map((link) => ({
+      start: link.start - shift,
+      end: link.end - shift,
+      until: link.until - Math.min(reach, Math.floor((link.until - link.end) / 2)) - shift,
+      lasting: defectWindow(link.disturbances, shift),
+    })),
   };
   return { task, shift };
 }

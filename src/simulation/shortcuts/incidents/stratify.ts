@@ -44,6 +44,33 @@ const ORDER_MAX = 6;
 /** An incident with more types of disturbances is named by their nouns. */
 const NAMES_MAX = 3;
 
+/**
+ * The size of an incident is its length plus a part for its start, in units of its mean length. An outage loses in proportion to its
+ * length, so that part is small. Other incidents may lose only at their start, so it is as large as the rest. Sizes only decide which
+ * members of a stratum are simulated: a poor one adds variance and no bias.
+ */
+const OF_START = { outage: 1 / 4, other: 1 };
+/** The size of an overlap is the time in which its incidents meet. That can be 0, so a minute and this share of its length are added. */
+const OF_LENGTH = 1 / 10;
+/** Recovery times are upper bounds. A predicted outage is expected to last for this share of them. */
+const OF_RECOVERY = 1 / 4;
+
+/** What distinguishes incidents of one type. */
+interface Circumstances {
+  /** The number of the multiples in `LONG` that it exceeds. */
+  readonly long: number;
+  readonly isFirst: boolean;
+  readonly isHigh: boolean;
+}
+
+/** A different small number for each, since it is an index. */
+const codeOf = ({ long, isFirst, isHigh }: Circumstances): number =>
+  (long << 2) | (Number(isFirst) << 1) | Number(isHigh);
+
+/** A moment with a predicted outage is worse than any without. Otherwise, the one that uses up more redundancy is. */
+const isWorse = (a: JointPrediction, b: JointPrediction): boolean =>
+  (a.outage - b.outage || severityOf(a.related) - severityOf(b.related)) > 0;
+
 const distinct = (texts: readonly string[]): string[] => [...new Set(texts)].sort();
 
 export class Stratifier {
@@ -78,11 +105,11 @@ export class Stratifier {
       const { meanLength } = each.type;
       const length = each.end - each.start;
       while (long < LONG.length && each.type.length === 'set' && length > LONG[long] * meanLength) long++;
-      // An outage costs in proportion to its length. Other incidents may cost only at their start.
       if (isRoutine || !each.type.isRoutine)
-        size += SECOND + length + (this.predictor.alone(each.type).outage > 0 ? meanLength / 4 : meanLength);
+        size +=
+          SECOND + length + meanLength * OF_START[this.predictor.alone(each.type).outage > 0 ? 'outage' : 'other'];
     }
-    const circumstances = 4 * long + 2 * Number(isFirst && Boolean(type.reach.favours?.length)) + Number(isHigh);
+    const circumstances = codeOf({ long, isFirst: isFirst && Boolean(type.reach.favours?.length), isHigh });
     const known = incident.every((each) => each.type === type)
       ? getOrCreate(this.labels, type, (): StratumLabel[] => [])
       : undefined;
@@ -102,7 +129,7 @@ export class Stratifier {
     const { worst, outage, at } = this.worstMoment(disturbances, (a, b) => owners.get(a) !== owners.get(b));
     const shared = this.sharedTime(incidents);
     const length = this.overAt(disturbances) - incidents[1][0].start;
-    const size = MINUTE + length / 10 + (outage > 0 ? outage : shared);
+    const size = MINUTE + OF_LENGTH * length + (outage > 0 ? outage : shared);
     if (worst === undefined || (worst.related.length === 0 && worst.outage === 0)) {
       const order = Math.min(ORDER_MAX, incidents.length);
       const name = worst === undefined ? names.inSuccession(order) : names.unrelated(order);
@@ -156,8 +183,6 @@ export class Stratifier {
     disturbances: readonly Disturbance[],
     counts: (a: Disturbance, b: Disturbance) => boolean,
   ): { readonly worst: JointPrediction | undefined; readonly at: Micros; readonly outage: Micros } {
-    const rankOf = ({ outage, related }: JointPrediction): number =>
-      (outage > 0 ? 1000 * (1 + outage) : 0) + severityOf(related);
     const recoveredAt = ({ type, end }: Disturbance): Micros => end + this.times.of(type).recovery;
     let active: Disturbance[] = [];
     let worst: JointPrediction | undefined;
@@ -172,10 +197,9 @@ export class Stratifier {
       const predicted =
         isRepeated && joint.related.length === 0 ? { ...joint, related: [next.type, next.type] } : joint;
       const parts = active.filter(({ type }) => joint.related.length === 0 || joint.related.includes(type));
-      // Recovery times are upper bounds, so a part of them is expected.
-      const until = Math.min(...parts.map((each) => each.end + (recoveredAt(each) - each.end) / 4));
+      const until = Math.min(...parts.map((each) => each.end + OF_RECOVERY * (recoveredAt(each) - each.end)));
       outage += joint.outage * Math.max(SECOND, until - next.start);
-      if (worst === undefined || rankOf(predicted) > rankOf(worst)) {
+      if (worst === undefined || isWorse(predicted, worst)) {
         worst = predicted;
         at = next.start;
       }

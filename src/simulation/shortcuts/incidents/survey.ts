@@ -1,11 +1,17 @@
 /** The state of one scenario's estimate: its drawn schedules, what has been learnt about the system, and the runs that were made. */
 
+import { murmur3 } from '../../../core/hash.ts';
+import type { Micros } from '../../../core/time.ts';
 import { toSeconds } from '../../../core/time.ts';
 import { kindOf } from '../../../engine/service-runtime/registry.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { type Schedule, scheduleOf } from '../fault-schedule/schedule.ts';
+import type { ServiceTrigger } from '../fault-schedule/sources/triggers.ts';
+import { triggerType } from '../fault-schedule/sources/triggers.ts';
 import type { SampleSizes } from './allocate.ts';
+import type { CountedStratum } from './census.ts';
 import { Census, GROUPS } from './census.ts';
+import { placeLinks } from './chain.ts';
 import { type DrawnSample, drawCandidates, drawSteady } from './draw-sample.ts';
 import { Estimation, type FinishedSample, type Stratum } from './estimation.ts';
 import { historyOf } from './history.ts';
@@ -16,8 +22,18 @@ import { names } from './messages.ts';
 import { RecoveryTimes } from './recovery-times.ts';
 import { hitsCache, loadShareOf, reducibleShare } from './reduce-load.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
-import { episodeTask, firstLengths, type PlacedTask, type SampleLengths, steadyTask } from './sample-task.ts';
+import type { EpisodeLoad } from './sample-task.ts';
+import {
+  chainTask,
+  episodeTask,
+  firstLengths,
+  type PlacedTask,
+  probeInterval,
+  type SampleLengths,
+  steadyTask,
+} from './sample-task.ts';
 import { Stratifier } from './stratify.ts';
+import { sumOf } from './sums.ts';
 import type { UsualLevels } from './watch-recovery.ts';
 
 /** A step of a plan: it hands out runs, takes their outcomes, and returns a value. */
@@ -33,28 +49,45 @@ interface WantedSample {
   place(): PlacedTask;
 }
 
+/** A chain of incidents that have been drawn, and may have been sampled. */
+export interface WantedChain {
+  readonly twins: readonly Pick<FinishedSample, 'drawn'>[];
+  /** Distinguishes repetitions. */
+  readonly seed: number;
+  /** The start of its first link. Default: as drawn. */
+  readonly at?: Micros;
+  /** The least quiet time after each link. Default: what the system needs to recover. */
+  readonly gaps?: readonly Micros[];
+  readonly eventsMax?: number;
+}
+
 export class Survey {
   readonly scenario: Scenario;
   readonly schedule: Schedule;
   readonly rates: SampleTask['rates'];
   readonly times: RecoveryTimes;
   readonly outcomes: SampleOutcome[] = [];
+  /** Those of all runs, with the ones that were cut short. */
+  events = 0;
   lengths: SampleLengths;
   census: Census;
   /** The incidents whose samples may have a part of the load. Undefined until that has been checked. */
   reducible: 'all' | 'all but caches' | 'none' | undefined;
+  private readonly isRough: boolean;
   private readonly levels: LoadLevels;
   private readonly stratifier: Stratifier;
   private readonly finished = new Map<string, Omit<FinishedSample, 'drawn'>>();
   /** The first samples of steady time. Later ones must not change how incidents are sampled. */
   private pilot: readonly SampleOutcome[] = [];
 
-  constructor(scenario: Scenario) {
+  /** `rough`: the survey is for a rough answer, and its schedules have these triggers. */
+  constructor(scenario: Scenario, rough?: { readonly triggers: readonly ServiceTrigger[] }) {
+    this.isRough = rough !== undefined;
     this.scenario = scenario;
-    this.schedule = scheduleOf(scenario);
+    this.schedule = scheduleOf(scenario, rough?.triggers);
     this.rates = meanRatesOf(scenario);
-    this.times = new RecoveryTimes(scenario);
-    this.lengths = firstLengths(scenario, this.schedule);
+    this.times = new RecoveryTimes(scenario, this.isRough);
+    this.lengths = firstLengths(scenario, this.schedule, this.isRough);
     this.levels = loadLevelsOf(scenario);
     this.stratifier = new Stratifier(scenario, this.levels, this.times);
     this.census = this.newCensus();
@@ -66,31 +99,121 @@ export class Survey {
   }
 
   *run(tasks: readonly SampleTask[]): Sampling<readonly SampleOutcome[]> {
-    const outcomes = tasks.length === 0 ? [] : yield tasks;
-    this.outcomes.push(...outcomes);
+    const outcomes =
+      tasks.length === 0 ? [] : yield tasks.map((task) => (this.isRough ? { ...task, isRough: true } : task));
+    this.events += sumOf(outcomes, ({ events }) => events);
+    // A sample that was cut short is made again, unless the answer is to be rough.
+    this.outcomes.push(...outcomes.filter(({ isCut, links }) => this.isRough || links !== undefined || !isCut));
     return outcomes;
   }
 
   /** Makes the first samples of steady time, and returns them by level. */
-  *samplePilot(): Sampling<FinishedSample[][]> {
-    const samples = yield* this.make(this.levels.all.map((level) => this.wantedSteady(level, 0)));
+  *samplePilot(eventsMax?: number): Sampling<FinishedSample[][]> {
+    const samples = yield* this.make(
+      this.levels.all.map((level) => this.wantedSteady(level, 0)),
+      eventsMax,
+    );
     this.pilot = samples.flat().map(({ outcome }) => outcome);
     return samples;
   }
 
-  /** Makes the samples that are missing for these sizes. */
-  *sample(sizes: SampleSizes): Sampling<Estimation> {
-    const { scenario, schedule, census } = this;
+  /** Makes the samples that are missing for these sizes. With `eventsMax`, costly ones are cut short. */
+  *sample(sizes: SampleSizes, eventsMax?: number): Sampling<Estimation> {
+    const { scenario, census } = this;
     const levels = this.levels.all;
     const counted = mergeOverlaps([...census.strata.values()], sizes);
-    const samples = yield* this.make([
-      ...levels.map((level) => this.wantedSteady(level, sizes.get(level.key) ?? 0)),
-      ...counted.map(({ label, candidates }) =>
-        drawCandidates(candidates, sizes.get(label.key) ?? Number(label.order === 1), scenario.seed).map((drawn) =>
-          this.wantedEpisode(drawn),
+    const samples = yield* this.make(
+      [
+        ...levels.map((level) => this.wantedSteady(level, sizes.get(level.key) ?? 0)),
+        ...counted.map(({ label, candidates }) =>
+          drawCandidates(candidates, sizes.get(label.key) ?? Number(label.order === 1), scenario.seed).map((drawn) =>
+            this.wantedEpisode(drawn),
+          ),
         ),
-      ),
-    ]);
+      ],
+      eventsMax,
+    );
+    return this.estimationOf(counted, samples);
+  }
+
+  /** One sample of each stratum, by its key. */
+  *sampleAlone(strata: readonly CountedStratum[], eventsMax: number): Sampling<[string, FinishedSample[]][]> {
+    const wanted = strata.map(({ candidates }) =>
+      drawCandidates(candidates, 1, this.scenario.seed).map((drawn) => this.wantedEpisode(drawn)),
+    );
+    const samples = yield* this.make(wanted, eventsMax);
+    return strata.map(({ label }, i) => [label.key, samples[i]]);
+  }
+
+  /** From the first samples of steady time, and these by the key of their stratum. */
+  *estimateFrom(samples: ReadonlyMap<string, FinishedSample[]>, eventsMax: number): Sampling<Estimation> {
+    const counted = [...this.census.strata.values()];
+    const steady = yield* this.samplePilot(eventsMax);
+    return this.estimationOf(counted, [...steady, ...counted.map(({ label }) => samples.get(label.key) ?? [])]);
+  }
+
+  /** Returns the links of each chain. Their `drawn.moment` is their time in it. */
+  *sampleChains(chains: readonly WantedChain[]): Sampling<FinishedSample[][]> {
+    const { scenario, lengths, times } = this;
+    const placed = chains.map(({ twins, seed, gaps = [], eventsMax, at = twins[0].drawn.moment }) => {
+      const wanted = twins.map(({ drawn: { disturbances } }, i) => ({
+        disturbances,
+        gap: Math.max(lengths.tail, gaps[i] ?? 0, ...disturbances.map(({ type }) => times.of(type).memory)),
+      }));
+      const links = placeLinks(wanted, at);
+      const incidents = twins.map(({ drawn }) => drawn).filter(({ disturbances }) => disturbances.length > 0);
+      const loadShare = Math.max(0, ...incidents.map((drawn) => this.loadOf(drawn).loadShare)) || 1;
+      const own = murmur3(`${scenario.seed}/chain/${seed}`) >>> 0;
+      const { task, shift } = chainTask(this, links, own, { ...this.loadOf(twins[0].drawn), loadShare });
+      return { task: { ...task, eventsMax }, shift, links };
+    });
+    const outcomes = yield* this.run(placed.map(({ task }) => task));
+    return placed.map(({ task, shift, links }, i) =>
+      (outcomes[i].links ?? []).map((outcome, at) => ({
+        ...this.finish({ task, shift }, outcome),
+        drawn: { ...chains[i].twins[at].drawn, moment: links[at].start },
+      })),
+    );
+  }
+
+  /** Forces each at the highest load. The time of the forcing itself is not measured. */
+  *sampleTriggers(triggers: readonly ServiceTrigger[]): Sampling<FinishedSample[]> {
+    const { scenario, lengths, rates, times } = this;
+    const setting = { scenario, lengths, rates, times, schedule: scheduleOf(scenario, triggers) };
+    const peak = this.levels.all[this.levels.all.length - 1].times;
+    const reach = Math.max(...scenario.clients.map(({ timeout }) => timeout)) + probeInterval(scenario);
+    const wanted = triggers.map((trigger): WantedSample => {
+      const [moment] = peak.toSorted((a, b) => a - b);
+      const disturbances = [{ type: triggerType(trigger), start: moment, end: moment + trigger.length }];
+      const drawn = {
+        seed: murmur3(`${scenario.seed}/${trigger.name}`) >>> 0,
+        run: 0,
+        moment,
+        disturbances,
+        parts: [],
+        size: 1,
+      };
+      return {
+        name: trigger.name,
+        drawn,
+        place: () => {
+          const { task, shift } = episodeTask(setting, drawn, { ...this.loadOf(drawn), loadShare: 1 });
+          const start = task.end + reach;
+          const endless = {
+            scenario: { ...task.scenario, duration: start + lengths.tail },
+            horizon: Number.MAX_SAFE_INTEGER,
+          };
+          return { task: { ...task, ...endless, start, end: start }, shift };
+        },
+      };
+    });
+    return (yield* this.make([wanted]))[0];
+  }
+
+  /** `samples`: those of each level of steady time, and then those of each stratum. */
+  private estimationOf(counted: readonly CountedStratum[], samples: readonly FinishedSample[][]): Estimation {
+    const { scenario, schedule, census } = this;
+    const levels = this.levels.all;
     const steady = levels.map(
       ({ key, share }, i): Stratum => ({
         key,
@@ -122,15 +245,15 @@ export class Survey {
     return new Estimation({ scenario, schedule, census, strata: [...steady, ...episodes], outcomes: this.outcomes });
   }
 
-  private *make(wanted: readonly (readonly WantedSample[])[]): Sampling<FinishedSample[][]> {
-    const missing = wanted.flat().filter(({ name }) => !this.finished.has(name));
+  private *make(wanted: readonly (readonly WantedSample[])[], eventsMax?: number): Sampling<FinishedSample[][]> {
+    const isMissing = ({ name }: WantedSample): boolean =>
+      !this.finished.has(name) || (eventsMax === undefined && this.finished.get(name)?.outcome.isCut === true);
+    const missing = wanted.flat().filter(isMissing);
     const placed = missing.map(({ place }) => place());
-    const outcomes = yield* this.run(placed.map(({ task }) => task));
-    placed.forEach(({ task, shift }, i) => {
-      const outcome = outcomes[i];
-      const levels = this.levels.sharesIn(shift + outcome.window.from, shift + outcome.window.to);
-      this.finished.set(missing[i].name, { task, outcome, levels });
-    });
+    const outcomes = yield* this.run(
+      placed.map(({ task }) => (eventsMax === undefined ? task : { ...task, eventsMax })),
+    );
+    for (const [i, { name }] of missing.entries()) this.finished.set(name, this.finish(placed[i], outcomes[i]));
     return wanted.map((own) =>
       own.map(({ name, drawn }) => ({ ...(this.finished.get(name) as FinishedSample), drawn })),
     );
@@ -151,7 +274,20 @@ export class Survey {
     }));
   }
 
+  private finish({ task, shift }: PlacedTask, outcome: SampleOutcome): Omit<FinishedSample, 'drawn'> {
+    return { task, outcome, levels: this.levels.sharesIn(shift + outcome.window.from, shift + outcome.window.to) };
+  }
+
   private wantedEpisode(drawn: DrawnSample): WantedSample {
+    const load = this.loadOf(drawn);
+    return {
+      name: `${drawn.seed} ${drawn.moment} ${drawn.disturbances.length} ${load.loadShare} ${this.historyStart(drawn)}`,
+      drawn,
+      place: () => episodeTask(this, drawn, load),
+    };
+  }
+
+  private loadOf(drawn: DrawnSample): EpisodeLoad {
     const { scenario, reducible, pilot } = this;
     const types = drawn.disturbances.map(({ type }) => type);
     const isWhole =
@@ -162,11 +298,7 @@ export class Survey {
       scenario.objective?.within !== undefined &&
       scenario.services.some((spec) => kindOf(spec).shields?.(spec, scenario).length);
     const isClean = !mayBeSlow && pilot.every((outcome) => outcome.isClean);
-    return {
-      name: `${drawn.seed} ${drawn.moment} ${types.length} ${loadShare} ${this.historyStart(drawn)}`,
-      drawn,
-      place: () => episodeTask(this, drawn, { loadShare, isClean, usual: highestLevels(pilot) }),
-    };
+    return { loadShare, isClean, usual: highestLevels(pilot) };
   }
 }
 

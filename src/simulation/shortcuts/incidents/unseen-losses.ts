@@ -11,6 +11,7 @@ import { createHistogram, type Histogram } from '../../../core/statistics/histog
 import { toSeconds } from '../../../core/time.ts';
 import { dependenciesOf, kindOf } from '../../../engine/service-runtime/registry.ts';
 import type { ClientSpec } from '../../../engine/workload/client.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { FIXED_TIMES } from '../fault-schedule/disturbance.ts';
 import type { Estimation } from './estimation.ts';
 import type { SampleOutcome } from './run-sample.ts';
@@ -105,7 +106,15 @@ function unseenOfClient(estimation: Estimation, client: ClientSpec, within: numb
     RULE_OF_THREE / all,
     sumOf(tails, ({ simulated, share }) => (simulated * share) / all),
   );
-  return Math.min(1, RULE_OF_THREE / own, timeouts + statedFailures(estimation, outcomes, client) + 2 * ofOthers) || 0;
+  return (
+    Math.min(
+      1,
+      RULE_OF_THREE / own,
+      timeouts +
+        statedFailures(estimation.scenario, outcomes, client, client.kind === 'probe' && client.path !== undefined) +
+        2 * ofOthers,
+    ) || 0
+  );
 }
 
 function tailBeyond(latencies: Histogram, simulated: number, timeout: number): number {
@@ -119,8 +128,12 @@ function tailBeyond(latencies: Histogram, simulated: number, timeout: number): n
 
 type Call = Pick<ClientSpec, 'target' | 'timeout' | 'attemptTimeout' | 'retry'>;
 
-/** The chance that a client's request fails, by the errors, timeouts and limits on its path. */
-function statedFailures({ scenario }: Estimation, outcomes: readonly SampleOutcome[], client: ClientSpec): number {
+/** The chance that a single attempt of the call fails in the steady state. */
+export const failingAttempts = (scenario: Scenario, outcomes: readonly SampleOutcome[], call: Call): number =>
+  statedFailures(scenario, outcomes, { ...call, retry: { ...call.retry, attempts: 1 } }, false);
+
+/** The chance that a call fails, by the errors, timeouts and limits on its path. `hasPath`: it makes every call of its target. */
+function statedFailures(scenario: Scenario, outcomes: readonly SampleOutcome[], first: Call, hasPath: boolean): number {
   const known = new Map<Call, number>();
   const ofCall = (call: Call): number => {
     const spec = scenario.services.find(({ name }) => name === call.target);
@@ -130,7 +143,6 @@ function statedFailures({ scenario }: Estimation, outcomes: readonly SampleOutco
     const utilization = Math.max(...outcomes.map((outcome) => outcome.utilization[spec.name]?.slots ?? 0));
     const own = (timeout: number): number =>
       kindOf(spec).failures?.steadyFailures?.(spec, { timeout, utilization }) ?? 0;
-    const hasPath = client.kind === 'probe' && client.path !== undefined;
     const calls = dependenciesOf(spec);
     const below = sumOf(calls, (each, i) =>
       each.required
@@ -150,5 +162,5 @@ function statedFailures({ scenario }: Estimation, outcomes: readonly SampleOutco
     known.set(call, chance);
     return chance;
   };
-  return ofCall(client);
+  return ofCall(first);
 }

@@ -63,19 +63,21 @@ export function faultSource(scenario: Scenario): DisturbanceSource<FaultType> {
         into.push({ type, start, end: Math.min(end, duration) });
       }
     },
-    only: (short, own) => ({ ...short, faults: own.map(injection) }),
+    only: (short, own, { keepsRoles = false }) => ({
+      ...short,
+      faults: own.map((_, i) => injection(own, i, keepsRoles)),
+    }),
   };
 }
 
 /** Each injection is a fault of its own, since it has its own target and length. */
-function injection(
-  { type, start, end }: Disturbance<FaultType>,
-  index: number,
-  all: readonly Disturbance<FaultType>[],
-): FaultSpec {
+function injection(all: readonly Disturbance<FaultType>[], index: number, keepsRoles: boolean): FaultSpec {
+  const { type, start, end } = all[index];
   const { fault, role, services } = type;
   const { kind, parameters } = fault;
-  const isAlone = all.every((other, i) => i === index || !other.type.services.includes(services[0]));
+  const meets = (other: Disturbance): boolean =>
+    other.type.services.includes(services[0]) && (!keepsRoles || (other.start <= end && start <= other.end));
+  const isAlone = all.every((other, i) => i === index || !meets(other));
   const keepsName = isNamed(fault) && all.findIndex((other) => other.type.fault === fault) === index;
   return {
     name: keepsName ? fault.name : `${kind}#${index + 1}`,

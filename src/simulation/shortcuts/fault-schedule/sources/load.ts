@@ -65,6 +65,14 @@ export function loadSource({ clients, services, warmup, duration }: Scenario): D
 }
 
 function shifted(arrivals: ArrivalSpec, shift: Micros): ArrivalSpec {
+  if (arrivals.kind === 'rates') {
+    const first = Math.max(
+      0,
+      arrivals.steps.findLastIndex(({ at }) => at <= shift),
+    );
+    const steps = arrivals.steps.slice(first).map(({ at, rate }) => ({ at: Math.max(0, at - shift), rate }));
+    return { kind: 'rates', source: arrivals.source, steps };
+  }
   if (arrivals.kind !== 'diurnal') return arrivals;
   const { period, peak } = arrivals;
   return { ...arrivals, peak: (((peak - shift) % period) + period) % period };

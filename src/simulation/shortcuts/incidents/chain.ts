@@ -1,0 +1,35 @@
+/**
+ * A *chain* has drawn incidents one after another in a single run, with the quiet time between them shortened. State carries over from
+ * each *link* to the next, and no overlap is added. Chains give a sample its history, check an estimate, and give a rough answer.
+ */
+import type { Micros } from '../../../core/time.ts';
+import type { Disturbance } from '../fault-schedule/disturbance.ts';
+import { endOf } from './episodes.ts';
+
+export interface ChainLink {
+  /** Ordered by their start, with the times of the run from which they were drawn. None: the link is quiet time. */
+  readonly disturbances: readonly Disturbance[];
+  /** The quiet time after it. */
+  readonly gap: Micros;
+}
+
+export interface PlacedLink {
+  readonly disturbances: readonly Disturbance[];
+  readonly start: Micros;
+  /** When its last cause ends, and when the next link begins. */
+  readonly end: Micros;
+  readonly until: Micros;
+}
+
+/** Moves the links so that the first begins at `from`. */
+export function placeLinks(links: readonly ChainLink[], from: Micros): PlacedLink[] {
+  let next = from;
+  return links.map(({ disturbances, gap }) => {
+    const start = next;
+    const shift = start - (disturbances[0]?.start ?? 0);
+    const moved = disturbances.map((each) => ({ type: each.type, start: each.start + shift, end: each.end + shift }));
+    const end = Math.max(start, endOf(moved));
+    next = end + gap;
+    return { disturbances: moved, start, end, until: next };
+  });
+}

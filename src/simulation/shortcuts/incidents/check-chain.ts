@@ -1,0 +1,214 @@
+/**
+ * Tests whether an incident costs the same after others as it does from a fresh start. It needs no declaration of the state that would
+ * make the difference. A chain repeats incidents that have been sampled, in passes through their classes, and ends with quiet time.
+ *
+ *   a link is far from all fresh samples of its class ─▶ also from fresh runs at its own time ─▶ again with another seed ─▶ no estimate
+ */
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import { exp } from '../../../core/maths/exp.ts';
+import { successorsOf } from '../../../engine/service-runtime/registry.ts';
+import { checkedLosses, isMaterial, resolutionOf } from './differences.ts';
+import type { Estimation, FinishedSample, Stratum } from './estimation.ts';
+import { names, obstacles } from './messages.ts';
+import { meanOf, sumOf } from './sums.ts';
+import type { Sampling, Survey } from './survey.ts';
+
+/** The share of the estimate's events that the samples of the chain's links had. Chained, they need fewer, since they boot only once. */
+const COST_SHARE = 0.25;
+const LINKS = { min: 6, max: 24 };
+/** A class leads if it has this share of the loss. */
+const LEADING_SHARE = 0.1;
+/** A chain that costs this many times its plan is cut short. */
+const OVERRUN = 2;
+/** A class comes up another time only if a run has that many of it with this chance. */
+const PLAUSIBLE = 0.05;
+/** A link is far from fresh samples if it lies outside their range by this share of its end, and by this many times the range. */
+const FAR = { share: 0.5, ranges: 2 };
+/** Fresh samples count if their size is within this factor of the link's. */
+const SIZE_FACTOR = 2;
+/** The links that are followed up, and the runs of each kind for each. */
+const FOLLOW_UP = { links: 3, runs: 3 };
+
+/** The incidents of one name, whichever role or place they hit. Those move, so only the class as a whole has to keep its costs. */
+interface IncidentGroup {
+  readonly name: string;
+  readonly services: ReadonlySet<string>;
+  /** The costliest first. */
+  readonly strata: readonly Stratum[];
+  readonly count: number;
+}
+
+interface PlannedLink {
+  readonly group: IncidentGroup;
+  readonly twin: FinishedSample;
+  /** The incidents of a run, or its seconds of steady time, that come at least this late in their class. */
+  readonly weight: number;
+}
+
+interface Suspicion {
+  readonly index: number;
+  readonly amount: string;
+  readonly error: number;
+}
+
+/** Returns an obstacle, or the number of incidents that agreed with their samples. */
+export function* checkChain(survey: Survey, estimation: Estimation): Sampling<string | number> {
+  const links = planLinks(estimation);
+  if (links.length === 1) return 0;
+  const twins = links.map(({ twin }) => twin);
+  const eventsMax = OVERRUN * sumOf(twins, ({ outcome }) => outcome.events);
+  const [chain] = yield* survey.sampleChains([{ twins, seed: 0, eventsMax }]);
+  const differenceOf = (
+    index: number,
+    amount: string,
+    sample: FinishedSample | undefined,
+    more: readonly FinishedSample[],
+  ) => (sample === undefined ? 0 : errorOf(estimation, links[index], amount, sample, more));
+  const suspicions = chain.flatMap((sample, index) => {
+    const all = checkedLosses(estimation).map((amount): Suspicion => {
+      return { index, amount, error: Math.abs(differenceOf(index, amount, sample, [])) / estimation.whole(amount) };
+    });
+    return all.find(({ error }) => error > 0) ?? [];
+  });
+  const seeds = Array.from({ length: FOLLOW_UP.runs }, (_, i) => i + 1);
+  let repeated: FinishedSample[][] | undefined;
+  const followed = suspicions.toSorted((a, b) => b.error - a.error).slice(0, FOLLOW_UP.links);
+  const last = Math.max(...followed.map(({ index }) => index));
+  for (const { index, amount } of followed) {
+    const { twin, group } = links[index];
+    const at = chain[index].drawn.moment;
+    const fresh = (yield* survey.sampleChains(seeds.map((seed) => ({ twins: [twin], seed, at })))).flat();
+    const error = differenceOf(index, amount, chain[index], fresh);
+    if (error === 0) continue;
+    repeated ??= yield* survey.sampleChains(
+      seeds.map((seed) => ({ twins: twins.slice(0, last + 1), seed, eventsMax })),
+    );
+    if (!repeated.some((other) => differenceOf(index, amount, other[index], fresh) * error > 0)) continue;
+    const lossOf = ({ outcome }: FinishedSample): number => outcome.amounts[amount] ?? 0;
+    return obstacles.differs(group.name, amount, {
+      earlier: index,
+      chained: lossOf(chain[index]),
+      fresh: meanOf(fresh, lossOf),
+    });
+  }
+  return chain.filter(({ drawn }) => drawn.disturbances.length > 0).length;
+}
+
+/** What the link would add to the total of a run. 0 if it agrees with the fresh samples, or if that would not matter. */
+function errorOf(
+  estimation: Estimation,
+  { group, twin, weight }: PlannedLink,
+  amount: string,
+  link: FinishedSample,
+  more: readonly FinishedSample[],
+): number {
+  const { size } = twin.drawn;
+  const alike = group.strata
+    .flatMap(({ samples }) => samples)
+    .filter(({ drawn }) => drawn.size <= SIZE_FACTOR * size && size <= SIZE_FACTOR * drawn.size);
+  const values = [...alike, ...more].map((sample) => estimation.excess(sample, amount));
+  const least = Math.min(...values);
+  const most = Math.max(...values);
+  const value = estimation.excess(link, amount);
+  const nearest = Math.min(most, Math.max(least, value));
+  const tolerance = Math.max(FAR.share * Math.abs(Math.min(nearest, value)), FAR.ranges * (most - least));
+  if (Math.abs(value - nearest) <= tolerance + resolutionOf(estimation, link, amount)) return 0;
+  const error = weight * (value - nearest);
+  return isMaterial(estimation, amount, error) ? error : 0;
+}
+
+/** Two passes put every class after every other one. Classes that a run seldom has come last, so that they disturb no other. */
+function planLinks(estimation: Estimation): PlannedLink[] {
+  const budget = COST_SHARE * sumOf(estimation.data.outcomes, ({ events }) => events);
+  const groups = affordableGroups(estimation, budget);
+  const rare = groups.filter(({ count }) => poissonTail(count, 1) < PLAUSIBLE);
+  const last = rare.map((group) => linkOf(group, 0));
+  const links: PlannedLink[] = [];
+  const hasRoom = (next: PlannedLink): boolean => {
+    const all = [...links, ...last, next];
+    return (
+      all.length <= LINKS.min || (all.length <= LINKS.max && sumOf(all, ({ twin }) => twin.outcome.events) <= budget)
+    );
+  };
+  for (let pass = 0; pass < LINKS.max; pass++) {
+    for (const group of groups.filter(({ count }) => poissonTail(count, pass + 1) >= PLAUSIBLE)) {
+      const link = linkOf(group, pass);
+      if (pass < 2 || hasRoom(link)) links.push(link);
+    }
+  }
+  const { steady } = estimation;
+  const quiet: PlannedLink = {
+    group: { name: names.steady, services: new Set(), strata: steady, count: 1 },
+    twin: steady[0].samples[0],
+    weight: estimation.total('seconds') / 2,
+  };
+  return [...links, ...last, quiet];
+}
+
+function linkOf(group: IncidentGroup, pass: number): PlannedLink {
+  const { strata, count } = group;
+  const { samples } = strata[pass % strata.length];
+  const twin = samples[Math.floor(pass / strata.length) % samples.length];
+  const earlier = sumOf(Array.from({ length: pass }), (_, i) => poissonTail(count, i + 1));
+  const meanSize = sumOf(strata, (stratum) => stratum.count * stratum.size) / count;
+  return { group, twin, weight: Math.max(0, count - earlier) * Math.min(1, meanSize / twin.drawn.size) };
+}
+
+/** The chance of at least `least` events, if `mean` are expected. */
+function poissonTail(mean: number, least: number): number {
+  let term = exp(-mean);
+  let below = 0;
+  for (let count = 0; count < least; count++) {
+    below += term;
+    term *= mean / (count + 1);
+  }
+  return 1 - below;
+}
+
+/** As many as two passes allow. Each leading class is followed by those that hit the same services, their callers or their targets. */
+function affordableGroups(estimation: Estimation, budget: number): IncidentGroup[] {
+  const { services } = estimation.scenario;
+  const ranked = rankedGroups(estimation);
+  const isCalledBy = (a: IncidentGroup, b: IncidentGroup): boolean =>
+    services.some(
+      (spec) =>
+        b.services.has(spec.name) && [spec.name, ...successorsOf(spec, services)].some((name) => a.services.has(name)),
+    );
+  const leading = ranked.filter(
+    ({ strata }) =>
+      estimation.sumOver(strata, estimation.headline) > LEADING_SHARE * estimation.total(estimation.headline),
+  );
+  const related = leading.flatMap((lead) =>
+    ranked.filter((other) => isCalledBy(lead, other) || isCalledBy(other, lead)),
+  );
+  const ordered = [...new Set([...leading, ...related, ...ranked])];
+  let cost = 0;
+  return ordered.filter((group, i) => {
+    cost += sumOf([0, 1], (pass) => linkOf(group, pass).twin.outcome.events);
+    return 2 * i < LINKS.min || (2 * i < LINKS.max && cost <= budget);
+  });
+}
+
+/** By their loss, and those without one by the time that they take. */
+function rankedGroups(estimation: Estimation): IncidentGroup[] {
+  const byName = new Map<string, Stratum[]>();
+  for (const stratum of estimation.strata.filter(({ order }) => order === 1)) {
+    const types = stratum.samples[0].drawn.disturbances.map(({ type }) => type);
+    if (types.some(({ isPinned }) => isPinned)) continue;
+    getOrCreate(byName, types.length === 1 ? types[0].name : stratum.name, (): Stratum[] => []).push(stratum);
+  }
+  const lossOf = (strata: readonly Stratum[]): number => estimation.sumOver(strata, estimation.headline);
+  const timeOf = (strata: readonly Stratum[]): number => sumOf(strata, ({ count, size }) => count * size);
+  const compare = (a: readonly Stratum[], b: readonly Stratum[]): number =>
+    lossOf(b) - lossOf(a) || timeOf(b) - timeOf(a);
+  return [...byName]
+    .map(([name, strata]) => ({
+      name,
+      services: new Set(
+        strata.flatMap(({ samples }) => samples[0].drawn.disturbances.flatMap(({ type }) => type.services)),
+      ),
+      strata: strata.toSorted((a, b) => compare([a], [b])),
+      count: sumOf(strata, ({ count }) => count),
+    }))
+    .sort((a, b) => compare(a.strata, b.strata));
+}

@@ -1,0 +1,69 @@
+/** Forces each mechanism once that can trigger by chance but is too rare for the samples of steady time, and sees what follows. */
+
+import { toSeconds } from '../../../core/time.ts';
+import { breakerTrigger } from '../../../engine/service-runtime/calls/policy/breaker-trigger.ts';
+import { breakersOf } from '../../../engine/service-runtime/calls/service-limits.ts';
+import type { ChanceTrigger, SteadyAttempts } from '../../../engine/service-runtime/failure-model.ts';
+import { dependenciesOf, kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
+import { offered, requestRate } from '../../../scenario/offered-load.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { ServiceTrigger } from '../fault-schedule/sources/triggers.ts';
+import { checkedLosses, isMaterial, resolutionOf } from './differences.ts';
+import type { Estimation } from './estimation.ts';
+import { obstacles } from './messages.ts';
+import type { SampleOutcome } from './run-sample.ts';
+import { sumOf } from './sums.ts';
+import type { Sampling, Survey } from './survey.ts';
+import { failingAttempts } from './unseen-losses.ts';
+
+/** A trigger is forced if a run has at least this many of it, and the samples of steady time are expected to have fewer than that. */
+const FORCED = { inRun: 0.01, inSamples: 5 };
+
+/** `steady`: samples of steady time. */
+export function rareTriggers(scenario: Scenario, steady: readonly SampleOutcome[]): ServiceTrigger[] {
+  const { services, clients, duration } = scenario;
+  const rates = offered(services, clients, requestRate);
+  const simulated = sumOf(steady, (outcome) => sumOf(Object.values(outcome.simulated), (count) => count));
+  const sampledSeconds = simulated / sumOf(clients, requestRate);
+  const callers = [
+    ...clients.map((client) => ({ call: client, processes: client.zones.length })),
+    ...services.flatMap((spec) => dependenciesOf(spec).map((call) => ({ call, processes: nodesOf(spec).length }))),
+  ];
+  return services.flatMap((spec) => {
+    const own = callers.filter(({ call }) => call.target === spec.name);
+    const perSecond = rates.get(spec.name) ?? 0;
+    if (own.length === 0 || perSecond === 0) return [];
+    const attempts: SteadyAttempts = {
+      perSecond,
+      failing: Math.max(...own.map(({ call }) => failingAttempts(scenario, steady, call))),
+      callers: sumOf(own, ({ processes }) => processes),
+      timeout: Math.max(...own.map(({ call }) => Math.min(call.timeout, call.attemptTimeout))),
+    };
+    const all = [
+      ...(kindOf(spec).failures?.triggers?.(spec, attempts, scenario) ?? []),
+      ...breakersOf(spec, scenario).map((breaker) => breakerTrigger(spec.name, breaker, attempts)),
+    ];
+    const isRare = ({ perSecond: rate, length }: ChanceTrigger): boolean =>
+      rate * toSeconds(duration) >= FORCED.inRun && rate * sampledSeconds < FORCED.inSamples && length < duration;
+    const byName = new Map(all.filter(isRare).map((trigger) => [trigger.name, { ...trigger, service: spec.name }]));
+    return [...byName.values()];
+  });
+}
+
+/** Returns an obstacle if the system does not return after a trigger, or loses more by them than the interval allows for. Else their number. */
+export function* checkTriggers(survey: Survey, estimation: Estimation): Sampling<string | number> {
+  const steady = estimation.steady.flatMap(({ samples }) => samples.map(({ outcome }) => outcome));
+  const triggers = rareTriggers(survey.scenario, steady);
+  const samples = yield* survey.sampleTriggers(triggers);
+  for (const [i, sample] of samples.entries()) {
+    const { name, perSecond } = triggers[i];
+    if (!sample.outcome.hasReturned) return obstacles.triggerCollapses(name);
+    const count = perSecond * toSeconds(survey.scenario.duration);
+    const isCostly = (amount: string): boolean => {
+      const excess = estimation.excess(sample, amount);
+      return excess > resolutionOf(estimation, sample, amount) && isMaterial(estimation, amount, count * excess);
+    };
+    if (checkedLosses(estimation).some(isCostly)) return obstacles.triggerCosts(name);
+  }
+  return triggers.length;
+}
