@@ -86,9 +86,7 @@ export class CacheSteadiness {
     const { ttl, staleIfError } = spec;
     if (staleIfError === 0) return false;
     const entries = this.entries();
-    const isFull = this.cache
-      .nodes()
-      .every(({ keys }) => keys.used >= REFILLED * spec.capacity);
+    const isFull = this.cache.nodes().every(({ keys }) => keys.used >= REFILLED * spec.capacity);
     this.usualEntries = isFull || elapsed >= ttl + staleIfError ? entries : Math.max(this.usualEntries, entries);
     return entries < REFILLED * this.usualEntries;
   }
