@@ -129,7 +129,7 @@ const FEATURES = {
     services: { [SITE]: pool(4, { initial: 2 }) },
     faults: [
       {
-        outage: 'each zone',
+        outage: 'each rack',
         mtbf: { exponential: seconds(4 * gapSeconds) },
         repair: seconds(draw.pick([3, 4]) * Math.max(faultSeconds, 150)),
       },

@@ -25,7 +25,7 @@ const MONTH: Scale = {
   requestSeconds: 360,
 };
 
-const BUSY: Scale = { name: 'busy', durationSeconds: 1800, gapSeconds: 900, faultSeconds: 30, requestSeconds: 1 / 220 };
+const BUSY: Scale = { name: 'busy', durationSeconds: 900, gapSeconds: 300, faultSeconds: 15, requestSeconds: 1 / 220 };
 
 /** A reference of a busy scenario takes ten times as long as others. */
 const BUSY_EVERY = 25;

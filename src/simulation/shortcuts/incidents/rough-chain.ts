@@ -26,8 +26,8 @@ import { sumOf } from './sums.ts';
 import type { Sampling, WantedChain } from './survey.ts';
 import { Survey } from './survey.ts';
 
-/** In events: all chains together, each trial chain, and each sample of steady time. */
-const BUDGET = { all: 2_500_000, trial: 600_000, steady: 300_000 };
+/** In events: all runs together, each trial chain, and each sample of steady time. A run that exceeds its share costs twice as much. */
+const BUDGET = { all: 1_500_000, trial: 500_000, steady: 300_000 };
 const LINKS_MAX = 40;
 /** While a link still loses at the end of its gap, the trial is repeated with this many times that gap, at most that often. */
 const LONGER = { factor: 12, times: 2 };
@@ -40,7 +40,9 @@ const STILL_LOSING = { factor: 3, share: 0.02 };
 export function* planRoughChain(given: Scenario, forcesTriggers: boolean): Sampling<Estimation | undefined> {
   if (!canBeChained(given)) return undefined;
   const { countMessages, rareEvents, ...rest } = given;
-  const scenario = { ...rest, verify: { logs: given.verify.logs, linearizability: false } };
+  // A forced trigger needs no simulation of every request to occur.
+  const fastForward = forcesTriggers ? undefined : given.fastForward;
+  const scenario = { ...rest, fastForward, verify: { logs: given.verify.logs, linearizability: false } };
   let survey = new Survey(scenario, { triggers: [] });
   const steady = (yield* survey.samplePilot(BUDGET.steady)).flat().map(({ outcome }) => outcome);
   if (forcesTriggers) {
@@ -77,7 +79,7 @@ export function* planRoughChain(given: Scenario, forcesTriggers: boolean): Sampl
   const left = BUDGET.all - spent();
   const more = Math.min(order.length - links.length, Math.floor(left / cost));
   if (more > 0) {
-    const [later] = yield* survey.sampleChains([chainOf(links.length, links.length + more, 1.5 * left)]);
+    const [later] = yield* survey.sampleChains([chainOf(links.length, links.length + more, left)]);
     links = [...links, ...later];
   }
   const pinned = strata.filter((stratum) => stratum.label.order === 1 && !isMovable(stratum));
