@@ -21,6 +21,7 @@ const ALONE = [
   'test/testing/conformance.test.ts',
   'test/algorithms/one-function/one-function.test.ts',
   'test/playground/lab-claims.test.ts',
+  'test/simulation/shortcuts/incidents/planted-state.test.ts',
 ];
 /** They take longest, in this order, and begin first: a new machine knows no lengths, and one that began last would be waited for alone. */
 const LONGEST = [

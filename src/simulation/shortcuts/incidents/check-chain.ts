@@ -4,12 +4,13 @@
  *
  *   a link is far from all fresh samples of its class ─▶ also from fresh runs at its own time ─▶ again with another seed ─▶ no estimate
  */
+
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import { exp } from '../../../core/maths/exp.ts';
 import { successorsOf } from '../../../engine/service-runtime/registry.ts';
 import { checkedLosses, isMaterial, resolutionOf } from './differences.ts';
 import type { Estimation, FinishedSample, Stratum } from './estimation.ts';
 import { names, obstacles } from './messages.ts';
+import { countBeyond, poissonTail } from './poisson-counts.ts';
 import { meanOf, sumOf } from './sums.ts';
 import type { Sampling, Survey } from './survey.ts';
 
@@ -149,20 +150,8 @@ function linkOf(group: IncidentGroup, pass: number): PlannedLink {
   const { strata, count } = group;
   const { samples } = strata[pass % strata.length];
   const twin = samples[Math.floor(pass / strata.length) % samples.length];
-  const earlier = sumOf(Array.from({ length: pass }), (_, i) => poissonTail(count, i + 1));
   const meanSize = sumOf(strata, (stratum) => stratum.count * stratum.size) / count;
-  return { group, twin, weight: Math.max(0, count - earlier) * Math.min(1, meanSize / twin.drawn.size) };
-}
-
-/** The chance of at least `least` events, if `mean` are expected. */
-function poissonTail(mean: number, least: number): number {
-  let term = exp(-mean);
-  let below = 0;
-  for (let count = 0; count < least; count++) {
-    below += term;
-    term *= mean / (count + 1);
-  }
-  return 1 - below;
+  return { group, twin, weight: countBeyond(count, pass) * Math.min(1, meanSize / twin.drawn.size) };
 }
 
 /** As many as two passes allow. Each leading class is followed by those that hit the same services, their callers or their targets. */

@@ -50,14 +50,21 @@ export function rareTriggers(scenario: Scenario, steady: readonly SampleOutcome[
   });
 }
 
-/** Returns an obstacle if the system does not return after a trigger, or loses more by them than the interval allows for. Else their number. */
-export function* checkTriggers(survey: Survey, estimation: Estimation): Sampling<string | number> {
+/** Returns an obstacle if the system does not return after a trigger. It comes before all incidents, since it would void even a rough answer. */
+export function* checkTriggerRecovery(survey: Survey): Sampling<string | undefined> {
+  const triggers = rareTriggers(survey.scenario, survey.pilot);
+  const samples = yield* survey.sampleTriggers(triggers);
+  const stuck = triggers.find((_, i) => !samples[i].outcome.hasReturned);
+  return stuck && obstacles.triggerCollapses(stuck.name);
+}
+
+/** Returns an obstacle if the triggers lose more than the interval allows for, and otherwise their number. */
+export function* checkTriggerCosts(survey: Survey, estimation: Estimation): Sampling<string | number> {
   const steady = estimation.steady.flatMap(({ samples }) => samples.map(({ outcome }) => outcome));
   const triggers = rareTriggers(survey.scenario, steady);
   const samples = yield* survey.sampleTriggers(triggers);
   for (const [i, sample] of samples.entries()) {
     const { name, perSecond } = triggers[i];
-    if (!sample.outcome.hasReturned) return obstacles.triggerCollapses(name);
     const count = perSecond * toSeconds(survey.scenario.duration);
     const isCostly = (amount: string): boolean => {
       const excess = estimation.excess(sample, amount);

@@ -12,7 +12,7 @@ import { needsMoreRuns, overlapSizes, pilotSizes, type SampleSizes, wantedSizes 
 import { GROUPS } from './census.ts';
 import { checkReduction, findSteadyState, whyNoReturn } from './check-assumptions.ts';
 import { checkChain } from './check-chain.ts';
-import { checkTriggers } from './check-triggers.ts';
+import { checkTriggerCosts, checkTriggerRecovery } from './check-triggers.ts';
 import { Estimation } from './estimation.ts';
 import { whyCrowded, whyNoEpisodes } from './obstacles.ts';
 import { runSample } from './run-sample.ts';
@@ -51,13 +51,18 @@ export function* planEstimates(scenarios: readonly Scenario[], goal: EstimateGoa
   const refusal = scenarios.map(whyNoEpisodes).find(Boolean);
   if (refusal !== undefined) return refusal;
   const surveys = scenarios.map((scenario) => new Survey(scenario));
-  const unsteady = (yield* inParallel(surveys.map(findSteadyState))).find(Boolean);
+  const unsteady = (yield* inParallel(surveys.map(prepare))).find(Boolean);
   if (unsteady !== undefined) return unsteady;
 
   const estimations = yield* sampleToPrecision(surveys, goal);
   if (typeof estimations === 'string') return estimations;
   const checked = yield* inParallel(surveys.map((survey, i) => check(survey, estimations[i])));
   return checked.find((each) => typeof each === 'string') ?? (checked as Estimation[]);
+}
+
+/** Returns an obstacle if the system has no steady state, or leaves it by chance. */
+function* prepare(survey: Survey): Sampling<string | undefined> {
+  return (yield* findSteadyState(survey)) ?? (yield* checkTriggerRecovery(survey));
 }
 
 function* sampleToPrecision(surveys: readonly Survey[], goal: EstimateGoal): EstimatePlan {
@@ -76,13 +81,7 @@ function* sampleToPrecision(surveys: readonly Survey[], goal: EstimateGoal): Est
   );
   const runs = [GROUPS * Math.ceil(first / work / GROUPS)];
   const sizes: SampleSizes = new Map();
-  if (onRound !== undefined) {
-    const estimation = yield* sampleFirstRound(surveys[0], runs[0]);
-    // A collapse by chance would make even a rough answer worthless.
-    const forced = yield* checkTriggers(surveys[0], estimation);
-    if (typeof forced === 'string') return forced;
-    onRound(estimation);
-  }
+  if (onRound !== undefined) onRound(yield* sampleFirstRound(surveys[0], runs[0]));
   for (;;) {
     const sampled = yield* inParallel(surveys.map((survey) => sampleSoundly(survey, runs, sizes)));
     const obstacle = sampled.find((each) => typeof each === 'string');
@@ -117,7 +116,7 @@ export function* planEstimateLike(
   const refusal = whyNoEpisodes(scenario);
   if (refusal !== undefined) return refusal;
   const survey = new Survey(scenario);
-  const unsteady = yield* findSteadyState(survey);
+  const unsteady = yield* prepare(survey);
   if (unsteady !== undefined) return unsteady;
   const sampled = baseline.strata.filter(({ samples }) => samples.length > 0);
   const sizes: SampleSizes = new Map(sampled.map(({ key, samples }) => [key, samples.length]));
@@ -149,7 +148,10 @@ function* sampleFirstRound(survey: Survey, runs: number): Sampling<Estimation> {
 
 /** The experiments that need no declarations. Returns an obstacle if one fails. */
 function* check(survey: Survey, estimation: Estimation): Sampling<Estimation | string> {
-  const [triggers, incidents] = yield* inParallel([checkTriggers(survey, estimation), checkChain(survey, estimation)]);
+  const [triggers, incidents] = yield* inParallel([
+    checkTriggerCosts(survey, estimation),
+    checkChain(survey, estimation),
+  ]);
   if (typeof triggers === 'string') return triggers;
   if (typeof incidents === 'string') return incidents;
   return new Estimation({ ...estimation.data, checked: { incidents, triggers } });

@@ -41,6 +41,8 @@ export interface SampleTask {
   readonly rates?: readonly (number | null)[];
   /** For a chain: its links, each of which is measured as a sample of its own. */
   readonly links?: readonly MeasuredLink[];
+  /** How often it may be repeated with a longer time after its episode. Default: see `LONGER`. */
+  readonly repeatsMax?: number;
   /** A run that needs more events is cut short. Absent: no limit. */
   readonly eventsMax?: number;
   /** See `SampleOptions`. */
@@ -99,7 +101,7 @@ const LONGER = { factor: 6, times: 4 };
 const BEFORE_CUT: Micros = MINUTE;
 
 export function runSample(task: SampleTask): SampleOutcome {
-  const { eventsMax = Infinity, links } = task;
+  const { eventsMax = Infinity, repeatsMax = LONGER.times } = task;
   let tail = task.scenario.duration - task.end;
   let events = 0;
   for (let attempts = 0; ; attempts++) {
@@ -109,7 +111,7 @@ export function runSample(task: SampleTask): SampleOutcome {
     if ('cutAt' in made) return cutShort(task, made.cutAt, events + made.events);
     const { outcome, isStuck } = made;
     events += outcome.events;
-    const isLast = tail === 0 || links !== undefined || attempts === LONGER.times;
+    const isLast = tail === 0 || attempts === repeatsMax;
     if (outcome.hasReturned || isLast || (isStuck && attempts > 0)) return { ...outcome, events };
     tail *= LONGER.factor;
   }

@@ -211,6 +211,7 @@ export function chainTask(
     start: links[0].start - shift,
     end: end - shift,
     horizon: Number.MAX_SAFE_INTEGER,
+    repeatsMax: 0,
     requests: REQUESTS.incident,
     isClean,
     bootsIdle: bootsIdle(scenario),

@@ -78,7 +78,7 @@ export class Survey {
   private readonly stratifier: Stratifier;
   private readonly finished = new Map<string, Omit<FinishedSample, 'drawn'>>();
   /** The first samples of steady time. Later ones must not change how incidents are sampled. */
-  private pilot: readonly SampleOutcome[] = [];
+  pilot: readonly SampleOutcome[] = [];
 
   /** `rough`: the survey is for a rough answer, and its schedules have these triggers. */
   constructor(scenario: Scenario, rough?: { readonly triggers: readonly ServiceTrigger[] }) {
@@ -203,7 +203,7 @@ export class Survey {
             scenario: { ...task.scenario, duration: start + lengths.tail },
             horizon: Number.MAX_SAFE_INTEGER,
           };
-          return { task: { ...task, ...endless, start, end: start }, shift };
+          return { task: { ...task, ...endless, start, end: start, repeatsMax: 1 }, shift };
         },
       };
     });

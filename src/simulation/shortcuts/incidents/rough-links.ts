@@ -1,0 +1,57 @@
+/** Chooses the links of the chains of a rough answer. Any prefix of them can stand for the whole run. */
+
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import { murmur3 } from '../../../core/hash.ts';
+import type { CountedStratum } from './census.ts';
+import type { DrawnSample } from './draw-sample.ts';
+import { drawCandidates } from './draw-sample.ts';
+import type { FinishedSample } from './estimation.ts';
+import { sumOf } from './sums.ts';
+
+const LINKS_MAX = 40;
+
+/** A link, and the stratum that it stands for. */
+export interface PlannedLink {
+  readonly stratum: CountedStratum;
+  readonly drawn: DrawnSample;
+}
+
+export type FinishedLink = PlannedLink & { readonly sample: FinishedSample };
+
+export const planRoughLinks = (strata: readonly CountedStratum[], runs: number, seed: number): PlannedLink[] =>
+  drawLinks(linkOrder(strata, runs), seed);
+
+/**
+ * The stratum of each link. Each stratum of incidents comes once, and so does each overlap with a predicted outage: first those that most
+ * runs have, since a rare one might change the system for all that follow. Further links go to the strata that most runs have.
+ */
+function linkOrder(strata: readonly CountedStratum[], runs: number): CountedStratum[] {
+  const timeOf = ({ label, sizes, outage }: CountedStratum): number =>
+    label.order === 1 ? sumOf([...sizes], (size) => size) : outage;
+  const isUsual = ({ count }: CountedStratum): boolean => 2 * count >= runs;
+  const isRoutine = ({ candidates }: CountedStratum): boolean =>
+    candidates[0].disturbances.every(({ type }) => type.isRoutine);
+  const first = strata
+    .filter((stratum) => timeOf(stratum) > 0)
+    .sort((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)) || timeOf(b) - timeOf(a))
+    .slice(0, LINKS_MAX)
+    .sort((a, b) => Number(isUsual(b)) - Number(isUsual(a)));
+  const later = first.flatMap((stratum) =>
+    Array.from({ length: Math.min(LINKS_MAX, Math.round(stratum.count / runs)) }, (_, pass) => {
+      // The order within a pass is random, or each class would always follow the same other one.
+      const turn = pass + (murmur3(`${stratum.label.key} ${pass}`) >>> 0) / 0x8000_0000;
+      return { stratum, turn };
+    }),
+  );
+  const rest = later.sort((a, b) => a.turn - b.turn).map(({ stratum }) => stratum);
+  return [...first, ...rest].slice(0, LINKS_MAX);
+}
+
+function drawLinks(order: readonly CountedStratum[], seed: number): PlannedLink[] {
+  const byStratum = new Map<CountedStratum, DrawnSample[]>();
+  return order.map((stratum) => {
+    const count = order.filter((each) => each === stratum).length;
+    const left = getOrCreate(byStratum, stratum, () => drawCandidates(stratum.candidates, count, seed));
+    return { stratum, drawn: left.shift() as DrawnSample };
+  });
+}

@@ -1,0 +1,77 @@
+/** The experiments by which an estimate checks itself, on state that the product itself has. */
+import { expect, it } from 'vitest';
+import { afterObstacle } from '../../../../src/simulation/shortcuts/choose-method.ts';
+import { START } from '../../../../src/simulation/shortcuts/fault-schedule/schedule.ts';
+import { placeLinks } from '../../../../src/simulation/shortcuts/incidents/chain.ts';
+import { estimate, pilot, resultOf, system, WEB } from './estimated.ts';
+
+const withSpares = (mtbf: string) =>
+  system({
+    controlPlane: undefined,
+    services: { web: { ...WEB, instances: 2, spares: 2, healthChecks: { every: '10s' } } },
+    clients: { users: { target: 'web', arrivals: { poisson: '1/s' }, timeout: '1s' } },
+    faults: [{ outage: 'each zone', mtbf: { exponential: mtbf }, repair: '20min' }],
+  });
+
+it('servers that stay in the zone to which they were evicted rule out the estimate', () => {
+  expect(pilot(withSpares('90d'))).toMatch(/^in a chained run, "outage of a zone" cost 3\d\d lost requests after/);
+});
+
+it('they do not if a run hardly ever has a second outage', () => {
+  const [estimation] = pilot(withSpares('100y'));
+  expect(resultOf(estimation).summary.estimate?.checked).toEqual({ incidents: 1, triggers: 0 });
+});
+
+/** Two servers at 60 % each, or four at 30 %. Four errors in a row eject one a few times a month. */
+const withEjection = (instances: number) =>
+  system({
+    topology: { node: { cores: 1 } },
+    services: {
+      web: {
+        kind: 'pool',
+        instances,
+        endpoints: { get: { serviceTime: '400ms', errors: '3%' } },
+        outlierEjection: { consecutiveFailures: 4, baseTime: '4min', maxShare: '50%' },
+      },
+    },
+    clients: {
+      users: { target: 'web', arrivals: { constant: '3/s' }, timeout: '4s', retry: { attempts: 3, on: ['error'] } },
+    },
+    faults: [{ kill: 'each node', mtbf: { exponential: '1y' }, repair: '2s' }],
+  });
+
+it('a rare ejection is forced, and a collapse after it calls for a simulation of every request', () => {
+  const scenario = withEjection(2);
+  const obstacle = estimate(scenario) as unknown as string;
+  expect(obstacle).toMatch(/^the system did not recover from an ejection of a server of web by chance/);
+  expect(afterObstacle(scenario, obstacle).fastForward).toBe('never');
+});
+
+it('with room for the ejection, the estimate stands', () => {
+  const [estimation] = pilot(withEjection(4));
+  expect(resultOf(estimation).summary.estimate?.checked?.triggers).toBe(1);
+});
+
+it('a circuit breaker that opens by chance costs more than steady samples show', () => {
+  const circuitBreaker = { window: '1s', minimum: 4, failures: '100%', open: '10min' };
+  const scenario = system({
+    services: { web: { kind: 'external', errors: '2%' } },
+    clients: { users: { target: 'web', arrivals: { poisson: '5/s' }, retry: { attempts: 4 }, circuitBreaker } },
+    faults: [],
+  });
+  expect(pilot(scenario)).toMatch(/^a circuit breaker for web that opens by chance costs more/);
+});
+
+it('a chain keeps the times within each link, and the gap after it', () => {
+  const at = (start: number, end: number) => ({ type: START, start, end });
+  const links = [
+    { disturbances: [at(900, 950), at(910, 990)], gap: 5 },
+    { disturbances: [], gap: 7 },
+    { disturbances: [at(20, 21)], gap: 3 },
+  ];
+  expect(placeLinks(links, 100)).toEqual([
+    { disturbances: [at(100, 150), at(110, 190)], start: 100, end: 190, until: 195 },
+    { disturbances: [], start: 195, end: 195, until: 202 },
+    { disturbances: [at(202, 203)], start: 202, end: 203, until: 206 },
+  ]);
+});
