@@ -9,6 +9,10 @@ export const CATALOGUE = {
       file: 'bench/report/main.mjs',
       summary: 'the time to write a report and to show its first screen',
     },
+    'first-answer': {
+      file: 'bench/first-answer/main.mjs',
+      summary: 'how soon long scenarios print an answer, and what the check of an estimate costs',
+    },
     shares: {
       file: 'bench/speed/shares.mjs',
       summary: 'CPU time by part of the simulator',

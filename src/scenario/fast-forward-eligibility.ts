@@ -6,13 +6,13 @@ import type { Scenario } from './scenario.ts';
 import { whyNoIdleSkips } from './simulated-seconds.ts';
 
 /** A run with fewer estimated events is cheap enough to be simulated in full. */
-export const EXACT_EVENTS_MAX = 1e8;
+export const IN_FULL_EVENTS_MAX = 1e8;
 
 /** Unless it is forced, the fast-forward is left to long runs for which idle skipping does not apply. */
 export function usesFastForward(scenario: Scenario): boolean {
   if (whyNoFastForward(scenario) !== undefined) return false;
   if (scenario.fastForward === 'always') return true;
-  return whyNoIdleSkips(scenario) !== undefined && estimateCost({ ...scenario, runs: 1 }).events >= EXACT_EVENTS_MAX;
+  return whyNoIdleSkips(scenario) !== undefined && estimateCost({ ...scenario, runs: 1 }).events >= IN_FULL_EVENTS_MAX;
 }
 
 /** How a sequential run avoids simulating every event. */

@@ -51,6 +51,14 @@ describe('a long scenario with random faults', () => {
     expect([method, runs.length]).toEqual([{ name: 'sequential', reason: '--runs is about whole runs' }, 1]);
   });
 
+  it('says its method first, and keeps it with the options that its hint recommends', () => {
+    const { stdout, stderr } = run('--json', '--no-report', '--precision', '0.2', '--max-runs', '2000');
+    expect(stderr).toMatch(
+      /^year: estimating by incidents, because the scenario is long.* Forecast: about \d+ s of CPU time/,
+    );
+    expect(JSON.parse(stdout)).toMatchObject({ method: { name: 'incidents' }, precision: { maxRuns: 2000 } });
+  });
+
   it('names an expectation that rules out the estimate before the run', () => {
     const { stderr } = run(
       '--no-report',
@@ -61,7 +69,7 @@ describe('a long scenario with random faults', () => {
       '--set',
       'expect=[load.web.gini < 1]',
     );
-    expect(stderr).toMatch(/cannot decide load.web.gini, so the runs are sequential: about/);
+    expect(stderr).toMatch(/cannot decide load.web.gini. Forecast: about .* remove load.web.gini from expect/);
   });
 
   it('warns of hours only if the chosen method takes them', () => {

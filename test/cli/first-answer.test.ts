@@ -1,0 +1,48 @@
+/** What a long scenario prints before its result, and what it reports if it is stopped. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { start, until } from './background.ts';
+import { fivenines, folderWith } from './fivenines.ts';
+
+/** Persistent connections rule out every shortcut, so its runs take hours. */
+const SLOW = `name: One server
+duration: 1y
+controlPlane: off
+topology: {zones: [a]}
+services: {web: {kind: pool, instances: 1, serviceTime: 1ms}}
+clients: {users: {target: web, arrivals: {poisson: 20/s}, timeout: 1s, retry: none, persistentConnections: {lifetime: 30min}}}
+faults: [{crash: each node, mtbf: {exponential: 180d}, repair: 6h}]
+expect: [availability.requests >= 90%, availability.requests >= 99.8%]
+`;
+
+it('says its method and a rough answer, and Ctrl-C writes the report of that', async () => {
+  const cwd = folderWith({ 'slow.yaml': SLOW });
+  const started = start(['run', 'slow.yaml', '--jobs', '1'], cwd);
+  await until(() => started.said().includes('Ctrl-C'));
+  started.process.kill('SIGINT');
+  const { status, stdout, stderr } = await started.ended;
+  expect(stderr).toMatch(
+    /slow: making sequential runs of every event, because the persistent .* Forecast: about \d+ [hd] of CPU time\./,
+  );
+  expect(stderr).toMatch(
+    /slow: Roughly 99\.86 % of the requests succeed .* from a chained run\. It assumes that nothing happens/,
+  );
+  expect(status).toBe(130);
+  expect(stdout).toMatch(/undecided[\s\S]*This is a rough answer/);
+  const result = JSON.parse(readFileSync(join(cwd, 'reports/slow/result.json'), 'utf8'));
+  expect(result).toMatchObject({ interrupted: true, rough: { basis: 'chained run' } });
+  expect(result.expectations).toMatchObject([{ pass: true }, { undecided: true }]);
+  expect(fivenines(['report', 'reports/slow'], { cwd }).stderr).toBe('');
+  expect(readFileSync(join(cwd, 'reports/slow/index.html'), 'utf8')).toContain('This is a rough answer');
+});
+
+it('a time limit that leaves no answer is undecided, and a bad one is refused', () => {
+  const cwd = folderWith({ 'slow.yaml': SLOW });
+  expect(fivenines(['run', 'slow.yaml', '--time', '1ms'], { cwd })).toMatchObject({
+    status: 3,
+    stdout: '',
+    stderr: expect.stringContaining('the time limit is reached'),
+  });
+  expect(fivenines(['run', 'slow.yaml', '--time', 'soon'], { cwd }).status).toBe(2);
+});
