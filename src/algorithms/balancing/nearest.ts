@@ -29,8 +29,10 @@ export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn
     },
     by: {
       type: { oneOf: ['region', 'zone'] },
-      doc: "with zone, requests stay in the caller's zone while any backend there is healthy, whatever its load. They then go to the rest of the region, and then to the nearest other region (default: region)",
-      optional: true,
+      doc: "with zone, requests stay in the caller's zone while any backend there is healthy, whatever its load. They then go to the rest of the region, and then to the nearest other region",
+      default: 'region',
+      source: 'Amazon Route 53, latency-based routing',
+      swarm: ['region', 'zone'],
     },
   },
   create(environment, { over, by }) {
