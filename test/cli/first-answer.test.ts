@@ -26,7 +26,7 @@ it('says its method and a rough answer, and Ctrl-C writes the report of that', a
     /slow: making sequential runs of every event, because the persistent .* Forecast: about \d+ [hd] of CPU time\./,
   );
   expect(stderr).toMatch(
-    /slow: Roughly 99\.86 % of the requests succeed .* from a chained run\. It assumes that nothing happens/,
+    /slow: Roughly 99\.86 % of the requests succeed.* from a chained run\. It assumes that nothing happens/,
   );
   expect(status).toBe(130);
   expect(stdout).toMatch(/undecided[\s\S]*This is a rough answer/);
