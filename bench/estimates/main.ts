@@ -24,7 +24,7 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 const options = readOptions();
 const cached = openReferenceCache(options.cache);
-tuneEngine();
+tuneEngine('samples');
 // The correct estimator goes first, so no reference is made by patched code.
 const correct = await campaign(undefined);
 for (const error of options.planted) {

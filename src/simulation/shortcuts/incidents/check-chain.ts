@@ -14,8 +14,8 @@ import { countBeyond, poissonTail } from './poisson-counts.ts';
 import { meanOf, sumOf } from './sums.ts';
 import type { Sampling, Survey } from './survey.ts';
 
-/** The share of the estimate's events that the samples of the chain's links had. Chained, they need fewer, since they boot only once. */
-const COST_SHARE = 0.25;
+/** The share of the estimate's events that the samples of the chain's links had. The chain and its follow-up are to stay below a third. */
+const COST_SHARE = 0.18;
 const LINKS = { min: 6, max: 24 };
 /** A class leads if it has this share of the loss. */
 const LEADING_SHARE = 0.1;
