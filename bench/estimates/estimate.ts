@@ -1,12 +1,12 @@
 /** The only file of the campaign that calls the estimator. */
 
 import type { Result } from '../../src/engine/measure/result.ts';
+import { rulesOutFastForward } from '../../src/scenario/memory/messages.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { assembleEstimate } from '../../src/simulation/assemble-result.ts';
 import { assembleRough } from '../../src/simulation/assemble-rough.ts';
 import { whyNoEstimate } from '../../src/simulation/shortcuts/choose-method.ts';
 import type { Estimation } from '../../src/simulation/shortcuts/incidents/estimation.ts';
-import { rulesOutFastForward } from '../../src/simulation/shortcuts/incidents/messages.ts';
 import { followPlan, planEstimates, USUAL_GOAL } from '../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { planRoughChain } from '../../src/simulation/shortcuts/incidents/rough-chain.ts';
 

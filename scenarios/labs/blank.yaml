@@ -1,5 +1,5 @@
 name: A blank lab
-description: Ask your own question. Change the scenario, and the comparison runs again.
+description: Ask your own question. Change the scenario or what it compares, and the comparison runs again with your change.
 duration: 30s
 runs: 5
 

@@ -153,7 +153,7 @@ function named(
 /** Says which requests are missing from the latency table. Undefined if every request was answered. */
 export function unansweredSentence(summary: Summary): string | undefined {
   const missing = named(summary, ({ unanswered }) => unanswered);
-  return missing && `Requests without a response are not in these latencies: ${missing}.`;
+  return missing && `Requests that failed or timed out are not in these latencies: ${missing}.`;
 }
 
 /**

@@ -14,7 +14,8 @@ const DOUBT = 10;
 
 const ASSUMPTIONS: Readonly<Record<RoughBasis, string>> = {
   'first samples': 'It assumes that every incident costs what it does from a fresh start, which has not been checked.',
-  'chained run': 'It assumes that nothing happens in the quiet time that was cut out between its incidents.',
+  'chained run':
+    'It assumes that nothing happens in the quiet time that was cut out between its incidents, not even a slow recovery.',
 };
 const CUT_SHORT = 'Costly runs were cut short, and their incidents are assumed to go on as they began.';
 const leftOut = (count: number): string => `It leaves out ${count} ${count === 1 ? 'class' : 'classes'} of incidents.`;
@@ -40,7 +41,8 @@ export function assembleRough(estimation: Estimation, basis: RoughBasis, context
   });
   const summary: Summary = {
     ...whole.summary,
-    availability: withoutIntervals(availability),
+    availability: withoutIntervals(basis === 'chained run' ? ofLinks(availability) : availability),
+    ...(basis === 'chained run' && { system: undefined }),
     estimate: {
       ...estimate,
       precision: { ...estimate.precision, achieved: null },
@@ -51,6 +53,12 @@ export function assembleRough(estimation: Estimation, basis: RoughBasis, context
   };
   return { ...whole, summary, expectations, rough: { basis, assumptions } };
 }
+
+/** The links of a chain do not measure users, zones or services. */
+const ofLinks = ({ time, requests }: Summary['availability']): Summary['availability'] => ({
+  ...(time && { time: { ...time, byZone: {} } }),
+  ...(requests && { requests }),
+});
 
 function extremesOf({ ci95 }: AvailabilityEstimate): AvailabilityEstimate[] {
   const [lowest, highest] = ci95 ?? [0, 1];

@@ -5,10 +5,10 @@ import { followOnWorkers } from '../../host/campaigns/run/estimate-all.ts';
 import { findingsOf } from '../../report/findings/findings.ts';
 import { answerSentences } from '../../report/findings/messages.ts';
 import { roughSentences } from '../../report/messages.ts';
+import { rulesOutFastForward } from '../../scenario/memory/messages.ts';
 import { assembleRough } from '../../simulation/assemble-rough.ts';
 import { LONG_RUN } from '../../simulation/shortcuts/choose-method.ts';
 import type { Estimation } from '../../simulation/shortcuts/incidents/estimation.ts';
-import { rulesOutFastForward } from '../../simulation/shortcuts/incidents/messages.ts';
 import { planRoughChain } from '../../simulation/shortcuts/incidents/rough-chain.ts';
 import { currentBuild } from '../command-line.ts';
 import { cpuSecondsOfProcess } from '../long-run-notice.ts';
@@ -25,7 +25,9 @@ export class FirstAnswer {
   private readonly timer: NodeJS.Timeout;
   private readonly ended = new AbortController();
   private best: { readonly estimation: Estimation; readonly basis: RoughBasis } | undefined;
-  private isPrinted = false;
+  private method: ChosenMethod | undefined;
+  /** It has been printed, or the full answer is there. */
+  private isSilent = false;
   /** Set while sequential runs have no rough answer. */
   private chainWhenSlow: (() => Promise<void>) | undefined;
   private chaining: Promise<void> | undefined;
@@ -33,6 +35,7 @@ export class FirstAnswer {
   /** Call `end` when the job is over. */
   constructor(job: Job) {
     this.job = job;
+    this.method = job.method;
     this.timer = setInterval(() => this.look(), LOOK_MS).unref();
   }
 
@@ -43,12 +46,13 @@ export class FirstAnswer {
   }
 
   /** Makes the chained run now if the runs are forecast to be slow or have a time limit, and else once they prove slow. */
-  async prepareRuns({ reason }: ChosenMethod, forecast: number): Promise<void> {
+  async prepareRuns(method: ChosenMethod, forecast: number): Promise<void> {
     const { args, shard } = this.job;
+    this.method = method;
     this.best = undefined;
-    this.isPrinted = false;
+    this.isSilent = false;
     if (this.job.scenario.duration < LONG_RUN || shard !== undefined || args.merging !== undefined) return;
-    const chain = (): Promise<void> => this.chain(rulesOutFastForward(reason));
+    const chain = (): Promise<void> => this.chain(rulesOutFastForward(method.reason));
     if (forecast >= SLOW.forecast || args.time !== undefined) await chain();
     else this.chainWhenSlow = chain;
     if (forecast >= SLOW.forecast) this.print();
@@ -59,7 +63,13 @@ export class FirstAnswer {
     if (this.best === undefined) return undefined;
     const { source, values, used } = this.job;
     const context = { ...currentBuild(), interrupted, text: source.text, overrides: values, plugins: used };
-    return assembleRough(this.best.estimation, this.best.basis, context);
+    return { ...assembleRough(this.best.estimation, this.best.basis, context), method: this.method };
+  }
+
+  /** The method has come to its end. */
+  silence(): void {
+    this.isSilent = true;
+    this.chainWhenSlow = undefined;
   }
 
   async end(): Promise<void> {
@@ -84,9 +94,9 @@ export class FirstAnswer {
   }
 
   private print(): void {
-    const result = this.isPrinted || this.job.signal.aborted ? undefined : this.result(false);
+    const result = this.isSilent || this.job.signal.aborted ? undefined : this.result(false);
     if (result === undefined) return;
-    this.isPrinted = true;
+    this.isSilent = true;
     const sentences = [...answerSentences(findingsOf(result), result), ...roughSentences(result)];
     const keeps = this.job.args.report ? 'writes its report' : 'prints it in full';
     sayAside(`${this.job.label}: ${sentences.join(' ')} The command goes on; Ctrl-C ${keeps}.`);

@@ -54,7 +54,7 @@ async function simulate(job: Job, connection: QueueConnection | undefined, first
   if (method !== undefined) {
     const forecast = announceMethod(label, [scenario], method);
     if (method.name === 'incidents') {
-      const estimated = await estimateJob(job, (estimation) => first.update(estimation));
+      const estimated = await estimateJob(job, first);
       if ('exit' in estimated) return estimated;
       return simulate(
         { ...job, scenario: afterObstacle(scenario, estimated.reason), method: estimated },
@@ -64,7 +64,9 @@ async function simulate(job: Job, connection: QueueConnection | undefined, first
     }
     await first.prepareRuns(method, forecast);
   }
-  return reportRuns(job, await makeRuns(job, connection));
+  const made = await makeRuns(job, connection);
+  first.silence();
+  return reportRuns(job, made);
 }
 
 async function reportRough(job: Job, result: Result | undefined): Promise<Result | undefined> {

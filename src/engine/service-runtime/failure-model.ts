@@ -32,7 +32,11 @@ export interface FailureModel<Spec> {
   /** The chance that an attempt fails in the steady state. It only says how long samples must look for rare failures. Absent: 0. */
   steadyFailures?(spec: Spec, attempt: { readonly timeout: Micros; readonly utilization: number }): number;
   /** Its mechanisms that failures in the steady state can trigger. An estimate forces the rare ones. Absent: none. */
-  triggers?(spec: Spec, attempts: SteadyAttempts, system: SystemSpec): readonly ChanceTrigger[];
+  triggers?(
+    spec: Spec,
+    attempts: SteadyAttempts,
+    system: SystemSpec & { readonly duration: Micros },
+  ): readonly ChanceTrigger[];
   /** Absent: a scenario that has it is sampled with its whole load. */
   readonly reduction?: LoadReduction<Spec>;
 }

@@ -49,7 +49,7 @@ details + .quiet { margin-top: 1.1rem; }
   .ranking td:nth-child(5) { grid-area: 2 / 2 / auto / span 2; text-align: left; }
   .ranking tr + tr td:nth-child(5)::after { content: " to the first"; color: var(--quiet); }
   .ranking td:nth-child(6) { grid-area: 3 / 2 / auto / span 2; text-align: left; color: var(--quiet); }
-  .ranking td:nth-child(6):not(:empty)::before { content: "told apart: "; }
+  .ranking td:nth-child(6):not(:empty)::before { content: "significant: "; }
 }
 details.ranking > summary { margin-top: 0.4rem; }
 [data-ready] details.ranking > summary { display: none; }

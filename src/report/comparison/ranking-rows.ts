@@ -69,6 +69,6 @@ function against(
   return {
     difference: format.difference({ ...difference, mean: a === first ? -mean : mean }),
     margin: format.differenceMargin(difference),
-    told: distinguishable ? 'yes' : further,
+    told: distinguishable ? 'yes' : ci95 === null ? 'not tested' : further,
   };
 }

@@ -159,5 +159,8 @@ export function servicesSection(summary: Summary, paint: Paint): Section {
     ]);
   if (services.length > SERVICES_MAX) rows.push([`… ${services.length - SERVICES_MAX} more`]);
   const heading = ['Services', 'availability', 'CPU', 'slots', ...(isProbed ? ['downtime'] : []), 'lost requests'];
-  return tableSection(paint, heading, rows);
+  return [
+    ...tableSection(paint, heading, rows),
+    paint('dim', '  A loss counts against the service that caused it, and not its callers.'),
+  ];
 }

@@ -1,5 +1,12 @@
 /** Why a setting rules out a shortcut. Each is a clause that follows "because". */
+
+export const IN_FULL = ', which only a simulation of every request meets';
+
+/** Whether the obstacle is one that extrapolated time would hide from sequential runs too. */
+export const rulesOutFastForward = (obstacle: string): boolean => obstacle.endsWith(IN_FULL);
+
 export const obstacles = {
+  rareTrigger: (trigger: string) => `much of the loss can come from ${trigger}${IN_FULL}`,
   sets: (setting: string) => `the scenario sets ${setting}`,
   streamTimeout: 'the topology sets streamTimeout',
   noClients: 'the scenario has no clients',

@@ -3,15 +3,20 @@
 import { pow } from '../../core/maths/pow.ts';
 import { SECOND, toSeconds } from '../../core/time.ts';
 import { breakerTrigger } from '../../engine/service-runtime/calls/policy/breaker-trigger.ts';
+import type { SettingContext } from '../../engine/service-runtime/declared-settings.ts';
 import type { ChanceTrigger, SteadyAttempts } from '../../engine/service-runtime/failure-model.ts';
-import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import { highestLateChance } from './extrapolation/late-checks.ts';
+import { rareStall } from './extrapolation/rare-stalls.ts';
 import type { MaxFailsSpec, OutlierEjectionSpec, PoolSpec } from './pool.ts';
 
 /** A server is paused for this many times the calls that eject it, since their number varies. */
 const CALLS_MARGIN = 2;
 
-export function poolTriggers(spec: PoolSpec, attempts: SteadyAttempts, system: SystemSpec): ChanceTrigger[] {
+export function poolTriggers(
+  spec: PoolSpec,
+  attempts: SteadyAttempts,
+  system: SettingContext['system'],
+): ChanceTrigger[] {
   const { name, initial, routing } = spec;
   const { outlierEjection, circuitBreaker, healthChecks } = routing;
   const triggers: ChanceTrigger[] = [];
@@ -27,7 +32,7 @@ export function poolTriggers(spec: PoolSpec, attempts: SteadyAttempts, system: S
       length: (unhealthyAfter + 1) * (every + timeout),
     });
   }
-  return triggers;
+  return [...triggers, rareStall(spec, system) ?? []].flat();
 }
 
 function ejectionTrigger(

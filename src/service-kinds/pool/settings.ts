@@ -18,6 +18,7 @@ import { obstacles } from '../../scenario/memory/messages.ts';
 import { declarePolicy, everyRequestIf, whyPolicyRemembers } from '../../scenario/memory/policy-memory.ts';
 import { cacheSettings } from '../cache/settings.ts';
 import { whyChecksAreLate } from './extrapolation/late-checks.ts';
+import { rareStall } from './extrapolation/rare-stalls.ts';
 import type { PoolSpec, QueueSpec, RoutingSpec, ScalingSpec } from './pool.ts';
 
 /** These timers make callers avoid or misjudge a server that works again. That loses no request by itself, so samples would not notice it. */
@@ -89,7 +90,14 @@ export const poolSettings = declareSettings<PoolSpec, keyof BaseSpec>({
   weights: NO_MEMORY,
   initial: NO_MEMORY,
   transport: NO_MEMORY,
-  serviceTime: NO_MEMORY,
+  // This covers the slow requests of `waitTime`, `hiccup` and the endpoints too.
+  serviceTime: {
+    memory: 0,
+    drift(_, spec, { system }) {
+      const stall = rareStall(spec, system);
+      return stall && obstacles.rareTrigger(stall.name);
+    },
+  },
   waitTime: NO_MEMORY,
   hiccup: NO_MEMORY,
   concurrency: NO_MEMORY,

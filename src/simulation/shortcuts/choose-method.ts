@@ -4,10 +4,11 @@ import { DAY, type Micros } from '../../core/time.ts';
 import { type ChosenMethod, isEstimated } from '../../engine/measure/estimate-result.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { kindOf } from '../../engine/service-runtime/registry.ts';
+import { rulesOutFastForward } from '../../scenario/memory/messages.ts';
 import { whyNeverIdle, whyStateDrifts } from '../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { scheduleOf } from './fault-schedule/schedule.ts';
-import { reasons, rulesOutFastForward } from './incidents/messages.ts';
+import { reasons } from './incidents/messages.ts';
 import { whyNoEpisodes } from './incidents/obstacles.ts';
 import { hasUserUptime } from './incidents/user-downtime.ts';
 

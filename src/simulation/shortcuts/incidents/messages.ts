@@ -1,6 +1,7 @@
 /** The words of the estimate by incidents. Obstacles and reasons are clauses that follow "because". */
 
 import { formatCount } from '../../../core/units/format-quantity.ts';
+import { IN_FULL } from '../../../scenario/memory/messages.ts';
 
 interface Difference {
   readonly earlier: number;
@@ -14,11 +15,6 @@ function lossText(amount: string, loss: number): string {
   const [, client] = amount.split('\n');
   return `${value} ${amount === 'bad' ? 'bad' : 'lost'} requests${client === undefined ? '' : ` of ${client}`}`;
 }
-
-const IN_FULL = ', which only a simulation of every request meets';
-
-/** Whether the obstacle is one that extrapolated time would hide from sequential runs too. */
-export const rulesOutFastForward = (obstacle: string): boolean => obstacle.endsWith(IN_FULL);
 
 export const obstacles = {
   tooMany: (limit: number) => `a run has more than ${formatCount(limit)} faults and changes`,

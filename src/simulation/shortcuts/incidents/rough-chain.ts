@@ -25,7 +25,7 @@ import { Survey } from './survey.ts';
 
 /** In events: all runs together, each trial chain, and each sample of steady time. A run that exceeds its share costs twice as much. */
 const BUDGET = { all: 1_500_000, trial: 500_000, steady: 300_000 };
-/** While a link still loses at the end of its gap, the trial is repeated with this many times that gap, at most that often. */
+/** While a link still loses at the end of its gap, its chain is repeated with this many times that gap, at most that often. */
 const LONGER = { factor: 12, times: 2 };
 /** The census draws about this many disturbances, in at most that many runs. */
 const CENSUS = { disturbances: 20_000, runs: 1000 };
@@ -73,28 +73,26 @@ function* roughSurvey(given: Scenario, forcesTriggers: boolean): Sampling<Survey
 function* runChains(survey: Survey, planned: readonly PlannedLink[]): Sampling<FinishedLink[][]> {
   if (planned.length === 0) return [];
   const longer = new Map<CountedStratum, Micros>();
+  let cost = 0;
   function* run(links: readonly PlannedLink[], seed: number, eventsMax: number): Sampling<FinishedLink[]> {
-    const gaps = links.map(({ stratum }, i) =>
-      Math.max(longer.get(stratum) ?? 0, keptGap(survey, links[i + 1]?.drawn)),
-    );
-    const [samples] = yield* survey.sampleChains([{ twins: links, gaps, seed, eventsMax }]);
-    return samples.map((sample, i) => ({ ...links[i], sample }));
-  }
-  const trialLength = new Set(planned.map(({ stratum }) => stratum)).size;
-  for (let repeats = 0; ; repeats++) {
-    const before = survey.events;
-    const trial = yield* run(planned.slice(0, trialLength), 0, BUDGET.trial);
-    const left = BUDGET.all - survey.events;
-    const losing = trial.find(({ sample }) => isStillLosing(sample));
-    if (losing !== undefined && repeats < LONGER.times && left > 0) {
+    for (let repeats = 0; ; repeats++) {
+      const before = survey.events;
+      const gaps = links.map(({ stratum }, i) =>
+        Math.max(longer.get(stratum) ?? 0, keptGap(survey, links[(i + 1) % links.length].drawn)),
+      );
+      const [samples] = yield* survey.sampleChains([{ twins: links, gaps, seed, eventsMax }]);
+      const finished = samples.map((sample, i) => ({ ...links[i], sample }));
+      cost = (survey.events - before) / samples.length;
+      const losing = finished.find(({ sample }) => isStillLosing(sample));
+      if (losing === undefined || repeats === LONGER.times || survey.events >= BUDGET.all) return finished;
       const { from, to } = losing.sample.outcome.window;
       longer.set(losing.stratum, Math.min(survey.scenario.duration / 2, LONGER.factor * (to - from)));
-      continue;
     }
-    const affordable = Math.floor((left * trial.length) / (survey.events - before));
-    const more = planned.slice(trial.length, trial.length + Math.max(0, affordable));
-    return more.length === 0 ? [trial] : [trial, yield* run(more, 1, left)];
   }
+  const trial = yield* run(planned.slice(0, new Set(planned.map(({ stratum }) => stratum)).size), 0, BUDGET.trial);
+  const left = BUDGET.all - survey.events;
+  const more = planned.slice(trial.length, trial.length + Math.max(0, Math.floor(left / cost)));
+  return more.length === 0 ? [trial] : [trial, yield* run(more, 1, left)];
 }
 
 function canBeChained(scenario: Scenario): boolean {
@@ -113,9 +111,9 @@ const isMovable = ({ candidates }: CountedStratum): boolean =>
   candidates.every(({ disturbances }) => disturbances.every(({ type }) => !type.isPinned));
 
 /** The quiet time before an incident in its own run, as far as the declared memory reaches. */
-function keptGap({ scenario, schedule }: Survey, next: DrawnSample | undefined): Micros {
+function keptGap({ scenario, schedule }: Survey, next: DrawnSample): Micros {
   const memory = memoryOf(scenario) + repairMemory(scenario);
-  if (next === undefined || memory === 0) return 0;
+  if (memory === 0) return 0;
   const earlier = schedule.draw(next.run).filter(({ start }) => start < next.moment);
   return Math.max(0, Math.min(memory, next.moment - endOf(earlier)));
 }

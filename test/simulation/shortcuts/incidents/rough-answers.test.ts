@@ -1,6 +1,8 @@
 /** Rough answers against arithmetic. */
+
 import { expect, it } from 'vitest';
 import type { Result } from '../../../../src/engine/measure/result.ts';
+import { rulesOutFastForward } from '../../../../src/scenario/memory/messages.ts';
 import { assembleRough } from '../../../../src/simulation/assemble-rough.ts';
 import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import type { Estimation } from '../../../../src/simulation/shortcuts/incidents/estimation.ts';
@@ -84,4 +86,18 @@ it('the first round of an estimate comes before the others, and cuts no sample o
   expectRoughly(first, 1 / 721);
   expect(first.summary.estimate?.checked).toBeUndefined();
   expect(resultOf(final).summary.availability).toEqual(resultOf(estimate(scenario)[0]).summary.availability);
+});
+
+it('a rare request that stalls its server rules out extrapolation, and is forced for the rough answer', () => {
+  const stalling = (concurrency: number) =>
+    system({
+      services: { web: { ...WEB, concurrency, hiccup: { chance: '0.0002%', time: '10min' } } },
+      clients: { users: USERS },
+      faults: [{ ...CRASH, repair: '1min' }],
+    });
+  const { name, reason } = chooseMethod(stalling(1));
+  expect([name, rulesOutFastForward(reason)]).toEqual(['sequential', true]);
+  const estimation = followPlan(planRoughChain(stalling(1), true)) as Estimation;
+  expectRoughly(assembleRough(estimation, 'chained run', CONTEXT), 2e-6 * 600);
+  expect(chooseMethod(stalling(50)).name).toBe('incidents');
 });
