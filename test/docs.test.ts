@@ -126,7 +126,9 @@ describe.each(PAGES.filter((page) => ownCommandsOf(page).length > 0))('%s', (pag
     // A weekly release does not happen in a shortened run, and a random fault may not.
     const expected =
       /^.*: --resume reuses them\n|^.* in any run: it was never due\n|^.*warning: 7 d is after the end of the run.*\n.*\n.*\n+/gm;
-    const rest = finds ? stderr.replace(/^Seed \d+ fails with .*\nShrinking it.*\n/, '') : stderr;
+    // A long scenario says its method first, and a rough answer if the machine is slow.
+    const said = stderr.replace(/^.*(Forecast: about|This is a rough answer).*\n/gm, '');
+    const rest = finds ? said.replace(/^Seed \d+ fails with .*\nShrinking it.*\n/, '') : said;
     expect({ status, stderr: rest.replace(expected, '') }).toEqual({
       status: finds ? 1 : 0,
       stderr: '',

@@ -61,9 +61,15 @@ export class FirstAnswer {
   /** Undefined if there is none yet. */
   result(interrupted: boolean): Result | undefined {
     if (this.best === undefined) return undefined;
-    const { source, values, used } = this.job;
+    const { source, values, used, precision } = this.job;
     const context = { ...currentBuild(), interrupted, text: source.text, overrides: values, plugins: used };
-    return { ...assembleRough(this.best.estimation, this.best.basis, context), method: this.method };
+    return {
+      ...assembleRough(this.best.estimation, this.best.basis, context),
+      method: this.method,
+      ...(precision && {
+        precision: { wanted: precision.wanted, achieved: null, reached: false, maxRuns: precision.maxRuns },
+      }),
+    };
   }
 
   /** The method has come to its end. */
