@@ -1,8 +1,11 @@
 /** Tells the user that a command will take long, and why. The estimate is measured on the first seconds of its runs. */
+
 import { SECOND } from '../core/time.ts';
 import { formatCount, formatDuration } from '../core/units/format-quantity.ts';
+import type { ChosenMethod } from '../engine/measure/estimate-result.ts';
 import { plannedChanges } from '../engine/service-runtime/planned-changes.ts';
 import { whyAllIsSimulated } from '../scenario/fast-forward-eligibility.ts';
+import { rulesOutFastForward } from '../scenario/memory/messages.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { occurrencesOf } from '../scenario/simulated-seconds.ts';
 
@@ -18,6 +21,8 @@ export interface LongRuns {
   /** How many runs are made in all. */
   readonly runs: number;
   readonly skip: boolean;
+  /** Present if it has been announced. */
+  readonly method?: ChosenMethod | undefined;
 }
 
 export const cpuSecondsOfProcess = (): number => {
@@ -27,7 +32,7 @@ export const cpuSecondsOfProcess = (): number => {
 
 /** Returns the function to call now and then with the share of the work that has been done since this call. */
 export function watchRunTime(
-  { scenarios, runs, skip }: LongRuns,
+  { scenarios, runs, skip, method }: LongRuns,
   say: (notice: string) => void,
   cpuSeconds: () => number = cpuSecondsOfProcess,
 ): (share: number) => void {
@@ -40,7 +45,9 @@ export function watchRunTime(
     if (told === undefined ? total - spent < LONG : Math.max(total / told.total, told.total / total) < REVISED) return;
     const subject = runs === 1 ? 'this run' : `these ${runs} runs`;
     const time = `${subject} will take roughly ${roughTime(total)} of CPU time`;
-    say(told === undefined ? time + reasonOf(scenarios, skip) : `revised estimate: ${time}`);
+    // The product itself has then ruled out the fast-forward, and has said why.
+    const reason = method && rulesOutFastForward(method.reason) ? '' : reasonOf(scenarios, skip);
+    say(told === undefined ? time + reason : `revised estimate: ${time}`);
     told = { total, after: spent };
   };
 }

@@ -2,7 +2,7 @@
 
 import type { ChosenMethod } from '../engine/measure/estimate-result.ts';
 import { type EstimatedAll, type EstimateOptions, estimateAll } from '../host/campaigns/run/estimate-all.ts';
-import { tuneEngine } from '../host/process/tune-engine.ts';
+import { adjustHeapGrowth, tuneEngine } from '../host/process/tune-engine.ts';
 import type { Shortcuts } from '../scenario/fast-forward-eligibility.ts';
 import { shortcutOf } from '../scenario/fast-forward-eligibility.ts';
 import type { Problem } from '../scenario/problems/problem.ts';
@@ -112,6 +112,7 @@ export async function estimateWithProgress(
   const { estimations, finished, resumed } = await estimateAll(scenarios, {
     ...options,
     onProgress(done, planned) {
+      adjustHeapGrowth();
       if (planned !== shown) {
         progress = createProgress(`${label}, incidents`, planned);
         shown = planned;

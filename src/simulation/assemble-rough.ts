@@ -18,7 +18,8 @@ const ASSUMPTIONS: Readonly<Record<RoughBasis, string>> = {
     'It assumes that nothing happens in the quiet time that was cut out between its incidents, not even a slow recovery.',
 };
 const CUT_SHORT = 'Costly runs were cut short, and their incidents are assumed to go on as they began.';
-const leftOut = (count: number): string => `It leaves out ${count} ${count === 1 ? 'class' : 'classes'} of incidents.`;
+const leftOut = ([first, ...others]: readonly string[]): string =>
+  `It leaves out "${first}"${others.length === 0 ? '' : ` and ${others.length} more`}.`;
 
 export function assembleRough(estimation: Estimation, basis: RoughBasis, context: ResultContext): Result {
   const whole = assembleEstimate(estimation, USUAL_GOAL.precision, context);
@@ -28,7 +29,7 @@ export function assembleRough(estimation: Estimation, basis: RoughBasis, context
   const assumptions = [
     ASSUMPTIONS[basis],
     ...(isCut ? [CUT_SHORT] : []),
-    ...(missing.size > 0 ? [leftOut(missing.size)] : []),
+    ...(missing.size > 0 ? [leftOut([...missing])] : []),
   ];
   const expectations = estimation.scenario.expect.map((expectation, i) => {
     const outcome = whole.expectations[i];

@@ -95,10 +95,13 @@ export async function runShard(call: CompareCall, shard: Shard): Promise<ExitCod
 
 /** Updates the progress, and tells the user if the runs will take long. */
 function withRunTime({ args, plan }: CompareCall, runs: number, progress: ProgressLine): ProgressLine['update'] {
-  const noteWork = watchRunTime({ scenarios: plan.scenarios, runs, skip: args.skip }, (notice) => {
-    progress.end();
-    process.stderr.write(`${notice}\n`);
-  });
+  const noteWork = watchRunTime(
+    { scenarios: plan.scenarios, runs, skip: args.skip, method: plan.context.method },
+    (notice) => {
+      progress.end();
+      process.stderr.write(`${notice}\n`);
+    },
+  );
   return (share, finished) => {
     noteWork(share);
     progress.update(share, finished);

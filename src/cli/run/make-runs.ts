@@ -54,7 +54,7 @@ export async function makeRuns(job: Job, connection: QueueConnection | undefined
     const journal = openJournal(job, seeds);
     const known = seeds.filter((seed) => journal?.known.has(seed)).length;
     const toMake = seeds.length * passes - known;
-    const noteWork = watchRunTime({ scenarios: [scenario], runs: toMake, skip: args.skip }, warn);
+    const noteWork = watchRunTime({ scenarios: [scenario], runs: toMake, skip: args.skip, method: job.method }, warn);
     const options: SimulateOptions = {
       seeds,
       jobs: job.jobs,

@@ -66,3 +66,11 @@ const FLAGS = {
 export function tuneEngine(work: keyof typeof FLAGS = 'simulation'): void {
   for (const flag of FLAGS[work]) setFlagsFromString(flag);
 }
+
+/** Each full collection discards the optimized code of finished samples, so the heap grows faster while the process is below this size. */
+const SMALL_PROCESS_BYTES = 400 << 20;
+
+/** To be called after each sample of an estimate. */
+export function adjustHeapGrowth(): void {
+  setFlagsFromString(`--heap-growing-percent=${process.memoryUsage.rss() < SMALL_PROCESS_BYTES ? 400 : 100}`);
+}

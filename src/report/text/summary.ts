@@ -195,7 +195,8 @@ interface SummaryPart {
 function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean): SummaryPart[] {
   const { summary } = result;
   const verdict = verdictOf(result);
-  const colour = verdict === 'failed' ? 'red' : verdict === 'undecided' ? 'yellow' : 'green';
+  const label = verdict === 'measured' && result.rough !== undefined ? 'rough' : verdict;
+  const colour = label === 'failed' ? 'red' : label === 'undecided' || label === 'rough' ? 'yellow' : 'green';
   const always = (...sections: Section[]): SummaryPart => ({ heading: '', sections });
   const ranked = (rank: number, { heading, blocks: blocksOf }: ReportSection): SummaryPart => {
     const blocks = blocksOf(result, TERMINAL);
@@ -218,7 +219,7 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
   /** The findings already have the main facts of these tables. */
   const detailed = (heading: string, ...sections: Section[]): SummaryPart => ({ heading, sections, rank: NEVER });
   const [title, ...parts]: SummaryPart[] = [
-    always([`${paint('bold', plain(result.scenario.name, width - 12))}  ${paint(colour, verdict)}`]),
+    always([`${paint('bold', plain(result.scenario.name, width - 12))}  ${paint(colour, label)}`]),
     always([
       ...answerSection(findings, result, paint, width),
       ...warn([
