@@ -6,7 +6,7 @@ import type { Micros } from '../../../core/time.ts';
 import type { Disturbance } from '../fault-schedule/disturbance.ts';
 import { endOf } from './episodes.ts';
 
-export interface ChainLink {
+export interface IncidentLink {
   /** Ordered by their start, with the times of the run from which they were drawn. None: the link is quiet time. */
   readonly disturbances: readonly Disturbance[];
   /** The quiet time after it. */
@@ -22,7 +22,7 @@ export interface PlacedLink {
 }
 
 /** Moves the links so that the first begins at `from`. */
-export function placeLinks(links: readonly ChainLink[], from: Micros): PlacedLink[] {
+export function placeLinks(links: readonly IncidentLink[], from: Micros): PlacedLink[] {
   let next = from;
   return links.map(({ disturbances, gap }) => {
     const start = next;

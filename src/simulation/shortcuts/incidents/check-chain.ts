@@ -75,7 +75,8 @@ export function* checkChain(survey: Survey, estimation: Estimation): Sampling<st
   let repeated: FinishedSample[][] | undefined;
   const followed = suspicions.toSorted((a, b) => b.error - a.error).slice(0, FOLLOW_UP.links);
   const last = Math.max(...followed.map(({ index }) => index));
-  for (const { index, amount } of followed) {
+  // The earliest difference is nearest to its cause.
+  for (const { index, amount } of followed.toSorted((a, b) => a.index - b.index)) {
     const { twin, group } = links[index];
     const at = chain[index].drawn.moment;
     const fresh = (yield* survey.sampleChains(seeds.map((seed) => ({ twins: [twin], seed, at })))).flat();

@@ -36,15 +36,20 @@ for (const [name, forgives] of [
   });
 }
 
-// It takes an instance that stops reporting for one too many.
+// Once the pool has coped with one instance for a while, it gives up the second.
 registerAutoscaling({
   ...PLANTED,
   name: 'ratchet',
   create() {
     let wanted = 2;
+    let mostReady = 0;
+    let hasCoped = false;
     return {
       decide({ instances }) {
-        if (instances.filter(({ ready }) => ready).length < wanted && instances.some(({ usage }) => usage)) wanted = 1;
+        const ready = instances.filter((instance) => instance.ready && instance.usage !== undefined).length;
+        mostReady = Math.max(mostReady, ready);
+        hasCoped ||= ready < mostReady;
+        if (hasCoped && ready === mostReady) wanted = 1;
         return { replicas: wanted, reason: 'planted' };
       },
     };
