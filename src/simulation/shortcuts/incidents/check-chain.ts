@@ -113,6 +113,8 @@ function errorOf(
   const most = Math.max(...values);
   const value = estimation.excess(link, amount);
   const nearest = Math.min(most, Math.max(least, value));
+  // An unfinished link can only show that it costs more.
+  if (link.outcome.isCut && value < nearest) return 0;
   const tolerance = Math.max(FAR.share * Math.abs(Math.min(nearest, value)), FAR.ranges * (most - least));
   if (Math.abs(value - nearest) <= tolerance + resolutionOf(estimation, link, amount)) return 0;
   const error = weight * (value - nearest);

@@ -122,23 +122,30 @@ const lastingUntil = (task: SampleTask, duration: Micros): SampleTask => ({
   scenario: { ...task.scenario, duration },
 });
 
-/** A run has no result before its end, so it is repeated with an earlier one: that of its last whole link, or half way into its first. */
+/**
+ * A run has no result before its end, so it is repeated with an earlier one. A chain that checks an estimate keeps what its unfinished
+ * link has lost, since a collapse may be the reason for its cost. Other runs end with their last whole link, or half way into their first.
+ */
 function cutShort(task: SampleTask, cutAt: Micros, events: number): SampleOutcome {
+  const isCheck = task.links !== undefined && !task.isRough;
   const whole = task.links?.filter(({ until }) => until <= cutAt) ?? [];
-  const until = whole.at(-1)?.until ?? Math.round((task.start + cutAt) / 2);
-  const first = task.links?.[0] ?? task;
-  const part = { start: first.start, end: Math.min(first.end, until), until };
-  const links = task.links && (whole.length > 0 ? whole : [part]);
+  const unfinished = task.links?.[whole.length] ?? task;
+  const keepsPart =
+    whole.length === 0 || (isCheck && whole.length < task.links.length && unfinished.start + BEFORE_CUT <= cutAt);
+  const partUntil = isCheck ? cutAt : Math.round((task.start + cutAt) / 2);
+  const until = keepsPart ? partUntil : whole[whole.length - 1].until;
+  const part = { start: unfinished.start, end: Math.min(unfinished.end, until), until };
+  const links = task.links && (keepsPart ? [...whole, part] : whole);
   const short = { ...lastingUntil(task, until), end: Math.min(task.end, until), lasting: undefined, links };
   const { outcome } = attempt(short) as Attempt;
   const extended = (own: SampleOutcome): SampleOutcome => {
-    const factor = Math.max(1, (first.end - own.window.from) / (until - own.window.from));
+    const factor = isCheck ? 1 : Math.max(1, (unfinished.end - own.window.from) / (until - own.window.from));
     const amounts = Object.entries(own.amounts).map(([name, amount]) => [name, factor * amount]);
     return { ...own, amounts: Object.fromEntries(amounts), around: undefined, isCut: true };
   };
   return {
     ...extended(outcome),
-    links: whole.length > 0 ? outcome.links : outcome.links?.map(extended),
+    links: outcome.links?.map((link, i) => (i < whole.length ? link : extended(link))),
     events: events + outcome.events,
   };
 }

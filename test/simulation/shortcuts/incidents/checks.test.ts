@@ -1,9 +1,11 @@
 /** The experiments by which an estimate checks itself, on state that the product itself has. */
+
 import { expect, it } from 'vitest';
 import { afterObstacle } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { START } from '../../../../src/simulation/shortcuts/fault-schedule/schedule.ts';
 import { placeLinks } from '../../../../src/simulation/shortcuts/incidents/chain.ts';
-import { estimate, pilot, resultOf, system, WEB } from './estimated.ts';
+import { followPlan } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
+import { CRASH, estimate, pilot, resultOf, samplesIn, surveyed, system, WEB } from './estimated.ts';
 
 const withSpares = (mtbf: string) =>
   system({
@@ -74,4 +76,20 @@ it('a chain keeps the times within each link, and the gap after it', () => {
     { disturbances: [], start: 195, end: 195, until: 202 },
     { disturbances: [at(202, 203)], start: 202, end: 203, until: 206 },
   ]);
+});
+
+it('a chain that runs out of events keeps what its unfinished link has lost', () => {
+  const users = { target: 'web', arrivals: { poisson: '20/s' }, timeout: '1s', retry: 'none' };
+  const survey = surveyed(
+    system({ fastForward: 'never', clients: { users }, faults: [{ ...CRASH, repair: '10min' }] }),
+    10,
+  );
+  followPlan(survey.samplePilot());
+  const twins = samplesIn(survey, /crash/, 3).map((drawn) => ({ drawn }));
+  const [whole] = followPlan(survey.sampleChains([{ twins, seed: 0 }]));
+  const [cut] = followPlan(survey.sampleChains([{ twins, seed: 0, eventsMax: whole[0].outcome.events / 2 }]));
+  expect(cut.map(({ outcome }) => outcome.isCut)).toEqual([undefined, true]);
+  expect(cut[0].outcome.amounts.lost).toBe(whole[0].outcome.amounts.lost);
+  expect(cut[1].outcome.amounts.lost).toBeGreaterThan(1000);
+  expect(cut[1].outcome.amounts.lost).toBeLessThanOrEqual(whole[1].outcome.amounts.lost + 20);
 });
