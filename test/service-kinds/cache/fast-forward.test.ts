@@ -34,7 +34,9 @@ describe('a cache in a fast-forward', () => {
   it('gets its stale answers back after a flush, although its short TTL hides that they are missing', () => {
     const users = 'arrivals: {poisson: 2/s}, keys: {uniform: 500}';
     const rest = 'duration: 4h\nfaults: [{flush: nodes of cache, at: 10min}]';
-    const metrics = measure(system('instances: 1, ttl: 5s, staleIfError: 1d', users, rest, 'outages: [{at: 3h, for: 10min}]'));
+    const metrics = measure(
+      system('instances: 1, ttl: 5s, staleIfError: 1d', users, rest, 'outages: [{at: 3h, for: 10min}]'),
+    );
     expect(metrics.extrapolatedSeconds).toBeGreaterThan(3600);
     expect(metrics.errors).toBeLessThan(10);
   });
