@@ -21,6 +21,10 @@ export interface PlacedLink {
   readonly until: Micros;
 }
 
+/** Only the end of its run has ended a bad change that reaches it. In a chain, that change would stay. */
+export const endsByItself = ({ disturbances }: Pick<IncidentLink, 'disturbances'>, duration: Micros): boolean =>
+  disturbances.every(({ type, end }) => type.defect === undefined || end < duration);
+
 /** Moves the links so that the first begins at `from`. */
 export function placeLinks(links: readonly IncidentLink[], from: Micros): PlacedLink[] {
   let next = from;

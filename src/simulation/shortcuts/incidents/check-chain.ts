@@ -7,6 +7,7 @@
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { successorsOf } from '../../../engine/service-runtime/registry.ts';
+import { endsByItself } from './chain.ts';
 import { checkedLosses, isMaterial, resolutionOf } from './differences.ts';
 import type { Estimation, FinishedSample, Stratum } from './estimation.ts';
 import { names, obstacles } from './messages.ts';
@@ -37,6 +38,8 @@ interface IncidentGroup {
   /** The costliest first. */
   readonly strata: readonly Stratum[];
   readonly count: number;
+  /** The samples of each stratum that a chain can repeat. */
+  readonly twins: ReadonlyMap<Stratum, readonly FinishedSample[]>;
 }
 
 interface PlannedLink {
@@ -142,7 +145,7 @@ function planLinks(estimation: Estimation): PlannedLink[] {
   }
   const { steady } = estimation;
   const quiet: PlannedLink = {
-    group: { name: names.steady, services: new Set(), strata: steady, count: 1 },
+    group: { name: names.steady, services: new Set(), strata: steady, count: 1, twins: new Map() },
     twin: steady[0].samples[0],
     weight: estimation.total('seconds') / 2,
   };
@@ -150,8 +153,8 @@ function planLinks(estimation: Estimation): PlannedLink[] {
 }
 
 function linkOf(group: IncidentGroup, pass: number): PlannedLink {
-  const { strata, count } = group;
-  const { samples } = strata[pass % strata.length];
+  const { strata, count, twins } = group;
+  const samples = twins.get(strata[pass % strata.length]) ?? [];
   const twin = samples[Math.floor(pass / strata.length) % samples.length];
   const meanSize = sumOf(strata, (stratum) => stratum.count * stratum.size) / count;
   return { group, twin, weight: countBeyond(count, pass) * Math.min(1, meanSize / twin.drawn.size) };
@@ -184,9 +187,12 @@ function affordableGroups(estimation: Estimation, budget: number): IncidentGroup
 /** By their loss, and those without one by the time that they take. */
 function rankedGroups(estimation: Estimation): IncidentGroup[] {
   const byName = new Map<string, Stratum[]>();
+  const twins = new Map<Stratum, readonly FinishedSample[]>();
   for (const stratum of estimation.strata.filter(({ order }) => order === 1)) {
     const types = stratum.samples[0].drawn.disturbances.map(({ type }) => type);
-    if (types.some(({ isPinned }) => isPinned)) continue;
+    const samples = stratum.samples.filter(({ drawn }) => endsByItself(drawn, estimation.scenario.duration));
+    if (types.some(({ isPinned }) => isPinned) || samples.length === 0) continue;
+    twins.set(stratum, samples);
     getOrCreate(byName, types.length === 1 ? types[0].name : stratum.name, (): Stratum[] => []).push(stratum);
   }
   const lossOf = (strata: readonly Stratum[]): number => estimation.sumOver(strata, estimation.headline);
@@ -201,6 +207,7 @@ function rankedGroups(estimation: Estimation): IncidentGroup[] {
       ),
       strata: strata.toSorted((a, b) => compare([a], [b])),
       count: sumOf(strata, ({ count }) => count),
+      twins,
     }))
     .sort((a, b) => compare(a.strata, b.strata));
 }

@@ -35,7 +35,7 @@ export function* planRoughChain(scenario: Scenario, forcesTriggers: boolean): Sa
   const survey = yield* roughSurvey(scenario, forcesTriggers);
   const { census } = survey;
   const strata = [...census.strata.values()];
-  const chains = yield* runChains(survey, planRoughLinks(strata.filter(isMovable), census.runs, scenario.seed));
+  const chains = yield* runChains(survey, planRoughLinks(strata.filter(isMovable), census.runs, scenario));
   const pinned = strata.filter((stratum) => stratum.label.order === 1 && !isMovable(stratum));
   const samples = new Map(yield* survey.sampleAlone(pinned, BUDGET.steady));
   for (const chain of chains) {

@@ -2,7 +2,9 @@
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { murmur3 } from '../../../core/hash.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { CountedStratum } from './census.ts';
+import { endsByItself } from './chain.ts';
 import type { DrawnSample } from './draw-sample.ts';
 import { drawCandidates } from './draw-sample.ts';
 import type { FinishedSample } from './estimation.ts';
@@ -18,8 +20,8 @@ export interface PlannedLink {
 
 export type FinishedLink = PlannedLink & { readonly sample: FinishedSample };
 
-export const planRoughLinks = (strata: readonly CountedStratum[], runs: number, seed: number): PlannedLink[] =>
-  drawLinks(linkOrder(strata, runs), seed);
+export const planRoughLinks = (strata: readonly CountedStratum[], runs: number, scenario: Scenario): PlannedLink[] =>
+  drawLinks(linkOrder(strata, runs), scenario);
 
 /**
  * The stratum of each link. Each stratum of incidents comes once, and so does each overlap with a predicted outage: first those that most
@@ -47,11 +49,14 @@ function linkOrder(strata: readonly CountedStratum[], runs: number): CountedStra
   return [...first, ...rest].slice(0, LINKS_MAX);
 }
 
-function drawLinks(order: readonly CountedStratum[], seed: number): PlannedLink[] {
+function drawLinks(order: readonly CountedStratum[], { seed, duration }: Scenario): PlannedLink[] {
   const byStratum = new Map<CountedStratum, DrawnSample[]>();
   return order.map((stratum) => {
     const count = order.filter((each) => each === stratum).length;
-    const left = getOrCreate(byStratum, stratum, () => drawCandidates(stratum.candidates, count, seed));
+    const left = getOrCreate(byStratum, stratum, () => {
+      const ending = stratum.candidates.filter((candidate) => endsByItself(candidate, duration));
+      return drawCandidates(ending.length > 0 ? ending : stratum.candidates, count, seed);
+    });
     return { stratum, drawn: left.shift() as DrawnSample };
   });
 }

@@ -119,7 +119,9 @@ describe('skipped idle time', () => {
     const missing = metricEntries()
       .map(({ name }) => name)
       // These scenarios have none of the following; the tests of each compare it with a run that skips nothing.
-      .filter((name) => !/^(pools|caches|regions|batches|elections|external|ranges|files|rareEvents)\./.test(name))
+      .filter(
+        (name) => !/^(pools|policies|caches|regions|batches|elections|external|ranges|files|rareEvents)\./.test(name),
+      )
       .filter(
         (name) => !/^(objective|changes|backups|configChanges|compression|security)\.|^extrapolatedSeconds$/.test(name),
       )
