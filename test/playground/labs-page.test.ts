@@ -148,7 +148,8 @@ describe.skipIf(!hasBrowser)('a lab', () => {
   it('stands beside a scene that draws queues, and keys on the arcs of a ring', async () => {
     await visit(textOf('../scenes/09-consistent-hashing.yaml'), '#time=1');
     await page.waitForSelector('.queue');
-    const counts = ['.queue', '.hash-ring .arc[d^=M]', '.hash-ring .key'].map((part) => page.locator(part).count());
-    expect(await Promise.all(counts)).toEqual([5, 5, 8]);
+    const parts = ['.queue', '.hash-ring .arc[d^=M]', '.hash-ring .key'];
+    const counts = () => Promise.all(parts.map((part) => page.locator(part).count()));
+    await expect.poll(counts, { timeout: 60_000 }).toEqual([5, 5, 8]);
   });
 });

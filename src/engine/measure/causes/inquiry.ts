@@ -33,6 +33,7 @@ export const isPlanned: Filter = (source) => source.isPlanned;
 export const stopsNodes: Filter = (source) => !source.isPlanned && source.degradation === undefined;
 export const degrades: Filter = (source) => source.degradation !== undefined;
 export const partitions: Filter = (source) => source.degradation === 'partition';
+const cutsUnnamed: Filter = (source) => partitions(source) && source.effects?.links === 'impaired';
 export const hitsNetwork: Filter = (source) =>
   partitions(source) || source.degradation === 'network degradation' || source.degradation === 'message attack';
 export const isSevere: Filter = (source) => !source.isMild;
@@ -92,7 +93,10 @@ export class Inquiry {
 
   /** A fault of the network at the instance or at the caller. */
   onPath(accepts: Filter = hitsNetwork, aftermath = false): ActingSource | undefined {
-    return this.onInstance(accepts, aftermath) ?? this.onCaller(accepts, aftermath);
+    const named = this.onInstance(accepts, aftermath) ?? this.onCaller(accepts, aftermath);
+    if (named === undefined || !cutsUnnamed(named) || named.nodes.size > 1) return named;
+    // The middle of a bridge stays connected, so its name is no evidence against another fault that separates nodes without naming them.
+    return this.anywhere((other) => accepts(other) && cutsUnnamed(other), aftermath) ?? named;
   }
 
   onCaller(accepts: Filter, aftermath = false): ActingSource | undefined {
