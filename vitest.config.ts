@@ -19,6 +19,8 @@ const ALONE = [
   'test/service-kinds/custom/simulated-system.test.ts',
   'test/service-kinds/pool/caller/{laws,in-a-pool}.test.ts',
   'test/testing/conformance.test.ts',
+  // Its draws depend on what is registered.
+  'test/bench/combinations/combinations.test.ts',
   'test/algorithms/one-function/one-function.test.ts',
   'test/playground/lab-claims.test.ts',
   'test/simulation/shortcuts/incidents/planted-state.test.ts',
