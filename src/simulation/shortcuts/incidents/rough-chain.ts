@@ -72,21 +72,23 @@ function* roughSurvey(given: Scenario, forcesTriggers: boolean): Sampling<Survey
 /** A trial chain has each stratum once, and shows which gaps must be longer and what a link costs. A second chain uses the rest of the budget. */
 function* runChains(survey: Survey, planned: readonly PlannedLink[]): Sampling<FinishedLink[][]> {
   if (planned.length === 0) return [];
-  const longer = new Map<CountedStratum, Micros>();
+  const longer = new Map<CountedStratum, { readonly gap: Micros; readonly times: number }>();
   let cost = 0;
   function* run(links: readonly PlannedLink[], seed: number, eventsMax: number): Sampling<FinishedLink[]> {
     for (let repeats = 0; ; repeats++) {
       const before = survey.events;
       const gaps = links.map(({ stratum }, i) =>
-        Math.max(longer.get(stratum) ?? 0, keptGap(survey, links[(i + 1) % links.length].drawn)),
+        Math.max(longer.get(stratum)?.gap ?? 0, keptGap(survey, links[(i + 1) % links.length].drawn)),
       );
       const [samples] = yield* survey.sampleChains([{ twins: links, gaps, seed, eventsMax }]);
       const finished = samples.map((sample, i) => ({ ...links[i], sample }));
       cost = (survey.events - before) / samples.length;
-      const losing = finished.find(({ sample }) => isStillLosing(sample));
+      const timesOf = ({ stratum }: PlannedLink): number => longer.get(stratum)?.times ?? 0;
+      const losing = finished.find((link) => isStillLosing(link.sample) && timesOf(link) < LONGER.times);
       if (losing === undefined || repeats === LONGER.times || survey.events >= BUDGET.all) return finished;
       const { from, to } = losing.sample.outcome.window;
-      longer.set(losing.stratum, Math.min(survey.scenario.duration / 2, LONGER.factor * (to - from)));
+      const gap = Math.min(survey.scenario.duration / 2, LONGER.factor * (to - from));
+      longer.set(losing.stratum, { gap, times: timesOf(losing) + 1 });
     }
   }
   const trial = yield* run(planned.slice(0, new Set(planned.map(({ stratum }) => stratum)).size), 0, BUDGET.trial);

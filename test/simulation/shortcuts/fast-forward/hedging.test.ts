@@ -24,7 +24,7 @@ it('an estimate meets callers that have learnt their quantile', () => {
 });
 
 it('runs are sequential if a caller remembers one incident until the next', () => {
-  expect(whyNoEstimate(hedged('1/h', '1y'))).toMatch(/seldom free of/);
+  expect(whyNoEstimate(hedged('1/h', '1y'))).toMatch(/hedge of users remembers the past for 21 d/);
 });
 
 it('the fast-forward refills the budget between faults, and does not extrapolate its burst', () => {
