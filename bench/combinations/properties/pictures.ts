@@ -136,6 +136,10 @@ export function showsNothingEarly(outcome: Outcome, without: Outcome): Finding[]
   if (first === undefined) return [];
   const expected = new Set([...drawnUntil(without, first.startSeconds), ...latencyWindowsOf(without)]);
   const charts = new Set([...expected].map((line) => line.split(' ')[0]));
+  // The overview has the latency of one client, which is chosen by the whole run. Another client's windows are no evidence.
+  const clientOf = ({ run }: Outcome): string | undefined => run.overview?.latency?.client;
+  if (clientOf(outcome) !== clientOf(without))
+    for (const window of outcome.run.overview?.latency?.windows ?? []) expected.add(JSON.stringify(window));
   // A chart that has only zeros is not drawn.
   const early = drawnUntil(outcome, first.startSeconds).find(
     (line) => !expected.has(line) && (!line.startsWith('pool-') || charts.has(line.split(' ')[0])),

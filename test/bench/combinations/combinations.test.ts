@@ -30,7 +30,8 @@ describe('generated whole scenarios', () => {
       if (refusal !== undefined) refused++;
       expect(findings, writeScenario(experiment).text).toEqual([]);
     });
-    fc.assert(property, { seed: 1, numRuns, maxSkipsPerRun: 2 });
+    // Half of the drawn systems rule out a fast-forward.
+    fc.assert(property, { seed: 1, numRuns, maxSkipsPerRun: 6 });
     expect(refused).toBeLessThanOrEqual(numRuns / 4);
   });
 });
