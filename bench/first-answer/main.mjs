@@ -20,6 +20,7 @@ process.once('exit', () => rmSync(out, { recursive: true, force: true }));
 
 /** With `stopsEarly`, the command is interrupted at its rough answer, and the time includes the report of that. */
 function run(root, file, stopsEarly) {
+  rmSync(join(out, 'samples.jsonl'), { force: true });
   const plugin = /^# Run with --plugin (\S+)/.exec(readFileSync(file, 'utf8'))?.[1];
   const words = ['run', file, '--jobs', '1', '--out', out, ...(plugin ? ['--plugin', plugin] : [])];
   const child = spawn(process.execPath, ['--import', CPU_REPORTER, join(root, 'dist/program/main.js'), ...words], {
