@@ -3,7 +3,7 @@ import type { CacheNode } from '../../algorithms/caching/cache-node.ts';
 import type { Micros } from '../../core/time.ts';
 
 /** A server is judged after at least this many lookups, and after twice as many as it has entries. */
-const BLOCK_MIN = 2000;
+export const BLOCK_MIN = 2000;
 /** Contents are steady if they grow by no more than this share of the lookups, after they were replaced this often. */
 const GROWTH_MAX = 0.001;
 const TURNOVERS = 3;

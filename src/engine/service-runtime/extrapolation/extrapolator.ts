@@ -30,6 +30,11 @@ export interface ExtrapolatorContext {
   readonly isSample: boolean;
   /** Whether only the losses of this run are of interest, and the present state is known to have none. */
   isLossFree(): boolean;
+  /**
+   * Whether only the losses of this run are of interest, its last disturbance has begun, and thousands of requests have since been answered
+   * in time. A state that only improves may then be extrapolated as it is.
+   */
+  isPastLosses(): boolean;
   /** Ends the present segment, because the answer of `isIdle` or `needsRequests` has changed without an observation. */
   wake(): void;
   /** Names the active faults that do more than take nodes down, and a control plane that is down. */

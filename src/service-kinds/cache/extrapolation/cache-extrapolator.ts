@@ -4,6 +4,8 @@ import { HOUR, toSeconds } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../../engine/service-runtime/extrapolation/extrapolator.ts';
 import { fastForwardMessages } from '../../../engine/service-runtime/extrapolation/messages.ts';
+import { consumersOf, successorsOf } from '../../../engine/service-runtime/registry.ts';
+import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
 import type { InstallContext, SystemSpec } from '../../../engine/service-runtime/service-kind.ts';
 import type { PoolSpec } from '../../pool/pool.ts';
 import { CACHE_COUNTS } from '../measure/cache-metrics.ts';
@@ -26,11 +28,23 @@ function haveDifferentTraffic({ clients }: SystemSpec): boolean {
   return new Set(users.map(({ keys, writeShare = 0 }) => JSON.stringify([keys, writeShare]))).size > 1;
 }
 
+const isAutoscaled = (spec: BaseSpec): boolean => 'scaling' in spec && spec.scaling !== undefined;
+
+/** The service, and those that get its calls or messages, directly or not. */
+function servicesBehind(spec: BaseSpec, { services }: SystemSpec): BaseSpec[] {
+  const reached = new Set([spec]);
+  for (const each of reached) {
+    const names = successorsOf(each, services);
+    for (const next of services) if (names.includes(next.name)) reached.add(next);
+  }
+  return [...reached];
+}
+
 export function withCache(
   inner: Extrapolator,
   cache: PoolCache,
   context: InstallContext,
-  { actingFaults, isSample, isLossFree }: ExtrapolatorContext,
+  { actingFaults, isSample, isLossFree, isPastLosses }: ExtrapolatorContext,
 ): Extrapolator {
   const { trace, kernel, system, gates = [] } = context;
   const { meter, steadiness, world, name } = cache;
@@ -63,11 +77,18 @@ export function withCache(
   const start = kernel.now;
   let window = { start, totals: meter.totals.slice() };
   let readRate = 0;
-  const isWatched =
-    (system.monitoring?.alerts.length ?? 0) > 0 ||
-    system.services.some((spec) => 'scaling' in spec && spec.scaling !== undefined);
+  const hasAlerts = (system.monitoring?.alerts.length ?? 0) > 0;
+  const isWatched = hasAlerts || system.services.some(isAutoscaled);
+  // A cache that warms up misses less and less, so its present state loses at least as much as any later one. A TTL adds waves of misses.
+  const mayStayCold =
+    isSample &&
+    cache.spec.ttl === Infinity &&
+    !hasAlerts &&
+    !system.services.some((spec) => consumersOf(spec, system.services).length > 0) &&
+    !servicesBehind(cache.pool.spec, system).some(isAutoscaled);
   return {
     ...inner,
+    ...(mayStayCold && { regime: (exact) => inner.regime(exact) + steadiness.warmUp() }),
     ...(newServers && {
       regime: (exact) => `${inner.regime(exact)} ${newServers.regime()}`,
       nextChange: () => Math.min(inner.nextChange?.() ?? Infinity, newServers.nextChange),
@@ -79,7 +100,7 @@ export function withCache(
       }
       if (steadiness.hasLastingStaleness && !isSample) return fastForwardMessages.staleForEver(name);
       // A cache that loses no request need not settle after its start. Autoscalers and alerts would follow the misses, though.
-      return inner.needsRequests() ?? steadiness.obstacle(!isWatched && isLossFree());
+      return inner.needsRequests() ?? steadiness.obstacle(!isWatched && isLossFree(), mayStayCold && isPastLosses());
     },
     sampleSize: () => Math.max(inner.sampleSize?.() ?? 0, steadiness.sampleSize(readRate)),
     pressure: (tally, seconds) => inner.pressure({ ...tally, counts: ofPool(tally.counts) }, seconds),

@@ -3,7 +3,7 @@ import type { CacheNode } from '../../../algorithms/caching/cache-node.ts';
 import { MINUTE, type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import { fastForwardMessages } from '../../../engine/service-runtime/extrapolation/messages.ts';
 import type { PoolCache } from '../runtime/pool-cache.ts';
-import { Settling } from '../settling.ts';
+import { BLOCK_MIN, Settling } from '../settling.ts';
 
 /** After this many failed fills in a row, the origin counts as down. Entries have then expired without being replaced. */
 const OUTAGE_FAILURES = 5;
@@ -25,7 +25,7 @@ export class CacheSteadiness {
   private readonly cache: PoolCache;
   /** Created at the first question after a change, which may have started or stopped many servers. */
   private settling: { readonly test: Settling; readonly since: Micros } | undefined;
-  private wasDisturbed = false;
+  private disturbances = 0;
   private failures = 0;
   private entriesBeforeFailures = 0;
   /** The entries of the steady state, with the expired ones. Unknown at first in a cache that starts empty. */
@@ -38,7 +38,7 @@ export class CacheSteadiness {
 
   /** Servers have lost entries, or keys have moved between servers. */
   disturb(): void {
-    this.wasDisturbed = true;
+    this.disturbances++;
     this.verdict = undefined;
     this.settling = undefined;
   }
@@ -67,17 +67,24 @@ export class CacheSteadiness {
     this.hasLastingStaleness ||= age > RACE_MAX && this.cache.spec.ttl === Number.POSITIVE_INFINITY;
   }
 
-  /** See `Extrapolator.needsRequests`. `trustsStart`: the contents of a warm start are near enough to the steady ones. */
-  obstacle(trustsStart: boolean): string | undefined {
+  /** Differs after each disturbance until the cache has settled, and is then empty. */
+  warmUp(): string {
+    return this.disturbances > 0 && this.verdict === undefined ? ` warming ${this.disturbances}` : '';
+  }
+
+  /**
+   * See `Extrapolator.needsRequests`. `trustsStart`: the contents of a warm start are near enough to the steady ones. `isWarmEnough`: after
+   * a disturbance, its present contents will do.
+   */
+  obstacle(trustsStart: boolean, isWarmEnough: boolean): string | undefined {
     const { name, world } = this.cache;
     if (this.failures > 0) return fastForwardMessages.failingFills(name);
     const { test, since } = this.watch();
     if (this.lacksStaleAnswers(world.now() - since)) return fastForwardMessages.warmingCache(name);
     this.verdict ??= test.verdict(world.now());
     const isUnused = test.lookups === 0 && world.now() - since >= UNUSED_AFTER;
-    return this.verdict !== undefined || isUnused || (trustsStart && !this.wasDisturbed)
-      ? undefined
-      : fastForwardMessages.warmingCache(name);
+    const isNearEnough = this.disturbances > 0 ? isWarmEnough && test.lookups >= BLOCK_MIN : trustsStart;
+    return this.verdict !== undefined || isUnused || isNearEnough ? undefined : fastForwardMessages.warmingCache(name);
   }
 
   /** Expired entries cause as many calls as missing ones, so only their number shows whether a cache has them back. */

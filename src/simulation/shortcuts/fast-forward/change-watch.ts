@@ -15,7 +15,7 @@ import type { Simulation } from '../../build-simulation.ts';
 import type { ClientCounter } from './client-tally.ts';
 import type { SampleFocus } from './fast-forward.ts';
 import type { Participants } from './participants.ts';
-import { FIXED_WINDOWS } from './sample-size.ts';
+import { FIXED_WINDOWS, SAMPLE_MIN } from './sample-size.ts';
 
 /** A type of step is harmless after this many trials without a failure, with this many requests in all. */
 const HARMLESS = { trials: 3, requests: 1000 };
@@ -71,6 +71,8 @@ export class ChangeWatch {
   private background = 0;
   /** With a focus: the counts at the last change that could cause failures, or when a failure was last noticed. */
   private lossFreeSince: Counts = { requests: Number.NEGATIVE_INFINITY, failures: 0 };
+  /** The same for slow requests. */
+  private fastSince = { requests: 0, slow: 0 };
 
   constructor(
     simulation: Simulation,
@@ -101,6 +103,8 @@ export class ChangeWatch {
     const failures = this.counter.failed.reduce((sum, failed) => sum + failed, this.failedAttempts);
     const counts = { requests: this.counter.simulated, failures };
     if (failures > this.lossFreeSince.failures) this.lossFreeSince = counts;
+    const { slow } = this.counter;
+    if (slow > this.fastSince.slow) this.fastSince = { requests: counts.requests, slow };
     return counts;
   }
 
@@ -119,6 +123,13 @@ export class ChangeWatch {
   isLossFree(share = 1): boolean {
     if (this.focus?.isClean !== true) return false;
     return this.counts().requests - this.lossFreeSince.requests >= share * this.focus.requests;
+  }
+
+  /** See `ExtrapolatorContext.isPastLosses`. */
+  isPastLosses(): boolean {
+    const { now } = this.simulation.kernel;
+    if (!this.focus?.isClean || !this.focus.calm?.some(({ from, to }) => from <= now && now < to)) return false;
+    return this.counts().requests - Math.max(this.lossFreeSince.requests, this.fastSince.requests) >= SAMPLE_MIN;
   }
 
   /** Whether a change on these nodes cannot affect any request. Callers in panic mode do use them, which one window shows. */

@@ -110,6 +110,9 @@ export class ClientCounter {
   readonly measured: number[];
   /** The longest time that any request has taken to end. */
   slowest: Micros = 0;
+  /** The requests that took longer than the scenario's objective allows, or than another client would wait. */
+  slow = 0;
+  private readonly slowAfter: Micros;
   private readonly trace: Trace;
   private readonly clients: readonly ClientSpec[];
   private readonly regionOf: ReadonlyMap<string, string>;
@@ -122,12 +125,13 @@ export class ClientCounter {
 
   constructor(simulation: Simulation, regions: ReadonlyMap<string, ReadonlyMap<string, string>>) {
     const { trace } = simulation;
-    const { clients } = simulation.scenario;
+    const { clients, objective } = simulation.scenario;
     this.retried = () =>
       simulation.clients.map(({ loads }) => loads.reduce((sum, load) => sum + (load.retried?.() ?? 0), 0));
     this.retriedBefore = this.retried();
     this.regionOf = new Map([...regions.values()].flatMap((byZone) => [...byZone]));
     this.trace = trace;
+    this.slowAfter = Math.min(objective?.within ?? Infinity, ...clients.map(({ timeout }) => timeout));
     this.clients = clients;
     this.failed = clients.map(() => 0);
     this.measured = clients.map(() => 0);
@@ -178,6 +182,7 @@ export class ClientCounter {
     const change = rows.changes[i];
     const latency = rows.times[i] - rows.madeAt[i];
     if (latency > this.slowest) this.slowest = latency;
+    if (latency > this.slowAfter) this.slow++;
     if (rows.madeAt[i] >= 0) this.measured[known.client]++;
     this.simulated++;
     own.ended++;

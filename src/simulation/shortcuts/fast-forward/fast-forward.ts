@@ -52,6 +52,8 @@ export interface SampleFocus {
   readonly from: Micros;
   /** Other runs have shown that this steady state loses nothing. */
   readonly isClean: boolean;
+  /** The periods from the last step of an incident until the next one. In them, a state that can only improve need not settle. */
+  readonly calm?: readonly { readonly from: Micros; readonly to: Micros }[];
   /** As in `SampleOptions`. */
   readonly requests: number;
 }
@@ -125,6 +127,7 @@ export class FastForward {
         (scenario.repair ?? []).some((rule) => rule.when === signal && rule.nodes.some((node) => nodes.includes(node))),
       isSample: sample?.focus !== undefined,
       isLossFree: () => changes.isLossFree(),
+      isPastLosses: () => changes.isPastLosses(),
       wake: () => changes.change(),
     });
     const counter = new ClientCounter(simulation, userRegions(scenario));

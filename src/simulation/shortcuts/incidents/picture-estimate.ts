@@ -12,7 +12,7 @@ import { type RunInspector, runScenario } from '../../run-scenario.ts';
 import type { Estimation } from './estimation.ts';
 import { rankedClasses, typicalSample } from './incident-classes.ts';
 import { involvementsIn } from './reduce-load.ts';
-import { overviewOfSample, type SampleTask } from './run-sample.ts';
+import { overviewOfSample, type SampleTask, waiting } from './run-sample.ts';
 import { withSampleLoad } from './sample-load.ts';
 import { bootsIdle, firstLengths } from './sample-task.ts';
 
@@ -85,7 +85,10 @@ export function planPictures(estimation: Estimation, withIncidents: boolean): Pi
   return {
     tasks: [
       { day: quietDayOf(estimation), bootsIdle: bootsIdle(estimation.scenario) },
-      ...samples.map(({ task, outcome }) => ({ incident: task, until: outcome.window.to })),
+      ...samples.map(({ task, outcome }) => ({
+        incident: outcome.hasWaited ? waiting(task) : task,
+        until: outcome.window.to,
+      })),
     ],
     addTo(result, [day, ...outcomes]) {
       const estimate = result.summary.estimate as IncidentEstimate;

@@ -27,6 +27,7 @@ export interface SampleTask {
   readonly requests: number;
   readonly standsFor?: number;
   readonly isClean?: boolean;
+  readonly calm?: readonly TimeWindow[];
   readonly bootsIdle?: boolean;
   /** The services that its disturbances act on. Absent in a sample of steady time, and in one of the start of the run. */
   readonly disturbed?: readonly string[];
@@ -93,6 +94,8 @@ export interface SampleOutcome {
   readonly around?: { readonly before: Amounts; readonly after: Amounts };
   /** It was cut short. An incident that had not ended is assumed to go on losing at its mean rate. */
   readonly isCut?: true;
+  /** It was made without `calm`, because a cache that had not settled kept it from returning. */
+  readonly hasWaited?: true;
 }
 
 /** A sample that has not returned is repeated with this many times its time after the episode, at most that often. */
@@ -111,11 +114,21 @@ export function runSample(task: SampleTask): SampleOutcome {
     if ('cutAt' in made) return cutShort(task, made.cutAt, events + made.events);
     const { outcome, isStuck } = made;
     events += outcome.events;
+    if (!outcome.hasReturned && task.calm !== undefined && task.links === undefined) {
+      const waited = runSample({ ...waiting(task), eventsMax: eventsMax - events });
+      return { ...waited, events: events + waited.events, hasWaited: true };
+    }
     const isLast = tail === 0 || attempts === repeatsMax;
     if (outcome.hasReturned || isLast || (isStuck && attempts > 0)) return { ...outcome, events };
     tail *= LONGER.factor;
   }
 }
+
+/** The same sample, in which caches settle before time is extrapolated. */
+export const waiting = (task: SampleTask): SampleTask => ({ ...task, calm: undefined });
+
+const isCheck = (task: SampleTask): task is SampleTask & Required<Pick<SampleTask, 'links'>> =>
+  task.links !== undefined && !task.isRough;
 
 const lastingUntil = (task: SampleTask, duration: Micros): SampleTask => ({
   ...task,
@@ -127,19 +140,18 @@ const lastingUntil = (task: SampleTask, duration: Micros): SampleTask => ({
  * link has lost, since a collapse may be the reason for its cost. Other runs end with their last whole link, or half way into their first.
  */
 function cutShort(task: SampleTask, cutAt: Micros, events: number): SampleOutcome {
-  const isCheck = task.links !== undefined && !task.isRough;
   const whole = task.links?.filter(({ until }) => until <= cutAt) ?? [];
   const unfinished = task.links?.[whole.length] ?? task;
   const keepsPart =
-    whole.length === 0 || (isCheck && whole.length < task.links.length && unfinished.start + BEFORE_CUT <= cutAt);
-  const partUntil = isCheck ? cutAt : Math.round((task.start + cutAt) / 2);
+    whole.length === 0 || (isCheck(task) && whole.length < task.links.length && unfinished.start + BEFORE_CUT <= cutAt);
+  const partUntil = isCheck(task) ? cutAt : Math.round((task.start + cutAt) / 2);
   const until = keepsPart ? partUntil : whole[whole.length - 1].until;
   const part = { start: unfinished.start, end: Math.min(unfinished.end, until), until };
   const links = task.links && (keepsPart ? [...whole, part] : whole);
   const short = { ...lastingUntil(task, until), end: Math.min(task.end, until), lasting: undefined, links };
   const { outcome } = attempt(short) as Attempt;
   const extended = (own: SampleOutcome): SampleOutcome => {
-    const factor = isCheck ? 1 : Math.max(1, (unfinished.end - own.window.from) / (until - own.window.from));
+    const factor = isCheck(task) ? 1 : Math.max(1, (unfinished.end - own.window.from) / (until - own.window.from));
     const amounts = Object.entries(own.amounts).map(([name, amount]) => [name, factor * amount]);
     return { ...own, amounts: Object.fromEntries(amounts), around: undefined, isCut: true };
   };
@@ -169,8 +181,10 @@ function attempt(
   const meters = [whole, ...ofLinks];
   const snapshots = new Snapshots(meters.flatMap(({ looks }) => looks));
   let kernel!: Kernel;
+  // Cutting a check short repeats nearly all of it. In its second half, it is likely to end with fewer events than that.
+  const limit = (): number => (isCheck(task) && 2 * kernel.now > task.start + scenario.duration ? 2 : 1) * eventsMax;
   const mayGoOn = (): boolean =>
-    kernel.events <= eventsMax || kernel.now < task.start + BEFORE_CUT || kernel.now >= scenario.duration;
+    kernel.events <= limit() || kernel.now < task.start + BEFORE_CUT || kernel.now >= scenario.duration;
   const result = runScenario(scenario, scenario.seed, {
     skip: (isRough ? whyEveryRequest(scenario) : whyNoFastForward(scenario)) === undefined,
     fastForward: scenario.fastForward ?? 'always',
@@ -179,7 +193,7 @@ function attempt(
       standsFor: task.standsFor,
       bootsIdle: task.bootsIdle,
       isRough,
-      focus: { from: whole.from, isClean: task.isClean === true },
+      focus: { from: whole.from, isClean: task.isClean === true, calm: task.calm },
     },
     inspector: snapshots,
     overview: keepsOverview,

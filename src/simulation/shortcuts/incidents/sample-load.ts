@@ -14,6 +14,9 @@ import { sumOf } from './sums.ts';
 const PROBE_LOAD_MAX = { ofWhole: 0.02, ofReduced: 0.5 };
 const PROBE_INTERVAL_MIN: Micros = 100 * MILLISECOND;
 
+export const hasCaches = (scenario: Scenario): boolean =>
+  scenario.services.some((spec) => kindOf(spec).shields?.(spec, scenario).length);
+
 /**
  * `share`: of the open-loop load. `long`: the scenario that `short` is a sample of. `mayAddProbes`: false if the
  * incident has a fixed offset from the probes, which then always see it or always miss it.
@@ -26,10 +29,9 @@ export function withSampleLoad(
   mayAddProbes: boolean,
 ): Scenario {
   let extraShare = 0;
-  const hasCaches = long.services.some((spec) => kindOf(spec).shields?.(spec, long).length);
   const clients = short.clients.map((client): ClientSpec => {
     if (client.kind === 'open' && share < 1) {
-      const keys = hasCaches ? fewerKeys(client.keys, share) : client.keys;
+      const keys = hasCaches(long) ? fewerKeys(client.keys, share) : client.keys;
       return withScaledBudget({ ...client, arrivals: thinned(client.arrivals, share), keys }, share);
     }
     if (client.kind !== 'probe' || !mayAddProbes || remembersProbes(long, client.target, involvementOf)) return client;

@@ -14,8 +14,8 @@ import { endOf } from './episodes.ts';
 import { historyOf } from './history.ts';
 import type { RecoveryTimes } from './recovery-times.ts';
 import { involvementsIn, reducibleShare } from './reduce-load.ts';
-import type { SampleTask } from './run-sample.ts';
-import { withSampleLoad } from './sample-load.ts';
+import type { SampleOutcome, SampleTask } from './run-sample.ts';
+import { hasCaches, withSampleLoad } from './sample-load.ts';
 import type { UsualLevels } from './watch-recovery.ts';
 
 export interface SampleSetting {
@@ -174,6 +174,9 @@ export function episodeTask(
     requests: REQUESTS.incident,
     // The start of the run may lose what steady time does not.
     isClean: isClean && !isStart,
+    ...(isClean &&
+      !isStart &&
+      hasCaches(scenario) && { calm: [{ from: lastStepOf(disturbances, moment) - shift, to: horizon }] }),
     bootsIdle: !isStart && bootsIdle(scenario),
     ...(!isStart && { disturbed: [...new Set(all.flatMap(({ type }) => type.services))] }),
     usual,
@@ -181,6 +184,10 @@ export function episodeTask(
   };
   return { task, shift };
 }
+
+/** A change such as a release goes on disturbing until its end. */
+const lastStepOf = (disturbances: readonly Disturbance[], from: Micros): Micros =>
+  Math.max(from, ...disturbances.map(({ type, start, end }) => (type.length === 'expected' ? end : start)));
 
 /** See `SampleTask.lasting`. */
 const defectWindow = (disturbances: readonly Disturbance[], shift: Micros): SampleTask['lasting'] =>
@@ -192,7 +199,7 @@ const defectWindow = (disturbances: readonly Disturbance[], shift: Micros): Samp
 /** The links have times of the long run, but may reach beyond its end. */
 export function chainTask(
   setting: SampleSetting,
-  links: readonly PlacedLink[],
+  links: readonly (PlacedLink & Pick<SampleOutcome, 'hasWaited'>)[],
   seed: number,
   { loadShare, usual, isClean }: EpisodeLoad,
 ): PlacedTask {
@@ -205,6 +212,9 @@ export function chainTask(
   const loaded = withSampleLoad(short, scenario, loadShare, involvementsIn(scenario, types), true);
   // Requests can fail in an incident that begins after them, and then belong to it.
   const reach = Math.max(...scenario.clients.map(({ timeout }) => timeout)) + probeInterval(scenario);
+  const calm = links
+    .filter(({ hasWaited }) => !hasWaited)
+    .map((link) => ({ from: lastStepOf(link.disturbances, link.start) - shift, to: link.until - shift }));
   const task = {
     ...runOf(loaded, scenario, seed, loadShare),
     rates: setting.rates,
@@ -214,6 +224,7 @@ export function chainTask(
     repeatsMax: 0,
     requests: REQUESTS.incident,
     isClean,
+    ...(isClean && hasCaches(scenario) && { calm }),
     bootsIdle: bootsIdle(scenario),
     disturbed: [...new Set(types.flatMap(({ services }) => services))],
     usual,

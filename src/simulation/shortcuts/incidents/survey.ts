@@ -3,7 +3,6 @@
 import { murmur3 } from '../../../core/hash.ts';
 import type { Micros } from '../../../core/time.ts';
 import { toSeconds } from '../../../core/time.ts';
-import { kindOf } from '../../../engine/service-runtime/registry.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { type Schedule, scheduleOf } from '../fault-schedule/schedule.ts';
 import type { ServiceTrigger } from '../fault-schedule/sources/triggers.ts';
@@ -22,6 +21,7 @@ import { names } from './messages.ts';
 import { RecoveryTimes } from './recovery-times.ts';
 import { hitsCache, loadShareOf, reducibleShare } from './reduce-load.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
+import { hasCaches } from './sample-load.ts';
 import type { EpisodeLoad } from './sample-task.ts';
 import {
   chainTask,
@@ -51,7 +51,7 @@ interface WantedSample {
 
 /** A chain of incidents that have been drawn, and may have been sampled. */
 export interface WantedChain {
-  readonly twins: readonly Pick<FinishedSample, 'drawn'>[];
+  readonly twins: readonly (Pick<FinishedSample, 'drawn'> & Partial<FinishedSample>)[];
   /** Distinguishes repetitions. */
   readonly seed: number;
   /** The start of its first link. Default: as drawn. */
@@ -160,7 +160,7 @@ export class Survey {
         disturbances,
         gap: Math.max(lengths.tail, gaps[i] ?? 0, ...disturbances.map(({ type }) => times.of(type).memory)),
       }));
-      const links = placeLinks(wanted, at);
+      const links = placeLinks(wanted, at).map((link, i) => ({ ...link, hasWaited: twins[i].outcome?.hasWaited }));
       const incidents = twins.map(({ drawn }) => drawn).filter(({ disturbances }) => disturbances.length > 0);
       const loadShare = Math.max(0, ...incidents.map((drawn) => this.loadOf(drawn).loadShare)) || 1;
       const own = murmur3(`${scenario.seed}/chain/${seed}`) >>> 0;
@@ -294,10 +294,8 @@ export class Survey {
       reducible === 'none' || (reducible === 'all but caches' && types.some((type) => hitsCache(scenario, type)));
     const loadShare = isWhole ? 1 : loadShareOf(scenario, pilot, types);
     // A cache that has not settled after the boot loses no request, but may make too many or too few slow.
-    const mayBeSlow =
-      scenario.objective?.within !== undefined &&
-      scenario.services.some((spec) => kindOf(spec).shields?.(spec, scenario).length);
-    const isClean = !mayBeSlow && pilot.every((outcome) => outcome.isClean);
+    const hasSlow = ({ amounts }: SampleOutcome): boolean => amounts.bad > 0 && hasCaches(scenario);
+    const isClean = pilot.every((outcome) => outcome.isClean && !hasSlow(outcome));
     return { loadShare, isClean, usual: highestLevels(pilot) };
   }
 }

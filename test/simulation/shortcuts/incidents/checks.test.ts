@@ -78,7 +78,7 @@ it('a chain keeps the times within each link, and the gap after it', () => {
   ]);
 });
 
-it('a chain that runs out of events keeps what its unfinished link has lost', () => {
+it('a chain that runs out of events keeps what its unfinished link has lost, unless ending it is cheaper', () => {
   const users = { target: 'web', arrivals: { poisson: '20/s' }, timeout: '1s', retry: 'none' };
   const survey = surveyed(
     system({ fastForward: 'never', clients: { users }, faults: [{ ...CRASH, repair: '10min' }] }),
@@ -87,7 +87,9 @@ it('a chain that runs out of events keeps what its unfinished link has lost', ()
   followPlan(survey.samplePilot());
   const twins = samplesIn(survey, /crash/, 3).map((drawn) => ({ drawn }));
   const [whole] = followPlan(survey.sampleChains([{ twins, seed: 0 }]));
-  const [cut] = followPlan(survey.sampleChains([{ twins, seed: 0, eventsMax: whole[0].outcome.events / 2 }]));
+  const limited = [0.42, 0.7].map((share) => ({ twins, seed: 0, eventsMax: share * whole[0].outcome.events }));
+  const [cut, ended] = followPlan(survey.sampleChains(limited));
+  expect(ended.map(({ outcome }) => outcome)).toEqual(whole.map(({ outcome }) => outcome));
   expect(cut.map(({ outcome }) => outcome.isCut)).toEqual([undefined, true]);
   expect(cut[0].outcome.amounts.lost).toBe(whole[0].outcome.amounts.lost);
   expect(cut[1].outcome.amounts.lost).toBeGreaterThan(1000);
