@@ -87,7 +87,7 @@ it('a chain that runs out of events keeps what its unfinished link has lost, unl
   followPlan(survey.samplePilot());
   const twins = samplesIn(survey, /crash/, 3).map((drawn) => ({ drawn }));
   const [whole] = followPlan(survey.sampleChains([{ twins, seed: 0 }]));
-  const limited = [0.42, 0.7].map((share) => ({ twins, seed: 0, eventsMax: share * whole[0].outcome.events }));
+  const limited = [0.46, 0.7].map((share) => ({ twins, seed: 0, eventsMax: share * whole[0].outcome.events }));
   const [cut, ended] = followPlan(survey.sampleChains(limited));
   expect(ended.map(({ outcome }) => outcome)).toEqual(whole.map(({ outcome }) => outcome));
   expect(cut.map(({ outcome }) => outcome.isCut)).toEqual([undefined, true]);
