@@ -12,6 +12,7 @@ import { occurrencesOf } from '../scenario/simulated-seconds.ts';
 /** In CPU-seconds. Most of a shorter pilot would be start-up and compilation. */
 const PILOT = 5;
 const LONG = 300;
+const SHORT_FORECAST = 15;
 /** The notice is repeated if the estimate has changed by this factor. */
 const REVISED = 3;
 
@@ -49,6 +50,29 @@ export function watchRunTime(
     const reason = method && rulesOutFastForward(method.reason) ? '' : reasonOf(scenarios, skip);
     say(told === undefined ? time + reason : `revised estimate: ${time}`);
     told = { total, after: spent };
+  };
+}
+
+/**
+ * An estimate plans its samples round by round, so its forecast is revised from the CPU time of those that have finished. Returns the
+ * function to call after each.
+ */
+export function watchEstimateTime(
+  forecast: number,
+  say: (notice: string) => void,
+  cpuSeconds: () => number = cpuSecondsOfProcess,
+): (finished: number, planned: number) => void {
+  const begin = cpuSeconds();
+  let told = Math.max(forecast, SHORT_FORECAST);
+  return (finished, planned) => {
+    // The first samples are slow, because their code is still being compiled.
+    if (finished === 0 || 2 * finished < planned) return;
+    const total = ((cpuSeconds() - begin) * planned) / finished;
+    if (total < REVISED * told) return;
+    say(
+      `revised forecast: the ${formatCount(planned)} samples planned so far take about ${roughTime(total)} of CPU time`,
+    );
+    told = total;
   };
 }
 

@@ -13,9 +13,9 @@ import { estimateCpuSeconds } from '../simulation/shortcuts/incidents/estimate-c
 import { reasons } from '../simulation/shortcuts/incidents/messages.ts';
 import { sumOf } from '../simulation/shortcuts/incidents/sums.ts';
 import { UsageError } from './exit.ts';
-import { roughTime } from './long-run-notice.ts';
+import { roughTime, watchEstimateTime } from './long-run-notice.ts';
 import { last } from './options.ts';
-import { createProgress } from './terminal.ts';
+import { createProgress, sayAside } from './terminal.ts';
 
 export interface MethodArguments {
   /** Absent in the shards of earlier releases. */
@@ -109,10 +109,13 @@ export async function estimateWithProgress(
   tuneEngine('samples');
   let progress = createProgress(label, 0);
   let shown = 0;
+  const say = (text: string): void => sayAside(`${label}: ${text}`);
+  const noteSamples = watchEstimateTime(sumOf(scenarios, estimateCpuSeconds), say);
   const { estimations, finished, resumed } = await estimateAll(scenarios, {
     ...options,
     onProgress(done, planned) {
       adjustHeapGrowth();
+      noteSamples(done, planned);
       if (planned !== shown) {
         progress = createProgress(`${label}, incidents`, planned);
         shown = planned;
@@ -120,7 +123,6 @@ export async function estimateWithProgress(
       progress.update(done / planned, done);
     },
   }).finally(() => progress.end());
-  const say = (text: string): void => void process.stderr.write(`${label}: ${text}\n`);
   if (resumed > 0) say(`reused ${resumed} finished samples`);
   if (estimations === undefined)
     say(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { watchRunTime } from '../../src/cli/long-run-notice.ts';
+import { watchEstimateTime, watchRunTime } from '../../src/cli/long-run-notice.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 
@@ -65,5 +65,30 @@ it('warns of a forced fast-forward that is not possible', () => {
   const { warnings } = parse('{on-off: {rate: 10/s, on: 1s, off: 1s}}', 'duration: 1h\nfastForward: always');
   expect(warnings).toEqual([
     'this scenario cannot be fast-forwarded, because users has on-off arrivals whose phases are too short for a steady rate',
+  ]);
+});
+
+it('the forecast of an estimate is revised when half of its planned samples show it three times too low', () => {
+  const said: string[] = [];
+  let cpuSeconds = 0;
+  const noteSamples = watchEstimateTime(
+    20,
+    (text) => said.push(text),
+    () => cpuSeconds,
+  );
+  const readings = [
+    [10, 2, 30],
+    [40, 100, 100],
+    [60, 150, 300],
+    [150, 300, 300],
+    [400, 300, 310],
+  ];
+  for (const [seconds, finished, planned] of readings) {
+    cpuSeconds = seconds;
+    noteSamples(finished, planned);
+  }
+  expect(said).toEqual([
+    'revised forecast: the 300 samples planned so far take about 2 min of CPU time',
+    'revised forecast: the 310 samples planned so far take about 7 min of CPU time',
   ]);
 });
