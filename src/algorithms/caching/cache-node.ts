@@ -34,6 +34,8 @@ export interface NodeHost {
   /** In the unit of the capacity. */
   sizeOf(key: number): number;
   createKeys(): BoundedCache;
+  /** Whether a request that was not simulated has stored this absent key, which was never written. */
+  wasStoredEarlier?(key: number): boolean;
 }
 
 export interface Lookup {
@@ -87,7 +89,11 @@ export class CacheNode {
     const { staleWhileRevalidate, staleIfError } = this.rules;
     const entry = this.keys.lookup(key);
     this.lookups++;
-    if (entry === NO_ENTRY) return ABSENT;
+    if (entry === NO_ENTRY) {
+      if (!this.host.wasStoredEarlier?.(key)) return ABSENT;
+      this.put(key, 0);
+      return { state: 'fresh', version: 0 };
+    }
     const version = this.versions.get(entry);
     const overdue = this.host.now() - this.expiries.get(entry);
     if (overdue < 0) return { state: 'fresh', version };

@@ -1,9 +1,11 @@
 /** An estimate of the load behind a cache, for the checks that need no simulation. */
+
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { CallSpec } from '../../engine/service-runtime/egress.ts';
 import type { ClientSpec, KeySpec } from '../../engine/workload/client.ts';
 import { keyShares } from '../../engine/workload/keys/key-shares.ts';
 import type { PoolSpec } from '../pool/pool.ts';
+import type { CacheSpec } from './cache.ts';
 
 /** The origin of a cache is called now and then, even if all keys fit. */
 const MISS_SHARE_MIN = 0.001;
@@ -15,12 +17,18 @@ export const isCached = ({ cache }: PoolSpec, { target, write }: CallSpec): bool
 export function missShare(pool: PoolSpec, call: CallSpec, clients: readonly ClientSpec[]): number {
   const { cache, nodes } = pool;
   if (cache === undefined || !isCached(pool, call)) return 1;
-  const size = cache.unit === 'bytes' ? Math.max(1, createDistribution(cache.entrySize).mean) : 1;
-  const entries = (nodes.length * cache.capacity) / size;
+  const entries = nodes.length * entriesOf(cache);
   const users = clients.filter(({ kind }) => kind === 'open' || kind === 'closed');
   const least = users.reduce((all, { keys }) => Math.min(all, 1 - topShare(keys, entries)), users.length > 0 ? 1 : 0);
   return Math.max(MISS_SHARE_MIN, least);
 }
+
+const entriesOf = ({ unit, capacity, entrySize }: CacheSpec): number =>
+  capacity / (unit === 'bytes' ? Math.max(1, createDistribution(entrySize).mean) : 1);
+
+/** Whether that many servers together have room for the keys of every client. */
+export const fitsAllKeys = (cache: CacheSpec, servers: number, clients: readonly ClientSpec[]): boolean =>
+  clients.every(({ keys }) => keys.count <= servers * entriesOf(cache));
 
 /** The share of the requests that the most popular keys get. */
 function topShare(keys: KeySpec, count: number): number {

@@ -7,6 +7,8 @@ export const BLOCK_MIN = 2000;
 /** Contents are steady if they grow by no more than this share of the lookups, after they were replaced this often. */
 const GROWTH_MAX = 0.001;
 const TURNOVERS = 3;
+/** Nearly all keys are back if the entries have grown by at most that share in this last share of the lookups. */
+const NEARLY_ALL = { growth: 0.01, ofLookups: 1 / 4 };
 /** Expiry does not matter if the TTL is this many times as long as those turnovers. */
 const TTL_RATIO = 5;
 /** A server with less than this share of the mean lookups is not waited for. */
@@ -33,6 +35,8 @@ export interface SettlingRules {
   readonly hasRandomAges: boolean;
   /** A full server is steady once it has replaced its contents. */
   readonly needsOneTurnover?: boolean;
+  /** All keys fit. A server is then steady only when nearly all are back, also those of a client with few requests. */
+  readonly needsAllKeys?: boolean;
 }
 
 const countsOf = ({ lookups, insertions, keys }: CacheNode): Counts => ({ lookups, insertions, entries: keys.entries });
@@ -74,13 +78,15 @@ export class Settling {
   }
 
   private judge(node: CacheNode, progress: Progress, elapsed: Micros): boolean {
-    const { ttl, hasRandomAges, needsOneTurnover } = this.rules;
+    const { ttl, hasRandomAges, needsOneTurnover, needsAllKeys } = this.rules;
     const { first, block } = progress;
     const now = countsOf(node);
     if (needsOneTurnover && node.keys.evictions > 0 && now.insertions - first.insertions >= now.entries) return true;
     const lookups = now.lookups - block.lookups;
     if (lookups < Math.max(BLOCK_MIN, 2 * now.entries)) return false;
+    if (needsAllKeys && lookups < NEARLY_ALL.ofLookups * (now.lookups - first.lookups)) return false;
     progress.block = now;
+    if (needsAllKeys && now.entries - block.entries > NEARLY_ALL.growth * now.entries) return false;
     if (now.entries - block.entries > GROWTH_MAX * lookups || TTL_RATIO * elapsed > ttl) return false;
     const isStatic = now.insertions - block.insertions <= GROWTH_MAX * lookups;
     if (isStatic) return hasRandomAges || ttl === Number.POSITIVE_INFINITY;

@@ -29,6 +29,10 @@ export class WriteLog {
     this.recent.set(key, writes);
   }
 
+  has(key: number): boolean {
+    return this.writesOf(key) !== undefined;
+  }
+
   /** When the key's value of this version was overwritten; Infinity if it is current. */
   overwrittenAt(key: number, version: number): Micros {
     const writes = version < this.version ? this.writesOf(key) : undefined;

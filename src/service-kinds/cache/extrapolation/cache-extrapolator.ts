@@ -9,6 +9,7 @@ import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
 import type { InstallContext, SystemSpec } from '../../../engine/service-runtime/service-kind.ts';
 import type { PoolSpec } from '../../pool/pool.ts';
 import { CACHE_COUNTS } from '../measure/cache-metrics.ts';
+import { fitsAllKeys } from '../miss-share.ts';
 import { NewServers } from '../runtime/new-servers.ts';
 import type { PoolCache } from '../runtime/pool-cache.ts';
 import { TTLS_PER_SAMPLE } from './cache-steadiness.ts';
@@ -57,6 +58,9 @@ export function withCache(
   // The ages of the entries take longer to settle than the keys do. They matter only for expiry and for the share of stale reads.
   steadiness.needsOneTurnover =
     isSample && cache.spec.ttl === Infinity && cachePolicies.get(cache.spec.policy.name)?.keepsRecentKeys === true;
+  const sharing = inner.routesByKey === true && cache.spec.mode !== 'local' ? cache.pool.spec.nodes.length : 1;
+  steadiness.keepsAllKeys =
+    !isElastic && cache.spec.ttl === Infinity && fitsAllKeys(cache.spec, sharing, system.clients);
   trace.subscribe(isElastic ? 'release' : 'instance', (observation) => {
     if (observation.service !== name || observation.time <= start) return;
     // A running server that stops disturbs the cache by itself. No key moves from a dead one that no attempt has been sent to.

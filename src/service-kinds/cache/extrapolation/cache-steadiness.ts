@@ -22,6 +22,8 @@ export class CacheSteadiness {
   hasLastingStaleness = false;
   /** See `SettlingRules`. The fast-forward sets this. */
   needsOneTurnover = false;
+  /** All keys fit, and none expires. The fast-forward sets this. */
+  keepsAllKeys = false;
   private readonly cache: PoolCache;
   /** Created at the first question after a change, which may have started or stopped many servers. */
   private settling: { readonly test: Settling; readonly since: Micros } | undefined;
@@ -67,6 +69,14 @@ export class CacheSteadiness {
     this.hasLastingStaleness ||= age > RACE_MAX && this.cache.spec.ttl === Number.POSITIVE_INFINITY;
   }
 
+  /**
+   * Whether the server counts as holding every key. One that keeps all keys misses each only once, so its last misses must not be
+   * extrapolated. They are left out: about a hundredth of those of its warm-up.
+   */
+  isComplete({ keys, lookups }: CacheNode): boolean {
+    return this.keepsAllKeys && this.verdict === 'contents' && keys.evictions === 0 && lookups >= BLOCK_MIN;
+  }
+
   /** Differs after each disturbance until the cache has settled, and is then empty. */
   warmUp(): string {
     return this.disturbances > 0 && this.verdict === undefined ? ` warming ${this.disturbances}` : '';
@@ -81,7 +91,10 @@ export class CacheSteadiness {
     if (this.failures > 0) return fastForwardMessages.failingFills(name);
     const { test, since } = this.watch();
     if (this.lacksStaleAnswers(world.now() - since)) return fastForwardMessages.warmingCache(name);
+    const wasSettled = this.verdict !== undefined;
     this.verdict ??= test.verdict(world.now());
+    // The requests so far may have had misses that a complete cache has not.
+    if (this.keepsAllKeys && !wasSettled && this.verdict !== undefined) return fastForwardMessages.warmingCache(name);
     const isUnused = test.lookups === 0 && world.now() - since >= UNUSED_AFTER;
     const isNearEnough = this.disturbances > 0 ? isWarmEnough && test.lookups >= BLOCK_MIN : trustsStart;
     return this.verdict !== undefined || isUnused || isNearEnough ? undefined : fastForwardMessages.warmingCache(name);
@@ -111,6 +124,7 @@ export class CacheSteadiness {
       memory: 2 * spec.ttl + spec.staleWhileRevalidate,
       hasRandomAges: false,
       needsOneTurnover: this.needsOneTurnover,
+      needsAllKeys: this.keepsAllKeys,
     };
     this.settling ??= { test: new Settling(rules, this.cache.nodes(), world.now()), since: world.now() };
     return this.settling;

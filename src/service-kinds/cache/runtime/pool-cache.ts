@@ -109,12 +109,13 @@ export class PoolCache {
     const { spec, world, random } = this;
     const policy = cachePolicies.get(spec.policy.name);
     if (policy === undefined) throw new RangeError(`no cache policy named ${spec.policy.name}`);
-    const node = new CacheNode(spec, {
+    const node: CacheNode = new CacheNode(spec, {
       now: world.now,
       random,
       newLease: world.newLease,
       sizeOf: spec.unit === 'bytes' ? this.sizeOf : () => 1,
       createKeys: () => new BoundedCache(policy, spec.policy.options, { capacity: spec.capacity, random }),
+      wasStoredEarlier: (key) => this.steadiness.isComplete(node) && !this.log.has(key),
     });
     this.servers[server] = { node, isEstablished, coldStart: new ColdStart() };
     if (this.newServers === undefined) this.steadiness.disturb();

@@ -33,6 +33,8 @@ const AIM = 0.85;
 const OF_MARGIN = { unmeasured: 1 / 6, unseen: 1 / 2, predicted: 1 / 100, counts: 1 / 6 };
 /** The misses of an objective need not be known more closely than this share of its budget, or than that one if they are near the budget. */
 const OF_BUDGET = { usual: 0.1, near: 0.025 };
+/** In a run. */
+const LIKELY_OVERLAP = 0.01;
 /** Overlaps are added in rounds, since one of them may raise the estimate so far that the others do not matter. */
 const OVERLAPS_IN_ROUND = 8;
 /** Once this many have samples, the others are merged, and each merged stratum begins with that many samples. */
@@ -157,8 +159,11 @@ export function overlapSizes(estimation: Estimation, precision: number, baseline
   );
   const seconds = Math.min(...margins) * estimation.total('seconds');
   const exposureOf = ({ count, length }: Stratum): number => count * length;
-  const isPredicted = ({ count, outage }: Stratum): boolean =>
-    outage > 0 && (count * outage > OF_MARGIN.predicted * seconds || estimation.total(estimation.headline) === 0);
+  // While nothing is lost, there is no margin to meet, and the loss may all be in the overlaps of related incidents.
+  const isPredicted = ({ count, outage, isPooled }: Stratum): boolean =>
+    estimation.total(estimation.headline) === 0
+      ? outage > 0 || (!isPooled && count >= LIKELY_OVERLAP)
+      : outage > 0 && count * outage > OF_MARGIN.predicted * seconds;
   const open = estimation.unsampled.toSorted(
     (a, b) => Number(isPredicted(b)) - Number(isPredicted(a)) || exposureOf(b) - exposureOf(a),
   );

@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { runScenario } from '../../../../src/simulation/run-scenario.ts';
+import type { Estimation } from '../../../../src/simulation/shortcuts/incidents/estimation.ts';
+import { followPlan, planEstimates } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { runSample, waiting } from '../../../../src/simulation/shortcuts/incidents/run-sample.ts';
 import { episodeTask } from '../../../../src/simulation/shortcuts/incidents/sample-task.ts';
 import { samplesIn, surveyed, system } from './estimated.ts';
@@ -48,5 +51,50 @@ describe('a sample whose cache is still warming up', () => {
     const { short, settled } = samplesOf(settings);
     expect(short.hasWaited).toBeUndefined();
     expect(short.fingerprint).toBe(settled.fingerprint);
+  });
+});
+
+describe('a cache that has room for all keys', () => {
+  const KEYS = 2000;
+  const withCache = (more: object, users: object = {}) =>
+    system({
+      objective: '99.9% within 100ms',
+      services: {
+        cache: { kind: 'cache', instances: 2, origin: 'db', capacity: KEYS },
+        db: { kind: 'pool', instances: 1, serviceTime: '1ms', waitTime: '200ms', concurrency: 100 },
+      },
+      clients: {
+        users: { target: 'cache', arrivals: { poisson: '20/s' }, keys: { zipf: 0.99, count: KEYS }, ...users },
+      },
+      faults: [],
+      ...more,
+    });
+  const slowIn = (scenario: ReturnType<typeof system>) =>
+    runScenario({ ...scenario, fastForward: 'always' }, 1, { skip: true })?.objective?.slow ?? Number.NaN;
+
+  it('misses nothing in extrapolated time', () => {
+    expect(slowIn(withCache({ duration: '10d' }))).toBe(0);
+  });
+
+  it('misses each key once after a flush', () => {
+    const slow = slowIn(withCache({ duration: '10d', faults: [{ flush: 'nodes of cache', at: '1h' }] }));
+    expect(slow).toBeGreaterThan(0.97 * KEYS);
+    expect(slow).toBeLessThan(1.05 * KEYS);
+  });
+
+  it('goes on missing the keys that writes invalidate', () => {
+    const slow = slowIn(withCache({ duration: '1d' }, { mix: { read: '98%', write: '2%' } }));
+    // The writes are slow themselves, and as many reads follow one.
+    expect(slow / (20 * 86_400)).toBeCloseTo(0.04, 2);
+  });
+
+  it('loses requests if its origin crashes while it is cold, although neither incident does alone', () => {
+    const faults = [
+      { flush: 'nodes of cache', every: { exponential: '1d' } },
+      { crash: 'db-1', every: { exponential: '1d' }, for: '1min' },
+    ];
+    const scenario = withCache({ faults, objective: undefined }, { keys: { uniform: KEYS } });
+    const [estimation] = followPlan(planEstimates([scenario], { precision: 1, samplesMax: 20 })) as Estimation[];
+    expect(estimation.total('lost')).toBeGreaterThan(0);
   });
 });
