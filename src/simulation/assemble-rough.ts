@@ -18,17 +18,20 @@ const ASSUMPTIONS: Readonly<Record<RoughBasis, string>> = {
     'It assumes that nothing happens in the quiet time that was cut out between its incidents, not even a slow recovery.',
 };
 const CUT_SHORT = 'Costly runs were cut short, and their incidents are assumed to go on as they began.';
+const UNRECOVERED = 'It leaves out the rest of a slow recovery, so the loss may be far higher.';
 const leftOut = ([first, ...others]: readonly string[]): string =>
   `It leaves out "${first}"${others.length === 0 ? '' : ` and ${others.length} more`}.`;
 
 export function assembleRough(estimation: Estimation, basis: RoughBasis, context: ResultContext): Result {
   const whole = assembleEstimate(estimation, USUAL_GOAL.precision, context);
   const { availability, estimate } = whole.summary as Summary & { readonly estimate: IncidentEstimate };
-  const isCut = estimation.strata.some(({ samples }) => samples.some(({ outcome }) => outcome.isCut));
+  const cut = estimation.strata.flatMap(({ samples }) => samples.filter(({ outcome }) => outcome.isCut));
+  const isUnrecovered = cut.some(({ task, outcome }) => outcome.window.to > task.end && !outcome.hasReturned);
   const missing = new Set(estimation.unsampled.flatMap(({ order, name }) => (order === 1 ? name : [])));
   const assumptions = [
     ASSUMPTIONS[basis],
-    ...(isCut ? [CUT_SHORT] : []),
+    ...(cut.length > 0 ? [CUT_SHORT] : []),
+    ...(isUnrecovered ? [UNRECOVERED] : []),
     ...(missing.size > 0 ? [leftOut([...missing])] : []),
   ];
   const expectations = estimation.scenario.expect.map((expectation, i) => {
@@ -36,7 +39,9 @@ export function assembleRough(estimation: Estimation, basis: RoughBasis, context
     const measure = measureOfMetric(expectation.metric);
     const value = measure && availability[measure];
     const isClear = value
-      ? extremesOf(value).every((each) => evaluateAvailability(expectation, measure, each).pass === outcome.pass)
+      ? extremesOf(value, isUnrecovered).every(
+          (each) => evaluateAvailability(expectation, measure, each).pass === outcome.pass,
+        )
       : expectation.metric === 'violations' && whole.summary.violations > 0;
     return isClear ? outcome : { ...outcome, pass: false, undecided: true as const };
   });
@@ -61,9 +66,9 @@ const ofLinks = ({ time, requests }: Summary['availability']): Summary['availabi
   ...(requests && { requests }),
 });
 
-function extremesOf({ ci95 }: AvailabilityEstimate): AvailabilityEstimate[] {
+function extremesOf({ ci95 }: AvailabilityEstimate, isUnbounded: boolean): AvailabilityEstimate[] {
   const [lowest, highest] = ci95 ?? [0, 1];
-  return [Math.max(0, 1 - DOUBT * (1 - lowest)), 1 - (1 - highest) / DOUBT].map((mean) => ({
+  return [isUnbounded ? 0 : Math.max(0, 1 - DOUBT * (1 - lowest)), 1 - (1 - highest) / DOUBT].map((mean) => ({
     mean,
     ci95: [mean, mean],
     nines: mean < 1 ? nines(mean) : null,

@@ -12,6 +12,7 @@ import {
   USUAL_GOAL,
 } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { planRoughChain } from '../../../../src/simulation/shortcuts/incidents/rough-chain.ts';
+import { runSample, type SampleTask } from '../../../../src/simulation/shortcuts/incidents/run-sample.ts';
 import { CRASH, estimate, resultOf, system, WEB } from './estimated.ts';
 
 const CONTEXT = { version: '0', interrupted: false, text: '', overrides: [] };
@@ -100,4 +101,22 @@ it('a rare request that stalls its server rules out extrapolation, and is forced
   const estimation = followPlan(planRoughChain(stalling(1), true)) as Estimation;
   expectRoughly(assembleRough(estimation, 'chained run', CONTEXT), 2e-6 * 600);
   expect(chooseMethod(stalling(50)).name).toBe('incidents');
+});
+
+it('says that it has cut a slow recovery short, and then passes no expectation', () => {
+  const scenario = system({
+    services: {
+      web: { kind: 'cache', instances: 1, origin: 'db', capacity: 100_000, propagateDeadline: false },
+      db: { kind: 'external', latency: '300ms' },
+    },
+    clients: { users: { ...USERS, arrivals: { poisson: '20/s' }, timeout: '200ms', keys: { uniform: 50_000 } } },
+    faults: [{ flush: 'nodes of web', every: { exponential: '1y' } }],
+    expect: ['availability.requests >= 50%'],
+  });
+  const rounds: Estimation[] = [];
+  const plan = planEstimates([scenario], { ...USUAL_GOAL, onRound: (estimation) => void rounds.push(estimation) });
+  for (let step = plan.next([]); rounds.length === 0; ) step = plan.next((step.value as SampleTask[]).map(runSample));
+  const { rough, expectations } = assembleRough(rounds[0], 'first samples', CONTEXT);
+  expect(rough?.assumptions.at(-1)).toMatch(/rest of a slow recovery/);
+  expect(expectations[0].undecided).toBe(true);
 });
