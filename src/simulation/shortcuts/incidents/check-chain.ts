@@ -12,7 +12,7 @@ import { checkedLosses, isMaterial, resolutionOf } from './differences.ts';
 import type { Estimation, FinishedSample, Stratum } from './estimation.ts';
 import { names, obstacles } from './messages.ts';
 import { countBeyond, poissonTail } from './poisson-counts.ts';
-import { meanOf, sumOf } from './sums.ts';
+import { meanOf, sumOf, varianceOf } from './sums.ts';
 import type { Sampling, Survey } from './survey.ts';
 
 /** The share of the estimate's events that the samples of the chain's links had. The chain and its follow-up are to stay below a third. */
@@ -24,8 +24,8 @@ const LEADING_SHARE = 0.1;
 const OVERRUN = 2;
 /** A class comes up another time only if a run has that many of it with this chance. */
 const PLAUSIBLE = 0.05;
-/** A link is far from fresh samples if it lies outside their range by this share of its end, and by this many times the range. */
-const FAR = { share: 0.5, ranges: 2 };
+/** A link is far from fresh samples if it lies outside their range by this share of its end, and by this many standard deviations. */
+const FAR = { share: 0.5, deviations: 3 };
 /** Fresh samples count if their size is within this factor of the link's. */
 const SIZE_FACTOR = 2;
 /** The links that are followed up, and the runs of each kind for each. */
@@ -118,7 +118,8 @@ function errorOf(
   const nearest = Math.min(most, Math.max(least, value));
   // An unfinished link can only show that it costs more.
   if (link.outcome.isCut && value < nearest) return 0;
-  const tolerance = Math.max(FAR.share * Math.abs(Math.min(nearest, value)), FAR.ranges * (most - least));
+  const deviation = Math.sqrt(varianceOf(values));
+  const tolerance = Math.max(FAR.share * Math.abs(Math.min(nearest, value)), FAR.deviations * deviation);
   if (Math.abs(value - nearest) <= tolerance + resolutionOf(estimation, link, amount)) return 0;
   const error = weight * (value - nearest);
   return isMaterial(estimation, amount, error) ? error : 0;

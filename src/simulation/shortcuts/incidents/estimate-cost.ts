@@ -14,6 +14,8 @@ const EVENTS_PER_CPU_SECOND = 150_000;
 const SAMPLES = { steady: 10, perClass: 5 };
 /** What a sample simulates in full: requests at least, and otherwise that many seconds. */
 const SIMULATED = { requests: 1000, seconds: 60 };
+/** What any estimate spends on its schedules, on samples for precision, on its checks and on its pictures. */
+const FIXED_CPU_SECONDS = 10;
 const INSPECTED_RUNS = 10;
 
 export function estimateCpuSeconds(scenario: Scenario): number {
@@ -24,5 +26,5 @@ export function estimateCpuSeconds(scenario: Scenario): number {
   const perSecond = estimateCost(scenario).events / runs / toSeconds(warmup + duration);
   const seconds = SIMULATED.seconds + Math.min(toSeconds(HOUR), SIMULATED.requests / sumOf(clients, requestRate));
   const samples = SAMPLES.steady + SAMPLES.perClass * classes.size;
-  return (samples * seconds * perSecond * reducibleShare(scenario)) / EVENTS_PER_CPU_SECOND;
+  return FIXED_CPU_SECONDS + (samples * seconds * perSecond * reducibleShare(scenario)) / EVENTS_PER_CPU_SECOND;
 }

@@ -95,3 +95,16 @@ it('a chain that runs out of events keeps what its unfinished link has lost, unl
   expect(cut[1].outcome.amounts.lost).toBeGreaterThan(1000);
   expect(cut[1].outcome.amounts.lost).toBeLessThanOrEqual(whole[1].outcome.amounts.lost + 20);
 });
+
+it('a cache server that keeps the keys of an isolated one halves the cost of later isolations', () => {
+  const scenario = system({
+    objective: '99.9% within 100ms',
+    services: {
+      web: { kind: 'cache', instances: 2, origin: 'db', capacity: 600, healthChecks: { every: '2s' } },
+      db: { kind: 'external', latency: '200ms' },
+    },
+    clients: { users: { target: 'web', arrivals: { poisson: '2/s' }, keys: { uniform: 300 } } },
+    faults: [{ isolate: 'web-1', every: { exponential: '30d' }, for: '10min' }],
+  });
+  expect(estimate(scenario)).toMatch(/^in a chained run, "isolation of/);
+});
