@@ -16,7 +16,7 @@ import type { TimeWindow, WindowCounts } from './watch-windows.ts';
 import { watchWindows } from './watch-windows.ts';
 
 /** The time after the episode is cut at these shares. The system must have recovered before its last part. */
-const TAIL_PARTS = [1 / 32, 1 / 8, 1 / 4, 1 / 2, 1];
+export const TAIL_PARTS = [1 / 32, 1 / 8, 1 / 4, 1 / 2, 1];
 /** A system that loses this share of its requests beyond the usual has collapsed. */
 export const COLLAPSE_SHARE = 0.3;
 /** Queues may end a steady sample with this many messages, plus this share of the requests. */

@@ -221,6 +221,31 @@ describe('an estimate', () => {
     });
   });
 
+  const ifRepairDoubles = (more: object) =>
+    sensitivitiesOf(pilotWithOverlaps(system(more))).find(({ parameter }) => parameter === 'repair time')?.ifDoubled;
+  const pilotWithOverlaps = (scenario: ReturnType<typeof system>) =>
+    (followPlan(planEstimates([scenario], { precision: 1, samplesMax: 30 })) as readonly Estimation[])[0];
+
+  it.each([
+    ['0s', 3],
+    ['9min', 1.1 ** 2 - 1],
+  ])('does not take a start of %s for repair time when two servers fail together', (readiness, expected) => {
+    const ifDoubled = ifRepairDoubles({
+      services: { web: { ...WEB, instances: 2, startUp: { readiness } } },
+      clients: { users: { target: 'web', arrivals: { constant: '0.5/s' }, timeout: '1s' } },
+      faults: [{ kill: 'each node', mtbf: { exponential: '2d' }, repair: '1min' }],
+    });
+    expect(Math.abs((ifDoubled ?? 0) / expected - 1)).toBeLessThan(0.15);
+  });
+
+  it('doubles the loss with the repair time of the last fault of a long incident', () => {
+    const faults = [
+      { 'slow-cpu': 'web-1', factor: 2, at: '10d', for: '2h' },
+      { kill: 'web-1', at: '242h', for: '15min' },
+    ];
+    expect(ifRepairDoubles({ faults })).toBeCloseTo(1, 1);
+  });
+
   it('knows a much better variant only as closely as its baseline', () => {
     const parallel = system({ services: { web: { ...WEB, instances: 2, healthChecks: { every: '5s' } } } });
     const [alone, [baseline, compared]] = [
