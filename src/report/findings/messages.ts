@@ -141,7 +141,8 @@ function detailOf({ effect, when, during, incidents }: CauseFinding, isByTime: b
     return isByTime ? `${often}, down for ${roughSeconds(downSeconds)} each` : often;
   }
   const seed = runs.length > 1 ? ` with seed ${when?.seed}` : '';
-  const time = when && (when.periods > 1 ? `${when.periods} times${seed}, worst ${spanText(when)}` : spanText(when));
+  const time =
+    when && (when.periods > 1 ? `in ${when.periods} periods${seed}, worst ${spanText(when)}` : spanText(when));
   const others = during && `during ${during.length > 2 ? `${during.length} other faults` : during.join(' and ')}`;
   return [effect, time, others].filter(Boolean).join(', ');
 }
