@@ -1,5 +1,4 @@
 /** An estimate of the load behind a cache, for the checks that need no simulation. */
-
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { CallSpec } from '../../engine/service-runtime/egress.ts';
 import type { ClientSpec, KeySpec } from '../../engine/workload/client.ts';
