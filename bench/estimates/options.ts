@@ -37,7 +37,7 @@ export function parseOptions(args: string[]): Options {
       only: { type: 'string' },
       jobs: { type: 'string', default: String(availableParallelism()) },
       effort: { type: 'string', default: '1' },
-      timeout: { type: 'string', default: '300' },
+      timeout: { type: 'string', default: '900' },
       cache: { type: 'string' },
       'references-only': { type: 'boolean', default: false },
       plant: { type: 'string' },
