@@ -43,6 +43,8 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     violations: 'violations of invariants, linearizability or liveness, in all runs together',
     incidents: 'continuous periods in which probes failed, in all runs together',
     errors: 'requests that failed or timed out, in all runs together',
+    answeredAtEnd:
+      'the share of the requests of the last tenth of a run that succeeded, as the mean of the runs. It shows whether a system has recovered. Probes count only if there is no other client',
     'errors.<reason>': 'requests that failed for the reason <reason>, such as timeout',
     'windowedUserUptime.<seconds>':
       "the share of the users' active time in which their requests succeeded, in the worst time window of <seconds> seconds",

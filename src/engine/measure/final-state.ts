@@ -11,7 +11,7 @@ import { RECOVERED_SHARE } from './recovery-time.ts';
 import type { RunResult, WindowLatency } from './result.ts';
 import { splitOver, type Windows, windowsOf } from './windows.ts';
 
-/** The name of `FinalState.answered` among the metrics of a run. */
+/** The name of `FinalState.answered` among the metrics. */
 export const ANSWERED_AT_END = 'answeredAtEnd';
 
 export interface FinalFailure {
@@ -35,6 +35,8 @@ export interface FinalState {
 }
 
 export interface FinalStateSummary {
+  /** The mean of the runs that have it. */
+  readonly answered?: number;
   /** The longest of all runs. */
   readonly recoverySeconds?: number;
   /** `runs`: those that fail at their end. `share` is their mean. `isLasting`: they are the runs that did not recover. */
@@ -296,7 +298,8 @@ export function summarizeFinalStates(runs: readonly RunResult[]): FinalStateSumm
   const lasting = failing.filter(({ isLasting }) => isLasting);
   const unrecovered = lasting.filter(({ hasActiveFault }) => !hasActiveFault || lasting.length === runs.length);
   const shown = unrecovered.length > 0 ? unrecovered : failing;
-  if (recoveries.length + shown.length === 0) return undefined;
+  const answered = runs.flatMap(({ finalState }) => finalState?.answered ?? []);
+  if (answered.length + recoveries.length + shown.length === 0) return undefined;
   const failure = shown.length > 0 && {
     measure: shown[0].measure,
     share: mean(shown.map(({ share }) => share)),
@@ -304,6 +307,7 @@ export function summarizeFinalStates(runs: readonly RunResult[]): FinalStateSumm
     runs: shown.length,
   };
   return {
+    ...(answered.length > 0 && { answered: mean(answered) }),
     ...(recoveries.length > 0 && { recoverySeconds: recoveries.reduce((a, b) => Math.max(a, b)) }),
     ...(failure && { failure }),
   };

@@ -22,7 +22,7 @@ export const metricFamilies: ReadonlyMap<string, MetricFamily> = families;
 
 /** The other keys of `RunResult` and `Summary`, and the first parts of the other metrics' names. */
 const RESERVED =
-  `alerts availability causes censored changes cost downtime errors errorsByService events extrapolatedSeconds failover
+  `alerts answeredAtEnd availability causes censored changes cost downtime errors errorsByService events extrapolatedSeconds failover
   failoverByStore failovers fastForward finalState fingerprint harmOverTime histories incidents latency latencyOverTime latencySimulated load lostRequests
   loadBalance overview objective pluginWarnings rareEvents repair seed services skippedSeconds system timeline timeouts unanswered unchecked untouchedFaults violations
   virtualSeconds windowedUserUptime`.split(/\s+/);

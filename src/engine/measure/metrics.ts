@@ -11,6 +11,7 @@ import { alertMetrics } from './alerts/alert-metrics.ts';
 import { causeMetrics, isZeroIfAbsent } from './causes/cause-metrics.ts';
 import { CHANGE_METRICS } from './changes/change-metrics.ts';
 import { isEstimated } from './estimate-result.ts';
+import { ANSWERED_AT_END } from './final-state.ts';
 import { CAUSES } from './incidents/causes.ts';
 import { measurementsOf } from './metric-families.ts';
 import { valuesOf } from './metric-family.ts';
@@ -37,6 +38,7 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
     addAll(metrics, 'availability.requests', { attempted, ok, failed, unknown });
   }
   if (userUptime !== undefined) addAvailability(metrics, 'availability.userUptime', userUptime);
+  if (summary.finalState?.answered !== undefined) metrics.set(ANSWERED_AT_END, summary.finalState.answered);
   for (const { windowSeconds, mcr } of summary.windowedUserUptime) {
     metrics.set(`windowedUserUptime.${windowSeconds}`, mcr);
   }

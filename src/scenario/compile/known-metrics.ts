@@ -9,6 +9,7 @@ import { ALERT_METRICS } from '../../engine/measure/alerts/alert-metrics.ts';
 import { OTHER_SOURCE_KINDS } from '../../engine/measure/causes/attribution.ts';
 import { CAUSE_GROUPINGS, SERVICE_METRICS, THROUGHPUT_METRICS } from '../../engine/measure/causes/cause-metrics.ts';
 import { CHANGE_METRICS } from '../../engine/measure/changes/change-metrics.ts';
+import { ANSWERED_AT_END } from '../../engine/measure/final-state.ts';
 import { CAUSES } from '../../engine/measure/incidents/causes.ts';
 import { type MetricFamily, namesOf } from '../../engine/measure/metric-family.ts';
 import { metricInfo } from '../../engine/measure/metric-info.ts';
@@ -100,7 +101,7 @@ export const knownMetrics = (
   }
   addAll('availability.requests', COUNTS);
   addAll('failover', QUANTILE_NAMES);
-  names.push('violations', 'incidents', 'errors');
+  names.push('violations', 'incidents', 'errors', ANSWERED_AT_END);
   for (const { name, operations } of clients) {
     for (const operation of operations) addAll(`latency.${name}.${operation}`, [...QUANTILE_NAMES, 'unanswered']);
   }

@@ -1,7 +1,6 @@
 /** One run of a comparison. The threads of the command line and the workers of a lab both call this. */
 
 import { unfinishedChanges } from '../../engine/measure/changes/unfinished-changes.ts';
-import { ANSWERED_AT_END } from '../../engine/measure/final-state.ts';
 import { runLosses } from '../../engine/measure/intervals/run-losses.ts';
 import { summarize } from '../../engine/measure/summarize.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -41,11 +40,11 @@ export function measureRun(
   if (result === undefined) return undefined;
   const summary = summarize([result]);
   const censored = censoredRunMetrics(summary);
-  const { answered, failure } = (diagnoses && result.finalState) || {};
+  const failure = diagnoses ? result.finalState?.failure : undefined;
   const headline = scenario.clients.every(({ kind }) => kind === 'probe') ? 'time' : 'requests';
   const atSetTimes = intervalContext(scenario).setTimeLoss?.(result);
   return {
-    metrics: { ...runMetrics(result, summary), ...(answered !== undefined && { [ANSWERED_AT_END]: answered }) },
+    metrics: runMetrics(result, summary),
     ...(failure?.isLasting && failure.measure === headline && !failure.hasActiveFault && { isUnrecovered: true }),
     ...(censored.length > 0 && { censored }),
     ...(diagnoses && {

@@ -192,7 +192,7 @@ faults: [{flush: nodes of cache, at: 20s}]`);
     const { result } = reportOf(
       web('{constant: 2/s}', 'faults: [{crash: all nodes, at: 100s, for: 12s}]', ROUND_ROBIN),
     );
-    expect(result.summary.finalState).toEqual({ recoverySeconds: expect.any(Number) });
+    expect(result.summary.finalState).toEqual({ answered: 0.5, recoverySeconds: expect.any(Number) });
   });
 
   it('lasts as long as a server takes to start', () => {

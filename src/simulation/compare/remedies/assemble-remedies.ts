@@ -1,5 +1,4 @@
 /** The outcome of a search for remedies as a comparison of changes, whose ranking has the verdicts of `judge-trial.ts`. */
-import { ANSWERED_AT_END } from '../../../engine/measure/final-state.ts';
 import { assembleComparison, type ComparisonContext } from '../assemble-comparison.ts';
 import { axisOfChanges } from '../changes.ts';
 import type { ChangeRanking, Comparison, RemedySearch, RemedyTrial } from '../comparison.ts';
@@ -67,13 +66,7 @@ export function assembleRemedies(
   });
   const changes = judged.map(({ candidate: { name, settings } }) => ({ name, settings }));
   const all = [baseline, ...judged];
-  const runs = all.flatMap((each, variant) =>
-    each.runs.map(({ profile: _, ...run }) => {
-      // No other command has this metric.
-      const { [ANSWERED_AT_END]: __, ...listed } = run.metrics;
-      return { ...run, variant, metrics: metric === ANSWERED_AT_END ? run.metrics : listed };
-    }),
-  );
+  const runs = all.flatMap((each, variant) => each.runs.map(({ profile: _, ...run }) => ({ ...run, variant })));
   const others = usualMetrics(Object.keys(baseline.runs[0].metrics)).filter((name) =>
     /^(availability|latency)\./.test(name),
   );
