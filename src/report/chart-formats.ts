@@ -97,6 +97,15 @@ export async function chartToSvg(chart: Chart, { config, width, textWidth }: Svg
   }
 }
 
+/** The drawing that is exported: the chart's own, or else that of its specification. */
+export async function drawChart(
+  chart: Chart,
+  options: SvgOptions = {},
+): Promise<Omit<DrawnChart, keyof CompiledChart>> {
+  const svg = chart.draw?.(options.width);
+  return svg === undefined ? chartToSvg(chart, options) : { svg, ...sizeOf(svg) };
+}
+
 function sizeOf(svg: string): Pick<DrawnChart, 'width' | 'height'> {
   const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];
   return { width: Number(width), height: Number(height) };
@@ -139,7 +148,7 @@ export interface PngOptions {
 
 /** Draws a chart as a PNG: its SVG, rasterised by resvg with the fonts it is handed (without any, text would vanish). */
 export async function chartToPng(chart: Chart, options: PngOptions): Promise<Uint8Array> {
-  const [{ svg }, { Resvg }] = await Promise.all([chartToSvg(chart), import('@resvg/resvg-js')]);
+  const [{ svg }, { Resvg }] = await Promise.all([drawChart(chart), import('@resvg/resvg-js')]);
   const drawing = new Resvg(svg, {
     background: options.background ?? '#ffffff',
     fitTo: { mode: 'zoom', value: options.scale ?? 2 },

@@ -26,6 +26,8 @@ export interface Chart {
   readonly opensTime?: true;
   /** The chart laid out for another total width, in pixels. Absent: only its plot is made narrower or wider. */
   atWidth?(width: number): Chart;
+  /** Its own drawing as SVG, at a total width in pixels. Absent: Vega draws `spec`. */
+  draw?(width?: number): string;
 }
 
 /** Undefined when the result holds nothing that this chart could show. */

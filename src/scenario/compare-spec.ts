@@ -10,8 +10,14 @@ export interface CompareSpec {
   readonly tipping?: TippingSpec;
   /** Metric names, as in expectations, in order of importance. */
   readonly metrics: readonly string[];
-  /** A variant that misses an expectation ranks below all that meet them. */
-  readonly disqualify?: true;
+  /**
+   * Whether the expectations are requirements, which the best variant must meet. Absent: those that are missed on their bad
+   * side are. True: all are, even undecided ones.
+   */
+  readonly disqualify?: boolean;
+  /** The author's answer, and what the runs must show for it to stand. */
+  readonly answer?: WrittenAnswer;
+  readonly claims?: readonly WrittenClaim[];
   /** Explanatory text: what to look at, the expected result, and the literature. Empty if there is none. */
   readonly text: string;
   /**
@@ -26,6 +32,32 @@ export interface CompareSpec {
   readonly controls?: readonly CompareAxis[];
   readonly prediction?: LabPrediction;
 }
+
+/** One metric of one variant. */
+export interface AnswerSlot {
+  readonly metric: string;
+  /** An index into the values of each axis. */
+  readonly at: readonly number[];
+}
+
+export interface WrittenAnswer {
+  readonly text: string;
+  readonly parts: readonly (string | AnswerSlot)[];
+}
+
+export type ClaimOperator = '<' | '<=' | '==' | '>=' | '>';
+
+/** `value` is in the units of results. */
+export type WrittenClaim = { readonly text: string; readonly left: AnswerSlot } & (
+  | { readonly kind: 'best' }
+  | { readonly kind: 'tie'; readonly right: AnswerSlot }
+  | { readonly kind: 'order'; readonly operator: '<' | '>'; readonly factor: number; readonly right: AnswerSlot }
+  | { readonly kind: 'bound'; readonly operator: ClaimOperator; readonly value: number }
+);
+
+/** A choice is what the reader decides. A condition is what the world does, and has no best value. */
+export const AXIS_ROLES = ['choice', 'condition'] as const;
+export type AxisRole = (typeof AXIS_ROLES)[number];
 
 export const PICTURE_KINDS = [
   'goodput',
@@ -65,6 +97,8 @@ export interface CompareAxis {
   readonly values: readonly string[];
   /** The label of each value. Default: the value as written. */
   readonly names?: readonly string[];
+  /** Default: it follows from the path. */
+  readonly role?: AxisRole;
 }
 
 export interface TippingSpec {

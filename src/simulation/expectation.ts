@@ -88,7 +88,7 @@ function evaluate(expectation: Expectation, summary: Summary): ExpectationOutcom
 }
 
 /** An expectation can also be missed because a value is better than its author thought. */
-function isHarm(
+export function isHarm(
   { metric, operator, value: wanted }: Expectation,
   { pass, undecided, value }: ExpectationOutcome,
 ): boolean {

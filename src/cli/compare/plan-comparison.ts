@@ -168,12 +168,18 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     ...(aboutResults.length > 0 && { warnings: aboutResults }),
   };
   const text = spec?.text ?? '';
+  // The author answered for the file as it is. More or other seeds only test that answer.
+  const isAsWritten =
+    [...args.vary, ...(args.change ?? []), ...args.set].length === 0 &&
+    args.metrics === undefined &&
+    handIns === undefined;
   const context = {
     ...currentBuild(),
     scenario,
     text,
     picture: args.metrics === undefined ? spec?.picture : undefined,
     references: spec?.references,
+    ...(isAsWritten && { writtenAnswer: spec?.answer, claims: spec?.claims }),
     ...design,
     metrics,
     expect,

@@ -79,10 +79,12 @@ export class LabComparison {
     const changes = whole.changes?.filter((_, i) => ticked[0].includes(i + 1));
     this.source = source;
     this.ticked = ticked;
-    this.spec = { ...whole, vary, changes };
     this.controlled = (whole.controls ?? []).flatMap(({ path, values, initial }, i): Override[] =>
       set[i] === initial ? [] : [[path, values[set[i]]]],
     );
+    // The author answered for the initial settings.
+    const isAsWritten = ownName === undefined && off.length === 0 && this.controlled.length === 0;
+    this.spec = { ...whole, vary, changes, ...(!isAsWritten && { answer: undefined, claims: undefined }) };
     this.overrides = changes
       ? [[], ...changes.map(({ settings }) => settings)]
       : overridesOfGrid(vary, () => 'compare.vary');
@@ -161,7 +163,7 @@ export class LabComparison {
 
   private assemble(runs: readonly ComparedRun[], failed = 0): Comparison {
     const { scenarios } = this;
-    const { changes, metrics, text, picture, references, disqualify } = this.spec;
+    const { changes, metrics, text, picture, references, disqualify, answer, claims } = this.spec;
     const [{ name, description, sha256, expect, runs: seeds }] = scenarios;
     return assembleComparison(runs, {
       version: '',
@@ -172,6 +174,8 @@ export class LabComparison {
       metrics,
       picture,
       references,
+      writtenAnswer: answer,
+      claims,
       expect,
       disqualify,
       scenarios,

@@ -1,15 +1,16 @@
 /** What a lab shows of a comparison, as plain data. */
 
 import { variantLabel } from '../../report/comparison/axis-words.ts';
+import { type ChartData, chartData, seriesAxes } from '../../report/comparison/chart-data.ts';
 import { comparedMetric } from '../../report/comparison/compared-metric.ts';
-import { figureLayout } from '../../report/comparison/figure-layout.ts';
+import { comparisonPictures } from '../../report/comparison/comparison-pictures.ts';
 import { answerOf, type ComparisonAnswer } from '../../report/comparison/headline.ts';
-import { answerNotes, missedSentences, statisticsSentences } from '../../report/comparison/messages.ts';
-import { comparisonPictures } from '../../report/pictures/comparison-pictures.ts';
-import type { AnyPicture } from '../../report/pictures/picture.ts';
-import { SERIES_COLOURS } from '../../report/print/series-style.ts';
+import { answerNotes, statisticsSentences } from '../../report/comparison/messages.ts';
+import type { Picture } from '../../report/pictures/picture.ts';
+import { SERIES_COLOURS } from '../../report/pictures/series-style.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { findingsOf } from '../../simulation/compare/findings/findings.ts';
+import { slotIndices } from '../../simulation/compare/findings/claims.ts';
+import { findingsOf, widestCondition } from '../../simulation/compare/findings/findings.ts';
 import { type OwnStanding, standingOf } from './standing.ts';
 
 export interface LabResults {
@@ -17,9 +18,9 @@ export interface LabResults {
   readonly warnings: readonly string[];
   readonly statistics: readonly string[];
   /** The metric of the answer for every variant. */
-  readonly first: AnyPicture;
+  readonly first: Picture;
   /** The others. If `hasMechanism`, the first of them shows how the answer comes about. */
-  readonly pictures: readonly AnyPicture[];
+  readonly pictures: readonly Picture[];
   readonly hasMechanism: boolean;
   /** The variants that the animation shows at first. Fewer than two if no more have runs. */
   readonly pair: readonly number[];
@@ -34,37 +35,32 @@ export interface LabResults {
 }
 
 /** A series keeps its colour when others are unticked. */
-function withFixedStyles(
-  picture: AnyPicture,
-  comparison: Comparison,
-  ticked: readonly (readonly number[])[],
-): AnyPicture {
-  const values = ticked[figureLayout(comparison, -1).seriesAxis];
-  if (values === undefined || Math.max(...values) >= SERIES_COLOURS.length) return picture;
-  const restyled = <Mark extends { readonly style: number | string }>(mark: Mark): Mark =>
-    typeof mark.style === 'string' || mark.style < 0 ? mark : { ...mark, style: values[mark.style] };
-  return 'bars' in picture
-    ? { ...picture, bars: picture.bars.map(restyled) }
-    : { ...picture, lines: picture.lines.map(restyled) };
+function withFixedStyles(comparison: Comparison, ticked: readonly (readonly number[])[]): ChartData {
+  const data = chartData(comparison);
+  const [axis, other] = seriesAxes(comparison);
+  const values = ticked[axis];
+  if (other !== undefined || values === undefined || Math.max(...values) >= SERIES_COLOURS.length) return data;
+  return { ...data, variants: data.variants.map((variant) => ({ ...variant, style: values[variant.at[axis]] })) };
 }
 
-/** The reader's algorithm and its best rival, or else the worst variant and the best. */
+/**
+ * The pair that the question is about: the best rival and the reader's algorithm, or the first two variants that the author's
+ * answer names, or else the worst choice and the best in the condition in which they differ most.
+ */
 function pairOf(comparison: Comparison, own: readonly number[]): number[] {
-  const { metrics, pictured } = findingsOf(comparison);
-  const [effect] = metrics.find(({ metric }) => metric === pictured)?.effects ?? [];
+  const { standings } = findingsOf(comparison);
   const hasRuns = (variant: number): boolean => comparison.variants[variant].runs > 0;
-  const lines = comparison.rankings
-    .filter(({ metric }) => metric === pictured)
-    .map(({ order }) => order.map(({ variant }) => variant).filter(hasRuns));
-  const mine = own.find(hasRuns);
-  const isWanted = (line: readonly number[]): boolean =>
-    mine === undefined
-      ? line.includes(effect?.best) && line.includes(effect?.worst)
-      : line.includes(mine) && line.some((variant) => !own.includes(variant));
-  const order = lines.find(isWanted) ?? lines[0] ?? [...comparison.variants.keys()].filter(hasRuns);
+  const slots = comparison.writtenAnswer?.parts.filter((part) => typeof part !== 'string') ?? [];
+  const named = [...new Set(slots.map((slot) => slotIndices(comparison, slot).variant))].filter(hasRuns);
+  if (named.length > 1) return named.slice(0, 2);
+  const order = widestCondition(standings)
+    .order.map(({ variant }) => variant)
+    .filter(hasRuns);
+  const mine = order.find((variant) => own.includes(variant));
   const best = order.find((variant) => variant !== mine);
-  const pair = mine === undefined ? [order.at(-1), best] : [best, mine];
-  return [...new Set(pair)].filter((variant) => variant !== undefined);
+  return [...new Set(mine === undefined ? [order.at(-1), best] : [best, mine])].filter(
+    (variant) => variant !== undefined,
+  );
 }
 
 /** `ticked`: see `tickedValues`. `own`: the variants with the reader's algorithm. */
@@ -73,18 +69,18 @@ export function labResults(
   ticked: readonly (readonly number[])[],
   own: readonly number[],
 ): LabResults {
-  const { first, all, main } = comparisonPictures(comparison);
+  const { first, second, all } = comparisonPictures(comparison, withFixedStyles(comparison, ticked));
   const asked = comparison.metrics.flatMap((info, metric) => (info.asked ? comparedMetric(comparison, metric) : []));
   const notes = (areWarnings: boolean): string[] =>
     answerNotes(comparison).flatMap(({ text, isWarning }) => (isWarning === areWarnings ? text : []));
-  const others = [...new Set([main ?? [], all].flat())].filter(({ name }) => name !== first.name);
+  const others = [...new Set([second ?? [], all].flat())].filter(({ name }) => name !== first.name);
   return {
     answer: answerOf(comparison),
-    warnings: [...missedSentences(comparison), ...notes(true)],
+    warnings: notes(true),
     statistics: [statisticsSentences(comparison), ...notes(false)],
-    first: withFixedStyles(first, comparison, ticked),
-    pictures: others.map((picture) => withFixedStyles(picture, comparison, ticked)),
-    hasMechanism: main !== undefined,
+    first,
+    pictures: others,
+    hasMechanism: second !== undefined,
     pair: pairOf(comparison, own),
     standing: standingOf(comparison, own),
     metrics: asked.map(({ title }) => title),

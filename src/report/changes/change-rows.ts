@@ -2,7 +2,7 @@
 
 import { nines } from '../../core/statistics/nines.ts';
 import type { ChangeRanking, Comparison, Interval, RankedChange } from '../../simulation/compare/comparison.ts';
-import { lowerCased } from '../comparison/axis-words.ts';
+import { lowerCased } from '../comparison/picture-view.ts';
 import { formatCount, formatFigure, formatSpread } from '../format.ts';
 import { metricTitle } from '../metric-title.ts';
 

@@ -1,12 +1,11 @@
-/** The ranked chart of named changes: a bar for what each gains, with its paired interval, under its name and added cost. */
+/** The ranked chart of named changes: a bar for what each gains, with its paired interval and its added cost. */
 
-import type { TopLevelSpec } from 'vega-lite';
 import type { ChangeRanking, RankedChange } from '../../simulation/compare/comparison.ts';
-import { type Chart, ROWS, type Row } from '../chart.ts';
-import { twoLinesExpression } from '../charts/encodings.ts';
-import { WIDTH } from '../charts/layout.ts';
-import { TICK_COUNT, ticksExpression, valueExpression } from '../comparison/templates/parts.ts';
-import { INK } from '../theme.ts';
+import type { Chart, Row } from '../chart.ts';
+import { capitalized } from '../metric-title.ts';
+import type { PictureBar, TablePicture } from '../pictures/picture.ts';
+import { pictureChart } from '../pictures/picture-chart.ts';
+import { OUTCOME_COLOURS } from '../theme.ts';
 import {
   costPerHourSaved,
   formatCostAdded,
@@ -15,10 +14,6 @@ import {
   gainName,
   verdictOf,
 } from './change-rows.ts';
-
-const COLOURS = { domain: ['better', 'worse', 'not significant'], range: ['#12936b', '#d9560b', '#aab2bc'] };
-/** Pixels for one change: its name, its bar, and its values below. */
-const STEP = 64;
 
 const numbersOf = (ranking: ChangeRanking, change: RankedChange, i: number): Row => ({
   rank: i + 1,
@@ -39,97 +34,59 @@ const numbersOf = (ranking: ChangeRanking, change: RankedChange, i: number): Row
   cost_per_hour_saved: costPerHourSaved(ranking, change),
 });
 
-function specOf(ranking: ChangeRanking): TopLevelSpec {
-  const ends = ranking.ranked.flatMap(({ gain }) => (gain === null ? [] : [gain.mean, ...(gain.ci95 ?? [])]));
-  const most = Math.max(0, ...ends);
-  // One very harmful change must not shrink the gains to nothing.
-  const least = Math.max(
-    Math.min(0, ...ends),
-    ranking.ranked.some((each) => verdictOf(each) === 'better') ? -most : -Infinity,
-  );
-  const domain = least < most ? [least, most] : [0, 1];
-  const unit = `'${ranking.unit}'`;
-  const x = (field: string) => ({
-    field,
-    type: 'quantitative',
-    scale: { domain, nice: false, clamp: true },
-    axis: {
-      title: gainName(ranking),
-      values: { expr: ticksExpression(unit, JSON.stringify(domain), false, true) },
-      labelExpr: `(datum.value < 0 ? '−' : '') + ${valueExpression('abs(datum.value)', unit)}`,
-      tickCount: TICK_COUNT,
-      labelOverlap: true,
-      grid: false,
-    },
-  });
-  const text = { type: 'text', baseline: 'middle', dy: -13, fontSize: 12, color: INK };
-  const tooltip = {
-    expr: "{'': datum.change, 'gain': datum.gain_text, '95 % interval': datum.interval_text, 'verdict': datum.verdict}",
-  };
-  const colour = { field: 'verdict', type: 'nominal', scale: COLOURS, legend: null };
-  const fillOpacity = { condition: { test: 'datum.significant', value: 1 }, value: 0.1 };
-  return {
-    data: { name: ROWS },
-    width: WIDTH,
-    height: { step: STEP },
-    encoding: { y: { field: 'rank', type: 'ordinal', axis: null } },
-    layer: [
-      {
-        mark: { type: 'bar', size: 14, yOffset: 5, tooltip },
-        encoding: { x: x('gain'), color: colour, stroke: colour, fillOpacity },
-      },
-      {
-        mark: { type: 'tick', orient: 'vertical', size: 20, thickness: 1, yOffset: 5, color: INK },
-        encoding: { x: { datum: 0, type: 'quantitative' } },
-      },
-      {
-        mark: { type: 'rule', strokeWidth: 1.5, yOffset: 5, color: INK },
-        encoding: { x: x('gain_low'), x2: { field: 'gain_high' } },
-      },
-      {
-        mark: {
-          ...text,
-          align: 'left',
-          fontWeight: 600,
-          dy: -20,
-          text: { expr: twoLinesExpression('datum.change', 48) },
-          lineHeight: 12,
-        },
-        encoding: { x: { value: 0 } },
-      },
-      { mark: { ...text, align: 'right', dy: 23 }, encoding: { x: { value: 'width' }, text: { field: 'label' } } },
-    ],
-  } as unknown as TopLevelSpec;
-}
-
 /** The gain over a censored baseline is a lower bound, and that of a censored change an upper one. */
 function boundOf({ baseline }: ChangeRanking, { value }: RankedChange): string {
   if (baseline.value.censored) return value?.censored ? '? ' : '≥ ';
   return value?.censored ? '≤ ' : '';
 }
 
-export function changesChart(ranking: ChangeRanking): Chart {
-  const rows = ranking.ranked.map((change, i) => {
-    const gain =
-      change.gain === null ? 'not measured' : boundOf(ranking, change) + formatGain(ranking, change.gain.mean);
+export function changesPicture(ranking: ChangeRanking): TablePicture {
+  // One very harmful change must not shrink the gains to nothing.
+  const most = Math.max(
+    0,
+    ...ranking.ranked.map((change) => (verdictOf(change) === 'better' && change.gain?.mean) || 0),
+  );
+  const clipped = (gain: number): number => Math.max(gain, -most || -Infinity);
+  const bars = ranking.ranked.map((change, i): PictureBar => {
+    const { name, variant, gain, significant } = change;
+    const [low, high] = gain?.ci95 ?? [gain?.mean ?? 0, gain?.mean ?? 0];
+    const text = gain === null ? 'not measured' : boundOf(ranking, change) + formatGain(ranking, gain.mean);
+    const margin = formatGainInterval(ranking, gain);
     return {
-      ...numbersOf(ranking, change, i),
-      gain_text: gain,
-      interval_text: formatGainInterval(ranking, change.gain),
-      label: `${gain} for ${formatCostAdded(change)} a year`,
+      variant,
+      label: name,
+      text,
+      mark: gain === null ? '' : verdictOf(change),
+      margin,
+      emphasis: 'plain',
+      cells: [{ text: formatCostAdded(change), isBad: false }],
+      style: significant ? OUTCOME_COLOURS[verdictOf(change) === 'better' ? 'ok' : 'fail'] : -1,
+      length: gain && [clipped(gain.mean), clipped(low), clipped(high)],
+      row: {
+        ...numbersOf(ranking, change, i),
+        gain_text: text,
+        interval_text: margin,
+        label: `${text} for ${formatCostAdded(change)} a year`,
+      },
     };
   });
-  const gain = gainName(ranking);
+  const gain = capitalized(gainName(ranking));
   return {
+    kind: 'table',
     name: 'changes',
-    title: `${gain[0].toUpperCase()}${gain.slice(1)}, and cost added`,
+    title: `${gain}, and cost added`,
+    key: `${gain}: a longer bar to the right is better. Lines are 95 % intervals.`,
     caption:
-      'Each change alone against the baseline, with the 95 % interval of the paired difference. A solid bar is significantly better ' +
-      '(to the right) or worse (to the left), and a hollow one is not significant. Losses far larger than the gains are cut off at the left edge.',
-    spec: specOf(ranking),
-    rows,
-    columns: Object.keys(rows[0]),
+      'Each change alone against the baseline, paired by seed. Losses that are larger than the largest gain are cut off.',
+    columns: ['Cost added a year'],
+    groups: [{ title: '', bars }],
   };
+}
+
+export function changesChart(ranking: ChangeRanking): Chart {
+  const picture = changesPicture(ranking);
+  const rows = picture.groups[0].bars.map(({ row }) => row);
+  return pictureChart(picture, { rows, fields: { mark: 'bar', x: 'change', y: ['gain', 'gain_low', 'gain_high'] } });
 }
 
 /** The rows of changes.csv, as a chart so that the CSV writer of charts can write them. */

@@ -1,8 +1,10 @@
 /** The page of a comparison of named changes: the answer, the ranked chart, its table, and what each change sets. */
 
 import type { ChangeRanking, Comparison } from '../../simulation/compare/comparison.ts';
+import { chartData } from '../comparison/chart-data.ts';
+import { comparisonPictures } from '../comparison/comparison-pictures.ts';
 import { COMPARISON_STYLE } from '../comparison/comparison-style.ts';
-import { foldedSection } from '../comparison/folded-section.ts';
+import { foldedPictures, foldedSection, openPictures, pictureFigure } from '../comparison/picture-sections.ts';
 import {
   type ComparisonPageOptions,
   header,
@@ -12,14 +14,11 @@ import {
   valuesSection,
   warnings,
 } from '../comparison/render-comparison-page.ts';
-import { interpreterAsClassicScript, renderDocument } from '../html/document.ts';
-import { renderFigure } from '../html/figure.ts';
+import { renderDocument } from '../html/document.ts';
 import { type Html, html, numbers, renderTable } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
-import { comparisonPictures } from '../pictures/comparison-pictures.ts';
-import { foldedPictures, openPictures } from '../pictures/picture-sections.ts';
 import { baselineSentence, changeTable, methodNote } from './change-rows.ts';
-import { changesChart } from './changes-chart.ts';
+import { changesPicture } from './changes-chart.ts';
 
 const STYLE = `
 .settings dt { font-weight: 560; margin-top: 0.7rem; overflow-wrap: anywhere; }
@@ -31,33 +30,30 @@ const settingsList = ({ ranked }: ChangeRanking): Html =>
     ({ name, settings }) => html`<dt>${name}</dt>${settings.map((each) => html`<dd><code>${each}</code></dd>`)}`,
   )}</dl>`;
 
-export async function renderChangesPage(
+export function renderChangesPage(
   comparison: Comparison,
   ranking: ChangeRanking,
-  { assets, command, beside, formats }: ComparisonPageOptions,
+  { command, beside, formats }: ComparisonPageOptions,
 ): Promise<string> {
-  const figure = await renderFigure(changesChart(ranking));
   const [[first, ...titles], ...rows] = changeTable(ranking, comparison);
-  const pictures = comparisonPictures(comparison);
+  const usual = comparisonPictures(comparison, chartData(comparison));
   // The ranking explains the answer, unless the file asks for a picture.
-  const main = comparison.picture && pictures.main;
+  const pictures = { ...usual, second: comparison.picture && usual.second };
   return renderDocument({
     title: comparison.scenario.name,
     style: PAGE_STYLE + COMPARISON_STYLE + STYLE,
     content: html`${header(comparison)}
-${openPictures({ ...pictures, main }, formats)}
+${openPictures(pictures, formats)}
 ${warnings(comparison)}
 <section class="why"><h2>Ranking</h2><p>${baselineSentence(ranking)}</p>
 ${renderTable([{ title: first }, ...numbers(...titles)], rows)}</section>
 ${textSection(comparison)}
 ${foldedSection('What each change sets', settingsList(ranking))}
-${foldedSection('The gains with their intervals', html`${figure.html}<p class="quiet">${methodNote(comparison)}</p>`)}
-${foldedPictures({ ...pictures, main }, formats)}
+${foldedSection('The gains with their intervals', html`${pictureFigure(changesPicture(ranking), formats)}<p class="quiet">${methodNote(comparison)}</p>`)}
+${foldedPictures(pictures, formats)}
 ${valuesSection(comparison, beside)}
 ${methodNotes(comparison)}
 ${reproduce(comparison, command)}`,
     footer: `Written by fivenines ${comparison.version}. All times are simulated.`,
-    scripts: [assets.vega, interpreterAsClassicScript(assets.interpreter), assets.runScript],
-    data: { id: 'charts', value: [figure.data] },
   });
 }

@@ -4,11 +4,11 @@ import { createReporter } from '../../scenario/problems/reporter.ts';
 import { sourceText } from '../../scenario/problems/source-text.ts';
 import { readYaml } from '../../scenario/yaml/read-yaml.ts';
 import type { TreeNode } from '../../scenario/yaml/tree.ts';
-import { axisQuantity } from '../../simulation/compare/axes.ts';
+import { axisQuantity, variedAxes } from '../../simulation/compare/axes.ts';
 import { CHANGES_PATH } from '../../simulation/compare/changes.ts';
 import type { Axis, AxisValue, Comparison } from '../../simulation/compare/comparison.ts';
 import { capitalized, inWords, metricTitle } from '../metric-title.ts';
-import type { Quantity } from '../print/figure.ts';
+import type { Quantity } from '../pictures/picture.ts';
 import { plain } from '../text/typeset.ts';
 
 /** The parts of algorithms' names that are not written in lower case. */
@@ -19,39 +19,73 @@ const SPELLINGS = new Map([
   ['epaxos', 'EPaxos'],
   ['codel', 'CoDel'],
   ['sieve', 'SIEVE'],
+  ['w-tinylfu', 'W-TinyLFU'],
+  ['s3-fifo', 'S3-FIFO'],
+  ['lz4', 'LZ4'],
+  ['zlib', 'zlib'],
+  ['zstd', 'zstd'],
 ]);
 
 /** A value that says nothing without the name of its axis. */
 const NO_NAME = /^([-+.\d]|(true|false|none|unlimited)$)/;
 
-/** A label that was taken from the path, such as `poisson`, does not say that the axis is the load. */
-const isArrivalRate = ({ path, label }: Axis): boolean =>
-  /\.arrivals(\.(poisson|constant))?$/.test(path) && `.${path}`.endsWith(`.${label}`);
+/** The form of a quantity, which says nothing about what it is: `serviceTime.exponential`, `arrivals.poisson`. */
+const FORM = /^(constant|uniform|exponential|normal|lognormal|pareto|weibull|gamma|poisson|options|\d+)$/;
+/** The keys whose entries users name. Such a name stands in a label only where two axes need it. */
+const NAMED_ENTRIES = /^(services|clients|jobs|compression|backups|endpoints|zones|regions)$/;
 
-/** Keys of a fault that say nothing by themselves. */
-const FAULT_KEYS = new Map([
-  ['at', 'start of the fault'],
-  ['for', 'length of the fault'],
+/** Keys that are no nouns, or not the usual ones. */
+const KEY_NAMES = new Map([
+  ['arrivals', 'offered load'],
+  ['every', 'interval'],
+  ['at', 'start'],
+  ['for', 'length'],
+  ['after', 'delay'],
+  ['min', 'minimum'],
+  ['max', 'maximum'],
+  ['healthChecks', 'health-check'],
+  ['faults', 'fault'],
+  ['topology', ''],
+  ['links', ''],
 ]);
 
-/** What titles and tables call the axis. */
-export const axisName = (axis: Axis): string => {
-  if (isArrivalRate(axis)) return 'offered load';
-  if (!`.${axis.path}`.endsWith(`.${axis.label}`)) return axis.label;
-  return (axis.path.startsWith('faults') && FAULT_KEYS.get(axis.label)) || inWords(axis.label);
-};
+/**
+ * What titles and tables call the axis: the label of the file, or else its key in words. A key of one word follows the setting
+ * that it is a part of, as in `health-check interval` and `service time median`.
+ */
+export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string {
+  if (!`.${path}`.endsWith(`.${label}`) || (label === 'change' && path === CHANGES_PATH)) return label;
+  const all = path.replace(/\[\d+\]/g, '').split('.');
+  const needed = all.length - label.split('.').length;
+  const keys = all.filter((key, i) => {
+    const isName = NAMED_ENTRIES.test(all[i - 1] ?? '');
+    return isName ? i >= needed : !FORM.test(key) && (!NAMED_ENTRIES.test(key) || i === all.length - 1);
+  });
+  const own = all.slice(needed).filter((key) => keys.includes(key)).length;
+  const isWhole = /[A-Z]|^(arrivals|balancer|autoscaler)$/.test(keys.at(-1) ?? '');
+  const words = keys
+    .slice(-Math.max(own, isWhole ? 1 : 2))
+    .map((key) => KEY_NAMES.get(key) ?? (key.includes('-') ? key : inWords(key)));
+  return (
+    words
+      .join(' ')
+      .replace(/^health-check$/, 'health checks')
+      .replace(/\bcpu\b/, 'CPU')
+      .trim() || label
+  );
+}
 
 export const axisTitle = (axis: Axis): string => capitalized(axisName(axis));
 
 /** Undefined if the values are not different quantities. */
-export function quantityOfAxis(axis: Axis): (Required<Pick<Quantity, 'settings'>> & Quantity) | undefined {
-  const quantity = axisQuantity(axis);
-  if (quantity === undefined || new Set(quantity.numbers).size < axis.values.length) return undefined;
-  const { unit, numbers: settings } = quantity;
-  const title = axisTitle(axis);
-  if (unit === 'bytes per second' || unit === 'ppm') return { title, settings, unit: 'number', unitName: unit };
-  if (unit !== 'per second' || !axis.path.includes('.arrivals')) return { title, settings, unit };
-  return { title, settings, unit, unitName: axis.path.startsWith('jobs.') ? 'jobs/s' : 'requests/s' };
+export function quantityOfAxis(axis: Axis): Quantity | undefined {
+  const numbers = axisQuantity(axis)?.numbers;
+  if (numbers === undefined || new Set(numbers).size < axis.values.length) return undefined;
+  return {
+    title: axisTitle(axis),
+    unit: 'number',
+    settings: axis.values.map((value, i) => [numbers[i], valueText(value)]),
+  };
 }
 
 function treeInWords(node: TreeNode): string {
@@ -76,7 +110,8 @@ export function valueText(axisValue: AxisValue): string {
   const { text, value } = axisValue;
   const tree = isUnnamedMapping(axisValue) ? readYaml(sourceText('', value), createReporter()) : undefined;
   if (tree !== undefined) return treeInWords(tree).replace(/^[a-z][a-z-]+(?= \(.*\)$)/, properName);
-  return text === value && /^[a-z][a-z-]+$/.test(text) && !NO_NAME.test(text) ? properName(text) : text;
+  if (text === value && /^[\d.]+[a-zA-Zµ%]+(\/s)?$/.test(text)) return text.replace(/^[\d.]+(?![\d.]|e\d)/, '$& ');
+  return text === value && /^[a-z][a-z\d-]+$/.test(text) && !NO_NAME.test(text) ? properName(text) : text;
 }
 
 const properName = (name: string): string =>
@@ -89,13 +124,16 @@ export function valueLabel(axis: Axis, index: number): string {
   const label = axisName(axis);
   if (/^\d+$/.test(text) && /^([a-z]+ )?[a-z]+[^s]s$/.test(label))
     return `${text} ${text === '1' ? label.slice(0, -1) : label}`;
-  const needsAxis = axis.path !== CHANGES_PATH && axis.values.some((each) => NO_NAME.test(each.text));
+  const needsAxis = axis.path !== CHANGES_PATH && NO_NAME.test(text) && !/^\S+ .*[a-z]{3}/.test(text);
   return needsAxis ? `${capitalized(label)}: ${text}` : text;
 }
 
-/** The labels of its values on the axes that are varied. */
-export const variantLabel = ({ axes, variants }: Pick<Comparison, 'axes' | 'variants'>, variant: number): string =>
-  axes.flatMap((axis, i) => (axis.values.length > 1 ? valueLabel(axis, variants[variant].at[i]) : [])).join(', ');
+/** The labels of its values on some axes. Default: on those that are varied. */
+export const variantLabel = (
+  { axes, variants }: Pick<Comparison, 'axes' | 'variants'>,
+  variant: number,
+  some = variedAxes(axes),
+): string => some.map((axis) => valueLabel(axes[axis], variants[variant].at[axis])).join(', ');
 
 const QUOTED_MAX = 120;
 
@@ -107,7 +145,3 @@ export const titleOfMetric = ({ metrics }: Pick<Comparison, 'metrics'>, name: st
     name,
     metrics.map((each) => each.name),
   );
-
-/** A title inside a sentence. */
-export const lowerCased = (title: string): string =>
-  title.replace(/^(?!Jain|Gini)[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());

@@ -49,8 +49,9 @@ function unitFor(unit: MetricInfo['unit'], magnitudes: readonly number[]): Colum
   const positive = magnitudes.filter((each) => each > 0);
   if (positive.length === 0) return units.find(([, size]) => size === 1) ?? units[0];
   const at = units.findIndex(([, size, from]) => Math.max(...positive) >= from * size);
-  // The smallest value should not be mostly zeros.
-  return Math.min(...positive) < units[at][1] / 100 ? (units[at + 1] ?? units[at]) : units[at];
+  // The smallest value should not be mostly zeros, nor a fraction of a minute.
+  const least = unit === 'seconds' && units[at][1] > 1 ? units[at][1] : units[at][1] / 10;
+  return Math.min(...positive) < least ? (units[at + 1] ?? units[at]) : units[at];
 }
 
 /** The decimals that show the first digit of `value`. */

@@ -2,7 +2,9 @@
 import { isCensoredByTimeouts } from '../../engine/measure/timed-out-latency.ts';
 import type { Comparison, MetricInfo } from '../../simulation/compare/comparison.ts';
 import { metricTitle } from '../metric-title.ts';
+import { plain } from '../text/typeset.ts';
 import { type ColumnFormat, columnFormat } from './column-format.ts';
+import { lowerCased } from './picture-view.ts';
 
 export interface ComparedMetric extends Pick<MetricInfo, 'name' | 'unit' | 'better'> {
   readonly title: string;
@@ -56,3 +58,20 @@ export function comparedMetric(
 }
 
 export const whatCounts = (metric: string): string => COUNTS.find(([pattern]) => pattern.test(metric))?.[1] ?? '';
+
+const OPERATORS: Readonly<Record<string, string>> = { '==': '=', '<=': '≤', '>=': '≥', '!=': '≠' };
+
+/** The requirements that some variant misses: `false positives = 0; availability by request ≥ 99.9 %`. */
+export function requirementsText({ expectations, metrics }: Comparison): string {
+  const names = metrics.map(({ name }) => name);
+  const required = expectations.filter(({ requirement }) => requirement);
+  const texts = (required.length > 0 ? required : expectations.filter(({ missedBy }) => missedBy.length > 0)).map(
+    ({ expression }) => {
+      const [, metric, operator, value] = /^\s*([^\s<>=!]+)\s*([<>=!]+)\s*(.*)$/.exec(expression) ?? [];
+      if (metric === undefined) return expression;
+      const amount = metric.endsWith('.nines') ? `${value} nines` : value.replace(/^[\d.]+(?=[a-zA-Z%]+$)/, '$& ');
+      return `${lowerCased(metricTitle(metric, names))} ${OPERATORS[operator] ?? operator} ${amount}`;
+    },
+  );
+  return plain(texts.join('; '), 300);
+}

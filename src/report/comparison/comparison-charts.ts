@@ -1,99 +1,195 @@
-/** The charts of a comparison: those that are exported, and the first views of those on its page. */
-
-import type { TopLevelSpec } from 'vega-lite';
-import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { withNines } from '../../simulation/compare/nines.ts';
+/** The exported charts of a comparison: its pictures, each with the rows of its CSV file. */
+import { variedAxes } from '../../simulation/compare/axes.ts';
+import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
+import { loadSweep, serviceOfLatency } from '../../simulation/compare/saturation.ts';
 import { changesChart } from '../changes/changes-chart.ts';
-import type { Chart } from '../chart.ts';
-import { WIDTH } from '../charts/layout.ts';
-import { comparisonPictures } from '../pictures/comparison-pictures.ts';
-import { pictureChart } from '../pictures/picture-chart.ts';
-import type { PrintFigure } from '../print/figure.ts';
-import { figureChart, noteTitle } from '../print/figure-chart.ts';
-import { valueLabel } from './axis-words.ts';
-import { differencesFigure, metricFigure, throughputLatencyPairs, xyFigure } from './comparison-figures.ts';
-import { defaultRanking, defaultTradeOff, defaultView } from './default-view.ts';
-import { forestDrawing } from './forest-drawing.ts';
-import { mainDrawing } from './main-drawing.ts';
-import { type PageData, pageData } from './page-data.ts';
-import { comparisonTemplates, type Drawing, toChart } from './templates.ts';
-import { tradeOffDrawing } from './trade-off-drawing.ts';
-
-type Templates = ReadonlyMap<string, TopLevelSpec>;
+import type { Chart, Row } from '../chart.ts';
+import type { LinePicture } from '../pictures/picture.ts';
+import { MEAN_FIELDS, pictureChart } from '../pictures/picture-chart.ts';
+import { seriesStyle } from '../pictures/series-style.ts';
+import { type ChartData, chartData } from './chart-data.ts';
+import { axisColumns } from './comparison-files.ts';
+import { comparisonPictures, namedByMetric, slug, usualPicture } from './comparison-pictures.ts';
+import { differencesPicture } from './differences-picture.ts';
+import { arrange, type PictureView, viewOfShape } from './picture-view.ts';
+import { sweepPicture } from './sweep-picture.ts';
+import { defaultTradeOff, tradeOffPicture, tradeOffPoints } from './trade-off-picture.ts';
 
 /** The names of the metrics on the horizontal and on the vertical axis. */
 export type MetricPlot = readonly [x: string, y: string];
 
+export const plotName = ([x, y]: MetricPlot): string => `${slug(y)}-against-${slug(x)}`;
+
 /** The charts that are exported, without those that would be empty. */
 export function comparisonCharts(comparison: Comparison, plots: readonly MetricPlot[] = []): Chart[] {
-  const { metrics, changes } = comparison;
+  const { changes } = comparison;
   // The changes of a search for remedies differ in their seeds, so only their paired gains are drawn.
   if (comparison.remedies) return changes ? [changesChart(changes)] : [];
-  const data = pageData(comparison);
-  const asked = metrics.flatMap((info, metric) => (info.asked ? [metric] : []));
-  const endOf = (metric: number): string => (asked.length === 1 ? '' : `-${metric + 1}-${slug(metrics[metric].name)}`);
-  const differences = (metric: number) =>
-    drawn(differencesFigure(comparison, data, metric, `differences${endOf(metric)}`));
+  const data = chartData(comparison);
+  const asked = data.metrics.flatMap(({ asked, means }, metric) => (asked && means.some(Boolean) ? metric : []));
   return [
-    ...metricPlots(comparison, data, plots),
-    ...(changes === undefined ? asked.flatMap(differences) : [changesChart(changes)]),
-    ...asked.flatMap((metric) => drawn(metricFigure(comparison, data, metric, `comparison${endOf(metric)}`))),
-    ...[tradeOffChart(comparison, data, comparisonTemplates()) ?? []].flat(),
-    ...comparisonPictures(comparison).all.map((picture) => pictureChart(picture)),
+    ...metricPlots(comparison, data, plots).map((plot) => plotChart(comparison, plot)),
+    ...(changes ? [changesChart(changes)] : asked.flatMap((metric) => differencesChart(comparison, data, metric))),
+    ...asked.map((metric) => metricChart(comparison, data, metric)),
+    ...tradeOffChart(data),
+    ...comparisonPictures(comparison, data).all.map((picture) => pictureChart(picture)),
   ];
 }
 
-/** Latency against throughput where the load is varied, and the plots that were asked for. */
-export function metricPlots(measured: Comparison, data: PageData, plots: readonly MetricPlot[] = []): Chart[] {
-  const comparison = withNines(measured);
-  const names = comparison.metrics.map(({ name }) => name);
-  const usual = throughputLatencyPairs(comparison).map((pair) =>
-    xyFigure(comparison, data, pair, `throughput-${slug(names[pair[1]])}`),
-  );
-  const asked = plots.map(([x, y]) => {
-    const pair = [names.indexOf(x), names.indexOf(y)];
-    return pair.includes(-1) ? undefined : xyFigure(comparison, data, pair, plotName([x, y]));
+const meanColumns = (prefix: string, value: Interval | null): Row => ({
+  [prefix === '' ? 'mean' : prefix]: value?.mean ?? null,
+  [`${prefix && `${prefix}_`}low`]: value?.ci95?.[0] ?? null,
+  [`${prefix && `${prefix}_`}high`]: value?.ci95?.[1] ?? null,
+});
+
+/** The axis that raises the load on the service whose response time the metric is. */
+function loadAxisOf(comparison: Comparison, metric: string) {
+  const service = serviceOfLatency(comparison, metric);
+  return service === undefined ? undefined : loadSweep(comparison, service);
+}
+
+/** The columns `x` and `series` do not depend on the picture: the load or the last numeric axis, and preferably an axis of names. */
+function metricChart(comparison: Comparison, data: ChartData, metric: number): Chart {
+  const { axes, variants } = comparison;
+  const { name, unit, means, saturated } = data.metrics[metric];
+  const varied = variedAxes(axes);
+  const isNumeric = (axis: number): boolean => data.axes[axis].quantity !== undefined;
+  const load = loadAxisOf(comparison, name)?.axis;
+  const along = load !== undefined && isNumeric(load) ? load : (varied.findLast(isNumeric) ?? varied[0] ?? 0);
+  const series = varied
+    .filter((axis) => axis !== along)
+    .sort((a, b) => Number(isNumeric(a)) - Number(isNumeric(b)) || axes[b].values.length - axes[a].values.length)
+    .slice(0, 1);
+  const { panels, places } = arrange(data, { along, series, held: [] }, Infinity);
+  const columnsOf = axisColumns(comparison);
+  const rows = places.map((place): Row => {
+    const { at } = variants[place.variant];
+    return {
+      x_text: axes[along].values[at[along]].text,
+      x: data.axes[along].quantity?.settings?.[at[along]][0] ?? null,
+      series: axes[series[0]]?.values[place.series].text ?? '',
+      ...meanColumns('', means[place.variant]),
+      // Released columns that described the drawing.
+      shown: true,
+      colour: seriesStyle(place.series).colour,
+      place: null,
+      metric: name,
+      unit,
+      ...columnsOf(place.variant),
+      ...(means.some((value) => value?.censored) && { censored: means[place.variant]?.censored === true }),
+      ...(saturated && along === load && { saturated: saturated[place.variant] }),
+      draw_panel: panels[place.panel],
+    };
   });
-  return [...usual, ...asked].flatMap(drawn);
+  const [mark, x] = isNumeric(along) ? (['line', 'x'] as const) : (['bar', 'x_text'] as const);
+  const fields = { mark, x, y: MEAN_FIELDS, series: 'series', panel: 'draw_panel' };
+  return pictureChart(usualPicture(data, metric), { rows, fields });
 }
 
-export const plotName = ([x, y]: MetricPlot): string => `${slug(y)}-against-${slug(x)}`;
-
-const drawn = (figure: PrintFigure | undefined): Chart[] =>
-  figure?.points.some(({ x, y }) => x !== null && y !== null) ? [figureChart(figure)] : [];
-
-/** Each undefined where it would be empty. */
-export const mainChart = (data: PageData, metric: number, templates: Templates): Chart | undefined =>
-  chartOf('comparison', mainDrawing(data, defaultView(data, metric)), templates);
-
-export function differencesChart(data: PageData, metric: number, templates: Templates): Chart | undefined {
-  const ranking = defaultRanking(data, metric);
-  if (ranking === undefined) return undefined;
-  return chartOf('differences', forestDrawing(data, ranking, data.rankings[ranking].order[0]), templates);
+function differencesChart(comparison: Comparison, data: ChartData, metric: number): Chart[] {
+  const picture = differencesPicture(data, metric);
+  if (picture === undefined) return [];
+  const { name, unit } = data.metrics[metric];
+  const columnsOf = axisColumns(comparison);
+  const ranked = viewOfShape(data, metric, 'table').series;
+  const rows = picture.groups.flatMap(({ title, bars }) =>
+    bars.map(({ row, variant }) => ({
+      ...row,
+      variant: ranked
+        .map((axis) => comparison.axes[axis].values[comparison.variants[variant].at[axis]].text)
+        .join(', '),
+      metric: name,
+      unit,
+      ...columnsOf(variant),
+      draw_panel: title,
+    })),
+  );
+  const fields = { mark: 'bar', x: 'variant', y: ['difference', 'low', 'high'], panel: 'draw_panel' } as const;
+  return [pictureChart(namedByMetric(data, metric, picture), { rows, fields })];
 }
 
-export function tradeOffChart(comparison: Comparison, data: PageData, templates: Templates): Chart | undefined {
-  const usual = defaultTradeOff(comparison, data, defaultView(data, 0).at);
-  if (usual === undefined) return undefined;
-  const held = usual.held.flatMap((value, axis) => (value < 0 ? [] : valueLabel(comparison.axes[axis], value)));
-  const atWidth = (total: number): Chart => {
-    const chart = toChart('trade-off', tradeOffDrawing(data, usual.x, usual.y, usual.held, total - AXIS), templates);
-    const spec = held.length === 0 ? chart.spec : { ...chart.spec, title: noteTitle(held.join(', '), total) };
-    return { ...chart, spec, atWidth };
-  };
-  const chart = atWidth(WIDTH + AXIS);
-  return chart.rows.length === 0 ? undefined : chart;
+const XY_FIELDS = { x: 'x', y: ['y', 'y_low', 'y_high'] } as const;
+
+function tradeOffChart(data: ChartData): Chart[] {
+  const usual = defaultTradeOff(data);
+  const picture = usual && tradeOffPicture(data, usual);
+  if (usual === undefined || picture === undefined) return [];
+  const points = tradeOffPoints(data, usual);
+  const hasCensored = points.some(({ x, y }) => x.censored || y.censored);
+  const rows = points.map(({ name, x, y, isOnFrontier, isUnbeaten }) => ({
+    variant: name,
+    x: x.mean,
+    y: y.mean,
+    ...meanColumns('x', x),
+    ...meanColumns('y', y),
+    ...(hasCensored && { x_censored: x.censored === true, y_censored: y.censored === true }),
+    frontier: isOnFrontier,
+    unbeaten: isUnbeaten,
+    // Released columns that described the drawing.
+    label: name,
+    label_right: true,
+    label_below: false,
+  }));
+  return [pictureChart(picture, { rows, fields: { ...XY_FIELDS, mark: 'point', series: 'variant' } })];
 }
 
-/** About what the vertical axis takes of the width, in pixels. */
-const AXIS = 75;
+export interface DrawnPlot {
+  readonly picture: LinePicture;
+  readonly data: ChartData;
+  readonly view: PictureView;
+  readonly across: number;
+}
 
-const chartOf = (name: string, drawing: Drawing, templates: Templates): Chart | undefined =>
-  drawing.rows.length === 0 ? undefined : toChart(name, drawing, templates);
+/**
+ * Latency against throughput where the load is varied, for the requested latencies or else the first 99th percentile, and the
+ * plots that were asked for. Lines follow the load, or else the last axis of quantities.
+ */
+export function metricPlots(comparison: Comparison, whole: ChartData, plots: readonly MetricPlot[] = []): DrawnPlot[] {
+  const names = whole.metrics.map(({ name }) => name);
+  const ofThroughput = (name: string): { name: string; plot: MetricPlot }[] =>
+    loadAxisOf(comparison, name)
+      ? [
+          {
+            name: `throughput-${slug(name)}`,
+            plot: [`services.${serviceOfLatency(comparison, name)}.throughput`, name],
+          },
+        ]
+      : [];
+  const asked = whole.metrics.flatMap((metric) => (metric.asked ? ofThroughput(metric.name) : []));
+  const usual =
+    asked.length > 0 ? asked : names.flatMap((name) => (name.endsWith('.p99') ? ofThroughput(name) : [])).slice(0, 1);
+  return [...usual, ...plots.map((plot) => ({ name: plotName(plot), plot }))].flatMap(({ name, plot }) => {
+    const [across, up] = plot.map((each) => names.indexOf(each));
+    if (across < 0 || up < 0) return [];
+    const load = loadAxisOf(comparison, plot[1]);
+    const data = { ...whole, metrics: whole.metrics.with(up, { ...whole.metrics[up], saturated: load?.saturated }) };
+    const along = load?.axis ?? variedAxes(data.axes).findLast((axis) => data.axes[axis].quantity) ?? -1;
+    const view = { ...viewOfShape(data, up, 'lines', along), order: load?.order };
+    const picture = sweepPicture(data, view, data.metrics[across]);
+    return picture ? { picture: { ...picture, name }, data, view, across } : [];
+  });
+}
 
-/** Safe as a part of a file's name: `latency.web.call.p99` → `latency-web-call-p99`. */
-const slug = (name: string): string =>
-  name
-    .replace(/[^A-Za-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '')
-    .toLowerCase();
+function plotChart(comparison: Comparison, { picture, data, view, across }: DrawnPlot): Chart {
+  const [x, y] = [data.metrics[across], data.metrics[view.metric]];
+  const { series, panels, places } = arrange(data, view, Infinity);
+  const columnsOf = axisColumns(comparison);
+  const rows = places.map(({ variant, ...place }) => ({
+    ...columnsOf(variant),
+    x_metric: x.name,
+    x_unit: x.unit,
+    ...meanColumns('x', x.means[variant]),
+    y_metric: y.name,
+    y_unit: y.unit,
+    ...meanColumns('y', y.means[variant]),
+    ...(y.saturated && { saturated: y.saturated[variant] }),
+    draw_series: series[place.series],
+    draw_panel: panels[place.panel],
+    draw_order: variant,
+  }));
+  const mark = view.along < 0 ? 'point' : 'line';
+  return pictureChart(picture, {
+    rows,
+    fields: { ...XY_FIELDS, mark, series: 'draw_series', panel: 'draw_panel', order: 'draw_order' },
+  });
+}

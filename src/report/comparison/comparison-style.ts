@@ -1,18 +1,18 @@
-/** The style of controls and rankings, beside the style of every page. */
+/** The style of a comparison's page, beside the style of every page. */
 export const COMPARISON_STYLE = `
 .controls { display: flex; flex-wrap: wrap; gap: 0.7rem 1.4rem; align-items: end; margin: 1.1rem 0 0; font-size: 0.875rem; }
+.controls:empty { display: none; }
+.menus { margin-top: 0.3rem; }
+.menus summary { font-size: 0.8125rem; }
 [hidden] { display: none !important; }
 .controls label { display: grid; grid-template-columns: minmax(0, auto); gap: 0.15rem; color: var(--quiet); min-width: 0; max-width: min(100%, 24rem); }
 .controls label.box { display: flex; gap: 0.45rem; align-items: center; color: var(--ink); min-height: 2.25rem; }
 select { font: inherit; color: var(--ink); background: var(--card); border: 1px solid var(--line); border-radius: 7px; padding: 0.35rem 0.5rem; min-height: 2.25rem; max-width: 100%; text-overflow: ellipsis; }
 select:focus-visible, input:focus-visible, a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; border-radius: 7px; }
 input[type="checkbox"] { accent-color: var(--accent); width: 1rem; height: 1rem; margin: 0; flex: none; }
-.legend { display: flex; flex-wrap: wrap; gap: 0.3rem 1.1rem; margin: 0.9rem 0 0; padding: 0; font-size: 0.8125rem; }
-.legend { min-width: 0; }
-.legend label { max-width: 100%; display: inline-flex; gap: 0.4rem; align-items: center; min-height: 1.75rem; cursor: pointer; min-width: 0; }
-.swatch { width: 0.7rem; height: 0.7rem; flex: none; }
 a { color: var(--accent); text-underline-offset: 0.2em; }
-.answer { font-size: 1.4rem; line-height: 1.3; letter-spacing: -0.01em; font-weight: 640; margin: 0.5rem 0 0.6rem; max-width: none; }
+.first figcaption, .why figcaption { font-size: 0.8125rem; line-height: 1.45; margin-top: 0.7rem; }
+.answer { font-size: 1.3rem; line-height: 1.3; letter-spacing: -0.01em; font-weight: 640; margin: 0.5rem 0 0.6rem; max-width: none; }
 .catch { color: var(--bad); font-size: 1.0625rem; line-height: 1.4; font-weight: 560; }
 .details { color: var(--quiet); line-height: 1.45; }
 header p, .warnings p, .first figcaption, .why figcaption { max-width: none; }
@@ -40,18 +40,5 @@ details + .quiet { margin-top: 1.1rem; }
 @media (max-width: 40rem) {
   .answer { font-size: 1.125rem; }
   .values td.text, .values th { min-width: 0; overflow-wrap: normal; }
-  .ranking thead { position: absolute; clip-path: inset(50%); }
-  .ranking tr { display: grid; grid-template-columns: 2.4rem minmax(0, 1fr) auto; gap: 0 0.6rem; padding: 0.5rem 0; border-bottom: 1px solid var(--line); }
-  .ranking td { border: 0; padding: 0; min-width: 0; max-width: none; }
-  .ranking td:nth-child(1) { text-align: left; color: var(--quiet); }
-  .ranking td:nth-child(3) { font-weight: 560; }
-  .ranking td:nth-child(4) { display: none; }
-  .ranking td:nth-child(5) { grid-area: 2 / 2 / auto / span 2; text-align: left; }
-  .ranking tr + tr td:nth-child(5)::after { content: " to the first"; color: var(--quiet); }
-  .ranking td:nth-child(6) { grid-area: 3 / 2 / auto / span 2; text-align: left; color: var(--quiet); }
-  .ranking td:nth-child(6):not(:empty)::before { content: "significant: "; }
 }
-details.ranking > summary { margin-top: 0.4rem; }
-[data-ready] details.ranking > summary { display: none; }
-[data-ready] details.ranking { margin-top: 0.4rem; }
 `;

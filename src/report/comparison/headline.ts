@@ -1,100 +1,66 @@
-/**
- * The findings of a comparison in words. Names that users choose would break sentences that are built around them, so a name always
- * stands in quotation marks, in one of a few fixed forms.
- */
-
-import { isChosen } from '../../simulation/compare/axes.ts';
+/** The answer of a comparison in one line, from a few fixed forms. Names that users choose stand in quotation marks, as labels. */
+import { listed } from '../../core/list-text.ts';
+import { axisQuantity, variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
-import type { AxisEffect } from '../../simulation/compare/findings/axis-effects.ts';
-import { type MetricCatch, subjectOf } from '../../simulation/compare/findings/catches.ts';
-import {
-  type ComparisonFindings,
-  type ComparisonWinner,
-  findingsOf,
-  type MetricFindings,
-  metricIndex,
-} from '../../simulation/compare/findings/findings.ts';
+import { isHarmMetric } from '../../simulation/compare/findings/catches.ts';
+import { slotIndices } from '../../simulation/compare/findings/claims.ts';
+import { choiceKey, findingsOf, metricIndex, widestCondition } from '../../simulation/compare/findings/findings.ts';
+import { type ConditionStandings, hasBest, leadersOf } from '../../simulation/compare/findings/standings.ts';
 import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
 import { changeSentence } from '../changes/change-headline.ts';
-import { capitalized } from '../metric-title.ts';
 import { remedyDetails, remedyHeadline } from '../remedies/messages.ts';
 import { plain } from '../text/typeset.ts';
-import { axisName, lowerCased, quoted, valueLabel, valueText, variantLabel } from './axis-words.ts';
+import { axisName, quoted, valueText, variantLabel } from './axis-words.ts';
+import { seriesAxes } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
-import { comparedMetric } from './compared-metric.ts';
-import { variedAxes } from './figure-layout.ts';
+import { comparedMetric, requirementsText } from './compared-metric.ts';
+import { variantNames } from './messages.ts';
+import { lowerCased, sentences } from './picture-view.ts';
 
 /** Whole sentences. */
 export interface ComparisonAnswer {
-  /** The largest effect, with its numbers. */
   readonly headline: string;
-  /** What speaks against the winner. Empty if nothing does. */
+  /** Violations, lost data, contradicted claims and what speaks against the winner. Empty if there is nothing. */
   readonly caveat: string;
-  /** Ties, the other axes, and what was examined for a catch. */
+  /** The numbers that have no room in the headline, or what a search for remedies adds. */
   readonly details: readonly string[];
 }
 
 /** A longer list of names would be unreadable. */
 const NAMES_MAX = 3;
 const TEXT_MAX = 160;
-/** A smaller ratio says less than the two values do. */
-const RATIO_WORTH_SAYING = 1.5;
-/** A title that counts things, such as `ready servers` or `messages per operation`. */
-const PLURAL = /^(\w+ )?\w+[^s\W]s( (per|that|of|from|lost)\b|$)/;
+/** Two lines of a page. */
+const HEADLINE_MAX = 135;
 
-export function answerOf(
-  comparison: Comparison,
-  findings: ComparisonFindings = findingsOf(comparison),
-): ComparisonAnswer {
+export function answerOf(comparison: Comparison): ComparisonAnswer {
   const { changes, variants, remedies } = comparison;
-  const { metrics, winner } = findings;
-  const only = (headline: string): ComparisonAnswer => ({ headline, caveat: '', details: [] });
-  if (remedies !== undefined) {
-    const headline = remedyHeadline(comparison, remedies);
-    return { headline, caveat: caveatOf(comparison, findings), details: remedyDetails(comparison, remedies) };
-  }
-  if (nothingDiffers(comparison))
-    return only('No metric differs between the variants: the varied setting has no effect in these runs.');
-  const last = metrics.findLast(({ outcome }) => outcome !== 'unmeasured');
-  const hasDisqualified = variants.some(({ disqualified }) => disqualified);
-  if (last === undefined && hasDisqualified) return only(qualifiedSentence(comparison, findings.pictured));
-  if (last === undefined) return only('None of the requested metrics was measured in two variants with the same seed.');
-  const caveat = caveatOf(comparison, findings);
-  const noCatch = winner && caveat === '' ? noCatchSentence(comparison, winner) : [];
-  if (changes !== undefined && variants.some(({ runs }) => runs > 1)) {
-    const details = winner ? [fromBaseline(comparison, winner.variant), ...noCatch] : [];
-    return { headline: changeSentence(comparison, changes), caveat, details };
-  }
-  const pictured = metrics.find(({ metric }) => metric === findings.pictured) ?? last;
-  const others = metrics
-    .filter((each) => each !== pictured && each.outcome !== 'effect' && each.outcome !== 'unmeasured')
-    .map((each) => noEffectSentence(comparison, each, false));
-  const opening = pictured.outcome === 'effect' ? [] : [noEffectSentence(comparison, pictured, true)];
-  const lead = pictured.outcome === 'no difference' ? leadSentence(comparison, pictured.effects[0]) : [];
-  const [effect, ...details] = last.outcome === 'effect' ? effectSentences(comparison, last, winner) : [];
-  const headline = [...opening, ...(effect === undefined ? [] : [effect])].join(' ');
-  return {
-    headline: hasDisqualified ? `Among the variants that meet the expectations, ${lowerCased(headline)}` : headline,
-    caveat,
-    details: [...lead, ...others, ...details, ...noCatch],
-  };
-}
-
-/** For variants that have no rival left. */
-function qualifiedSentence(comparison: Comparison, metric: string): string {
-  const index = metricIndex(comparison, metric);
-  const left = comparison.variants.flatMap(({ runs, disqualified, means }, variant) => {
-    if (runs === 0 || disqualified) return [];
-    const value = means[index] && ` (${metricWords(comparison, metric)}: ${valuesOf(comparison, metric, [variant])})`;
-    return `${quoted(variantLabel(comparison, variant))}${value ?? ''}`;
-  });
-  return `Only ${inRow(left, 'and')} ${left.length === 1 ? 'meets' : 'meet'} the expectations.`;
+  const caveat = caveatOf(comparison);
+  if (remedies)
+    return { headline: remedyHeadline(comparison, remedies), caveat, details: remedyDetails(comparison, remedies) };
+  const ofChanges = changes && variants.some(({ runs }) => runs > 1) && !nothingDiffers(comparison);
+  const written = writtenHeadline(comparison) ?? (ofChanges ? changeSentence(comparison, changes) : undefined);
+  const parts = written === undefined ? generatedHeadline(comparison) : [written];
+  const details = parts.length > 1 && sentences(...parts).length > HEADLINE_MAX ? parts.splice(-1) : [];
+  return { headline: sentences(...parts), caveat, details };
 }
 
 /** The whole answer as one paragraph. */
 export function answerSentence(comparison: Comparison): string {
   const { headline, caveat, details } = answerOf(comparison);
-  return [headline, caveat, ...details].filter(Boolean).join(' ');
+  return sentences(headline, ...details, caveat);
+}
+
+/** The author's answer. Undefined if the runs contradict a claim, or lack a value for a slot. */
+function writtenHeadline(comparison: Comparison): string | undefined {
+  const { writtenAnswer, variants, interrupted } = comparison;
+  if (interrupted || findingsOf(comparison).claims?.some(({ verdict }) => verdict === 'contradicted')) return undefined;
+  const parts = writtenAnswer?.parts.map((part) => {
+    if (typeof part === 'string') return plain(part, Infinity);
+    const { metric, variant } = slotIndices(comparison, part);
+    const value = variants[variant]?.means[metric];
+    return value ? comparedMetric(comparison, metric).format.mean(value) : undefined;
+  });
+  return parts?.includes(undefined) ? undefined : parts?.join('');
 }
 
 /** Bit for bit, in every run of every variant. */
@@ -102,192 +68,203 @@ const nothingDiffers = ({ variants, values }: Comparison): boolean =>
   variants.every(({ runs }) => runs > 0) &&
   values.every((runs) => runs.every((run, seed) => run.every((figure, at) => figure === values[0][seed][at])));
 
-const inRow = (names: readonly string[], word: string): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${word} ${names.at(-1)}`;
+const titleOf = (comparison: Comparison, metric: number): string =>
+  plain(comparedMetric(comparison, metric).title, TEXT_MAX);
 
-const metricWords = (comparison: Comparison, metric: string): string =>
-  plain(lowerCased(comparedMetric(comparison, metricIndex(comparison, metric)).title), TEXT_MAX);
-
-const axisWords = ({ axes }: Comparison, axis: number): string => plain(axisName(axes[axis]), TEXT_MAX);
-
-const valueName = ({ axes, variants }: Comparison, axis: number, variant: number): string =>
-  quoted(valueText(axes[axis].values[variants[variant].at[axis]]));
-
-/** `, at “Fan-out: 100”`; empty if no other axis is varied. */
-function settingOf(comparison: Comparison, axis: number, variant: number): string {
-  const { axes, variants } = comparison;
-  const others = variedAxes(comparison).filter((other) => other !== axis);
-  const labels = others.map((other) => valueLabel(axes[other], variants[variant].at[other]));
-  return others.length === 0 ? '' : `, at ${quoted(labels.join(', '))}`;
+/** Two values as the picture has them, or with more digits if they would read the same. */
+function valuesOf(comparison: Comparison, metric: number, pair: readonly number[]): string[] {
+  const { unit, format } = comparedMetric(comparison, metric);
+  const values = pair.map((variant) => comparison.variants[variant].means[metric] as Interval);
+  const [first, second] = values.map(format.mean);
+  return first === second ? values.map(columnFormat(unit, values).mean) : [first, second];
 }
 
-/** The values as the picture has them, or with more digits if they would read the same. */
-function valuesOf(comparison: Comparison, metric: string, some: readonly number[]): string[] {
-  const index = metricIndex(comparison, metric);
-  const { unit, format } = comparedMetric(comparison, index);
-  const values = some.map((variant) => comparison.variants[variant].means[index] as Interval);
-  const texts = values.map(format.mean);
-  return new Set(texts).size === texts.length ? texts : values.map(columnFormat(unit, values).mean);
+/** `6.2 s to 6.5 s`, or one value. */
+function rangeOf(comparison: Comparison, metric: number, some: readonly number[]): string {
+  const { format } = comparedMetric(comparison, metric);
+  const values = some
+    .flatMap((variant) => comparison.variants[variant].means[metric] ?? [])
+    .sort((a, b) => a.mean - b.mean);
+  return [...new Set([values[0], values[values.length - 1]].map(format.mean))].join(' to ');
 }
 
-/** `, 11 times as much`, for the second of two variants. */
-function ratioOf(comparison: Comparison, metric: string, { best, worst }: AxisEffect): string {
-  const index = metricIndex(comparison, metric);
-  const [a, b] = [best, worst].map((variant) => comparison.variants[variant].means[index] as Interval);
-  const ratio = b.mean / a.mean;
-  if (!(ratio >= RATIO_WORTH_SAYING && ratio < Infinity) || a.censored) return '';
-  return `, ${b.censored ? 'at least ' : ''}${Number(ratio.toPrecision(2))} times as much`;
-}
+const choiceName = (comparison: Comparison, variant: number): string =>
+  quoted(variantLabel(comparison, variant, seriesAxes(comparison)));
 
-/** `best is “a” (1 s), worst is “b” (3 s, 3 times as much), at “c”`. */
-function ends(comparison: Comparison, metric: string, effect: AxisEffect): string {
-  const { axis, best, worst, isRanked } = effect;
-  const [first, second] = valuesOf(comparison, metric, [best, worst]);
-  const [a, b] = [best, worst].map((variant) => valueName(comparison, axis, variant));
-  const ratio = ratioOf(comparison, metric, effect);
-  const where = settingOf(comparison, axis, best);
-  return isRanked && effect.verdict === 'matters'
-    ? `best is ${a} (${first}), worst is ${b} (${second}${ratio})${where}`
-    : `from ${first} with ${a} to ${second} with ${b}${where}`;
-}
+/** The variants of one condition that are measured and meet the requirements. */
+const contenders = ({ order }: ConditionStandings): number[] =>
+  order.flatMap(({ variant, place }) => (place === 'unmet' || place === 'unmeasured' ? [] : variant));
 
-function noEffectSentence(comparison: Comparison, found: MetricFindings, withValues: boolean): string {
-  const { metric, outcome, effects } = found;
-  const words = metricWords(comparison, metric);
-  if (outcome === 'same') {
-    const [value] = valuesOf(comparison, metric, [effects[0].best]);
-    return `Every variant has the same ${words} (${value}).`;
+const isBehind = ({ place }: ConditionStandings['order'][number]): boolean => place === 'behind';
+
+/** Sentences, of which the last has the numbers. */
+function generatedHeadline(comparison: Comparison): string[] {
+  const { pictured, standings, metrics } = findingsOf(comparison);
+  const metric = metricIndex(comparison, pictured);
+  const title = titleOf(comparison, metric);
+  const all = standings.flatMap(contenders);
+  if (standings.every(({ order }) => order[0].place === 'unmeasured'))
+    return ['None of the requested metrics was measured.'];
+  if (all.length === 0) return [`No variant meets the requirements: ${requirementsText(comparison)}.`];
+  if (nothingDiffers(comparison))
+    return ['No metric differs between the variants: the varied setting has no effect in these runs.'];
+  if (standings.every((each) => leadersOf(each).length === 0)) {
+    const { whyCensored } = comparedMetric(comparison, metric);
+    return [
+      `The variants cannot be ranked by ${lowerCased(title)}: values are only lower bounds, because ${whyCensored}.`,
+    ];
   }
-  if (outcome === 'cut off') {
-    const { whyCensored } = comparedMetric(comparison, metricIndex(comparison, metric));
-    return `The variants cannot be ranked by ${words}: values are only lower bounds, because ${whyCensored}.`;
-  }
-  const range = withValues ? `: it ranges ${ends(comparison, metric, effects[0])}` : '';
-  return comparison.variants.every(({ runs }) => runs < 2)
-    ? `One seed cannot distinguish a real difference in ${words} from chance${range}.`
-    : `No clear difference in ${words}${range}.`;
+  const range = `${title}: ${rangeOf(comparison, metric, all)}.`;
+  if (comparison.variants.every(({ runs }) => runs < 2)) return ['One seed cannot rank the variants.', range];
+  const isRanked = hasBest(comparison, metric);
+  const isDecided = ({ order }: ConditionStandings): boolean =>
+    order.some(isBehind) || (isRanked && (order[0].place === 'best' || order.some(({ place }) => place === 'unmet')));
+  if (!standings.some(isDecided))
+    return [`No clear difference${standings.length > 1 ? ' between the choices' : ''}.`, range];
+  const tiedFirst =
+    metric > 0 && metrics[0].outcome !== 'unmeasured' ? [`${titleOf(comparison, 0)}: no clear difference.`] : [];
+  if (!isRanked) return [...tiedFirst, `${title}: ${endsOf(comparison, metric, all)}.`];
+  const line =
+    standings.length === 1 ? withinCondition(comparison, metric, standings[0]) : acrossConditions(comparison, metric);
+  return [...tiedFirst, ...line];
 }
 
-/** A difference that every seed shows is worth saying, even where the seeds are too few for the test. */
-function leadSentence(comparison: Comparison, { axis, best, worst, isRanked, isConsistent }: AxisEffect): string[] {
-  const { runs } = comparison.variants[best];
-  if (!isConsistent || !isRanked || runs < 2 || comparison.method?.name === 'incidents') return [];
-  const [a, b] = [best, worst].map((variant) => valueName(comparison, axis, variant));
-  return [`${a} is ahead of ${b} with ${runs === 2 ? 'both' : `all ${runs}`} seeds, which may still be chance.`];
+/** For a metric or axes that have no best value. */
+function endsOf(comparison: Comparison, metric: number, some: readonly number[]): string {
+  const meanOf = (variant: number): number => comparison.variants[variant].means[metric]?.mean ?? 0;
+  const sorted = some.toSorted((a, b) => meanOf(a) - meanOf(b));
+  const ends = [sorted[0], sorted[sorted.length - 1]];
+  const [low, high] = valuesOf(comparison, metric, ends).map(
+    (value, i) => `${value} for ${quoted(variantLabel(comparison, ends[i]))}`,
+  );
+  return `from ${low} to ${high}`;
 }
 
-/** The first is the headline. */
-function effectSentences(
+/** `“A” and “B”`, `the 3 with “A”`, or `6 of 9`. */
+function tieNames(comparison: Comparison, tied: readonly number[], { order }: ConditionStandings): string {
+  const { variants } = comparison;
+  const sharesWith = (variant: number, axis: number): boolean =>
+    variants[variant].at[axis] === variants[tied[0]].at[axis];
+  const shared = seriesAxes(comparison).filter((axis) => tied.every((variant) => sharesWith(variant, axis)));
+  const alike = order.filter(({ variant }) => shared.every((axis) => sharesWith(variant, axis)));
+  if (shared.length > 0 && alike.length === tied.length)
+    return `the ${tied.length} variants with ${quoted(variantLabel(comparison, tied[0], shared))}`;
+  const isShort = tied.length <= NAMES_MAX && seriesAxes(comparison).length === 1;
+  return isShort
+    ? listed(tied.map((variant) => choiceName(comparison, variant)))
+    : `${tied.length} of ${order.length} variants`;
+}
+
+/** `44 ms, against 66 ms for “B”`, where that is the worst of those that are significantly behind. */
+function leadOf(
   comparison: Comparison,
-  { metric, effects }: MetricFindings,
-  winner?: ComparisonWinner,
-): string[] {
-  const words = metricWords(comparison, metric);
-  const [first, ...others] = effects;
-  const depends = `${capitalized(words)} ${PLURAL.test(words) ? 'depend' : 'depends'}${others.length > 0 ? ' most' : ''}`;
-  const withVerdict = (wanted: AxisEffect['verdict']): AxisEffect[] =>
-    others.filter(({ verdict }) => verdict === wanted);
-  const lesser = withVerdict('matters');
-  const also = (effect: AxisEffect): string =>
-    `It also depends on ${axisWords(comparison, effect.axis)}: ${ends(comparison, metric, effect)}.`;
-  // If the largest effect is that of a load or a fault, the headline also needs the choice that the reader has.
-  const choice = [first, ...lesser].find(({ isRanked }) => isRanked);
-  const headline = `${depends} on ${axisWords(comparison, first.axis)}: ${ends(comparison, metric, first)}.`;
-  const without = withVerdict('no difference').map(({ axis }) => axisWords(comparison, axis));
-  const ofChoice = choice === undefined || choice === first ? [] : [also(choice)];
-  const ofWinner = winner && choice ? winnerSentences(comparison, metric, choice, winner, effects) : undefined;
+  metric: number,
+  condition: ConditionStandings,
+  leaders: readonly number[],
+): string {
+  const worst = condition.order.findLast(isBehind)?.variant;
+  const own = rangeOf(comparison, metric, leaders);
+  if (worst === undefined) return own;
+  const [best, other] = valuesOf(comparison, metric, [leaders[0], worst]);
+  // The name of a single axis has been said with the best value.
+  const [axis, second] = seriesAxes(comparison);
+  const short = quoted(valueText(comparison.axes[axis].values[comparison.variants[worst].at[axis]]));
+  const name =
+    second === undefined && axisQuantity(comparison.axes[axis]) && /\D/.test(short.slice(1, -1))
+      ? short
+      : choiceName(comparison, worst);
+  return `${leaders.length === 1 ? best : own}, against ${other} for ${name}`;
+}
+
+function withinCondition(comparison: Comparison, metric: number, condition: ConditionStandings): string[] {
+  const leaders = leadersOf(condition);
+  const title = titleOf(comparison, metric);
+  if (leaders.length > 1)
+    return [`Tie: ${tieNames(comparison, leaders, condition)}.`, `${title}: ${rangeOf(comparison, metric, leaders)}.`];
+  const name = choiceName(comparison, leaders[0]);
+  const isAlone = contenders(condition).length === 1 && condition.order.some(({ place }) => place === 'unmet');
   return [
-    [headline, ...ofChoice, ...(ofWinner?.corrections ?? [])].join(' '),
-    ...tieSentence(comparison, choice ?? first),
-    ...lesser.filter((effect) => effect !== choice).map(also),
-    ...withVerdict('undecided').map(
-      (effect) =>
-        `The effect of ${axisWords(comparison, effect.axis)} is not significant yet: ${ends(comparison, metric, effect)}.`,
-    ),
-    ...(without.length > 0 ? [`No clear difference comes from ${inRow(without, 'or')}.`] : []),
-    ...(ofWinner?.confirmations ?? []),
+    isAlone ? `Only ${name} meets the requirements.` : `Best: ${name}.`,
+    `${title}: ${leadOf(comparison, metric, condition, leaders)}.`,
   ];
 }
 
-function tieSentence(
-  comparison: Comparison,
-  { axis, best, worst, tied, isRanked, isSignificant }: AxisEffect,
-): string[] {
-  const name = (variant: number): string => valueName(comparison, axis, variant);
-  if (!isSignificant) return [`The difference between ${name(best)} and ${name(worst)} is not significant yet.`];
-  if (!isRanked || tied.length === 0) return [];
-  const more = tied.length > NAMES_MAX ? [`${tied.length - NAMES_MAX} more`] : [];
-  return [`Not clearly worse than ${name(best)}: ${inRow([...tied.slice(0, NAMES_MAX).map(name), ...more], 'and')}.`];
-}
-
-/** `corrections`: another variant is better than the best of the headline's line, so they belong into the headline. */
-function winnerSentences(
-  comparison: Comparison,
-  metric: string,
-  { axis, best }: AxisEffect,
-  { variant, interaction }: ComparisonWinner,
-  effects: readonly AxisEffect[],
-): { corrections: string[]; confirmations: string[] } {
-  const { axes, variants } = comparison;
-  const corrections: string[] = [];
-  const confirmations: string[] = [];
-  const others = effects.filter((effect) => effect.axis !== axis && effect.verdict === 'matters');
-  if (interaction?.kind === 'reversal') {
-    const other = interaction.variant;
-    const changed = variedAxes(comparison).filter((i) => i !== axis && variants[other].at[i] !== variants[best].at[i]);
-    const names = changed.map((i) => axisWords(comparison, i));
-    const [value] = valuesOf(comparison, metric, [other]);
-    corrections.push(
-      `The winner depends on ${inRow(names, 'and')}: best is ${valueName(comparison, axis, other)} (${value})${settingOf(comparison, axis, other)}.`,
+function acrossConditions(comparison: Comparison, metric: number): string[] {
+  const { axes } = comparison;
+  const { standings } = findingsOf(comparison);
+  const title = titleOf(comparison, metric);
+  const conditions = variedAxes(axes).filter((axis) => standings[0].at[axis] >= 0);
+  const named = (some: readonly number[]): string => listed(some.map((axis) => quoted(axisName(axes[axis]))));
+  const settingOf = ({ at }: ConditionStandings): string =>
+    quoted(conditions.map((axis) => valueText(axes[axis].values[at[axis]])).join(', '));
+  const led = standings
+    .map((each) => ({ ...each, keys: leadersOf(each).map((variant) => choiceKey(comparison, each, variant)) }))
+    .filter(({ keys }) => keys.length > 0);
+  const widest = widestCondition(standings);
+  const always = leadersOf(widest).filter((variant) =>
+    led.every(({ keys }) => keys.includes(choiceKey(comparison, widest, variant))),
+  );
+  if (always.length === 0) {
+    // Pairs of conditions that differ in one axis, and have no leader in common.
+    const flips = led.flatMap((a, i) =>
+      led.slice(i + 1).flatMap((b) => {
+        const changed = conditions.filter((axis) => a.at[axis] !== b.at[axis]);
+        return changed.length === 1 && !a.keys.some((key) => b.keys.includes(key)) ? { a, b, axis: changed[0] } : [];
+      }),
     );
-  } else if (interaction?.kind === 'none' && others.length > 0) {
-    const names = others.map((effect) => axisWords(comparison, effect.axis));
-    confirmations.push(`Nothing clearly beats ${valueName(comparison, axis, best)} for any ${inRow(names, 'or')}.`);
+    const along = conditions.filter((axis) => flips.length === 0 || flips.some((flip) => flip.axis === axis));
+    const clear = flips.filter(({ a, b }) => a.keys.length === 1 && b.keys.length === 1);
+    const example = clear.findLast(({ a }) => a === clear[0].a);
+    const leaders =
+      example &&
+      [example.a, example.b].map((each) => `${choiceName(comparison, each.order[0].variant)} at ${settingOf(each)}`);
+    return [`${title}: the winner changes with ${named(along)}.`, ...(leaders ? [`Best: ${leaders.join('; ')}.`] : [])];
   }
-  if (others.some((effect) => isChosen(axes[effect.axis].path))) {
-    const [value] = valuesOf(comparison, metric, [variant]);
-    const sentences = variant === best ? confirmations : corrections;
-    sentences.push(`The best combination is ${quoted(variantLabel(comparison, variant))} (${value}).`);
-  }
-  return { corrections, confirmations };
-}
-
-function fromBaseline(comparison: Comparison, variant: number): string {
-  const { name } = comparison.metrics[0];
-  const [before, after] = valuesOf(comparison, name, [0, variant]);
-  return `It takes ${metricWords(comparison, name)} from ${before} to ${after}.`;
-}
-
-function catchClause(comparison: Comparison, winner: number, { metric, rival }: MetricCatch): string {
-  const [own, other] = valuesOf(comparison, metric, [winner, rival]);
-  const against = `against ${other} for ${quoted(variantLabel(comparison, rival))}`;
-  if (metric === 'availability.requests') return `loses more requests (${own} succeed, ${against})`;
-  if (metric === 'cost.perYear') return `costs more (${own} a year, ${against})`;
-  return `is worse in ${metricWords(comparison, metric)} (${own}, ${against})`;
-}
-
-function caveatOf(comparison: Comparison, { winner, metrics }: ComparisonFindings): string {
-  const metric = metricIndex(comparison, metrics[metrics.length - 1].metric);
-  const isIncomplete = comparison.variants.some(({ means }) => means[metric]?.unvisitedStates !== undefined);
-  const doubt = isIncomplete ? ['The runs missed failure states that may change the answer.'] : [];
-  if (winner === undefined) return doubt.join('');
-  const clauses = [
-    ...winner.missed.map((expression) =>
-      expression === UNBROKEN.expression ? 'violates an invariant' : `misses ${plain(expression, TEXT_MAX)}`,
-    ),
-    // The headline of a remedy has its cost.
-    ...winner.catches
-      .filter(({ metric }) => !comparison.remedies || metric !== 'cost.perYear')
-      .map((each) => catchClause(comparison, winner.variant, each)),
+  const everywhere = conditions.length === 1 ? `at every ${named(conditions)}` : 'in every condition';
+  const where = led.length < standings.length ? 'wherever there is a winner' : everywhere;
+  const rank = always.length > 1 ? 'Tie' : led.every(({ keys }) => keys.length === 1) ? 'Best' : 'Best or tied';
+  const names = always.length > 1 ? tieNames(comparison, always, widest) : choiceName(comparison, always[0]);
+  return [
+    `${rank} ${where}: ${names}.`,
+    `${title} at ${settingOf(widest)}: ${leadOf(comparison, metric, widest, always)}.`,
   ];
-  const name = quoted(variantLabel(comparison, winner.variant));
-  return [...(clauses.length > 0 ? [`The catch: ${name} ${inRow(clauses, 'and')}.`] : []), ...doubt].join(' ');
 }
 
-function noCatchSentence(comparison: Comparison, { checked }: ComparisonWinner): string[] {
-  const subjects = checked.map((name) => {
-    const subject = subjectOf(comparison.metrics[metricIndex(comparison, name)]);
-    return subject === name ? metricWords(comparison, name) : subject;
+/** The candidates for remedies mostly have the harms of the scenario, so only those of the best one are said. */
+function caveatOf(comparison: Comparison): string {
+  const { metrics, variants, remedies, changes } = comparison;
+  const { winner, pictured, claims = [] } = findingsOf(comparison);
+  const harms = (remedies ? [] : metrics).flatMap((info, metric) => {
+    const some = isHarmMetric(info)
+      ? variants.flatMap(({ means }, variant) => (means[metric]?.mean ? variant : []))
+      : [];
+    if (some.length === 0) return [];
+    if (info.name === 'violations') return `An invariant is violated by ${variantNames(comparison, some)}.`;
+    return `${titleOf(comparison, metric)}: ${rangeOf(comparison, metric, some)} a run with ${variantNames(comparison, some)}.`;
   });
-  return subjects.length === 0 ? [] : [`No catch was found in ${inRow([...new Set(subjects)], 'or')}.`];
+  const missed = changes
+    ? (winner?.missed ?? []).filter((expression) => remedies || expression !== UNBROKEN.expression)
+    : [];
+  // The headline of a remedy has its cost, and an author's answer may be about another variant than the winner.
+  const catches = (writtenHeadline(comparison) === undefined ? (winner?.catches ?? []) : [])
+    .map(({ metric, rival }) => ({ metric: metricIndex(comparison, metric), rival }))
+    .filter(({ metric }) => (remedies ? metrics[metric].unit !== 'money' : !isHarmMetric(metrics[metric])))
+    .slice(0, changes ? undefined : 1)
+    .map(({ metric, rival }) => {
+      const [own, other] = valuesOf(comparison, metric, [winner?.variant ?? rival, rival]);
+      return `${lowerCased(titleOf(comparison, metric))} ${own}, against ${other} for ${choiceName(comparison, rival)}`;
+    });
+  const clauses = [...missed.map((expression) => `it misses ${plain(expression, TEXT_MAX)}`), ...catches];
+  const isIncomplete = variants.some(({ means }) => means[metricIndex(comparison, pictured)]?.unvisitedStates);
+  return sentences(
+    ...harms,
+    ...claims.map(
+      ({ text, verdict }) =>
+        verdict === 'contradicted' && `The runs contradict the file's claim ${plain(text, TEXT_MAX)}.`,
+    ),
+    winner &&
+      clauses.length > 0 &&
+      `The catch of ${quoted(variantLabel(comparison, winner.variant))}: ${clauses.join('; ')}.`,
+    isIncomplete && 'The runs missed failure states that may change the answer.',
+  );
 }

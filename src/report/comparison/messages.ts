@@ -1,15 +1,15 @@
-/** The notes that accompany the answer of a comparison. Those that follow another sentence begin with a space. */
+/** The notes that accompany the answer of a comparison. */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
-import type { Comparison, Ranking } from '../../simulation/compare/comparison.ts';
-import { defaultMetric, metricIndex } from '../../simulation/compare/findings/findings.ts';
+import type { Comparison } from '../../simulation/compare/comparison.ts';
+import { findingsOf, metricIndex } from '../../simulation/compare/findings/findings.ts';
 import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
-import { moreSeeds } from '../../simulation/compare/more-seeds.ts';
 import { assumptionSentences } from '../assumption-messages.ts';
 import { formatFigure, formatSpread } from '../format.ts';
 import { type IntervalNote, withheldSentences } from '../interval-messages.ts';
-import { lowerCased, quoted, titleOfMetric, variantLabel } from './axis-words.ts';
+import { quoted, titleOfMetric, variantLabel } from './axis-words.ts';
 import { comparedMetric } from './compared-metric.ts';
+import { lowerCased, sentences } from './picture-view.ts';
 
 /** `4 variants, 3 seeds each`; after an interruption `4 variants, 2 to 3 seeds each`. */
 export function countVariants({ variants, method }: Pick<Comparison, 'variants' | 'method'>): string {
@@ -21,64 +21,67 @@ export function countVariants({ variants, method }: Pick<Comparison, 'variants' 
   return `${formatCount(variants.length)} variants, ${most === 1 && least === 1 ? 'one seed' : `${range} ${most === 1 ? 'seed' : 'seeds'} each`}`;
 }
 
-/** Explains how ranks and differences are determined, and their confidence. */
-export function judgedSentence({ metrics, seeds, method }: Pick<Comparison, 'metrics' | 'seeds' | 'method'>): string {
-  if (seeds.length < 2) return 'One seed cannot show which differences are real: use more with --runs.';
-  const asked = metrics.filter((metric) => metric.asked).length;
-  const together =
-    asked > 1
-      ? `, and for ${asked === 2 ? 'both' : `all ${asked}`} metrics together at most ${Math.min(100, 5 * asked)} %`
-      : '';
-  const [pairing, more] =
-    method?.name === 'incidents'
-      ? ['sample (same incident, same moment)', 'A smaller --precision shows smaller differences.']
-      : [
-          'seed (same arrivals, same faults)',
-          '“+12 seeds” estimates how many more seeds would show a real difference of this size.',
-        ];
-  return `Values are means per run. Differences are paired by ${pairing}. A rank such as 1–2 covers the variants that are not significantly different. For each metric, the chance of even one false positive is at most 5 % (Holm, over all pairs)${together}. ${more}`;
-}
+/** More seeds than these are no advice. */
+const SEEDS_MOST = 100;
 
-/** The advice on seeds, for the first picture's metric. Empty if more seeds would show nothing. */
-export function moreSeedsSentence(comparison: Comparison, metric: number): string {
-  const more = moreSeeds(comparison, metric);
-  if (more === undefined) return '';
-  const { title, unit } = comparedMetric(comparison, metric);
-  const seeds = `${formatCount(more.seeds)} more ${more.seeds === 1 ? 'seed' : 'seeds'}`;
-  return ` ${seeds} would show a difference of ${formatSpread(unit, more.difference)} in ${lowerCased(title)}.`;
+/** The advice on seeds, for the widest tie that they would break. Undefined if there is none. */
+function moreSeedsSentence(comparison: Comparison): string | undefined {
+  const { pictured, standings } = findingsOf(comparison);
+  const [open] = standings
+    .flatMap(({ order }) => order)
+    .flatMap(({ place, difference, seedsNeeded }) =>
+      place !== 'unmet' && difference && seedsNeeded && seedsNeeded <= SEEDS_MOST
+        ? { size: Math.abs(difference.mean), seedsNeeded }
+        : [],
+    )
+    .sort((a, b) => b.size - a.size);
+  if (open === undefined) return undefined;
+  const { title, unit } = comparedMetric(comparison, metricIndex(comparison, pictured));
+  const seeds = `${formatCount(open.seedsNeeded)} more ${open.seedsNeeded === 1 ? 'seed' : 'seeds'}`;
+  return `About ${seeds} would show a difference of ${formatSpread(unit, open.size)} in ${lowerCased(title)}.`;
 }
 
 /** How the values are counted and tested. */
 export function statisticsSentences(comparison: Comparison): string {
-  const judged = judgedSentence(comparison);
-  if (comparison.seeds.length < 2) return judged;
-  return `${judged}${pairingSentence(comparison.rankings)}${moreSeedsSentence(comparison, defaultMetric(comparison))}`;
+  if (comparison.seeds.length < 2) return 'One seed cannot show which differences are real: use more with --runs.';
+  const isEstimated = comparison.method?.name === 'incidents';
+  return sentences(
+    `Values are means per run. Each variant is tested against the best of its condition, paired by ${isEstimated ? 'incident' : 'seed'}, at a level of 5 % (Holm).`,
+    'A tie is not significantly different.',
+    isEstimated ? 'A smaller --precision shows smaller differences.' : moreSeedsSentence(comparison),
+  );
 }
 
 /** A longer list would be unreadable. */
 const NAMES_MAX = 3;
 
-/** One sentence for each expectation that some variants fail or leave undecided. */
-export const missedSentences = (comparison: Comparison): string[] =>
-  // Most candidates for remedies miss what the scenario misses, and the answer says whether the best one does.
-  (comparison.remedies ? [] : comparison.expectations).flatMap(({ expression, missedBy, undecidedBy = [] }) => {
-    const missed = expression === UNBROKEN.expression ? 'An invariant is violated' : `${expression} is missed`;
-    return [
-      ...(missedBy.length > 0 ? [`${missed} by ${variantNames(comparison, missedBy)}.`] : []),
-      ...(undecidedBy.length > 0 ? [`${expression} is undecided for ${variantNames(comparison, undecidedBy)}.`] : []),
-    ];
-  });
-
-function variantNames(comparison: Comparison, some: readonly number[]): string {
+export function variantNames(comparison: Comparison, some: readonly number[]): string {
   if (some.length === comparison.variants.length) return 'every variant';
-  const names = some.slice(0, NAMES_MAX).map((variant) => quoted(variantLabel(comparison, variant)));
-  const more = some.length - names.length;
-  return [...names, ...(more > 0 ? [`${more} more`] : [])].join(', ');
+  if (some.length > NAMES_MAX) return `${some.length} of ${comparison.variants.length} variants`;
+  return some.map((variant) => quoted(variantLabel(comparison, variant))).join(', ');
 }
+
+/** The picture shows who misses a requirement, and the answer who violates an invariant. Most candidates for remedies miss what the scenario misses. */
+const expectationNotes = (comparison: Comparison): IntervalNote[] =>
+  (comparison.remedies ? [] : comparison.expectations).flatMap(({ expression, missedBy, undecidedBy }) => [
+    ...(missedBy.length > 0 && expression !== UNBROKEN.expression
+      ? [{ text: `${expression} is missed by ${variantNames(comparison, missedBy)}.`, isWarning: false }]
+      : []),
+    ...(undecidedBy
+      ? [{ text: `${expression} is undecided for ${variantNames(comparison, undecidedBy)}.`, isWarning: true }]
+      : []),
+  ]);
+
+const claimNotes = (comparison: Comparison): IntervalNote[] =>
+  (findingsOf(comparison).claims ?? []).flatMap(({ text, verdict }) =>
+    verdict === 'undecided' ? { text: `The runs cannot confirm the file's claim ${text}.`, isWarning: true } : [],
+  );
 
 /** What belongs next to the answer. */
 export const answerNotes = (comparison: Comparison): IntervalNote[] => [
   ...assumptionSentences(comparison.scenario.assumptions, "the baseline's").map((text) => ({ text, isWarning: true })),
+  ...claimNotes(comparison),
+  ...expectationNotes(comparison),
   ...failureNotes(comparison),
   ...referenceNotes(comparison),
   ...(comparison.remedies ? [] : [...censoredNotes(comparison), ...withheldVariantNotes(comparison)]),
@@ -103,7 +106,7 @@ const censoredNotes = (comparison: Comparison): IntervalNote[] =>
     if (some.length === 0) return [];
     const { title, whyCensored } = comparedMetric(comparison, metric);
     const text = `${title} is a lower bound for ${variantNames(comparison, some)}, because ${whyCensored}. A lower bound is never ranked as better.`;
-    return [{ text, isWarning: true }];
+    return [{ text, isWarning: false }];
   });
 
 /** A reference curve that is this many times above or below all results probably has another unit. */
@@ -157,26 +160,9 @@ function withheldVariantNotes(comparison: Comparison): IntervalNote[] {
     const worst = some.reduce((a, b) => ((withheldOf(b)?.moreRuns ?? 0) > (withheldOf(a)?.moreRuns ?? 0) ? b : a));
     const example =
       some.length > 1 && reason !== 'no-incident' ? [`For example ${quoted(variantLabel(comparison, worst))}:`] : [];
-    const sentences = [...example, ...withheldSentences(variants[worst].means[metric] ?? {})];
+    const reasons = [...example, ...withheldSentences(variants[worst].means[metric] ?? {})];
     const names = some.length === variants.length ? 'any variant' : variantNames(comparison, some);
-    const text = `${titleOfMetric({ metrics }, metrics[metric].name)} has no interval for ${names}.  ${sentences.join(' ')}`;
+    const text = `${titleOfMetric({ metrics }, metrics[metric].name)} has no interval for ${names}.  ${reasons.join(' ')}`;
     return [{ text, isWarning: reason === 'unvisited-states' }];
   });
-}
-
-const REDUCTION_WORTH_SAYING = 1.1;
-
-/**
- * The benefit of common random numbers, as the median over all pairs in which both variants vary. It begins with a
- * space, and is empty if there are no such pairs.
- */
-export function pairingSentence(rankings: readonly Pick<Ranking, 'pairs'>[]): string {
-  const reductions = rankings
-    .flatMap(({ pairs }) => pairs.flatMap(({ varianceReduction }) => varianceReduction ?? []))
-    .sort((a, b) => a - b);
-  if (reductions.length === 0) return '';
-  const middle = reductions.length / 2;
-  const median = (reductions[Math.floor(middle - 0.5)] + reductions[Math.floor(middle)]) / 2;
-  if (median < REDUCTION_WORTH_SAYING) return ' Pairing by seed gains little here.';
-  return ` Pairing divides the variance of differences by ${Number(median.toPrecision(2))} (median of the pairs).`;
 }

@@ -3,29 +3,24 @@
  * scenario files say is untrusted: all of it goes through `html`, and reaches the script as data alone.
  */
 
-import { isChosen } from '../../simulation/compare/axes.ts';
-import type { Comparison, MetricInfo } from '../../simulation/compare/comparison.ts';
-import { defaultMetric } from '../../simulation/compare/findings/findings.ts';
-import type { Chart } from '../chart.ts';
-import { chartToVega } from '../chart-formats.ts';
+import { isChoice } from '../../simulation/compare/axes.ts';
+import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { formatFigure, holdNumbers } from '../format.ts';
-import { interpreterAsClassicScript, methodsSection, type PageAssets, renderDocument } from '../html/document.ts';
-import { renderFigure, renderStaticFigure } from '../html/figure.ts';
-import { folded, type Html, html, type Part } from '../html/html.ts';
+import { methodsSection, type PageAssets, renderDocument } from '../html/document.ts';
+import { folded, type Html, html } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
 import { scenarioText } from '../html/sections.ts';
 import { comparisonMethods } from '../methods.ts';
-import { comparisonPictures } from '../pictures/comparison-pictures.ts';
-import { foldedPictures, openPictures } from '../pictures/picture-sections.ts';
-import { differencesChart, type MetricPlot, mainChart, metricPlots, tradeOffChart } from './comparison-charts.ts';
+import { type ChartData, chartData } from './chart-data.ts';
+import { type MetricPlot, metricPlots } from './comparison-charts.ts';
+import { comparisonPictures, namedByMetric } from './comparison-pictures.ts';
 import { COMPARISON_STYLE } from './comparison-style.ts';
-import { defaultRanking, defaultTradeOff, defaultView, type View } from './default-view.ts';
-import { foldedSection } from './folded-section.ts';
+import { differencesPicture } from './differences-picture.ts';
 import { answerOf } from './headline.ts';
-import { answerNotes, countVariants, missedSentences, statisticsSentences } from './messages.ts';
-import { type PageData, pageData } from './page-data.ts';
-import { rankingTable, valuesTable } from './tables.ts';
-import { comparisonTemplates } from './templates.ts';
+import { answerNotes, countVariants, statisticsSentences } from './messages.ts';
+import { foldedPictures, foldedSection, openPictures, pictureFigure } from './picture-sections.ts';
+import { defaultTradeOff, tradeOffPicture } from './trade-off-picture.ts';
+import { valuesTable } from './values-table.ts';
 
 export interface ComparisonPageOptions {
   readonly assets: PageAssets;
@@ -38,62 +33,55 @@ export interface ComparisonPageOptions {
   readonly formats?: readonly string[];
 }
 
-/** Rows of all rankings on a page; the others are in comparison.json. */
-const RANKING_ROWS_MAX = 3_000;
+/** Beyond this many means or values of runs, the page would be slow to open. The rest is in comparison.json. */
+const VALUES_MAX = 30_000;
 
-export async function renderComparisonPage(comparison: Comparison, options: ComparisonPageOptions): Promise<string> {
-  const { scenario, version } = comparison;
-  const data = fewerRankings(pageData(comparison));
-  const templates = comparisonTemplates();
-  const metric = defaultMetric(comparison);
-  const first = defaultView(data, metric);
-  const pictures = comparisonPictures(comparison);
-  const compiled: Record<string, unknown> = {};
-  for (const [name, spec] of templates) {
-    const empty: Chart = { name, title: '', caption: '', spec, rows: [], columns: [] };
-    compiled[name] = (await chartToVega(empty)).vega;
-  }
-  const { vega, interpreter, comparisonScript } = options.assets;
-  const scripts = [vega, interpreterAsClassicScript(interpreter), comparisonScript];
+/** The data for the menus, as far as the page has room. Scripted faults say nothing about a year, and JSON has no infinity. */
+function pageData({ scenario, seeds }: Comparison, data: ChartData): ChartData {
+  const room = Math.floor(VALUES_MAX / data.variants.length);
+  const hasRuns = seeds.length * data.metrics.filter(({ asked }) => asked).length <= room;
+  const metrics = data.metrics.map((metric, i) => {
+    const isNeeded = metric.asked || data.sides.includes(i);
+    const isOffered = isNeeded || (i < room && !(scenario.scripted && metric.name.endsWith('.downtimeSecondsPerYear')));
+    const means = metric.means.map((value) =>
+      value && Number.isFinite(value.mean)
+        ? { ...value, ci95: value.ci95?.every(Number.isFinite) ? value.ci95 : null }
+        : null,
+    );
+    return { ...metric, means: isOffered ? means : [], runs: hasRuns ? metric.runs : undefined };
+  });
+  return { ...data, metrics };
+}
+
+/** The script of the page puts its menus here. */
+const MENUS = html`<div class="controls"></div>`;
+
+export function renderComparisonPage(comparison: Comparison, options: ComparisonPageOptions): Promise<string> {
+  const { formats } = options;
+  const data = chartData(comparison);
+  const pictures = comparisonPictures(comparison, data);
+  const plots = metricPlots(comparison, data, options.plots).map(({ picture }) => pictureFigure(picture, formats));
+  const usual = defaultTradeOff(data);
+  const tradeOff = usual && tradeOffPicture(data, usual);
+  const differences = differencesPicture(data, data.pictured);
   return renderDocument({
-    title: scenario.name,
+    title: comparison.scenario.name,
     style: PAGE_STYLE + COMPARISON_STYLE,
     content: html`${header(comparison)}
-${openPictures(pictures, options.formats)}
+${openPictures(pictures, formats, html`<details class="menus" hidden><summary>Change the picture</summary>${MENUS}</details>`)}
 ${warnings(comparison)}
 ${textSection(comparison)}
-${foldedPictures(pictures, options.formats)}
-${await mainSection(comparison, data, first, mainChart(data, metric, templates))}
-${await plotsSection(metricPlots(comparison, data, options.plots), Boolean(options.plots?.length))}
-${await tradeOffSection(comparison, data, tradeOffChart(comparison, data, templates))}
+${foldedPictures(pictures, formats)}
+${plots.length > 0 && foldedSection('One metric against another', plots, Boolean(options.plots?.length))}
+${tradeOff && foldedSection('Trade-off', html`<div id="trade-off">${MENUS}${pictureFigure(tradeOff, formats)}</div>`)}
+${differences && foldedSection('Differences', html`<div id="differences">${MENUS}${pictureFigure(namedByMetric(data, data.pictured, differences), formats)}</div>`)}
 ${valuesSection(comparison, options.beside)}
-${await rankingSection(comparison, data, metric, differencesChart(data, metric, templates))}
 ${methodNotes(comparison)}
 ${reproduce(comparison, options.command)}`,
-    footer: `Written by fivenines ${version}. Times are simulated unless stated otherwise.`,
-    scripts,
-    data: { id: 'comparison', value: { data, templates: compiled, first } },
+    footer: `Written by fivenines ${comparison.version}. Times are simulated unless stated otherwise.`,
+    scripts: [options.assets.comparisonScript],
+    data: { id: 'comparison', value: pageData(comparison, data) },
   });
-}
-
-async function plotsSection(charts: readonly Chart[], isOpen: boolean): Promise<Html | undefined> {
-  const figures: Html[] = [];
-  for (const chart of charts) figures.push(await renderStaticFigure(chart));
-  return figures.length === 0 ? undefined : foldedSection('One metric against another', figures, isOpen);
-}
-
-/** Rankings that the page has room for, those of each metric that come first among them. */
-function fewerRankings(data: PageData): PageData {
-  const all = data.rankings.reduce((sum, { order }) => sum + order.length, 0);
-  if (all <= RANKING_ROWS_MAX) return data;
-  const usual = new Set(data.metrics.map((_, metric) => defaultRanking(data, metric)));
-  let rows = 0;
-  const rankings = data.rankings.map((ranking, i) => {
-    if (usual.has(i)) return ranking;
-    rows += ranking.order.length;
-    return rows <= RANKING_ROWS_MAX ? ranking : { ...ranking, pairs: [] };
-  });
-  return { ...data, rankings };
 }
 
 const WARNINGS_SHOWN = 3;
@@ -112,17 +100,16 @@ export function warnings(comparison: Comparison): Html {
 export function header(comparison: Comparison): Html {
   const { headline, caveat, details } = answerOf(comparison);
   return html`<header><h1>${comparison.scenario.name}</h1>
-${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}</p>`)}
 <p class="answer">${holdNumbers(headline)}</p>
-${caveat !== '' && html`<p class="catch">${holdNumbers(caveat)}</p>`}
 ${details.length > 0 && html`<p class="details">${holdNumbers(details.join(' '))}</p>`}
+${caveat !== '' && html`<p class="catch">${holdNumbers(caveat)}</p>`}
 ${comparison.interrupted && html`<p class="bad">Interrupted: some runs are missing.</p>`}</header>`;
 }
 
 export function methodNotes(comparison: Comparison): Html {
   const { until, metrics, changes, axes } = comparison;
   const unit = metrics.find(({ name }) => name === until?.metric)?.unit ?? 'number';
-  const mayVaryWorld = changes !== undefined || axes.some(({ path }) => !isChosen(path));
+  const mayVaryWorld = changes !== undefined || !axes.every(isChoice);
   const texts = [
     `${countVariants(comparison)}, with the same arrivals and faults${mayVaryWorld ? ', apart from what is varied' : ''}.`,
     until &&
@@ -151,110 +138,6 @@ const paragraphs = (text: string): Html[] =>
     .filter((part) => part !== '')
     .map((part) => html`<p>${part.replace(/\s+/g, ' ')}</p>`);
 
-/** Scripted faults say nothing about a year. */
-const isOffered = ({ scenario }: Comparison, { name, asked }: MetricInfo): boolean =>
-  asked || !(scenario.scripted && name.endsWith('.downtimeSecondsPerYear'));
-
-/** The name is added where two metrics have the same title. */
-function menuText({ metrics }: PageData, metric: number): string {
-  const { name, title } = metrics[metric];
-  return metrics.some((other) => other.title === title && other.name !== name) ? `${title} (${name})` : title;
-}
-
-async function mainSection(
-  comparison: Comparison,
-  data: PageData,
-  view: View,
-  chart: Chart | undefined,
-): Promise<Html> {
-  if (chart === undefined)
-    return html`<section><h2>Comparison</h2><p>None of the requested metrics was measured.</p></section>`;
-  const live = data.axes.flatMap(({ label, texts }, value) => (texts.length > 1 ? [{ value, text: label }] : []));
-  const metrics = data.metrics
-    .map(({ asked }, value) => ({
-      value,
-      text: menuText(data, value) + (asked ? '' : ' (not ranked)'),
-    }))
-    .filter(({ value }) => isOffered(comparison, data.metrics[value]));
-  const figure = await renderFigure(chart);
-  return foldedSection(
-    'Any metric by any setting',
-    html`<div class="legend" id="shown" role="group" aria-label="in colour"></div>
-<p id="empty" hidden>No variant has a value for this metric.</p>
-${figure.html}
-${controls(
-  select('metric', 'metric', metrics, view.metric),
-  live.length > 1 && select('x', 'along', live, view.x),
-  live.length > 1 && select('series', 'one colour for each', live, view.series),
-  live.length > 2 && live.map(({ value, text }) => heldSelect(data, value, text, view.at[value])),
-  checkbox('log', 'logarithmic', view.log),
-  live.length > 1 && checkbox('heat', 'heat map', view.heat),
-)}`,
-  );
-}
-
-const heldSelect = ({ axes }: PageData, axis: number, label: string, chosen: number): Html =>
-  html`<label id="held-${axis}"><span>${label}</span><select id="at-${axis}">${axes[axis].texts.map(
-    (text, value) => html`<option value="${value}"${value === chosen && html` selected`}>${text}</option>`,
-  )}</select></label>`;
-
-async function rankingSection(
-  comparison: Comparison,
-  data: PageData,
-  metric: number,
-  chart: Chart | undefined,
-): Promise<Html | undefined> {
-  const chosen = defaultRanking(data, metric);
-  if (chosen === undefined || chart === undefined) return undefined;
-  const shown = data.rankings.flatMap(({ pairs }, i) => (pairs.length > 0 ? [i] : []));
-  const { axis, order } = data.rankings[chosen];
-  const names = order.map((value) => ({ value, text: data.axes[axis].texts[data.at[value][axis]] }));
-  const figure = await renderFigure(chart);
-  const left = data.rankings.length - shown.length;
-  return foldedSection(
-    'Ranks and differences',
-    html`<p id="unranked" hidden>This metric is not ranked: name it with --metrics.</p>
-<div id="ranked">
-${controls(select('ranking', 'ranking by', [{ value: chosen, text: '' }], chosen))}
-${shown.map((i) => rankingTable(comparison, i, i === chosen))}
-${left > 0 && html`<p class="quiet">${left} more rankings in comparison.json.</p>`}
-${controls(select('base', 'differences to', names, order[0]))}
-${figure.html}
-</div>`,
-  );
-}
-
-async function tradeOffSection(
-  comparison: Comparison,
-  data: PageData,
-  chart: Chart | undefined,
-): Promise<Html | undefined> {
-  const usual = defaultTradeOff(comparison, data, defaultView(data, 0).at);
-  if (usual === undefined || chart === undefined) return undefined;
-  const metrics = data.metrics
-    .map((_, value) => ({ value, text: menuText(data, value) }))
-    .filter(({ value }) => isOffered(comparison, data.metrics[value]));
-  const live = data.axes.flatMap(({ label, texts }, value) => (texts.length > 1 ? [{ value, text: label }] : []));
-  const figure = await renderFigure(chart);
-  return foldedSection(
-    'Trade-off',
-    html`${controls(
-      select('trade-x', 'across', metrics, usual.x),
-      select('trade-y', 'up', metrics, usual.y),
-      live.length > 1 &&
-        live.map(({ value, text }) =>
-          select(
-            `trade-at-${value}`,
-            text,
-            [{ value: -1, text: 'all' }, ...data.axes[value].texts.map((each, i) => ({ value: i, text: each }))],
-            usual.held[value],
-          ),
-        ),
-    )}
-${figure.html}`,
-  );
-}
-
 export const valuesSection = (comparison: Comparison, beside: readonly string[] = []): Html =>
   foldedSection(
     'All values',
@@ -276,22 +159,3 @@ ${command !== undefined && html`<pre>${command}</pre>`}
 ${scenarioText(scenario)}</section>`,
   );
 }
-
-export interface ComparisonChoice {
-  readonly value: number;
-  readonly text: string;
-}
-
-/** The controls of the page: hidden until its script runs, since they do nothing without it. */
-const controls = (...parts: readonly Part[]): Html => html`<div class="controls" hidden>${parts}</div>`;
-
-/** `id` must be plain. */
-function select(id: string, label: string, choices: readonly ComparisonChoice[], chosen: number): Html {
-  return html`<label id="${`held-of-${id}`}"><span>${label}</span><select id="${id}">${options(choices, chosen)}</select></label>`;
-}
-
-const options = (choices: readonly ComparisonChoice[], chosen: number): Html =>
-  html`${choices.map(({ value, text }) => html`<option value="${value}"${value === chosen && html` selected`}>${text}</option>`)}`;
-
-const checkbox = (id: string, label: string, checked: boolean): Html =>
-  html`<label class="box"><input type="checkbox" id="${id}"${checked && html` checked`}><span>${label}</span></label>`;

@@ -1,91 +1,157 @@
 /**
- * A picture of a comparison as plain data: lines or bars with a band, in panels on equal axes. `draw-picture.ts` draws it for pages,
- * and `picture-chart.ts` makes the Vega-Lite chart that is exported.
+ * The pictures of comparisons as plain data. `draw-picture.ts` draws each of them, and the page, the lab and the exported files
+ * all show that drawing.
  */
+import type { MetricMeaning } from '../../engine/measure/metric-meaning.ts';
 import type { MarkedFault } from '../../simulation/compare/profiles/profile.ts';
 import type { Row } from '../chart.ts';
-import type { Quantity } from '../print/figure.ts';
+
+export interface Quantity {
+  /** In words, without the unit. */
+  readonly title: string;
+  readonly unit: MetricMeaning['unit'];
+  /** Stands in the title, instead of a unit at each tick: `requests/s`, `nines`. */
+  readonly unitName?: string;
+  /** The values that were set, as they were written. They become the ticks. */
+  readonly settings?: readonly (readonly [value: number, text: string])[];
+  /** Default: if the values span a wide range. */
+  readonly isLog?: boolean;
+}
+
+export type Spread = readonly [mean: number, low: number, high: number];
+
+interface PictureBase {
+  /** Safe as the name of a file. */
+  readonly name: string;
+  readonly title: string;
+  /** Drawn above the picture: what a reader needs to read it alone. */
+  readonly key: string;
+  /** Stands below the picture on a page, and in captions.txt. */
+  readonly caption: string;
+}
 
 export interface PicturePoint {
   readonly x: number;
+  readonly xSpread?: Spread;
   /** Null interrupts the line. */
-  readonly y: readonly [mean: number, low: number, high: number] | null;
-  /** Written above the point. */
+  readonly y: Spread | null;
+  /** Written beside the point, if there is room. */
   readonly label?: string;
   /** Shown on pointing. */
   readonly detail?: string;
+  readonly isFaint?: boolean;
+  readonly hasArrow?: boolean;
 }
 
 export interface PictureLine {
   readonly panel: number;
+  /** A line without a name is in no legend. */
   readonly series: string;
   /** An index for `seriesStyle`. A negative one is for a grey line of context, such as the demand. */
   readonly style: number;
   /** Absent for a line that is not of one variant. */
   readonly variant?: number;
+  /** Default: both the line and, along a quantity, its markers. */
+  readonly only?: 'line' | 'markers';
   readonly points: readonly PicturePoint[];
 }
 
-export interface Picture {
-  /** Safe as the name of a file. */
-  readonly name: string;
+export interface PicturePanel {
+  /** Empty if it is the only one. */
   readonly title: string;
-  readonly caption: string;
-  /** What `x` is: seconds, a share, a server's rank from 1, or a varied setting. Ranks are drawn as bars. */
+  readonly faults?: readonly MarkedFault[];
+  /** The best series at each `x`, in ascending order. A negative style is for a tie, or for none. */
+  readonly winners?: readonly { readonly x: number; readonly text: string; readonly style: number }[];
+}
+
+/** Lines in panels with equal scales. */
+export interface LinePicture extends PictureBase {
+  readonly kind: 'lines';
+  /** What `x` is: seconds, a share, a server's rank from 1, or a quantity. Ranks are drawn as bars. */
   readonly along: 'time' | 'percentile' | 'rank' | Quantity;
   readonly y: Quantity;
-  /** One with an empty title if there is only one. */
-  readonly panels: readonly { readonly title: string; readonly faults: readonly MarkedFault[] }[];
+  readonly panels: readonly PicturePanel[];
   readonly lines: readonly PictureLine[];
 }
 
-export interface PictureBar {
+export interface SideValue {
+  readonly text: string;
+  /** It shows lost data, a missed requirement or the catch of the winner. */
+  readonly isBad: boolean;
+}
+
+/** What tables and grids show of a variant. */
+export interface PictureEntry {
   readonly variant: number;
   readonly label: string;
-  /** An index for `seriesStyle`, a colour, or −1 for grey. */
-  readonly style: number | string;
-  /** In any unit that all bars share. Null if it was not measured. */
-  readonly length: readonly [mean: number, low: number, high: number] | null;
-  /** Written beside the bar. */
+  /** Its value, and a word for its place: `best`, `tie`, or none. */
   readonly text: string;
-  /** Shown on pointing. */
-  readonly detail: string;
-  /** One for each of `columns`. */
-  readonly cells: readonly { readonly text: string; readonly isCatch: boolean }[];
-  /** Its row in the CSV file. */
+  readonly mark: string;
+  /** The interval as text. */
+  readonly margin: string;
+  readonly emphasis: 'bold' | 'plain' | 'grey';
+  /** One for each of the picture's `columns`. */
+  readonly cells: readonly SideValue[];
+  /** Its row in the picture's data. */
   readonly row: Row;
 }
 
-/** Sorted bars with their values, which `draw-bars.ts` draws. */
-export interface BarPicture {
-  readonly name: string;
-  readonly title: string;
-  readonly caption: string;
-  readonly columns: readonly string[];
-  readonly bars: readonly PictureBar[];
+export interface PictureBar extends PictureEntry {
+  /** An index for `seriesStyle`, a colour, or −1 for grey. */
+  readonly style: number | string;
+  /** In any unit that all bars share. Null if it was not measured. */
+  readonly length: Spread | null;
 }
 
-export type AnyPicture = Picture | BarPicture;
+/** Groups of rows with bars. */
+export interface TablePicture extends PictureBase {
+  readonly kind: 'table';
+  /** The heading of the labels. */
+  readonly labels?: string;
+  readonly columns: readonly string[];
+  readonly groups: readonly { readonly title: string; readonly bars: readonly PictureBar[] }[];
+}
 
-const X_COLUMNS = { time: 'seconds', percentile: 'quantile', rank: 'rank' };
+export interface GridCell extends PictureEntry {
+  readonly panel: number;
+  readonly across: number;
+  readonly down: number;
+  /** From 0 for the best value to 1 for the worst. */
+  readonly shade: number;
+}
 
-/** A point's row in the CSV file. */
-export const pointRow = (
-  { along, panels, y: quantity }: Picture,
-  { panel, series }: PictureLine,
-  { x, y }: PicturePoint,
-): Row => ({
-  panel: panels[panel].title,
-  series,
-  [typeof along === 'string' ? X_COLUMNS[along] : 'x']: x,
-  mean: y?.[0] ?? null,
-  low: y?.[1] ?? null,
-  high: y?.[2] ?? null,
-  unit: quantity.unit,
-});
+export interface GridSide {
+  readonly title: string;
+  readonly texts: readonly string[];
+}
 
-/** The rows of its CSV file. */
-export const rowsOfPicture = (picture: AnyPicture): Row[] =>
-  'bars' in picture
-    ? picture.bars.map(({ row }) => row)
-    : picture.lines.flatMap((line) => line.points.map((point) => pointRow(picture, line, point)));
+export interface GridPicture extends PictureBase {
+  readonly kind: 'grid';
+  readonly across: GridSide;
+  readonly down: GridSide;
+  readonly columns: readonly string[];
+  readonly panels: readonly string[];
+  readonly cells: readonly GridCell[];
+}
+
+export type Picture = LinePicture | TablePicture | GridPicture;
+
+export const X_COLUMNS = { time: 'seconds', percentile: 'quantile', rank: 'rank' };
+
+/** The data of a picture. Lines that only guide the eye have none. */
+export function rowsOfPicture(picture: Picture): Row[] {
+  if (picture.kind === 'grid') return picture.cells.map(({ row }) => row);
+  if (picture.kind === 'table') return picture.groups.flatMap(({ bars }) => bars.map(({ row }) => row));
+  const { along, panels, lines, y: quantity } = picture;
+  return lines.flatMap(({ panel, series, points, only }) =>
+    (only === 'line' ? [] : points).map(({ x, y }) => ({
+      panel: panels[panel].title,
+      series,
+      [typeof along === 'string' ? X_COLUMNS[along] : 'x']: x,
+      mean: y?.[0] ?? null,
+      low: y?.[1] ?? null,
+      high: y?.[2] ?? null,
+      unit: quantity.unit,
+    })),
+  );
+}

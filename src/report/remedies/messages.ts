@@ -4,9 +4,10 @@ import type { Comparison, RemedySearch, RemedyTrial } from '../../simulation/com
 import { groupOf, removedShare, type TrialGroup } from '../../simulation/compare/remedies/assemble-remedies.ts';
 import { lossOf } from '../../simulation/compare/remedies/judge-trial.ts';
 import { formatDollars } from '../changes/change-rows.ts';
-import { lowerCased, quoted, titleOfMetric } from '../comparison/axis-words.ts';
+import { quoted, titleOfMetric } from '../comparison/axis-words.ts';
 import { columnFormat } from '../comparison/column-format.ts';
 import { comparedMetric } from '../comparison/compared-metric.ts';
+import { lowerCased } from '../comparison/picture-view.ts';
 import { causeSentence } from '../findings/cause-messages.ts';
 import { measuredFindings } from '../findings/largest-causes.ts';
 import { plain } from '../text/typeset.ts';

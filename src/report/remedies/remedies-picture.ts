@@ -2,7 +2,7 @@
 import type { Comparison, RemedySearch } from '../../simulation/compare/comparison.ts';
 import { groupOf, removedShare, type TrialGroup } from '../../simulation/compare/remedies/assemble-remedies.ts';
 import { capitalized } from '../metric-title.ts';
-import type { BarPicture, PictureBar } from '../pictures/picture.ts';
+import type { PictureBar, TablePicture } from '../pictures/picture.ts';
 import { OUTCOME_COLOURS } from '../theme.ts';
 import { beforeAndAfter, costText, gainInterval, gainText, gainTitle } from './messages.ts';
 
@@ -18,7 +18,7 @@ const STYLES: Readonly<Record<TrialGroup, PictureBar['style']>> = {
 /** One very harmful change must not shrink the gains to nothing. */
 const SHARE_MIN = -0.5;
 
-export function remediesPicture(comparison: Comparison, search: RemedySearch): BarPicture {
+export function remediesPicture(comparison: Comparison, search: RemedySearch): TablePicture {
   const hasSeeds = comparison.method?.name !== 'incidents';
   const bars = search.trials.map((trial): PictureBar => {
     const { name, variant, verdict, gain, loss } = trial;
@@ -31,18 +31,22 @@ export function remediesPicture(comparison: Comparison, search: RemedySearch): B
       label: name,
       style: STYLES[group],
       length: [clipped(removedShare(trial)), low, high],
-      text: group === 'remedy' ? gainText(trial) : `${gainText(trial)}, ${group}`,
-      detail: `${name}: from ${before} to ${after}. ${gainInterval(trial)}`.trimEnd(),
-      cells: [costText(trial), ...(hasSeeds ? [String(gain.runs)] : [])].map((text) => ({ text, isCatch: false })),
+      text: gainText(trial),
+      mark: group === 'remedy' ? '' : group,
+      margin: `(from ${before} to ${after}) ${gainInterval(trial)}`.trimEnd(),
+      emphasis: group === 'remedy' ? 'bold' : 'plain',
+      cells: [costText(trial), ...(hasSeeds ? [String(gain.runs)] : [])].map((text) => ({ text, isBad: false })),
       row: { change: name, verdict, share: removedShare(trial) },
     };
   });
   return {
+    kind: 'table',
     name: 'remedies',
     title: capitalized(gainTitle(search)),
+    key: `${capitalized(gainTitle(search))}: a longer bar to the right is better.`,
     caption:
       'Each change alone, against the unchanged scenario with the same arrivals and faults. Thin lines are 95 % intervals. Bars end at −50 %.',
     columns: ['Cost a year', ...(hasSeeds ? ['Seeds'] : [])],
-    bars,
+    groups: [{ title: '', bars }],
   };
 }

@@ -2,7 +2,7 @@
 import type { Comparison, RemedySearch, RemedyTrial } from '../../simulation/compare/comparison.ts';
 import { groupOf } from '../../simulation/compare/remedies/assemble-remedies.ts';
 import { COMPARISON_STYLE } from '../comparison/comparison-style.ts';
-import { foldedSection } from '../comparison/folded-section.ts';
+import { foldedSection, pictureFigure } from '../comparison/picture-sections.ts';
 import {
   type ComparisonPageOptions,
   header,
@@ -14,7 +14,6 @@ import { renderDocument } from '../html/document.ts';
 import { type Html, html } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
 import { capitalized } from '../metric-title.ts';
-import { pictureFigure } from '../pictures/picture-sections.ts';
 import { budgetSentences, harmText, remedyMethod } from './messages.ts';
 import { remediesPicture } from './remedies-picture.ts';
 

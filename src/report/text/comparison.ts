@@ -1,21 +1,16 @@
-/**
- * What a person takes in at a glance after a comparison: its answer, then a table for each metric asked for, with the places
- * that variants may have and what stands between each and the first row. Whatever is left out is named; everything is in
- * comparison.json.
- */
+/** A comparison in a terminal: the answer of its page, and the values of its first picture as a table. */
 
-import { questionAxis } from '../../simulation/compare/axes.ts';
-import type { ChangeRanking, Comparison, MetricInfo, Ranking } from '../../simulation/compare/comparison.ts';
-import { COST_METRIC } from '../../simulation/compare/rank-changes.ts';
+import type { ChangeRanking, Comparison } from '../../simulation/compare/comparison.ts';
 import { baselineSentence, changeTable, gainName, methodNote } from '../changes/change-rows.ts';
-import { axisName, titleOfMetric, valueLabel, valueText } from '../comparison/axis-words.ts';
-import { whatCounts } from '../comparison/compared-metric.ts';
+import { chartData } from '../comparison/chart-data.ts';
 import { answerOf } from '../comparison/headline.ts';
-import { answerNotes, countVariants, missedSentences, statisticsSentences } from '../comparison/messages.ts';
-import { DIRECTIONS, rankingRows } from '../comparison/ranking-rows.ts';
+import { answerNotes, countVariants, statisticsSentences } from '../comparison/messages.ts';
+import { tablePicture } from '../comparison/metric-picture.ts';
+import { sentences, viewOfShape } from '../comparison/picture-view.ts';
 import { formatFigure } from '../format.ts';
+import type { PictureBar } from '../pictures/picture.ts';
 import { remedySections } from '../remedies/remedies-text.ts';
-import { type Alignment, align, createPaint, type Paint, plain, wrap, wrapName } from './typeset.ts';
+import { align, createPaint, type Paint, plain, wrap, wrapName } from './typeset.ts';
 
 export interface ComparisonStyle {
   /** ANSI colours. */
@@ -24,13 +19,11 @@ export interface ComparisonStyle {
   readonly width: number;
 }
 
-/** All balancers that there are, and some of one's own. */
-const MAX_ROWS = 30;
-/** The most rankings shown for one metric: the first, the last and some in between. */
-const MAX_RANKINGS = 3;
-/** Longer names are wrapped, because they often differ only at their ends. */
-const NAME_WIDTH = 32;
-const ALIGNMENTS: readonly Alignment[] = ['right', 'left', 'right', 'left', 'right', 'left', 'left'];
+/** Further groups of a table are left out beyond this many rows. */
+const ROWS_MAX = 60;
+/** Longer names and headings are wrapped, because they often differ only at their ends. */
+const NAME_WIDTH = 28;
+const HEADING_WIDTH = 16;
 
 /** Ends with a line feed. */
 export function renderComparison(comparison: Comparison, { color, width }: ComparisonStyle): string {
@@ -44,20 +37,17 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
   const sections: string[][] = [
     [
       `${paint('bold', plain(scenario.name, width - 12))}${state}`,
-      ...missedSentences(comparison).flatMap((sentence) => painted('red', plain(sentence, 600))),
       ...wrap(headline, width),
-      ...(caveat === '' ? [] : painted('yellow', caveat)),
       ...(details.length === 0 ? [] : wrap(details.join(' '), width)),
+      ...(caveat === '' ? [] : painted('yellow', caveat)),
       ...notes.flatMap(({ text, isWarning }) => (isWarning ? painted('yellow', plain(text, 800)) : [])),
       ...(remedies ? [] : [paint('dim', countVariants(comparison))]),
     ],
   ];
   if (remedies !== undefined) return joined([...sections, ...remedySections(comparison, remedies, paint, width)]);
   if (changes !== undefined) sections.push(...changeSections(changes, comparison, paint, width));
-  const inChanges = changes === undefined ? [] : [changes.metric, COST_METRIC];
-  const ranked = metrics.filter(({ name, asked }) => asked && !inChanges.includes(name));
-  for (const info of ranked) sections.push(...metricSections(comparison, info, paint));
-  if (ranked.length > 0) sections.push(closing(comparison).flatMap((text) => wrap(text, width)));
+  if (changes === undefined || metrics.filter(({ asked }) => asked).length > 2)
+    sections.push(...tableSections(comparison, paint, width));
   if (until !== undefined) {
     const unit = metrics.find(({ name }) => name === until.metric)!.unit;
     const widest = until.widest === null ? 'not known' : `± ${formatFigure(unit, until.widest)}`;
@@ -93,69 +83,58 @@ function changeSections(ranking: ChangeRanking, comparison: Comparison, paint: P
   ];
 }
 
-function metricSections(comparison: Comparison, info: MetricInfo, paint: Paint): string[][] {
-  const { axes, rankings } = comparison;
-  const own = rankings.filter((ranking) => ranking.metric === info.name);
-  const heading = `${paint('bold', titleOfMetric(comparison, info.name))}${paint('dim', ` (${info.name}), ${DIRECTIONS[info.better]}`)}`;
-  const question = questionAxis(axes);
-  const alongMain = own.filter(({ axis }) => axis === question);
-  const shown = spread(varyingOne(alongMain, axes), MAX_RANKINGS);
-  const left = own.length - shown.length;
-  const unseen = axes.flatMap(({ values }, axis) => {
-    const missing = values.filter((_, value) => !shown.some(({ at }) => at[axis] < 0 || at[axis] === value));
-    return missing.length === 0 ? [] : [`${axisName(axes[axis])} ${missing.map(valueText).join(', ')}`];
-  });
-  return shown.map((ranking, i) => [
-    ...(i === 0 ? [heading] : []),
-    ...table(comparison, ranking, paint),
-    ...(i === shown.length - 1 && left > 0
-      ? [paint('dim', `  … ${left} more ${left === 1 ? 'ranking' : 'rankings'} in comparison.json`)]
-      : []),
-    ...(i === shown.length - 1 && unseen.length > 0
-      ? [paint('dim', `  Not shown: ${plain(unseen.join('; '), 66)}`)]
-      : []),
-  ]);
-}
-
-/**
- * The rankings that differ in only one axis, the one with the most values. If two changed at once, the cause of a
- * difference would be unclear.
- */
-function varyingOne(rankings: readonly Ranking[], axes: Comparison['axes']): Ranking[] {
-  const held = rankings[0]?.at ?? [];
-  const sizes = held.map((value, axis) => (value < 0 ? 0 : axes[axis].values.length));
-  const factor = sizes.indexOf(Math.max(...sizes));
-  return rankings.filter(({ at }) => at.every((value, axis) => axis === factor || value === held[axis]));
-}
-
-/** The first, the last, and some evenly between. */
-function spread<T>(items: readonly T[], most: number): T[] {
-  if (items.length <= most) return [...items];
-  return Array.from({ length: most }, (_, i) => items[Math.round((i * (items.length - 1)) / (most - 1))]);
-}
-
-function table(comparison: Comparison, ranking: Ranking, paint: Paint): string[] {
-  const { axes } = comparison;
-  const where = ranking.at.flatMap((value, i) => (value < 0 ? [] : [valueLabel(axes[i], value)]));
-  const all = rankingRows(comparison, ranking);
-  const rows = all.slice(0, MAX_ROWS).flatMap(({ place, name, mean, interval, difference, margin, told }) => {
-    const [first, ...more] = wrapName(name, NAME_WIDTH);
-    return [[`  ${place}`, first, mean, interval, difference, margin, told], ...more.map((line) => ['', line])];
-  });
-  const title = `by ${plain(axisName(axes[ranking.axis]))}`;
-  const lines = align([['  ', title, 'mean', '95 %', 'to first', '95 %', 'significant'], ...rows], ALIGNMENTS);
-  const hidden = all.length - MAX_ROWS;
+/** Columns that do not fit beside the first metric follow in a table of their own. */
+function tableSections(comparison: Comparison, paint: Paint, width: number): string[][] {
+  const data = chartData(comparison);
+  const picture = tablePicture(data, viewOfShape(data, data.pictured, 'table'), Infinity);
+  const groups = picture.groups.slice(0, Math.max(1, Math.floor(ROWS_MAX / picture.groups[0].bars.length)));
+  const tableOf = (isFirst: boolean, columns: readonly number[], dimmed = paint): string[] => {
+    const headings = columns.map((column) => wrapName(picture.columns[column], HEADING_WIDTH));
+    const depth = Math.max(1, ...headings.map(({ length }) => length));
+    const head = Array.from({ length: depth }, (_, i) => [
+      i === depth - 1 ? `  ${plain(picture.labels ?? '', NAME_WIDTH)}` : '',
+      ...(isFirst ? (i === depth - 1 ? ['mean', '95 %', ''] : ['', '', '']) : []),
+      ...headings.map((lines) => lines[i - depth + lines.length] ?? ''),
+    ]);
+    const rowsOf = ({ label, text, margin, mark, cells }: PictureBar): string[][] =>
+      wrapName(label, NAME_WIDTH).map((name, i) =>
+        i > 0
+          ? [`    ${name}`]
+          : [`  ${name}`, ...(isFirst ? [text, margin, mark] : []), ...columns.map((column) => cells[column].text)],
+      );
+    const rows = groups.map(({ bars }) => bars.flatMap(rowsOf));
+    const lines = align(
+      [...head, ...rows.flat()],
+      ['left', ...(isFirst ? (['right', 'left', 'left'] as const) : []), ...columns.map(() => 'right' as const)],
+    );
+    const headLines = lines.splice(0, depth).map((line) => dimmed('dim', line));
+    return [
+      ...headLines,
+      ...groups.flatMap(({ title }, i) => [
+        ...wrap(plain(title, 400), width).filter(Boolean),
+        ...lines.splice(0, rows[i].length),
+      ]),
+    ];
+  };
+  const parts: number[][] = [[]];
+  for (const column of picture.columns.keys()) {
+    const wider = [...parts[parts.length - 1], column];
+    const fits = tableOf(parts.length === 1, wider, createPaint(false)).every(({ length }) => length <= width);
+    if (fits) parts[parts.length - 1] = wider;
+    else parts.push([column]);
+  }
+  const [first, ...more] = parts.map((columns, i) => tableOf(i === 0, columns));
+  const left = data.variants.length - groups.reduce((sum, { bars }) => sum + bars.length, 0);
+  const notes = sentences(
+    left > 0 && `${left} more variants are in means.csv.`,
+    data.requirements !== '' && `Requirements: ${data.requirements}.`,
+    groups.some(({ bars }) => bars.some(({ mark }) => mark === '?')) && '?: the runs cannot confirm its rank.',
+    picture.caption,
+    statisticsSentences(comparison),
+  );
   return [
-    ...(where.length === 0 ? [] : [paint('dim', `  at ${plain(where.join(', '))}`)]),
-    paint('dim', lines[0]),
-    ...lines.slice(1),
-    ...(hidden > 0 ? [paint('dim', `  … ${hidden} more in comparison.json`)] : []),
+    [paint('bold', plain(picture.title, width)), ...first],
+    ...more,
+    wrap(plain(notes, 2000), width).map((line) => paint('dim', line)),
   ];
-}
-
-/** What holds for all tables. */
-function closing(comparison: Comparison): string[] {
-  if (comparison.rankings.every(({ pairs }) => pairs.length === 0)) return [];
-  const counts = new Set(comparison.metrics.flatMap(({ name, asked }) => (asked && whatCounts(name)) || []));
-  return [plain([...counts, statisticsSentences(comparison)].join(' '), 2000)];
 }

@@ -24,6 +24,7 @@ import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { YAML_LIMITS } from '../yaml/read-yaml.ts';
 import { entryOf, type MapEntry, type ScalarNode, spanWithin, type TreeNode } from '../yaml/tree.ts';
+import { compileAnswer } from './compile-answer.ts';
 import { changeMessages, compileChange } from './compile-changes.ts';
 import { reportUnknownMetric } from './compile-expectations.ts';
 import { compileReferences } from './compile-references.ts';
@@ -177,9 +178,10 @@ const tryValues = (
   return metrics;
 };
 
-const compileAxis = ({ path, label, values }: AxisDraft): CompareAxis => ({
+const compileAxis = ({ path, label, role, values }: AxisDraft): CompareAxis => ({
   path,
   ...(label === undefined ? {} : { label }),
+  ...(role && { role }),
   values: values.map((value) => value.text),
   ...(values.some(({ name }) => name !== undefined) ? { names: values.map(({ name, text }) => name ?? text) } : {}),
 });
@@ -217,7 +219,8 @@ export const compileCompare = (
     ...(changes === undefined ? {} : { changes: changes.map(compileChange) }),
     metrics: asked.map(({ value }) => value),
     text,
-    ...(disqualify && { disqualify }),
+    ...(disqualify !== undefined && { disqualify }),
+    ...compileAnswer(draft.value, metrics, reporter),
     ...(picture && { picture }),
     ...(references && { references: compileReferences(references, vary.map(compileAxis), { ...context, metrics }) }),
     ...(controls.length > 0 && { controls: controls.map(compileAxis) }),

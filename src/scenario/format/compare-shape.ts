@@ -1,7 +1,7 @@
 /** `compare`: what `fivenines compare` varies, what it looks at, and what one should see. */
 
 import { parseLinearRange } from '../../core/units/parse-linear-range.ts';
-import { PICTURE_KINDS } from '../compare-spec.ts';
+import { AXIS_ROLES, type AxisRole, PICTURE_KINDS } from '../compare-spec.ts';
 import { listOf } from '../decode/collections.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { choice, text, truth } from '../decode/scalars.ts';
@@ -32,6 +32,7 @@ export interface AxisDraft {
   readonly path: string;
   readonly key: ScalarNode;
   readonly label: string | undefined;
+  readonly role?: AxisRole;
   readonly values: readonly DraftValue[];
 }
 
@@ -93,7 +94,11 @@ const full = record(`${WHAT}, or {values: …, label: …}`, {
     namedValuesShape,
     'the values to compare; if they have names, as in {small: 2, large: 20}, reports use the names',
   ),
-  label: optional(text('a text'), 'the name of the axis in reports (default: the last part of the path)'),
+  label: optional(text('a text'), 'the name of the axis in reports (default: it follows from the path)'),
+  role: optional(
+    choice('role', AXIS_ROLES),
+    'a choice is what the reader decides, and a condition is what the world does; choices are ranked within each condition (default: loads, faults, sizes of work and the network are conditions)',
+  ),
 });
 
 const varyShape: Shape<readonly AxisDraft[]> = {
@@ -203,7 +208,15 @@ export const compareShape = record('a comparison such as {vary: {services.web.ba
   ),
   disqualify: optional(
     truth,
-    'whether a variant of compare.vary that misses an expectation ranks below all that meet them, whatever its metrics (default: false, but true with `compare --algorithms`)',
+    'whether the expectations are requirements, which the best variant of compare.vary must meet. Use false if they describe only the file without its variants. With true, as with `compare --algorithms`, a variant also ranks last if an expectation is undecided or missed on its good side (default: an expectation is a requirement where it is missed on its bad side)',
+  ),
+  answer: optional(
+    located(text('a text')),
+    'the answer in your own words, instead of the generated one. A slot such as {zstd, 25MB/s} names a variant by a value of each axis, and is filled with its first metric; name another metric in the slot to get that one. It is left out if the variants or settings are changed, or if the runs contradict a claim',
+  ),
+  claims: optional(
+    listOf('a list of claims such as "{zstd} < {none}"', located(text('a claim such as "{zstd} < {none}"'))),
+    'what the runs should show, with slots as in answer: "{a} is best", "{a} ties {b}", "{a} < {b}", "{a} > 2 * {b}" or "{a} <= 5ms". The report flags a claim that the runs contradict or cannot confirm',
   ),
   text: optional(
     text('a text'),

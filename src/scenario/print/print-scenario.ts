@@ -58,12 +58,13 @@ import {
 } from './yaml-layout.ts';
 
 /** Prints one axis of a comparison. */
-const printAxis = ({ label, values, names }: CompareAxis): Written =>
-  label === undefined && names === undefined
+const printAxis = ({ label, values, names, role }: CompareAxis): Written =>
+  label === undefined && names === undefined && role === undefined
     ? values
     : mapping(
         ['values', names === undefined ? values : mapping(...names.map((name, i): WrittenField => [name, values[i]]))],
         ['label', label && printText(label)],
+        ['role', role],
       );
 
 const printWidth = ({ metric, halfWidth }: CompareUntil): string => {
@@ -97,6 +98,8 @@ export const printCompare = ({
   tipping,
   metrics,
   disqualify,
+  answer,
+  claims,
   text,
   until,
   picture,
@@ -109,7 +112,9 @@ export const printCompare = ({
     ['tipping', tipping && mapping(['load', printAxes(tipping.load)], ['trigger', printAxes(tipping.trigger)])],
     ['changes', changes && mapping(...changes.map(({ name, settings }): WrittenField => [name, mapping(...settings)]))],
     ['metrics', metrics.length === 0 ? undefined : metrics.map(printText)],
-    ['disqualify', disqualify && 'true'],
+    ['disqualify', disqualify?.toString()],
+    ['answer', answer && printText(answer.text)],
+    ['claims', claims?.map((claim) => printText(claim.text))],
     ['picture', picture],
     [
       'references',

@@ -53,7 +53,7 @@ export interface ComparedRun extends Omit<WarnedRun, 'rareEvents'> {
   readonly profile?: RunProfile;
 }
 
-export interface ComparisonContext extends Pick<Comparison, 'picture' | 'references'> {
+export interface ComparisonContext extends Pick<Comparison, 'picture' | 'references' | 'writtenAnswer' | 'claims'> {
   readonly version: string;
   readonly engine?: string;
   readonly scenario: Comparison['scenario'];
@@ -84,7 +84,7 @@ export function assembleComparison(runs: readonly ComparedRun[], context: Compar
   if (changes === undefined) return comparison;
   const ranking = rankChanges(comparison, {
     changes,
-    step: stepOf(comparison.metrics[0].name, scenarios, runs),
+    step: comparison.metrics[0].step,
     scriptedSeconds: scenarios && comparison.scenario.scripted ? toSeconds(scenarios[0].duration) : undefined,
   });
   return ranking === undefined ? comparison : { ...comparison, changes: ranking };
@@ -120,7 +120,10 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
   const metrics = metricsOf(
     [...measured.byAll, ...measured.bySome],
     until === undefined ? wanted : [...wanted, until.metric],
-  );
+  ).map((info): MetricInfo => {
+    const step = stepOf(info.name, scenarios, runs);
+    return step === undefined ? info : { ...info, step };
+  });
   const values = table.map((row) => row.map((run) => metrics.map(({ name }) => figure(run, name))));
   const byMetric = metrics.map((_, metric) => values.map((row) => row.map((figures) => figures[metric])));
   const estimates =
@@ -145,7 +148,13 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
   const means = unbounded.map((row, metric) =>
     row.map((each, variant) => withinBounds(metrics[metric], byMetric[metric][variant], each)),
   );
-  const expectations = judgeExpectations(context.expect ?? [], { metrics, values }, estimates, hasCensored);
+  const expectations = judgeExpectations(
+    context.expect ?? [],
+    { metrics, values },
+    estimates,
+    hasCensored,
+    context.disqualify,
+  );
   const ran = points.flatMap((_, variant) => (table[variant].some(Boolean) ? variant : []));
   const disqualified = context.disqualify && !context.changes ? disqualifiedOf(expectations, ran) : new Set<number>();
   return {
@@ -154,6 +163,8 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
     ...(context.engine === undefined ? {} : { engine: context.engine }),
     scenario: scenarios === undefined ? scenario : { ...scenario, ...commonTo(scenarios) },
     text,
+    ...(context.writtenAnswer && { writtenAnswer: context.writtenAnswer }),
+    ...(context.claims && { claims: context.claims }),
     interrupted,
     ...(context.method && { method: context.method }),
     seeds,
@@ -174,7 +185,7 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
               info,
               values: byMetric[metric],
               means: means[metric],
-              step: stepOf(info.name, scenarios, runs),
+              step: info.step,
               disqualified,
             },
             sizes,

@@ -11,13 +11,14 @@ const NAMED_OPTIONS = /^\{\s*([\w-]+)\s*:\s*(\{.*\})\s*\}$/s;
  * is that of variants.
  */
 export function describeAxes(axes: readonly CompareAxis[]): Axis[] {
-  return axes.map(({ path, label, values, names }) => {
+  return axes.map(({ path, label, role, values, names }) => {
     const numbers = quantityOf(values)?.numbers;
     const shortened = names ?? values.map((value) => value.replace(NAMED_OPTIONS, '$1 $2'));
     const texts = new Set(shortened).size === values.length ? shortened : values;
     return {
       path,
       label: label ?? shortestLabel(path, axes),
+      ...(role && { role }),
       values: texts.map((text, i) => ({ text, value: values[i], number: numbers?.[i] ?? null })),
     };
   });
@@ -51,22 +52,28 @@ function shortestLabel(path: string, axes: readonly CompareAxis[]): string {
 export const axisQuantity = ({ values }: Axis): AxisQuantity | undefined =>
   quantityOf(values.map(({ value }) => value)) ?? quantityOf(values.map(({ text }) => text));
 
-/** Parts of a scenario that happen to a design: variants that differ in them are no alternatives. */
-const WORLD = /^(clients|jobs|faults|topology\.links|duration|warmup)\b/;
-/** But how clients go about failures is a part of the design. */
-const OF_CLIENTS = /^clients\.[^.]+\.(retry|hedge|timeout|attemptTimeout)\b/;
+/** The settings that happen to a design. Variants that differ in them are no alternatives. */
+const CONDITIONS = [
+  /^(jobs|faults|topology\.links|topology\.node\.clock|duration|warmup)\b/,
+  /^clients(\.[^.]+)?$/,
+  /^clients\.[^.]+\.(arrivals|concurrency|think|keys|mix|from|\w+Size)\b/,
+  /^services\.[^.]+(\.endpoints\.[^.]+)?\.(serviceTime|(request|response|message|entry)Size)\b/,
+  /^services\.[^.]+\.releases\b.*\.bad\b/,
+];
 
-/**
- * Whether an axis is a design choice, which a comparison is about, and not a condition that the system is exposed to.
- */
-export const isChosen = (path: string): boolean => !WORLD.test(path) || OF_CLIENTS.test(path);
+/** Whether the reader decides the value of an axis. Otherwise the axis is a condition. */
+export const isChoice = ({ path, role }: Pick<Axis, 'path' | 'role'>): boolean =>
+  role === undefined ? !CONDITIONS.some((condition) => condition.test(path)) : role === 'choice';
 
-/** An index: chosen before given, names before quantities, the most values, the first. −1 where no axis has two values. */
+/** The axes with several values. */
+export const variedAxes = (axes: readonly { readonly values: readonly unknown[] }[]): number[] =>
+  axes.flatMap(({ values }, axis) => (values.length > 1 ? axis : []));
+
+/** An index: choices before conditions, names before quantities, the most values, the first. −1 where no axis has two values. */
 export function questionAxis(axes: readonly Axis[]): number {
-  const several = axes.flatMap(({ values }, axis) => (values.length > 1 ? [axis] : []));
   const isNamed = (axis: number): boolean => axes[axis].values.some(({ number }) => number === null);
   const weight = (axis: number): readonly number[] => [
-    Number(isChosen(axes[axis].path)),
+    Number(isChoice(axes[axis])),
     Number(isNamed(axis)),
     axes[axis].values.length,
   ];
@@ -74,5 +81,5 @@ export function questionAxis(axes: readonly Axis[]): number {
     const at = a.findIndex((value, i) => value !== b[i]);
     return at >= 0 && a[at] > b[at];
   };
-  return several.reduce((best, axis) => (best < 0 || heavier(weight(axis), weight(best)) ? axis : best), -1);
+  return variedAxes(axes).reduce((best, axis) => (best < 0 || heavier(weight(axis), weight(best)) ? axis : best), -1);
 }

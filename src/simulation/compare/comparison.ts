@@ -8,10 +8,10 @@ import type { MeasuredCauses } from '../../engine/measure/causes/measured-causes
 import type { ChosenMethod } from '../../engine/measure/estimate-result.ts';
 import type { MetricMeaning } from '../../engine/measure/metric-meaning.ts';
 import type { AvailabilityEstimate, ScenarioText } from '../../engine/measure/result.ts';
-import type { CompareSpec } from '../../scenario/compare-spec.ts';
+import type { AxisRole, CompareSpec } from '../../scenario/compare-spec.ts';
 import type { VariantProfile } from './profiles/profile.ts';
 
-export interface Comparison extends Pick<CompareSpec, 'picture' | 'references'> {
+export interface Comparison extends Pick<CompareSpec, 'picture' | 'references' | 'claims'> {
   readonly schema: 1;
   readonly version: string;
   /** Hash of the code that made the runs. Absent in files of version 0.1.0. */
@@ -28,6 +28,8 @@ export interface Comparison extends Pick<CompareSpec, 'picture' | 'references'> 
   };
   /** What to look at, what one should see, and the literature: as the file's `compare:` says. */
   readonly text: string;
+  /** `compare.answer` of the file. Like `claims`, it is absent unless the variants and settings are those of the file. */
+  readonly writtenAnswer?: CompareSpec['answer'];
   readonly interrupted: boolean;
   /** As in a result. */
   readonly method?: ChosenMethod;
@@ -145,6 +147,8 @@ export interface VariantExpectation {
   readonly missedBy: readonly number[];
   /** The variants whose runs can neither confirm nor refute it. Absent without any. */
   readonly undecidedBy?: readonly number[];
+  /** Present if it is a requirement, which keeps the variants `unmetBy` from being the best. Absent before version 0.6.0. */
+  readonly requirement?: { readonly metric: string; readonly unmetBy: readonly number[] };
 }
 
 export interface UntilOutcome {
@@ -163,6 +167,8 @@ export interface Axis {
   readonly path: string;
   /** What people call it: the last part of the path, unless the file says otherwise. */
   readonly label: string;
+  /** Present if the file gives it. See `isChoice`. */
+  readonly role?: AxisRole;
   readonly values: readonly AxisValue[];
 }
 
@@ -210,6 +216,8 @@ export interface MetricInfo {
   /** `neither`: more is not better nor worse. */
   readonly better: 'lower' | 'higher' | 'neither';
   readonly asked: boolean;
+  /** The smallest change of the metric in one run, where it is known. */
+  readonly step?: number;
 }
 
 /** Variants that differ in the ranked axis alone, every other axis being as `at` says (−1 on the ranked one). */

@@ -4,7 +4,7 @@
  */
 
 import type { Expectation } from '../../scenario/scenario.ts';
-import { evaluateAvailability, evaluateExpectation, measureOfMetric } from '../expectation.ts';
+import { evaluateAvailability, evaluateExpectation, isHarm, measureOfMetric } from '../expectation.ts';
 import type { EstimateOfMetric } from './availability-intervals.ts';
 import type { Comparison } from './comparison.ts';
 
@@ -21,12 +21,13 @@ const TOTAL =
   /^(incidents|violations|errors\b.*|(virtual|skipped|extrapolated)Seconds|downtime\..*(seconds|incidents)|(failover|latency|availability|lostRequests)\..*(count|unanswered|simulated|attempted|ok|failed|unknown))$/;
 const LARGEST = /^(failover|latency)\..*max$/;
 
-/** Leaves out the expectations about metrics that not every variant has. `estimates` is by variant. */
+/** Leaves out the expectations about metrics that not every variant has. `estimates` is by variant. See `CompareSpec.disqualify`. */
 export function judgeExpectations(
   expectations: readonly Expectation[],
   { metrics, values }: Pick<Comparison, 'metrics' | 'values'>,
   estimates: readonly EstimateOfMetric[],
   isCensored?: (variant: number, metric: string) => boolean,
+  disqualify?: boolean,
 ): Comparison['expectations'] {
   const all = [UNBROKEN, ...expectations.filter(({ expression }) => expression !== UNBROKEN.expression)];
   return all.flatMap((expectation) => {
@@ -46,7 +47,16 @@ export function judgeExpectations(
       outcome?.pass === false && !outcome.undecided ? [variant] : [],
     );
     const undecidedBy = outcomes.flatMap((outcome, variant) => (outcome?.undecided ? [variant] : []));
-    return [{ expression: expectation.expression, missedBy, ...(undecidedBy.length > 0 ? { undecidedBy } : {}) }];
+    const unmetBy = outcomes.flatMap((outcome, variant) =>
+      outcome?.pass === false && (disqualify || isHarm(expectation, outcome)) ? [variant] : [],
+    );
+    const isRequired = disqualify !== false || expectation === UNBROKEN;
+    return {
+      expression: expectation.expression,
+      missedBy,
+      ...(undecidedBy.length > 0 && { undecidedBy }),
+      ...(isRequired && unmetBy.length > 0 && { requirement: { metric: name, unmetBy } }),
+    };
   });
 }
 

@@ -33,7 +33,7 @@ export const unlessSignOpen = (
 const ROUNDING = 10 * Number.EPSILON;
 
 /** Relative to the value. Quantiles come from histograms, which are about this precise. */
-const RESOLUTION = 0.01;
+export const RESOLUTION = 0.01;
 
 /**
  * Values by seed. undefined without a seed that both have. `step` is the smallest change of the metric. By default it is 1 for

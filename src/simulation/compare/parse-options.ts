@@ -70,7 +70,7 @@ export function mergeAxes(file: readonly CompareAxis[], added: readonly CompareA
     if (COMMON_TO_VARIANTS.includes(first)) return { ok: false, message: messages.commonToAll(first) };
     const index = axes.findIndex((each) => each.path === path);
     if (index < 0) axes.push(axis);
-    else axes[index] = { ...axis, label: axes[index].label };
+    else axes[index] = { ...axis, label: axes[index].label, role: axes[index].role };
   }
   const overlap = axes.flatMap(({ path }) =>
     axes.filter((other) => isWithin(other.path, path)).map((o) => [path, o.path]),

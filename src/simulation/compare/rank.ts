@@ -5,7 +5,7 @@
 
 import { holm } from '../../core/statistics/holm.ts';
 import { sampleSize } from '../../core/statistics/sample-size.ts';
-import type { Comparison, Interval, MetricInfo, PairedDifference, RankedVariant, Ranking } from './comparison.ts';
+import type { Comparison, Interval, MetricInfo, PairedDifference, Ranking } from './comparison.ts';
 import { linesOf } from './grid.ts';
 import { pairedDifference, type RawDifference, unlessSignOpen } from './paired-difference.ts';
 import { SEEDS_FIRST } from './sequential.ts';
@@ -151,18 +151,3 @@ function equalSignsNeeded(alpha: number): number {
   for (let chance = 1; chance > alpha; chance /= 2) needed += 1;
   return needed;
 }
-
-/**
- * The order in which a ranking is shown: by the places that variants may have. Those that share them stand as the axis has
- * them, since between them the means would go by chance.
- */
-export function byPlace(order: readonly RankedVariant[]): RankedVariant[] {
-  const NONE = [Infinity, Infinity] as const;
-  return [...order].sort((x, y) => {
-    const [first, last] = x.places ?? NONE;
-    const [otherFirst, otherLast] = y.places ?? NONE;
-    return compare(first, otherFirst) || compare(last, otherLast) || x.variant - y.variant;
-  });
-}
-
-const compare = (a: number, b: number): number => (a === b ? 0 : a - b);

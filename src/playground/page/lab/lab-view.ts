@@ -6,8 +6,8 @@ import { live } from 'lit-html/directives/live.js';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
 import { chartToCsv } from '../../../report/chart.ts';
 import { holdNumbers } from '../../../report/format.ts';
-import { drawAnyPicture } from '../../../report/pictures/draw-picture.ts';
-import { type AnyPicture, rowsOfPicture } from '../../../report/pictures/picture.ts';
+import { drawPicture, PICTURE_WIDTHS } from '../../../report/pictures/draw-picture.ts';
+import { type Picture, rowsOfPicture } from '../../../report/pictures/picture.ts';
 import type { LabPrediction } from '../../../scenario/compare-spec.ts';
 import type { LabResults } from '../../lab/lab-results.ts';
 import { SKIPPED } from '../../lab/lab-state.ts';
@@ -22,8 +22,6 @@ import { ownFileName, workbenchView } from './workbench-view.ts';
 
 /** Opens the text of a scenario in the playground. */
 type Play = (text: string) => void;
-
-const EXPORT_WIDTH = 720;
 
 const fileName = ({ scene }: LabSession): string =>
   `lab-${scene.name.replace(/\.\w+$/, '').replace(/[^\w-]+/g, '-')}.yaml`;
@@ -53,7 +51,7 @@ function prediction(lab: LabSession, { question, choices, answer }: LabPredictio
 /** `menu` stands above the picture. */
 function figure(
   lab: LabSession,
-  picture: AnyPicture,
+  picture: Picture,
   width: number,
   open: (variant: number) => void,
   menu?: TemplateResult,
@@ -67,9 +65,9 @@ function figure(
     return chartToCsv({ columns: Object.keys(rows[0]), rows });
   };
   return html`<figure class=${menu ? 'mechanism' : 'first'}>${menu ?? nothing}
-    <div class="plot" role="img" aria-label=${picture.title} @click=${click}>${guard([picture, width], () => unsafeHTML(drawAnyPicture(picture, width).html))}</div>
+    <div class="plot" role="img" aria-label=${picture.title} @click=${click}>${guard([picture, width], () => unsafeHTML(drawPicture(picture, width).html))}</div>
     <figcaption>${picture.caption}</figcaption>
-    <div class="tools">${download('Picture (SVG)', `${picture.name}.svg`, () => drawAnyPicture(picture, EXPORT_WIDTH).html, lab.isBusy)}
+    <div class="tools">${download('Picture (SVG)', `${picture.name}.svg`, () => drawPicture(picture, PICTURE_WIDTHS.wide).html, lab.isBusy)}
     ${download('Its data (CSV)', `${picture.name}.csv`, csv, lab.isBusy)}</div></figure>`;
 }
 
@@ -92,7 +90,7 @@ function furtherPictures(
 }
 
 const findings = ({ answer: { caveat, details } }: LabResults): TemplateResult =>
-  html`${caveat === '' ? nothing : html`<p class="catch">${holdNumbers(caveat)}</p>`}<p class="details">${holdNumbers(details.join(' '))}</p>`;
+  html`<p class="details">${holdNumbers(details.join(' '))}</p>${caveat === '' ? nothing : html`<p class="catch">${holdNumbers(caveat)}</p>`}`;
 
 const values = (lab: LabSession, { metrics, rows }: LabResults, open: (variant: number) => void): TemplateResult =>
   html`<div class="scroll"><table><thead><tr><th scope="col">Watch a run of</th>${metrics.map((title) => html`<th scope="col" class="number">${title}</th>`)}</tr></thead>

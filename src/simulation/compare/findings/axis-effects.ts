@@ -2,7 +2,7 @@
  * The effect of each axis on one metric. An axis is judged where its effect is largest: on one *line* of the grid, whose variants differ
  * in that axis alone. It matters only if one of its pairs differs significantly, so the chance of a false claim is that of `rank.ts`.
  */
-import { isChosen, questionAxis } from '../axes.ts';
+import { isChoice, questionAxis } from '../axes.ts';
 import type { Comparison, Ranking } from '../comparison.ts';
 
 export interface AxisEffect {
@@ -23,9 +23,6 @@ export interface AxisEffect {
   /** The other variants of the line that are not significantly worse than `best`. */
   readonly tied: readonly number[];
 }
-
-/** `none`: the best value is not significantly beaten on any line. Otherwise `variant` is the best of a line on which it is. */
-export type Interaction = { readonly kind: 'none' } | { readonly kind: 'reversal'; readonly variant: number };
 
 /** An effect of this share of the largest is too large to be passed over, even if it is not significant. */
 const SIZABLE = 0.5;
@@ -65,7 +62,7 @@ function effectOnLine(
   return {
     axis,
     verdict: significant.length > 0 ? 'matters' : 'no difference',
-    isRanked: metrics[metric].better !== 'neither' && isChosen(axes[axis].path),
+    isRanked: metrics[metric].better !== 'neither' && isChoice(axes[axis]),
     best,
     worst,
     size: distance(worst),
@@ -104,23 +101,4 @@ export function axisEffects(comparison: Comparison, metric: number, level: numbe
       ? { ...effect, verdict: 'undecided' }
       : effect,
   );
-}
-
-/** Undefined if the axis has only one line, or if its best value is beaten only by values that tie with it on its own line. */
-export function interactionOf(comparison: Comparison, metric: number, effect: AxisEffect): Interaction | undefined {
-  const { axis, best, tied } = effect;
-  const { variants } = comparison;
-  const lines = linesOfAxis(comparison, metric, axis);
-  if (lines.length < 2) return undefined;
-  const valueOn = (variant: number): number => variants[variant].at[axis];
-  const betters = lines.flatMap(({ pairs }) =>
-    pairs.filter(({ b, distinguishable }) => distinguishable && valueOn(b) === valueOn(best)).slice(0, 1),
-  );
-  if (betters.length === 0) return { kind: 'none' };
-  const changedAxes = (variant: number): number =>
-    variants[variant].at.filter((value, other) => value !== variants[best].at[other]).length;
-  const [reversal] = betters
-    .filter(({ a }) => tied.every((variant) => valueOn(variant) !== valueOn(a)))
-    .sort((x, y) => changedAxes(x.a) - changedAxes(y.a) || Math.abs(y.difference.mean) - Math.abs(x.difference.mean));
-  return reversal && { kind: 'reversal', variant: reversal.a };
 }

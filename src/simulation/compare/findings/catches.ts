@@ -1,5 +1,6 @@
-/** What speaks against the winner of a comparison. Availability and cost count even if they were not requested. */
+/** What speaks against the winner of a comparison. Lost data, availability and cost count even if they were not requested. */
 import { holm } from '../../../core/statistics/holm.ts';
+import { findMetric } from '../../../engine/measure/metric-families.ts';
 import type { Comparison, MetricInfo } from '../comparison.ts';
 import { pairedDifference, unlessSignOpen } from '../paired-difference.ts';
 import { LEVEL } from '../rank.ts';
@@ -24,16 +25,25 @@ const ALWAYS_CHECKED = ['availability.requests', 'availability.time', COST_METRI
 const GAP = { least: 0.05, evident: 0.5 };
 
 /** Availability, its downtime and the prices of services each say the same as another metric. */
-export const subjectOf = ({ name, unit }: MetricInfo): string =>
+const subjectOf = ({ name, unit }: MetricInfo): string =>
   unit === 'money' ? 'cost' : /^availability\.|^downtime\.seconds$/.test(name) ? 'availability' : name;
 
-/** The metrics beside `metric` that the winner is examined by: availability, the requested ones, and cost. */
-export function sideMetrics({ metrics }: Comparison, metric: number): number[] {
-  const order = ({ name, asked }: MetricInfo): number =>
-    name === COST_METRIC ? 3 : name === ALWAYS_CHECKED[0] ? 0 : asked ? 1 : 2;
-  return [...metrics.keys()]
-    .filter((i) => i !== metric && (metrics[i].asked || ALWAYS_CHECKED.includes(metrics[i].name)))
-    .sort((a, b) => order(metrics[a]) - order(metrics[b]));
+/** Whether any value above 0 means a violation or lost data. */
+export const isHarmMetric = ({ name }: MetricInfo): boolean =>
+  name === 'violations' || findMetric(name)?.metric.loses !== undefined;
+
+/** The metrics that are shown beside another one, the most important first: harms, requirements, the requested ones, availability and cost. */
+export function sideMetrics({ metrics, variants, expectations }: Comparison): number[] {
+  const where = (test: (info: MetricInfo, metric: number) => boolean): number[] =>
+    metrics.flatMap((info, metric) => (test(info, metric) ? metric : []));
+  return [
+    ...new Set([
+      ...where((info, metric) => isHarmMetric(info) && variants.some(({ means }) => means[metric]?.mean)),
+      ...where(({ name }) => expectations.some(({ requirement }) => requirement?.metric === name)),
+      ...where(({ asked }) => asked),
+      ...ALWAYS_CHECKED.flatMap((checked) => where(({ name }) => name === checked)),
+    ]),
+  ];
 }
 
 function betterRival(
@@ -48,6 +58,10 @@ function betterRival(
   const column = (variant: number): (number | null)[] => values[variant].map((run) => run[metric]);
   // An availability is as large as what it lacks.
   const magnitude = (mean: number): number => Math.abs(unit === 'share' && better === 'higher' ? 1 - mean : mean);
+  if (isHarmMetric(metrics[metric]) && own?.mean) {
+    const harmless = rivals.find((rival) => variants[rival].means[metric]?.mean === 0);
+    if (harmless !== undefined) return harmless;
+  }
   const tested = rivals.flatMap((rival) => {
     const other = variants[rival].means[metric];
     const raw = unlessSignOpen(pairedDifference(column(rival), column(winner)), other, own);
@@ -76,8 +90,8 @@ export function catchesOf(
   rivals: readonly number[],
 ): WinnerCatches {
   const { metrics, variants, expectations } = comparison;
-  const checked = sideMetrics(comparison, metric).filter(
-    (i) => metrics[i].better !== 'neither' && variants[winner].means[i] !== null,
+  const checked = sideMetrics(comparison).filter(
+    (i) => i !== metric && metrics[i].better !== 'neither' && variants[winner].means[i] !== null,
   );
   const bySubject = new Map<string, MetricCatch>();
   for (const i of checked) {

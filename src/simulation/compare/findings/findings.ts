@@ -2,11 +2,12 @@
  * What a comparison found, as plain data. The page, the lab, the terminal and comparison.json all present these findings.
  * Variants and axes are indices into those of the comparison.
  */
-import { isChosen } from '../axes.ts';
 import type { Comparison } from '../comparison.ts';
 import { LEVEL } from '../rank.ts';
-import { type AxisEffect, axisEffects, type Interaction, interactionOf } from './axis-effects.ts';
+import { type AxisEffect, axisEffects } from './axis-effects.ts';
 import { catchesOf, type WinnerCatches } from './catches.ts';
+import { type ClaimVerdict, judgeClaim } from './claims.ts';
+import { type ConditionStandings, hasBest, isSame, leadersOf, standingsOf } from './standings.ts';
 
 export interface MetricFindings {
   readonly metric: string;
@@ -20,45 +21,68 @@ export interface MetricFindings {
 }
 
 export interface ComparisonFindings {
-  /** The requested metrics in their order, up to the first one that has an effect. */
+  /** The requested metrics in their order, up to the one that answers. */
   readonly metrics: readonly MetricFindings[];
-  /** The metric of the first picture: the first one that varies. */
+  /** The metric that answers: the first one in which the choices differ, or else the first that was measured. */
   readonly pictured: string;
-  /** The best variant by the last of `metrics`. Absent if no choice matters. */
+  /** By that metric. */
+  readonly standings: readonly ConditionStandings[];
+  /** The best variant of the condition in which the choice matters most. Absent if it has none, or a tie. */
   readonly winner?: ComparisonWinner;
+  /** Absent if the file has none. */
+  readonly claims?: readonly { readonly text: string; readonly verdict: ClaimVerdict }[];
 }
 
 export interface ComparisonWinner extends WinnerCatches {
   readonly variant: number;
-  /** Absent in a comparison of changes, and if only one axis is varied. */
-  readonly interaction?: Interaction;
+  /** Present if there are several conditions. `reversal`: `variant` leads in one in which the winner's choice is behind. */
+  readonly interaction?: { readonly kind: 'none' } | { readonly kind: 'reversal'; readonly variant: number };
 }
 
 /** A later metric is a second chance for a false claim. The later metrics therefore share this smaller level. */
 const LEVEL_OF_LATER_METRICS = 0.01;
 
+const known = new WeakMap<Comparison, ComparisonFindings>();
+
 export function findingsOf(comparison: Comparison): ComparisonFindings {
-  const asked = comparison.metrics.flatMap((info, metric) => (info.asked ? [metric] : []));
-  const metrics: MetricFindings[] = [];
-  for (const metric of comparison.changes === undefined ? asked : [0]) {
-    const level = metrics.some(varies) ? LEVEL_OF_LATER_METRICS / (asked.length - 1) : LEVEL;
-    const found = metricFindings(comparison, metric, level);
-    metrics.push(found);
-    if (found.outcome === 'effect') break;
-  }
-  const pictured = metrics.find(varies) ?? metrics.find(({ outcome }) => outcome === 'same');
-  const winner = comparison.changes ? bestChange(comparison) : bestVariant(comparison, metrics.at(-1));
-  return { metrics, pictured: pictured?.metric ?? comparison.metrics[0].name, ...(winner && { winner }) };
+  const findings = known.get(comparison) ?? find(comparison);
+  known.set(comparison, findings);
+  return findings;
 }
+
+function find(comparison: Comparison): ComparisonFindings {
+  const { changes, writtenAnswer, claims } = comparison;
+  const asked = comparison.metrics.flatMap((info, metric) => (info.asked ? [metric] : []));
+  const tried: { found: MetricFindings; standings: ConditionStandings[] }[] = [];
+  for (const metric of changes || writtenAnswer ? [0] : asked) {
+    const hadChance = tried.some(({ found }) => found.outcome !== 'same' && found.outcome !== 'unmeasured');
+    const level = hadChance ? LEVEL_OF_LATER_METRICS / (asked.length - 1) : LEVEL;
+    const standings = standingsOf(comparison, metric, level);
+    tried.push({ found: metricFindings(comparison, metric, level), standings });
+    if (isDecisive(standings)) break;
+  }
+  const { found, standings } =
+    tried.find((each) => isDecisive(each.standings)) ??
+    tried.find((each) => each.standings.some(({ order }) => order[0].place !== 'unmeasured')) ??
+    tried[0];
+  const metric = metricIndex(comparison, found.metric);
+  const winner = changes ? bestChange(comparison) : bestVariant(comparison, metric, standings);
+  return {
+    metrics: tried.map((each) => each.found),
+    pictured: found.metric,
+    standings,
+    ...(winner && { winner }),
+    ...(claims && { claims: claims.map((claim) => ({ text: claim.text, verdict: judgeClaim(comparison, claim) })) }),
+  };
+}
+
+/** Whether the metric leaves nothing for a later one to decide. */
+const isDecisive = (standings: readonly ConditionStandings[]): boolean =>
+  standings.some(({ order }) => order.some(({ place }) => place === 'behind')) ||
+  standings.every(({ order }) => order[0].place === 'best' || order[0].place === 'unmet');
 
 export const metricIndex = ({ metrics }: Pick<Comparison, 'metrics'>, metric: string): number =>
   metrics.findIndex(({ name }) => name === metric);
-
-/** The index of the metric that is shown first. */
-export const defaultMetric = (comparison: Comparison): number =>
-  metricIndex(comparison, findingsOf(comparison).pictured);
-
-const varies = ({ outcome }: MetricFindings): boolean => outcome !== 'same' && outcome !== 'unmeasured';
 
 function metricFindings(comparison: Comparison, metric: number, level: number): MetricFindings {
   const { name } = comparison.metrics[metric];
@@ -71,8 +95,7 @@ function metricFindings(comparison: Comparison, metric: number, level: number): 
     (variant) => comparison.variants[variant].means[metric],
   );
   if (best?.censored || (worst?.censored && effects[0].size === 0)) return found('cut off');
-  const isSame = pairs.every(({ difference: { mean, ci95 } }) => mean === 0 && (ci95 === null || ci95[0] === ci95[1]));
-  return found(isSame ? 'same' : 'no difference');
+  return found(pairs.every(({ difference }) => isSame(difference)) ? 'same' : 'no difference');
 }
 
 function bestChange(comparison: Comparison): ComparisonWinner | undefined {
@@ -80,30 +103,36 @@ function bestChange(comparison: Comparison): ComparisonWinner | undefined {
   return best && { variant: best.variant, ...catchesOf(comparison, 0, best.variant, [0]) };
 }
 
-/** Its rivals are the variants that meet the same load and faults. */
-function bestVariant(comparison: Comparison, found: MetricFindings | undefined): ComparisonWinner | undefined {
-  const choices = found?.effects.filter(({ verdict, isRanked }) => verdict === 'matters' && isRanked) ?? [];
-  if (found === undefined || choices.length === 0) return undefined;
-  const { axes, variants, metrics } = comparison;
-  const metric = metricIndex(comparison, found.metric);
-  const [choice] = choices;
-  const alternatives = [...variants.keys()].filter(
-    (variant) =>
-      !variants[variant].disqualified &&
-      variants[variant].at.every(
-        (value, axis) => isChosen(axes[axis].path) || value === variants[choice.best].at[axis],
-      ),
+/** The condition in which the choice matters most: that with the largest significant difference, or else the first. */
+export function widestCondition(standings: readonly ConditionStandings[]): ConditionStandings {
+  const widthOf = ({ order }: ConditionStandings): number =>
+    order.reduce(
+      (most, { place, difference }) => Math.max(most, place === 'behind' ? Math.abs(difference?.mean ?? 0) : 0),
+      0,
+    );
+  const led = standings.filter((each) => leadersOf(each).length > 0);
+  return led.reduce((widest, each) => (widthOf(each) > widthOf(widest) ? each : widest), led[0] ?? standings[0]);
+}
+
+/** A text that two variants share if they differ only in their conditions. */
+export const choiceKey = ({ variants }: Comparison, { at }: ConditionStandings, variant: number): string =>
+  variants[variant].at.filter((_, axis) => at[axis] < 0).join();
+
+function bestVariant(
+  comparison: Comparison,
+  metric: number,
+  standings: readonly ConditionStandings[],
+): ComparisonWinner | undefined {
+  const condition = widestCondition(standings);
+  const [{ variant, place }, ...others] = condition.order;
+  if (place !== 'best' || !hasBest(comparison, metric)) return undefined;
+  const rivals = others.flatMap((other) => (other.place === 'unmet' ? [] : other.variant));
+  const key = choiceKey(comparison, condition, variant);
+  const reversed = standings.find(({ order }) =>
+    order.some((each) => each.place === 'behind' && choiceKey(comparison, condition, each.variant) === key),
   );
-  const score = (variant: number): number => {
-    const value = variants[variant].means[metric];
-    if (value === null || value.censored) return -Infinity;
-    return metrics[metric].better === 'higher' ? value.mean : -value.mean;
-  };
-  const variant =
-    choices.length === 1
-      ? choice.best
-      : alternatives.reduce((best, other) => (score(other) > score(best) ? other : best), choice.best);
-  const rivals = alternatives.filter((other) => other !== variant);
-  const interaction = interactionOf(comparison, metric, choice);
-  return { variant, ...(interaction && { interaction }), ...catchesOf(comparison, metric, variant, rivals) };
+  const interaction = reversed
+    ? ({ kind: 'reversal', variant: reversed.order[0].variant } as const)
+    : ({ kind: 'none' } as const);
+  return { variant, ...(standings.length > 1 && { interaction }), ...catchesOf(comparison, metric, variant, rivals) };
 }

@@ -1,0 +1,163 @@
+/** What the pictures of a comparison are made from, as plain data with all its words. A page carries it for its menus. */
+import { findMetric } from '../../engine/measure/metric-families.ts';
+import { isChoice, variedAxes } from '../../simulation/compare/axes.ts';
+import type { Comparison, Interval, MetricInfo } from '../../simulation/compare/comparison.ts';
+import type { SeedValues } from '../../simulation/compare/findings/against-reference.ts';
+import { isHarmMetric, sideMetrics } from '../../simulation/compare/findings/catches.ts';
+import { findingsOf, metricIndex } from '../../simulation/compare/findings/findings.ts';
+import {
+  type ConditionStandings,
+  hasBest,
+  leadersOf,
+  seedValues,
+  standingsOf,
+  unmetVariants,
+  type VariantStanding,
+} from '../../simulation/compare/findings/standings.ts';
+import { withNines } from '../../simulation/compare/nines.ts';
+import { loadSweep, serviceOfLatency } from '../../simulation/compare/saturation.ts';
+import type { Quantity } from '../pictures/picture.ts';
+import { SERIES_COLOURS } from '../pictures/series-style.ts';
+import { axisTitle, quantityOfAxis, valueLabel, valueText } from './axis-words.ts';
+import { comparedMetric, requirementsText } from './compared-metric.ts';
+
+export interface ChartAxis {
+  readonly title: string;
+  /** Its name in CSV files. */
+  readonly column: string;
+  readonly isChoice: boolean;
+  /** Its values alone, and with the name of the axis where they need it. */
+  readonly values: readonly { readonly text: string; readonly label: string }[];
+  /** Present if its values are different quantities. */
+  readonly quantity?: Quantity;
+}
+
+export interface ChartVariant {
+  readonly at: readonly number[];
+  /** That of its choices in every picture, or −1 if they are not among the few that have one. */
+  readonly style: number;
+  readonly isUnmet: boolean;
+  /** What stands for a value that it lacks. */
+  readonly blank: string;
+}
+
+/** The lists are by variant. */
+export interface ChartMetric extends MetricInfo {
+  readonly title: string;
+  readonly unitName?: string;
+  /** What it counts, and why values are lower bounds, if there is anything to say. */
+  readonly notes: string;
+  readonly means: readonly (Interval | null)[];
+  /** The variants whose value shows lost data, a missed requirement or the catch of the winner. */
+  readonly bad: readonly number[];
+  /** These three are present only for a requested metric. */
+  readonly standings?: readonly VariantStanding[];
+  readonly runs?: readonly SeedValues['values'][];
+  readonly saturated?: readonly boolean[];
+}
+
+export interface ChartData {
+  readonly axes: readonly ChartAxis[];
+  readonly variants: readonly ChartVariant[];
+  /** Those of the comparison, then the nines. */
+  readonly metrics: readonly ChartMetric[];
+  /** Indices of metrics: the one that answers, and those that stand beside it. */
+  readonly pictured: number;
+  readonly sides: readonly number[];
+  /** In words. Empty if every variant meets them. */
+  readonly requirements: string;
+  /** Whether the best variants are marked. Changes are ranked against their baseline instead, and one seed ranks nothing. */
+  readonly isRanked: boolean;
+}
+
+/** The axes whose combinations are the series of pictures: the choices, or all if there is no choice. */
+export function seriesAxes({ axes }: Comparison): number[] {
+  const choices = variedAxes(axes).filter((axis) => isChoice(axes[axis]));
+  return choices.length > 0 ? choices : variedAxes(axes);
+}
+
+/** By variant. Of too many series, those have a style that lead somewhere or rank best, and for contrast the worst. */
+function stylesOf(comparison: Comparison, standings: readonly ConditionStandings[]): number[] {
+  const axes = seriesAxes(comparison);
+  const keys = comparison.variants.map(({ at }) => axes.map((axis) => at[axis]).join());
+  const scores = new Map(keys.map((key) => [key, 0]));
+  for (const condition of standings) {
+    const leaders = leadersOf(condition);
+    for (const [row, { variant }] of condition.order.entries()) {
+      const bonus = leaders.length === 1 && row === 0 ? keys.length : 0;
+      scores.set(keys[variant], (scores.get(keys[variant]) ?? 0) + row - bonus);
+    }
+  }
+  const ranked = [...scores].sort(([, a], [, b]) => a - b).map(([key]) => key);
+  const most = SERIES_COLOURS.length;
+  const styled = ranked.length <= most ? [...scores.keys()] : [...ranked.slice(0, most - 1), ranked[ranked.length - 1]];
+  return keys.map((key) => styled.indexOf(key));
+}
+
+function unitNameOf(name: string, all: readonly string[]): string | undefined {
+  if (name.endsWith('.nines')) return 'nines';
+  const service = /^\w+\.(.+)\.(throughput|offeredLoad|goodput)$/.exec(name)?.[1];
+  if (service === undefined) return undefined;
+  const work = all.map(findMetric).find((found) => found?.service === service && found.family.work)?.family.work;
+  return `${work?.name ?? 'requests'}/s`;
+}
+
+function rankedParts(comparison: Comparison, metric: number): Pick<ChartMetric, 'standings' | 'runs' | 'saturated'> {
+  const { name } = comparison.metrics[metric];
+  const findings = findingsOf(comparison);
+  const standings = name === findings.pictured ? findings.standings : standingsOf(comparison, metric);
+  const service = serviceOfLatency(comparison, name);
+  return {
+    standings: standings.flatMap(({ order }) => order).sort((a, b) => a.variant - b.variant),
+    runs: comparison.variants.map((_, variant) => seedValues(comparison, metric, variant).values),
+    saturated: service === undefined ? undefined : loadSweep(comparison, service)?.saturated,
+  };
+}
+
+export function chartData(comparison: Comparison): ChartData {
+  const { axes, expectations, changes } = comparison;
+  const { variants, metrics } = withNines(comparison);
+  const { pictured, standings, winner } = findingsOf(comparison);
+  const names = metrics.map(({ name }) => name);
+  const styles = stylesOf(comparison, standings);
+  const isRanked = changes === undefined && hasBest(comparison, metricIndex(comparison, pictured));
+  const unmet = isRanked ? unmetVariants(comparison) : new Set<number>();
+  const describe = (info: MetricInfo, metric: number): ChartMetric => {
+    const { title, counts, whyCensored } = comparedMetric({ metrics, variants }, metric);
+    const means = variants.map((variant) => variant.means[metric]);
+    const isCensored = means.some((mean) => mean?.censored);
+    return {
+      ...info,
+      title,
+      unitName: unitNameOf(info.name, names),
+      notes: `${counts} ${isCensored ? `≥ marks a lower bound, because ${whyCensored}.` : ''}`.trim(),
+      means,
+      bad: [
+        ...(isHarmMetric(info) ? means.flatMap((mean, variant) => (mean?.mean ? variant : [])) : []),
+        ...expectations.flatMap(({ requirement }) => (requirement?.metric === info.name ? requirement.unmetBy : [])),
+        ...(winner?.catches.some((each) => each.metric === info.name) ? [winner.variant] : []),
+      ],
+      ...(info.asked && rankedParts(comparison, metric)),
+    };
+  };
+  return {
+    axes: axes.map((axis) => ({
+      title: axisTitle(axis),
+      column: axis.label,
+      isChoice: isChoice(axis),
+      values: axis.values.map((value, i) => ({ text: valueText(value), label: valueLabel(axis, i) })),
+      quantity: quantityOfAxis(axis),
+    })),
+    variants: variants.map(({ at, runs, failure }, variant) => ({
+      at,
+      style: styles[variant],
+      isUnmet: unmet.has(variant),
+      blank: failure ? 'failed' : runs === 0 ? '…' : 'none',
+    })),
+    metrics: metrics.map(describe),
+    pictured: metricIndex(comparison, pictured),
+    sides: sideMetrics(comparison),
+    requirements: unmet.size > 0 ? requirementsText(comparison) : '',
+    isRanked: isRanked && variants.some(({ runs }) => runs > 1),
+  };
+}

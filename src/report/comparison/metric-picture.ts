@@ -1,0 +1,202 @@
+/** One metric of every variant as a table, a grid or lines. The first picture of a comparison is one of these. */
+import type { Interval } from '../../simulation/compare/comparison.ts';
+import { magnitudeOf } from '../../simulation/compare/findings/against-reference.ts';
+import type { StandingPlace } from '../../simulation/compare/findings/standings.ts';
+import type { GridPicture, Picture, PictureBar, PictureEntry, TablePicture } from '../pictures/picture.ts';
+import { SERIES_COLOURS } from '../pictures/series-style.ts';
+import type { ChartData, ChartMetric } from './chart-data.ts';
+import { columnFormat } from './column-format.ts';
+import { arrange, labelOf, lowerCased, type PictureView, sentences } from './picture-view.ts';
+import { DIRECTIONS, spreadOf, sweepPicture } from './sweep-picture.ts';
+
+const MARKS: Partial<Record<StandingPlace, string>> = { best: 'best', tied: 'tie', open: '?', unmet: 'misses' };
+const COLUMNS_MAX = { table: 4, grid: 2 };
+/** With more variants in a group, a table has the best ones and the worst ones. */
+const BARS = { most: 40, worst: 10 };
+/** Availabilities above this would all have the same bar, so the bars show what they lack. */
+const NEAR_ONE = 0.9;
+/** For the bars of too many series to give each a colour. */
+const NEUTRAL = '#66809c';
+
+interface Entries {
+  readonly columns: readonly string[];
+  /** Explains the marks that occur. */
+  readonly key: string;
+  of(variant: number, label: string): PictureEntry;
+}
+
+/** `most`: the number of further columns. Bad values get theirs in any case, and a column whose values do not differ gets none. */
+function entriesOf(data: ChartData, metric: number, shown: readonly number[], most: number): Entries {
+  const { name, unit, better, means, standings } = data.metrics[metric];
+  const format = columnFormat(unit, means);
+  const sides = data.sides
+    .filter((side) => side !== metric)
+    .map((side) => {
+      const other = data.metrics[side];
+      const { mean } = columnFormat(other.unit, other.means);
+      return { ...other, bad: new Set(other.bad), texts: other.means.map((value) => (value ? mean(value) : '—')) };
+    })
+    .filter(
+      ({ texts, bad }) =>
+        bad.size > 0 || new Set(shown.flatMap((variant) => (means[variant] ? texts[variant] : []))).size > 1,
+    )
+    .sort((a, b) => Number(b.bad.size > 0) - Number(a.bad.size > 0))
+    .filter(({ bad }, i) => i < most || bad.size > 0);
+  const placeOf = (variant: number): StandingPlace | undefined =>
+    data.variants[variant].isUnmet
+      ? 'unmet'
+      : data.isRanked && better !== 'neither'
+        ? standings?.[variant].place
+        : undefined;
+  const occurs = (place: StandingPlace): boolean => shown.some((variant) => placeOf(variant) === place);
+  return {
+    columns: sides.map(({ title }) => title),
+    key: sentences(
+      occurs('open') && '?: the runs cannot confirm its rank.',
+      occurs('unmet') && `Grey misses a requirement: ${data.requirements}.`,
+    ),
+    of(variant, label) {
+      const value = means[variant];
+      const place = placeOf(variant);
+      const [low = null, high = null] = value?.ci95 ?? [];
+      return {
+        variant,
+        label,
+        text: value ? format.mean(value) : data.variants[variant].blank,
+        mark: (place && MARKS[place]) ?? '',
+        margin: value ? format.margin(value) : '',
+        emphasis: place === 'unmet' ? 'grey' : place === 'best' || place === 'tied' ? 'bold' : 'plain',
+        cells: sides.map(({ texts, bad }) => ({ text: texts[variant], isBad: bad.has(variant) })),
+        row: {
+          variant: labelOf(data, variant),
+          metric: name,
+          mean: value?.mean ?? null,
+          low,
+          high,
+          unit,
+          censored: value?.censored === true,
+        },
+      };
+    },
+  };
+}
+
+/** Best first, then lower bounds, the variants that miss a requirement, and those without a value. */
+export function byMean({ variants }: ChartData, { means, better }: ChartMetric): (a: number, b: number) => number {
+  const tier = (variant: number): number =>
+    means[variant] === null ? 4 : 2 * Number(variants[variant].isUnmet) + Number(means[variant].censored === true);
+  const score = (variant: number): number => (better === 'higher' ? -1 : 1) * (means[variant]?.mean ?? 0);
+  return (a, b) => tier(a) - tier(b) || score(a) - score(b) || a - b;
+}
+
+export function tablePicture(data: ChartData, view: PictureView, columnsMax = COLUMNS_MAX.table): TablePicture {
+  const metric = data.metrics[view.metric];
+  const { title, unit, better, means, notes } = metric;
+  const { series, panels, places, note } = arrange(data, view);
+  const entries = entriesOf(
+    data,
+    view.metric,
+    places.map(({ variant }) => variant),
+    columnsMax,
+  );
+  const known = means.filter((value) => value !== null);
+  const showsLack = unit === 'share' && better === 'higher' && known.every(({ mean }) => mean > NEAR_ONE && mean <= 1);
+  const lengthOf = (value: Interval): PictureBar['length'] => {
+    const [mean, low, high] = spreadOf(value);
+    return showsLack ? [1 - mean, 1 - high, 1 - low] : Number.isFinite(high) ? [mean, low, high] : null;
+  };
+  const order = byMean(data, metric);
+  // The numbers of a single axis stand under its name.
+  const [axis, other] = view.series.map((each) => data.axes[each]);
+  const only = other === undefined && axis?.quantity && view.held[view.series[0]] < 0 ? axis : undefined;
+  const groups = panels.map((own, panel) => {
+    const sorted = places.filter((place) => place.panel === panel).sort((a, b) => order(a.variant, b.variant));
+    const bars = sorted.toSpliced(BARS.most - BARS.worst, Math.max(0, sorted.length - BARS.most)).map((place) => {
+      const { style, isUnmet } = data.variants[place.variant];
+      const value = means[place.variant];
+      return {
+        ...entries.of(place.variant, only?.values[place.series].text ?? series[place.series]),
+        style: isUnmet ? -1 : series.length > SERIES_COLOURS.length || style < 0 ? NEUTRAL : style,
+        length: value && lengthOf(value),
+      };
+    });
+    return { title: own, bars };
+  });
+  const direction = { lower: ': a shorter bar is better', higher: ': a longer bar is better', neither: '' }[better];
+  return {
+    kind: 'table',
+    name: 'comparison',
+    title: `${title}${DIRECTIONS[better]}`,
+    key: sentences(
+      showsLack ? `${title}. Bars show what is missing to 100 %: shorter is better.` : `${title}${direction}.`,
+      known.some(({ ci95 }) => ci95 !== null && ci95[0] < ci95[1]) && 'Lines are 95 % intervals.',
+      entries.key,
+      note,
+      series.length > BARS.most &&
+        `The first ${BARS.most - BARS.worst} and the last ${BARS.worst} of ${series.length} are shown.`,
+    ),
+    caption: notes,
+    labels: only?.title,
+    columns: entries.columns,
+    groups,
+  };
+}
+
+function gridPicture(data: ChartData, view: PictureView): GridPicture {
+  const metric = data.metrics[view.metric];
+  const { title, better, means, notes } = metric;
+  const [across, down] = [view.along, view.series[0]];
+  const { panels, places, note } = arrange(data, { ...view, held: view.held.with(down, -1) });
+  const entries = entriesOf(
+    data,
+    view.metric,
+    places.map(({ variant }) => variant),
+    COLUMNS_MAX.grid,
+  );
+  const known = places.flatMap(({ variant }) => means[variant] ?? []).filter(({ mean }) => Number.isFinite(mean));
+  const sorted = known.toSorted((a, b) => a.mean - b.mean);
+  const [first, last] = better === 'higher' ? [sorted.at(-1), sorted[0]] : [sorted[0], sorted.at(-1)];
+  // Differences that are small beside the values stay pale. The root keeps small gaps visible beside a very large one.
+  const span = Math.max(
+    ...[first, last].map((value) => magnitudeOf(metric, value?.mean ?? 0)),
+    Math.abs((last?.mean ?? 0) - (first?.mean ?? 0)),
+  );
+  const shadeOf = (value: Interval | null): number =>
+    value && first && Number.isFinite(value.mean) && span > 0 ? Math.sqrt(Math.abs(value.mean - first.mean) / span) : 0;
+  const sideOf = (axis: number) => ({
+    title: data.axes[axis].title,
+    texts: data.axes[axis].values.map(({ text }) => text),
+  });
+  const format = columnFormat(metric.unit, means);
+  return {
+    kind: 'grid',
+    name: 'comparison',
+    title: `${title}${DIRECTIONS[better]}`,
+    key: sentences(
+      first && last && first.mean !== last.mean
+        ? `${title}, from ${format.mean(first)} (pale${better === 'neither' ? '' : ', best'}) to ${format.mean(last)}.`
+        : `${title}.`,
+      entries.columns.length > 0 && `Below it: ${entries.columns.map(lowerCased).join('; ')}.`,
+      entries.key,
+      note,
+    ),
+    caption: notes,
+    across: sideOf(across),
+    down: sideOf(down),
+    columns: entries.columns,
+    panels,
+    cells: places.map(({ variant, panel }) => ({
+      ...entries.of(variant, labelOf(data, variant)),
+      panel,
+      across: data.variants[variant].at[across],
+      down: data.variants[variant].at[down],
+      shade: shadeOf(means[variant]),
+    })),
+  };
+}
+
+/** Lines without any value become a table, which says what is missing. */
+export function metricPicture(data: ChartData, view: PictureView): Picture {
+  if (view.shape === 'grid') return gridPicture(data, view);
+  return (view.shape === 'lines' && sweepPicture(data, view)) || tablePicture(data, { ...view, along: -1 });
+}

@@ -1,0 +1,93 @@
+/** The pictures of the profiles of a comparison: their words, and the metrics that each explains. */
+
+import type { PictureKind } from '../../scenario/compare-spec.ts';
+import type { CurveName } from '../../simulation/compare/profiles/profile.ts';
+import type { LinePicture } from '../pictures/picture.ts';
+
+interface PictureDescription extends Pick<LinePicture, 'name' | 'title' | 'along' | 'y' | 'caption'> {
+  readonly explains?: RegExp;
+  /** A second curve, which is drawn in grey. `labelOfEach` replaces `label` where each variant has its own. */
+  readonly context?: readonly [curve: CurveName, label: string, labelOfEach?: string];
+}
+
+const RATE = { unit: 'per second', unitName: 'requests/s' } as const;
+const RANKED = 'Each run sorts its servers. The first and the last are named if all seeds agree.';
+
+export const PICTURES: Readonly<Record<PictureKind, PictureDescription>> = {
+  goodput: {
+    name: 'goodput-over-time',
+    title: 'Goodput over time',
+    along: 'time',
+    y: { title: 'Goodput', ...RATE },
+    caption: 'The successful answers that clients received.',
+    context: ['offered', 'Offered load', 'Requests sent'],
+    explains:
+      /^(availability|failover|downtime|objective|windowedUserUptime)\.|^answeredAtEnd$|\.(goodput|throughput|retryShare|lateShare)$/,
+  },
+  errors: {
+    name: 'errors-over-time',
+    title: 'Errors over time',
+    along: 'time',
+    y: { title: 'Errors', ...RATE },
+    caption: 'The requests that failed or timed out, after all retries.',
+    explains: /^(errors|lostRequests)|\.(unanswered|failures)$/,
+  },
+  latency: {
+    name: 'latency-distribution',
+    title: 'Distribution of latency',
+    along: 'percentile',
+    y: { title: 'Latency', unit: 'seconds' },
+    caption:
+      'A line ends where the remaining requests timed out or are too few; error replies do not count. Each further nine of the percentile takes the same width.',
+    explains: /^latency\.|^pools\..*\.(sojourn|wait)\./,
+  },
+  p99: {
+    name: 'p99-over-time',
+    title: 'Tail latency over time',
+    along: 'time',
+    y: { title: '99th-percentile latency', unit: 'seconds' },
+    caption:
+      'Only successful requests count. A window with fewer than 100 shows the slowest of the last 100, and one without any is blank.',
+  },
+  load: {
+    name: 'load-by-server',
+    title: 'Load on each server',
+    along: 'rank',
+    y: { title: 'Load', unit: 'per second' },
+    caption: RANKED,
+    explains: /^load\./,
+  },
+  utilization: {
+    name: 'utilization-by-server',
+    title: 'Utilization of each server',
+    along: 'rank',
+    y: { title: 'CPU utilization', unit: 'share' },
+    caption: RANKED,
+    explains: /\.utilization$/,
+  },
+  queues: {
+    name: 'queue-by-server',
+    title: 'Queue at each server',
+    along: 'rank',
+    y: { title: 'Mean queue length', unit: 'number' },
+    caption: RANKED,
+  },
+  servers: {
+    name: 'servers-over-time',
+    title: 'Servers against demand',
+    along: 'time',
+    y: { title: 'Ready servers', unit: 'number' },
+    caption:
+      'Demand is the number of servers that the calls would keep fully busy, without retries and without waiting for other services.',
+    context: ['demand', 'Demand'],
+    explains: /^pools\..*\.(cost|serverHours|readyMean|scalingDecisions)$/,
+  },
+  backlog: {
+    name: 'backlog-over-time',
+    title: 'Backlog over time',
+    along: 'time',
+    y: { title: 'Backlog', unit: 'number' },
+    caption: 'The requests, messages or jobs that wait in the queues of the service.',
+    explains: /^(queues|batches)\.|\.queueMean$/,
+  },
+};

@@ -1,0 +1,126 @@
+/** Lines along an axis of quantities: of one metric with a strip of the winners, or of one metric against another. */
+import type { Interval } from '../../simulation/compare/comparison.ts';
+import type { LinePicture, PictureLine, PicturePanel, PicturePoint, Quantity, Spread } from '../pictures/picture.ts';
+import { SERIES_COLOURS } from '../pictures/series-style.ts';
+import type { ChartData, ChartMetric } from './chart-data.ts';
+import { columnFormat } from './column-format.ts';
+import {
+  type Arrangement,
+  arrange,
+  choicesOf,
+  labelOf,
+  lowerCased,
+  type PictureView,
+  sentences,
+} from './picture-view.ts';
+
+export const DIRECTIONS = { lower: ', lower is better', higher: ', higher is better', neither: '' };
+
+export const spreadOf = ({ mean, ci95 }: Interval): Spread => [mean, ...(ci95 ?? ([mean, mean] as const))];
+
+export const quantityOfMetric = ({ title, unit, unitName, better }: ChartMetric): Quantity => ({
+  title: `${title}${DIRECTIONS[better]}`,
+  unit,
+  unitName,
+});
+
+/** By series. A choice has the same style in every picture. */
+export function stylesOfSeries(data: ChartData, view: PictureView, { series, places }: Arrangement): number[] {
+  const isByChoice = view.series.join() === choicesOf(data).join();
+  const { coloured } = view;
+  return series.map((_, index) => {
+    if (coloured?.includes(index) === false) return -1;
+    if (coloured && series.length > SERIES_COLOURS.length) return coloured.indexOf(index);
+    const { variant = 0 } = places.find((place) => place.series === index) ?? {};
+    return isByChoice ? data.variants[variant].style : index < SERIES_COLOURS.length ? index : -1;
+  });
+}
+
+/** `across`: the metric on the horizontal axis, instead of the settings. Undefined if nothing was measured. */
+export function sweepPicture(data: ChartData, view: PictureView, across?: ChartMetric): LinePicture | undefined {
+  const metric = data.metrics[view.metric];
+  const { means, saturated = [], standings } = metric;
+  const axis = data.axes[view.along];
+  const arranged = arrange(data, view);
+  const { series, places, note } = arranged;
+  const drawnOf = (variant: number): Interval | null => (across?.means[variant] === null ? null : means[variant]);
+  if (!places.some(({ variant }) => drawnOf(variant))) return undefined;
+  const settingOf = (variant: number): number => {
+    const value = data.variants[variant].at[view.along];
+    return axis?.quantity?.settings?.[value][0] ?? view.order?.indexOf(value) ?? value;
+  };
+  const sorted = places.toSorted((a, b) => settingOf(a.variant) - settingOf(b.variant));
+  const styles = stylesOfSeries(data, view, arranged);
+  const format = columnFormat(metric.unit, means);
+  const pointOf = (variant: number, later: readonly number[]): PicturePoint => {
+    const value = drawnOf(variant);
+    const other = across?.means[variant];
+    const isBound = value?.censored || other?.censored;
+    return {
+      x: across ? (other?.mean ?? 0) : settingOf(variant),
+      xSpread: other ? spreadOf(other) : undefined,
+      y: value && spreadOf(value),
+      label: data.variants[variant].isUnmet ? `${isBound ? '≥ ' : ''}×` : isBound ? '≥' : undefined,
+      detail: value ? `${labelOf(data, variant)}: ${format.mean(value)} ${format.margin(value)}`.trimEnd() : '',
+      isFaint: saturated[variant] || data.variants[variant].isUnmet,
+      hasArrow: !saturated[variant] && later.length > 0 && later.every((each) => saturated[each]),
+    };
+  };
+  const lines = arranged.panels.flatMap((_, panel) =>
+    series.map((name, index): PictureLine => {
+      const own = sorted.flatMap((place) => (place.panel === panel && place.series === index ? place.variant : []));
+      return {
+        panel,
+        style: styles[index],
+        series: styles[index] < 0 ? '' : name,
+        only: axis === undefined ? 'markers' : undefined,
+        points: own.map((variant, i) => pointOf(variant, own.slice(i + 1))),
+      };
+    }),
+  );
+  const hasStrip =
+    !across &&
+    data.isRanked &&
+    metric.better !== 'neither' &&
+    !axis.isChoice &&
+    view.series.join() === choicesOf(data).join();
+  const winnersOf = (panel: number): PicturePanel['winners'] =>
+    [...new Set(sorted.map(({ variant }) => settingOf(variant)))].map((x) => {
+      const here = sorted.filter((place) => place.panel === panel && settingOf(place.variant) === x);
+      const leaders = here.filter(({ variant }) => ['best', 'tied'].includes(standings?.[variant].place ?? ''));
+      if (leaders.length === 1) return { x, text: series[leaders[0].series], style: styles[leaders[0].series] };
+      const names =
+        leaders.length > 1 && leaders.length < here.length
+          ? `: ${leaders.map((each) => series[each.series]).join(', ')}`
+          : '';
+      return { x, text: leaders.length === 0 ? 'none' : `tie${names}`, style: -1 };
+    });
+  const isHeld = view.series.some((each) => view.held[each] >= 0);
+  const some = (test: (point: PicturePoint) => unknown): boolean => lines.some(({ points }) => points.some(test));
+  const grey = styles.filter((style) => style < 0).length;
+  return {
+    kind: 'lines',
+    name: 'comparison',
+    title: `${metric.title} ${across ? 'against' : 'by'} ${lowerCased((across ?? axis).title)}`,
+    key: sentences(
+      places.some(({ variant }) => data.variants[variant].isUnmet) && `× misses a requirement: ${data.requirements}.`,
+      some(({ hasArrow }) => hasArrow) && 'An arrow marks the highest load before saturation.',
+      places.some(({ variant }) => saturated[variant]) && 'Faint points are saturated.',
+      grey > 0 && `Grey: ${grey} more.`,
+      note,
+    ),
+    caption: sentences(
+      some(({ y }) => y && y[1] < y[2]) && 'Thin lines are 95 % intervals, where they exceed the marker.',
+      across && axis && `Each line follows ${lowerCased(axis.title)}.`,
+      metric.notes,
+      some(({ x, y }) => x === Infinity || y?.[0] === Infinity) && '∞: no failure was observed.',
+    ),
+    along: across ? quantityOfMetric(across) : (axis.quantity ?? 'rank'),
+    y: { ...quantityOfMetric(metric), isLog: view.isLog },
+    panels: arranged.panels.map((title, panel) => ({
+      title,
+      winners: hasStrip && standings && !isHeld ? winnersOf(panel) : undefined,
+    })),
+    lines,
+  };
+}

@@ -1,0 +1,128 @@
+/** Two metrics of every variant, and the frontier: the variants that no other variant beats in both (Pareto). */
+import type { Interval } from '../../simulation/compare/comparison.ts';
+import type { LinePicture, PicturePoint } from '../pictures/picture.ts';
+import type { ChartData, ChartMetric } from './chart-data.ts';
+import { arrange, choicesOf, lowerCased, sentences, variedOf } from './picture-view.ts';
+import { quantityOfMetric, spreadOf } from './sweep-picture.ts';
+
+export interface TradeOff {
+  /** Indices of metrics. */
+  readonly x: number;
+  readonly y: number;
+  /** By axis: the only value that is shown, or −1 for all. */
+  readonly held: readonly number[];
+}
+
+export interface TradeOffPoint {
+  readonly name: string;
+  readonly x: Interval;
+  readonly y: Interval;
+  /** No other point has means that are at least as good, and one better. */
+  readonly isOnFrontier: boolean;
+  /** The same, but counting only gaps that exceed both intervals. */
+  readonly isUnbeaten: boolean;
+}
+
+/** With more points, only the frontier has names. */
+const LABELS_MAX = 12;
+
+/** Availability by time and downtime say the same, and trade nothing off. */
+const subjectOf = ({ name }: ChartMetric): string =>
+  name === 'downtime.seconds' ? 'availability.time' : (/^availability\.\w+/.exec(name)?.[0] ?? name);
+
+/** A cost against a benefit, at the last value of each numeric condition and the first of others. Undefined without two such metrics. */
+export function defaultTradeOff(data: ChartData): TradeOff | undefined {
+  const { metrics, axes } = data;
+  const judged = metrics.filter(({ better, means }) => better !== 'neither' && means.some(Boolean));
+  const varied = judged.filter(({ means }) => new Set(means.map((value) => value?.mean)).size > 1);
+  const candidates = [...judged.filter(({ asked }) => asked), ...varied];
+  const otherThan = (first: ChartMetric | undefined): ChartMetric | undefined =>
+    first && candidates.find((metric) => subjectOf(metric) !== subjectOf(first));
+  const x = candidates.find(({ unit }) => unit === 'money') ?? otherThan(candidates[0]);
+  const y = otherThan(x);
+  const choices = choicesOf(data);
+  const held = axes.map(({ values, quantity }, axis) =>
+    choices.includes(axis) ? -1 : quantity ? values.length - 1 : 0,
+  );
+  return x && y && { x: metrics.indexOf(x), y: metrics.indexOf(y), held };
+}
+
+export function tradeOffPoints(data: ChartData, { x, y, held }: TradeOff): TradeOffPoint[] {
+  const metrics = [data.metrics[x], data.metrics[y]];
+  const { series, places } = arrange(data, { along: -1, series: variedOf(data), held });
+  const points = places.flatMap((place) => {
+    const values = metrics
+      .flatMap(({ means }) => means[place.variant] ?? [])
+      .filter(({ mean }) => Number.isFinite(mean));
+    return values.length === 2
+      ? { name: series[place.series], values, isUnmet: data.variants[place.variant].isUnmet }
+      : [];
+  });
+  const isJudged = x !== y && metrics.every(({ better }) => better !== 'neither');
+  const gain = (i: number, a: number, b: number): number => (metrics[i].better === 'higher' ? a - b : b - a);
+  const isApart = ({ ci95: a }: Interval, { ci95: b }: Interval): boolean =>
+    a !== null && b !== null && (a[1] < b[0] || b[1] < a[0]);
+  return points.map(({ name, values, isUnmet }) => {
+    const better = points.filter((other) => {
+      const gains = other.values.map(({ mean }, i) => gain(i, mean, values[i].mean));
+      const counts = !other.isUnmet && !other.values.some(({ censored }) => censored);
+      return counts && gains.every((each) => each >= 0) && gains.some((each) => each > 0);
+    });
+    return {
+      name,
+      x: values[0],
+      y: values[1],
+      isOnFrontier: isJudged && !isUnmet && better.length === 0,
+      isUnbeaten:
+        isJudged && !isUnmet && !better.some((other) => other.values.some((value, i) => isApart(value, values[i]))),
+    };
+  });
+}
+
+/** Undefined if no variant has both metrics. */
+export function tradeOffPicture(data: ChartData, tradeOff: TradeOff): LinePicture | undefined {
+  const [x, y] = [data.metrics[tradeOff.x], data.metrics[tradeOff.y]];
+  const all = tradeOffPoints(data, tradeOff).sort((a, b) => a.x.mean - b.x.mean);
+  if (all.length === 0) return undefined;
+  const pointsWhere = (test: (point: TradeOffPoint) => boolean): PicturePoint[] =>
+    all.filter(test).map((point) => ({
+      x: point.x.mean,
+      xSpread: spreadOf(point.x),
+      y: spreadOf(point.y),
+      label:
+        all.length <= LABELS_MAX || point.isOnFrontier
+          ? `${point.name}${point.x.censored || point.y.censored ? ' (≥)' : ''}`
+          : '',
+      detail: point.name,
+    }));
+  const isJudged = all.some(({ isUnbeaten }) => isUnbeaten);
+  return {
+    kind: 'lines',
+    name: 'trade-off',
+    title: `${y.title} against ${lowerCased(x.title)}`,
+    key: sentences(
+      isJudged &&
+        'The line joins the Pareto frontier. Grey: another variant is clearly better in one metric, and no worse in the other.',
+      isJudged && data.requirements !== '' && 'A variant that misses a requirement is grey too.',
+      arrange(data, { along: -1, series: variedOf(data), held: tradeOff.held }).note,
+    ),
+    caption: sentences('Means with their 95 % intervals.', x.notes, y.notes !== x.notes && y.notes),
+    along: quantityOfMetric(x),
+    y: quantityOfMetric(y),
+    panels: [{ title: '' }],
+    lines: [
+      { panel: 0, series: '', style: 0, only: 'markers', points: pointsWhere(({ isUnbeaten }) => isUnbeaten) },
+      { panel: 0, series: '', style: -1, only: 'markers', points: pointsWhere(({ isUnbeaten }) => !isUnbeaten) },
+      {
+        panel: 0,
+        series: '',
+        style: 0,
+        only: 'line',
+        points: pointsWhere(({ isOnFrontier }) => isOnFrontier).map((point) => ({
+          x: point.x,
+          y: point.y && [point.y[0], point.y[0], point.y[0]],
+        })),
+      },
+    ],
+  };
+}

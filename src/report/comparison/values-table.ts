@@ -1,0 +1,39 @@
+/** The table of a comparison's page: every variant with its metrics. */
+
+import { variedAxes } from '../../simulation/compare/axes.ts';
+import type { Comparison } from '../../simulation/compare/comparison.ts';
+import { type Html, html, renderTable } from '../html/html.ts';
+import { axisName, valueText } from './axis-words.ts';
+import { comparedMetric } from './compared-metric.ts';
+
+const ROWS_MAX = 500;
+const COLUMNS_MAX = 8;
+/** More are folded away. */
+const ROWS_OPEN = 20;
+
+/** Every variant with its values of the requested metrics. */
+export function valuesTable({ axes, variants, metrics }: Comparison): Html {
+  const live = variedAxes(axes);
+  const asked = metrics
+    .flatMap((info, index) => (info.asked ? [{ ...comparedMetric({ metrics, variants }, index), index }] : []))
+    .slice(0, COLUMNS_MAX);
+  const rows = variants.slice(0, ROWS_MAX).map(({ at, means }) => [
+    ...live.map((axis) => valueText(axes[axis].values[at[axis]])),
+    ...asked.map(({ format, index }) => {
+      const figure = means[index];
+      if (figure === null) return 'none';
+      return `${format.mean(figure)} ${format.margin(figure)}`.trimEnd();
+    }),
+  ]);
+  const cut = rows.length < variants.length;
+  const table = html`<div class="values">${cut && html`<p>The first ${rows.length} of ${variants.length} variants.</p>`}${renderTable(
+    [
+      ...live.map((axis) => ({ title: axisName(axes[axis]) })),
+      ...asked.map(({ title }) => ({ title, kind: 'number' as const })),
+    ],
+    rows,
+  )}</div>`;
+  return rows.length <= ROWS_OPEN
+    ? table
+    : html`<details><summary>All ${variants.length} variants</summary>${table}</details>`;
+}

@@ -1,0 +1,110 @@
+/** Draws a picture of lines: its legend, and its panels with their axes, faults and winners. */
+import { type Html, html } from '../html/html.ts';
+import { FAULT_COLOUR } from '../theme.ts';
+import { drawSeries, ofVariant, stroke } from './draw-series.ts';
+import { type LineLayout, lineLayout, PANEL_GAP } from './line-layout.ts';
+import type { LinePicture, PicturePanel } from './picture.ts';
+import { seriesStyle } from './series-style.ts';
+import { BOLDER, bold, type Drawn, LINE, moved, quiet, rounded, text, textWidth, wrapText } from './svg-text.ts';
+
+/** In pixels: the width of a legend's symbol with its space, and the height of the strip of winners. */
+const SYMBOL = 34;
+const STRIP = 20;
+
+/** A label is left out where it would cover the one before. */
+function drawFaults({ faults = [] }: PicturePanel, { x, width, height }: LineLayout): Html[] {
+  let free = 0;
+  return faults.map(({ kind, startSeconds, endSeconds }) => {
+    const [from, to] = [startSeconds, endSeconds].map((time) => rounded(width * x.at(time)));
+    const label = kind.replaceAll('-', ' ').replace('cpu', 'CPU');
+    const at = Math.min(from + 3, width - textWidth(label));
+    const hasRoom = at >= free;
+    if (hasRoom) free = at + textWidth(`${label} `);
+    return html`<path d="M${from},-14H${Math.max(to, from + 1.5)}V${height}H${from}Z" fill="${FAULT_COLOUR}" opacity="0.09"/>${hasRoom && text(label, at, -3)}`;
+  });
+}
+
+function drawAxes({ x, y, width, height }: LineLayout, hasLabels: boolean): Html {
+  const rows = y.ticks.map(([value, label]) => {
+    const at = rounded(height * (1 - y.at(value)));
+    return html`<path d="M0,${at}H${width}" stroke="currentColor" opacity="0.12"/>${hasLabels && text(label, -6, at + 4, 'end')}`;
+  });
+  let free = -Infinity;
+  const ticks = x.ticks.map(([value, label]) => {
+    const at = rounded(width * x.at(value));
+    const half = textWidth(label) / 2;
+    const middle = Math.min(Math.max(at, half - PANEL_GAP / 2), width + PANEL_GAP / 2 - half);
+    const hasRoom = middle - half >= free;
+    if (hasRoom) free = middle + half + 2;
+    return html`<path d="M${at},${height}v4" stroke="currentColor" opacity="0.4"/>${hasRoom && text(label, middle, height + LINE, 'middle')}`;
+  });
+  return quiet(html`${rows}${ticks}<path d="M0,${height}H${width}" stroke="currentColor" opacity="0.4"/>`);
+}
+
+/** Each winner reaches halfway to the next setting. A name that does not fit is cut. */
+function drawWinners({ winners = [] }: PicturePanel, { x, width, height }: LineLayout, hasLabel: boolean): Html {
+  const edge = (i: number): number =>
+    i === 0 ? 0 : i === winners.length ? width : (width * (x.at(winners[i - 1].x) + x.at(winners[i].x))) / 2;
+  const starts = [...winners.keys()].filter((i) => winners[i].text !== winners[i - 1]?.text);
+  const parts = starts.map((start, i) => {
+    const { text: name, style } = winners[start];
+    const [from, to] = [edge(start), edge(starts[i + 1] ?? winners.length)];
+    const [first, ...more] = wrapText(name, to - from - 8);
+    const shown = more.length > 0 ? `${first}…` : first;
+    const fits = textWidth(shown) <= to - from;
+    return html`<g><title>${name}</title><rect x="${rounded(from)}" width="${rounded(Math.max(1, to - from - 2))}" height="${STRIP}" rx="2" fill="${seriesStyle(style).colour}" opacity="${style < 0 ? 0.2 : 0.4}"/>${fits && text(shown, (from + to) / 2 - 1, 14, 'middle')}</g>`;
+  });
+  return moved(
+    0,
+    height + LINE + 8,
+    html`${hasLabel && parts.length > 0 && quiet(text('best', -6, 14, 'end'))}${parts}`,
+  );
+}
+
+function drawLegend({ panels, along }: LinePicture, { named, hasEndLabels }: LineLayout, width: number): Drawn {
+  let left = 0;
+  let top = 0;
+  let height = 0;
+  const entries = (hasEndLabels ? [] : named).map((line) => {
+    const length = SYMBOL + textWidth(line.series);
+    if (left + length > width) {
+      left = 0;
+      top = height;
+    }
+    const { colour, marker } = seriesStyle(line.style);
+    const label = wrapText(line.series, width - SYMBOL);
+    const symbol = html`${line.only !== 'markers' && stroke(line, 'M-13,0h26')}${typeof along !== 'string' && line.style >= 0 && html`<path d="${marker}" fill="none" stroke="${colour}" stroke-width="1.5"/>`}`;
+    const entry = html`${moved(left + 14, top + 9, symbol)}${text(label, left + SYMBOL, top + 13)}`;
+    left += length + 12;
+    height = top + LINE * label.length + 4;
+    return panels.length === 1 ? ofVariant(line, entry) : entry;
+  });
+  return { content: html`${entries}`, height };
+}
+
+export function drawLines(picture: LinePicture, width: number): Drawn {
+  const layout = lineLayout(picture, width);
+  const { left, columns } = layout;
+  const legend = drawLegend(picture, layout, width);
+  const [xTitle, yTitle] = [layout.x, layout.y].map(({ title }) => wrapText(title, width));
+  const titles = picture.panels.map(({ title }) => wrapText(title, (layout.width + PANEL_GAP - 6) / BOLDER));
+  const head = LINE * (1 + Math.max(...titles.map(({ length }) => length)));
+  const top = legend.height + LINE * yTitle.length;
+  const strip = picture.panels.some(({ winners }) => winners) ? STRIP + 4 : 0;
+  const rowHeight = head + layout.height + LINE + strip + 10;
+  const bottom = top + rowHeight * Math.ceil(titles.length / columns);
+  const panels = picture.panels.map((panel, i) => {
+    const isFirst = i % columns === 0;
+    return moved(
+      left + (i % columns) * (layout.width + PANEL_GAP),
+      top + Math.floor(i / columns) * rowHeight + head,
+      html`${bold(text(titles[i], 0, 16 - head))}${drawFaults(panel, layout)}${drawAxes(layout, isFirst)}${drawSeries(picture, i, layout)}${drawWinners(panel, layout, isFirst)}`,
+    );
+  });
+  const middle = xTitle.length > 1 ? width / 2 : left + (columns * (layout.width + PANEL_GAP) - PANEL_GAP) / 2;
+  const centre = Math.min(middle, width - textWidth(xTitle[0] ?? '') / 2);
+  return {
+    content: html`${legend.content}${text(yTitle, 0, legend.height + 12)}${panels}${text(xTitle, centre, bottom + 10, 'middle')}`,
+    height: bottom + LINE * xTitle.length,
+  };
+}

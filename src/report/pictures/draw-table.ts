@@ -1,0 +1,139 @@
+/** Draws groups of bars with further columns. In a narrow picture each name stands above its bar, and the columns below it. */
+import { type Html, html } from '../html/html.ts';
+import { FAULT_COLOUR } from '../theme.ts';
+import type { PictureBar, PictureEntry, SideValue, TablePicture } from './picture.ts';
+import { seriesStyle } from './series-style.ts';
+import { BOLDER, bold, type Drawn, LINE, quiet, rounded, SIZE, text, widest, wrapText } from './svg-text.ts';
+
+/** In pixels. */
+const BAR = 15;
+const GAP = 14;
+const NARROW = 560;
+const HEADING_MAX = 108;
+const BARS_MIN = 90;
+
+interface TableLayout {
+  readonly isNarrow: boolean;
+  readonly width: number;
+  readonly indent: number;
+  readonly labelWidth: number;
+  /** The right edges and the headings of the columns that fit. */
+  readonly columns: readonly { readonly end: number; readonly heading: readonly string[] }[];
+  /** Where a length ends. */
+  place(length: number): number;
+}
+
+export const markedValue = ({ text: value, mark }: PictureEntry): string =>
+  mark === '' ? value : `${value} · ${mark}`;
+
+export const emphasized = ({ emphasis }: PictureEntry, content: readonly Html[]): Html =>
+  emphasis === 'bold'
+    ? bold(content)
+    : emphasis === 'grey'
+      ? html`<g fill-opacity="0.6">${content}</g>`
+      : html`${content}`;
+
+export const sideValue = ({ isBad }: SideValue, content: readonly Html[]): Html =>
+  isBad ? html`<g fill="${FAULT_COLOUR}" font-weight="600">${content}</g>` : quiet(content);
+
+/** The part of a drawing that shows one variant. */
+export const entry = ({ variant, label, text: value, margin }: PictureEntry, content: Html): Html =>
+  html`<g data-variant="${variant}"><title>${`${label}: ${value} ${margin}`.trimEnd()}</title>${content}</g>`;
+
+function layoutOf({ groups, columns: titles }: TablePicture, width: number): TableLayout {
+  const bars = groups.flatMap((group) => group.bars);
+  const isNarrow = width < NARROW;
+  const indent = groups.length > 1 && !isNarrow ? 12 : 0;
+  const names =
+    BOLDER *
+    widest(
+      bars.map(({ label }) => label),
+      SIZE.large,
+    );
+  const labelWidth = isNarrow ? width : Math.min(0.32 * width, names + 1);
+  const left = isNarrow ? 0 : indent + labelWidth + GAP;
+  let room = width - left - BOLDER * widest(bars.map(markedValue), SIZE.large) - 8;
+  const fitting: { size: number; heading: string[] }[] = [];
+  for (const [column, title] of isNarrow ? [] : titles.entries()) {
+    const heading = wrapText(title, HEADING_MAX);
+    const size =
+      GAP +
+      Math.max(
+        widest(heading),
+        1.05 *
+          widest(
+            bars.map(({ cells }) => cells[column].text),
+            SIZE.large,
+          ),
+      );
+    if (room - size < BARS_MIN) break;
+    room -= size;
+    fitting.push({ size, heading });
+  }
+  const columns = fitting.map(({ heading }, i) => ({
+    heading,
+    end: width - 1 - fitting.slice(i + 1).reduce((sum, { size }) => sum + size, 0),
+  }));
+  const means = bars.map(({ length }) => length?.[0] ?? 0);
+  const [least, most] = [Math.min(0, ...means), Math.max(0, ...means)];
+  // One wide interval must not shrink all bars.
+  const reach = 0.3 * (most - least);
+  const start = least < 0 ? Math.max(least - reach, Math.min(...bars.map(({ length }) => length?.[1] ?? 0))) : 0;
+  const end = Math.min(most + reach, Math.max(0, ...bars.map(({ length }) => length?.[2] ?? 0)));
+  const place = (length: number): number =>
+    rounded(left + (room * (Math.min(end, Math.max(start, length)) - start)) / (end - start || 1));
+  return { isNarrow, width, indent, labelWidth, columns, place };
+}
+
+/** The columns that have no room follow as lines of text: all in a narrow picture, and otherwise only the bad values. */
+function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout: TableLayout): Drawn {
+  const { isNarrow, width, indent, labelWidth, columns, place } = layout;
+  const label = wrapText(bar.label, labelWidth / BOLDER, SIZE.large);
+  const y = top + (isNarrow ? LINE * label.length + 2 : (LINE * (label.length - 1)) / 2);
+  const [zero, mean, low, high] = [0, ...(bar.length ?? [0, 0, 0])].map(place);
+  const colour = typeof bar.style === 'string' ? bar.style : seriesStyle(bar.style).colour;
+  const marks =
+    bar.length &&
+    html`<rect x="${Math.min(zero, mean)}" y="${y + 1}" width="${Math.max(1.5, rounded(Math.abs(mean - zero)))}" height="${BAR}" rx="2" fill="${colour}"${bar.emphasis === 'grey' && html` opacity="0.45"`}/><path d="M${low},${y + 1 + BAR / 2}H${high}" stroke="currentColor" stroke-width="1.2"/>`;
+  let bottom = Math.max(top + LINE * label.length, y + LINE);
+  const cells = bar.cells.map((cell, i) => {
+    if (i < columns.length) return sideValue(cell, text(cell.text, columns[i].end, y + 13, 'end'));
+    if (!isNarrow && !cell.isBad) return false;
+    const lines = wrapText(`${titles[i]}: ${cell.text}`, (width - indent) / BOLDER);
+    const drawn = sideValue(cell, text(lines, indent, bottom + 14));
+    bottom += LINE * lines.length;
+    return html`<g font-size="${SIZE.small}">${drawn}</g>`;
+  });
+  const words = [...text(label, indent, top + 13), ...text(markedValue(bar), Math.max(zero, mean, high) + 7, y + 13)];
+  return {
+    content: entry(bar, html`${marks ?? false}${emphasized(bar, words)}${cells}`),
+    height: bottom - top + (isNarrow ? 14 : 8),
+  };
+}
+
+export function drawTable(picture: TablePicture, width: number): Drawn {
+  const layout = layoutOf(picture, width);
+  const ofLabels = wrapText(picture.labels ?? '', layout.isNarrow ? width : 0.45 * width);
+  const head = LINE * Math.max(ofLabels.length, ...layout.columns.map(({ heading }) => heading.length));
+  const baseline = (lines: readonly string[]): number => head - LINE * lines.length + 12;
+  const headings = [
+    ...text(ofLabels, 0, baseline(ofLabels)),
+    ...layout.columns.flatMap(({ heading, end }) => text(heading, end, baseline(heading), 'end')),
+  ];
+  // The title of the first group shares the last line of the headings, if that has room.
+  const isShared = Boolean(picture.groups[0]?.title) && ofLabels.length === 0;
+  let bottom = Math.max(0, isShared ? head - LINE - 4 : head + 6);
+  const groups = picture.groups.map(({ title, bars }, i) => {
+    const lines = wrapText(title, (i === 0 && head > 0 ? 0.45 * width : width) / BOLDER, SIZE.large);
+    const heading = bold(text(lines, 0, bottom + 15));
+    bottom += lines.length > 0 ? LINE * lines.length + 10 : 0;
+    const rows = bars.map((bar) => {
+      const { content, height } = drawBar(bar, picture.columns, bottom, layout);
+      bottom += height;
+      return content;
+    });
+    bottom += 10;
+    return html`${heading}${rows}`;
+  });
+  return { content: html`${quiet(headings)}<g font-size="${SIZE.large}">${groups}</g>`, height: bottom - 10 };
+}

@@ -1,0 +1,75 @@
+/** The scales of a picture of lines, the grid of its panels, and where its series are named. */
+import type { LinePicture, PictureLine } from './picture.ts';
+import { type PictureScale, quantityScale } from './quantity-scale.ts';
+import { BOLDER, textWidth, widest } from './svg-text.ts';
+
+export interface LineLayout {
+  readonly x: PictureScale;
+  readonly y: PictureScale;
+  /** In pixels, as are the width and height of a panel. */
+  readonly left: number;
+  readonly width: number;
+  readonly height: number;
+  readonly columns: number;
+  /** One line of each series that has a name. */
+  readonly named: readonly PictureLine[];
+  /** The names stand at the ends of the lines, and not in a legend. */
+  readonly hasEndLabels: boolean;
+}
+
+export const PANEL_GAP = 26;
+const TAIL_RATIO_FOR_LOG = 50;
+
+function horizontalScale({ along, lines }: LinePicture, width: number): PictureScale {
+  const points = lines.flatMap((line) => line.points);
+  const values = points.map(({ x }) => x);
+  const most = values.reduce((a, b) => Math.max(a, b), 0);
+  const room = Math.max(3, Math.round(width / 75));
+  if (along === 'rank') {
+    const ticks = [1, most].map((rank) => [rank, String(rank)] as const);
+    return { title: 'Servers, from the highest value to the lowest', ticks, at: (rank) => (rank - 0.4) / (most + 0.2) };
+  }
+  if (along === 'percentile') {
+    const nines = (share: number): number => -Math.log10(1 - share);
+    const shares = [0.5, 0.9, 0.99, 0.999, 0.9999].filter((share) => share <= most);
+    const ticks = shares.map((share) => [share, `${Number((100 * share).toPrecision(6))} %`] as const);
+    return { title: 'Percentile', ticks, at: (share) => nines(share) / nines(most) };
+  }
+  if (along !== 'time')
+    return quantityScale(
+      along,
+      values,
+      points.flatMap(({ xSpread }) => xSpread ?? []),
+      room,
+    );
+  // Points lie in the middle of their windows.
+  const end = Math.max(...lines.map((line) => line.points[0].x + line.points[line.points.length - 1].x));
+  return quantityScale({ title: 'Time', unit: 'seconds' }, [0, end], [], room, true);
+}
+
+/** Undefined leaves it to the scale. The fast half of the requests must not squeeze the tail. */
+function isLogarithmic({ along, y, lines }: LinePicture): boolean | undefined {
+  if (along !== 'percentile') return y.isLog ?? (y.unit === 'seconds' || typeof along !== 'string' ? undefined : false);
+  const slow = lines.flatMap(({ points }) => points.flatMap((point) => (point.x >= 0.5 && point.y ? point.y[0] : [])));
+  return Math.max(...slow) > TAIL_RATIO_FOR_LOG * Math.min(...slow);
+}
+
+export function lineLayout(picture: LinePicture, total: number): LineLayout {
+  const { along, lines, panels } = picture;
+  const spreads = lines.flatMap(({ points }) => points.flatMap(({ y }) => (y ? [y] : [])));
+  const means = spreads.map(([mean]) => mean);
+  const y = quantityScale({ ...picture.y, isLog: isLogarithmic(picture) }, means, spreads.flat(), 6);
+  const left = 10 + Math.max(textWidth('best'), widest(y.ticks.map(([, text]) => text)));
+  const fitting = Math.max(1, Math.floor((total - left) / (along === 'rank' ? 135 : 250)));
+  const columns = Math.ceil(panels.length / Math.ceil(panels.length / fitting));
+  const series = [...new Map(lines.flatMap((line) => (line.series === '' ? [] : [[line.series, line]]))).values()];
+  const isSelfEvident = along === 'rank' || (typeof along !== 'string' && lines.length === 1);
+  const named = isSelfEvident ? [] : series;
+  const names = BOLDER * widest(named.map((line) => line.series));
+  // A line against another metric may end anywhere.
+  const endsAtRight = typeof along === 'string' || along.settings !== undefined;
+  const hasEndLabels = named.length > 0 && panels.length === 1 && endsAtRight && names < 0.3 * total;
+  const width = Math.floor((total - left - (hasEndLabels ? names : 0)) / columns - PANEL_GAP);
+  const height = Math.round(Math.max(panels.length > columns ? 130 : 210, Math.min(280, 0.45 * width)));
+  return { x: horizontalScale(picture, width), y, left, width, height, columns, named, hasEndLabels };
+}

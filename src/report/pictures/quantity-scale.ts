@@ -1,0 +1,146 @@
+/** The scale of a quantity in a picture: where values lie, and ticks with their units. */
+import { formatCount } from '../format.ts';
+import type { Quantity } from './picture.ts';
+
+export interface PictureScale {
+  readonly title: string;
+  readonly isLog?: boolean;
+  /** In ascending order. */
+  readonly ticks: readonly (readonly [value: number, text: string])[];
+  /** Where a value lies, from 0 to 1. Values beyond the scale lie at its ends. */
+  at(value: number): number;
+}
+
+/** It is used for values from twice its size. */
+type DisplayUnit = readonly [suffix: string, size: number];
+
+const LARGE_NUMBERS: readonly DisplayUnit[] = [
+  [' G', 1e9],
+  [' M', 1e6],
+  ['', 1],
+];
+
+/** Largest first. */
+const DISPLAY_UNITS: Readonly<Record<Quantity['unit'], readonly DisplayUnit[]>> = {
+  seconds: [
+    [' d', 86_400],
+    [' h', 3600],
+    [' min', 60],
+    [' s', 1],
+    [' ms', 1e-3],
+    [' µs', 1e-6],
+  ],
+  bytes: [
+    [' TiB', 2 ** 40],
+    [' GiB', 2 ** 30],
+    [' MiB', 2 ** 20],
+    [' KiB', 2 ** 10],
+    [' B', 1],
+  ],
+  share: [[' %', 0.01]],
+  'per second': [['/s', 1]],
+  money: LARGE_NUMBERS,
+  count: LARGE_NUMBERS,
+  number: LARGE_NUMBERS,
+};
+
+/** Above this ratio of the values, a linear scale shows only the largest. */
+const RATIO_FOR_LOG = 30;
+/** The room for markers at the ends, as a share of the scale. */
+const MARGIN = 0.05;
+
+function unitFor({ unit, unitName }: Quantity, value: number, times = 2): DisplayUnit {
+  const units = unitName === undefined || unit === 'share' ? DISPLAY_UNITS[unit] : LARGE_NUMBERS;
+  return units.find(([, size]) => value >= times * size) ?? units[units.length - 1];
+}
+
+function tickOf({ unit }: Quantity, amount: number, [suffix, size]: DisplayUnit): [number, string] {
+  const exact = Number(amount.toPrecision(12));
+  const digits = Number.isInteger(exact) ? formatCount(exact) : String(exact);
+  return [exact * size, exact === 0 && unit !== 'share' ? '0' : `${unit === 'money' ? '$' : ''}${digits}${suffix}`];
+}
+
+function linearTicks(quantity: Quantity, low: number, high: number, room: number): [number, string][] {
+  const unit = unitFor(quantity, Math.max(high, -low));
+  const [from, to] = [low, high].map((end) => end / unit[1]);
+  const decade = 10 ** Math.floor(Math.log10((to - from) / room));
+  const step = decade * ([1, 2, 5].find((digit) => digit * decade >= (to - from) / room) ?? 10);
+  const first = Math.ceil(from / step);
+  const count = Math.floor(to / step + 1e-9) - first + 1;
+  return Array.from({ length: count }, (_, i) => tickOf(quantity, (first + i) * step, unit));
+}
+
+/** Each tick has its own unit: 10 ms, 100 ms, 1 s. Seconds stay seconds, since their larger units are no powers of ten. */
+function logTicks(quantity: Quantity, low: number, high: number, room: number): [number, string][] {
+  const base = quantity.unit === 'bytes' ? unitFor(quantity, low)[1] : 1;
+  const [from, to] = [low, high].map((end) => Math.floor(Math.log10(end / base)));
+  const digits = 3 * Math.log10(high / low) <= room + 1 ? [1, 2, 5] : [1];
+  return Array.from({ length: to - from + 1 }, (_, i) => digits.map((digit) => base * Number(`${digit}e${from + i}`)))
+    .flat()
+    .filter((value) => value >= low && value <= high)
+    .map((value) => {
+      const unit = unitFor(quantity, quantity.unit === 'seconds' ? Math.min(value, 1) : base > 1 ? base : value, 1);
+      return tickOf(quantity, value / unit[1], unit);
+    });
+}
+
+/** The range of the finite values; [0, 0] without any. */
+function extent(values: readonly number[]): [least: number, most: number] {
+  const finite = values.filter(Number.isFinite);
+  return finite.length === 0
+    ? [0, 0]
+    : [finite.reduce((a, b) => Math.min(a, b)), finite.reduce((a, b) => Math.max(a, b))];
+}
+
+function scaleBetween(low: number, high: number, bend: (value: number) => number): PictureScale['at'] {
+  return (value) => (bend(Math.min(high, Math.max(low, value))) - bend(low)) / (bend(high) - bend(low) || 1);
+}
+
+/** Settings from 0 over several orders of magnitude need a scale that is linear near 0 and logarithmic beyond. */
+function settingsScale(title: string, ticks: PictureScale['ticks'], values: readonly number[]): PictureScale {
+  const [least, most] = extent([...ticks.map(([value]) => value), ...values]);
+  const [smallest] = extent(ticks.flatMap(([value]) => (value > 0 ? value : [])));
+  const isLog = least >= 0 && smallest > 0 && most >= RATIO_FOR_LOG * smallest;
+  const bend = isLog ? (value: number): number => Math.log(least > 0 ? value : value + smallest / 2) : Number;
+  const at = scaleBetween(least, most, bend);
+  return {
+    title: isLog ? `${title}, logarithmic` : title,
+    ticks: ticks.toSorted(([a], [b]) => a - b),
+    at: (value) => MARGIN + (1 - 2 * MARGIN) * at(value),
+  };
+}
+
+/** `ends`: those of the intervals around the `means`. `room`: about how many ticks fit. `isExact`: it ends at the largest value. */
+export function quantityScale(
+  quantity: Quantity,
+  means: readonly number[],
+  ends: readonly number[],
+  room: number,
+  isExact = false,
+): PictureScale {
+  const title = quantity.unitName === undefined ? quantity.title : `${quantity.title} (${quantity.unitName})`;
+  if (quantity.settings) return settingsScale(title, quantity.settings, means);
+  const [leastMean, mostMean] = extent(means);
+  const [smallest] = extent(means.filter((mean) => mean > 0));
+  if (smallest > 0 && (quantity.isLog ?? (leastMean > 0 && mostMean >= RATIO_FOR_LOG * leastMean))) {
+    const [least, most] = extent([...means, ...ends].filter((end) => end > smallest / 3));
+    const [low, high] = [least / 1.25, most * 1.25];
+    const ticks = logTicks(quantity, low, high, room);
+    return {
+      title: `${title}, logarithmic`,
+      isLog: true,
+      ticks: ticks.length > 1 ? ticks : linearTicks(quantity, low, high, room),
+      at: scaleBetween(low, high, Math.log),
+    };
+  }
+  // What matters of shares near 100 % is what they lack.
+  const isNearOne = quantity.unit === 'share' && leastMean > 0.5 && mostMean <= 1;
+  const [least, most] = extent([...means, ...ends, ...(isNearOne ? [] : [0])]);
+  const spare = isExact ? 0 : (most - least) * MARGIN || Math.abs(most) * 0.01 || 1;
+  const low = least === 0 ? 0 : least - spare;
+  const finite = isNearOne ? Math.min(1, most + spare) : most + spare;
+  const ticks = linearTicks(quantity, low, finite, room);
+  if (!means.includes(Infinity)) return { title, ticks, at: scaleBetween(low, finite, Number) };
+  const high = finite + (finite - low) / room;
+  return { title, ticks: [...ticks, [high, '∞']], at: scaleBetween(low, high, Number) };
+}
