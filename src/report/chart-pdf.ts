@@ -28,7 +28,7 @@ const convertible = (svg: string): string =>
   svg
     .replaceAll('="currentColor"', '="#000"')
     .replace(/ font-weight="[6-9]00"/g, ' font-weight="bold"')
-    .replaceAll(' stroke-dasharray="1,0"', '');
+    .replace(/ stroke-dasharray="[\d.]+,0"/g, '');
 
 export interface DrawnPdf {
   /** The same chart gives the same bytes. */

@@ -1,10 +1,16 @@
 /** The answer of a comparison in one line, from a few fixed forms. Names that users choose stand in quotation marks, as labels. */
 import { listed } from '../../core/list-text.ts';
-import { axisQuantity, variedAxes } from '../../simulation/compare/axes.ts';
+import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
 import { isHarmMetric } from '../../simulation/compare/findings/catches.ts';
 import { slotIndices } from '../../simulation/compare/findings/claims.ts';
-import { choiceKey, findingsOf, metricIndex, widestCondition } from '../../simulation/compare/findings/findings.ts';
+import {
+  choiceKey,
+  findingsOf,
+  isDecisive,
+  metricIndex,
+  widestCondition,
+} from '../../simulation/compare/findings/findings.ts';
 import { type ConditionStandings, hasBest, leadersOf } from '../../simulation/compare/findings/standings.ts';
 import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
 import { changeSentence } from '../changes/change-headline.ts';
@@ -95,8 +101,6 @@ const choiceName = (comparison: Comparison, variant: number): string =>
 const contenders = ({ order }: ConditionStandings): number[] =>
   order.flatMap(({ variant, place }) => (place === 'unmet' || place === 'unmeasured' ? [] : variant));
 
-const isBehind = ({ place }: ConditionStandings['order'][number]): boolean => place === 'behind';
-
 /** Sentences, of which the last has the numbers. */
 function generatedHeadline(comparison: Comparison): string[] {
   const { pictured, standings, metrics } = findingsOf(comparison);
@@ -117,16 +121,23 @@ function generatedHeadline(comparison: Comparison): string[] {
   const range = `${title}: ${rangeOf(comparison, metric, all)}.`;
   if (comparison.variants.every(({ runs }) => runs < 2)) return ['One seed cannot rank the variants.', range];
   const isRanked = hasBest(comparison, metric);
-  const isDecided = ({ order }: ConditionStandings): boolean =>
-    order.some(isBehind) || (isRanked && (order[0].place === 'best' || order.some(({ place }) => place === 'unmet')));
-  if (!standings.some(isDecided))
+  if (!isDecisive(standings))
     return [`No clear difference${standings.length > 1 ? ' between the choices' : ''}.`, range];
   const tiedFirst =
     metric > 0 && metrics[0].outcome !== 'unmeasured' ? [`${titleOf(comparison, 0)}: no clear difference.`] : [];
   if (!isRanked) return [...tiedFirst, `${title}: ${endsOf(comparison, metric, all)}.`];
-  const line =
-    standings.length === 1 ? withinCondition(comparison, metric, standings[0]) : acrossConditions(comparison, metric);
-  return [...tiedFirst, ...line];
+  const widest = widestCondition(standings);
+  const always = leadersOf(widest).filter((variant) =>
+    leadsEverywhere(comparison, choiceKey(comparison, widest, variant)),
+  );
+  if (always.length === 0) return [...tiedFirst, ...changingWinner(comparison, title)];
+  const names = always.length > 1 ? tieNames(comparison, always, widest) : choiceName(comparison, always[0]);
+  const subject = standings.length > 1 ? `${title} at ${settingOf(comparison, widest)}` : title;
+  const [own, against] = leadOf(comparison, metric, widest, always);
+  // A later metric does not break the tie in the first. It is a fact for the reader to weigh.
+  if (tiedFirst.length > 0) return [...tiedFirst, `${subject}: ${own} for ${names}${against}.`];
+  const hasContrast = always.length === 1 || standings.length > 1;
+  return [verdictOf(comparison, names, always.length > 1), `${subject}: ${own}${hasContrast ? against : ''}.`];
 }
 
 /** For a metric or axes that have no best value. */
@@ -155,78 +166,89 @@ function tieNames(comparison: Comparison, tied: readonly number[], { order }: Co
     : `${tied.length} of ${order.length} variants`;
 }
 
-/** `44 ms, against 66 ms for “B”`, where that is the worst of those that are significantly behind. */
+/** `44 ms` and `, against 66 ms for “B”`, where that is the worst of those that are significantly behind. */
 function leadOf(
   comparison: Comparison,
   metric: number,
   condition: ConditionStandings,
   leaders: readonly number[],
-): string {
-  const worst = condition.order.findLast(isBehind)?.variant;
+): [own: string, against: string] {
+  const worst = condition.order.findLast(({ place }) => place === 'behind')?.variant;
   const own = rangeOf(comparison, metric, leaders);
-  if (worst === undefined) return own;
+  if (worst === undefined) return [own, ''];
   const [best, other] = valuesOf(comparison, metric, [leaders[0], worst]);
-  // The name of a single axis has been said with the best value.
+  // The name of a single axis of quantities has been said with the best value.
   const [axis, second] = seriesAxes(comparison);
-  const short = quoted(valueText(comparison.axes[axis].values[comparison.variants[worst].at[axis]]));
-  const name =
-    second === undefined && axisQuantity(comparison.axes[axis]) && /\D/.test(short.slice(1, -1))
-      ? short
-      : choiceName(comparison, worst);
-  return `${leaders.length === 1 ? best : own}, against ${other} for ${name}`;
+  const text = valueText(comparison.axes[axis].values[comparison.variants[worst].at[axis]]);
+  const name = second === undefined && /^\d.*\D/.test(text) ? quoted(text) : choiceName(comparison, worst);
+  return [leaders.length === 1 ? best : own, `, against ${other} for ${name}`];
 }
 
-function withinCondition(comparison: Comparison, metric: number, condition: ConditionStandings): string[] {
-  const leaders = leadersOf(condition);
-  const title = titleOf(comparison, metric);
-  if (leaders.length > 1)
-    return [`Tie: ${tieNames(comparison, leaders, condition)}.`, `${title}: ${rangeOf(comparison, metric, leaders)}.`];
-  const name = choiceName(comparison, leaders[0]);
-  const isAlone = contenders(condition).length === 1 && condition.order.some(({ place }) => place === 'unmet');
-  return [
-    isAlone ? `Only ${name} meets the requirements.` : `Best: ${name}.`,
-    `${title}: ${leadOf(comparison, metric, condition, leaders)}.`,
-  ];
+const conditionAxes = (comparison: Comparison): number[] =>
+  variedAxes(comparison.axes).filter((axis) => !seriesAxes(comparison).includes(axis));
+
+const axisNames = ({ axes }: Comparison, some: readonly number[]): string =>
+  listed(some.map((axis) => quoted(axisName(axes[axis]))));
+
+/** The values of a condition. Those of several axes, and plain numbers, need the names of their axes. */
+function settingOf(comparison: Comparison, { at, order }: ConditionStandings): string {
+  const [axis, second] = conditionAxes(comparison);
+  const text = valueText(comparison.axes[axis].values[at[axis]]);
+  const isClear = second === undefined && /\D/.test(text);
+  return quoted(isClear ? text : variantLabel(comparison, order[0].variant, conditionAxes(comparison)));
 }
 
-function acrossConditions(comparison: Comparison, metric: number): string[] {
-  const { axes } = comparison;
-  const { standings } = findingsOf(comparison);
-  const title = titleOf(comparison, metric);
-  const conditions = variedAxes(axes).filter((axis) => standings[0].at[axis] >= 0);
-  const named = (some: readonly number[]): string => listed(some.map((axis) => quoted(axisName(axes[axis]))));
-  const settingOf = ({ at }: ConditionStandings): string =>
-    quoted(conditions.map((axis) => valueText(axes[axis].values[at[axis]])).join(', '));
-  const led = standings
-    .map((each) => ({ ...each, keys: leadersOf(each).map((variant) => choiceKey(comparison, each, variant)) }))
+/** The conditions that have leaders, with the keys of their choices. */
+const ledConditions = (comparison: Comparison) =>
+  findingsOf(comparison)
+    .standings.map((each) => ({
+      ...each,
+      keys: leadersOf(each).map((variant) => choiceKey(comparison, each, variant)),
+    }))
     .filter(({ keys }) => keys.length > 0);
-  const widest = widestCondition(standings);
-  const always = leadersOf(widest).filter((variant) =>
-    led.every(({ keys }) => keys.includes(choiceKey(comparison, widest, variant))),
-  );
-  if (always.length === 0) {
-    // Pairs of conditions that differ in one axis, and have no leader in common.
-    const flips = led.flatMap((a, i) =>
-      led.slice(i + 1).flatMap((b) => {
-        const changed = conditions.filter((axis) => a.at[axis] !== b.at[axis]);
-        return changed.length === 1 && !a.keys.some((key) => b.keys.includes(key)) ? { a, b, axis: changed[0] } : [];
-      }),
-    );
-    const along = conditions.filter((axis) => flips.length === 0 || flips.some((flip) => flip.axis === axis));
-    const clear = flips.filter(({ a, b }) => a.keys.length === 1 && b.keys.length === 1);
-    const example = clear.findLast(({ a }) => a === clear[0].a);
-    const leaders =
-      example &&
-      [example.a, example.b].map((each) => `${choiceName(comparison, each.order[0].variant)} at ${settingOf(each)}`);
-    return [`${title}: the winner changes with ${named(along)}.`, ...(leaders ? [`Best: ${leaders.join('; ')}.`] : [])];
+
+const leadsEverywhere = (comparison: Comparison, key: string): boolean =>
+  findingsOf(comparison).standings.every((each) => {
+    const leaders = leadersOf(each);
+    return leaders.length === 0 || leaders.some((variant) => choiceKey(comparison, each, variant) === key);
+  });
+
+/** `names`: of the choices that lead in every condition. */
+function verdictOf(comparison: Comparison, names: string, isTie: boolean): string {
+  const { standings } = findingsOf(comparison);
+  const led = ledConditions(comparison);
+  const rank = isTie ? 'Tie' : led.every(({ keys }) => keys.length === 1) ? 'Best' : 'Best or tied';
+  const [{ order }] = standings;
+  if (standings.length === 1) {
+    const isAlone = order.slice(1).every(({ place }) => place === 'unmet');
+    return isAlone ? `Only ${names} meets the requirements.` : `${rank}: ${names}.`;
   }
-  const everywhere = conditions.length === 1 ? `at every ${named(conditions)}` : 'in every condition';
-  const where = led.length < standings.length ? 'wherever there is a winner' : everywhere;
-  const rank = always.length > 1 ? 'Tie' : led.every(({ keys }) => keys.length === 1) ? 'Best' : 'Best or tied';
-  const names = always.length > 1 ? tieNames(comparison, always, widest) : choiceName(comparison, always[0]);
+  const conditions = conditionAxes(comparison);
+  const everywhere = conditions.length === 1 ? `at every ${axisNames(comparison, conditions)}` : 'in every condition';
+  return `${rank} ${led.length < standings.length ? 'wherever there is a winner' : everywhere}: ${names}.`;
+}
+
+function changingWinner(comparison: Comparison, title: string): string[] {
+  const conditions = conditionAxes(comparison);
+  const led = ledConditions(comparison);
+  // Pairs of conditions that differ in one axis, and have no leader in common.
+  const flips = led.flatMap((a, i) =>
+    led.slice(i + 1).flatMap((b) => {
+      const changed = conditions.filter((axis) => a.at[axis] !== b.at[axis]);
+      return changed.length === 1 && !a.keys.some((key) => b.keys.includes(key)) ? { a, b, axis: changed[0] } : [];
+    }),
+  );
+  const along = conditions.filter((axis) => flips.length === 0 || flips.some((flip) => flip.axis === axis));
+  const clear = flips.filter(({ a, b }) => a.keys.length === 1 && b.keys.length === 1);
+  const example = clear.findLast(({ a }) => a === clear[0].a);
+  const winners =
+    example &&
+    [example.a, example.b].map(
+      (each) => `${choiceName(comparison, each.order[0].variant)} at ${settingOf(comparison, each)}`,
+    );
   return [
-    `${rank} ${where}: ${names}.`,
-    `${title} at ${settingOf(widest)}: ${leadOf(comparison, metric, widest, always)}.`,
+    `${title}: the winner changes with ${axisNames(comparison, along)}.`,
+    ...(winners ? [`Best: ${winners.join('; ')}.`] : []),
   ];
 }
 

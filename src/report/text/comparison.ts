@@ -22,7 +22,7 @@ export interface ComparisonStyle {
 /** Further groups of a table are left out beyond this many rows. */
 const ROWS_MAX = 60;
 /** Longer names and headings are wrapped, because they often differ only at their ends. */
-const NAME_WIDTH = 28;
+const NAME_WIDTH = 32;
 const HEADING_WIDTH = 16;
 
 /** Ends with a line feed. */

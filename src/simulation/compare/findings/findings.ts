@@ -76,10 +76,9 @@ function find(comparison: Comparison): ComparisonFindings {
   };
 }
 
-/** Whether the metric leaves nothing for a later one to decide. */
-const isDecisive = (standings: readonly ConditionStandings[]): boolean =>
-  standings.some(({ order }) => order.some(({ place }) => place === 'behind')) ||
-  standings.every(({ order }) => order[0].place === 'best' || order[0].place === 'unmet');
+/** Whether any variant is ahead of another. Otherwise a later metric answers. */
+export const isDecisive = (standings: readonly ConditionStandings[]): boolean =>
+  standings.some(({ order }) => order.some(({ place }) => place === 'behind' || place === 'unmet' || place === 'best'));
 
 export const metricIndex = ({ metrics }: Pick<Comparison, 'metrics'>, metric: string): number =>
   metrics.findIndex(({ name }) => name === metric);
