@@ -1,7 +1,7 @@
 /** The sentences about the distribution of load. Each states what was measured, and gives no advice. */
 
 import { askFamilies } from '../../engine/measure/metric-families.ts';
-import { UNEVEN_RATIO } from '../../engine/measure/overview/judge-balance.ts';
+import { UNEVEN_RATIO } from '../../engine/measure/overview/find-uneven-period.ts';
 import type { LoadResource, Result, UnevenPeriod } from '../../engine/measure/result.ts';
 import { formatCount, formatRate } from '../format.ts';
 import { wholePercent } from './cause-messages.ts';
