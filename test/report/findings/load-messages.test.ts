@@ -58,6 +58,21 @@ clients: {users: {target: db, arrivals: {constant: 0.5/s}, keys: {uniform: 1}}}`
     expect(value).toBe('idle');
   });
 
+  it.each([42, 43, 44, 45])('finds the load of a leader although nearly all windows are skipped, seed %d', (seed) => {
+    const { result } = runText(
+      `duration: 1min
+topology: {nodes: 6}
+services:
+  store: {kind: replicated-store, consensus: raft, nodes: n4..n6, stateMachine: lock-service}
+  workers: {kind: worker-group, nodes: n1..n3, store: store, election: client-go}`,
+      seed,
+    );
+    const { load } = findingsOf(result);
+    // One of three servers has all requests.
+    expect(load[0].imbalance).toBeCloseTo(3, 1);
+    expect(loadNumber(load, result)?.value).toBe('on one leader');
+  });
+
   it('calls an idle service idle, however its servers differ', () => {
     const { value, isBad, clauses } = wordsOf(pool('instances: 4, serviceTime: 100us', 80, SLOW));
     expect({ value, isBad, clauses }).toEqual({ value: 'idle', isBad: false, clauses: { web: 'idle' } });

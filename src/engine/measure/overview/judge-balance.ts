@@ -63,8 +63,10 @@ export function judgeBalance(use: ServiceUse, context: BalanceContext): ServiceB
   const peers = new Peers(use);
   const counts = peers.ready.map(({ length }) => length).filter((count) => count > 0);
   if (resource === undefined || counts.length === 0) return undefined;
-  const part = Math.ceil(windows.count / WORST_PART);
-  const compared = peers.servers.filter((server) => peers.sum(server, peers.whole, 1) >= part);
+  // Only windows with a measurement count. A run that skips time may have few, and the others show neither idleness nor an even load.
+  const part = Math.ceil(counts.length / WORST_PART);
+  const comparedMin = Math.ceil(counts.filter((count) => count > 1).length / WORST_PART);
+  const compared = peers.servers.filter((server) => peers.sum(server, peers.whole, 1) >= comparedMin);
   const imbalance = largest(
     compared.map((server) => peers.ratio(server, peers.whole)),
     1,
