@@ -1,5 +1,6 @@
 /** The sentences about the distribution of load. Each states what was measured, and gives no advice. */
 
+import { listed } from '../../core/units/format-quantity.ts';
 import { askFamilies } from '../../engine/measure/metric-families.ts';
 import { UNEVEN_RATIO } from '../../engine/measure/overview/find-uneven-period.ts';
 import type { LoadResource, Result, UnevenPeriod } from '../../engine/measure/result.ts';
@@ -115,7 +116,7 @@ export const isNotable = ({ uneven, overloaded }: LoadFinding): boolean =>
 export function namesOf(findings: readonly LoadFinding[]): string {
   const names = findings.map(({ service }) => service);
   if (names.length > NAMES_MAX) return `${names.length} services`;
-  return names.length < 2 ? names[0] : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+  return listed(names);
 }
 
 /** One of the labelled numbers of a first screen. The label continues the value: `even`, `load; api at 35 % CPU, peak 100 %`. */

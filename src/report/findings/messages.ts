@@ -1,10 +1,12 @@
-/** The answer, and the words for its causes. A name from the scenario stands as a label, so that any name fits. */
+/** The answer, its warnings, and the words for its causes. A name from the scenario stands as a label, so that any name fits. */
 
 import { toSeconds, YEAR } from '../../core/time.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import type { Result, SecondsSpan } from '../../engine/measure/result.ts';
-import { partialReachSentence } from '../assumption-messages.ts';
+import { assumptionSentences, partialReachSentence } from '../assumption-messages.ts';
 import { formatSeconds } from '../format.ts';
+import { intervalNotes } from '../interval-messages.ts';
+import { stoppedSentences } from '../messages.ts';
 import { classRows } from '../sections/estimate.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
 import {
@@ -84,6 +86,15 @@ export function answerSentences(findings: RunFindings, result: Result): string[]
     harm === undefined ? withoutHarmSentence(findings, result) : `${result.rough ? 'Roughly: ' : ''}${harm}`;
   return [answer, causeSentence(causes, where) ?? []].flat();
 }
+
+/** The warnings that follow the key numbers. `ofSections`: those of the tables further down. */
+export const answerWarnings = (result: Result, ofSections: readonly string[]): string[] => [
+  ...(result.warnings ?? []),
+  ...ofSections,
+  ...stoppedSentences(result),
+  ...assumptionSentences(result.scenario.assumptions),
+  ...intervalNotes(result).flatMap(({ isWarning, text }) => (isWarning ? text : [])),
+];
 
 /** The title of the list of causes, and the period that its amounts refer to. */
 export function causesTitle({ causeMeasure = '' }: RunFindings, result: Result): { title: string; basis: string } {

@@ -1,9 +1,8 @@
 import type { Result } from '../../engine/measure/result.ts';
-import { answerWarnings } from '../findings/answer-warnings.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
 import { isNotable, overloadedService } from '../findings/load-messages.ts';
-import { answerSentences, onlyCauseDetail, unmeasuredSentence } from '../findings/messages.ts';
+import { answerSentences, answerWarnings, onlyCauseDetail, unmeasuredSentence } from '../findings/messages.ts';
 import { formatOutcome, holdNumbers } from '../format.ts';
 import { countOf } from '../interval-messages.ts';
 import { bottleneckSentences } from '../system/messages.ts';

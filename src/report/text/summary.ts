@@ -7,9 +7,9 @@ import type {
   ExpectationOutcome,
   Result,
 } from '../../engine/measure/result.ts';
-import { answerWarnings } from '../findings/answer-warnings.ts';
 import { isYearly } from '../findings/availability-finding.ts';
 import { findingsOf } from '../findings/findings.ts';
+import { answerWarnings } from '../findings/messages.ts';
 import {
   formatAvailability,
   formatCount,
