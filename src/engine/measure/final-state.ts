@@ -192,7 +192,9 @@ class Outcomes {
 
   /** The share of the failures that lie outside the periods, which are in the order of their starts, and are not steady ones. */
   shareOutside(periods: readonly Period[], usual: number): number {
-    let [next, coveredUntil, outside] = [0, -Infinity, 0];
+    let next = 0;
+    let coveredUntil = -Infinity;
+    let outside = 0;
     for (const { start, end, count } of this.failures) {
       while (next < periods.length && periods[next].start <= end)
         coveredUntil = Math.max(coveredUntil, periods[next++].end);
@@ -215,7 +217,8 @@ function recoveryTimes(outcomes: Outcomes, all: readonly DisturbedPeriod[], usua
   if ((goesOn && !all.every(hasEnded)) || outcomes.shareOutside(felt, usual) > UNEXPLAINED_MAX) return [];
   const ends = all.map(({ end }) => end).sort((a, b) => a - b || 0);
   return all.flatMap((disturbance, i) => {
-    const [{ end }, recovered] = [disturbance, felt[i].end];
+    const { end } = disturbance;
+    const recovered = felt[i].end;
     if (!hasEnded(disturbance) || recovered >= windows.end) return [];
     for (let later = i + 1; later < all.length && all[later].start <= recovered; later++)
       if (recovered > end && all[later].end > end) return [];
@@ -253,7 +256,8 @@ export function watchFinalState(
   period: Period,
   probes: ReadonlySet<string>,
 ): (answers: readonly WindowLatency[], disturbances: readonly DisturbedPeriod[]) => FinalState {
-  const [ofUsers, ofProbes] = [new FailureLog(period), new FailureLog(period)];
+  const ofUsers = new FailureLog(period);
+  const ofProbes = new FailureLog(period);
   const logs = trace.operations.bySubject(({ probe }) => (probe ? ofProbes : ofUsers));
   trace.operations.take(({ count, subjects, changes, madeAt, times }) => {
     for (let i = 0; i < count; i++)

@@ -104,7 +104,8 @@ export function addLatency(layout: OverviewLayout, course: LatencyCourse): void 
   }
   const stretch = placeForNames(windows, NAME_SHARE * lengthOf(layout.view), most);
   const rest = { startSeconds: stretch[0].startSeconds, endSeconds };
-  const [tail, median] = [Math.max(...stretch.map(({ p99 }) => p99)), Math.min(...stretch.map(({ p50 }) => p50))];
+  const tail = Math.max(...stretch.map(({ p99 }) => p99));
+  const median = Math.min(...stretch.map(({ p50 }) => p50));
   // If even the median times out, there is one line, and the place below it is taken.
   const isOne = median >= tail && stretch.some(({ timedOut }) => timedOut);
   note(isOne ? `${NAMES.p50} and ${NAMES.p99}` : NAMES.p99, yOf(tail) - 12, rest);

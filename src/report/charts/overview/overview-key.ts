@@ -60,7 +60,10 @@ function wrapped(entries: readonly KeyEntry[], room: number): { left: number; li
   let line = 0;
   return entries.map((entry) => {
     const width = swatchesOf(entry).length * SIZE.swatch + SIZE.space + Math.ceil(entry.text.length * SIZE.character);
-    if (left > 0 && left + width > room) [left, line] = [0, line + 1];
+    if (left > 0 && left + width > room) {
+      left = 0;
+      line++;
+    }
     left += width + SIZE.between;
     return { left: left - width - SIZE.between, line };
   });

@@ -32,7 +32,8 @@ function hasFlatLoad({ rows, resource }: ServiceRows): boolean {
     const size = Math.ceil(use.length / FLAT.parts);
     return Array.from({ length: Math.ceil(use.length / size) }, (_, i) => mean(use.slice(i * size, (i + 1) * size)));
   });
-  const [least, most] = [Math.min(...means), Math.max(...means)];
+  const least = Math.min(...means);
+  const most = Math.max(...means);
   if (resource === 'requests') return most - least <= FLAT.requests * most;
   return most - least <= FLAT.use && Math.max(...uses.flat()) - least <= SPIKE * FLAT.use;
 }
