@@ -192,6 +192,11 @@ export class Kernel {
     this.planned.remove(handle);
   }
 
+  /** The time of the next event of either kind if no time is skipped; Infinity if there is none. */
+  get nextEvent(): Micros {
+    return Math.min(this.machineQueue.peekTime() + this.offset, this.simulatedQueue.peekTime());
+  }
+
   /** The time of the next scheduled event; Infinity if there is none. */
   get nextScheduled(): Micros {
     return this.simulatedQueue.peekTime();

@@ -9,6 +9,7 @@ import type { Membership } from '../../algorithms/protocol-event.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { EntryPoints } from '../../algorithms/replication/replication.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
+import { listed } from '../../core/units/format-quantity.ts';
 import type { Cluster } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { InstallContext } from '../../engine/service-runtime/service-kind.ts';
@@ -202,12 +203,15 @@ function isStalled(cluster: Cluster, store: ReplicatedStore): boolean {
 function obstacleOf(cluster: Cluster, store: ReplicatedStore): string | undefined {
   const nameOf = (node: NodeId): string => cluster.topology.nodes[node].name;
   const running = runningOf(cluster, store);
-  if (store.leader() === undefined) return `${store.name} has no leader, while ${describeRunning(running.map(nameOf))}`;
+  if (store.leader() === undefined) {
+    const areAllRunning = running.length === store.replicas().length;
+    return `${store.name} has no leader${areAllRunning ? '' : `, while ${describeRunning(running.map(nameOf))}`}`;
+  }
   const busy = running.find((node) => store.quiescence(node) === undefined);
   return busy === undefined ? undefined : `${store.name} always has work on ${nameOf(busy)}`;
 }
 
 function describeRunning(nodes: readonly string[]): string {
   if (nodes.length === 0) return 'no replica runs';
-  return `only ${nodes.join(' and ')} ${nodes.length === 1 ? 'runs' : 'run'}`;
+  return `only ${listed(nodes)} ${nodes.length === 1 ? 'runs' : 'run'}`;
 }

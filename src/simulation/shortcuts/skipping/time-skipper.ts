@@ -31,6 +31,8 @@ import { createTrafficSample, type TrafficSample } from './traffic-sample.ts';
 const SKIP_CHANCE_MAX = 1e-6;
 /** How often the cluster is checked. Not in step with probes, which tick at whole seconds. */
 const LOOK_EVERY: Micros = 370_000;
+/** A cluster without clients that is not idle, but had no event in this many checks, is not checked until it can have changed. */
+const QUIET_LOOKS = 3;
 /** The least time that is simulated before a scheduled event. */
 const LEAD_MIN: Micros = 2_000_000;
 /** A shorter idle skip saves less than it costs. */
@@ -46,12 +48,18 @@ export const createTimeSkipper = (
 /** Machine time after which replicas have given up on their leader, and streams on the nodes that are down. */
 const SETTLING: Micros = 15_000_000;
 
+interface Stalls {
+  /** Names the state while every service is stalled and no request is in flight. */
+  state(): string | undefined;
+  /** The time until the last fault or restart is long enough ago for a stall; not positive once it is. */
+  settlesIn(): Micros;
+}
+
 /**
  * A stalled service, such as a store without a quorum, makes no progress until a fault ends. The time between two requests may then be
- * skipped. The requests are simulated, and fail. The returned function names the state while every service is stalled and no request is in
- * flight.
+ * skipped. The requests are simulated, and fail.
  */
-function watchStalls(simulation: Simulation): () => string | undefined {
+function watchStalls(simulation: Simulation): Stalls {
   const { kernel, trace } = simulation;
   const services = steadyStatesOf(simulation);
   let disturbedAt: Micros = kernel.machineNow;
@@ -60,10 +68,14 @@ function watchStalls(simulation: Simulation): () => string | undefined {
       disturbedAt = kernel.machineNow;
     });
   }
-  return () => {
-    if (kernel.machineNow - disturbedAt < SETTLING || !isUndisturbed(simulation)) return undefined;
-    const running = services.map((service) => service.stalled?.());
-    return running.includes(undefined) ? undefined : `no quorum of ${running.flat().join()}`;
+  const settlesIn = (): Micros => disturbedAt + SETTLING - kernel.machineNow;
+  return {
+    settlesIn,
+    state() {
+      if (settlesIn() > 0 || !isUndisturbed(simulation)) return undefined;
+      const running = services.map((service) => service.stalled?.());
+      return running.includes(undefined) ? undefined : `no quorum of ${running.flat().join()}`;
+    },
   };
 }
 
@@ -86,10 +98,12 @@ export class TimeSkipper {
   private readonly alerts: AlertGuard;
   private readonly use: MachineUse;
   private readonly drain: RequestDrain;
-  private readonly stalledState: () => string | undefined;
+  private readonly stalls: Stalls;
   private readonly periodOf: (idle: IdleCluster) => Micros | undefined;
   private readonly resume: ResumeLoads;
   private lastIdle: IdleCluster | undefined;
+  /** The kernel's count of events at the last check that found the cluster busy, and the checks since that count changed. */
+  private readonly quiet = { events: 0, looks: 0 };
 
   constructor(simulation: Simulation, steady: SteadyStateLatencies | undefined, chanceMax: number) {
     const { kernel, clients, scenario, cluster } = simulation;
@@ -108,7 +122,7 @@ export class TimeSkipper {
     this.alerts = createAlertGuard(simulation, steady);
     const loaded = scenario.services.filter((spec) => kindOf(spec).hasLoad).flatMap(nodesOf);
     this.use = createMachineUse(kernel, cluster, [...new Set(loaded)], simulation.channels?.busyOffsets);
-    this.stalledState = watchStalls(simulation);
+    this.stalls = watchStalls(simulation);
     this.periodOf = watchSkipPeriod(simulation, this.periodic);
     this.resume = createLoadResumer(simulation);
     this.drain = createRequestDrain(simulation, this.loads, {
@@ -132,11 +146,25 @@ export class TimeSkipper {
     if (!this.skippable) return false;
     const idle = findIdle(this.simulation);
     if (idle !== undefined) return this.skipWhileIdle(idle, end);
+    // A drain counts the checks, so those of a cluster with clients are all made.
+    if (this.loads.length === 0) this.postponeWhileQuiet(end);
     // Where nothing is random, even a short drain would change the run.
     if (this.periodic) return false;
     this.drain.foundBusy(end);
-    const state = this.stalledState();
+    const state = this.stalls.state();
     return state !== undefined && this.skipToNextRequest(end, LOOK_EVERY, state, (length) => ({ length, take() {} }));
+  }
+
+  /** Leaves out the checks before the next event, such as an election timeout of days. The others keep their times. */
+  private postponeWhileQuiet(end: Micros): void {
+    const { quiet, simulation } = this;
+    const { kernel } = simulation;
+    quiet.looks = kernel.events === quiet.events ? quiet.looks + 1 : 0;
+    quiet.events = kernel.events;
+    if (quiet.looks < QUIET_LOOKS) return;
+    const settlesIn = this.stalls.settlesIn();
+    const wait = Math.min(Math.min(kernel.nextEvent, end) - kernel.now, settlesIn > 0 ? settlesIn : Infinity);
+    this.nextLook = kernel.now + LOOK_EVERY * Math.max(1, Math.ceil(wait / LOOK_EVERY));
   }
 
   private skipWhileIdle(idle: IdleCluster, end: Micros): boolean {
