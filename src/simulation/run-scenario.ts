@@ -175,9 +175,11 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
     ...(untouched.length > 0 && { untouchedFaults: untouched }),
   };
   if (rareEvents === undefined) return result;
-  const onProgress = (ofCycles: number): boolean => {
+  const onProgress = (ofCycles: number, events?: number): boolean => {
     const share = PLAIN_SHARE + (1 - PLAIN_SHARE) * ofCycles;
-    return options.onProgress?.(share, share) !== false;
+    // The cycles can be thousands of times the work of the plain run.
+    const work = events && ofCycles > 0 ? (facts.events + events) / (facts.events + events / ofCycles) : share;
+    return options.onProgress?.(share, work) !== false;
   };
   if (haveDurability(scenario.services)) return withLosses(result, scenario, rareEvents, onProgress);
   const cycles = simulateCycles(scenario, seed, rareEvents, { skip: options.skip, onProgress });

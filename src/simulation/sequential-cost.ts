@@ -14,15 +14,18 @@ export const EVENTS_PER_CPU_SECOND = 500_000;
 const SAMPLING_EFFORT = 4;
 /** The time that is simulated around the start and the end of a fault or planned change. */
 const PER_DISTURBANCE: Micros = 2 * MINUTE;
+/** Measured: a crash and a restart, with their observers and the checks for idleness, take as long as this many events. */
+const EVENTS_PER_DISTURBANCE = 75;
 
 /** Over all runs. It does not foresee overload or backlogs, which are simulated in full. */
 export function sequentialCpuSeconds(scenario: Scenario): number {
   const { events, expectedEvents } = estimateCost(scenario);
-  if (!usesFastForward(scenario)) return expectedEvents / EVENTS_PER_CPU_SECOND;
-  const { services, maintenance, faults, duration } = scenario;
-  const requests = Math.max(1, new ClientLoad(scenario).total());
+  const { services, maintenance, faults, duration, runs } = scenario;
   const planned = plannedChanges(services, maintenance).length;
   const disturbances = faults.reduce((sum, fault) => sum + occurrencesOf(fault, scenario), planned);
+  if (!usesFastForward(scenario))
+    return Math.max(expectedEvents, runs * disturbances * EVENTS_PER_DISTURBANCE) / EVENTS_PER_CPU_SECOND;
+  const requests = Math.max(1, new ClientLoad(scenario).total());
   const simulated =
     SAMPLING_EFFORT / sampleRatio(requests) + disturbances * (PER_DISTURBANCE / duration + SAMPLE_MIN / requests);
   return (events * Math.min(1, simulated)) / EVENTS_PER_CPU_SECOND;

@@ -16,3 +16,14 @@ it('predicts hours for a busy year only without the fast-forward, or with consta
   expect(cost('fastForward: never')).toBeGreaterThan(7200);
   expect(cost('faults: [{crash: each node, mtbf: 10min, repair: 1min}]')).toBeGreaterThan(7200);
 });
+
+it('counts the faults of a cluster that has hardly any other events', () => {
+  const scenario = compiled(`duration: 10y
+runs: 1000
+topology: {nodes: 3}
+services: {store: {kind: replicated-store, consensus: raft, options: {electionTimeout: 1000d..2000d, heartbeatInterval: 100d}}}
+faults: [{crash: each node, mtbf: {exponential: 99h}, repair: {exponential: 1h}}]`);
+  // 1,000 runs of 2,628 faults take about five minutes.
+  expect(sequentialCpuSeconds(scenario)).toBeGreaterThan(100);
+  expect(sequentialCpuSeconds(scenario)).toBeLessThan(1000);
+});

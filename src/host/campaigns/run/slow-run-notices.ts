@@ -8,7 +8,7 @@ import type { UnskippedTime } from '../../../simulation/shortcuts/skipping/unski
 
 export interface SlowRunNotice extends UnskippedTime {
   readonly seed: number;
-  /** The estimated time until the slow period may end, at the speed of the last simulated hour. */
+  /** The estimated time until the slow period may end, at the speed of the last simulated hours. */
   readonly secondsLeft: number;
 }
 
@@ -34,18 +34,26 @@ export function onSlowRunNotice(tell: (notice: SlowRunNotice) => void): { readon
 
 /** The first hours include JIT compilation, so they do not predict the speed of later ones. */
 const HOURS_OF_WARMUP = 3;
+/** The speed is measured over at least this long. An hour without events takes microseconds, and predicts nothing. */
+const MEASURED_MIN_MS = 1000;
 
 /** Returns the function to call after every simulated hour without a skip. */
-export function sendSlowRunNotices(name: string, seed: number): (notice: UnskippedTime) => void {
+export function sendSlowRunNotices(
+  name: string,
+  seed: number,
+  clockMs = (): number => performance.now(),
+): (notice: UnskippedTime) => void {
   let hours = 0;
   let last = { since: -1, now: 0, at: 0 };
   return (notice) => {
     const { since, now, until } = notice;
     const before = last;
-    last = { since, now, at: performance.now() };
+    const at = clockMs();
     hours = since === before.since ? hours + 1 : 1;
+    if (hours > HOURS_OF_WARMUP && at - before.at < MEASURED_MIN_MS) return;
+    last = { since, now, at };
     if (hours <= HOURS_OF_WARMUP) return;
-    const secondsLeft = (((until - now) / (now - before.now)) * (last.at - before.at)) / 1000;
+    const secondsLeft = (((until - now) / (now - before.now)) * (at - before.at)) / 1000;
     if (secondsLeft < WORTH_TELLING_SECONDS) return;
     const channel = new BroadcastChannel(name);
     channel.postMessage({ ...notice, seed, secondsLeft } satisfies SlowRunNotice);

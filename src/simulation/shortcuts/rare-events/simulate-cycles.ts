@@ -30,8 +30,8 @@ import { type BiasedFaults, biasFaults, type LikelihoodRatio } from './biased-fa
 export interface CycleOptions {
   /** Whether to skip idle time. Default: true. */
   readonly skip?: boolean;
-  /** Called after every cycle with the share done; answering false stops. */
-  readonly onProgress?: (share: number) => boolean;
+  /** Called after every cycle with the share done and the events of all cycles so far; answering false stops. */
+  readonly onProgress?: (share: number, events: number) => boolean;
 }
 
 export interface SimulatedCycles {
@@ -63,6 +63,7 @@ export function simulateCycles(
   const batches: SimulatedCycles[] = [];
   let moments = noCycles(0);
   let done = 0;
+  let events = 0;
   while (done < spec.cycles) {
     const wanted = Math.min(CYCLES_PER_SIMULATION, spec.cycles - done);
     const simulated = simulateSome(
@@ -73,7 +74,10 @@ export function simulateCycles(
       {
         ...options,
         cycles: wanted,
-        onProgress: (finished) => options.onProgress?.((done + finished) / spec.cycles) !== false,
+        onProgress(finished, eventsOfCycle) {
+          events += eventsOfCycle;
+          return options.onProgress?.((done + finished) / spec.cycles, events) !== false;
+        },
       },
     );
     if (simulated === undefined) return undefined;
@@ -88,7 +92,7 @@ export function simulateCycles(
 interface Batch {
   readonly cycles: number;
   readonly skip?: boolean;
-  readonly onProgress: (finished: number) => boolean;
+  readonly onProgress: (finished: number, eventsOfCycle: number) => boolean;
 }
 
 /** A cycle whose downtime is not known yet: incidents are put together at the end. */
@@ -139,7 +143,7 @@ function simulateSome(
         ratio: faults.likelihoodRatio(),
       });
     }
-    if (!batch.onProgress(cycles.length + cutOff)) return undefined;
+    if (!batch.onProgress(cycles.length + cutOff, kernel.events - events)) return undefined;
   }
 
   const { incidents } = observed.finish({

@@ -12,7 +12,8 @@ describe('a run that has to simulate every second for long', () => {
   it('says so once for each reason, with what it takes', async () => {
     const heard: SlowRunNotice[] = [];
     const { name, close } = onSlowRunNotice((notice) => heard.push(notice));
-    const report = sendSlowRunNotices(name, 7);
+    let milliseconds = 0;
+    const report = sendSlowRunNotices(name, 7, () => (milliseconds += 1000));
     // Of so many hours even the quickest take their time.
     const until = 1e12 * HOUR;
     for (let hour = 1; hour <= 9; hour++) {
@@ -32,6 +33,17 @@ describe('a run that has to simulate every second for long', () => {
     const { name, close } = onSlowRunNotice((notice) => heard.push(notice));
     const report = sendSlowRunNotices(name, 7);
     for (let hour = 1; hour <= 9; hour++) report({ reason: 'x', since: 0, now: hour * HOUR, until: hour * HOUR });
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    close();
+    expect(heard).toEqual([]);
+  });
+
+  it('does not predict years from hours that took a millisecond', async () => {
+    const heard: SlowRunNotice[] = [];
+    const { name, close } = onSlowRunNotice((notice) => heard.push(notice));
+    let milliseconds = 0;
+    const report = sendSlowRunNotices(name, 7, () => ++milliseconds);
+    for (let hour = 1; hour <= 9; hour++) report({ reason: 'x', since: 0, now: hour * HOUR, until: 87_600 * HOUR });
     await new Promise((resolve) => setTimeout(resolve, 50));
     close();
     expect(heard).toEqual([]);
