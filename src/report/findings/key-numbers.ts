@@ -70,6 +70,17 @@ function availabilityNumbers({ availability, harms }: RunFindings, result: Resul
   ];
 }
 
+/** The estimate of rare events adds nothing to the runs unless it has this many times their downtime. */
+const RARE_ABOVE_RUNS = 2;
+
+/** The downtime that the runs were too short to show. */
+function rareEventsNumber({ summary: { rareEvents, availability } }: Result): KeyNumber | undefined {
+  const seconds = rareEvents?.downtimeSecondsPerYear ?? 0;
+  const inRuns = (availability.time?.corrected ?? availability.time)?.downtimeSecondsPerYear ?? 0;
+  if (seconds <= RARE_ABOVE_RUNS * inRuns) return undefined;
+  return { value: `about ${roughSeconds(seconds)}`, label: 'of downtime a year, by the estimate of rare events' };
+}
+
 /** The answer has the first harm. If no data is lost, one number says so for the first kind of data that is counted. */
 function harmNumbers({ harms }: RunFindings, result: Result): KeyNumber[] {
   const numbers = harms.slice(1).flatMap((harm): KeyNumber | [] => {
@@ -122,6 +133,7 @@ function repairNumber({ summary: { repair } }: Result): KeyNumber | undefined {
 export const keyNumbers = (findings: RunFindings, result: Result): KeyNumber[] =>
   [
     ...availabilityNumbers(findings, result),
+    rareEventsNumber(result),
     ...harmNumbers(findings, result),
     budgetNumber(findings, result),
     recoveryNumber(findings, result),

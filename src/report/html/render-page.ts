@@ -16,6 +16,7 @@ import { classesSection, clientsSection, outlookSection, sensitivitySection } fr
 import { estimatedLoadSection } from '../sections/estimated-load.ts';
 import { incidentsSection, lossesSection } from '../sections/losses.ts';
 import { objectiveSection } from '../sections/objective.ts';
+import { rareEventsSection } from '../sections/rare-events.ts';
 import { repairSection } from '../sections/repair.ts';
 import { failoverSection, latencySection } from '../sections/times.ts';
 import { DIAGRAM_STYLE, systemDiagram } from '../system/system-diagram.ts';
@@ -52,6 +53,7 @@ const reportSections = (): ReportSection[] => [
   alertsSection,
   changesSection,
   availabilitySection,
+  rareEventsSection,
   clientsSection,
   objectiveSection,
   outlookSection,

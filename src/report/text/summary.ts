@@ -1,6 +1,5 @@
 /** The result of a run in a terminal. The brief form has its findings, the warnings and the expectations; the full form adds all tables. */
 
-import type { RareDowntime } from '../../engine/measure/rare-events/rare-events-summary.ts';
 import type {
   AvailabilityEstimate,
   AvailabilityValue,
@@ -16,12 +15,11 @@ import {
   formatInterval,
   formatNines,
   formatOutcome,
-  formatRare,
   formatSeconds,
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { serviceSections } from '../kind-report.ts';
-import { coverageSentence, lostRequestsSentence, methodLine, rareEventsSentences, seenCauses } from '../messages.ts';
+import { coverageSentence, lostRequestsSentence, methodLine } from '../messages.ts';
 import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
@@ -29,17 +27,10 @@ import { declaredSections } from '../sections/declared.ts';
 import { classesSection, clientsSection, outlookSection, sensitivitySection } from '../sections/estimate.ts';
 import { estimatedLoadSection } from '../sections/estimated-load.ts';
 import { objectiveSection } from '../sections/objective.ts';
+import { rareEventsSection } from '../sections/rare-events.ts';
 import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
-import {
-  isWarningNote,
-  note,
-  type ReportBlock,
-  type ReportSection,
-  type TableColumn,
-  TERMINAL,
-  tableOf,
-} from '../table.ts';
+import { isWarningNote, type ReportSection, TERMINAL } from '../table.ts';
 import { uncheckedProperties, undecidedHistories, verdictOf } from '../verdict.ts';
 import { bottleneckLines, downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
 import { answerSection, causesSection, loadSection, lossStrip, numbersSection } from './finding-sections.ts';
@@ -106,21 +97,6 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
   ];
   if (requests === undefined) return lines;
   return [...lines, ...wrap(lostRequestsSentence(result), width - 2).map((line) => `  ${line}`)];
-}
-
-const MAX_RARE_CAUSES = 3;
-
-function rareEventsBlocks({ summary: { rareEvents: rare } }: Result): ReportBlock[] {
-  if (rare === undefined) return [];
-  const columns: TableColumn<RareDowntime & { readonly cause: string }>[] = [
-    ['Rare events', null, ({ cause }) => cause],
-    ['unavailable', null, ({ unavailability }) => formatRare(unavailability.mean)],
-    ['95 % interval', null, ({ unavailability }) => unavailability.ci95.map(formatRare).join(' … ')],
-    ['nines', null, ({ nines }) => nines?.toFixed(2) ?? ''],
-    ['downtime a year', null, ({ downtimeSecondsPerYear }) => formatSeconds(downtimeSecondsPerYear)],
-  ];
-  const rows = [{ ...rare, cause: 'by time' }, ...seenCauses(rare).slice(0, MAX_RARE_CAUSES)];
-  return [tableOf(TERMINAL, rows, columns, { nameWidth: 24 }), ...rareEventsSentences(rare).map((text) => note(text))];
 }
 
 function expectationSection(result: Result, paint: Paint): Section {
@@ -230,7 +206,7 @@ function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean):
     ranked(4, alertsSection),
     ranked(4, changesSection),
     detailed('Lost requests', lostRequestsSection(result, paint, width)),
-    always(...typesetBlocks(rareEventsBlocks(result), paint, width)),
+    always(...typesetBlocks(rareEventsSection.blocks(result, TERMINAL), paint, width)),
     ranked(2, timesSection),
     ...serviceSections().map((section) => ranked(3, section)),
     ...declaredSections({ isBrief }).map((section) => ranked(1, section)),

@@ -3,8 +3,14 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { summarize } from '../../../../src/engine/measure/summarize.ts';
+import { findingsOf } from '../../../../src/report/findings/findings.ts';
+import { keyNumbers } from '../../../../src/report/findings/key-numbers.ts';
+import { roughSeconds } from '../../../../src/report/findings/rounding.ts';
+import { rareEventsSection } from '../../../../src/report/sections/rare-events.ts';
+import { PAGE } from '../../../../src/report/table.ts';
 import { type Override, parseScenario } from '../../../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../../../src/scenario/scenario.ts';
+import { assembleResult } from '../../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../../src/simulation/run-scenario.ts';
 
 const file = fileURLToPath(new URL('../../../../scenarios/validation/rare-quorum-loss.yaml', import.meta.url));
@@ -23,6 +29,29 @@ const few: Override[] = [
 describe('rare events in a run', () => {
   const scenario = load(...few);
   const run = runScenario(scenario, 1);
+
+  it('are nearly all of the predicted work if the plain run is short', () => {
+    const works: number[] = [];
+    runScenario(scenario, 1, {
+      onProgress(share, work) {
+        if (share > 0.5) works.push(work);
+        return true;
+      },
+    });
+    // After one of twelve cycles.
+    expect(works[0]).toBeLessThan(0.3);
+    expect(works.at(-1)).toBe(1);
+  });
+
+  it('are on the first screen and in a table of the page if the run had no downtime', () => {
+    const context = { version: '', interrupted: false, text: '', overrides: [] };
+    const result = assembleResult(scenario, [{ result: run, wallSeconds: 0 }], context);
+    expect(result.summary.availability.time?.mean).toBe(1);
+    const [{ value, label }] = keyNumbers(findingsOf(result), result);
+    expect(value).toBe(`about ${roughSeconds(result.summary.rareEvents!.downtimeSecondsPerYear)}`);
+    expect(label).toBe('of downtime a year, by the estimate of rare events');
+    expect(rareEventsSection.blocks(result, PAGE)[0]).toMatchObject({ rows: [expect.arrayContaining(['by time'])] });
+  });
 
   it('repeat for a seed, and come from all runs together', () => {
     const other = runScenario(scenario, 2);
