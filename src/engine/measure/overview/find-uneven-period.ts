@@ -14,6 +14,8 @@ const IDLE_USE = 0.05;
 const IDLE_RATE = 1;
 /** In standard errors. Every period of every server is a candidate, so the usual 2 would find one in most runs. */
 export const SIGNIFICANT = 5;
+/** In standard errors: a period differs from the rest of the run. It has already passed the stricter test against the other servers. */
+const DISTINCT = 4;
 /** A few long requests can fill a short period. A period therefore needs some requests for each server, and many if it has few windows. */
 const PERIOD_MIN = { windows: 3, requests: 50, requestsInFewWindows: 500 };
 const BLOCK = 5;
@@ -52,6 +54,21 @@ function longQueue(peers: Peers): Candidate | undefined {
   );
 }
 
+/**
+ * Whether the period is only the noisiest part of a steady excess that stays below `UNEVEN_RATIO`. Among many servers with such an
+ * excess, some will cross the limit for a while.
+ */
+function isNoiseAroundLimit(peers: Peers, { server, ...period }: Candidate): boolean {
+  const { whole, meanUse } = peers;
+  const inPeriod = peers.usualRequests(server, period);
+  const inRest = peers.usualRequests(server, whole) - inPeriod;
+  const overall = peers.ratio(server, whole);
+  if (overall >= UNEVEN_RATIO || inPeriod === 0 || inRest <= 0) return false;
+  const excessOfRest = peers.excess(server, whole) - peers.excess(server, period);
+  const ratioOfRest = 1 + excessOfRest / (peers.sum(server, whole, meanUse) - peers.sum(server, period, meanUse));
+  return peers.ratio(server, period) - ratioOfRest < DISTINCT * Math.sqrt(overall * (1 / inPeriod + 1 / inRest));
+}
+
 /** For each server, the period in which it was used most beyond the others, if chance does not explain that. */
 function highUse(peers: Peers, sampledRequests: number | undefined): Candidate[] {
   const { use, windows } = peers.use;
@@ -77,7 +94,7 @@ function highUse(peers: Peers, sampledRequests: number | undefined): Candidate[]
     const beyond = (w: number): number =>
       peers.isCompared(server, w) ? use[server][w] - UNEVEN_RATIO * peers.meanUse[w] : 0;
     const best = { server, ...largestSum(windows.count, beyond) };
-    if (best.sum === 0) return [];
+    if (best.sum === 0 || isNoiseAroundLimit(peers, best)) return [];
     // If the rest of the run is nearly as uneven, the best range is only where the noise was highest.
     const rest = [
       { from: 0, to: best.from },

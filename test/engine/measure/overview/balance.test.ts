@@ -34,6 +34,17 @@ describe('the balance of a pool', () => {
     expect(uneven!.peakWaiting).toBeUndefined();
   });
 
+  it('does not take the noisiest part of a steady excess for a period', () => {
+    // The slow server has 1.21 times the mean use throughout, which is just below the limit.
+    const text = pool(
+      'instances: 6, serviceTime: 10ms, balancer: random',
+      200,
+      'faults: [{slow-cpu: web-3, factor: 1.27, at: 0s}]',
+    );
+    for (let seed = 1; seed <= breadth({ ci: 5, full: 20 }); seed++)
+      expect(balanceOf(text, seed).uneven?.isThroughout, `seed ${seed}`).not.toBe(false);
+  });
+
   it('names a zone whose servers all stand out', () => {
     const text = pool('instances: 6, serviceTime: 10ms', 120, 'faults: [{slow-cpu: zone b, factor: 2, at: 0s}]');
     expect(balanceOf(text).uneven).toMatchObject({ zone: 'b', hot: 2 });
