@@ -22,6 +22,21 @@ services: {db: {kind: replicated-store, consensus: raft, instances: 3}}
 clients: {probes: {kind: probe, target: db, every: 1s}}
 faults: [{${fault}, at: 10s, for: 10s}]`;
 
+describe('the row of the traffic', () => {
+  const overload = (arrivals: string): Result =>
+    runText(`duration: 60s
+services: {web: {kind: pool, instances: 1, node: {cores: 1}, serviceTime: 100ms, queue: 100000}}
+clients: {users: {target: web, arrivals: ${arrivals}, timeout: 5s, retry: none}}`).result;
+  const ratesOf = (result: Result): number[] =>
+    marksOf(result, 'series').flatMap(({ row, value = 0 }) => (row === 'Requests' ? value : []));
+
+  it('has no peak of the requests that were in flight at the end', () => {
+    const rates = ratesOf(overload('{schedule: [{rate: 100/s}, {at: 20s, rate: 300/s, for: 10s}]}'));
+    expect(Math.max(...rates)).toBeGreaterThan(300);
+    expect(Math.max(...rates)).toBeLessThan(450);
+  });
+});
+
 describe('a degraded server', () => {
   it.each([
     ['pause: db-2', 'stalled'],

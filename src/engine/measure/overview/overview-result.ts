@@ -21,6 +21,8 @@ export interface DisturbanceSpan extends SecondsSpan {
 export interface RequestBin extends SecondsSpan {
   readonly ended: number;
   readonly lost: number;
+  /** In the last bin of a run: those of `ended` that were still in flight when the run ended. Absent: none. */
+  readonly endedLater?: number;
 }
 
 /** Lost requests with one attribution that followed each other closely. */

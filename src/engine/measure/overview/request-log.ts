@@ -34,6 +34,7 @@ export class RequestLog {
   private readonly tick: Micros;
   /** No entry reaches across this time, at which a fault began. */
   private cutAt: Micros;
+  private endedLater = 0;
 
   /** Counts either the probes or the other clients. */
   constructor(trace: Trace, period: Period, ofProbes: boolean) {
@@ -70,6 +71,7 @@ export class RequestLog {
   addAt(at: Micros, ended: number, lost: number): void {
     const { period, tick, windows } = this;
     const time = Math.min(at, period.end - 1);
+    if (at > time) this.endedLater += ended;
     const last = this.entries[this.entries.length - 1];
     if (last !== undefined && time < last.end && last.start >= this.cutAt && last.end - last.start <= tick) {
       last.ended += ended;
@@ -134,6 +136,7 @@ export class RequestLog {
       endSeconds: toSeconds(end),
       ended: Number(ended.toPrecision(10)),
       lost: Number(lost.toPrecision(10)),
+      ...(end === this.period.end && this.endedLater > 0 && { endedLater: this.endedLater }),
     }));
   }
 }

@@ -32,7 +32,12 @@ function byPart(view: SecondsSpan, bins: readonly RequestBin[], field: 'ended' |
 
 /** An overload without a fault has its reason in the traffic. */
 export function addTraffic(layout: OverviewLayout): void {
-  const { requests, countsProbes } = layout.view;
+  const { countsProbes } = layout.view;
+  // The requests that were in flight at the end would make a peak that dwarfs any surge.
+  const requests = layout.view.requests.map(({ endedLater = 0, ...bin }) => ({
+    ...bin,
+    ended: Math.max(0, bin.ended - endedLater),
+  }));
   const counts = byPart(layout.view, requests, 'ended');
   const least = Math.min(...counts);
   const most = Math.max(...counts);
