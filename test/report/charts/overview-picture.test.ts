@@ -28,7 +28,7 @@ describe('the row of the traffic', () => {
 services: {web: {kind: pool, instances: 1, node: {cores: 1}, serviceTime: 100ms, queue: 100000}}
 clients: {users: {target: web, arrivals: ${arrivals}, timeout: 5s, retry: none}}`).result;
   const ratesOf = (result: Result): number[] =>
-    marksOf(result, 'series').flatMap(({ row, value = 0 }) => (row === 'Requests' ? value : []));
+    marksOf(result, 'series').flatMap(({ row, value }) => (row === 'Requests' ? (value ?? 0) : []));
 
   it('has no peak of the requests that were in flight at the end', () => {
     const rates = ratesOf(overload('{schedule: [{rate: 100/s}, {at: 20s, rate: 300/s, for: 10s}]}'));

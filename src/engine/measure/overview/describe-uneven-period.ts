@@ -1,8 +1,8 @@
 /** The facts about an uneven period: which servers stand out, by how much, and the counts that may explain it. */
 
 import type { ServerShare, UnevenPeriod } from './balance-result.ts';
-import { type Candidate, SIGNIFICANT, UNEVEN_RATIO } from './find-uneven-period.ts';
-import { largest, mean, type Peers, type Range } from './server-peers.ts';
+import { type CandidatePeriod, SIGNIFICANT, UNEVEN_RATIO } from './find-uneven-period.ts';
+import { largest, mean, type Peers, type WindowRange } from './server-peers.ts';
 import type { ObservedServers, ServiceUse } from './server-use.ts';
 
 const THROUGHOUT = 0.85;
@@ -30,7 +30,7 @@ function hotShardOf(requests: BalanceContext['shardRequests'], shards: number): 
 }
 
 /** The number of shards. A mean over the range would leave out those that have no leader for a while. */
-function mostLeaders(leads: ServiceUse['leads'], { from, to }: Range): number {
+function mostLeaders(leads: ServiceUse['leads'], { from, to }: WindowRange): number {
   let most = 0;
   for (let window = Math.max(0, from - 1); window < to; window++)
     most = Math.max(
@@ -44,7 +44,7 @@ function mostLeaders(leads: ServiceUse['leads'], { from, to }: Range): number {
  * The requests that arrived at a server, divided by the mean. An overloaded server serves fewer than it gets, and later more. Served
  * requests stand in where most were extrapolated, since a steady state serves what arrives.
  */
-function arrivalRatio(peers: Peers, server: number, range: Range): number {
+function arrivalRatio(peers: Peers, server: number, range: WindowRange): number {
   const { requests, arrived } = peers.use;
   const usual = peers.usualRequests(server, range);
   const usualArrived = peers.sum(server, range, peers.means(arrived));
@@ -55,7 +55,7 @@ function arrivalRatio(peers: Peers, server: number, range: Range): number {
 
 export function describeUnevenPeriod(
   peers: Peers,
-  { server, ...range }: Candidate,
+  { server, ...range }: CandidatePeriod,
   context: BalanceContext,
 ): UnevenPeriod {
   const { use, waiting, queued, overload, leads } = peers.use;

@@ -4,7 +4,7 @@
  * - is used a quarter more than the mean, by more than the variation between windows and the number of requests can explain.
  */
 
-import { largestSum, mean, type Peers, type Range } from './server-peers.ts';
+import { largestSum, mean, type Peers, type WindowRange } from './server-peers.ts';
 import type { ServiceUse } from './server-use.ts';
 
 export const UNEVEN_RATIO = 1.25;
@@ -25,12 +25,12 @@ const LONG_QUEUE = { waiting: 20, ratio: 10, requests: 100 };
 export const isIdleAt = ({ resource }: ServiceUse, use: number): boolean =>
   use < (resource === 'requests' ? IDLE_RATE : IDLE_USE);
 
-export type Candidate = Range & { readonly server: number; readonly sum: number };
-const strongest = (candidates: readonly Candidate[]): Candidate | undefined =>
+export type CandidatePeriod = WindowRange & { readonly server: number; readonly sum: number };
+const strongest = (candidates: readonly CandidatePeriod[]): CandidatePeriod | undefined =>
   candidates.filter(({ sum }) => sum > 0).sort((a, b) => b.sum - a.sum)[0];
 
 /** The period in which a server had the most work in a queue that the others did not have. */
-function longQueue(peers: Peers): Candidate | undefined {
+function longQueue(peers: Peers): CandidatePeriod | undefined {
   const { queued, overload, windows } = peers.use;
   const isLong = (server: number, w: number): boolean =>
     overload[server][w] > 0 && queued[server][w] >= LONG_QUEUE.waiting;
@@ -58,7 +58,7 @@ function longQueue(peers: Peers): Candidate | undefined {
  * Whether the period is only the noisiest part of a steady excess that stays below `UNEVEN_RATIO`. Among many servers with such an
  * excess, some will cross the limit for a while.
  */
-function isNoiseAroundLimit(peers: Peers, { server, ...period }: Candidate): boolean {
+function isNoiseAroundLimit(peers: Peers, { server, ...period }: CandidatePeriod): boolean {
   const { whole, meanUse } = peers;
   const inPeriod = peers.usualRequests(server, period);
   const inRest = peers.usualRequests(server, whole) - inPeriod;
@@ -70,11 +70,11 @@ function isNoiseAroundLimit(peers: Peers, { server, ...period }: Candidate): boo
 }
 
 /** For each server, the period in which it was used most beyond the others, if chance does not explain that. */
-function highUse(peers: Peers, sampledRequests: number | undefined): Candidate[] {
+function highUse(peers: Peers, sampledRequests: number | undefined): CandidatePeriod[] {
   const { use, windows } = peers.use;
   const sampled = (sampledRequests ?? Number.POSITIVE_INFINITY) / mean(peers.ready.map(({ length }) => length));
   const commonNoise = peers.noise(peers.servers, BLOCK);
-  const isSignificant = ({ server, ...range }: Candidate): boolean => {
+  const isSignificant = ({ server, ...range }: CandidatePeriod): boolean => {
     const length = peers.sum(server, range, 1);
     const count = peers.usualRequests(server, range);
     const ratio = peers.ratio(server, range);
@@ -107,7 +107,7 @@ function highUse(peers: Peers, sampledRequests: number | undefined): Candidate[]
 }
 
 /** A queue takes time to build up, so its period includes the high use that led to it. */
-export function findUnevenPeriod(peers: Peers, sampledRequests: number | undefined): Candidate | undefined {
+export function findUnevenPeriod(peers: Peers, sampledRequests: number | undefined): CandidatePeriod | undefined {
   const queue = longQueue(peers);
   const used = highUse(peers, sampledRequests);
   if (queue === undefined) return strongest(used);

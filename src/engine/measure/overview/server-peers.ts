@@ -8,13 +8,13 @@ import type { Grid, ServiceUse } from './server-use.ts';
 export const READY_MIN = 0.9;
 
 /** The windows from `from` up to, but without, `to`. */
-export interface Range {
+export interface WindowRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** The range with the largest sum, by Kadane's algorithm. Its sum is 0 if no value is positive. */
-export function largestSum(count: number, valueAt: (window: number) => number): Range & { readonly sum: number } {
+export function largestSum(count: number, valueAt: (window: number) => number): WindowRange & { readonly sum: number } {
   let best = { from: 0, to: 0, sum: 0 };
   let from = 0;
   let sum = 0;
@@ -42,7 +42,7 @@ export function largest(values: ArrayLike<number>, least: number): number {
 export class Peers {
   readonly use: ServiceUse;
   readonly servers: readonly number[];
-  readonly whole: Range;
+  readonly whole: WindowRange;
   /** By window. */
   readonly ready: readonly (readonly number[])[];
   readonly meanUse: readonly number[];
@@ -76,19 +76,19 @@ export class Peers {
   }
 
   /** The sum over the windows of the range in which the server is compared. */
-  sum(server: number, { from, to }: Range, values: ArrayLike<number> | 1): number {
+  sum(server: number, { from, to }: WindowRange, values: ArrayLike<number> | 1): number {
     const compared = this.compared[server];
     let sum = 0;
     for (let w = from; w < to; w++) if (compared[w] === 1) sum += values === 1 ? 1 : values[w];
     return sum;
   }
 
-  average(server: number, range: Range, grid: Grid): number {
+  average(server: number, range: WindowRange, grid: Grid): number {
     return this.sum(server, range, grid[server]) / this.sum(server, range, 1) || 0;
   }
 
   /** Its use, divided by the mean use in the same windows. */
-  ratio(server: number, range: Range): number {
+  ratio(server: number, range: WindowRange): number {
     return this.sum(server, range, this.use.use[server]) / this.sum(server, range, this.meanUse) || 1;
   }
 
@@ -115,16 +115,16 @@ export class Peers {
   }
 
   /** The sum of its use beyond the mean. */
-  excess(server: number, range: Range): number {
+  excess(server: number, range: WindowRange): number {
     return this.sum(server, range, this.use.use[server]) - this.sum(server, range, this.meanUse);
   }
 
   /** The requests that a server had on average, in the windows in which this one is compared. */
-  usualRequests(server: number, range: Range): number {
+  usualRequests(server: number, range: WindowRange): number {
     return this.sum(server, range, this.meanRequests);
   }
 
-  span({ from, to }: Range): SecondsSpan {
+  span({ from, to }: WindowRange): SecondsSpan {
     return { startSeconds: toSeconds(this.use.windows.bound(from)), endSeconds: toSeconds(this.use.windows.bound(to)) };
   }
 }
