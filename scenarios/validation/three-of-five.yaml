@@ -1,5 +1,5 @@
 # For `npm run validate`, which counts the machines that are up: bench/truth/checks/quorum-of-machines.ts.
-# `fivenines run` reports no availability for this file: it has no clients, and the store never elects a second leader.
+# `fivenines run` reports no availability for this file: it has no clients, and the store never elects a leader.
 name: Three of five
 description: >-
   Five machines fail and recover independently, with exponential up times of 99 h and repair times of 1 h. Each is up
