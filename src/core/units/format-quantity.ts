@@ -1,4 +1,4 @@
-/** Formats values for display: lists of names, and quantities in a form that the parsers of this folder accept. */
+/** Formats quantities for display, in a form that the parsers of this folder accept. */
 import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND, YEAR } from '../time.ts';
 
 /** Larger unit, what it is called, the unit after it, the next larger one. */
@@ -98,7 +98,3 @@ export function formatDecimal(value: number, decimals: number): string {
   const trimmed = text.includes('.') ? text.replace(/\.?0+$/, '') : text;
   return trimmed === '-0' ? '0' : trimmed;
 }
-
-/** `n1`, `n1 and n2`, `n1, n2 and n3`. */
-export const listed = (names: readonly string[]): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names[names.length - 1]}`;

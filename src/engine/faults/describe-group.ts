@@ -1,5 +1,5 @@
 /** A group of a fault as a person would say it, with the machines that a role or a random choice came out as. */
-import { listed } from '../../core/units/format-quantity.ts';
+import { listed } from '../../core/list-text.ts';
 import type { NodePlan, Topology } from '../cluster/topology.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { formatScope, formatTarget } from './format-target.ts';

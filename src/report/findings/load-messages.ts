@@ -1,6 +1,6 @@
 /** The sentences about the distribution of load. Each states what was measured, and gives no advice. */
 
-import { listed } from '../../core/units/format-quantity.ts';
+import { listed } from '../../core/list-text.ts';
 import { askFamilies } from '../../engine/measure/metric-families.ts';
 import { UNEVEN_RATIO } from '../../engine/measure/overview/find-uneven-period.ts';
 import type { LoadResource, Result, UnevenPeriod } from '../../engine/measure/result.ts';

@@ -4,7 +4,7 @@
  */
 
 import { formatTerm } from '../../../algorithms/consensus/ballot.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
+import { listed } from '../../../core/list-text.ts';
 import { nameOf, type RecordedRun, termName } from './recorded-run.ts';
 import { formatInstant, type TraceLine } from './trace-line.ts';
 

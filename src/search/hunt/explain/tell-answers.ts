@@ -11,7 +11,7 @@ import {
 import { commandDigest } from '../../../algorithms/state-machine/command-digest.ts';
 import type { KeyValueCommand } from '../../../algorithms/state-machine/key-value-command.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
+import { listed } from '../../../core/list-text.ts';
 import type { LogObservation, MessageObservation, NodeId } from '../../../engine/kernel/observation.ts';
 import { nameOf, type RecordedRun } from './recorded-run.ts';
 import { hasEpochs } from './tell-configurations.ts';

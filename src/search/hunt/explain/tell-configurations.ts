@@ -1,7 +1,7 @@
 /** For schemes with a configuration service: its epochs, who takes over, and with which logs replicas join. */
 import type { ConfigurationMessage } from '../../../algorithms/replication/configuration/configuration.ts';
 import type { GroupMessage } from '../../../algorithms/replication/configuration/group-contract.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
+import { listed } from '../../../core/list-text.ts';
 import type { NodeId, Observation } from '../../../engine/kernel/observation.ts';
 import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
 import type { TraceLine } from './trace-line.ts';

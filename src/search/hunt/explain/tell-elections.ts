@@ -2,8 +2,8 @@
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import type { ProtocolEvent } from '../../../algorithms/protocol-event.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
+import { listed } from '../../../core/list-text.ts';
 import type { Micros } from '../../../core/time.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
 import type {
   GroundsObservation,
   MessageObservation,

@@ -1,7 +1,7 @@
 /** The trace lines of the entries that a violation is about, of snapshots and of the membership. */
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
+import { listed } from '../../../core/list-text.ts';
 import { disputedEntries } from './disputed-entries.ts';
 import { type LogChange, logHistory, sameEntry } from './log-history.ts';
 import { nameOf, ofKind, processNames, type RecordedRun, termName } from './recorded-run.ts';

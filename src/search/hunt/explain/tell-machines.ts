@@ -1,6 +1,6 @@
 /** Faults, upgrades, and what machines go through: crashes with what was never synced, restarts with what the disk kept. */
 
-import { listed } from '../../../core/units/format-quantity.ts';
+import { listed } from '../../../core/list-text.ts';
 import { faultKinds } from '../../../engine/faults/registry.ts';
 import { KILLED, type NodeObservation, type Observation } from '../../../engine/kernel/observation.ts';
 import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';

@@ -1,6 +1,6 @@
 /** The trace lines of messages that were dropped, delayed or duplicated, or that arrived long after they were sent. */
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
+import { listed } from '../../../core/list-text.ts';
 import type { MessageObservation } from '../../../engine/kernel/observation.ts';
 import { effectsOf, placeOf } from './effects.ts';
 import { nameOf, ofKind, type RecordedRun, termName } from './recorded-run.ts';

@@ -7,7 +7,7 @@ import {
 } from '../../../algorithms/client-library/store-messages.ts';
 import type { KeyValueCommand } from '../../../algorithms/state-machine/key-value-command.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
+import { listed } from '../../../core/list-text.ts';
 import type {
   GroundsObservation,
   MessageObservation,

@@ -1,7 +1,7 @@
 /** What a storm consists of: the kinds of messages that were sent after the recording was full. */
 
+import { listed } from '../../../core/list-text.ts';
 import { SECOND } from '../../../core/time.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
 import { MESSAGE_STORM } from '../../../simulation/event-limit.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import type { TraceLine } from './trace-line.ts';

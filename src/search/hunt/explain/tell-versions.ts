@@ -1,8 +1,8 @@
 /** For a quorum store: the version stamps of the keys in question, where each version went, and which versions reads found. */
 import type { KeyEntry, QuorumMessage } from '../../../algorithms/replication/quorum/messages.ts';
 import type { Version } from '../../../algorithms/replication/quorum/versions.ts';
+import { listed } from '../../../core/list-text.ts';
 import { SECOND } from '../../../core/time.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
 import type { MessageObservation, NodeId } from '../../../engine/kernel/observation.ts';
 import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
 import { watchHandoffs } from './tell-handoffs.ts';

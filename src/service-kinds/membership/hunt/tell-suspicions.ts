@@ -1,7 +1,7 @@
 /** What members of a group take each other for. */
 import type { News } from '../../../algorithms/detection/swim/messages.ts';
+import { listed } from '../../../core/list-text.ts';
 import type { Micros } from '../../../core/time.ts';
-import { listed } from '../../../core/units/format-quantity.ts';
 import type { MessageObservation, NodeId, SuspicionObservation } from '../../../engine/kernel/observation.ts';
 import {
   describeSuspicion,

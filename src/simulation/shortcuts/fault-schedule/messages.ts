@@ -1,5 +1,5 @@
 /** The names of failure states, as clauses: "The runs did not visit the state in which …". */
-import { listed } from '../../../core/units/format-quantity.ts';
+import { listed } from '../../../core/list-text.ts';
 
 export const stateNames = {
   noQuorum: (service: string) => `${service} has no quorum`,
