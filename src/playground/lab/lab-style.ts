@@ -65,7 +65,7 @@ export const LAB_STYLE = `
 .animation .legend { margin: 0.3rem 0 0; }
 .side .cluster:not(.pool, .tiered) .role { transform: translateY(3px); }
 .side .cluster g { cursor: default; pointer-events: none; }
-.history, .cache { display: block; width: 100%; margin-top: 0.4rem; }
+.history, .cache, .values { display: block; width: 100%; margin-top: 0.4rem; }
 .history path { stroke-width: 4.8; }
 .history .good { stroke: var(--accent); opacity: 0.55; }
 .history .lost { stroke: var(--bad); }
@@ -77,6 +77,15 @@ export const LAB_STYLE = `
 .cache .some { fill-opacity: 0.4; }
 .cache .hit { stroke: var(--ink); stroke-width: 2.5; }
 .cache .fill { stroke: var(--bad); stroke-width: 2.5; }
+.values text { font-size: 14px; fill: var(--ink); }
+.values rect { fill-opacity: 0.35; stroke: var(--paper); }
+.values path { stroke: var(--quiet); stroke-linecap: round; }
+.values .bar { stroke-width: 6; }
+.values .ack { stroke-dasharray: 3 4; }
+.values g text { paint-order: stroke; stroke: var(--paper); stroke-width: 3; }
+.values .missed text { font-weight: 700; fill: var(--bad); }
+.values .missed path { stroke: var(--bad); }
+.animation .told { min-height: 2lh; }
 .animation .counts { margin: 0.1rem 0 0; font-size: 0.8125rem; font-variant-numeric: tabular-nums; }
 .animation .key { max-width: none; margin: 0.4rem 0 0; font-size: 0.8125rem; line-height: 1.5; color: var(--quiet); }
 @media (min-width: 60rem) {

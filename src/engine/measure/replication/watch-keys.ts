@@ -23,7 +23,7 @@ export interface Staleness {
  * *version* that it missed. Writes that are, or may be, concurrent with the read do not count.  Source: k-staleness and t-visibility, Bailis
  * et al., VLDB 2012.
  */
-function stalenessOf(writes: KeyWrites, found: unknown, invokedAt: Micros, older?: OlderWrites): Staleness {
+export function stalenessOf(writes: KeyWrites, found: unknown, invokedAt: Micros, older?: OlderWrites): Staleness {
   let versions = 0;
   let time = 0;
   const source = writes.findLast((write) => hasMade(write, found));

@@ -23,6 +23,8 @@ const VOTE_STAYS = 6;
 const HOPS_PER_SECOND = 30;
 /** How long a clip plays at the usual pace. */
 const PLAY_SECONDS = { least: 20, most: 60 };
+/** A picture of a key's versions has room for about this many operations, and each takes this long to cross it. */
+const VALUES = { operations: 6, crossingSeconds: 5 };
 
 /** How many of the ascending items lie at or before `time`. */
 function countUntil<T>(items: readonly T[], time: Micros, timeOf: (item: T) => Micros): number {
@@ -49,8 +51,17 @@ const timeOf = ({ time }: { readonly time: Micros }): Micros => time;
 export const changeAt = <T>(changes: readonly From<T>[], time: Micros): From<T> =>
   changes[Math.max(0, countUntil(changes, time, timeOf) - 1)];
 
+/** The time that the pictures of a key's versions cover. */
+export const valuesSpan = (clips: readonly Clip[]): Micros =>
+  Math.min(
+    ...clips.map(({ layout, end, values }) =>
+      Math.min(end, (VALUES.operations * (end - layout.start)) / (values?.operations.length ?? 0)),
+    ),
+  );
+
 /** Simulated microseconds in a second of the animation. */
 export function usualPace(clips: readonly Clip[]): number {
+  if (clips[0].values) return valuesSpan(clips) / VALUES.crossingSeconds;
   const end = Math.min(...clips.map((clip) => clip.end));
   const seconds = Math.min(...clips.map(({ hops }) => hops.length)) / HOPS_PER_SECOND;
   return Math.max(end, SECOND / 1000) / Math.min(PLAY_SECONDS.most, Math.max(PLAY_SECONDS.least, seconds));
@@ -102,8 +113,27 @@ export function clipFrames(clip: Clip, flight: Micros): (time: Micros) => ClipFr
   };
 }
 
-/** The time for a still picture: just after the first election, or else when the most requests wait. */
+/**
+ * A time just after a stale read, if there is one. The clearest read comes long after the write that it missed, but in the same
+ * picture.
+ */
+export function staleReadTime(clips: readonly Clip[]): Micros | undefined {
+  const span = valuesSpan(clips);
+  const end = Math.min(...clips.map((clip) => clip.end));
+  const moments = clips
+    .flatMap(({ values }) => values?.operations ?? [])
+    .flatMap(({ invokedAt, time, missed }) => {
+      if (missed === undefined || time < 0 || time > end) return [];
+      const moment = Math.min(end, time + span / 8);
+      return { moment, clarity: moment - span < missed.invokedAt ? invokedAt - missed.time : 0 };
+    });
+  return moments.sort((a, b) => b.clarity - a.clarity)[0]?.moment;
+}
+
+/** The time for a still picture: just after a stale read or the first election, or else when the most requests wait. */
 export function tellingTime(clips: readonly Clip[]): Micros {
+  const stale = staleReadTime(clips);
+  if (stale !== undefined) return stale;
   const end = Math.min(...clips.map((clip) => clip.end));
   const vote = clips[0].votes.find(({ time, voter, candidate }) => time > 0 && voter !== candidate);
   if (vote !== undefined) return Math.min(end, vote.time + end / 100);

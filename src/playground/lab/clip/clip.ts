@@ -22,6 +22,8 @@ export interface Clip {
   readonly rejected: readonly (readonly Micros[])[];
   /** Present if the animation shows the entries of a cache instead of the machines. */
   readonly cache?: CacheClip;
+  /** Present if the animation shows the versions of a key instead of the machines. */
+  readonly values?: ValuesClip;
 }
 
 /** A value that applies from a time onwards. The first of a list applies from the beginning. */
@@ -65,4 +67,28 @@ export interface CachedKey {
   /** The lookups of the key so far, also while it was not cached. 0: the entry is free. */
   readonly reads: number;
   readonly change: 'fill' | 'hit' | 'free';
+}
+
+/** The busiest key of a quorum store. Its *versions* are its writes, numbered from 1 as they were invoked. 0: no value. */
+export interface ValuesClip {
+  /** The replicas that ever held the key. Of several siblings, the latest counts. */
+  readonly replicas: readonly { readonly place: number; readonly versions: readonly From<number>[] }[];
+  /** The successful operations on the key, in the order of their ends, with those of the warm-up. */
+  readonly operations: readonly KeyOperation[];
+  /** When reads of any key ended, as the metric `staleReads` judges them. */
+  readonly fresh: readonly Micros[];
+  readonly stale: readonly Micros[];
+}
+
+export interface KeyOperation {
+  readonly isRead: boolean;
+  /** The version that it wrote or returned. */
+  readonly version: number;
+  readonly invokedAt: Micros;
+  /** When the client had the answer. */
+  readonly time: Micros;
+  /** When the coordinator sent that answer, and its place if it is shown. */
+  readonly reply?: { readonly time: Micros; readonly place?: number };
+  /** For a stale read: the first acknowledged write that it missed. */
+  readonly missed?: KeyOperation;
 }

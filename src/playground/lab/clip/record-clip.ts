@@ -17,6 +17,7 @@ import type { FaultState, MachineView } from '../../engine/trace-segment.ts';
 import { watchMachines } from '../../engine/watch-machines.ts';
 import type { CastVote, Clip, From, Hop } from './clip.ts';
 import { watchCache } from './watch-cache.ts';
+import { isAboutValues, watchValues } from './watch-values.ts';
 
 const SAMPLES = 1500;
 /** About a second of work. */
@@ -25,6 +26,8 @@ const EVENTS_MAX = 300_000;
 export interface ClipOptions {
   /** Show the entries of the first cache, if there is one. */
   readonly ofCache: boolean;
+  /** The lab's metrics. See `isAboutValues`. */
+  readonly metrics?: readonly string[];
   /** How often the machines are looked at, and the events after which the clip ends. */
   readonly samples?: number;
   readonly events?: number;
@@ -110,7 +113,7 @@ function append<T>(changes: From<T>[], time: Micros, value: T, isSame: (a: T, b:
 const isSameFaultState = (a: FaultState, b: FaultState): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export function recordClip(scenario: Scenario, seed: number, options: ClipOptions): Clip {
-  const { ofCache, samples = SAMPLES, events = EVENTS_MAX, onProgress } = options;
+  const { ofCache, metrics = [], samples = SAMPLES, events = EVENTS_MAX, onProgress } = options;
   const plain = layoutOf(scenario);
   const indexed = { ...plain, layout: { ...plain.layout, ring: ringOf(scenario, seed) } };
   const { layout, nodes, placeOf } = indexed;
@@ -135,10 +138,15 @@ export function recordClip(scenario: Scenario, seed: number, options: ClipOption
     const view = viewer(node);
     return view.power === 'off' && provisioning.has(node) ? asStarting(view) : view;
   };
+  const values = cache || !isAboutValues(scenario, metrics) ? undefined : watchValues(simulation, seed, indexed);
+  const runUntil = (time: Micros): void => {
+    if (values === undefined) kernel.run(time, events - kernel.events);
+    else while (kernel.events < events && kernel.run(time, 1) > 0) values.look();
+  };
   const views = nodes.map((): From<MachineView>[] => []);
   const faultState: From<FaultState>[] = [];
   for (let sample = 0; sample <= samples && kernel.events < events; sample++) {
-    kernel.run(Math.round((layout.end * sample) / samples), events - kernel.events);
+    runUntil(Math.round((layout.end * sample) / samples));
     for (const [place, node] of nodes.entries()) append(views[place], kernel.now, viewOf(node), isSameView);
     append(faultState, kernel.now, faultStateOf(simulation, nodes, placeOf), isSameFaultState);
     onProgress?.();
@@ -150,5 +158,6 @@ export function recordClip(scenario: Scenario, seed: number, options: ClipOption
     faultState,
     ...traffic,
     cache: cacheClip?.(),
+    values: values?.clip(),
   };
 }

@@ -7,7 +7,14 @@ import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { Clip } from '../../lab/clip/clip.ts';
-import { type ClipFrame, clipFrames, tellingTime, usualPace } from '../../lab/clip/clip-frame.ts';
+import {
+  type ClipFrame,
+  clipFrames,
+  staleReadTime,
+  tellingTime,
+  usualPace,
+  valuesSpan,
+} from '../../lab/clip/clip-frame.ts';
 import type { LabResults } from '../../lab/lab-results.ts';
 import { Closed } from '../engine-client.ts';
 import { clipKey, clipLegend, drawClip } from './draw-clip.ts';
@@ -87,7 +94,9 @@ export class LabAnimation {
     this.draw();
   }
 
-  private start(variants: readonly number[], clips: readonly Clip[]): void {
+  private start(variants: readonly number[], recorded: readonly Clip[]): void {
+    // Versions play much more slowly than machines, so one clock cannot drive both.
+    const clips = recorded.every(({ values }) => values) ? recorded : recorded.map(({ values: _, ...clip }) => clip);
     this.failure = '';
     this.end = Math.min(...clips.map(({ end }) => end));
     this.pace = usualPace(clips);
@@ -95,7 +104,9 @@ export class LabAnimation {
     this.sides =
       this.end > 0 ? clips.map((clip, i) => ({ variant: variants[i], clip, frameAt: clipFrames(clip, flight) })) : [];
     this.isPlaying = !this.staysStill && this.sides.length > 0;
-    this.time = this.staysStill && this.sides.length > 0 ? tellingTime(clips) : 0;
+    // At its slow pace, an animation of versions could take minutes to reach a stale read.
+    const opening = Math.max(0, (staleReadTime(clips) ?? 0) - valuesSpan(clips));
+    this.time = this.staysStill && this.sides.length > 0 ? tellingTime(clips) : opening;
   }
 
   private draw(): void {
@@ -141,7 +152,7 @@ export class LabAnimation {
   private view(): TemplateResult {
     if (this.sides.length === 0) return html`<p class="quiet">${this.failure}</p>`;
     const { time, end, isPlaying } = this;
-    const digits = end >= 100 * SECOND ? 0 : end >= 10 * SECOND ? 1 : 2;
+    const digits = this.sides[0].clip.values ? 3 : end >= 100 * SECOND ? 0 : end >= 10 * SECOND ? 1 : 2;
     const clock = `${(time / SECOND).toFixed(digits)} s of ${Number((end / SECOND).toFixed(digits))}`;
     const numberIn = (event: Event): number => Number((event.target as HTMLInputElement).value);
     const setSpeed = (event: Event): void => {
@@ -158,7 +169,7 @@ export class LabAnimation {
   private key(): TemplateResult {
     const clips = this.sides.map(({ clip }) => clip);
     const isCut = clips.some(({ layout }) => this.end < layout.end);
-    const unseen = clips[0].cache ? 0 : clips[0].layout.unseen;
+    const unseen = clips[0].cache || clips[0].values ? 0 : clips[0].layout.unseen;
     return html`${clipLegend(clips, this.sides[0].frameAt(0))}
       <p class="key">The ${isCut ? 'beginning of the ' : ''}first run of each variant, with the same seed. ${clipKey(clips)}
       ${unseen > 0 ? `${unseen} more machines are not shown.` : nothing}</p>`;

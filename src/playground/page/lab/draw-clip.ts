@@ -1,14 +1,15 @@
-/** One side of a lab's animation: the machines or the entries of a cache, and below them the outcomes of the requests so far. */
+/** One side of a lab's animation: the machines, the entries of a cache or the versions of a key, and below them the outcomes of the requests so far. */
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import type { Micros } from '../../../core/time.ts';
 import type { CacheClip, Clip } from '../../lab/clip/clip.ts';
-import { binned, type ClipFrame, changeAt, timesUntil } from '../../lab/clip/clip-frame.ts';
+import { binned, type ClipFrame, changeAt, timesUntil, valuesSpan } from '../../lab/clip/clip-frame.ts';
 import { termColour } from '../../term-colour.ts';
 import { drawCluster } from '../draw-cluster.ts';
-import { formatCount } from '../format-time.ts';
+import { formatCount, formatLeft } from '../format-time.ts';
 import { legend } from '../legend.ts';
 import { WIDTH } from '../place-tiers.ts';
+import { drawValues } from './draw-values.ts';
 
 const BINS = 70;
 const BARS_HEIGHT = 34;
@@ -17,8 +18,8 @@ const LEADERS_HEIGHT = 20;
 const MARK_STAYS = 1 / 250;
 
 /** What the bars count: the good outcomes, and the bad ones. */
-const outcomesOf = ({ cache, answered, failed }: Clip): (readonly Micros[])[] =>
-  cache ? [cache.hits, cache.misses] : [answered, failed];
+const outcomesOf = ({ cache, values, answered, failed }: Clip): (readonly Micros[])[] =>
+  cache ? [cache.hits, cache.misses] : values ? [values.fresh, values.stale] : [answered, failed];
 
 /** `clips`: those that share the scale. */
 function drawBars(clip: Clip, clips: readonly Clip[], end: Micros): SVGTemplateResult {
@@ -57,7 +58,9 @@ function drawHistory(clip: Clip, time: Micros, clips: readonly Clip[]): Template
   const now = (WIDTH * time) / end;
   const counts = clip.cache
     ? html`<b>${Math.round((100 * good) / Math.max(1, good + bad))} % hits</b>: ${formatCount(good)} hits, <span class="bad">${formatCount(bad)} misses</span>`
-    : html`${formatCount(good)} answered, <span class=${bad > 0 ? 'bad' : ''}>${formatCount(bad)} failed</span>`;
+    : clip.values
+      ? html`${formatCount(good + bad)} reads of all keys, <span class=${bad > 0 ? 'bad' : ''}>${formatCount(bad)} stale</span>`
+      : html`${formatCount(good)} answered, <span class=${bad > 0 ? 'bad' : ''}>${formatCount(bad)} failed</span>`;
   return html`<svg class="history" viewBox="0 0 ${WIDTH} ${height}" aria-hidden="true">
       ${guard([...clips], () => svg`${drawBars(clip, clips, end)}${hasElections(clip) ? drawLeaders(clip, end) : nothing}`)}
       <rect class="to-come" x=${now} width=${Math.max(0, WIDTH - now)} y="-1" height=${height + 2}></rect></svg>
@@ -88,13 +91,15 @@ export function drawClip(clip: Clip, frame: ClipFrame, clips: readonly Clip[], n
   const label = `A run of ${name}`;
   const picture = clip.cache
     ? drawCache(clip.cache, frame.time, clip.end, label)
-    : drawCluster({ layout: clip.layout, frame, label });
+    : clip.values
+      ? drawValues(clip, clip.values, frame.time, valuesSpan(clips), label)
+      : drawCluster({ layout: clip.layout, frame, label });
   return html`<div class="scene">${picture}</div>${drawHistory(clip, frame.time, clips)}`;
 }
 
 /** The colours of the kinds of messages, where there are several. */
 export function clipLegend(clips: readonly Clip[], frame: ClipFrame): TemplateResult | typeof nothing {
-  if (clips.every(({ cache, layout }) => cache ?? layout.pool)) return nothing;
+  if (clips.every(({ cache, values, layout }) => cache ?? values ?? layout.pool)) return nothing;
   return legend([...new Set(clips.flatMap(({ hops }) => hops.map(({ kind }) => kind)))], frame);
 }
 
@@ -103,6 +108,8 @@ export function clipKey(clips: readonly Clip[]): string {
   const has = (test: (clip: Clip) => unknown): boolean => clips.some(test);
   if (has(({ cache }) => cache))
     return 'A square is an entry: hollow if its key was read once, and darker the more often it was read. A red edge marks a new entry, a black one a hit. The bars count hits and misses.';
+  if (has(({ values }) => values))
+    return `Shown are the last ${formatLeft(valuesSpan(clips))} of one key, with the requests that fit. A band is the version that a replica holds, a dashed line the acknowledgement of a write, and a dot the coordinator of a read.`;
   const sentences = [
     has(({ layout }) => layout.pool) ? 'A dot is a request.' : 'A dot is a message; real ones are faster, and more.',
     has(({ hops }) => hops.some(({ isRepeated }) => isRepeated)) && 'A hollow dot on its way is a retry.',
