@@ -1,9 +1,7 @@
 /** Runs every comparison of a folder, one after the other, each on all cores, and writes the page that shows them all. */
 
-import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { sceneLink } from '../../playground/embedded-data.ts';
 import { type GalleryEntry, type GalleryScene, renderGallery } from '../../report/gallery/render-gallery.ts';
 import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
@@ -13,6 +11,7 @@ import { parseJson } from '../files/json.ts';
 import { readSource } from '../files/load-scenario.ts';
 import { writeFileWhole } from '../files/write-file.ts';
 import { readScenes, writePlayground } from '../files/write-playground.ts';
+import { type CommandEnd, failureOf, runCommand, WITH_RESULT } from './run-command.ts';
 
 export interface GalleryOptions {
   /** The folder of the scenario files. */
@@ -40,9 +39,6 @@ export interface BuiltGallery {
   readonly page: string;
 }
 
-/** What a comparison that has a page ends with: all well, an invariant broken, intervals not narrow enough yet. */
-const WITH_PAGE: readonly (number | null)[] = [0, 1, 3];
-
 export async function buildGallery(options: GalleryOptions): Promise<BuiltGallery> {
   const { scenarios, out, only = '', version, say, signal } = options;
   const found = findComparisons(scenarios).filter(({ label }) => label.includes(only));
@@ -52,7 +48,7 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
     const begin = performance.now();
     const folder = join(out, label);
     const words = [file, '--out', folder, ...(options.resume ? ['--resume'] : []), ...quickWords(file, options.quick)];
-    const end = await runCompare(words, signal);
+    const end = await runCommand(['compare', ...words], signal);
     const entry = entryOf(label, folder, end);
     entries.push(entry);
     const took = Math.round((performance.now() - begin) / 1000);
@@ -78,12 +74,10 @@ async function writeScenes(folders: readonly string[], out: string, version: str
   }));
 }
 
-function entryOf(label: string, folder: string, { code, said }: CompareEnd): GalleryEntry {
+function entryOf(label: string, folder: string, { code, said }: CommandEnd): GalleryEntry {
   const href = `${encodeURIComponent(label)}/index.html`;
-  if (!WITH_PAGE.includes(code)) {
-    const problem = said === '' ? `compare ended with ${code === null ? 'a signal' : `exit code ${code}`}` : said;
-    return { label, comparison: undefined, href, problem };
-  }
+  if (!WITH_RESULT.includes(code))
+    return { label, comparison: undefined, href, problem: failureOf('compare', { code, said }) };
   const comparison = parseJson(readFileSync(join(folder, 'comparison.json'))) as Comparison;
   return { label, comparison, href, problem: code === 1 ? said || 'a variant violates an invariant' : '' };
 }
@@ -125,41 +119,4 @@ function quickOptions(source: ScenarioSource): string[] {
   const { runs, compare } = parsed.scenario;
   const seeds = String(Math.min(SEEDS, runs));
   return ['--runs', seeds, ...(compare?.until === undefined ? [] : ['--max-runs', String(SEEDS)])];
-}
-
-interface CompareEnd {
-  /** null: ended by a signal. */
-  readonly code: number | null;
-  /** What it wrote on standard error, without colours. */
-  readonly said: string;
-}
-
-const MAIN = fileURLToPath(new URL('../../program/main.js', import.meta.url));
-/** Only this much of the end of standard error is kept. */
-const SAID_MAX = 4_000;
-
-/**
- * One `fivenines compare` as a process of its own: a scenario that ends it takes nothing else along. `words`: everything
- * after `compare`.
- */
-function runCompare(words: readonly string[], signal?: AbortSignal): Promise<CompareEnd> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [MAIN, 'compare', ...words], {
-      // Not in the group that a terminal interrupts: it would hear of it twice, which means at once.
-      detached: true,
-      stdio: ['ignore', 'ignore', 'pipe'],
-      env: { ...process.env, NO_COLOR: '1' },
-    });
-    let said = '';
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      said = (said + text).slice(-SAID_MAX);
-    });
-    const stop = () => child.kill('SIGINT');
-    signal?.addEventListener('abort', stop, { once: true });
-    child.on('error', reject);
-    child.on('close', (code) => {
-      signal?.removeEventListener('abort', stop);
-      resolve({ code, said: said.trim() });
-    });
-  });
 }
