@@ -83,7 +83,7 @@ describe.skipIf(!hasBrowser)('a lab', () => {
       }
       await finished();
       await expectNumbersOfCommand();
-      await expect.poll(() => page.locator('.side .cluster').count(), { timeout: 60_000 }).toBe(2);
+      await expect.poll(() => page.locator('.side .scene > svg').count(), { timeout: 60_000 }).toBe(2);
       for (const more of await page.locator('details:not([open]) > summary:text-is("More pictures")').all())
         await more.click();
       for (const width of [390, 1280]) {
