@@ -4,11 +4,13 @@
  */
 import { createHash } from 'node:crypto';
 import { type RandomStream, randomStream } from '../../src/core/random/random-stream.ts';
-import { axisName, quoted, valueText } from '../../src/report/comparison/axis-words.ts';
+import { valueLabel } from '../../src/report/comparison/axis-words.ts';
 import { answerOf } from '../../src/report/comparison/headline.ts';
 import type { CompareAxis } from '../../src/scenario/compare-spec.ts';
 import { assembleComparison } from '../../src/simulation/compare/assemble-comparison.ts';
 import type { Comparison } from '../../src/simulation/compare/comparison.ts';
+import { findingsOf } from '../../src/simulation/compare/findings/findings.ts';
+import { leadersOf } from '../../src/simulation/compare/findings/standings.ts';
 import { loadVariants, overridesOfGrid } from '../../src/simulation/compare/load-variants.ts';
 import { measureRun, type RunMeasurement } from '../../src/simulation/compare/measure-run.ts';
 
@@ -96,7 +98,7 @@ function simulate(text: string, axes: readonly CompareAxis[], metrics: readonly 
 
 export interface PlantedOutcome {
   readonly headline: string;
-  /** With a planted effect: the headline names its axis and its best value. Without one: it claims no effect. */
+  /** With a planted effect: the answer has its best value, and no other. Without one: it claims no effect. */
   readonly isRight: boolean;
 }
 
@@ -111,6 +113,12 @@ export function plantedComparison(index: number, hasEffect: boolean): PlantedOut
   const { headline } = answerOf(comparison);
   const axis = comparison.axes.find(({ path }) => path === planted.path);
   const best = axis?.values.find(({ value }) => value === planted.values[0]);
-  if (axis === undefined || best === undefined) return { headline, isRight: !/ depends? /.test(headline) };
-  return { headline, isRight: headline.includes(` on ${axisName(axis)}: best is ${quoted(valueText(best))}`) };
+  if (axis === undefined || best === undefined)
+    return { headline, isRight: /^(No clear difference|No metric differs)/.test(headline) };
+  // The answer names the best value, or it counts a tie that the picture shows to have no other value.
+  const leaders = findingsOf(comparison).standings.flatMap(leadersOf);
+  const hasBest = (variant: number): boolean =>
+    axis.values[comparison.variants[variant].at[comparison.axes.indexOf(axis)]] === best;
+  const isNamed = headline.includes(valueLabel(axis, axis.values.indexOf(best))) || /^Tie: \d+ of/.test(headline);
+  return { headline, isRight: isNamed && leaders.length > 0 && leaders.every(hasBest) };
 }

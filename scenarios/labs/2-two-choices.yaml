@@ -20,6 +20,10 @@ compare:
   controls:
     clients.users.arrivals.poisson: [40/s, 70/s, 100/s, 110/s]
   metrics: [latency.users.call.p99, latency.users.call.mean]
+  answer: "A second choice cuts the 99th percentile from {1} to {2}. Ten more choices only bring it to {12}."
+  claims:
+    - "{1} > 1.5 * {2}"
+    - "{2} < 2 * {12}"
   prediction:
     question: Which step takes more off the 99th percentile of latency?
     choices: [From 1 choice to 2, From 2 choices to all 12]

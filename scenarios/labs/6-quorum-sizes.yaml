@@ -24,6 +24,11 @@ compare:
   controls:
     services.store.options.writeQuorum: {label: write quorum, values: [1, 2, 3]}
   metrics: [stores.store.staleReads, latency.users.read.p90, latency.users.write.p90]
+  answer: "Fresh reads: {1} are stale with R = 1, and {3} with R = 3. The price is a slower read."
+  claims:
+    - "{1} > 1%"
+    - "{3} == 0%"
+    - "{latency.users.read.p90, 3} > {latency.users.read.p90, 1}"
   picture: latency
   prediction:
     question: With W = 1, what is the smallest R at which no read can miss an acknowledged write?

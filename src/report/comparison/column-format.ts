@@ -1,5 +1,6 @@
 /** The values of one metric as text: all in one unit, and each rounded to what its interval supports. */
 import type { Interval, MetricInfo } from '../../simulation/compare/comparison.ts';
+import { RESOLUTION } from '../../simulation/compare/paired-difference.ts';
 import { atLeast } from '../format.ts';
 
 export interface ColumnFormat {
@@ -87,7 +88,8 @@ export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interva
     const wanted = half > 0 ? firstDecimal(half / 3) : first + DIGITS.usual - 1;
     const decimals = Math.min(first + DIGITS.most - 1, Math.max(first + DIGITS.least - 1, wanted));
     // Paired differences can be far more precise than the means, and must stay visible.
-    const visible = !isDifference && range > NOISE * Math.abs(mean) ? firstDecimal(range / size) : -Infinity;
+    const least = (unit === 'seconds' ? RESOLUTION : NOISE) * Math.abs(mean);
+    const visible = !isDifference && range > least ? firstDecimal(range / size) : -Infinity;
     return Math.max(decimals, visible, half > 0 ? -Infinity : 0);
   };
   const number = (value: number, of: Interval, isDifference = false): string => {

@@ -106,9 +106,12 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
     return showsLack ? [1 - mean, 1 - high, 1 - low] : Number.isFinite(high) ? [mean, low, high] : null;
   };
   const order = byMean(data, metric);
-  // The numbers of a single axis stand under its name.
+  // Values of a single axis that say nothing alone stand under its name.
   const [axis, other] = view.series.map((each) => data.axes[each]);
-  const only = other === undefined && axis?.quantity && view.held[view.series[0]] < 0 ? axis : undefined;
+  const only =
+    other === undefined && axis?.values.every(({ text, label }) => text !== label) && view.held[view.series[0]] < 0
+      ? axis
+      : undefined;
   const groups = panels.map((own, panel) => {
     const sorted = places.filter((place) => place.panel === panel).sort((a, b) => order(a.variant, b.variant));
     const bars = sorted.toSpliced(BARS.most - BARS.worst, Math.max(0, sorted.length - BARS.most)).map((place) => {

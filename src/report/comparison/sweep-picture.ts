@@ -16,6 +16,8 @@ import {
 
 export const DIRECTIONS = { lower: ', lower is better', higher: ', higher is better', neither: '' };
 
+const GREY_NAMES_MAX = 8;
+
 export const spreadOf = ({ mean, ci95 }: Interval): Spread => [mean, ...(ci95 ?? ([mean, mean] as const))];
 
 export const quantityOfMetric = ({ title, unit, unitName, better }: ChartMetric): Quantity => ({
@@ -97,7 +99,7 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
     });
   const isHeld = view.series.some((each) => view.held[each] >= 0);
   const some = (test: (point: PicturePoint) => unknown): boolean => lines.some(({ points }) => points.some(test));
-  const grey = styles.filter((style) => style < 0).length;
+  const grey = series.filter((_, i) => styles[i] < 0);
   return {
     kind: 'lines',
     name: 'comparison',
@@ -106,7 +108,7 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
       places.some(({ variant }) => data.variants[variant].isUnmet) && `× misses a requirement: ${data.requirements}.`,
       some(({ hasArrow }) => hasArrow) && 'An arrow marks the highest load before saturation.',
       places.some(({ variant }) => saturated[variant]) && 'Faint points are saturated.',
-      grey > 0 && `Grey: ${grey} more.`,
+      grey.length > 0 && `Grey lines: ${grey.length > GREY_NAMES_MAX ? `${grey.length} more` : grey.join('; ')}.`,
       note,
     ),
     caption: sentences(

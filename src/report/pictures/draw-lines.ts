@@ -41,7 +41,7 @@ function drawAxes({ x, y, width, height }: LineLayout, hasLabels: boolean): Html
   return quiet(html`${rows}${ticks}<path d="M0,${height}H${width}" stroke="currentColor" opacity="0.4"/>`);
 }
 
-/** Each winner reaches halfway to the next setting. A name that does not fit is cut. */
+/** Each winner reaches halfway to the next setting. A name that does not fit is cut, and a tie then has no names. */
 function drawWinners({ winners = [] }: PicturePanel, { x, width, height }: LineLayout, hasLabel: boolean): Html {
   const edge = (i: number): number =>
     i === 0 ? 0 : i === winners.length ? width : (width * (x.at(winners[i - 1].x) + x.at(winners[i].x))) / 2;
@@ -50,7 +50,7 @@ function drawWinners({ winners = [] }: PicturePanel, { x, width, height }: LineL
     const { text: name, style } = winners[start];
     const [from, to] = [edge(start), edge(starts[i + 1] ?? winners.length)];
     const [first, ...more] = wrapText(name, to - from - 8);
-    const shown = more.length > 0 ? `${first}…` : first;
+    const shown = more.length === 0 ? first : style < 0 ? name.split(':')[0] : `${first}…`;
     const fits = textWidth(shown) <= to - from;
     return html`<g><title>${name}</title><rect x="${rounded(from)}" width="${rounded(Math.max(1, to - from - 2))}" height="${STRIP}" rx="2" fill="${seriesStyle(style).colour}" opacity="${style < 0 ? 0.2 : 0.4}"/>${fits && text(shown, (from + to) / 2 - 1, 14, 'middle')}</g>`;
   });

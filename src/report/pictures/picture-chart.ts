@@ -40,14 +40,14 @@ function plainSpec(picture: Picture, { rows, fields }: PictureData): TopLevelSpe
         mark,
         encoding: {
           [up]: value(y[0]),
-          ...(bySeries && { color: bySeries }),
+          ...(bySeries && { color: { ...bySeries, legend: { labelLimit: 0, direction: 'vertical' } } }),
           ...(order && mark === 'line' && { order: { field: order, type: 'quantitative' } }),
         },
       },
       { mark: { type: 'rule', opacity: 0.4 }, encoding: { [up]: value(y[1]), [`${up}2`]: { field: y[2] } } },
     ],
   };
-  const facet = { field: panel, type: 'nominal', title: null, sort: null };
+  const facet = { field: panel, type: 'nominal', title: null, sort: null, header: { labelLimit: 0 } };
   return { data: { name: ROWS }, ...(isVaried(panel) ? { facet, columns: 3, spec: unit } : unit) } as TopLevelSpec;
 }
 

@@ -1,15 +1,12 @@
 import { expect, it } from 'vitest';
-import { chartToSvg } from '../../../src/report/chart-formats.ts';
-import { comparisonCharts, differencesChart, mainChart } from '../../../src/report/comparison/comparison-charts.ts';
-import { pageData } from '../../../src/report/comparison/page-data.ts';
-import { comparisonTemplates } from '../../../src/report/comparison/templates.ts';
+import { comparisonCharts } from '../../../src/report/comparison/comparison-charts.ts';
 import { assembleComparison } from '../../../src/simulation/compare/assemble-comparison.ts';
 
 it.each([
   [['raft', 'multi-paxos'], true],
   [['1s', '2s'], true],
   [['1s', '2s'], false],
-])('marks a duration over %j with ≥ in every chart if it is censored: %s', async (values, isCensored) => {
+])('marks a duration over %j with ≥ in every chart if it is censored: %s', (values, isCensored) => {
   const runs = [0, 1].flatMap((variant) =>
     [1, 2, 3].map((seed) => ({
       variant,
@@ -26,9 +23,6 @@ it.each([
     metrics: ['failover.max'],
     interrupted: false,
   });
-  const ofPage = [mainChart, differencesChart].map((make) => make(pageData(comparison), 0, comparisonTemplates())!);
-  for (const chart of [...comparisonCharts(comparison), ...ofPage]) {
-    const { svg, warnings } = await chartToSvg(chart);
-    expect([chart.name, svg.includes('>≥'), warnings]).toEqual([chart.name, isCensored, []]);
-  }
+  for (const chart of comparisonCharts(comparison))
+    expect([chart.name, chart.draw!().includes('≥')]).toEqual([chart.name, isCensored]);
 });

@@ -19,12 +19,12 @@ const rowsOf = (csv: string): Record<string, string>[] =>
 const textsOf = (svg: string): string[] => [...svg.matchAll(/>([^<]+)<\/(?:text|tspan)>/g)].map(([, text]) => text);
 
 describe('the charts of a comparison', () => {
-  it.each(SAMPLE_NAMES)('%s: compile and draw without a warning', async (name) => {
+  it.each(SAMPLE_NAMES)('%s: are drawn, and their Vega-Lite files compile without a warning', async (name) => {
     for (const chart of comparisonCharts(sampleComparison(name))) {
       const { svg, warnings } = await chartToSvg(chart);
       expect(warnings, chart.name).toEqual([]);
       expect(svg, chart.name).toMatch(/class="mark-(rect|symbol|line|rule)[^"]*role-mark[^"]*"/);
-      expect(svg, chart.name).not.toMatch(/NaN|undefined|Infinity/);
+      expect(svg + chart.draw!() + chart.draw!(350), chart.name).not.toMatch(/NaN|undefined|Infinity/);
     }
   });
 
@@ -86,27 +86,19 @@ describe('a sweep of the load', () => {
   const saturated = (of: Comparison) =>
     of.variants.filter((_, i) => loadSweep(of, 'store')?.saturated[i]).map(({ at }) => at.join(''));
 
-  it('is drawn as latency against throughput, with words, units and a panel for each value of the third axis', async () => {
-    const { svg, warnings } = await chartToSvg(chart('throughput'));
-    expect(warnings).toEqual([]);
+  it('is drawn as latency against throughput, with words and units', () => {
+    const svg = chart('throughput').draw!();
     expect(textsOf(svg)).toEqual(
       expect.arrayContaining([
-        'Throughput (requests/s)',
-        'Median write latency (ms)',
-        '(a) 3 regions',
-        '(b) 5 regions',
-        'Raft',
-        'Chain',
-        'Saturation',
+        'Throughput, higher is better (requests/s)',
+        'Median write latency, lower is better',
+        '100 ms',
+        'Raft, 3 regions',
+        'Chain, 5 regions',
       ]),
     );
-    const { rows } = chart('throughput');
-    expect(rows.filter((row) => row.draw_arrow !== null).map((row) => `${row.replication} ${row.load}`)).toEqual([
-      'raft 500/s',
-      'raft 500/s',
-    ]);
-    for (const style of ['draw_colour', 'draw_marker', 'draw_dash'])
-      expect(new Set(rows.map((row) => row[style])).size).toBe(2);
+    // Raft saturates after 500/s, over three regions and over five.
+    expect(svg.match(/M0,-7L0,-18/g)).toHaveLength(2);
   });
 
   it('saturates where the throughput falls behind, but not where faults cost the same share at every load', () => {
@@ -125,11 +117,11 @@ describe('a sweep of the load', () => {
     expect(saturated(closed)).toEqual(['200', '201', '210', '211']);
   });
 
-  it('can be plotted in nines, where no failure is infinite', async () => {
+  it('can be plotted in nines, where no failure is infinite', () => {
     const nines = chart('availability-requests-nines-against');
     expect(nines.rows.map(({ y }) => y).slice(0, 3)).toEqual([expect.closeTo(3), expect.closeTo(3), Infinity]);
-    expect(textsOf((await chartToSvg(nines)).svg)).toEqual(
-      expect.arrayContaining(['Availability by request (nines)', '∞']),
+    expect(textsOf(nines.draw!())).toEqual(
+      expect.arrayContaining(['Availability by request, higher is better (nines)', '∞']),
     );
   });
 
@@ -156,7 +148,7 @@ describe('a sweep of the load', () => {
     const { bytes, missing } = await chartToPdf(chart('throughput'), options);
     const text = Buffer.from(bytes).toString('latin1');
     expect(text).toMatch(/\/MediaBox \[0 0 240 \d+\]/);
-    expect(text.match(/\/FontFile2/g)).toHaveLength(2);
+    expect(text.match(/\/FontFile2/g)).toHaveLength(1);
     expect(text).not.toMatch(/Helvetica|\/Subtype \/Image/);
     expect(missing).toBe('');
     expect((await chartToPdf(chart('throughput'), options)).bytes).toEqual(bytes);

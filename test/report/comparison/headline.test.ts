@@ -1,85 +1,40 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { answerSentence } from '../../../src/report/comparison/headline.ts';
-import { missedSentences, statisticsSentences } from '../../../src/report/comparison/messages.ts';
-import { assembleComparison, type ComparisonContext } from '../../../src/simulation/compare/assemble-comparison.ts';
-import type { Comparison } from '../../../src/simulation/compare/comparison.ts';
-import { defaultMetric, findingsOf } from '../../../src/simulation/compare/findings/findings.ts';
-
-const P99 = 'latency.web.call.p99';
-const CONTEXT: ComparisonContext = {
-  version: '1',
-  scenario: { name: '', description: '', sha256: '', text: '', overrides: [] },
-  text: '',
-  axes: [{ path: 'services.web.balancer', values: ['random', 'maglev', 'jump-hash'] }],
-  metrics: [P99],
-  interrupted: false,
-};
-
-/** `figures`: by variant and seed, of one metric or by name. */
-function compare(
-  figures: readonly (readonly (number | Readonly<Record<string, number>>)[])[],
-  context: Partial<ComparisonContext> = {},
-): Comparison {
-  const runs = figures.flatMap((row, variant) =>
-    row.map((figure, seed) => ({ variant, seed, metrics: typeof figure === 'number' ? { [P99]: figure } : figure })),
-  );
-  return assembleComparison(runs, { ...CONTEXT, ...context });
-}
+import { axisName } from '../../../src/report/comparison/axis-words.ts';
+import { answerOf, answerSentence } from '../../../src/report/comparison/headline.ts';
+import { around, BALANCER, beside, compare, P99, QUEUE, RATE } from './invented-runs.ts';
 
 const answer = (...of: Parameters<typeof compare>): string => answerSentence(compare(...of));
-const seeds = (of: (seed: number) => number): number[] => Array.from({ length: 8 }, (_, seed) => of(seed));
-/** What a seed does to all variants, and to one alone. */
-const common = (seed: number): number => 0.01 * Math.sin(7 * seed);
-const own = (seed: number, variant: number): number => 0.001 * Math.sin(3 * seed * (variant + 2));
+const [slow, quick, quickToo] = [around(0.2), around(0.1, 1), around(0.1, 2)];
+const AVAILABLE = {
+  expression: 'availability.requests >= 99%',
+  metric: 'availability.requests',
+  operator: '>=',
+  value: 0.99,
+} as const;
 
-describe('the answer of a comparison', () => {
-  const slow = seeds((seed) => 0.2 + common(seed) + own(seed, 0));
-  const quick = seeds((seed) => 0.1 + common(seed) + own(seed, 1));
-  const quickToo = seeds((seed) => 0.1 + common(seed) + own(seed, 2));
-
-  const BALANCER = { path: 'services.web.balancer', values: ['a', 'b'] };
-  const QUEUE = { path: 'services.web.queue', values: ['fifo', 'lifo'] };
-  const RATE = { path: 'clients.web.rate', values: ['1/s', '9/s'] };
-  const times = (values: readonly number[], factor: number): number[] => values.map((each) => factor * each);
-  const beside = (latency: readonly number[], others: Record<string, number>): Record<string, number>[] =>
-    latency.map((each) => ({ [P99]: each, ...others }));
-
-  it('names the best and the worst with their values, and those that tie with the best', () => {
-    expect(answer([slow, quick, quickToo])).toMatch(
-      /^99th-percentile latency depends on balancer: best is “(Maglev|Jump-hash)” \(10\d ms\), worst is “Random” \(20\d ms, 2 times as much\)\. Not clearly worse than “\S+”: “(Maglev|Jump-hash)”\.$/,
+describe('the answer with one choice', () => {
+  it('names the best, against the worst', () => {
+    expect(answer([slow, quick, around(0.15)])).toMatch(
+      /^Best: “Maglev”\. 99th-percentile latency: 10\d ms, against 20\d ms for “Random”\.$/,
     );
   });
 
-  it('finds no difference where there is none, and leaves the advice on seeds to the statistics', () => {
-    const comparison = compare([quick, quickToo], { axes: [BALANCER] });
-    expect(answerSentence(comparison)).toMatch(
-      /^No clear difference in 99th-percentile latency: it ranges from [^;]*\.$/,
-    );
-    expect(statisticsSentences(comparison)).toMatch(/\d+ more seeds would show a difference of [\d.]+ µs/);
-  });
-
-  it('names the axis with the largest effect in either order of the axes, and the one that makes no difference', () => {
-    const slowToo = seeds((seed) => 0.2 + common(seed) + own(seed, 3));
-    const expected =
-      /^99th-percentile latency depends most on queue: best is “LIFO” .* No clear difference comes from balancer\.$/;
-    expect(answer([slow, quick, slowToo, quickToo], { axes: [BALANCER, QUEUE] })).toMatch(expected);
-    expect(answer([slow, slowToo, quick, quickToo], { axes: [QUEUE, BALANCER] })).toMatch(expected);
-  });
-
-  it('gives the choice beside a larger effect of the load, and says whether the winner depends on it', () => {
-    const axes = [BALANCER, RATE];
-    expect(answer([slow, times(slow, 9), quick, times(slow, 7)], { axes })).toMatch(
-      /most on rate: from .* It also depends on balancer: best is “b” .*, at “Rate: 9\/s”\. Nothing clearly beats “b” for any rate\.$/,
-    );
-    expect(answer([slow, quick, quick, times(slow, 2)], { axes })).toMatch(
-      /best is “a” .* at “Rate: 9\/s”\. The winner depends on rate: best is “b” \(10\d ms\), at “Rate: 1\/s”\. It also/,
+  it('calls a tie a tie, and picks none of it by another metric', () => {
+    const rows = [
+      beside(slow, { 'cost.perYear': 1 }),
+      beside(quick, { 'cost.perYear': 1 }),
+      beside(quickToo, { 'cost.perYear': 9 }),
+    ];
+    expect(answer(rows, { metrics: [P99, 'cost.perYear'] })).toMatch(
+      /^Tie: “(Maglev|Jump-hash)” and “(Maglev|Jump-hash)”\. [^“]*$/,
     );
   });
 
-  it('names the best combination if two choices matter', () => {
-    expect(answer([times(slow, 3), slow, times(quick, 3), quick], { axes: [BALANCER, QUEUE] })).toMatch(
-      /at “a”\. The best combination is “b, LIFO” \(10\d ms\)\./,
+  it('finds no difference where there is none, and states that of a later metric as a fact', () => {
+    const rows = [beside(quick, { 'cost.perYear': 1000 }), beside(quickToo, { 'cost.perYear': 2000 })];
+    expect(answer(rows, { axes: [BALANCER] })).toMatch(/^No clear difference\. 99th-percentile latency: 10\d ms\.$/);
+    expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toBe(
+      '99th-percentile latency: no clear difference. Cost per year: $1,000 for “a”, against $2,000 for “b”.',
     );
   });
 
@@ -87,138 +42,121 @@ describe('the answer of a comparison', () => {
     const axes = [{ path: 'services.web.balancer', values: ['a', 'b', 'c', 'd', 'e', 'f'] }];
     const rows = [0.97, 0.77, 0.57, 0.37, 0.27, 0.17].map((time) => Array(count).fill({ 'availability.time': time }));
     expect(answer(rows, { axes, metrics: ['availability.time'] })).toBe(
-      'Availability by time depends on balancer: best is “a” (97 %), worst is “f” (17 %).',
+      'Best: “a”. Availability by time: 97 %, against 17 % for “f”.',
     );
-  });
-
-  it('says who is ahead with every seed, even if the seeds are too few for the test', () => {
-    expect(
-      answer(
-        [
-          [0.1, 0.2],
-          [0.3, 0.7],
-        ],
-        { axes: [BALANCER] },
-      ),
-    ).toMatch(/^No clear difference .* “a” is ahead of “b” with both seeds, which may still be chance\.$/);
-  });
-
-  it('says so where close variants differ significantly and distant ones do not', () => {
-    const axes = [{ path: 'services.web.balancer', values: ['a', 'b', 'c'] }];
-    expect(
-      answer(
-        [
-          [0.1, 0.101, 0.1],
-          [0.11, 0.112, 0.1105],
-          [0.1, 0.9, 0.2],
-        ],
-        { axes },
-      ),
-    ).toContain('The difference between “a” and “c” is not significant yet.');
   });
 
   it.each([
-    ['clients.web.retry', '{attempts: 3, budget: 10%}', 'none', 'attempts 3, budget 10%', 'none'],
+    ['clients.web.retry', '{attempts: 3, budget: 10%}', 'none', 'attempts 3, budget 10%', 'Retry: none'],
     ['services.web.balancer', '{ring-hash: {virtualNodes: 8}}', 'random', 'Ring-hash (virtual nodes 8)', 'Random'],
-    ['services.web.healthChecks', '{}', 'none', 'defaults', 'none'],
-  ])('puts the mappings of %s into words', (path, first, second, best, worst) => {
-    const text = answer([quick, slow], { axes: [{ path, values: [first, second] }] });
-    expect(text.match(/(?<=“).*?(?=”)/g)).toEqual([best, worst]);
-  });
-
-  it('says so where nothing differs at all, whatever the number of seeds', () => {
-    expect(answer([slow, slow, slow])).toMatch(/^No metric differs between the variants/);
-    expect(answer([[1], [1], [1]])).toMatch(/^No metric differs/);
-  });
-
-  it('of one seed is that it cannot tell', () => {
-    expect(answer([[1], [2], [3]])).toMatch(
-      /^One seed cannot distinguish .* from 1 s with “Random” to 3 s with “Jump-hash”\.$/,
-    );
-  });
-
-  it('has the catch in availability and cost, although neither was requested', () => {
-    const rows = (availability: number, cost: number) => [
-      beside(quick, { 'availability.requests': availability, 'cost.perYear': cost }),
-      beside(slow, { 'availability.requests': 1, 'cost.perYear': 1000 }),
-    ];
-    expect(answer(rows(0.74, 2000), { axes: [BALANCER] })).toContain(
-      'The catch: “a” loses more requests (74 % succeed, against 100 % for “b”) and costs more ($2,000 a year, against $1,000 for “b”).',
-    );
-    expect(answer(rows(1, 500), { axes: [BALANCER] })).toMatch(/ No catch was found in availability or cost\.$/);
-  });
-
-  it('is about the first metric that varies, and so is the first chart', () => {
-    const rows = [slow, quick, slow].map((latency) => beside(latency, { 'availability.requests': 1 }));
-    const comparison = compare(rows, { metrics: ['availability.requests', P99] });
-    expect(answerSentence(comparison)).toMatch(
-      /^99th-percentile latency depends on balancer: best is “Maglev”.* Every variant has the same availability by request \(100 %\)\./,
-    );
-    expect(comparison.metrics[defaultMetric(comparison)].name).toBe(P99);
-  });
-
-  it('begins with the first metric if that varies without a clear difference, and then gives the effect on a later one', () => {
-    const rows = [beside(quick, { 'cost.perYear': 1000 }), beside(quickToo, { 'cost.perYear': 2000 })];
-    expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toMatch(
-      /^No clear difference in 99th-percentile latency: .* Cost per year depends on balancer: best is “a”/,
-    );
-  });
-
-  it('has the expectation that the best misses, and a violated invariant', () => {
-    const expect99 = {
-      expression: 'availability.requests >= 99%',
-      metric: 'availability.requests',
-      operator: '>=',
-      value: 0.99,
-    } as const;
-    const rows = (violations: number) => [
-      beside(quick, { 'availability.requests': 0.9, violations }),
-      beside(slow, { 'availability.requests': 1, violations: 0 }),
-    ];
-    const context = { axes: [BALANCER], expect: [expect99] };
-    expect(answer(rows(0), context)).toContain(
-      'The catch: “a” misses availability.requests >= 99% and loses more requests',
-    );
-    expect(answer(rows(1), context)).toContain('The catch: “a” violates an invariant, misses');
-    expect(missedSentences(compare(rows(1), context))).toEqual([
-      'An invariant is violated by “a”.',
-      'availability.requests >= 99% is missed by “a”.',
+    ['services.web.healthChecks.every', '500ms', '8s', 'Health-check interval: 500 ms', '8 s'],
+  ])('puts the values of %s into words', (path, first, second, best, worst) => {
+    expect(answer([quick, slow], { axes: [{ path, values: [first, second] }] }).match(/(?<=“).*?(?=”)/g)).toEqual([
+      best,
+      worst,
     ]);
   });
 
-  it('calls nothing best where neither direction is better, nor among loads', () => {
+  it('ranks nothing if nothing differs, or with one seed', () => {
+    expect(answer([slow, slow, slow])).toMatch(/^No metric differs between the variants/);
+    expect(answer([[1], [2], [3]])).toBe('One seed cannot rank the variants. 99th-percentile latency: 1 s to 3 s.');
+  });
+
+  it('calls nothing best where neither direction is better, nor among conditions', () => {
     const load = (of: readonly number[]): Record<string, number>[] => of.map((each) => ({ 'load.web.mean': each }));
     expect(answer([load(slow), load(quick)], { metrics: ['load.web.mean'], axes: [BALANCER] })).toMatch(
-      /^Mean requests per node depend on balancer: from 0\.\d+ with “b” to 0\.\d+ with “a”\.$/,
+      /: from 0\.\d+ for “b” to 0\.\d+ for “a”\.$/,
     );
     expect(answer([quick, slow], { axes: [RATE] })).toMatch(
-      /^99th-percentile latency depends on rate: from 10\d ms with “1\/s” to/,
+      /^99th-percentile latency: from 10\d ms for “Offered load: 1\/s” to/,
+    );
+    expect(answer([quick, slow], { axes: [{ ...RATE, role: 'choice' }] })).toMatch(/^Best: “Offered load: 1\/s”/);
+  });
+});
+
+describe('the answer with several axes', () => {
+  it('says that the winner changes with a condition, in either order of the axes', () => {
+    const expected =
+      '99th-percentile latency: the winner changes with “offered load”. Best: “b” at “1/s”; “a” at “9/s”.';
+    expect(answer([slow, around(1), quick, around(2)], { axes: [BALANCER, RATE] })).toBe(expected);
+    expect(answer([slow, quick, around(1), around(2)], { axes: [RATE, BALANCER] })).toBe(expected);
+  });
+
+  it('names a choice that leads everywhere, with the condition in which that matters most', () => {
+    const axes = [BALANCER, RATE];
+    expect(answer([slow, around(2), quick, around(1)], { axes })).toMatch(
+      /^Best at every “offered load”: “b”\. .* at “9\/s”: 1\.0\d s, against 2\.0\d s for “a”\.$/,
+    );
+    expect(answer([quickToo, around(2), quick, around(1)], { axes })).toMatch(
+      /^Best or tied at every “offered load”: “b”/,
     );
   });
 
-  it('claims an effect exactly if a pair differs significantly, and its best is never beaten', () => {
-    const rows = fc.integer({ min: 2, max: 12 }).chain((runs) => {
-      const row = fc.tuple(fc.nat(40), fc.array(fc.nat(20), { minLength: runs, maxLength: runs }));
-      return fc.array(
-        row.map(([shift, values]) => values.map((value) => shift + value)),
-        { minLength: 2, maxLength: 5 },
-      );
-    });
-    let claims = 0;
-    fc.assert(
-      fc.property(rows, (values) => {
-        const axes = [{ path: 'services.web.balancer', values: values.map((_, i) => `v${i}`) }];
-        const comparison = compare(values, { axes });
-        const [{ pairs, order }] = comparison.rankings;
-        const best = /best is “v(\d)”/.exec(answerSentence(comparison))?.[1];
-        expect(best !== undefined).toBe(pairs.some(({ distinguishable }) => distinguishable));
-        if (best === undefined) return;
-        claims++;
-        expect(findingsOf(comparison).winner?.variant).toBe(Number(best));
-        expect(order.find(({ variant }) => variant === Number(best))?.places?.[0]).toBe(1);
-      }),
-      { seed: 1, numRuns: 400 },
-    );
-    expect(claims).toBeGreaterThan(30);
+  it('names the best combination of two choices, or what a tie has in common', () => {
+    const axes = [BALANCER, QUEUE];
+    expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toMatch(/^Best: “b, LIFO”/);
+    expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Tie: the 2 variants with “LIFO”/);
+    expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tie: 3 of 4 variants/);
   });
+
+  it('moves its numbers out of a headline that would be too long', () => {
+    const long = { ...BALANCER, names: ['a'.repeat(40), 'b'.repeat(40)] };
+    const { headline, details } = answerOf(compare([slow, around(2), quick, around(1)], { axes: [long, RATE] }));
+    expect([headline.length < 80, details]).toEqual([true, [expect.stringContaining('against')]]);
+  });
+});
+
+describe('requirements and harms', () => {
+  const rows = (first: Record<string, number>) => {
+    const sound = { 'availability.requests': 1, violations: 0, 'stores.store.lostWrites': 0, 'cost.perYear': 1000 };
+    return [beside(quick, { ...sound, ...first }), beside(slow, sound), beside(around(0.3), sound)];
+  };
+
+  it('keep a variant that misses a requirement from being the best, unless the expectation is none', () => {
+    const lossy = rows({ 'availability.requests': 0.9 });
+    expect(answer(lossy, { expect: [AVAILABLE] })).toMatch(/^Best: “Maglev”/);
+    expect(answer(lossy, { expect: [AVAILABLE], disqualify: false })).toMatch(/^Best: “Random”/);
+    expect(answer(lossy, { expect: [{ ...AVAILABLE, operator: '<' }] })).toMatch(/^Best: “Random”/);
+    expect(
+      answer(lossy, {
+        expect: [{ ...AVAILABLE, expression: 'availability.requests > 100%', operator: '>', value: 1 }],
+      }),
+    ).toBe('No variant meets the requirements: availability by request > 100 %.');
+  });
+
+  it('always show violations and lost writes', () => {
+    expect(answer(rows({ violations: 1 }), { disqualify: false })).toMatch(
+      /^Best: “Maglev”.* An invariant is violated by “Random”\.$/,
+    );
+    expect(answer(rows({ 'stores.store.lostWrites': 2 }))).toMatch(
+      /^Best: “Random”.* Acknowledged writes lost: 2 a run with “Random”\.$/,
+    );
+  });
+
+  it('have the catch in availability or cost, although neither was requested', () => {
+    expect(answerOf(compare(rows({ 'availability.requests': 0.74 }))).caveat).toBe(
+      'The catch of “Random”: availability by request 74 %, against 100 % for “Maglev”.',
+    );
+    expect(answerOf(compare(rows({ 'cost.perYear': 2000 }))).caveat).toContain('cost per year $2,000, against $1,000');
+    expect(answerOf(compare(rows({ 'cost.perYear': 500 }))).caveat).toBe('');
+  });
+});
+
+it.each([
+  ['services.web.healthChecks.every', 'every', 'health-check interval'],
+  ['services.web.healthChecks', 'healthChecks', 'health checks'],
+  ['services.web.serviceTime.exponential', 'exponential', 'service time'],
+  ['services.web.serviceTime.lognormal.p99', 'p99', 'service time p99'],
+  ['services.web.balancer', 'web.balancer', 'web balancer'],
+  ['services.web.queue', 'queue', 'queue'],
+  ['services.store.options.readQuorum', 'readQuorum', 'read quorum'],
+  ['services.web.scaling.min', 'min', 'scaling minimum'],
+  ['clients.users.retry.attempts', 'attempts', 'retry attempts'],
+  ['clients.a.arrivals.poisson', 'a.arrivals.poisson', 'a offered load'],
+  ['topology.links.cross-zone.latency.uniform', 'uniform', 'cross-zone latency'],
+  ['topology.nodes', 'nodes', 'nodes'],
+  ['faults[0].for', 'for', 'fault length'],
+  ['services.web.queue', 'my label', 'my label'],
+])('the axis %s with the label %s is called "%s"', (path, label, name) => {
+  expect(axisName({ path, label })).toBe(name);
 });

@@ -1,15 +1,11 @@
 import { expect, it } from 'vitest';
 import { answerNotes } from '../../../src/report/comparison/messages.ts';
-import type { Comparison } from '../../../src/simulation/compare/comparison.ts';
+import { compare } from './invented-runs.ts';
 
 it('says when alerts are compared in extrapolated time', () => {
   const notes = (asked: string, extrapolated: number): string => {
-    const metrics = ['alerts.perWeek', 'cost.perYear', 'extrapolatedSeconds'].map((name) => ({
-      name,
-      asked: name === asked,
-    }));
-    const variants = [{ means: [null, null, { mean: extrapolated }] }];
-    return answerNotes({ scenario: {}, metrics, variants, expectations: [] } as unknown as Comparison)[0]?.text ?? '';
+    const run = { 'alerts.perWeek': 1, 'cost.perYear': 1, extrapolatedSeconds: extrapolated };
+    return answerNotes(compare([[run], [run], [run]], { metrics: [asked] }))[0]?.text ?? '';
   };
   expect(notes('alerts.perWeek', 60)).toContain('--no-fast-forward');
   expect(notes('alerts.perWeek', 0)).toBe('');

@@ -63,14 +63,12 @@ describe.skipIf(!hasBrowser)(`the page of a comparison in a browser (${CHROMIUM}
     await page.goto(address);
     if (scripts) await page.waitForSelector('html[data-ready]');
     for (const summary of await page.locator('.folded > details > summary').all()) await summary.click();
+    if (scripts) await page.click('.menus summary');
     return { page, trouble };
   }
 
-  const drawn = (page: Page, name: string): Promise<string | undefined> =>
-    page.$eval(`#chart-${name}`, (figure) => figure.dataset.drawn);
-  const titleOf = (page: Page, name: string): Promise<string | null> => page.textContent(`#chart-${name} h3`);
-  const settle = (page: Page, name: string, title: RegExp): Promise<void> =>
-    expect.poll(() => titleOf(page, name)).toMatch(title);
+  const words = async (page: Page, section: string): Promise<string> =>
+    (await page.locator(`#${section} .plot svg:visible text`).allTextContents()).join(' ');
 
   it.each([
     ['names over quantities', 390],
@@ -78,7 +76,14 @@ describe.skipIf(!hasBrowser)(`the page of a comparison in a browser (${CHROMIUM}
     ['hostile names', 390],
   ])('%s at %d px: draws, stays within, asks for nothing', async (name, width) => {
     const { page, trouble } = await visit(name, width);
-    expect(await page.$$eval('figure[data-drawn]', (figures) => figures.length)).toBe(3);
+    expect(await page.locator('.plot svg:visible').count()).toBe(3);
+    const cut = await page.$$eval('.plot svg text', (texts) =>
+      texts.flatMap((text) => {
+        const [own, frame] = [text, text.closest('svg')!].map((each) => each.getBoundingClientRect());
+        return own.width > 0 && (own.left < frame.left - 2 || own.right > frame.right + 2) ? text.textContent : [];
+      }),
+    );
+    expect(cut).toEqual([]);
     const beyond = 'document.documentElement.scrollWidth - document.documentElement.clientWidth';
     expect(await page.evaluate<number>(beyond)).toBe(0);
     expect(trouble).toEqual([]);
@@ -87,13 +92,14 @@ describe.skipIf(!hasBrowser)(`the page of a comparison in a browser (${CHROMIUM}
 
   it('fits bars with long names and their values on a phone', async () => {
     const { page } = await visit('long names', 390);
-    expect(await page.$eval('#chart-comparison .plot', (plot) => plot.scrollWidth - plot.clientWidth)).toBe(0);
+    expect(await page.$eval('#first .plot', (plot) => plot.scrollWidth - plot.clientWidth)).toBe(0);
     await page.context().close();
   });
 
   it('saves CSV in which no cell is a formula', async () => {
     const { page } = await visit('hostile names', 1280);
-    for (const button of ['#downloads button', '#chart-differences button:text-is("CSV")']) {
+    await page.selectOption('#base', { index: 1 });
+    for (const button of ['#downloads button', '#differences button:text-is("CSV")']) {
       const saved = page.waitForEvent('download');
       await page.click(button);
       const { data } = Papa.parse(readFileSync(await (await saved).path(), 'utf8')) as { data: string[][] };
@@ -103,65 +109,50 @@ describe.skipIf(!hasBrowser)(`the page of a comparison in a browser (${CHROMIUM}
     await page.context().close();
   });
 
-  it('changes its metric, its ranking and its scale with the controls', async () => {
+  it('changes its metric, its shape, its scale and its reference with the menus', async () => {
     const { page, trouble } = await visit('names over quantities', 1280);
-    expect(await drawn(page, 'comparison')).toBe('lines');
     await page.check('#log');
-    await expect.poll(() => drawn(page, 'comparison')).toBe('lines-log');
-    await page.check('#heat');
-    await expect.poll(() => drawn(page, 'comparison')).toBe('heat-log');
-    await page.uncheck('#heat');
+    expect(await words(page, 'first')).toContain('lower is better, logarithmic');
     await page.selectOption('#metric', { label: 'Availability by request' });
-    await settle(page, 'comparison', /^Availability by request by rate/);
-    await settle(page, 'differences', /^Availability by request: .*, at rate 9000\/s$/);
-    expect(await page.$$eval('[data-ranking]', (tables) => tables.filter((table) => !table.hidden).length)).toBe(1);
-    await page.selectOption('#ranking', { label: 'balancer, at rate 1000/s' });
-    await settle(page, 'differences', /at rate 1000\/s$/);
+    expect(await words(page, 'first')).toContain('Availability by request, higher is better');
+    await page.selectOption('#shape', { label: 'grid' });
+    expect(await page.locator('#first svg:visible [data-variant]').count()).toBe(54);
+    await page.selectOption('#shape', { label: 'table' });
+    await page.selectOption('#at-1', { label: '1000/s' });
+    expect(await page.locator('#first svg:visible [data-variant]').count()).toBe(6);
+    await page.selectOption('#metric', { label: 'Jain’s index of node load' });
+    expect(await words(page, 'first')).toMatch(/^Jain’s index/);
     await page.selectOption('#base', { label: 'Maglev' });
-    await settle(page, 'differences', /differences to Maglev/);
-    await page.selectOption('#x', { label: 'balancer' });
-    await settle(page, 'comparison', /by balancer and rate/);
-    expect(await drawn(page, 'comparison')).toBe('dots');
-    await page.selectOption('#metric', { label: 'Jain’s index of node load (not ranked)' });
-    await settle(page, 'comparison', /^Jain’s index/);
-    expect(await page.isVisible('#unranked')).toBe(true);
-    expect(await page.isVisible('#ranked')).toBe(false);
+    expect(await words(page, 'differences')).toMatch(
+      /Offered load: 1000\/s, against Maglev Least-connections −[\d.]+ ms · better/,
+    );
+    await page.selectOption('#trade-y', { label: 'Median latency' });
+    expect(await words(page, 'trade-off')).toContain('Median latency, lower is better');
     expect(trouble).toEqual([]);
     await page.context().close();
   });
 
-  it('turns lines grey and back by keyboard', async () => {
+  it('turns lines grey by keyboard', async () => {
     const { page, trouble } = await visit('names over quantities', 1280);
-    const colours = (): Promise<number> =>
-      page.$$eval(
-        '#chart-comparison .mark-line path',
-        (lines) => new Set(lines.map((line) => line.getAttribute('stroke'))).size,
-      );
-    const before = await colours();
-    await page.focus('#shown input >> nth=1');
-    await page.keyboard.press('Space');
-    await page.keyboard.press('Tab');
-    await page.keyboard.press('Space');
-    await expect.poll(colours).toBe(before - 1);
+    await page.focus('#colour-1');
+    for (const key of ['Space', 'Tab', 'Space']) await page.keyboard.press(key);
+    expect(await words(page, 'first')).toContain('Grey lines: Round-robin; Least-connections.');
     expect(trouble).toEqual([]);
     await page.context().close();
   });
 
-  it('holds the third axis, and hides what has no say', async () => {
+  it('holds the third axis', async () => {
     const { page } = await visit('three axes', 1280);
-    expect(await page.$$eval('[id^="held-"] select[id^="at-"]', (all) => all.length)).toBe(3);
-    expect(await page.isVisible('#at-1')).toBe(true);
-    expect(await page.isVisible('#at-0')).toBe(false);
     await page.selectOption('#at-1', { label: 'LIFO' });
-    await settle(page, 'comparison', /at discipline LIFO/);
+    expect(await words(page, 'first')).toMatch(/iscipline: LIFO\./);
+    expect(await words(page, 'first')).not.toContain('FIFO');
     await page.context().close();
   });
 
   it('stands without scripts: charts and tables, and no controls that do nothing', async () => {
     const { page, trouble } = await visit('names over quantities', 390, false);
-    expect(await page.locator('.plot svg').count()).toBe(5);
-    expect(await page.locator('select').first().isVisible()).toBe(false);
-    expect(await page.locator('details.ranking[open] table').count()).toBe(1);
+    expect(await page.locator('.plot svg:visible').count()).toBe(3);
+    expect(await page.locator('select, .menus:visible').count()).toBe(0);
     expect(trouble).toEqual([]);
     await page.context().close();
   });

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { loadPageAssets } from '../../../src/host/files/write-report.ts';
+import { comparisonCharts } from '../../../src/report/comparison/comparison-charts.ts';
 import { renderComparisonPage } from '../../../src/report/comparison/render-comparison-page.ts';
 import { sampleComparison } from './sample-comparisons.ts';
 
@@ -21,7 +22,7 @@ describe('renderComparisonPage', () => {
     '%s: is one file that asks for nothing',
     async (name) => {
       const text = await page(name);
-      expect(text.length).toBeLessThan(1_200_000);
+      expect(text.length).toBeLessThan(600_000);
       expect(markupOf(text)).not.toMatch(
         /<(link|iframe|object|embed|base)\b|<(img|script)\b[^>]*\bsrc=|@import|url\((?!#)/,
       );
@@ -36,7 +37,7 @@ describe('renderComparisonPage', () => {
     const contents = ['script', 'style'].flatMap((tag) =>
       [...text.matchAll(new RegExp(`<${tag}>([\\s\\S]*?)</${tag}>`, 'g'))].map(([, content]) => content),
     );
-    expect(contents).toHaveLength(4);
+    expect(contents).toHaveLength(2);
     for (const content of contents) {
       expect(policy).toContain(`'sha256-${createHash('sha256').update(content).digest('base64')}'`);
     }
@@ -46,47 +47,34 @@ describe('renderComparisonPage', () => {
   it('lets no name out of its text', async () => {
     const text = await page('hostile names');
     expect(text).not.toMatch(/<img|<b onclick|<svg onload|\u202e/);
-    expect(text.match(/<\/script>/g)).toHaveLength(4);
+    expect(text.match(/<\/script>/g)).toHaveLength(2);
   });
 
   it('leaves families and Persian words together', async () => {
     expect(await page('hostile names')).toContain('&gt; 👩\u200d👩\u200d👧 می\u200cخواهم</h1>');
   });
 
-  it('shows a chart, a ranking, differences and values before any script has run', async () => {
+  it.each(['names over quantities', 'two kinds of names', 'two quantities'])(
+    '%s: shows the drawings that are exported',
+    async (name) => {
+      const text = await page(name);
+      const shown = [...text.matchAll(/<figure id="picture-([^"]*)"/g)].map(([, picture]) => picture);
+      const charts = comparisonCharts(sampleComparison(name));
+      expect(shown.length).toBeGreaterThan(1);
+      for (const picture of shown) expect(text).toContain(charts.find((chart) => chart.name === picture)!.draw!());
+    },
+  );
+
+  it('has the text of the file, and the command', async () => {
     const text = await page('names over quantities');
-    expect(text.match(/<svg /g)?.length).toBe(5);
-    expect(text).toMatch(
-      /<details class="ranking" data-ranking="\d+" open><summary>99th-percentile latency by balancer, at rate 9000\/s/,
-    );
     expect(text).toContain('M. Mitzenmacher');
     expect(text).toContain('npx fivenines compare &#39;a.yaml&#39;');
-    expect(text).toMatch(/variance of differences by [\d.]+ \(median of the pairs\)/);
   });
 
-  it('begins with its answer, and says what is not significantly different', async () => {
+  it('begins with its answer', async () => {
     const [header] = (await page('names by availability')).split('</header>');
-    expect(header).toMatch(
-      /<p class="answer">Availability by time depends on \w+: best is “raft with pre-vote” \(99.999\d+\s%\)/,
-    );
-    expect(await page('names by availability')).toContain('<td class="text">2–3</td><td class="text">Multi-Paxos</td>');
-    expect(await page('one seed')).toContain('<p class="answer">One seed cannot distinguish a real difference in');
-    expect(await page('zeros')).toContain('<td class="number">the same</td>');
-  });
-
-  it('has what is worse on its side of the first: above where lower is better, below where higher is', async () => {
-    const cells = (text: string): string[] => {
-      const [table] = /<details class="ranking" data-ranking="\d+" open>[\s\S]*?<\/table>/.exec(text) ?? [''];
-      return [...table.matchAll(/<td class="number">([^<]*)<\/td><td class="number">yes<\/td>/g)].map(
-        ([, cell]) => cell,
-      );
-    };
-    const slower = cells(await page('names over quantities'));
-    expect(slower.length).toBeGreaterThan(2);
-    for (const cell of slower) expect(cell).toMatch(/^\+[\d.]+ ms ± [\d.]+ ms$/);
-    const lessAvailable = cells(await page('names by availability'));
-    expect(lessAvailable).toHaveLength(2);
-    for (const cell of lessAvailable) expect(cell).toMatch(/^−[\d.]+ pp ± [\d.]+ pp$/);
+    expect(header).toMatch(/<p class="answer">Best: “raft with pre-vote”. Availability by time: 99.999\d+\s%/);
+    expect(await page('one seed')).toContain('<p class="answer">One seed cannot rank the variants.');
   });
 
   it('writes the same page twice', async () => {

@@ -60,7 +60,7 @@ function assemble({ name = 'Which balancer?', text = TEXT, axes, metrics, seeds 
 }
 
 const balancers: CompareAxis = { path: 'services.web.balancer', values: BALANCERS };
-const rates: CompareAxis = { path: 'clients.web.rate', values: RATES };
+const rates: CompareAxis = { path: 'clients.web.arrivals.poisson', values: RATES };
 
 /** Latency over load, as a queue has it: `at` in 0..1 is how bad the balancer is. */
 const sojourn = (load: number, at: number): number => (0.004 * (1 + 3 * at)) / (1 - load * (0.86 + 0.13 * at));

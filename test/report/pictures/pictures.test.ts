@@ -3,14 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { comparisonDamage } from '../../../src/host/campaigns/stored/stored-shape.ts';
 import { changeTable } from '../../../src/report/changes/change-rows.ts';
 import { chartToSvg } from '../../../src/report/chart-formats.ts';
+import { chartData } from '../../../src/report/comparison/chart-data.ts';
+import { comparisonPictures } from '../../../src/report/comparison/comparison-pictures.ts';
 import { answerNotes } from '../../../src/report/comparison/messages.ts';
 import { formatMargin } from '../../../src/report/format.ts';
-import { comparisonPictures } from '../../../src/report/pictures/comparison-pictures.ts';
 import { drawPicture } from '../../../src/report/pictures/draw-picture.ts';
-import type { Picture } from '../../../src/report/pictures/picture.ts';
+import type { LinePicture } from '../../../src/report/pictures/picture.ts';
 import { pictureChart } from '../../../src/report/pictures/picture-chart.ts';
-import { quantityScale } from '../../../src/report/print/quantity-scale.ts';
-import { LEGEND_SYMBOL_WIDTH } from '../../../src/report/print/series-style.ts';
 import { type Override, parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { assembleComparison } from '../../../src/simulation/compare/assemble-comparison.ts';
 import { axisOfChanges } from '../../../src/simulation/compare/changes.ts';
@@ -39,16 +38,16 @@ function compare(text: string, overrides: Override[] = [], csv = '') {
     Array.from({ length: scenario.runs }, (_, i) => ({ ...measureRun(scenario, i + 1)!, variant, seed: i + 1 })),
   );
   const comparison = assembleComparison(runs, { ...CONTEXT, axes, metrics, picture, references, scenarios });
-  const { first, all, main } = comparisonPictures(comparison);
+  const { first, all, second } = comparisonPictures(comparison, chartData(comparison));
   const means = (metric = 0): number[] => comparison.variants.map((variant) => variant.means[metric]!.mean);
-  return { comparison, first, all, main: main!, means };
+  return { comparison, first, all, main: second as LinePicture, means };
 }
 
 const lab = (name: string, ...overrides: Override[]) =>
   compare(readFileSync(new URL(`../../../scenarios/labs/${name}.yaml`, import.meta.url), 'utf8'), overrides);
 
 /** The mean of each line between two values of x. */
-const between = ({ lines }: Picture, from: number, to = from): number[] =>
+const between = ({ lines }: LinePicture, from: number, to = from): number[] =>
   lines.map(({ points }) => {
     const values = points.flatMap(({ x, y }) => (x >= from && x <= to && y ? y[0] : []));
     return values.reduce((sum, value) => sum + value) / values.length;
@@ -112,7 +111,7 @@ describe('each lab shows what its text says:', () => {
     }
     expect(comparisonDamage(JSON.parse(JSON.stringify(comparison)))).toBeUndefined();
     expect(comparisonDamage({ ...comparison, profiles: [{}, null, null] })).toBe('profiles[0].seconds is missing');
-    expect(comparisonPictures({ ...comparison, profiles: undefined }).all).toEqual([]);
+    expect(comparisonPictures({ ...comparison, profiles: undefined }, chartData(comparison)).all).toEqual([]);
   });
 });
 
@@ -161,27 +160,13 @@ clients: {users: {target: web, arrivals: {poisson: 10/s}}}
 faults: [{pause: n1, at: 2s, for: 1s}, {pause: n2, at: 8s, for: 1s}]
 compare: {vary: {faults.0.at: [2s, 5s]}, metrics: [availability.requests], picture: goodput}`);
   expect(main.caption.split('Faults are shaded. ')[1]).toBe(
-    'Only “Start of the fault: 2s” has the pause fault from 2 s to 3 s. Only “Start of the fault: 5s” has the pause fault from 5 s to 6 s.',
+    'Only “Fault start: 2 s” has the pause fault from 2 s to 3 s. Only “Fault start: 5 s” has the pause fault from 5 s to 6 s.',
   );
 });
 
 it('does not name the requests that were sent like the varied load', () => {
   const { main } = compare(sweep(POOL, 'duration: 20s', 'picture: goodput'));
   expect(main.lines.at(-1)?.series).toBe('Requests sent (Offered load: 2/s)');
-});
-
-it('scales bytes in the binary units of the tables, but decimal settings as they were written', () => {
-  const scaleOf = (settings?: number[]) =>
-    quantityScale({ title: 'Size', unit: 'bytes', settings }, [{ mean: 16_384 }]);
-  expect([scaleOf().title, scaleOf().place(16_384)]).toEqual(['Size (KiB)', 16]);
-  expect([scaleOf([10_240, 102_400]).title, scaleOf([500, 10_000]).title]).toEqual(['Size (KiB)', 'Size (kB)']);
-});
-
-it('draws an unbroken legend symbol for a solid line', () => {
-  const { main } = compare(sweep(POOL, 'duration: 5s', 'picture: goodput'));
-  const [, symbol] = /"range":\["(M[^"]*)"/.exec(JSON.stringify(pictureChart(main).spec))!;
-  const pieces = [...symbol.matchAll(/M([-\d.]+),0L([-\d.]+),0/g)].map(([, from, to]) => Math.abs(+to - +from));
-  expect(pieces.reduce((sum, length) => sum + length)).toBe(LEGEND_SYMBOL_WIDTH);
 });
 
 describe('a reference curve', () => {
@@ -191,7 +176,7 @@ describe('a reference curve', () => {
     'metrics: [latency.users.call.mean], references: {latency.users.call.mean: a.csv}',
   );
 
-  const drawn = (csv: string): Picture => compare(text, [], csv).first as Picture;
+  const drawn = (csv: string): LinePicture => compare(text, [], csv).first as LinePicture;
 
   it.each(['load,theory\n2/s,3ms\n60/min,2ms', '\uFEFF# source\r\nload;theory\r\n1;0.002\r\n\r\n2;3e-3\r\n'])(
     'is read from %j',
@@ -306,7 +291,7 @@ topology: {nodes: 1}
 services: {web: {kind: pool, serviceTime: 10ms}}
 clients: {users: {target: web, arrivals: {constant: 10/s}, retry: none}}
 faults: [{pause: n1, at: 8s, for: 1s}]
-compare: {vary: {services.web.serviceTime: [30ms, 10ms, 20ms]}, metrics: [latency.users.call.p50], picture: p99}`;
+compare: {vary: {services.web.serviceTime: {role: choice, values: [30ms, 10ms, 20ms]}}, metrics: [latency.users.call.p50], picture: p99}`;
 
   it('show no slow request before the fault that causes it', () => {
     const { main } = compare(paused);
@@ -316,9 +301,10 @@ compare: {vary: {services.web.serviceTime: [30ms, 10ms, 20ms]}, metrics: [latenc
 
   it('begin with the first metric for every variant, sorted, in the colours of the other pictures', () => {
     const { first, main } = compare(paused);
-    const bars = 'bars' in first ? first.bars : [];
-    expect(bars.map(({ label }) => label)).toEqual(['10ms', '20ms', '30ms'].map((time) => `Service time: ${time}`));
-    for (const { label, style } of bars) expect(main.lines.find(({ series }) => series === label)?.style).toBe(style);
+    const bars = first.kind === 'table' ? first.groups[0].bars : [];
+    expect(bars.map(({ label }) => label)).toEqual(['10 ms', '20 ms', '30 ms']);
+    for (const { label, style } of bars)
+      expect(main.lines.find(({ series }) => series === `Service time: ${label}`)?.style).toBe(style);
   });
 
   it('have no mechanism in which the variants do not differ', () => {

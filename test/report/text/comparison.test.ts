@@ -30,32 +30,30 @@ describe('a comparison as text', () => {
     const values = [1, 2].map((last) => `{attempts: 3, budget: unlimited, backoff: ${last}s}`);
     const context = { ...CONTEXT, axes: [{ path: 'clients.web.retry', values }] };
     const text = renderComparison(assembleComparison(runsOf(P99.slice(0, 2)), context), STYLE);
-    expect(text).toMatch(/ 1 {2}attempts 3, budget unlimited, +13.4 ms.*\n {5}backoff 2s\n/);
+    expect(text).toMatch(/ {2}attempts 3, budget unlimited, +13.4 ms.*\n {4}backoff 2s\n/);
   });
 
-  it('begins with its answer, and has a table for each metric with the places that variants may have', () => {
-    expect(renderComparison(assembleComparison(runsOf(P99), CONTEXT), STYLE)).toBe(`Four balancers
-99th-percentile latency depends on balancer: best is “Power-of-two” (13.2 ms),
-worst is “Random” (92 ms, 7 times as much).
-Not clearly worse than “Power-of-two”: “Round-robin”.
-4 variants, 4 seeds each
+  it('has the answer of the page, and the rows of its table in the order of their means', () => {
+    expect(renderComparison(assembleComparison(runsOf(P99), CONTEXT), STYLE)).toMatchInlineSnapshot(`
+      "Four balancers
+      Tie: “Power-of-two” and “Round-robin”. 99th-percentile latency: 13.2 ms to
+      13.4 ms.
+      4 variants, 4 seeds each
 
-99th-percentile latency (latency.web.call.p99), lower is better
-       by balancer      mean  95 %      to first  95 %       significant
-  1–2  Round-robin   13.4 ms  ± 1.2 ms
-  1–2  Power-of-two  13.2 ms  ± 1.6 ms  −0.15 ms  ± 0.46 ms  +28 seeds
-    3  Random          92 ms  ± 3 ms      +79 ms  ± 4 ms     yes
-    –  Maglev           none
+      99th-percentile latency, lower is better
+                         mean  95 %
+        Power-of-two  13.2 ms  ± 1.6 ms  tie
+        Round-robin   13.4 ms  ± 1.2 ms  tie
+        Random          92 ms  ± 3 ms
+        Maglev           none
 
-Latencies are computed per run; a request that timed out counts as the slowest,
-and one with an error reply does not count. Values are means per run.
-Differences are paired by seed (same arrivals, same faults). A rank such as 1–2
-covers the variants that are not significantly different. For each metric, the
-chance of even one false positive is at most 5 % (Holm, over all pairs). “+12
-seeds” estimates how many more seeds would show a real difference of this size.
-Pairing by seed gains little here. 28 more seeds would show a difference of
-150 µs in 99th-percentile latency.
-`);
+      Latencies are computed per run; a request that timed out counts as the slowest,
+      and one with an error reply does not count. Values are means per run. Each
+      variant is tested against the best of its condition, paired by seed, at a level
+      of 5 % (Holm). A tie is not significantly different. About 28 more seeds would
+      show a difference of 150 µs in 99th-percentile latency.
+      "
+    `);
   });
 
   it('of one seed says that it says nothing', () => {
@@ -68,46 +66,18 @@ Pairing by seed gains little here. 28 more seeds would show a difference of
     );
   });
 
-  it('shows a few of many rankings, and says what it left out', () => {
-    const axes = [...CONTEXT.axes, { path: 'clients.web.rate', values: ['1/s', '2/s', '3/s', '4/s', '5/s'] }];
-    const rows = Array.from({ length: 20 }, (_, i) => [i, i + 1, i + 3, i + 7]);
-    const text = renderComparison(assembleComparison(runsOf(rows), { ...CONTEXT, axes, interrupted: true }), STYLE);
-    expect(text).toMatch(
-      /^Four balancers {2}interrupted\n99th-percentile latency depends most on balancer[\s\S]*?\n20 variants/,
-    );
-    expect(text.match(/at Rate: .*\n.*balancer/g)?.map((lines) => lines.replace(/ +/g, ' '))).toEqual([
-      'at Rate: 1/s\n by balancer',
-      'at Rate: 3/s\n by balancer',
-      'at Rate: 5/s\n by balancer',
-    ]);
-    expect(text).toContain('… 6 more rankings in comparison.json\n  Not shown: rate 2/s, 4/s\n');
-  });
-
-  it('changes one factor at a time', () => {
+  it('has a group for each condition, and says how many variants it left out', () => {
     const axes = [
       ...CONTEXT.axes,
-      { path: 'clients.web.rate', values: ['1/s', '2/s', '3/s'] },
-      { path: 'services.web.queue', values: ['fifo', 'lifo'] },
+      { path: 'clients.web.arrivals.poisson', values: Array.from({ length: 20 }, (_, i) => `${i + 1}/s`) },
     ];
-    const rows = Array.from({ length: 24 }, (_, i) => [i, i + 1, i + 3, i + 7]);
+    const rows = Array.from({ length: 80 }, (_, i) => [i, i + 1, i + 3, i + 7]);
     const text = renderComparison(assembleComparison(runsOf(rows), { ...CONTEXT, axes }), STYLE);
-    expect(text.match(/at Rate: .*/g)).toEqual(['at Rate: 1/s, FIFO', 'at Rate: 2/s, FIFO', 'at Rate: 3/s, FIFO']);
+    expect(text.match(/^Offered load: .*\n {2}Random/gm)).toHaveLength(15);
+    expect(text).toContain('20 more variants are in means.csv.');
   });
 
-  it('shows all of twenty variants, and ranks along the axis that has the most names', () => {
-    const names = Array.from({ length: 20 }, (_, i) => `balancer-${i}`);
-    const axes = [
-      { path: 'services.web.queue', values: ['fifo', 'lifo'] },
-      { path: 'services.web.balancer', values: names },
-    ];
-    const rows = Array.from({ length: 40 }, (_, i) => [i, i + 1, i + 3, i + 7]);
-    const text = renderComparison(assembleComparison(runsOf(rows), { ...CONTEXT, axes }), STYLE);
-    for (const name of names) expect(text.split(`  ${name} `)).toHaveLength(3);
-    expect(text).not.toContain('by queue');
-  });
-
-  it('says how many seeds there are when it was interrupted, and how much pairing gains', () => {
-    // What a seed does to one it does to the other: the sum cancels out. The third never varies and has no say.
+  it('says how many seeds there are when it was interrupted', () => {
     const rows = [
       [1, 2, 3, 4],
       [1.1, 2.2, 3.1, 4.2],
@@ -117,7 +87,6 @@ Pairing by seed gains little here. 28 more seeds would show a difference of
     const runs = runsOf(rows).filter(({ variant, seed }) => seed < 4 - variant);
     const text = renderComparison(assembleComparison(runs, { ...CONTEXT, axes, interrupted: true }), STYLE);
     expect(text).toContain('\n3 variants, 2 to 4 seeds each\n');
-    expect(text.replaceAll('\n', ' ')).toMatch(/divides the variance of differences by [1-9]\d\d \(median/);
   });
 
   it('aligns names by what they take in a terminal, and leaves them whole', () => {
@@ -126,7 +95,7 @@ Pairing by seed gains little here. 28 more seeds would show a difference of
     const rows = [1, 2, 3, 4].map((value) => [value, value, value, value + 1]);
     const lines = renderComparison(assembleComparison(runsOf(rows), { ...CONTEXT, axes }), STYLE)
       .split('\n')
-      .filter((line) => /^ +\d–\d {2}/.test(line));
+      .filter((line) => /^ {2}.* s +[±[]/.test(line));
     expect(lines).toHaveLength(4);
     expect(lines[0]).toContain(`  ${family}  `);
     expect(lines[1]).toContain('می\u200cخواهم');

@@ -36,12 +36,14 @@ export const isHarmMetric = ({ name }: MetricInfo): boolean =>
 export function sideMetrics({ metrics, variants, expectations }: Comparison): number[] {
   const where = (test: (info: MetricInfo, metric: number) => boolean): number[] =>
     metrics.flatMap((info, metric) => (test(info, metric) ? metric : []));
+  const hasPrice = metrics.some(({ asked, unit }) => asked && unit === 'money');
+  const unasked = ALWAYS_CHECKED.filter((name) => name !== COST_METRIC || !hasPrice);
   return [
     ...new Set([
       ...where((info, metric) => isHarmMetric(info) && variants.some(({ means }) => means[metric]?.mean)),
       ...where(({ name }) => expectations.some(({ requirement }) => requirement?.metric === name)),
       ...where(({ asked }) => asked),
-      ...ALWAYS_CHECKED.flatMap((checked) => where(({ name }) => name === checked)),
+      ...unasked.flatMap((checked) => where(({ name }) => name === checked)),
     ]),
   ];
 }
