@@ -24,17 +24,19 @@ const data = embeddedData<ChartData>('comparison');
 const { axes, metrics } = data;
 const varied = variedOf(data);
 
+const titles = metrics.map(({ title, unitName }) => (unitName === 'nines' ? `${title} (nines)` : title));
+
 /** The name is added where two metrics have the same title. */
-const metricOptions = metrics.flatMap(({ name, title, unitName, means }, i): MenuOption[] => {
-  const isTwice = metrics.some((other) => other.title === title && other.name !== name);
-  return means.some(Boolean) ? [[i, isTwice ? `${title} (${unitName === 'nines' ? unitName : name})` : title]] : [];
+const metricOptions = metrics.flatMap(({ name, means }, i): MenuOption[] => {
+  const isTwice = titles.indexOf(titles[i]) !== titles.lastIndexOf(titles[i]);
+  return means.some(Boolean) ? [[i, isTwice ? `${titles[i]} (${name})` : titles[i]]] : [];
 });
 
 const axisOptions = (some: readonly number[]): MenuOption[] => some.map((axis) => [axis, axes[axis].title]);
 
 /** Replaces the picture of a section. Its links to files become buttons, since the files show the first view. */
 function show(section: HTMLElement, picture: Picture | undefined): void {
-  const part = (selector: string): HTMLElement => section.querySelector<HTMLElement>(`figure ${selector}`)!;
+  const part = (selector: string): HTMLElement => section.querySelector<HTMLElement>(selector)!;
   const drawings = picture ? Object.values(PICTURE_WIDTHS).map((width) => drawPicture(picture, width).html) : [];
   part('.plot').innerHTML = drawings.join('');
   part('.plot').setAttribute('aria-label', picture?.title ?? '');

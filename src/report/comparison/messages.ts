@@ -47,7 +47,7 @@ export function statisticsSentences(comparison: Comparison): string {
   const isEstimated = comparison.method?.name === 'incidents';
   return sentences(
     `Values are means per run. Each variant is tested against the best of its condition, paired by ${isEstimated ? 'incident' : 'seed'}, at a level of 5 % (Holm).`,
-    'A tie is not significantly different.',
+    'Variants tie if they do not differ significantly, or if their times are within 1 %.',
     isEstimated ? 'A smaller --precision shows smaller differences.' : moreSeedsSentence(comparison),
   );
 }

@@ -1,6 +1,6 @@
 /** Lines along an axis of quantities: of one metric with a strip of the winners, or of one metric against another. */
 import type { Interval } from '../../simulation/compare/comparison.ts';
-import type { LinePicture, PictureLine, PicturePanel, PicturePoint, Quantity, Spread } from '../pictures/picture.ts';
+import type { LinePicture, MeanRange, PictureLine, PicturePanel, PicturePoint, Quantity } from '../pictures/picture.ts';
 import { SERIES_COLOURS } from '../pictures/series-style.ts';
 import type { ChartData, ChartMetric } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
@@ -18,7 +18,7 @@ export const DIRECTIONS = { lower: ', lower is better', higher: ', higher is bet
 
 const GREY_NAMES_MAX = 8;
 
-export const spreadOf = ({ mean, ci95 }: Interval): Spread => [mean, ...(ci95 ?? ([mean, mean] as const))];
+export const spreadOf = ({ mean, ci95 }: Interval): MeanRange => [mean, ...(ci95 ?? ([mean, mean] as const))];
 
 export const quantityOfMetric = ({ title, unit, unitName, better }: ChartMetric): Quantity => ({
   title: `${title}${DIRECTIONS[better]}`,

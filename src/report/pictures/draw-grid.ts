@@ -3,7 +3,7 @@ import { type Html, html } from '../html/html.ts';
 import { FAULT_COLOUR, OUTCOME_COLOURS, STATE_COLOURS } from '../theme.ts';
 import { emphasized, entry, markedValue, sideValue } from './draw-table.ts';
 import type { GridCell, GridPicture } from './picture.ts';
-import { BOLDER, bold, type Drawn, LINE, moved, quiet, rounded, SIZE, text, widest, wrapText } from './svg-text.ts';
+import { BOLDER, bold, type DrawnPart, LINE, moved, quiet, rounded, SIZE, text, widest, wrapText } from './svg-text.ts';
 
 /** In pixels. */
 const CELL_MAX = 200;
@@ -74,10 +74,10 @@ function drawCell(cell: GridCell, { width, height, shows, hasMarkBeside }: GridL
   return entry(cell, moved(width * cell.across, height * cell.down, html`${box}${words}`));
 }
 
-/** Of labels that have no room, only every n-th is written. */
+/** Where labels have no room, only every n-th is written. */
 const everyNth = (needed: number, room: number): number => Math.max(1, Math.ceil(needed / room));
 
-export function drawGrid(picture: GridPicture, total: number): Drawn {
+export function drawGrid(picture: GridPicture, total: number): DrawnPart {
   const { across, down, panels, cells } = picture;
   const layout = layoutOf(picture, total);
   const { left, columns, width, height, shows } = layout;

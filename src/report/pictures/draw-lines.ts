@@ -5,7 +5,7 @@ import { drawSeries, ofVariant, stroke } from './draw-series.ts';
 import { type LineLayout, lineLayout, PANEL_GAP } from './line-layout.ts';
 import type { LinePicture, PicturePanel } from './picture.ts';
 import { seriesStyle } from './series-style.ts';
-import { BOLDER, bold, type Drawn, LINE, moved, quiet, rounded, text, textWidth, wrapText } from './svg-text.ts';
+import { BOLDER, bold, type DrawnPart, LINE, moved, quiet, rounded, text, textWidth, wrapText } from './svg-text.ts';
 
 /** In pixels: the width of a legend's symbol with its space, and the height of the strip of winners. */
 const SYMBOL = 34;
@@ -61,7 +61,7 @@ function drawWinners({ winners = [] }: PicturePanel, { x, width, height }: LineL
   );
 }
 
-function drawLegend({ panels, along }: LinePicture, { named, hasEndLabels }: LineLayout, width: number): Drawn {
+function drawLegend({ panels, along }: LinePicture, { named, hasEndLabels }: LineLayout, width: number): DrawnPart {
   let left = 0;
   let top = 0;
   let height = 0;
@@ -82,7 +82,7 @@ function drawLegend({ panels, along }: LinePicture, { named, hasEndLabels }: Lin
   return { content: html`${entries}`, height };
 }
 
-export function drawLines(picture: LinePicture, width: number): Drawn {
+export function drawLines(picture: LinePicture, width: number): DrawnPart {
   const layout = lineLayout(picture, width);
   const { left, columns } = layout;
   const legend = drawLegend(picture, layout, width);

@@ -5,12 +5,12 @@ import { drawGrid } from './draw-grid.ts';
 import { drawLines } from './draw-lines.ts';
 import { drawTable } from './draw-table.ts';
 import type { Picture } from './picture.ts';
-import { type Drawn, LINE, moved, quiet, SIZE, text, wrapText } from './svg-text.ts';
+import { type DrawnPart, LINE, moved, quiet, SIZE, text, wrapText } from './svg-text.ts';
 
 /** The column of a wide screen and that of a phone, in pixels. Exported files have the first. */
 export const PICTURE_WIDTHS = { wide: 900, narrow: 350 };
 
-function drawContent(picture: Picture, width: number): Drawn {
+function drawContent(picture: Picture, width: number): DrawnPart {
   if (picture.kind === 'table') return drawTable(picture, width);
   return picture.kind === 'grid' ? drawGrid(picture, width) : drawLines(picture, width);
 }

@@ -3,7 +3,7 @@ import { type Html, html } from '../html/html.ts';
 import { FAULT_COLOUR } from '../theme.ts';
 import type { PictureBar, PictureEntry, SideValue, TablePicture } from './picture.ts';
 import { seriesStyle } from './series-style.ts';
-import { BOLDER, bold, type Drawn, LINE, quiet, rounded, SIZE, text, widest, wrapText } from './svg-text.ts';
+import { BOLDER, bold, type DrawnPart, LINE, quiet, rounded, SIZE, text, widest, wrapText } from './svg-text.ts';
 
 /** In pixels. */
 const BAR = 15;
@@ -86,7 +86,7 @@ function layoutOf({ groups, columns: titles }: TablePicture, width: number): Tab
 }
 
 /** The columns that have no room follow as lines of text: all in a narrow picture, and otherwise only the bad values. */
-function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout: TableLayout): Drawn {
+function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout: TableLayout): DrawnPart {
   const { isNarrow, width, indent, labelWidth, columns, place } = layout;
   const label = wrapText(bar.label, labelWidth / BOLDER, SIZE.large);
   const y = top + (isNarrow ? LINE * label.length + 2 : (LINE * (label.length - 1)) / 2);
@@ -111,7 +111,7 @@ function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout
   };
 }
 
-export function drawTable(picture: TablePicture, width: number): Drawn {
+export function drawTable(picture: TablePicture, width: number): DrawnPart {
   const layout = layoutOf(picture, width);
   const ofLabels = wrapText(picture.labels ?? '', layout.isNarrow ? width : 0.45 * width);
   const head = LINE * Math.max(ofLabels.length, ...layout.columns.map(({ heading }) => heading.length));

@@ -44,7 +44,9 @@ function plainSpec(picture: Picture, { rows, fields }: PictureData): TopLevelSpe
           ...(order && mark === 'line' && { order: { field: order, type: 'quantitative' } }),
         },
       },
-      { mark: { type: 'rule', opacity: 0.4 }, encoding: { [up]: value(y[1]), [`${up}2`]: { field: y[2] } } },
+      ...(rows.some((row) => row[y[1]] !== null)
+        ? [{ mark: { type: 'rule', opacity: 0.4 }, encoding: { [up]: value(y[1]), [`${up}2`]: { field: y[2] } } }]
+        : []),
     ],
   };
   const facet = { field: panel, type: 'nominal', title: null, sort: null, header: { labelLimit: 0 } };

@@ -18,13 +18,13 @@ export interface Quantity {
   readonly isLog?: boolean;
 }
 
-export type Spread = readonly [mean: number, low: number, high: number];
+export type MeanRange = readonly [mean: number, low: number, high: number];
 
 interface PictureBase {
   /** Safe as the name of a file. */
   readonly name: string;
   readonly title: string;
-  /** Drawn above the picture: what a reader needs to read it alone. */
+  /** DrawnPart above the picture: what a reader needs to read it alone. */
   readonly key: string;
   /** Stands below the picture on a page, and in captions.txt. */
   readonly caption: string;
@@ -32,9 +32,9 @@ interface PictureBase {
 
 export interface PicturePoint {
   readonly x: number;
-  readonly xSpread?: Spread;
+  readonly xSpread?: MeanRange;
   /** Null interrupts the line. */
-  readonly y: Spread | null;
+  readonly y: MeanRange | null;
   /** Written beside the point, if there is room. */
   readonly label?: string;
   /** Shown on pointing. */
@@ -100,7 +100,7 @@ export interface PictureBar extends PictureEntry {
   /** An index for `seriesStyle`, a colour, or −1 for grey. */
   readonly style: number | string;
   /** In any unit that all bars share. Null if it was not measured. */
-  readonly length: Spread | null;
+  readonly length: MeanRange | null;
 }
 
 /** Groups of rows with bars. */

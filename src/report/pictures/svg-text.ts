@@ -10,7 +10,7 @@ export const SIZE = { small: 12, large: 14 };
 export const BOLDER = 1.13;
 
 /** A part of a drawing that begins at the top left. */
-export interface Drawn {
+export interface DrawnPart {
   readonly content: Html;
   readonly height: number;
 }

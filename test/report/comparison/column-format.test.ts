@@ -22,8 +22,8 @@ it('never rounds an availability with a loss to 100 %', () => {
 });
 
 it('keeps the digits in which paired values differ, however wide their own intervals are', () => {
-  const [a, b] = column('seconds', [0.1001, 0.05], [0.1004, 0.05]);
-  expect([a, b].map((text) => text.split(' ±')[0])).toEqual(['100.1 ms', '100.4 ms']);
+  const [a, b] = column('seconds', [0.101, 0.05], [0.104, 0.05]);
+  expect([a, b].map((text) => text.split(' ±')[0])).toEqual(['101 ms', '104 ms']);
 });
 
 it('marks a lower bound', () => {

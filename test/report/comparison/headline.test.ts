@@ -32,7 +32,9 @@ describe('the answer with one choice', () => {
 
   it('finds no difference where there is none, and states that of a later metric as a fact', () => {
     const rows = [beside(quick, { 'cost.perYear': 1000 }), beside(quickToo, { 'cost.perYear': 2000 })];
-    expect(answer(rows, { axes: [BALANCER] })).toMatch(/^No clear difference\. 99th-percentile latency: 10\d ms\.$/);
+    expect(answer(rows, { axes: [BALANCER] })).toMatch(
+      /^No clear difference\. 99th-percentile latency: 100 ms to 101 ms\.$/,
+    );
     expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toBe(
       '99th-percentile latency: no clear difference. Cost per year: $1,000 for “a”, against $2,000 for “b”.',
     );
