@@ -55,8 +55,8 @@ export const axisQuantity = ({ values }: Axis): AxisQuantity | undefined =>
 /** The settings that happen to a design. Variants that differ in them are no alternatives. */
 const CONDITIONS = [
   /^(jobs|faults|topology\.links|topology\.node\.clock|duration|warmup)\b/,
-  /^clients(\.[^.]+)?$/,
-  /^clients\.[^.]+\.(arrivals|concurrency|think|keys|mix|from|\w+Size)\b/,
+  // But how clients connect and handle failures is a part of the design.
+  /^clients(?!\.[^.]+\.(retry|hedge|circuitBreaker|target|\w*([tT]imeout|Connections))\b)\b/,
   /^services\.[^.]+(\.endpoints\.[^.]+)?\.(serviceTime|(request|response|message|entry)Size)\b/,
   /^services\.[^.]+\.releases\b.*\.bad\b/,
 ];
