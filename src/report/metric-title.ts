@@ -21,13 +21,51 @@ const LOAD_MEASURES: Readonly<Record<string, string>> = {
   mean: 'mean requests per node',
   stddev: 'standard deviation of node load',
   cv: 'coefficient of variation of node load',
-  peakToMean: 'peak-to-mean ratio of node load',
+  peakToMean: 'load of the busiest node ÷ mean',
   jain: 'Jain’s index of node load',
   gini: 'Gini coefficient of node load',
   imbalance: 'load imbalance',
   worstImbalance: 'worst load imbalance',
   peakWaiting: 'longest queue at a server',
 };
+
+const ALERT_MEASURES: Readonly<Record<string, string>> = {
+  perWeek: 'alerts per week',
+  precision: 'justified alerts',
+  recall: 'incidents with an alert',
+  timeToDetect: 'time to alert',
+  timeToReset: 'time to reset the alert',
+};
+
+/**
+ * By section and metric. A declared title heads a column in the table of its family, so it may say too little without that table.
+ * These titles stand on their own.
+ */
+const STANDALONE_TITLES: ReadonlyMap<string, string> = new Map([
+  ['batches.copies', 'speculative copies'],
+  ['batches.cores', 'allocated cores'],
+  ['batches.failed', 'failed jobs'],
+  ['batches.finished', 'finished jobs'],
+  ['batches.late', 'late jobs'],
+  ['batches.memory', 'allocated memory'],
+  ['batches.submitted', 'submitted jobs'],
+  ['batches.unfinished', 'unfinished jobs'],
+  ['batches.wasted', 'wasted work'],
+  ['caches.maxStaleAge', 'worst staleness'],
+  ['caches.offload', 'requests kept from the origin'],
+  ['caches.originPeak', 'peak load on the origin'],
+  ['caches.originRate', 'load on the origin'],
+  ['caches.staleAge', 'mean staleness'],
+  ['caches.stillCold', 'servers still cold at the end'],
+  ['compression.ratio', 'compression ratio'],
+  ['detection.messages', 'messages per member'],
+  ['detection.undetected', 'undetected crashes'],
+  ['pools.affinity', 'key affinity'],
+  ['pools.degradedShare', 'degraded responses'],
+  ['pools.hedges', 'hedged requests'],
+  ['pools.lateShare', 'responses that came too late'],
+  ['pools.retryShare', 'share of retries'],
+]);
 
 /** `heartbeatInterval` and `loss-of-quorum` as words. */
 export const inWords = (name: string): string =>
@@ -37,7 +75,7 @@ export const inWords = (name: string): string =>
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** ` of web`, or nothing if the section has no other client or service than `name`. */
+/** ` (web)`, or nothing if the section has no other client or service than `name`. */
 type Owner = (name: string) => string;
 
 /** The first pattern that matches counts. */
@@ -65,6 +103,14 @@ const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string
     ([service, what], of) => LOAD_MEASURES[what] + of(service),
   ],
   [/^services\.(.+)\.(\w+)$/, ([service, what], of) => inWords(what) + of(service)],
+  [
+    new RegExp(`^regions\\.(.+)\\.(availability|requests|${QUANTILE})$`),
+    ([region, what, q]) => `${q ? `${QUANTILES[q]} latency` : what} in ${region}`,
+  ],
+  [
+    new RegExp(`^alerts\\.(?:(.+)\\.)?(${Object.keys(ALERT_MEASURES).join('|')})(?:\\.${QUANTILE})?$`),
+    ([alert, what, q]) => `${q ? `${QUANTILES[q]} ` : ''}${ALERT_MEASURES[what]}${alert ? ` (${alert})` : ''}`,
+  ],
   [/^objective\.attained$/, () => 'attainment of the objective'],
   [/^answeredAtEnd$/, () => 'availability in the last tenth of the run'],
   [/^cost\.perYear$/, () => 'cost per year'],
@@ -85,7 +131,7 @@ export function metricTitle(metric: string, all: readonly string[]): string {
   const [section, ...rest] = metric.split('.');
   const of: Owner = (name) =>
     all.some((other) => other.startsWith(`${section}.`) && !other.startsWith(`${section}.${name}.`))
-      ? ` of ${name}`
+      ? ` (${name})`
       : '';
   for (const [pattern, title] of TITLES) {
     const match = pattern.exec(metric);
@@ -96,8 +142,11 @@ export function metricTitle(metric: string, all: readonly string[]): string {
     return capitalized(inWords(section) + (rest.length > 0 ? `: ${withQuantile(rest.map(inWords))}` : ''));
   }
   const service = declared?.service ?? rest[0];
-  const words = rest.slice(service.split('.').length).map(inWords);
-  return capitalized(withQuantile(words.with(0, declared?.metric.title ?? words[0])) + of(service));
+  const [key, ...parts] = rest.slice(service.split('.').length);
+  const title = STANDALONE_TITLES.get(`${section}.${key}`) ?? declared?.metric.title ?? inWords(key);
+  // A metric that is split, as by the class of a job, has the name of that class next.
+  const group = declared?.metric.by && parts.length > 0 ? ` of ${parts.shift()}` : '';
+  return capitalized(withQuantile([title, ...parts.map(inWords)]) + group + of(service));
 }
 
 function withQuantile(words: readonly string[]): string {
