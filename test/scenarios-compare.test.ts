@@ -45,12 +45,7 @@ describe.each(files)('%s', (name) => {
     const overrides = overridesOfGrid(compare?.vary ?? [], (path) => path);
     const variants = loadVariants(scenarioSource(folder + name), overrides, {});
     expect(variants.problems).toEqual([]);
-    // What it is about: said once for all variants.
-    const said =
-      name === 'weighted-servers.yaml'
-        ? ['random ignores weights (in 2 of 16 variants); peak-ewma ignores weights (in 2 of 16 variants)']
-        : [];
-    expect(variants.warnings.map(({ message }) => message)).toEqual(said);
+    expect(variants.warnings).toEqual([]);
     for (const metric of compare?.metrics ?? []) expect(variants.metrics).toContain(metric);
   });
 });
@@ -336,7 +331,7 @@ describe('batch clusters', () => {
 });
 
 describe('consensus over three regions', () => {
-  const WRITE = 'latency.ap.write.p50';
+  const WRITE = 'latency.tokyo.write.p50';
 
   it.each(['raft', 'multi-paxos'])(
     '%s: a write is the way to the leader, and from there to its nearest peer',
@@ -348,10 +343,10 @@ describe('consensus over three regions', () => {
           'services.store.voters': voters,
         });
       const [virginia, tokyo] = [at('[n1, n2, n3]'), at('[n3, n1, n2]')];
-      expect(virginia['latency.us.write.p50']).toBeCloseTo(0.0705, 2);
+      expect(virginia['latency.virginia.write.p50']).toBeCloseTo(0.0705, 2);
       expect(virginia[WRITE]).toBeCloseTo(0.2229, 2);
       expect(tokyo[WRITE]).toBeCloseTo(0.1524, 2);
-      expect(tokyo['latency.eu.write.p50']).toBeCloseTo(0.3569, 2);
+      expect(tokyo['latency.ireland.write.p50']).toBeCloseTo(0.3569, 2);
     },
   );
 });

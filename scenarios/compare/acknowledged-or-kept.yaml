@@ -1,11 +1,10 @@
-name: Acknowledged, and kept?
+name: When should a primary acknowledge a write?
 description: >-
-  A primary has two backups, with round-trip times of 20 ms and 80 ms. Twice in two minutes, the primary's region
-  loses power and network. How many acknowledged writes does each acknowledgement mode lose, and what write latency
-  does it have?
-duration: 2min
+  A primary has two backups, with round-trip times of 20 ms and 80 ms. Twice, the primary's region loses power and
+  network.
+duration: 100s
 warmup: 10s
-runs: 10
+runs: 8
 seed: 1
 
 topology:
@@ -30,17 +29,28 @@ expect:
 
 compare:
   vary:
-    services.store.options.acknowledge: [asynchronous, semi-synchronous, synchronous]
+    services.store.options.acknowledge:
+      label: Replication
+      values:
+        Asynchronous: asynchronous
+        Semi-synchronous: semi-synchronous
+        Synchronous: synchronous
   metrics: [stores.store.lostWrites, latency.users.write.p50]
+  answer: >-
+    When one backup has it: semi-synchronous replication loses no write. A write then takes
+    {latency.users.write.p50, Semi-synchronous} instead of {latency.users.write.p50, Asynchronous}.
+  claims:
+    - "{Asynchronous} > 0"
+    - "{Semi-synchronous} == 0"
+    - "{latency.users.write.p50, Asynchronous} < {latency.users.write.p50, Semi-synchronous}"
+    - "{latency.users.write.p50, Semi-synchronous} < {latency.users.write.p50, Synchronous}"
   text: |-
     A write can be acknowledged when the primary has it on disk (asynchronous), when one backup has it too
-    (semi-synchronous), or when all replicas have it (synchronous). The second mode adds the round trip to the nearer
-    backup, and the third that to the farther one.
+    (semi-synchronous), or when all replicas have it (synchronous).
 
-    Asynchronous replication loses the writes that were acknowledged in the last 10 ms before an outage, because they
-    have not reached the backup that takes over. That is the write rate times the replication delay: one or two writes
-    here, on average. Semi-synchronous replication loses none, provided that the most up-to-date backup is promoted.
-    Against a single failure, synchronous replication therefore adds latency and no durability.
+    Asynchronous replication loses the writes that were acknowledged in the last 10 ms before an outage: the write
+    rate times the replication delay. Semi-synchronous replication loses none, provided that the most up-to-date
+    backup is promoted. Against a single failure, synchronous replication adds latency and no durability.
 
     Literature: W. Lin et al., "PacificA: Replication in Log-Based Distributed Storage Systems", Microsoft Research 2008.
     The MySQL Reference Manual, "Semisynchronous Replication", 2024.

@@ -1,4 +1,4 @@
-name: Autoscalers and a flash crowd
+name: Can an autoscaler keep up with a flash crowd?
 description: >-
   The load is two requests a second, plus a burst of ten more for five minutes in every 25. New machines take three
   minutes to provision (virtual machines) or ten seconds (containers on existing nodes).
@@ -28,30 +28,39 @@ clients:
 compare:
   vary:
     services.web.autoscaler:
+      label: Autoscaler
       values:
-        fixed: fixed
-        horizontal: {horizontal: {cpu: 60%}}
-        step-scaling: {step-scaling: {up: "70% +2, 85% +4", down: "45% -3", downCooldown: 1min, warmup: 2min}}
-        target-tracking: {target-tracking: {cpu: 60%}}
-        queue-length: {queue-length: {target: 1}}
-        predictive: {predictive: {requests: 0.6/s, season: 25min, step: 1min, horizon: 5min}}
+        Fixed at 20 servers: fixed
+        Horizontal: {horizontal: {cpu: 60%}}
+        Step scaling: {step-scaling: {up: "70% +2, 85% +4", down: "45% -3", downCooldown: 1min, warmup: 2min}}
+        Target tracking: {target-tracking: {cpu: 60%}}
+        Queue length: {queue-length: {target: 1}}
+        Predictive: {predictive: {requests: 0.6/s, season: 25min, step: 1min, horizon: 5min}}
     services.web.scaling.pools:
-      label: provisioning
+      label: Provisioning time
+      role: condition
       values:
         3 min: [{name: virtual-machines, nodes: n1..n24, provisioning: 3min}]
         10 s: [{name: containers, nodes: n1..n24, provisioning: 10s}]
-  metrics: [availability.requests, pools.web.cost, latency.crowd.call.p90]
+  metrics: [availability.requests, pools.web.cost]
+  answer: >-
+    Only if servers start quickly. The predictive autoscaler answers {Predictive, 10 s} of the requests if they take
+    10 s, and {Predictive, 3 min} if 3 min.
+  claims:
+    - "{Predictive, 10 s} > 99%"
+    - "{Predictive, 3 min} < 90%"
+    - "{Horizontal, 3 min} < 90%"
+    - "{Step scaling, 3 min} < 90%"
+    - "{Target tracking, 3 min} < 90%"
+    - "{Queue length, 3 min} < 90%"
   text: |-
-    The load jumps to six times its normal level and drops again after five minutes. With virtual machines, a reactive
-    autoscaler is too late. The queueing delay exceeds the clients' timeout, so horizontal and step scaling lose more
-    than half of all requests, although they halve the cost. Target tracking scales in so slowly that it still has
-    servers from the last burst. The predictive autoscaler has seen the burst twice and provisions ahead of it. These
-    two lose the least among the autoscalers, but still a third and a fifth of the requests.
+    The load jumps to six times its normal level for five minutes. With virtual machines, a reactive autoscaler is too
+    late: the queueing delay exceeds the clients' timeout. Target tracking scales in so slowly that it still has
+    servers from the last burst. The predictive autoscaler has seen the burst twice and provisions ahead of it.
 
-    With containers, the evaluation interval matters most. Horizontal and queue-length decide every 15 s and lose one
-    request in ten and one in twenty, and the predictive autoscaler loses almost none. The alarms of target tracking
-    and step scaling take minutes to fire, so fast provisioning does not help them. A fixed pool of twenty servers
-    loses nothing.
+    With containers, the evaluation interval matters most. The horizontal and queue-length autoscalers decide every 15
+    s. The alarms of target tracking and step scaling take minutes to fire, so fast provisioning hardly helps them. A
+    fixed pool loses nothing, and costs the most.
 
     Literature: A. Gandhi et al., "AutoScale: Dynamic, Robust Capacity Management for Multi-Tier Data Centers",
     ACM TOCS 2012. M. Mao and M. Humphrey, "A Performance Study on the VM Startup Time in the Cloud", IEEE CLOUD

@@ -1,4 +1,4 @@
-name: Autoscalers on a diurnal load
+name: What does autoscaling save on a daily load cycle?
 description: >-
   In a daily cycle that is shortened to two hours, the load rises from one request a second to twelve and falls again.
   Each request needs a core for one second. A machine takes 90 s to provision, and is paid for from the moment that it
@@ -33,27 +33,32 @@ clients:
 compare:
   vary:
     services.web.autoscaler:
+      label: Autoscaler
       values:
-        fixed: fixed
-        horizontal: {horizontal: {cpu: 60%}}
-        step-scaling: {step-scaling: {up: "70% +2, 85% +4", down: "45% -1", downCooldown: 1min, warmup: 2min}}
-        target-tracking: {target-tracking: {cpu: 60%}}
-        queue-length: {queue-length: {target: 1}}
-        scheduled: {scheduled: {plan: "00:00 5; 00:15 9; 00:25 15; 00:38 20; 01:25 17; 01:35 11; 01:45 6; 02:00 5; 02:15 9; 02:25 15; 02:38 20; 03:25 17; 03:35 11; 03:45 6"}}
-        predictive: {predictive: {cpu: 60%, season: 2h, step: 2min, horizon: 4min}}
-  metrics: [pools.web.cost, latency.users.call.p99, availability.requests, latency.users.call.mean]
+        Fixed at 20 servers: fixed
+        Horizontal: {horizontal: {cpu: 60%}}
+        Step scaling: {step-scaling: {up: "70% +2, 85% +4", down: "45% -1", downCooldown: 1min, warmup: 2min}}
+        Target tracking: {target-tracking: {cpu: 60%}}
+        Queue length: {queue-length: {target: 1}}
+        Scheduled: {scheduled: {plan: "00:00 5; 00:15 9; 00:25 15; 00:38 20; 01:25 17; 01:35 11; 01:45 6; 02:00 5; 02:15 9; 02:25 15; 02:38 20; 03:25 17; 03:35 11; 03:45 6"}}
+        Predictive: {predictive: {cpu: 60%, season: 2h, step: 2min, horizon: 4min}}
+  metrics: [pools.web.cost, latency.users.call.p99, availability.requests]
+  answer: >-
+    The horizontal autoscaler costs {Horizontal} instead of {Fixed at 20 servers}, and is hardly slower. The
+    predictive one costs {Predictive}, with a longer tail.
+  claims:
+    - "{Horizontal} < 0.75 * {Fixed at 20 servers}"
+    - "{latency.users.call.p99, Horizontal} < 1.05 * {latency.users.call.p99, Fixed at 20 servers}"
+    - "{Predictive} < {Horizontal}"
+    - "{latency.users.call.p99, Predictive} > {latency.users.call.p99, Horizontal}"
   text: |-
-    Plot the cost against the p99 latency. A fixed pool of twenty servers, sized for the peak, is the most expensive
-    and the fastest. The horizontal autoscaler of Kubernetes saves 30 % and is hardly slower: the load changes over an
-    hour, machines arrive within two minutes, and the headroom of a 60 % target covers the gap. A schedule that is
-    written for this load curve costs the same.
+    A fixed pool that is sized for the peak is the most expensive. The horizontal autoscaler of Kubernetes saves 30 %:
+    the load changes over an hour, machines arrive within two minutes, and the headroom of a 60 % target covers the
+    gap. A schedule that is written for this load costs the same.
 
-    Step scaling runs at a higher utilisation, which is cheaper and slower. Target tracking acts only after its metric
-    has been high for three minutes. It saves about as much, and requests queue during the steepest rise. Scaling to
-    one in-flight request per server saves as much again, because it keeps no headroom. The Holt–Winters forecast is
-    the cheapest here, because it also anticipates the decline; its tail latency equals that of target tracking.
-
-    No autoscaler is best in both metrics, so choose a point on the Pareto frontier.
+    Further savings come out of the headroom, so requests queue. Step scaling and the queue-length autoscaler run at a
+    higher utilisation. Target tracking acts only after its metric has been high for three minutes. The predictive
+    autoscaler (Holt–Winters) is the cheapest, because it also anticipates the decline.
 
     Literature: T. Lorido-Botran et al., "A Review of Auto-Scaling Techniques for Elastic Applications in Cloud
     Environments", Journal of Grid Computing 2014. A. Gandhi et al., "AutoScale: Dynamic, Robust Capacity

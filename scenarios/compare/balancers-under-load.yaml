@@ -1,7 +1,7 @@
-name: Balancers under load
+name: How much does the balancer matter as the load rises?
 description: >-
-  Ten single-core servers handle requests that take 10 ms on average, and one balancer sees every request. The choice
-  of server determines the queueing delay, and matters more as the utilisation rises.
+  Ten single-core servers handle requests that take 10 ms on average, so their capacity is 1000 requests a second. One
+  balancer sees every request.
 duration: 20s
 warmup: 10s
 runs: 5
@@ -20,31 +20,32 @@ clients:
 compare:
   vary:
     services.web.balancer:
-      - random
-      - round-robin
-      - threshold
-      - join-idle-queue
-      - peak-ewma
-      - power-of-two
-      - envoy-least-request
-      - {power-of-d-choices: {d: 3}}
-      - least-response-time
-      - least-connections
-      - join-shortest-queue
-    clients.users.arrivals.poisson: {label: requests, values: 500/s..950/s:4}
-  metrics: [latency.users.call.mean, latency.users.call.p99, pools.web.queueMean]
+      label: Balancer
+      values:
+        Random: random
+        Round robin: round-robin
+        Join-idle-queue: join-idle-queue
+        Power of two: power-of-two
+        Power of three: {power-of-d-choices: {d: 3}}
+        Shortest queue: join-shortest-queue
+    clients.users.arrivals.poisson:
+      label: Offered load
+      values: [500/s, 650/s, 800/s, 900/s, 950/s]
+  metrics: [latency.users.call.mean, latency.users.call.p99]
+  answer: >-
+    At 95 % load a request takes {Random, 950/s} on a random server, {Power of two, 950/s} on the better of two, and
+    {Shortest queue, 950/s} on the shortest queue.
+  claims:
+    - "{Random, 950/s} > 2 * {Power of two, 950/s}"
+    - "{Shortest queue, 950/s} < {Power of two, 950/s}"
   text: |-
-    Plot the mean latency against the request rate. All curves start near the service time of 10 ms and rise steeply
-    as the rate approaches the capacity of 1000 requests per second. The balancers differ in how late the rise begins.
+    All curves start near the service time of 10 ms and rise steeply towards the capacity. A random choice makes ten
+    independent queues, so requests wait at one server while another is idle. At 80 % load the mean is about 50 ms, as
+    the M/M/1 formula 1/(μ − λ) predicts. Round robin makes the arrivals at each server more regular.
 
-    A random choice makes ten independent queues, so requests wait at one server while another is idle. At 80 % load
-    the mean is about 50 ms, as the M/M/1 formula 1/(μ − λ) predicts. Round robin makes the arrivals at each server
-    more regular, and does better without inspecting any queue. Comparing two random servers (power of two) cuts the
-    latency to less than half, and a third sample gains less than the second. Joining the shortest queue is best. A
-    single least-connections balancer equals it, because it knows all requests.
-
-    Join-idle-queue inspects no queue, since idle servers report themselves. It equals the best up to medium load, but
-    degrades to random when few servers are idle. At 95 % load, power of two has the better p99.
+    Comparing two random servers gains the most, and a third sample gains less than the second. Join-idle-queue
+    inspects no queue, since idle servers report themselves. It equals the shortest queue up to medium load, but falls
+    behind when few servers are idle.
 
     Literature: M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", IEEE TPDS 2001. N.
     Vvedenskaya, R. Dobrushin and F. Karpelevich, "Queueing System with Selection of the Shortest of Two

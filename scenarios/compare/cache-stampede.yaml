@@ -1,10 +1,9 @@
-name: A stampede on a hot key
+name: What stops a stampede when a hot key expires?
 description: >-
-  One page gets 500 reads a second. It is cached for 10 s, and the origin takes 200 ms to render it. What reaches the
-  origin each time that the page expires?
+  One page gets 500 reads a second. It is cached for 10 s, and the origin takes 200 ms to render it.
 duration: 1min
 warmup: 1s
-runs: 3
+runs: 8
 seed: 1
 
 services:
@@ -19,13 +18,29 @@ expect:
 
 compare:
   vary:
-    services.cache.coalesce: {label: misses, values: {each on its own: false, coalesced: true}}
-    services.cache.staleWhileRevalidate: {label: after expiry, values: {wait: 0s, serve stale: 5s}}
-  metrics: [caches.cache.originPeak, caches.cache.originRate, latency.users.call.p99]
+    services.cache.coalesce:
+      label: Concurrent misses
+      values:
+        Separate: false
+        Coalesced: true
+    services.cache.staleWhileRevalidate:
+      label: After expiry
+      values:
+        Wait: 0s
+        Serve stale: 5s
+  metrics: [caches.cache.originPeak, latency.users.call.p99]
+  disqualify: false
+  answer: >-
+    Coalescing cuts the origin's peak from {Separate, Wait} to {Coalesced, Wait}, but readers still wait. Serving the
+    stale page removes both peak and wait.
+  claims:
+    - "{Separate, Wait} > 50 * {Coalesced, Wait}"
+    - "{Separate, Serve stale} <= 1/s"
+    - "{latency.users.call.p99, Coalesced, Wait} > 10 * {latency.users.call.p99, Separate, Serve stale}"
   text: |-
-    While the first fill is in flight, 500/s × 200 ms = 100 more reads miss. Without coalescing each of them calls the
-    origin, so it gets about 101 requests at once. With coalescing it gets one, but the readers still wait for it, which
-    shows in the 99th percentile.
+    While the first fill is in flight, 500/s × 200 ms = 100 more reads miss. Without coalescing, each of them calls
+    the origin. With coalescing, the origin gets one request, but the readers still wait for it, which shows in the
+    99th percentile.
 
     Serving the expired page while one fill refreshes it in the background removes both the stampede and the wait. The
     price is a page that is up to 200 ms older than its TTL allows.

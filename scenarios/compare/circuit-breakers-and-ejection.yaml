@@ -1,4 +1,4 @@
-name: Circuit breakers and outlier ejection
+name: Circuit breaker, outlier ejection, or both?
 description: >-
   Six web servers serve pages, and each page makes an optional call to a billing service. First, one web server is cut
   off for twenty seconds. Later, the whole billing service hangs for twenty seconds, and every page waits for it.
@@ -32,24 +32,31 @@ faults:
 compare:
   vary:
     services.web.outlierEjection:
-      label: outliers
-      values: {not ejected: {maxShare: 0%}, ejected: {consecutiveFailures: 5, baseTime: 5s, maxShare: 20%}}
+      label: Web servers
+      values:
+        No ejection: {maxShare: 0%}
+        Ejection: {consecutiveFailures: 5, baseTime: 5s, maxShare: 20%}
     services.billing.circuitBreaker:
-      label: calls to billing
-      values: {no breaker: {minimum: 1000000}, breaker: {minimum: 10, window: 5s, open: 2s}}
+      label: Calls to billing
+      values:
+        No breaker: {minimum: 1000000}
+        Breaker: {minimum: 10, window: 5s, open: 2s}
   metrics: [availability.requests, latency.users.call.p90]
+  answer: >-
+    Both, because each helps against a different fault. Availability is {No ejection, No breaker} with neither,
+    {No ejection, Breaker} with the breaker, and {Ejection, Breaker} with both.
+  claims:
+    - "{Ejection, Breaker} is best"
+    - "{Ejection, No breaker} > {No ejection, No breaker}"
+    - "{No ejection, Breaker} > {No ejection, No breaker}"
   text: |-
-    The two mechanisms protect against different faults; compare the availability with each, both and neither. While
-    n1 is cut off, round robin keeps sending it every sixth request, and these time out. Outlier ejection removes n1
-    after five consecutive failures, tries it again later, and then ejects it for longer.
+    While one web server is cut off, round robin keeps sending it every sixth request. Outlier ejection removes it
+    after five consecutive failures. The breaker does not help against this fault.
 
-    When billing hangs, each page waits one second for the optional call. With sixteen slots per server, the pool can
-    then serve fewer than a hundred pages a second. The queues fill, and the healthy web servers reject nearly all
-    requests or answer too late. A failure of an optional dependency has become a total outage.
-
-    The circuit breaker opens when half of the calls to billing fail, and then allows only occasional trial calls, so
-    pages are served at once without billing. Ejection does not help here, because all billing servers are equally
-    broken. The breaker does not help against the first fault.
+    When billing hangs, each page waits one second for the optional call. The web servers run out of slots, and the
+    failure of an optional dependency becomes a total outage. The circuit breaker opens when half of the calls fail,
+    so pages are served at once without billing. Ejection does not help here, because all billing servers are equally
+    broken.
 
     Literature: M. Nygard, "Release It!", Pragmatic Bookshelf 2007. B. Beyer et al., "Site Reliability
     Engineering", O'Reilly 2016, ch. 22 (cascading failures). Netflix, Hystrix, 2012. Envoy documentation,

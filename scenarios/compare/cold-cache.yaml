@@ -1,10 +1,10 @@
-name: What lets empty caches recover
+name: Which database queue lets empty caches recover?
 description: >-
   Four cache servers keep all but a few reads away from a small database. Two of them restart, which takes a second,
-  and come back empty. Does the service recover?
+  and come back empty.
 duration: 2min
 warmup: 5s
-runs: 3
+runs: 4
 seed: 1
 
 services:
@@ -23,16 +23,30 @@ expect:
 
 compare:
   vary:
-    services.db.queue: {label: queue of db, values: {long: 1024, short: 20, last in first out: lifo}}
-    services.cache.coalesce: {label: misses, values: {each on its own: false, coalesced: true}}
-  metrics: [availability.requests, caches.cache.hitRate, caches.cache.warmUp, caches.cache.stillCold, pools.db.lateShare]
+    services.db.queue:
+      label: Database queue
+      values:
+        Long FIFO: 1024
+        Short FIFO: 20
+        LIFO: lifo
+  metrics: [availability.requests, caches.cache.stillCold, caches.cache.warmUp, pools.db.lateShare]
+  disqualify: false
+  answer: >-
+    A short or LIFO queue: the caches are warm after about {caches.cache.warmUp, Short FIFO}. Behind a long queue they
+    stay cold, and availability is {Long FIFO}.
+  claims:
+    - "{caches.cache.stillCold, Short FIFO} == 0"
+    - "{caches.cache.stillCold, LIFO} == 0"
+    - "{caches.cache.warmUp, LIFO} < 30s"
+    - "{caches.cache.stillCold, Long FIFO} == 2"
+    - "{Long FIFO} < {Short FIFO}"
   text: |-
-    The database can answer 80 reads a second, and usually gets about 15. The two empty servers send it 200. With a long
-    queue, a fill waits for 13 s and is answered long after the cache has given up on it. The database stays fully busy
-    and fills nothing, so 40 % of the requests fail for the rest of the run. This is a metastable failure.
+    The database can answer 80 reads a second, and usually gets about 15. The two empty servers send it 200. With a
+    long queue (1024 places), a fill waits for 13 s and is answered long after the cache has given up on it. The
+    database stays fully busy and fills nothing. This is a metastable failure.
 
-    What ends it is that some fills succeed. A short queue refuses most of them and answers the others in time, and a
-    last-in-first-out queue answers the newest. Each answer takes load off the database, and after half a minute the
-    caches are warm. Coalescing alone does not help, because the misses are for thousands of different keys.
+    It ends if some fills succeed. A short queue (20 places) refuses most of them and answers the others in time, and
+    a last-in-first-out queue answers the newest. Each answer takes load off the database. Coalescing (`--set
+    services.cache.coalesce=true`) does not help, because the misses are for thousands of different keys.
 
     Literature: N. Bronson, A. Aghayev, A. Charapko and T. Zhu, "Metastable failures in distributed systems", HotOS 2021.

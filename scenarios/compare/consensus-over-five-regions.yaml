@@ -1,10 +1,10 @@
-name: With and without a leader over five regions
+name: Is consensus across regions faster without a leader?
 description: >-
   One replica each runs in California, Oregon, Virginia, Japan and Europe, and each site writes 20 times a second. A
   share of the writes, the conflict rate, goes to one hot key. Protocols with a leader keep it in California.
-duration: 60s
+duration: 20s
 warmup: 20s
-runs: 10
+runs: 4
 seed: 1
 
 topology:
@@ -27,52 +27,52 @@ services:
   store: {kind: replicated-store, replication: epaxos}
 
 clients:
-  ca: {target: store, from: region california, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
-  or: {target: store, from: region oregon, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
-  va: {target: store, from: region virginia, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
-  jp: {target: store, from: region japan, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
-  eu: {target: store, from: region europe, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
+  california: {target: store, from: region california, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
+  oregon: {target: store, from: region oregon, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
+  virginia: {target: store, from: region virginia, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
+  japan: {target: store, from: region japan, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
+  europe: {target: store, from: region europe, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 5s, attemptTimeout: 5s}
 
 compare:
   vary:
     clients.*.keys:
-      label: conflict rate
+      label: Conflict rate
+      role: condition
       values:
         0 %: {uniform: 1000000}
-        2 %: {hot-set: {count: 1000000, hot: 1, share: 2%}}
         25 %: {hot-set: {count: 1000000, hot: 1, share: 25%}}
+        50 %: {hot-set: {count: 1000000, hot: 1, share: 50%}}
         100 %: {uniform: 1}
     services.store:
-      label: protocol
+      label: Protocol
       values:
-        raft: {kind: replicated-store, consensus: raft, options: {leaderPreference: voter-order, leaderPreferenceDelay: 2s}}
-        multi-paxos: {kind: replicated-store, consensus: multi-paxos, options: {leaderPreference: voter-order, leaderPreferenceDelay: 2s}}
-        flexible quorums:
+        Raft: {kind: replicated-store, consensus: raft, options: {leaderPreference: voter-order, leaderPreferenceDelay: 2s}}
+        Multi-Paxos: {kind: replicated-store, consensus: multi-paxos, options: {leaderPreference: voter-order, leaderPreferenceDelay: 2s}}
+        Flexible Paxos:
           kind: replicated-store
           consensus: multi-paxos
           options: {phase1Quorum: 4, phase2Quorum: 2, leaderPreference: voter-order, leaderPreferenceDelay: 2s}
-        epaxos: {kind: replicated-store, replication: epaxos}
+        EPaxos: {kind: replicated-store, replication: epaxos}
   metrics:
-    - latency.ca.write.p50
-    - latency.or.write.p50
-    - latency.va.write.p50
-    - latency.jp.write.p50
-    - latency.eu.write.p50
-    - latency.ca.write.p99
-    - latency.eu.write.p99
+    - latency.europe.write.p50
+    - latency.europe.write.p99
+    - latency.california.write.p50
+    - latency.california.write.p99
+  answer: >-
+    Far from the leader, if conflicts are rare. In Europe, EPaxos takes {EPaxos, 0 %} and Raft {Raft, 0 %}; if all
+    writes conflict, EPaxos takes {EPaxos, 100 %}.
+  claims:
+    - "{EPaxos, 0 %} is best"
+    - "{EPaxos, 100 %} > {Raft, 100 %}"
+    - "{latency.california.write.p50, EPaxos, 0 %} > {latency.california.write.p50, Raft, 0 %}"
   text: |-
     With a leader, a write travels to California and waits there for the second nearest peer, which takes 60 ms. Raft
-    and Multi-Paxos do not differ, and conflicts do not affect them. Flexible quorums of 4 and 2 wait only for Oregon,
-    which saves 35 ms at every site, but a new leader then needs four of the five replicas.
+    and Multi-Paxos coincide, and conflicts do not affect them. Flexible Paxos, with quorums of 4 and 2, waits only
+    for Oregon. That saves 35 ms at every site, but a new leader then needs four of the five replicas.
 
-    EPaxos commits at the client's own site, after a round trip to its second nearest peer and three disk syncs in
-    sequence. Without conflicts it has the lowest median in Virginia, Japan and Europe, and beats majority quorums
-    everywhere except at the leader.
-
-    A conflict costs a second round trip, and execution then waits for commands from the other sites. At a conflict
-    rate of 25 % the medians hardly change, but the p99 in California is more than four times that of Multi-Paxos.
-    When all writes conflict, EPaxos is the slowest at every site. The stores.store metrics in values.csv separate its
-    commit latency from its execution latency.
+    EPaxos commits at the client's own site, after a round trip to its second nearest peer. A conflict costs a second
+    round trip, and execution then waits for commands from the other sites. At a conflict rate of 25 % the median
+    hardly changes, but the 99th percentile is already above that of Raft.
 
     Literature: F. Ryabinin, A. Gotsman and P. Sutra, "Making Democracy Work: Fixing and Simplifying Egalitarian
     Paxos", OPODIS 2025.

@@ -1,8 +1,7 @@
-name: Consensus over three regions
+name: In which region should the leader be?
 description: >-
-  One replica each runs in Virginia, Ireland and Tokyo, with clients in each region and measured round-trip times
-  between them. The leader is in a preferred region. Each write goes to the leader, which waits for the nearer
-  follower.
+  One Raft replica each runs in Virginia, Ireland and Tokyo, with measured round-trip times between them. Each region
+  has a client of its own, and the client “world” sends equally from all three.
 duration: 60s
 warmup: 40s
 runs: 10
@@ -27,30 +26,40 @@ services:
     options: {electionTimeout: 2s..4s, heartbeatInterval: 100ms, leaderPreference: voter-order, leaderPreferenceDelay: 2s}
 
 clients:
-  us: {target: store, from: region us-east-1, arrivals: {poisson: 20/s}, mix: {read: 50%, write: 50%}, keys: {uniform: 1000}}
-  eu: {target: store, from: region eu-west-1, arrivals: {poisson: 20/s}, mix: {read: 50%, write: 50%}, keys: {uniform: 1000}}
-  ap: {target: store, from: region ap-northeast-1, arrivals: {poisson: 20/s}, mix: {read: 50%, write: 50%}, keys: {uniform: 1000}}
+  world: {target: store, from: each zone, arrivals: {poisson: 30/s}, mix: {read: 50%, write: 50%}, keys: {uniform: 1000}}
+  virginia: {target: store, from: region us-east-1, arrivals: {poisson: 20/s}, mix: {read: 50%, write: 50%}, keys: {uniform: 1000}}
+  ireland: {target: store, from: region eu-west-1, arrivals: {poisson: 20/s}, mix: {read: 50%, write: 50%}, keys: {uniform: 1000}}
+  tokyo: {target: store, from: region ap-northeast-1, arrivals: {poisson: 20/s}, mix: {read: 50%, write: 50%}, keys: {uniform: 1000}}
 
 compare:
   vary:
     services.store.voters:
-      label: leader in
-      values: {Virginia: [n1, n2, n3], Ireland: [n2, n1, n3], Tokyo: [n3, n1, n2]}
-    services.store.consensus: [raft, multi-paxos]
-    services.store.options.readMode: {label: reads, values: [read-index, lease]}
-  metrics: [latency.us.write.p50, latency.eu.write.p50, latency.ap.write.p50, latency.us.read.p50, latency.eu.read.p50, latency.ap.read.p50]
+      label: Leader in
+      values:
+        Virginia: [n1, n2, n3]
+        Ireland: [n2, n1, n3]
+        Tokyo: [n3, n1, n2]
+  metrics:
+    - latency.world.write.mean
+    - latency.virginia.write.mean
+    - latency.ireland.write.mean
+    - latency.tokyo.write.mean
+  answer: >-
+    In Virginia, between the other two: the average write takes {Virginia}. With the leader in Tokyo it takes {Tokyo},
+    and only Tokyo gains.
+  claims:
+    - "{Virginia} is best"
+    - "{latency.tokyo.write.mean, Tokyo} < {latency.tokyo.write.mean, Virginia}"
+    - "{latency.ireland.write.mean, Tokyo} > {latency.ireland.write.mean, Virginia}"
+    - "{latency.virginia.write.mean, Tokyo} > {latency.virginia.write.mean, Virginia}"
   text: |-
     The latency of a write is the round trip to the leader plus the round trip from the leader to its nearest
     follower. With the leader in Virginia, that is 71 ms from Virginia, 71 + 71 ms from Ireland and 152 + 71 ms from
-    Tokyo. A leader in Ireland is equally good for its local clients and worse for Tokyo. A leader in Tokyo is bad for
-    all other regions, because its nearest follower is 152 ms away.
+    Tokyo. A leader in Tokyo is bad for the other regions, because its nearest follower is 152 ms away.
 
-    Raft and Multi-Paxos do not differ here. They send the same messages while nothing fails, and differ in which
-    replica may lead after a failure.
-
-    The read mode does matter. With read-index, a read costs as much as a write, plus the wait for the next heartbeat
-    round. With a lease, the leader answers alone, in under a millisecond for local clients, provided that clock drift
-    is bounded.
+    Multi-Paxos (`--set services.store.consensus=multi-paxos`) gives the same result, because it sends the same
+    messages while nothing fails. With read-index, a read costs at least as much as a write. With a lease (`--set
+    services.store.options.readMode=lease`), the leader answers reads alone.
 
     Literature: L. Lamport, "Paxos Made Simple", ACM SIGACT News 2001. D. Ongaro and J. Ousterhout, "In Search
     of an Understandable Consensus Algorithm", USENIX ATC 2014. J. Corbett et al., "Spanner: Google's

@@ -1,4 +1,4 @@
-name: Cost against availability
+name: Against bursts, is a low CPU target or a reserve the better buy?
 description: >-
   One autoscaler runs with different CPU targets and minimum sizes. The load rises and falls twice an hour, with a
   sudden burst in between. Each setting has a cost and loses some requests.
@@ -26,16 +26,22 @@ clients:
 
 compare:
   vary:
-    services.web.autoscaler.horizontal.cpu: {label: target, values: [30%, 45%, 60%, 75%, 90%]}
-    services.web.scaling.min: {label: least servers, values: [2, 6, 10, 14]}
+    services.web.autoscaler.horizontal.cpu:
+      label: CPU target
+      values: [30%, 45%, 60%, 75%, 90%]
+    services.web.scaling.min:
+      label: Minimum servers
+      values: [2, 6, 10, 14]
   metrics: [availability.requests, pools.web.cost]
+  answer: >-
+    A reserve. At least 14 servers with a 90 % target answer {90%, 14} for {pools.web.cost, 90%, 14}. At least 2 with
+    a 45 % target answer {45%, 2} for {pools.web.cost, 45%, 2}.
+  claims:
+    - "{90%, 14} > {45%, 2}"
+    - "{pools.web.cost, 90%, 14} < {pools.web.cost, 45%, 2}"
   text: |-
-    Look at the chart of availability against cost, in which each point is a pair of a target and a minimum size. Low
-    targets keep more headroom and cost the most. High targets are cheaper but lose requests in the burst, because new
-    servers take 90 s to arrive. The points that no other point beats in both metrics form the Pareto frontier.
-
-    A minimum of fourteen servers with a target of 90 % is both cheaper and more available than a minimum of ten with
-    60 %, or of two with 45 %. Against sudden bursts, a permanent reserve is worth more than a low target. A low
+    Low targets keep more headroom and cost the most. High targets are cheaper but lose requests in a burst, because
+    new servers take 90 s to arrive. Against sudden bursts, a permanent reserve is worth more than a low target. A low
     target gives headroom in proportion to the current load, so it gives the least during quiet hours.
 
     Literature: A. Gandhi et al., "AutoScale: Dynamic, Robust Capacity Management for Multi-Tier Data Centers",

@@ -1,7 +1,7 @@
-name: Eviction policies
+name: Which eviction policy has the highest hit rate?
 description: >-
-  Users read 10,000 keys with Zipf's law, and a crawler picks from a million, hardly any of them twice. How many
-  reads does one cache server answer, by its eviction policy and its capacity?
+  Users read 10,000 keys with Zipf's law from one cache server. A crawler sends a fifth of the reads, and picks from a
+  million keys, hardly any of them twice.
 duration: 30s
 warmup: 1s
 runs: 3
@@ -20,14 +20,37 @@ expect:
 
 compare:
   vary:
-    services.cache.policy: {label: policy, values: [fifo, lru, clock, lfu, sieve, s3-fifo, w-tinylfu]}
-    services.cache.capacity: {label: entries, values: [100, 300, 1000, 2000]}
+    services.cache.policy:
+      label: Policy
+      values:
+        FIFO: fifo
+        LRU: lru
+        CLOCK: clock
+        LFU: lfu
+        SIEVE: sieve
+        S3-FIFO: s3-fifo
+        W-TinyLFU: w-tinylfu
+    services.cache.capacity:
+      label: Cache entries
+      role: condition
+      values: [100, 300, 1000, 2000]
   metrics: [caches.cache.hitRate, caches.cache.originRate]
+  disqualify: false
+  answer: >-
+    The four that evict keys read only once first. With 100 entries, S3-FIFO hits {S3-FIFO, 100} of the reads, LRU
+    {LRU, 100} and FIFO {FIFO, 100}.
+  claims:
+    - "{LFU, 100} > {CLOCK, 100}"
+    - "{SIEVE, 100} > {CLOCK, 100}"
+    - "{S3-FIFO, 100} > {CLOCK, 100}"
+    - "{W-TinyLFU, 100} > {CLOCK, 100}"
+    - "{CLOCK, 100} > {LRU, 100}"
+    - "{LRU, 100} > {FIFO, 100}"
+    - "{LFU, 2000} > {CLOCK, 2000}"
   text: |-
-    A fifth of the reads come from the crawler, which gains nothing from the cache. FIFO evicts popular keys
-    as soon as any other. LRU and CLOCK keep them longer, but still give every key of the crawler a place until it has
-    aged out. LFU, SIEVE, S3-FIFO and W-TinyLFU evict keys that were read only once first. The smaller the cache, the more
-    that is worth: with 100 entries they answer about 40 % of the reads, and LRU 28 %.
+    FIFO evicts popular keys as soon as any other. LRU and CLOCK keep them longer, but still give every key of the
+    crawler a place until it has aged out. LFU, SIEVE, S3-FIFO and W-TinyLFU first evict keys that were read only
+    once. The smaller the cache, the more that is worth.
 
     Popularity never changes here, which flatters LFU: it would hold on to keys that are no longer read. To rank the
     policies for your own traffic, take the keys from a recording (docs/caches.md).

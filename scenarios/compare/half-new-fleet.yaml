@@ -1,9 +1,9 @@
-name: Half of the fleet is new
+name: Which balancer makes use of faster servers?
 description: >-
   Four of a shop's eight servers are replaced, one after another, by machines that are twice as fast. The balancer's
   weights are not updated.
 duration: 12min
-runs: 3
+runs: 4
 seed: 1
 
 topology:
@@ -25,18 +25,24 @@ expect:
 
 compare:
   vary:
-    services.web.balancer: [round-robin, power-of-two, least-connections, peak-ewma]
-  metrics: [latency.users.call.p50, latency.users.call.p99]
+    services.web.balancer:
+      label: Balancer
+      values:
+        Round robin: round-robin
+        Power of two: power-of-two
+        Least connections: least-connections
+        Peak EWMA: peak-ewma
+  metrics: [latency.users.call.p99, latency.users.call.p50]
+  claims:
+    - "{Least connections} is best"
+    - "{Round robin} > 1.5 * {Power of two}"
   text: |-
-    After the replacement the pool has 50 % more capacity, but round robin gains little: it still sends each server an
-    eighth of the requests. The old servers are as busy as before and determine the tail latency, while the new ones
-    are idle half of the time.
+    After the replacement the pool has 50 % more capacity, but round robin still sends each server an eighth of the
+    requests. The old servers are as busy as before, and determine the tail latency.
 
-    The other balancers adapt without configuration. least-connections sees that the new servers have fewer in-flight
-    requests, and power-of-two sees the same for two servers at a time. peak-ewma uses the measured latencies. Look at
-    the p99 latency, which depends on the load of the old servers.
-
-    Weights would work too, if an operator updated them with each replacement: see weighted-servers.
+    The other balancers adapt without configuration. Least connections sees that the new servers have fewer in-flight
+    requests, and power of two sees the same for two servers at a time. Peak EWMA uses the measured latencies. Weights
+    would work too, if an operator updated them with each replacement: see weighted-servers.yaml.
 
     Literature: M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", IEEE TPDS 2001. S. Jenson,
     "Beyond Round Robin: Load Balancing for Latency", Linkerd 2016.

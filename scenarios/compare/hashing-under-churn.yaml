@@ -1,8 +1,7 @@
-name: Hashing while servers come and go
+name: How many keys move when a server leaves or returns?
 description: >-
   Ten servers cache data by key, so each key should always go to the same server. A release restarts them one after
-  another. Ideally, only the keys of the restarting server move, and they move back afterwards. Some keys are much
-  more popular than others.
+  another. Some keys are much more popular than others.
 duration: 45s
 warmup: 10s
 runs: 5
@@ -28,20 +27,36 @@ clients:
 
 compare:
   vary:
-    services.web.balancer: [round-robin, ring-hash, rendezvous, jump-hash, maglev, bounded-load-hash]
-  metrics: [pools.web.keysMoved, load.web.peakToMean, latency.users.call.p99, pools.web.affinity]
+    services.web.balancer:
+      label: Balancer
+      values:
+        Round robin: round-robin
+        Ring hash: ring-hash
+        Rendezvous: rendezvous
+        Jump hash: jump-hash
+        Maglev: maglev
+        Bounded loads: bounded-load-hash
+  metrics: [pools.web.keysMoved, load.web.peakToMean, pools.web.affinity]
+  answer: >-
+    Ring, rendezvous and Maglev hashing move about {Ring hash}, but load the servers unevenly. Bounded loads are more
+    even, and move {Bounded loads}.
+  claims:
+    - "{Ring hash} < 10%"
+    - "{Rendezvous} < 10%"
+    - "{Maglev} < 10%"
+    - "{load.web.peakToMean, Bounded loads} < {load.web.peakToMean, Ring hash}"
+    - "{load.web.peakToMean, Bounded loads} < {load.web.peakToMean, Rendezvous}"
+    - "{load.web.peakToMean, Bounded loads} < {load.web.peakToMean, Maglev}"
+    - "{Bounded loads} > 2 * {Ring hash}"
   text: |-
-    keysMoved is the share of keys that go to a different server after the server list has changed. Round robin moves
-    nine in ten, as expected without any affinity. With consistent hashing, only the tenth that belonged to the
-    leaving or returning server must move; ring, rendezvous and Maglev hashing stay at or below that. Their affinity,
-    the share of requests that reach the key's previous server while the list is unchanged, is near 100 %.
+    With consistent hashing, only the keys of the leaving or returning server must move, which are about a tenth. Jump
+    hash can remove only the last server cheaply, and a release removes servers from the middle of the list. Round
+    robin ignores keys.
 
-    Jump hash numbers the servers from 0 and can remove only the last one cheaply. A release removes servers from the
-    middle of the list, so a third of the keys move.
-
-    The drawback shows in load.web.peakToMean. All requests for a key go to one server, so the hottest keys put one
-    server about a third above the mean. Hashing with bounded loads limits each server to 1.25 times the average. That
-    evens out the load, but keys spill over to other servers, which lowers the affinity.
+    All requests for a key go to one server, so the hottest keys put that server about 50 % above the mean. Hashing
+    with bounded loads limits each server to 1.25 times the average. Keys then spill over to other servers, which
+    lowers the affinity: the share of requests that reach the key's previous server while the server list is
+    unchanged.
 
     Literature: D. Karger et al., "Consistent Hashing and Random Trees", STOC 1997. D. Thaler and C.
     Ravishankar, "Using Name-Based Mappings to Increase Hit Rates", IEEE/ACM ToN 1998. J. Lamping and E. Veach,

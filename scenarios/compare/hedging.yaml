@@ -1,9 +1,9 @@
-name: Hedged requests
+name: When should a client send a second copy of a slow request?
 description: >-
   One request in a hundred hits a server pause, such as a garbage collection, and takes 100 ms longer. If a request is
   slow, the client may send a second copy to another server and use the first response.
-duration: 40s
-warmup: 10s
+duration: 25s
+warmup: 5s
 runs: 5
 seed: 1
 
@@ -24,22 +24,31 @@ clients:
 compare:
   vary:
     clients.users.hedge:
+      label: Second copy
       values:
-        none: none
-        after p95: {after: 95%, budget: 5%}
-        after p99: {after: 99%, budget: 5%}
-        after p50: {after: 50%, budget: 100%}
-    clients.users.arrivals.poisson: {label: requests, values: [1000/s, 5000/s]}
-  metrics: [latency.users.call.p999, latency.users.call.p99, latency.users.call.mean, pools.web.hedges]
+        Never: none
+        After p99: {after: 99%, budget: 5%}
+        After p95: {after: 95%, budget: 5%}
+        After the median: {after: 50%, budget: 100%}
+    clients.users.arrivals.poisson:
+      label: Offered load
+      values: [1000/s, 5000/s]
+  metrics: [latency.users.call.p999, latency.users.call.mean, pools.web.hedges]
+  answer: >-
+    Late: a copy after p95 cuts the 99.9th percentile from {Never, 1000/s} to {After p95, 1000/s}. A copy after the
+    median raises the mean under high load.
+  claims:
+    - "{After p95, 1000/s} < 0.3 * {Never, 1000/s}"
+    - "{After p95, 5000/s} < {Never, 5000/s}"
+    - "{latency.users.call.mean, After the median, 5000/s} > 1.2 * {latency.users.call.mean, Never, 5000/s}"
   text: |-
-    Without hedging, the p99.9 latency is the length of the pause. Hedging after the p95 latency adds 5 % more
-    requests and cuts the p99.9 to a fifth, because both copies must now hit a pause. Hedging after the p99 adds
-    little more than 1 % and gains nearly as much.
+    Without hedging, the 99.9th percentile is the length of the pause. Hedging after the p95 latency adds at most 5 %
+    more requests, and a request is then slow only if both copies hit a pause. Hedging after the p99 adds little more
+    than 1 % and gains nearly as much.
 
-    Hedging half of all requests is better still while the servers have spare capacity. At 5000 requests a second it
-    is harmful: the copies lengthen the queues, and the mean latency is 50 % higher than without hedging. So hedge
-    late and with a budget. The copy needs the same work as the original, so hedging helps when the server is slow, as
-    here, and not when the request itself is long.
+    Hedging half of all requests works while the servers have spare capacity. At 5000 requests a second, the copies
+    lengthen the queues. So hedge late and with a budget. Hedging helps when the server is slow, as here, and not when
+    the request itself is long.
 
     Literature: J. Dean and L. A. Barroso, "The Tail at Scale", Communications of the ACM 2013. A. Vulimiri et
     al., "Low Latency via Redundancy", CoNEXT 2013.

@@ -1,4 +1,4 @@
-name: The leader follows the sun
+name: Should the leader follow the sun?
 description: >-
   One replica each runs in Virginia, Ireland and Tokyo. The load peaks in each region in turn, in a day that is
   shortened to twelve minutes. The store's three shards have their leaders all in Virginia, one in each region, or
@@ -28,35 +28,38 @@ services:
     options: {electionTimeout: 2s..4s, readMode: lease, leaderPreference: nearest, leaderPreferenceDelay: 5s}
 
 clients:
-  us: {target: store, from: region us-east-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 10min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
-  eu: {target: store, from: region eu-west-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 6min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
-  ap: {target: store, from: region ap-northeast-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 2min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
+  virginia: {target: store, from: region us-east-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 10min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
+  ireland: {target: store, from: region eu-west-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 6min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
+  tokyo: {target: store, from: region ap-northeast-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 2min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
 
 expect:
   - violations == 0
-  - latency.ap.read.mean < 100ms
+  - latency.tokyo.read.mean < 100ms
 
 compare:
   vary:
     services.store.options.leaderPreference:
-      label: leaders
-      values: {fixed: voter-order, by weight: weight, nearest: nearest}
-  metrics: [latency.ap.read.mean, latency.eu.read.mean, latency.us.read.mean, latency.ap.write.mean, load.store.cv]
+      label: Leaders
+      values:
+        All in Virginia: voter-order
+        One in each region: weight
+        Following the load: nearest
+  metrics: [latency.tokyo.read.mean, latency.ireland.read.mean, latency.virginia.read.mean]
+  disqualify: false
+  answer: >-
+    Following the load cuts Tokyo's reads from {All in Virginia} to {Following the load}. Virginia pays: its reads
+    rise from {latency.virginia.read.mean, All in Virginia} to {latency.virginia.read.mean, Following the load}.
+  claims:
+    - "{Following the load} is best"
+    - "{latency.virginia.read.mean, Following the load} > {latency.virginia.read.mean, All in Virginia}"
   text: |-
     The leader serves reads under its lease, so a read takes one round trip to the leader. With all leaders in
-    Virginia, that is almost nothing for local clients, 71 ms for Ireland and 152 ms for Tokyo, and one node does all
-    the work.
+    Virginia, that is almost nothing for local clients, 71 ms for Ireland and 152 ms for Tokyo. With one leader in
+    each region, two of three reads go to another region, because keys are assigned to shards by hash.
 
-    With one leader in each region, the nodes share the work. But keys are assigned to shards by hash, so two of three
-    reads go to another region. All clients except those in Tokyo wait longer than before.
-
-    The preference `nearest` moves the leaders to the region with the most load. It halves Tokyo's latency, lowers the
-    overall mean by a fifth, and spreads the work over the nodes in the course of a day. Virginia's latency rises,
-    because the leaders are elsewhere during its night. Distance costs more than any protocol overhead, and the
-    clients far from the leader pay it.
-
-    A leader moves only if the gain is at least 10 % in two consecutive evaluations, so it does not flap between
-    similar regions. Two moves are separated by at least two evaluations, and by enough requests to estimate the load.
+    The preference `nearest` moves the leaders to the region with the most load. It lowers the mean over all regions
+    by a fifth. A leader moves only if the gain is at least 10 % in two consecutive evaluations, so it does not flap
+    between similar regions.
 
     Literature: A. Sharov et al., "Take me to your leader! Online Optimization of Distributed Storage
     Configurations", VLDB 2015. D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford 2014, §3.10.

@@ -1,10 +1,10 @@
-name: Servers near the users
+name: Should users always go to the nearest site?
 description: >-
-  A stateless service has two servers in each of three regions, and users in all of them. For one minute the region in
-  Europe is down. How far do requests travel, by the way in which users choose a server?
+  A stateless service has two servers in each of three regions, and users in all of them. For one of the three
+  minutes, the region in Europe is down.
 duration: 3min
 warmup: 5s
-runs: 3
+runs: 8
 seed: 1
 
 topology:
@@ -26,14 +26,27 @@ expect:
 
 compare:
   vary:
-    services.web.balancer: {label: balancer, values: [round-robin, peak-ewma, nearest]}
-  metrics: [latency.users.call.mean, latency.users.call.p99, availability.requests]
+    services.web.balancer:
+      label: Balancer
+      values:
+        Round robin: round-robin
+        Peak EWMA: peak-ewma
+        Nearest site: nearest
+  metrics: [latency.users.call.p50, latency.users.call.p99, availability.requests]
+  disqualify: false
+  answer: >-
+    The nearest site answers in {Nearest site} instead of {Round robin}, but loses the most requests when a site
+    fails: availability is {availability.requests, Nearest site}.
+  claims:
+    - "{Nearest site} is best"
+    - "{availability.requests, Nearest site} < {availability.requests, Round robin}"
+    - "{availability.requests, Nearest site} < {availability.requests, Peak EWMA}"
   text: |-
-    Round robin sends two of three requests to another continent. The balancer nearest keeps all of them in their region,
-    and while Europe is down it sends its users to Chicago, the next site. Like GeoDNS, it leaves a site only when health
+    Round robin sends two of three requests to another continent. The balancer `nearest` keeps all of them in their
+    region, and while Europe is down it sends its users to Chicago. Like GeoDNS, it leaves a site only when health
     checks have failed, so the retries of the first seconds go to the same dead site and are lost.
 
-    Peak EWMA knows nothing of geography, but prefers the servers that answer quickly. A client library can do that, and
-    a browser that is steered by DNS cannot.
+    Peak EWMA knows nothing of geography, but prefers the servers that answer quickly. A client library can do that,
+    and a browser that is steered by DNS cannot.
 
     Literature: M. Calder et al., "Analyzing the performance of an anycast CDN", IMC 2015.

@@ -1,4 +1,4 @@
-name: Queues under overload
+name: Which queue loses the fewest requests under overload?
 description: >-
   For five seconds in every ten, requests arrive 50 % faster than the four servers can handle them. Clients time out
   after one second. Every fifth request has a high priority, which some queue disciplines use.
@@ -33,29 +33,32 @@ clients:
 compare:
   vary:
     services.web.queue:
+      label: Queue
       values:
-        fifo: {discipline: fifo, limit: 10000}
-        short fifo: {discipline: fifo, limit: 20}
-        lifo: {discipline: lifo, limit: 10000}
-        codel: {discipline: codel, limit: 10000}
-        priority: {discipline: priority, limit: 10000}
-    services.web.shedding:
-      label: arrivals
-      values: {all taken: {expectedWait: 1h}, shed: {expectedWait: 100ms, exempt: 1}}
-  metrics: [availability.requests, latency.ordinary.call.p99, latency.important.call.p99, pools.web.lateShare]
+        Long FIFO: {discipline: fifo, limit: 10000}
+        Short FIFO: {discipline: fifo, limit: 20}
+        LIFO: {discipline: lifo, limit: 10000}
+        CoDel: {discipline: codel, limit: 10000}
+        Priority: {discipline: priority, limit: 10000}
+  metrics: [availability.requests, pools.web.lateShare, latency.ordinary.call.p99, latency.important.call.p99]
+  answer: >-
+    LIFO, a short FIFO queue and CoDel answer about two thirds. A long FIFO queue answers {Long FIFO}, because most
+    responses come too late.
+  claims:
+    - "{LIFO} > 65%"
+    - "{Short FIFO} > 65%"
+    - "{CoDel} > 65%"
+    - "{LIFO} < 72%"
+    - "{Long FIFO} < {CoDel}"
+    - "{pools.web.lateShare, Long FIFO} > 50%"
   text: |-
-    In a burst, six requests arrive for every four that can be served, so a third must fail under any discipline. An
-    unbounded FIFO queue loses the most. Once the queueing delay exceeds the timeout, every response arrives too late
-    (lateShare), and all the servers' work is wasted.
+    In a burst, six requests arrive for every four that can be served, so about a third must fail under any
+    discipline. In a long FIFO queue the delay exceeds the timeout, and from then on all the servers' work is wasted.
 
     A short queue rejects requests early and serves the rest in time. LIFO serves the newest request, whose client is
-    still waiting; old requests starve, and much work is wasted on them after the burst. CoDel drops requests from the
-    head once the delay has been above its target for an interval, which keeps delays short without a tuned limit. The
-    priority queue serves important requests first: compare their p99 with that of the others, which do as badly as
-    under FIFO.
-
-    Load shedding rejects on arrival any normal request that would wait more than 100 ms. With it, nearly all
-    disciplines give the same result.
+    still waiting, while old requests starve. CoDel drops requests once the delay has been above its target for an
+    interval, and needs no tuned limit. The priority queue protects the important requests only. Load shedding (`--set
+    services.web.shedding.expectedWait=100ms`) also rescues the long queues.
 
     Literature: K. Nichols and V. Jacobson, "Controlling Queue Delay", ACM Queue 2012. B. Maurer, "Fail at
     Scale", ACM Queue 2015. H. Zhou et al., "Overload Control for Scaling WeChat Microservices", SoCC 2018.

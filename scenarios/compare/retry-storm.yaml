@@ -1,7 +1,7 @@
-name: A retry storm
+name: What ends a retry storm?
 description: >-
-  Ten servers at 70 % load become three times slower for ten seconds. Requests time out, and clients make up to four
-  attempts. Does the service recover when the servers are back at full speed?
+  Ten servers at 70 % load become three times slower for ten of sixty seconds. Requests time out, and clients make up
+  to four attempts.
 duration: 60s
 warmup: 10s
 runs: 5
@@ -29,26 +29,39 @@ faults:
 compare:
   vary:
     clients.users.retry:
-      label: clients
-      values: {no retries: {attempts: 1}, three retries: {attempts: 4, budget: unlimited}, budget: {attempts: 4, budget: 10%}}
-    services.web.dropExpired: {label: stale requests, values: {served: false, dropped: true}}
-    services.web.circuitBreaker:
-      label: failures
-      values: {no breaker: {minimum: 1000000}, breaker: {failures: 50%, window: 5s, open: 2s, probes: 5}}
-  metrics: [availability.requests, pools.web.goodput, pools.web.lateShare, pools.web.retryShare]
+      label: Clients
+      values:
+        No retries: {attempts: 1}
+        Three retries: {attempts: 4, budget: unlimited}
+        Retry budget: {attempts: 4, budget: 10%}
+    services.web:
+      label: Protection
+      values:
+        Unprotected: {kind: pool, serviceTime: {exponential: 10ms}, queue: 10000, balancer: power-of-two}
+        Drop expired: {kind: pool, serviceTime: {exponential: 10ms}, queue: 10000, balancer: power-of-two, dropExpired: true}
+        Circuit breaker:
+          kind: pool
+          serviceTime: {exponential: 10ms}
+          queue: 10000
+          balancer: power-of-two
+          circuitBreaker: {failures: 50%, window: 5s, open: 2s, probes: 5}
+  metrics: [availability.requests, pools.web.lateShare]
+  answer: >-
+    Three retries cut availability from {No retries, Unprotected} to {Three retries, Unprotected}. Dropping expired
+    requests helps most, and brings it to {Three retries, Drop expired}.
+  claims:
+    - "{Three retries, Unprotected} < 0.5 * {No retries, Unprotected}"
+    - "{Three retries, Drop expired} > {Three retries, Circuit breaker}"
+    - "{Three retries, Drop expired} > {Retry budget, Unprotected}"
   text: |-
-    The trigger lasts ten of the sixty seconds. Without retries, about ten seconds of requests are lost, and then the
-    service recovers.
+    Without retries, about ten seconds of requests are lost, and then the service recovers. With three retries, almost
+    no request succeeds for the rest of the run. Attempts time out in the queue and are retried, so the servers work
+    only on requests that have already timed out. The overload sustains itself after its trigger is gone: this is a
+    metastable failure.
 
-    With four attempts and no retry budget, the servers are back at full speed after 25 s, but almost no request
-    succeeds for the rest of the run. Attempts time out in the queue and are retried, so more work arrives than the
-    servers can do. lateShare shows that they work on requests that have already timed out. The overload sustains
-    itself after its trigger is gone: this is a metastable failure.
-
-    A retry budget of 10 % does not prevent the storm, because the queue is full of expired requests, but it lets the
-    storm end. Dropping queued requests whose client has timed out works best, with or without retries. A circuit
-    breaker rejects requests until the queue has drained. That helps if nothing else is in place, but it also rejects
-    requests that could have been served, so it does harm in combination with dropping expired requests.
+    A retry budget of 10 % does not prevent the storm, but lets it end. Dropping queued requests whose client has
+    timed out works best, with or without retries. A circuit breaker rejects requests until the queue has drained,
+    including some that could have been served.
 
     Literature: N. Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021. L. Huang et al.,
     "Metastable Failures in the Wild", OSDI 2022. M. Nygard, "Release It!", Pragmatic Bookshelf 2007 (circuit

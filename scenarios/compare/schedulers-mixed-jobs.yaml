@@ -1,11 +1,11 @@
-name: Schedulers on mixed jobs
+name: Which scheduler keeps short jobs from waiting behind long ones?
 description: >-
   Four users share ten machines. They submit short reports of high priority, bursts of large analyses, jobs that need
   much memory and few cores, and training jobs whose sixteen tasks must start together. The total demand is close to
   the cluster's capacity.
 duration: 3h
 warmup: 30min
-runs: 5
+runs: 4
 seed: 1
 
 topology:
@@ -24,35 +24,40 @@ jobs:
 compare:
   vary:
     services.grid.scheduler:
-      - first-come-first-served
-      - priority
-      - dominant-resource-fairness
-      - history-based
-      - random
-      - least-allocated
-      - most-allocated
-      - balanced-allocation
-      - best-fit
-  metrics:
-    - batches.grid.response.reports.p90
-    - batches.grid.response.training.mean
-    - batches.grid.response.genomes.mean
-    - batches.grid.response.analyses.mean
-    - batches.grid.fairness
-    - batches.grid.wasted
+      label: Scheduler
+      values:
+        First come first served: first-come-first-served
+        Dominant resource fairness: dominant-resource-fairness
+        Shortest predicted job: history-based
+        Priority: priority
+        Priority + random: random
+        Priority + least allocated: least-allocated
+        Priority + most allocated: most-allocated
+        Priority + balanced: balanced-allocation
+        Priority + best fit: best-fit
+  metrics: [batches.grid.response.reports.p90, batches.grid.response.analyses.mean, batches.grid.response.genomes.mean]
+  answer: >-
+    Any but first come, first served. Nine of ten short reports finish within {Priority} with priorities, and need
+    {First come first served} in arrival order.
+  claims:
+    - "{First come first served} > 5min"
+    - "{Dominant resource fairness} < 1min"
+    - "{Shortest predicted job} < 1min"
+    - "{Priority} < 1min"
+    - "{Priority + random} < 1min"
+    - "{Priority + least allocated} < 1min"
+    - "{Priority + most allocated} < 1min"
+    - "{Priority + balanced} < 1min"
+    - "{Priority + best fit} < 1min"
   text: |-
-    Compare the response times user by user, because no scheduler is best for all. With first come, first served, a
-    burst of bob's analyses delays every later job: a report of twenty seconds takes twenty minutes at p90. All
-    schedulers that use priorities finish it within a minute by preempting other tasks, which shows as wasted work.
-    Fair sharing and shortest-first ignore priorities but are just as fast, because reports are small.
+    With first come, first served, a burst of analyses delays every later job. The schedulers that use priorities
+    start a report at once by preempting other tasks. Their placement rule (random, least or most allocated, balanced,
+    best fit) hardly matters. Fair sharing and shortest-first ignore priorities but are nearly as fast, because
+    reports are small.
 
-    Dominant resource fairness serves the user with the smallest share of the resource that the user needs most. That
-    helps cleo's genome jobs, which need memory but few cores. The history-based scheduler runs the shortest predicted
-    job first. It helps those jobs as much, and is best for the analyses.
-
-    The placement rule (best fit, most or least allocated, balanced, random) makes no significant difference in a few
-    runs; the order of the jobs matters more. Gangs wait the longest, because sixteen slots must be reserved until all
-    are free at once.
+    Dominant resource fairness serves the user with the smallest share of the resource that the user needs most, which
+    helps the genome jobs. Running the shortest predicted job first helps them too, and the analyses as well. Values
+    with ≥ are lower bounds, because some jobs were unfinished at the end.
 
     Literature: A. Ghodsi et al., "Dominant Resource Fairness", NSDI 2011. D. Tsafrir, Y. Etsion and D.
     Feitelson, "Backfilling Using System-Generated Predictions Rather than User Runtime Estimates", IEEE TPDS

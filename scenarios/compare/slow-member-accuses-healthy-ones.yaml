@@ -1,9 +1,9 @@
-name: A slow member accuses healthy ones
+name: What keeps a slow member from accusing healthy ones?
 description: >-
   Thirty-two members monitor each other. One is starved of CPU for 16 of every 20 seconds: its incoming messages wait,
   while its timers still fire. Another member really crashes, three times.
 duration: 5min
-runs: 5
+runs: 8
 seed: 1
 
 topology: {nodes: 32}
@@ -22,27 +22,30 @@ expect:
 compare:
   vary:
     services.members.detector:
-      label: detector
+      label: Detector
       values:
         SWIM: swim
-        + Buddy: {swim: {buddy: true}}
-        + LHA-Probe: {swim: {lhaProbe: true}}
-        + LHA-Suspicion: {swim: {lhaSuspicion: true}}
-        Lifeguard: lifeguard
-  metrics:
-    - detection.members.falsePositives
-    - detection.members.timeToFullDetection.mean
-    - detection.members.messages
+        SWIM + Buddy System: {swim: {buddy: true}}
+        SWIM + LHA-Probe: {swim: {lhaProbe: true}}
+        SWIM + LHA-Suspicion: {swim: {lhaSuspicion: true}}
+        Lifeguard (all three): lifeguard
+  metrics: [detection.members.falsePositives, detection.members.timeToFullDetection.mean, detection.members.messages]
+  disqualify: false
+  answer: >-
+    Lifeguard cuts false positives from {SWIM} to {Lifeguard (all three)}, and detects real crashes as fast.
+    LHA-Suspicion alone does nearly all of that.
+  claims:
+    - "{Lifeguard (all three)} < 0.1 * {SWIM}"
+    - "{SWIM + LHA-Suspicion} < 0.1 * {SWIM}"
+    - "{detection.members.timeToFullDetection.mean, Lifeguard (all three)} < 1.1 * {detection.members.timeToFullDetection.mean, SWIM}"
   text: |-
     The slow member probes healthy members, processes none of their acknowledgements in time, and suspects them. It
-    also misses their refutations, and so declares them dead. There are 130 false positives in five minutes, nearly
-    all from this one member. An orchestrator that trusts it would move work away from healthy nodes.
+    also misses their refutations, and so declares them dead.
 
-    Lifeguard makes a member consider that it may be slow itself. With LHA-Probe, it lengthens its timeouts as it
-    misses acknowledgements, which also halves the messages of the whole group. With LHA-Suspicion, a suspect has
-    longer to refute unless other members confirm the suspicion, and here none does. Real crashes are detected as fast
-    as before, because all members confirm them. The Buddy System tells suspects of the suspicion sooner, which
-    changes nothing here.
+    Lifeguard adds local health awareness (LHA). With LHA-Probe, a member lengthens its timeouts as it misses
+    acknowledgements, which also halves the messages of the whole group. With LHA-Suspicion, a suspect has longer to
+    refute unless other members confirm the suspicion, as they do for a real crash. The Buddy System tells suspects of
+    the suspicion sooner, which changes nothing here.
 
     Literature: A. Dadgar, J. Phillips and J. Currey, "Lifeguard: Local health awareness for more accurate failure detection",
     DSN 2018.

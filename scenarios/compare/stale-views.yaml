@@ -1,10 +1,10 @@
-name: Balancers with stale views
+name: Is the shortest queue still best when load reports are old?
 description: >-
   Twenty servers run at 80 % load, and the balancers use the load that the servers report. Reports are periodic, so
   between two reports a balancer acts on stale information.
 duration: 30s
 warmup: 10s
-runs: 5
+runs: 4
 seed: 1
 
 topology:
@@ -25,27 +25,31 @@ clients:
 compare:
   vary:
     services.web.balancer:
+      label: Balancer
       values:
-        random: random
-        threshold: {threshold: {load: reported}}
-        power-of-two: {power-of-two: {load: reported}}
-        power-of-ten: {power-of-d-choices: {d: 10, load: reported}}
-        join-shortest-queue: join-shortest-queue
-        power-of-two, own counts: {power-of-two: {load: in-flight}}
-    services.web.balancers.poll: {label: time between reports, values: [0s, 10ms, 100ms, 1s, 10s]}
-  metrics: [latency.users.call.mean, latency.users.call.p99, pools.web.queueMean]
+        Random: random
+        Shortest queue: join-shortest-queue
+        Power of two: {power-of-two: {load: reported}}
+        Two by own counts: {power-of-two: {load: in-flight}}
+    services.web.balancers.poll:
+      label: Time between reports
+      role: condition
+      values: [1ms, 10ms, 100ms, 1s, 10s]
+  metrics: [latency.users.call.mean, latency.users.call.p99]
+  answer: >-
+    No. It takes {Shortest queue, 1ms} with fresh reports, but {Shortest queue, 1s} with one report a second. A random
+    choice takes {Random, 1s}.
+  claims:
+    - "{Shortest queue, 1ms} is best"
+    - "{Shortest queue, 1s} > 3 * {Random, 1s}"
   text: |-
-    Plot the mean latency against the reporting interval. With fresh reports, sampling more servers is better, and
-    joining the shortest queue is best. At 100 ms, ten times the service time, the order reverses. Every balancer
-    sends all requests to the server that looked least loaded, until the next report, and then to another one. This is
-    herding. The shortest queue is then worse than a random choice, and many times worse at intervals of a second or
-    more.
+    With fresh reports, joining the shortest queue is best. At 100 ms, ten times the service time, it is worse than a
+    random choice. Every balancer sends all requests to the server that looked least loaded, until the next report.
+    This is herding.
 
-    Two samples keep enough randomness. Power of two still beats random at 100 ms, and at the longest interval has
-    about twice random's mean latency, while the shortest queue has 25 times.
-
-    The last variant counts its own in-flight requests and needs no reports. It is unaffected by the interval,
-    although each of the four balancers sees only a quarter of the traffic.
+    Two samples keep enough randomness to degrade more slowly. “Two by own counts” is power of two on the balancer's
+    own in-flight requests. It needs no reports, although each of the four balancers sees only a quarter of the
+    traffic.
 
     Literature: M. Mitzenmacher, "How Useful Is Old Information?", IEEE TPDS 2000. M. Dahlin, "Interpreting
     Stale Load Information", IEEE TPDS 2000.

@@ -1,7 +1,7 @@
-name: Sessions that stick to their server
+name: Do sticky sessions stay balanced through a rolling restart?
 description: >-
   Eight servers hold their users' sessions, so each user should return to the same server. After twenty seconds, a
-  release restarts the servers one after another. How are the users distributed afterwards?
+  release restarts the servers one after another.
 duration: 70s
 warmup: 10s
 runs: 5
@@ -27,25 +27,28 @@ clients:
 compare:
   vary:
     services.web.balancer:
+      label: Balancer
       values:
-        round-robin: round-robin
-        sticky-sessions: sticky-sessions
-        sticky, least-connections: {sticky-sessions: {over: least-connections}}
-        ring-hash: ring-hash
-        maglev: maglev
-  metrics: [pools.web.affinity, pools.web.keysMoved, load.web.peakToMean, latency.users.call.p99]
+        Not sticky: round-robin
+        Sticky by round robin: sticky-sessions
+        Sticky by least connections: {sticky-sessions: {over: least-connections}}
+        Ring hash: ring-hash
+        Maglev: maglev
+  metrics: [latency.users.call.p99, load.web.peakToMean, availability.requests]
+  answer: >-
+    No. Sessions pile up on a few servers, and the 99th percentile is {Sticky by round robin}. With Maglev hashing
+    they return, and it is {Maglev}.
+  claims:
+    - "{Sticky by round robin} > 500ms"
+    - "{load.web.peakToMean, Sticky by round robin} > {load.web.peakToMean, Maglev}"
+    - "{Maglev} < 150ms"
   text: |-
-    Before the release, two thousand sessions are spread evenly enough over the eight servers.
-
     When a server restarts, its sessions are reassigned to the servers that are up. The first server to restart
-    collects sessions from all later ones, and the last one comes back with none. Look at load.web.peakToMean and the
-    p99 latency: with sessions assigned by round robin, the p99 is many times that of plain round robin. The imbalance
-    lasts as long as the sessions. Assigning new sessions by least-connections reduces it, because busy servers get
-    none.
+    collects sessions from all later ones, and the last one comes back with none. The imbalance lasts as long as the
+    sessions. Assigning new sessions by least connections reduces it, because busy servers get none.
 
     Consistent hashing of the key (ring, Maglev) is also sticky, without a table, and keys return to their server
-    after its restart. keysMoved is the eighth that each restart moves, and affinity is near 100 %. These two metrics
-    count keys, so they do not show the stickiness of sticky-sessions, which works per user.
+    after its restart.
 
     Literature: D. Karger et al., "Consistent Hashing and Random Trees", STOC 1997. D. Eisenbud et al.,
     "Maglev", NSDI 2016. Documentation of HAProxy (stick tables) and NGINX Plus (sticky learn).

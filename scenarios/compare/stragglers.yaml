@@ -1,8 +1,8 @@
-name: Stragglers
+name: When should a cluster start a second copy of a slow task?
 description: >-
-  Each job has fifty tasks, and one task in thirty is a straggler that takes eight times as long, as with a bad disk
-  or a noisy neighbour. A job finishes with its slowest task. With speculative execution, the cluster starts a second
-  copy of a slow task and uses the one that finishes first.
+  Each job has fifty tasks, and finishes with its slowest one. One task in thirty is a straggler that takes eight
+  times as long. With speculative execution, the cluster starts a second copy of a slow task and uses the one that
+  finishes first.
 duration: 3h
 warmup: 20min
 runs: 5
@@ -21,26 +21,32 @@ jobs:
 compare:
   vary:
     services.grid.speculation:
-      label: second copies
+      label: Second copy
       values:
-        none: {maxShare: 0%}
-        usual: {slowerThan: 1.5, finishedShare: 75%, maxShare: 10%}
-        late: {slowerThan: 3, finishedShare: 75%, maxShare: 10%}
-        of most tasks: {slowerThan: 1.1, finishedShare: 10%, maxShare: 100%}
-        few: {slowerThan: 1.5, finishedShare: 75%, maxShare: 2%}
-    jobs.etl.arrivals.poisson: {label: jobs, values: [50/h, 120/h]}
-  metrics: [batches.grid.response.etl.p90, batches.grid.response.etl.mean, batches.grid.copies, batches.grid.wasted]
+        Never: {maxShare: 0%}
+        At 1.1 × the median: {slowerThan: 1.1, finishedShare: 10%, maxShare: 100%}
+        At 1.5 × the median: {slowerThan: 1.5, finishedShare: 75%, maxShare: 10%}
+        At 3 × the median: {slowerThan: 3, finishedShare: 75%, maxShare: 10%}
+        At most one per job: {slowerThan: 1.5, finishedShare: 75%, maxShare: 2%}
+    jobs.etl.arrivals.poisson:
+      label: Jobs
+      role: condition
+      values: [50/h, 120/h]
+  metrics: [batches.grid.response.etl.p90, batches.grid.wasted, batches.grid.copies]
+  answer: >-
+    Copies at 1.5 × the median cut a slow job from {Never, 50/h} to {At 1.5 × the median, 50/h} and waste
+    {batches.grid.wasted, At 1.5 × the median, 50/h} of the work. Earlier ones are faster, but waste more.
+  claims:
+    - "{At 1.5 × the median, 50/h} < 0.5 * {Never, 50/h}"
+    - "{At 1.1 × the median, 50/h} < {At 1.5 × the median, 50/h}"
+    - "{batches.grid.wasted, At 1.1 × the median, 50/h} > {batches.grid.wasted, At 1.5 × the median, 50/h}"
   text: |-
-    Only 3 % of the tasks are stragglers, but four jobs in five have one: 1 − 0.97⁵⁰. Without speculation, a job with
-    one minute of work takes seven minutes on average. Copying every task that exceeds 1.5 times the median, once
-    three quarters of the job have finished, cuts the mean to little more than a third and wastes 7 % of the work.
+    Only 3 % of the tasks are stragglers, but four jobs in five have one: 1 − 0.97⁵⁰. The usual rule copies every task
+    that exceeds 1.5 times the median, once three quarters of the job have finished. Waiting for three times the
+    median is slower and wastes more. One copy per job loses most of the gain, since many jobs have two stragglers.
+    The rule of 1.1 times the median starts after a tenth of the job and has no limit, so it copies most tasks.
 
-    Waiting for three times the median is worse in both metrics, because the straggler has wasted more time by then.
-    Limiting copies to 2 % of the tasks, one per job, loses most of the gain, since many jobs have two stragglers.
-    Copying most tasks is the fastest while the cluster has spare capacity, and wastes the most.
-
-    At 120 jobs an hour the cluster is more than three quarters full. The ranking stays the same, but the p90 grows
-    most with speculation, because copies also have to wait for a slot.
+    At 120 jobs an hour the cluster is more than three quarters full, and copies also have to wait for a slot.
 
     Literature: J. Dean and S. Ghemawat, "MapReduce: Simplified Data Processing on Large Clusters", OSDI 2004
     (backup tasks). M. Zaharia et al., "Improving MapReduce Performance in Heterogeneous Environments", OSDI

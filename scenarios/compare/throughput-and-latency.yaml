@@ -1,10 +1,10 @@
-name: Four protocols over three and five regions
+name: Which replication protocol saturates first?
 description: >-
   A key-value store has one replica with one core in each region. A request costs 1 ms of CPU time. The load rises until
   the protocols with a single leader saturate.
 duration: 5s
 warmup: 8s
-runs: 3
+runs: 2
 
 topology:
   regions: {r1: {nodes: 1}, r2: {nodes: 1}, r3: {nodes: 1}, r4: {nodes: 1}, r5: {nodes: 1}}
@@ -18,20 +18,39 @@ clients:
 
 compare:
   vary:
-    clients.app.arrivals.poisson: {label: load, values: [100/s, 500/s, 900/s, 1200/s]}
+    clients.app.arrivals.poisson:
+      label: Offered load
+      values: [100/s, 500/s, 900/s, 1200/s]
     services.store.replication:
-      label: protocol
-      values: {Raft: raft, Multi-Paxos: multi-paxos, Chain replication: chain, Quorum: quorum}
-    services.store.nodes: {label: regions, values: {3: n1..n3, 5: n1..n5}}
+      label: Protocol
+      values:
+        Raft: raft
+        Multi-Paxos: multi-paxos
+        Chain: chain
+        Quorum: quorum
+    services.store.nodes:
+      label: Regions
+      role: condition
+      values:
+        3: n1..n3
+        5: n1..n5
   metrics: [latency.app.write.p50, latency.app.write.p99]
+  answer: >-
+    Raft and Multi-Paxos: their leader is saturated at 1200 requests a second. There a chain of three takes
+    {Chain, 1200/s, 3}, and quorums {Quorum, 1200/s, 3}.
+  claims:
+    - "{Raft, 900/s, 3} < 200ms"
+    - "{Raft, 1200/s, 3} > 1s"
+    - "{Multi-Paxos, 1200/s, 3} > 1s"
+    - "{Chain, 1200/s, 3} < 200ms"
+    - "{Quorum, 1200/s, 3} < 200ms"
   text: |-
-    Look at latency against throughput; `--charts pdf` writes it as a chart for a paper. Raft and Multi-Paxos coincide,
-    because they send the same messages while nothing fails. Their leader handles every request, so they saturate between
-    900 and 1200 requests per second: the queue grows until every request times out.
+    Raft and Multi-Paxos coincide, because they send the same messages while nothing fails. Their leader handles every
+    request, so they saturate between 900 and 1200 requests a second: the queue grows until every request times out.
 
-    Chain replication divides the work between its head and its tail, and quorums among all replicas, so both still keep
-    up. A write passes every replica of a chain, so its latency grows with the number of regions. The latency of the
-    others hardly changes.
+    Chain replication divides the work between its head and its tail, and quorums among all replicas, so both still
+    keep up. A write passes every replica of a chain, so its latency grows with the number of regions. Quorums are the
+    fastest, but are not linearizable. `--charts pdf` writes latency against throughput as a chart for a paper.
 
     Literature: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014.
     R. van Renesse and F. Schneider, "Chain Replication for Supporting High Throughput and Availability", OSDI 2004.

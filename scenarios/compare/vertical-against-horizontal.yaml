@@ -1,4 +1,4 @@
-name: Larger servers or more of them
+name: Larger servers, or more of them?
 description: >-
   Six servers with two cores each run on four-core machines. Within an hour, the load rises from a tenth of its peak
   to the peak and falls again. A horizontal autoscaler changes the number of servers, and a vertical one the cores of
@@ -33,24 +33,30 @@ clients:
 compare:
   vary:
     services.web.autoscaler:
+      label: Autoscaler
       values:
-        fixed: fixed
-        horizontal: {horizontal: {cpu: 70%}}
-        vertical, 1 core at least: {vertical: {halfLife: 10min, confidenceInterval: 10min, minLifetime: 10min, minCores: 1}}
-        vertical, 2 cores at least: {vertical: {halfLife: 10min, confidenceInterval: 10min, minLifetime: 10min, minCores: 2}}
-  metrics: [availability.requests, latency.users.call.p99, pools.web.serverHours, pools.web.cost]
+        Fixed: fixed
+        Horizontal: {horizontal: {cpu: 70%}}
+        Vertical from 1 core: {vertical: {halfLife: 10min, confidenceInterval: 10min, minLifetime: 10min, minCores: 1}}
+        Vertical from 2 cores: {vertical: {halfLife: 10min, confidenceInterval: 10min, minLifetime: 10min, minCores: 2}}
+  metrics: [availability.requests, pools.web.cost, latency.users.call.p99]
+  answer: >-
+    More of them: horizontal scaling costs {pools.web.cost, Horizontal} instead of {pools.web.cost, Fixed}. Vertical
+    scaling saves nothing, and from 1 core it answers only {Vertical from 1 core}.
+  claims:
+    - "{pools.web.cost, Horizontal} < {pools.web.cost, Fixed}"
+    - "{Horizontal} > 99.9%"
+    - "{pools.web.cost, Vertical from 1 core} ties {pools.web.cost, Fixed}"
+    - "{pools.web.cost, Vertical from 2 cores} ties {pools.web.cost, Fixed}"
+    - "{Vertical from 1 core} < {Fixed}"
   text: |-
-    Six two-core servers can just carry the peak, and are mostly idle otherwise. The horizontal autoscaler is 10 %
-    cheaper, as fast, and loses almost no requests.
+    Six two-core servers can just carry the peak, and are mostly idle otherwise. The vertical autoscaler keeps six
+    machines and changes how many cores each server may use. It saves money only if other workloads can use the freed
+    cores.
 
-    The vertical autoscaler keeps six machines and changes how many cores each server may use, so cost and server
-    hours stay the same. It saves money only if other workloads can use the freed cores, and every change restarts a
-    server.
-
-    With a minimum of one core, it is worse than no autoscaler. In the quiet half hour it lowers the request to one
-    core. When the load returns, a server cannot use more than its request, so the measured use does not show the real
-    demand. The request grows by only the safety margin at each step while the queue explodes, and nearly half of the
-    requests are lost. A minimum of two cores prevents that, but leaves the autoscaler nothing to do.
+    In the quiet half hour it lowers the request to one core. When the load returns, a server cannot use more than its
+    request, so the measured use hides the real demand. The request grows by only the safety margin at each step,
+    while the queue explodes. A minimum of two cores prevents that, but leaves the autoscaler nothing to do.
 
     Literature: K. Rzadca et al., "Autopilot: Workload Autoscaling at Google", EuroSys 2020. Kubernetes
     documentation, "Vertical Pod Autoscaler" (known limitations).

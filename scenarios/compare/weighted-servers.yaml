@@ -1,7 +1,7 @@
-name: Servers of unequal size
+name: Which balancer copes with servers of unequal speed?
 description: >-
-  Two servers are four times as fast as the other four, so the pool has twelve times the capacity of a slow server. A
-  balancer can be given weights, learn the speeds itself, or treat all servers as equal.
+  Two servers are four times as fast as the other four, and the pool is two thirds utilised. The weights of the
+  balancer either match the speeds, or treat all servers as equal.
 duration: 30s
 warmup: 10s
 runs: 5
@@ -21,32 +21,41 @@ clients:
 compare:
   vary:
     services.web.balancer:
-      - random
-      - weighted-random
-      - round-robin
-      - smooth-weighted-round-robin
-      - maglev
-      - least-connections
-      - peak-ewma
-      - history-weighted
+      label: Balancer
+      values:
+        Weighted random: weighted-random
+        Round robin: round-robin
+        Smooth round robin: smooth-weighted-round-robin
+        Maglev: maglev
+        Least connections: least-connections
+        History-weighted: history-weighted
     services.web.weights:
-      label: weights
-      values: {wrong: {n1: 1}, right: {n1: 4, n2: 4}}
-  metrics: [availability.requests, latency.users.call.p99, latency.users.call.mean]
+      label: Weights
+      role: condition
+      values:
+        All equal: {n1: 1}
+        Matching the speeds: {n1: 4, n2: 4}
+  metrics: [availability.requests, latency.users.call.p99]
+  answer: >-
+    With matching weights, all do. With equal weights, least connections still answers {Least connections, All equal},
+    and round robin only {Round robin, All equal}.
+  claims:
+    - "{Weighted random, Matching the speeds} > 99.9%"
+    - "{Round robin, Matching the speeds} > 99.9%"
+    - "{Smooth round robin, Matching the speeds} > 99.9%"
+    - "{Maglev, Matching the speeds} > 99.9%"
+    - "{Least connections, Matching the speeds} > 99.9%"
+    - "{History-weighted, Matching the speeds} > 99.9%"
+    - "{Least connections, All equal} > 99.9%"
+    - "{Round robin, All equal} < 40%"
   text: |-
-    At 800 requests a second the pool is two thirds utilised, but a sixth of that rate is a third more than a slow
-    server can handle. A random choice ignores weights, so the two thirds of the requests that go to slow servers
-    eventually fail, while the fast servers are two thirds idle. Balancers that rely on weights do no better while the
-    weights are equal.
+    A sixth of the 800 requests a second is a third more than a slow server can handle. With equal weights, the two
+    thirds of the requests that go to slow servers eventually fail, while the fast servers are mostly idle.
 
-    With weights of 4 and 1, round robin (Envoy) balances the load. So does smooth weighted round robin (nginx), which
-    also lowers the weight of failing servers. Weighted-random reaches the same shares on average, with a longer tail.
-    Maglev distributes keys by weight, not requests.
-
-    Three balancers work without correct weights. Least-connections sends more to the fast servers because they finish
-    sooner, and improves further with weights. Peak-ewma learns from latencies and ignores weights. History-weighted
-    learns from the last ten seconds, and has a long tail if the weights are wrong. Static weights help only as long
-    as an operator keeps them correct.
+    With weights of 4 and 1, round robin (Envoy) and smooth round robin (nginx) balance the load. Weighted random and
+    Maglev reach the same shares on average, with a longer tail. Least connections needs no weights, because fast
+    servers finish sooner. History-weighted learns the speeds from the last ten seconds. Static weights help only as
+    long as an operator keeps them correct.
 
     Literature: A. Walker, "An Efficient Method for Generating Discrete Random Variables with General
     Distributions", ACM TOMS 1977. D. Eisenbud et al., "Maglev", NSDI 2016. nginx, "Upstream: smooth weighted

@@ -1,6 +1,6 @@
-name: Who answers reads?
+name: Which replication scheme lets more replicas serve more reads?
 description: >-
-  Three copies of the data are replicated in five different ways, under a rising load of 90 % reads. Each node can
+  Three copies of the data are replicated in five different ways, and 90 % of the requests are reads. Each node can
   execute a thousand requests a second.
 duration: 10s
 warmup: 3s
@@ -21,20 +21,37 @@ expect:
 
 compare:
   vary:
-    clients.app.arrivals: {label: load, values: {500/s: {poisson: 500/s}, 900/s: {poisson: 900/s}, 1500/s: {poisson: 1500/s}}}
-    services.store.replication: [raft, primary-backup, chain, craq, quorum]
-  metrics: [availability.requests, latency.app.read.p99, latency.app.write.p50, load.store.cv]
+    clients.app.arrivals.poisson:
+      label: Offered load
+      values: [900/s, 1500/s]
+    services.store.replication:
+      label: Replication
+      values:
+        Raft: raft
+        Primary-backup: primary-backup
+        Chain: chain
+        CRAQ: craq
+        Quorum: quorum
+  metrics: [availability.requests, load.store.peakToMean, latency.app.read.p99, latency.app.write.p50]
+  disqualify: false
+  answer: >-
+    CRAQ and quorums spread reads over all replicas, and answer {CRAQ, 1500/s} at 1500/s. The others read from one
+    node, and collapse.
+  claims:
+    - "{CRAQ, 1500/s} > 99.9%"
+    - "{Quorum, 1500/s} > 99.9%"
+    - "{load.store.peakToMean, CRAQ, 1500/s} < 1.5"
+    - "{load.store.peakToMean, Quorum, 1500/s} < 1.5"
+    - "{Raft, 1500/s} < 5%"
+    - "{Primary-backup, 1500/s} < 5%"
+    - "{Chain, 1500/s} < 5%"
   text: |-
-    Three nodes could execute three thousand requests a second. The actual throughput depends on which replicas serve
-    reads.
-
     With Raft and primary-backup, all requests go to one node, so further replicas add no capacity. At 900 requests a
-    second that node is 90 % busy and queues form; at 1500 it is overloaded. A chain takes writes at the head and
-    reads at the tail, which relieves the tail of only one request in ten. In CRAQ, every replica serves reads and
-    asks the tail only about keys with uncommitted writes. The load spreads over all three nodes, and no read is
-    stale. Quorum replication also spreads the load and is the fastest here, but it gives up linearizability.
+    second that node is 90 % busy, and at 1500 it is overloaded. A chain takes writes at the head and reads at the
+    tail, which relieves the tail of only one request in ten.
 
-    For writes, a chain waits for three disks in sequence, while the other schemes wait for two or three in parallel.
+    In CRAQ, every replica serves reads and asks the tail only about keys with uncommitted writes, so no read is
+    stale. Quorum replication also spreads the load and has the fastest writes, but it gives up linearizability.
 
     Literature: R. van Renesse and F. Schneider, "Chain Replication for Supporting High Throughput and Availability",
     OSDI 2004. J. Terrace and M. Freedman, "Object Storage on CRAQ", USENIX ATC 2009.

@@ -1,8 +1,7 @@
-name: Three zones and unequal callers
+name: Should requests stay in their caller's zone?
 description: >-
-  Zone a has four servers, and zones b and c have seven each. Each zone has one client. A call to another zone adds 5
-  ms in each direction. Either all clients send at the same rate, or the client in zone a sends more than half of the
-  requests.
+  Zone a has four servers, and zones b and c have seven each. A call to another zone adds 5 ms in each direction. The
+  clients in b and c send 300 requests a second each, and the client in a sends as many or more.
 duration: 30s
 warmup: 10s
 runs: 5
@@ -21,30 +20,37 @@ clients:
   b: {target: web, from: zone b, arrivals: {poisson: 300/s}, keys: {uniform: 10000}, timeout: 2s, retry: {attempts: 1}}
   c: {target: web, from: zone c, arrivals: {poisson: 300/s}, keys: {uniform: 10000}, timeout: 2s, retry: {attempts: 1}}
 
+expect:
+  - availability.requests > 99%
+
 compare:
   vary:
     services.web.balancer:
+      label: Balancer
       values:
-        round-robin: round-robin
-        least-connections: least-connections
-        peak-ewma: peak-ewma
-        zone-aware: zone-aware
-        zone-aware, least-connections: {zone-aware: {over: least-connections}}
-    clients.a.arrivals.poisson: {label: requests from zone a, values: [300/s, 700/s]}
-  metrics: [availability.requests, latency.a.call.mean, latency.b.call.mean, latency.b.call.p99, load.web.peakToMean]
+        Round robin: round-robin
+        Least connections: least-connections
+        Zone-aware round robin: zone-aware
+        Zone-aware least connections: {zone-aware: {over: least-connections}}
+    clients.a.arrivals.poisson:
+      label: Load from zone a
+      values: [300/s, 700/s]
+  metrics: [latency.b.call.mean, latency.a.call.mean, availability.requests]
+  answer: >-
+    With equal callers, yes: {Zone-aware round robin, 300/s} instead of {Round robin, 300/s}. If the small zone sends
+    the most, it is overloaded, and availability falls to {availability.requests, Zone-aware round robin, 700/s}.
+  claims:
+    - "{Zone-aware round robin, 300/s} < 0.8 * {Round robin, 300/s}"
+    - "{latency.a.call.mean, Zone-aware round robin, 300/s} < {latency.a.call.mean, Round robin, 300/s}"
+    - "{availability.requests, Zone-aware round robin, 700/s} < {availability.requests, Round robin, 700/s}"
   text: |-
-    Start with 300 requests a second from each zone. Round robin sends two thirds of the requests to another zone,
-    which adds 10 ms to each. Zone-aware routing (Envoy) keeps the requests of b and c local, and their mean latency
-    falls by 30 %. Zone a has too few servers for its client, so its balancer keeps two thirds local and spreads the
-    rest. load.web.peakToMean stays at 1, although no queue is inspected. Using least-connections within each zone
-    improves the latency further.
+    Round robin sends two thirds of the requests to another zone, which adds 10 ms to each. Zone-aware routing (Envoy)
+    keeps the requests of b and c local. Zone a has too few servers for its client, so its balancer keeps two thirds
+    local and spreads the rest.
 
-    Now let the client in zone a send 700 requests a second. Zone-aware routing counts clients and servers, not
-    requests, and assumes that all clients send equally. It still keeps two thirds local, which overloads the four
-    servers: 30 % of the requests fail while b and c have idle servers. Least-connections ignores zones and copes.
-
-    Peak-ewma uses latencies, which include distance. But it chooses between two random servers, so it gains little
-    here.
+    Zone-aware routing counts clients and servers, not requests, and assumes that all clients send equally. When zone
+    a sends 700 requests a second, it still keeps two thirds local. That overloads the four servers, while b and c
+    have idle ones. The balancers that ignore zones cope.
 
     Literature: Envoy documentation, "Zone aware routing". B. Beyer et al., "Site Reliability Engineering",
     O'Reilly 2016, ch. 20 (load balancing in the datacenter).

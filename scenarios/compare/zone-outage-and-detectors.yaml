@@ -1,9 +1,8 @@
-name: A zone outage under each detector
+name: Does a faster failure detector save requests in a zone outage?
 description: >-
-  Nine servers run mostly in two zones, and three spare machines stand by. One zone loses power for five minutes,
-  which takes down four of the servers. The control plane monitors the nodes over a network that loses 5 % of the
-  packets, and at once reschedules the server of any node that it marks failed. A fast detector loses fewer requests
-  to dead servers. A hasty one also restarts healthy servers, which are slow while they warm up.
+  A zone with four of nine servers loses power for five minutes. The control plane monitors the nodes over a network
+  that loses 5 % of the packets. It reschedules the server of any node that it marks failed, and a new server is slow
+  while it warms up.
 duration: 15min
 runs: 5
 seed: 1
@@ -33,30 +32,34 @@ expect:
 compare:
   vary:
     controlPlane:
-      label: who finds out
+      label: Detector
       values:
-        timeout 2 s: {detector: {fixed-timeout: {heartbeatInterval: 1s, timeout: 2s}}, platform: nomad}
-        timeout 3 s: {detector: {fixed-timeout: {heartbeatInterval: 1s, timeout: 3s}}, platform: nomad}
-        timeout 30 s: {detector: {fixed-timeout: {heartbeatInterval: 1s, timeout: 30s}}, platform: nomad}
-        φ as Akka: {detector: phi-accrual, platform: nomad}
-        φ as Cassandra: {detector: {phi-accrual: {estimate: exponential}}, platform: nomad}
+        Timeout 2 s: {detector: {fixed-timeout: {heartbeatInterval: 1s, timeout: 2s}}, platform: nomad}
+        Timeout 3 s: {detector: {fixed-timeout: {heartbeatInterval: 1s, timeout: 3s}}, platform: nomad}
+        Timeout 30 s: {detector: {fixed-timeout: {heartbeatInterval: 1s, timeout: 30s}}, platform: nomad}
+        φ as in Akka: {detector: phi-accrual, platform: nomad}
+        φ as in Cassandra: {detector: {phi-accrual: {estimate: exponential}}, platform: nomad}
         SWIM: {detector: swim, platform: nomad}
         Lifeguard: {detector: lifeguard, platform: nomad}
   metrics:
     - availability.requests
     - detection.control-plane.falsePositives
     - detection.control-plane.timeToFullDetection.mean
+  disqualify: false
+  answer: >-
+    Only until it raises false positives. Availability is {Timeout 30 s} with a timeout of 30 s, {φ as in Akka} with
+    Akka’s φ, and {Timeout 2 s} with 2 s.
+  claims:
+    - "{φ as in Akka} > {Timeout 30 s}"
+    - "{Timeout 2 s} < {Timeout 30 s}"
+    - "{detection.control-plane.falsePositives, Timeout 2 s} > 10"
   text: |-
     As long as the four dead servers get requests, four ninths of all requests fail. After that, the other five are
-    overloaded until the replacements are warm. A long timeout is therefore expensive: 30 s loses about 1 % more of all
-    requests than the 5 s of the φ detector.
+    overloaded until the replacements are warm. A long timeout is therefore expensive.
 
     A very short timeout is worse. With 2 s, two consecutive lost heartbeats mark a node failed, which happens every
-    half minute. Thirty false positives in fifteen minutes keep so many servers cold that one request in ten is lost,
-    with or without an outage. With 3 s they are rare, but still cancel the gain from faster detection.
-
-    Between these extremes the detectors hardly differ. SWIM is slower than φ, because it probes indirectly and lets
-    suspects refute. That gains little here, where φ has no false positives either.
+    half minute. These false positives keep so many servers cold that about one request in ten is lost. With 3 s they
+    are rare, but still cancel the gain from faster detection. Between these extremes the detectors hardly differ.
 
     Literature: N. Hayashibara et al., "The φ accrual failure detector", SRDS 2004. A. Dadgar, J. Phillips and J. Currey,
     "Lifeguard: Local health awareness for more accurate failure detection", DSN 2018.
