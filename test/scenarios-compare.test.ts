@@ -236,12 +236,12 @@ describe('zones and sessions', () => {
         duration: '10s',
         warmup: '5s',
         'services.web.balancer': balancer,
-        'clients.a.arrivals.poisson': rate,
+        'clients.zone-a.arrivals.poisson': rate,
       });
-    const b = 'latency.b.call.mean';
+    const b = 'latency.zone-b.call.mean';
     expect(of('zone-aware', '300/s')[b]).toBeLessThan(0.8 * of('round-robin', '300/s')[b]);
-    expect(of('zone-aware', '700/s')['latency.a.call.mean']).toBeGreaterThan(0.1);
-    expect(of('least-connections', '700/s')['latency.a.call.mean']).toBeLessThan(0.05);
+    expect(of('zone-aware', '700/s')['latency.zone-a.call.mean']).toBeGreaterThan(0.1);
+    expect(of('least-connections', '700/s')['latency.zone-a.call.mean']).toBeLessThan(0.05);
   });
 
   it('sessions leave load uneven after a release; keys go back', () => {

@@ -37,7 +37,7 @@ compare:
         Synchronous: synchronous
   metrics: [stores.store.lostWrites, latency.users.write.p50]
   answer: >-
-    When one backup has it: semi-synchronous replication loses no write. A write then takes
+    When one backup has it. Semi-synchronous replication loses no write, and a write takes
     {latency.users.write.p50, Semi-synchronous} instead of {latency.users.write.p50, Asynchronous}.
   claims:
     - "{Asynchronous} > 0"

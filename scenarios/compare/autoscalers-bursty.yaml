@@ -42,10 +42,10 @@ compare:
       values:
         3 min: [{name: virtual-machines, nodes: n1..n24, provisioning: 3min}]
         10 s: [{name: containers, nodes: n1..n24, provisioning: 10s}]
-  metrics: [availability.requests, pools.web.cost]
+  metrics: [availability.requests, cost.perYear]
   answer: >-
-    Only if servers start quickly. The predictive autoscaler answers {Predictive, 10 s} of the requests if they take
-    10 s, and {Predictive, 3 min} if 3 min.
+    Only if servers start quickly. The predictive autoscaler answers {Predictive, 10 s} if they start in 10 s, and
+    {Predictive, 3 min} if they need 3 min.
   claims:
     - "{Predictive, 10 s} > 99%"
     - "{Predictive, 3 min} < 90%"

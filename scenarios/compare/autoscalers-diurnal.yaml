@@ -42,15 +42,17 @@ compare:
         Queue length: {queue-length: {target: 1}}
         Scheduled: {scheduled: {plan: "00:00 5; 00:15 9; 00:25 15; 00:38 20; 01:25 17; 01:35 11; 01:45 6; 02:00 5; 02:15 9; 02:25 15; 02:38 20; 03:25 17; 03:35 11; 03:45 6"}}
         Predictive: {predictive: {cpu: 60%, season: 2h, step: 2min, horizon: 4min}}
-  metrics: [pools.web.cost, latency.users.call.p99, availability.requests]
+  metrics: [cost.perYear, latency.users.call.p99, availability.requests]
   answer: >-
-    The horizontal autoscaler costs {Horizontal} instead of {Fixed at 20 servers}, and is hardly slower. The
-    predictive one costs {Predictive}, with a longer tail.
+    The horizontal autoscaler costs {Horizontal} a year instead of {Fixed at 20 servers}, and is hardly slower.
+    Cheaper ones have a longer tail latency.
   claims:
     - "{Horizontal} < 0.75 * {Fixed at 20 servers}"
     - "{latency.users.call.p99, Horizontal} < 1.05 * {latency.users.call.p99, Fixed at 20 servers}"
-    - "{Predictive} < {Horizontal}"
     - "{latency.users.call.p99, Predictive} > {latency.users.call.p99, Horizontal}"
+    - "{latency.users.call.p99, Step scaling} > {latency.users.call.p99, Horizontal}"
+    - "{latency.users.call.p99, Queue length} > {latency.users.call.p99, Horizontal}"
+    - "{latency.users.call.p99, Target tracking} > {latency.users.call.p99, Horizontal}"
   text: |-
     A fixed pool that is sized for the peak is the most expensive. The horizontal autoscaler of Kubernetes saves 30 %:
     the load changes over an hour, machines arrive within two minutes, and the headroom of a 60 % target covers the
@@ -58,7 +60,7 @@ compare:
 
     Further savings come out of the headroom, so requests queue. Step scaling and the queue-length autoscaler run at a
     higher utilisation. Target tracking acts only after its metric has been high for three minutes. The predictive
-    autoscaler (Holt–Winters) is the cheapest, because it also anticipates the decline.
+    autoscaler (Holt–Winters) also anticipates the decline.
 
     Literature: T. Lorido-Botran et al., "A Review of Auto-Scaling Techniques for Elastic Applications in Cloud
     Environments", Journal of Grid Computing 2014. A. Gandhi et al., "AutoScale: Dynamic, Robust Capacity

@@ -29,7 +29,7 @@ compare:
         Long FIFO: 1024
         Short FIFO: 20
         LIFO: lifo
-  metrics: [availability.requests, caches.cache.stillCold, caches.cache.warmUp, pools.db.lateShare]
+  metrics: [availability.requests, caches.cache.stillCold, caches.cache.warmUp]
   disqualify: false
   answer: >-
     A short or LIFO queue: the caches are warm after about {caches.cache.warmUp, Short FIFO}. Behind a long queue they
@@ -46,7 +46,7 @@ compare:
     database stays fully busy and fills nothing. This is a metastable failure.
 
     It ends if some fills succeed. A short queue (20 places) refuses most of them and answers the others in time, and
-    a last-in-first-out queue answers the newest. Each answer takes load off the database. Coalescing (`--set
-    services.cache.coalesce=true`) does not help, because the misses are for thousands of different keys.
+    a last-in-first-out queue answers the newest. Each answer takes load off the database. Coalescing (--set
+    services.cache.coalesce=true) does not help, because the misses are for thousands of different keys.
 
     Literature: N. Bronson, A. Aghayev, A. Charapko and T. Zhu, "Metastable failures in distributed systems", HotOS 2021.

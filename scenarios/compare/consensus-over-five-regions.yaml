@@ -54,25 +54,25 @@ compare:
           options: {phase1Quorum: 4, phase2Quorum: 2, leaderPreference: voter-order, leaderPreferenceDelay: 2s}
         EPaxos: {kind: replicated-store, replication: epaxos}
   metrics:
-    - latency.europe.write.p50
+    - latency.europe.write.mean
     - latency.europe.write.p99
-    - latency.california.write.p50
+    - latency.california.write.mean
     - latency.california.write.p99
   answer: >-
-    Far from the leader, if conflicts are rare. In Europe, EPaxos takes {EPaxos, 0 %} and Raft {Raft, 0 %}; if all
-    writes conflict, EPaxos takes {EPaxos, 100 %}.
+    Yes, far from the leader: in Europe, EPaxos takes {EPaxos, 0 %} and Raft {Raft, 0 %}. But if all writes conflict,
+    EPaxos takes {EPaxos, 100 %}.
   claims:
     - "{EPaxos, 0 %} is best"
     - "{EPaxos, 100 %} > {Raft, 100 %}"
-    - "{latency.california.write.p50, EPaxos, 0 %} > {latency.california.write.p50, Raft, 0 %}"
+    - "{latency.california.write.mean, EPaxos, 0 %} > {latency.california.write.mean, Raft, 0 %}"
   text: |-
     With a leader, a write travels to California and waits there for the second nearest peer, which takes 60 ms. Raft
     and Multi-Paxos coincide, and conflicts do not affect them. Flexible Paxos, with quorums of 4 and 2, waits only
     for Oregon. That saves 35 ms at every site, but a new leader then needs four of the five replicas.
 
     EPaxos commits at the client's own site, after a round trip to its second nearest peer. A conflict costs a second
-    round trip, and execution then waits for commands from the other sites. At a conflict rate of 25 % the median
-    hardly changes, but the 99th percentile is already above that of Raft.
+    round trip, and execution then waits for commands from the other sites. At a conflict rate of 25 % its 99th
+    percentile is already above that of Raft. In California, next to the leader, EPaxos gains nothing.
 
     Literature: F. Ryabinin, A. Gotsman and P. Sutra, "Making Democracy Work: Fixing and Simplifying Egalitarian
     Paxos", OPODIS 2025.

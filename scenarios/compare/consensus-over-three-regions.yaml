@@ -45,8 +45,8 @@ compare:
     - latency.ireland.write.mean
     - latency.tokyo.write.mean
   answer: >-
-    In Virginia, between the other two: the average write takes {Virginia}. With the leader in Tokyo it takes {Tokyo},
-    and only Tokyo gains.
+    In Virginia, the middle one: a write takes {Virginia} on average. With the leader in Tokyo it takes {Tokyo}, and
+    only Tokyo gains.
   claims:
     - "{Virginia} is best"
     - "{latency.tokyo.write.mean, Tokyo} < {latency.tokyo.write.mean, Virginia}"
@@ -57,9 +57,9 @@ compare:
     follower. With the leader in Virginia, that is 71 ms from Virginia, 71 + 71 ms from Ireland and 152 + 71 ms from
     Tokyo. A leader in Tokyo is bad for the other regions, because its nearest follower is 152 ms away.
 
-    Multi-Paxos (`--set services.store.consensus=multi-paxos`) gives the same result, because it sends the same
-    messages while nothing fails. With read-index, a read costs at least as much as a write. With a lease (`--set
-    services.store.options.readMode=lease`), the leader answers reads alone.
+    Multi-Paxos (--set services.store.consensus=multi-paxos) gives the same result, because it sends the same messages
+    while nothing fails. With read-index, a read costs at least as much as a write. With a lease (--set
+    services.store.options.readMode=lease), the leader answers reads alone.
 
     Literature: L. Lamport, "Paxos Made Simple", ACM SIGACT News 2001. D. Ongaro and J. Ousterhout, "In Search
     of an Understandable Consensus Algorithm", USENIX ATC 2014. J. Corbett et al., "Spanner: Google's

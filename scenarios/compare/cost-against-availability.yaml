@@ -4,7 +4,7 @@ description: >-
   sudden burst in between. Each setting has a cost and loses some requests.
 duration: 1h
 warmup: 10min
-runs: 5
+runs: 12
 seed: 1
 
 topology:
@@ -28,17 +28,17 @@ compare:
   vary:
     services.web.autoscaler.horizontal.cpu:
       label: CPU target
-      values: [30%, 45%, 60%, 75%, 90%]
+      values: [30%, 60%, 90%]
     services.web.scaling.min:
       label: Minimum servers
-      values: [2, 6, 10, 14]
-  metrics: [availability.requests, pools.web.cost]
+      values: [2, 10, 14]
+  metrics: [availability.requests, cost.perYear]
   answer: >-
-    A reserve. At least 14 servers with a 90 % target answer {90%, 14} for {pools.web.cost, 90%, 14}. At least 2 with
-    a 45 % target answer {45%, 2} for {pools.web.cost, 45%, 2}.
+    A reserve. 14 servers and a 90 % target answer {90%, 14} for {cost.perYear, 90%, 14} a year; 2 servers and a 30 %
+    target answer {30%, 2} for {cost.perYear, 30%, 2}.
   claims:
-    - "{90%, 14} > {45%, 2}"
-    - "{pools.web.cost, 90%, 14} < {pools.web.cost, 45%, 2}"
+    - "{90%, 14} > {30%, 2}"
+    - "{cost.perYear, 90%, 14} < {cost.perYear, 30%, 2}"
   text: |-
     Low targets keep more headroom and cost the most. High targets are cheaper but lose requests in a burst, because
     new servers take 90 s to arrive. Against sudden bursts, a permanent reserve is worth more than a low target. A low

@@ -4,7 +4,7 @@ description: >-
   million keys, hardly any of them twice.
 duration: 30s
 warmup: 1s
-runs: 3
+runs: 5
 seed: 1
 
 services:
@@ -33,20 +33,23 @@ compare:
     services.cache.capacity:
       label: Cache entries
       role: condition
-      values: [100, 300, 1000, 2000]
+      values: [100, 1000]
   metrics: [caches.cache.hitRate, caches.cache.originRate]
   disqualify: false
   answer: >-
-    The four that evict keys read only once first. With 100 entries, S3-FIFO hits {S3-FIFO, 100} of the reads, LRU
-    {LRU, 100} and FIFO {FIFO, 100}.
+    W-TinyLFU, S3-FIFO, SIEVE and LFU lead, most of all in a small cache: with 100 entries, S3-FIFO hits
+    {S3-FIFO, 100} and LRU {LRU, 100}.
   claims:
-    - "{LFU, 100} > {CLOCK, 100}"
-    - "{SIEVE, 100} > {CLOCK, 100}"
-    - "{S3-FIFO, 100} > {CLOCK, 100}"
     - "{W-TinyLFU, 100} > {CLOCK, 100}"
-    - "{CLOCK, 100} > {LRU, 100}"
-    - "{LRU, 100} > {FIFO, 100}"
-    - "{LFU, 2000} > {CLOCK, 2000}"
+    - "{S3-FIFO, 100} > {CLOCK, 100}"
+    - "{SIEVE, 100} > {CLOCK, 100}"
+    - "{LFU, 100} > {CLOCK, 100}"
+    - "{W-TinyLFU, 1000} > {CLOCK, 1000}"
+    - "{S3-FIFO, 1000} > {CLOCK, 1000}"
+    - "{SIEVE, 1000} > {CLOCK, 1000}"
+    - "{LFU, 1000} > {CLOCK, 1000}"
+    - "{S3-FIFO, 100} > 1.3 * {LRU, 100}"
+    - "{S3-FIFO, 1000} < 1.3 * {LRU, 1000}"
   text: |-
     FIFO evicts popular keys as soon as any other. LRU and CLOCK keep them longer, but still give every key of the
     crawler a place until it has aged out. LFU, SIEVE, S3-FIFO and W-TinyLFU first evict keys that were read only

@@ -1,4 +1,4 @@
-name: Which balancer makes use of faster servers?
+name: Which balancer gains the most when half of the servers get faster?
 description: >-
   Four of a shop's eight servers are replaced, one after another, by machines that are twice as fast. The balancer's
   weights are not updated.

@@ -38,7 +38,7 @@ compare:
         Bounded loads: bounded-load-hash
   metrics: [pools.web.keysMoved, load.web.peakToMean, pools.web.affinity]
   answer: >-
-    Ring, rendezvous and Maglev hashing move about {Ring hash}, but load the servers unevenly. Bounded loads are more
+    Ring, rendezvous and Maglev hashing move about {Ring hash}, but load servers unevenly. Bounded loads are more
     even, and move {Bounded loads}.
   claims:
     - "{Ring hash} < 10%"

@@ -27,8 +27,8 @@ compare:
       label: Second copy
       values:
         Never: none
-        After p99: {after: 99%, budget: 5%}
-        After p95: {after: 95%, budget: 5%}
+        After p99: {after: 99%, budget: 10%}
+        After p95: {after: 95%, budget: 10%}
         After the median: {after: 50%, budget: 100%}
     clients.users.arrivals.poisson:
       label: Offered load
@@ -42,7 +42,7 @@ compare:
     - "{After p95, 5000/s} < {Never, 5000/s}"
     - "{latency.users.call.mean, After the median, 5000/s} > 1.2 * {latency.users.call.mean, Never, 5000/s}"
   text: |-
-    Without hedging, the 99.9th percentile is the length of the pause. Hedging after the p95 latency adds at most 5 %
+    Without hedging, the 99.9th percentile is the length of the pause. Hedging after the p95 latency adds about 5 %
     more requests, and a request is then slow only if both copies hit a pause. Hedging after the p99 adds little more
     than 1 % and gains nearly as much.
 

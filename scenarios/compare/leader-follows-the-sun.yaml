@@ -57,7 +57,7 @@ compare:
     Virginia, that is almost nothing for local clients, 71 ms for Ireland and 152 ms for Tokyo. With one leader in
     each region, two of three reads go to another region, because keys are assigned to shards by hash.
 
-    The preference `nearest` moves the leaders to the region with the most load. It lowers the mean over all regions
+    The preference “nearest” moves the leaders to the region with the most load. It lowers the mean over all regions
     by a fifth. A leader moves only if the gain is at least 10 % in two consecutive evaluations, so it does not flap
     between similar regions.
 

@@ -42,7 +42,7 @@ compare:
     - "{availability.requests, Nearest site} < {availability.requests, Round robin}"
     - "{availability.requests, Nearest site} < {availability.requests, Peak EWMA}"
   text: |-
-    Round robin sends two of three requests to another continent. The balancer `nearest` keeps all of them in their
+    Round robin sends two of three requests to another continent. The balancer “nearest” keeps all of them in their
     region, and while Europe is down it sends its users to Chicago. Like GeoDNS, it leaves a site only when health
     checks have failed, so the retries of the first seconds go to the same dead site and are lost.
 

@@ -37,7 +37,7 @@ compare:
         Priority + best fit: best-fit
   metrics: [batches.grid.response.reports.p90, batches.grid.response.analyses.mean, batches.grid.response.genomes.mean]
   answer: >-
-    Any but first come, first served. Nine of ten short reports finish within {Priority} with priorities, and need
+    Any but first come, first served. The 90th percentile of the short reports is {Priority} with priorities, and
     {First come first served} in arrival order.
   claims:
     - "{First come first served} > 5min"

@@ -32,8 +32,8 @@ compare:
   metrics: [detection.members.falsePositives, detection.members.timeToFullDetection.mean, detection.members.messages]
   disqualify: false
   answer: >-
-    Lifeguard cuts false positives from {SWIM} to {Lifeguard (all three)}, and detects real crashes as fast.
-    LHA-Suspicion alone does nearly all of that.
+    Lifeguard cuts false positives from {SWIM} to {Lifeguard (all three)}, mostly through LHA-Suspicion. It
+    detects real crashes as fast as SWIM.
   claims:
     - "{Lifeguard (all three)} < 0.1 * {SWIM}"
     - "{SWIM + LHA-Suspicion} < 0.1 * {SWIM}"

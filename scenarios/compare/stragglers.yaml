@@ -34,8 +34,8 @@ compare:
       values: [50/h, 120/h]
   metrics: [batches.grid.response.etl.p90, batches.grid.wasted, batches.grid.copies]
   answer: >-
-    Copies at 1.5 × the median cut a slow job from {Never, 50/h} to {At 1.5 × the median, 50/h} and waste
-    {batches.grid.wasted, At 1.5 × the median, 50/h} of the work. Earlier ones are faster, but waste more.
+    At 1.5 × the median, copies cut slow jobs from {Never, 50/h} to {At 1.5 × the median, 50/h} for
+    {batches.grid.wasted, At 1.5 × the median, 50/h} wasted work. Earlier is faster, but wastes more.
   claims:
     - "{At 1.5 × the median, 50/h} < 0.5 * {Never, 50/h}"
     - "{At 1.1 × the median, 50/h} < {At 1.5 × the median, 50/h}"

@@ -36,10 +36,10 @@ compare:
         5: n1..n5
   metrics: [latency.app.write.p50, latency.app.write.p99]
   answer: >-
-    Raft and Multi-Paxos: their leader is saturated at 1200 requests a second. There a chain of three takes
-    {Chain, 1200/s, 3}, and quorums {Quorum, 1200/s, 3}.
+    Raft and Multi-Paxos saturate between 900 and 1200 requests a second. A chain and quorums still keep up at 1200.
   claims:
     - "{Raft, 900/s, 3} < 200ms"
+    - "{Multi-Paxos, 900/s, 3} < 200ms"
     - "{Raft, 1200/s, 3} > 1s"
     - "{Multi-Paxos, 1200/s, 3} > 1s"
     - "{Chain, 1200/s, 3} < 200ms"
@@ -50,7 +50,7 @@ compare:
 
     Chain replication divides the work between its head and its tail, and quorums among all replicas, so both still
     keep up. A write passes every replica of a chain, so its latency grows with the number of regions. Quorums are the
-    fastest, but are not linearizable. `--charts pdf` writes latency against throughput as a chart for a paper.
+    fastest, but are not linearizable. --charts pdf writes latency against throughput as a chart for a paper.
 
     Literature: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014.
     R. van Renesse and F. Schneider, "Chain Replication for Supporting High Throughput and Availability", OSDI 2004.

@@ -39,15 +39,15 @@ compare:
         Horizontal: {horizontal: {cpu: 70%}}
         Vertical from 1 core: {vertical: {halfLife: 10min, confidenceInterval: 10min, minLifetime: 10min, minCores: 1}}
         Vertical from 2 cores: {vertical: {halfLife: 10min, confidenceInterval: 10min, minLifetime: 10min, minCores: 2}}
-  metrics: [availability.requests, pools.web.cost, latency.users.call.p99]
+  metrics: [availability.requests, cost.perYear, latency.users.call.p99]
   answer: >-
-    More of them: horizontal scaling costs {pools.web.cost, Horizontal} instead of {pools.web.cost, Fixed}. Vertical
-    scaling saves nothing, and from 1 core it answers only {Vertical from 1 core}.
+    More of them: they cost {cost.perYear, Horizontal} a year instead of {cost.perYear, Fixed}. Vertical scaling saves
+    nothing, and from 1 core it answers only {Vertical from 1 core}.
   claims:
-    - "{pools.web.cost, Horizontal} < {pools.web.cost, Fixed}"
+    - "{cost.perYear, Horizontal} < {cost.perYear, Fixed}"
     - "{Horizontal} > 99.9%"
-    - "{pools.web.cost, Vertical from 1 core} ties {pools.web.cost, Fixed}"
-    - "{pools.web.cost, Vertical from 2 cores} ties {pools.web.cost, Fixed}"
+    - "{cost.perYear, Vertical from 1 core} ties {cost.perYear, Fixed}"
+    - "{cost.perYear, Vertical from 2 cores} ties {cost.perYear, Fixed}"
     - "{Vertical from 1 core} < {Fixed}"
   text: |-
     Six two-core servers can just carry the peak, and are mostly idle otherwise. The vertical autoscaler keeps six

@@ -16,9 +16,9 @@ services:
   web: {kind: pool, serviceTime: {exponential: 10ms}, queue: 1000, balancer: round-robin}
 
 clients:
-  a: {target: web, from: zone a, arrivals: {poisson: 300/s}, keys: {uniform: 10000}, timeout: 2s, retry: {attempts: 1}}
-  b: {target: web, from: zone b, arrivals: {poisson: 300/s}, keys: {uniform: 10000}, timeout: 2s, retry: {attempts: 1}}
-  c: {target: web, from: zone c, arrivals: {poisson: 300/s}, keys: {uniform: 10000}, timeout: 2s, retry: {attempts: 1}}
+  zone-a: {target: web, from: zone a, arrivals: {poisson: 300/s}, keys: {uniform: 10000}, timeout: 2s, retry: {attempts: 1}}
+  zone-b: {target: web, from: zone b, arrivals: {poisson: 300/s}, keys: {uniform: 10000}, timeout: 2s, retry: {attempts: 1}}
+  zone-c: {target: web, from: zone c, arrivals: {poisson: 300/s}, keys: {uniform: 10000}, timeout: 2s, retry: {attempts: 1}}
 
 expect:
   - availability.requests > 99%
@@ -32,16 +32,16 @@ compare:
         Least connections: least-connections
         Zone-aware round robin: zone-aware
         Zone-aware least connections: {zone-aware: {over: least-connections}}
-    clients.a.arrivals.poisson:
+    clients.zone-a.arrivals.poisson:
       label: Load from zone a
       values: [300/s, 700/s]
-  metrics: [latency.b.call.mean, latency.a.call.mean, availability.requests]
+  metrics: [latency.zone-b.call.mean, latency.zone-a.call.mean, availability.requests]
   answer: >-
     With equal callers, yes: {Zone-aware round robin, 300/s} instead of {Round robin, 300/s}. If the small zone sends
     the most, it is overloaded, and availability falls to {availability.requests, Zone-aware round robin, 700/s}.
   claims:
     - "{Zone-aware round robin, 300/s} < 0.8 * {Round robin, 300/s}"
-    - "{latency.a.call.mean, Zone-aware round robin, 300/s} < {latency.a.call.mean, Round robin, 300/s}"
+    - "{latency.zone-a.call.mean, Zone-aware round robin, 300/s} < {latency.zone-a.call.mean, Round robin, 300/s}"
     - "{availability.requests, Zone-aware round robin, 700/s} < {availability.requests, Round robin, 700/s}"
   text: |-
     Round robin sends two thirds of the requests to another zone, which adds 10 ms to each. Zone-aware routing (Envoy)
