@@ -1,4 +1,4 @@
-name: Against bursts, is a low CPU target or a reserve the better buy?
+name: What is the cheapest way to answer 99.9 % despite bursts?
 description: >-
   One autoscaler runs with different CPU targets and minimum sizes. The load rises and falls twice an hour, with a
   sudden burst in between. Each setting has a cost and loses some requests.
@@ -17,12 +17,15 @@ services:
     serviceTime: {exponential: 1s}
     queue: 1000
     balancer: least-connections
-    autoscaler: {horizontal: {cpu: 60%}}
-    scaling: {min: 2, max: 24}
+    autoscaler: {horizontal: {cpu: 90%}}
+    scaling: {min: 14, max: 24}
 
 clients:
   users: {target: web, arrivals: {diurnal: {low: 1/s, high: 7/s, period: 30min, peak: 15min}}, keys: {uniform: 10000}, timeout: 10s, retry: {attempts: 1}}
   crowd: {target: web, arrivals: {on-off: {rate: 6/s, on: 2min, off: {exponential: 10min}}}, keys: {uniform: 10000}, timeout: 10s, retry: {attempts: 1}}
+
+expect:
+  - availability.requests > 99.9%
 
 compare:
   vary:
@@ -32,13 +35,15 @@ compare:
     services.web.scaling.min:
       label: Minimum servers
       values: [2, 10, 14]
-  metrics: [availability.requests, cost.perYear]
+  metrics: [cost.perYear, availability.requests]
   answer: >-
-    A reserve. 14 servers and a 90 % target answer {90%, 14} for {cost.perYear, 90%, 14} a year; 2 servers and a 30 %
-    target answer {30%, 2} for {cost.perYear, 30%, 2}.
+    A reserve of 14 servers with a high CPU target, for {90%, 14} a year. With 10 servers it takes a 30 % target, and
+    {30%, 10}.
   claims:
-    - "{90%, 14} > {30%, 2}"
-    - "{cost.perYear, 90%, 14} < {cost.perYear, 30%, 2}"
+    - "{90%, 14} is best"
+    - "{availability.requests, 90%, 14} > 99.9%"
+    - "{availability.requests, 30%, 10} > 99.9%"
+    - "{availability.requests, 60%, 10} < 99.9%"
   text: |-
     Low targets keep more headroom and cost the most. High targets are cheaper but lose requests in a burst, because
     new servers take 90 s to arrive. Against sudden bursts, a permanent reserve is worth more than a low target. A low

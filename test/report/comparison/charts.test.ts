@@ -163,11 +163,11 @@ describe('a sweep of the load', () => {
 });
 
 it.each([
-  ['latency.us.read.p99', '99th-percentile read latency of us'],
+  ['latency.us.read.p99', '99th-percentile read latency (us)'],
   ['pools.web.sojourn.p50', 'Median time at the server'],
   ['pools.web.serverHours', 'Server hours'],
   ['downtime.loss-of-quorum.seconds', 'Downtime from loss of quorum'],
-  ['alerts.timeToDetect.mean', 'Alerts: mean time to detect'],
+  ['alerts.timeToDetect.mean', 'Mean time to alert'],
 ])('the title of %s is "%s"', (name, title) => {
   expect(metricTitle(name, [name, 'latency.eu.read.p99'])).toBe(title);
 });
