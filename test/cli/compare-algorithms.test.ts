@@ -46,7 +46,7 @@ it('ranks a folder, with a row for each file that fails, and those that miss an 
   );
   expect(status).toBe(1);
   expect(stderr).toContain('leaves out what is no .js or .ts file: notes.txt');
-  expect(stdout).toMatch(/ 3 +first\.js \(disqualified\).*\n +– +hangs\.js +failed/);
+  expect(stdout).toMatch(/ first\.js .* misses .*\n +hangs\.js +failed/);
   const { variants } = comparisonIn(cwd);
   expect(
     Object.fromEntries(variants.map(({ name, failure, runs }) => [name.replace('balancer=', ''), failure ?? runs])),
@@ -73,7 +73,7 @@ it('does not let a variant win by rejecting requests', () => {
     { variant: 1, places: [1, 1] },
     { variant: 0, places: [2, 2] },
   ]);
-  expect(strict.answer).toMatch(/^Only “Queue: 20” .* meets the expectations/);
+  expect(strict.answer).toMatch(/^Only “Queue: 20” meets the requirements/);
 });
 
 it('gives a file with variables the same numbers on any number of threads, and as a plug-in', () => {

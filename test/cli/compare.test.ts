@@ -27,17 +27,17 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
     );
   });
 
-  it('runs all variants over the same seeds, prints rankings, writes JSON and CSV', () => {
+  it('runs all variants over the same seeds, prints the answer, writes JSON and CSV', () => {
     const cwd = folderWith();
     const { status, stdout, stderr } = fivenines(['compare', 'small.yaml', ...TIMES, ...VARY], { cwd, page: true });
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(stdout).toMatch(
-      /^small\nAvailability by time depends most on election timeout: best is “1s\.\.2s”.*\n(.+\n)*4 variants, 3 seeds each\n/,
+      /^small\nTie: the 2 variants with “Election timeout: 1s\.\.2s”.*\n(.+\n)*4 variants, 3 seeds each\n/,
     );
     expect(stdout).toContain('write latency is a lower bound for every variant');
     expect(stdout).toMatch(
-      /\nAvailability by time \(availability\.time\), higher is better\n +at Raft\n +by election timeout +mean/,
+      /\nAvailability by time, higher is better\n(.+\n){2} +Election timeout: 1s\.\.2s, Raft .* tie/,
     );
     expect(stdout).toContain(`Report    ${FOLDER}/index.html`);
     expect(readdirSync(join(cwd, FOLDER))).toEqual(

@@ -132,7 +132,7 @@ export class LabComparison {
   clip(variant: number, onProgress?: () => void): Clip {
     const scenario = this.scenarios[variant];
     const ofCache = this.spec.metrics[0]?.startsWith('caches.') ?? this.spec.own?.functionName === 'evict';
-    return recordClip(scenario, scenario.seed, { ofCache, onProgress });
+    return recordClip(scenario, scenario.seed, { ofCache, metrics: this.spec.metrics, onProgress });
   }
 
   /** `failure`: why the reader's algorithm has no runs. */

@@ -5,7 +5,7 @@
 
 import { holm } from '../../core/statistics/holm.ts';
 import { sampleSize } from '../../core/statistics/sample-size.ts';
-import type { Comparison, Interval, MetricInfo, PairedDifference, Ranking } from './comparison.ts';
+import type { Interval, MetricInfo, PairedDifference, Ranking } from './comparison.ts';
 import { linesOf } from './grid.ts';
 import { pairedDifference, type RawDifference, unlessSignOpen } from './paired-difference.ts';
 import { SEEDS_FIRST } from './sequential.ts';
@@ -83,23 +83,6 @@ function placesOf(
     places.get(behind)![0]++;
   }
   return places as Map<number, [first: number, last: number]>;
-}
-
-/** The first release stored no places. They follow from the pairs that it found significant. */
-export function withPlaces(comparison: Comparison): Comparison {
-  const { metrics, variants } = comparison;
-  const rankings = comparison.rankings.map((ranking) => {
-    if (ranking.order.every(({ places }) => places !== undefined)) return ranking;
-    const metric = metrics.findIndex(({ name }) => name === ranking.metric);
-    const measured = ranking.order.flatMap(({ variant }) => (variants[variant].means[metric] === null ? [] : variant));
-    const places = placesOf(
-      metrics[metric],
-      ranking.pairs.filter(({ distinguishable }) => distinguishable),
-      measured,
-    );
-    return { ...ranking, order: ranking.order.map((each) => ({ ...each, places: places.get(each.variant) ?? null })) };
-  });
-  return { ...comparison, rankings };
 }
 
 function byMean({ better }: MetricInfo, a: Interval | null, b: Interval | null): number {

@@ -5,7 +5,6 @@ import { basename, dirname, join } from 'node:path';
 import { addMetricFamily, measurementsOf, metricFamilies } from '../../../engine/measure/metric-families.ts';
 import type { Result, RunResult } from '../../../engine/measure/result.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
-import { withPlaces } from '../../../simulation/compare/rank.ts';
 import { decodeText, explain } from '../../files/input.ts';
 import { parseJson } from '../../files/json.ts';
 import { previousName } from '../../files/previous-results.ts';
@@ -52,7 +51,7 @@ export function readStoredReport(path: string, version: string): StoredReport {
   if (!isComparison) return { file, result: stored as unknown as Result };
   // The first release stored no expectations.
   const { answer: _, ...comparison } = { answer: '', expectations: [], ...stored };
-  return { file, comparison: withPlaces(comparison as unknown as Comparison) };
+  return { file, comparison: comparison as unknown as Comparison };
 }
 
 /** Registers the metrics of the plug-ins that are not loaded, and completes the sections of earlier versions. */
