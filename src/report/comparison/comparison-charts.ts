@@ -11,7 +11,7 @@ import { type ChartData, chartData } from './chart-data.ts';
 import { axisColumns } from './comparison-files.ts';
 import { comparisonPictures, namedByMetric, slug, usualPicture } from './comparison-pictures.ts';
 import { differencesPicture } from './differences-picture.ts';
-import { arrange, type PictureView, viewOfShape } from './picture-view.ts';
+import { arrange, type PictureView, viewOfShape, withFewLines } from './picture-view.ts';
 import { sweepPicture } from './sweep-picture.ts';
 import { defaultTradeOff, tradeOffPicture, tradeOffPoints } from './trade-off-picture.ts';
 
@@ -55,7 +55,10 @@ function metricChart(comparison: Comparison, data: ChartData, metric: number): C
   const varied = variedAxes(axes);
   const isNumeric = (axis: number): boolean => data.axes[axis].quantity !== undefined;
   const load = loadAxisOf(comparison, name)?.axis;
-  const along = load !== undefined && isNumeric(load) ? load : (varied.findLast(isNumeric) ?? varied[0] ?? 0);
+  const along =
+    load !== undefined && isNumeric(load)
+      ? load
+      : (varied.findLast((axis) => isNumeric(axis) && axes[axis].values[0].number !== null) ?? varied[0] ?? 0);
   const series = varied
     .filter((axis) => axis !== along)
     .sort((a, b) => Number(isNumeric(a)) - Number(isNumeric(b)) || axes[b].values.length - axes[a].values.length)
@@ -164,7 +167,7 @@ export function metricPlots(comparison: Comparison, whole: ChartData, plots: rea
     const load = loadAxisOf(comparison, plot[1]);
     const data = { ...whole, metrics: whole.metrics.with(up, { ...whole.metrics[up], saturated: load?.saturated }) };
     const along = load?.axis ?? variedAxes(data.axes).findLast((axis) => data.axes[axis].quantity) ?? -1;
-    const view = { ...viewOfShape(data, up, 'lines', along), order: load?.order };
+    const view = { ...withFewLines(data, viewOfShape(data, up, 'lines', along)), order: load?.order };
     const picture = sweepPicture(data, view, data.metrics[across]);
     return picture ? { picture: { ...picture, name }, data, view, across } : [];
   });

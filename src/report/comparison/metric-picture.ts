@@ -11,6 +11,8 @@ import { DIRECTIONS, spreadOf, sweepPicture } from './sweep-picture.ts';
 
 const MARKS: Partial<Record<StandingPlace, string>> = { best: 'best', tied: 'tie', open: '?', unmet: 'misses' };
 const COLUMNS_MAX = { table: 4, grid: 2 };
+/** More cells show only bad values beside their own. */
+const DETAILED_CELLS_MAX = 40;
 /** With more variants in a group, a table has the best ones and the worst ones. */
 const BARS = { most: 40, worst: 10 };
 /** Availabilities above this would all have the same bar, so the bars show what they lack. */
@@ -154,7 +156,7 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
     data,
     view.metric,
     places.map(({ variant }) => variant),
-    COLUMNS_MAX.grid,
+    places.length > DETAILED_CELLS_MAX ? 0 : COLUMNS_MAX.grid,
   );
   const known = places.flatMap(({ variant }) => means[variant] ?? []).filter(({ mean }) => Number.isFinite(mean));
   const sorted = known.toSorted((a, b) => a.mean - b.mean);
@@ -179,14 +181,13 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
       first && last && first.mean !== last.mean
         ? `${title}, from ${format.mean(first)} (pale${better === 'neither' ? '' : ', best'}) to ${format.mean(last)}.`
         : `${title}.`,
-      entries.columns.length > 0 && `Below it: ${entries.columns.map(lowerCased).join('; ')}.`,
       entries.key,
       note,
     ),
     caption: notes,
     across: sideOf(across),
     down: sideOf(down),
-    columns: entries.columns,
+    columns: entries.columns.map(lowerCased),
     panels,
     cells: places.map(({ variant, panel }) => ({
       ...entries.of(variant, labelOf(data, variant)),

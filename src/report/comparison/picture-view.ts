@@ -53,6 +53,13 @@ export function viewOfShape(data: ChartData, metric: number, shape: PictureView[
   return { metric, shape, along: along ?? others[0], series: [down], held };
 }
 
+/** If the combinations of the series are too many, the axis with the most values stays, and the others become panels. */
+export function withFewLines({ axes }: ChartData, view: PictureView): PictureView {
+  const sizes = view.series.map((axis) => axes[axis].values.length);
+  const count = sizes.reduce((product, size) => product * size, 1);
+  return count <= LINES_MAX ? view : { ...view, series: [view.series[sizes.indexOf(Math.max(...sizes))]] };
+}
+
 export function defaultView(data: ChartData, metric = data.pictured): PictureView {
   const { axes, variants } = data;
   const choices = variedOf(data).filter((axis) => axes[axis].isChoice);
@@ -63,9 +70,8 @@ export function defaultView(data: ChartData, metric = data.pictured): PictureVie
     )
     .sort((a, b) => Number(axes[a].isChoice) - Number(axes[b].isChoice) || sizeOf(b) - sizeOf(a));
   const lines = sweep === undefined ? undefined : viewOfShape(data, metric, 'lines', sweep);
-  const count = lines?.series.reduce((product, axis) => product * sizeOf(axis), 1) ?? 0;
   const isOneChoiceByName = choices.length === 1 && !axes[choices[0]].quantity;
-  if (lines && (count <= LINES_MAX || isOneChoiceByName)) return lines;
+  if (lines && (withFewLines(data, lines) === lines || isOneChoiceByName)) return lines;
   const isGrid = choices.length > 1 || (variedOf(data).length > 1 && variants.length > ROWS_MAX);
   return viewOfShape(data, metric, isGrid ? 'grid' : 'table');
 }

@@ -104,5 +104,11 @@ export function drawGrid(picture: GridPicture, total: number): DrawnPart {
     const own = cells.flatMap((cell) => (cell.panel === panel ? drawCell(cell, layout) : []));
     return html`${panel % columns === 0 && moved(0, top, side)}${moved(left + (panel % columns) * (panelWidth + PANEL_GAP), top, html`${above}${moved(0, head, own)}`)}`;
   });
-  return { content: html`${drawn}`, height: rowHeight * Math.ceil(panels.length / columns) - 8 };
+  const hasSides = shows === 'stacked' || shows === 'side by side';
+  const note = hasSides ? wrapText(`Below each value: ${picture.columns.join('; ')}.`, total) : [];
+  const top = hasSides ? LINE * note.length + 2 : 0;
+  return {
+    content: html`${quiet(text(note, 0, 4))}${moved(0, top, drawn)}`,
+    height: top + rowHeight * Math.ceil(panels.length / columns) - 8,
+  };
 }

@@ -10,6 +10,8 @@ import { BOLDER, bold, type DrawnPart, LINE, moved, quiet, rounded, text, textWi
 /** In pixels: the width of a legend's symbol with its space, and the height of the strip of winners. */
 const SYMBOL = 34;
 const STRIP = 20;
+/** Among more ticks, only those with a label are drawn. */
+const CROWDED_TICKS = 12;
 
 /** A label is left out where it would cover the one before. */
 function drawFaults({ faults = [] }: PicturePanel, { x, width, height }: LineLayout): Html[] {
@@ -35,7 +37,8 @@ function drawAxes({ x, y, width, height }: LineLayout, hasLabels: boolean): Html
     const half = textWidth(label) / 2;
     const middle = Math.min(Math.max(at, half - PANEL_GAP / 2), width + PANEL_GAP / 2 - half);
     const hasRoom = middle - half >= free;
-    if (hasRoom) free = middle + half + 2;
+    if (hasRoom) free = middle + half + (x.ticks.length > CROWDED_TICKS ? LINE : 2);
+    else if (x.ticks.length > CROWDED_TICKS) return false;
     return html`<path d="M${at},${height}v4" stroke="currentColor" opacity="0.4"/>${hasRoom && text(label, middle, height + LINE, 'middle')}`;
   });
   return quiet(html`${rows}${ticks}<path d="M0,${height}H${width}" stroke="currentColor" opacity="0.4"/>`);

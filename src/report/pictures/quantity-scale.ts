@@ -100,12 +100,15 @@ function scaleBetween(low: number, high: number, bend: (value: number) => number
 function settingsScale(title: string, ticks: PictureScale['ticks'], values: readonly number[]): PictureScale {
   const [least, most] = extent([...ticks.map(([value]) => value), ...values]);
   const [smallest] = extent(ticks.flatMap(([value]) => (value > 0 ? value : [])));
-  const isLog = least >= 0 && smallest > 0 && most >= RATIO_FOR_LOG * smallest;
+  const sorted = ticks.toSorted(([a], [b]) => a - b);
+  // Evenly spaced settings stay so, however wide their range is.
+  const isSkewed = sorted[(sorted.length - 1) >> 1][0] < (least + most) / 4;
+  const isLog = least >= 0 && smallest > 0 && most >= RATIO_FOR_LOG * smallest && isSkewed;
   const bend = isLog ? (value: number): number => Math.log(least > 0 ? value : value + smallest / 2) : Number;
   const at = scaleBetween(least, most, bend);
   return {
     title: isLog ? `${title}, logarithmic` : title,
-    ticks: ticks.toSorted(([a], [b]) => a - b),
+    ticks: sorted,
     at: (value) => MARGIN + (1 - 2 * MARGIN) * at(value),
   };
 }
