@@ -46,7 +46,7 @@ it('ranks a folder, with a row for each file that fails, and those that miss an 
   );
   expect(status).toBe(1);
   expect(stderr).toContain('leaves out what is no .js or .ts file: notes.txt');
-  expect(stdout).toMatch(/ first\.js .* misses .*\n +hangs\.js +failed/);
+  expect(stdout).toMatch(/ first\.js .* ruled out .*\n +hangs\.js +failed/);
   const { variants } = comparisonIn(cwd);
   expect(
     Object.fromEntries(variants.map(({ name, failure, runs }) => [name.replace('balancer=', ''), failure ?? runs])),

@@ -33,7 +33,7 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(stdout).toMatch(
-      /^small\nTie: the 2 variants with “Election timeout: 1s\.\.2s”.*\n(.+\n)*4 variants, 3 seeds each\n/,
+      /^small\nBest: “Election timeout: 1s\.\.2s”.*\n(.+\n)*4 variants, 3 seeds each\n/,
     );
     expect(stdout).toContain('write latency is a lower bound for every variant');
     expect(stdout).toMatch(

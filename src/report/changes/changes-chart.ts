@@ -59,7 +59,7 @@ export function changesPicture(ranking: ChangeRanking): TablePicture {
       mark: gain === null ? '' : verdictOf(change),
       margin,
       emphasis: 'plain',
-      cells: [{ text: formatCostAdded(change), isBad: false }],
+      cells: [{ text: formatCostAdded(change) }],
       style: significant ? OUTCOME_COLOURS[verdictOf(change) === 'better' ? 'ok' : 'fail'] : -1,
       length: gain && [clipped(gain.mean), clipped(low), clipped(high)],
       row: {

@@ -62,7 +62,7 @@ export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string 
     return isName ? i >= needed : !FORM.test(key) && (!NAMED_ENTRIES.test(key) || i === all.length - 1);
   });
   const own = all.slice(needed).filter((key) => keys.includes(key)).length;
-  const isWhole = /[A-Z]|^(arrivals|balancer|autoscaler)$/.test(keys.at(-1) ?? '');
+  const isWhole = /[A-Z]|^(arrivals|attempts|balancer|autoscaler)$/.test(keys.at(-1) ?? '');
   const words = keys
     .slice(-Math.max(own, isWhole ? 1 : 2))
     .map((key) => KEY_NAMES.get(key) ?? (key.includes('-') ? key : inWords(key)));
@@ -124,7 +124,14 @@ export function valueLabel(axis: Axis, index: number): string {
   const label = axisName(axis);
   if (/^\d+$/.test(text) && /^([a-z]+ )?[a-z]+[^s]s$/.test(label))
     return `${text} ${text === '1' ? label.slice(0, -1) : label}`;
-  const needsAxis = axis.path !== CHANGES_PATH && NO_NAME.test(text) && !/^\S+ .*[a-z]{3}/.test(text);
+  const value = axis.values[index];
+  const isUnnamed = value.text === value.value || isUnnamedMapping(value);
+  // Beside `none`, a value turns something on, and only the axis says what.
+  const isSwitch = isUnnamed && axis.values.some((each) => each.text === 'none');
+  const isBare = NO_NAME.test(text) && !/^\S+ .*[a-z]{3}/.test(text);
+  const needsAxis =
+    axis.path !== CHANGES_PATH &&
+    (isBare || isSwitch || (isUnnamed && value.value.startsWith('{') && /^[a-z]/.test(text)));
   return needsAxis ? `${capitalized(label)}: ${text}` : text;
 }
 

@@ -48,8 +48,10 @@ export interface ChartMetric extends MetricInfo {
   /** What it counts, and why values are lower bounds, if there is anything to say. */
   readonly notes: string;
   readonly means: readonly (Interval | null)[];
-  /** The variants whose value shows lost data, a missed requirement or the catch of the winner. */
+  /** The variants whose value shows lost data or a missed requirement. */
   readonly bad: readonly number[];
+  /** The winner, if this metric speaks against it. */
+  readonly caught?: number;
   /** These three are present only for a requested metric. */
   readonly standings?: readonly VariantStanding[];
   readonly runs?: readonly SeedValues['values'][];
@@ -135,8 +137,8 @@ export function chartData(comparison: Comparison): ChartData {
       bad: [
         ...(isHarmMetric(info) ? means.flatMap((mean, variant) => (mean?.mean ? variant : [])) : []),
         ...expectations.flatMap(({ requirement }) => (requirement?.metric === info.name ? requirement.unmetBy : [])),
-        ...(winner?.catches.some((each) => each.metric === info.name) ? [winner.variant] : []),
       ],
+      ...(winner?.catches.some((each) => each.metric === info.name) && { caught: winner.variant }),
       ...(info.asked && rankedParts(comparison, metric)),
     };
   };

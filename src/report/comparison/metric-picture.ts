@@ -9,7 +9,7 @@ import { columnFormat } from './column-format.ts';
 import { arrange, labelOf, lowerCased, type PictureView, sentences } from './picture-view.ts';
 import { DIRECTIONS, spreadOf, sweepPicture } from './sweep-picture.ts';
 
-const MARKS: Partial<Record<StandingPlace, string>> = { best: 'best', tied: 'tie', open: '?', unmet: 'misses' };
+const MARKS: Partial<Record<StandingPlace, string>> = { best: 'best', tied: 'tie', open: '?', unmet: 'ruled out' };
 const COLUMNS_MAX = { table: 4, grid: 2 };
 /** More cells show only bad values beside their own. */
 const DETAILED_CELLS_MAX = 40;
@@ -42,7 +42,7 @@ function entriesOf(data: ChartData, metric: number, shown: readonly number[], mo
       ({ texts, bad }) =>
         bad.size > 0 || new Set(shown.flatMap((variant) => (means[variant] ? texts[variant] : []))).size > 1,
     )
-    .sort((a, b) => Number(b.bad.size > 0) - Number(a.bad.size > 0))
+    .sort((a, b) => Number(b.bad.size > 0) - Number(a.bad.size > 0) || Number('caught' in b) - Number('caught' in a))
     .filter(({ bad }, i) => i < most || bad.size > 0);
   const placeOf = (variant: number): StandingPlace | undefined =>
     data.variants[variant].isUnmet
@@ -55,7 +55,7 @@ function entriesOf(data: ChartData, metric: number, shown: readonly number[], mo
     columns: sides.map(({ title }) => title),
     key: sentences(
       occurs('open') && '?: the runs cannot confirm its rank.',
-      occurs('unmet') && `Grey misses a requirement: ${data.requirements}.`,
+      occurs('unmet') && `Required: ${data.requirements}.`,
     ),
     of(variant, label) {
       const value = means[variant];
@@ -65,10 +65,15 @@ function entriesOf(data: ChartData, metric: number, shown: readonly number[], mo
         variant,
         label,
         text: value ? format.mean(value) : data.variants[variant].blank,
-        mark: (place && MARKS[place]) ?? '',
+        mark:
+          (place && MARKS[place]) ??
+          (value?.censored && place === 'behind' && name.startsWith('latency.') ? 'timeouts' : ''),
         margin: value ? format.margin(value) : '',
         emphasis: place === 'unmet' ? 'grey' : place === 'best' || place === 'tied' ? 'bold' : 'plain',
-        cells: sides.map(({ texts, bad }) => ({ text: texts[variant], isBad: bad.has(variant) })),
+        cells: sides.map(({ texts, bad, caught }) => ({
+          text: texts[variant],
+          tone: bad.has(variant) ? 'bad' : caught === variant ? 'catch' : undefined,
+        })),
         row: {
           variant: labelOf(data, variant),
           metric: name,
@@ -122,7 +127,9 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
       return {
         ...entries.of(place.variant, only?.values[place.series].text ?? series[place.series]),
         style: isUnmet ? -1 : series.length > SERIES_COLOURS.length || style < 0 ? NEUTRAL : style,
-        length: value && lengthOf(value),
+        // The bar of a lower bound must not look better than that of the best.
+        length:
+          value && !(value.censored && value.mean < (means[sorted[0].variant]?.mean ?? 0)) ? lengthOf(value) : null,
       };
     });
     return { title: own, bars };
@@ -166,8 +173,12 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
     ...[first, last].map((value) => magnitudeOf(metric, value?.mean ?? 0)),
     Math.abs((last?.mean ?? 0) - (first?.mean ?? 0)),
   );
-  const shadeOf = (value: Interval | null): number =>
-    value && first && Number.isFinite(value.mean) && span > 0 ? Math.sqrt(Math.abs(value.mean - first.mean) / span) : 0;
+  const shadeOf = (value: Interval | null): number => {
+    if (value?.censored) return 1;
+    return value && first && Number.isFinite(value.mean) && span > 0
+      ? Math.sqrt(Math.abs(value.mean - first.mean) / span)
+      : 0;
+  };
   const sideOf = (axis: number) => ({
     title: data.axes[axis].title,
     texts: data.axes[axis].values.map(({ text }) => text),
@@ -178,9 +189,10 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
     name: 'comparison',
     title: `${title}${DIRECTIONS[better]}`,
     key: sentences(
-      first && last && first.mean !== last.mean
-        ? `${title}, from ${format.mean(first)} (pale${better === 'neither' ? '' : ', best'}) to ${format.mean(last)}.`
-        : `${title}.`,
+      `${title}${first && last && places.length > DETAILED_CELLS_MAX ? `, from ${format.mean(first)} to ${format.mean(last)}` : ''}:`,
+      better === 'neither'
+        ? 'darker is higher.'
+        : `darker is worse${data.isRanked && metric.standings ? ', and green is best' : ''}.`,
       entries.key,
       note,
     ),

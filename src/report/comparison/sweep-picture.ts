@@ -105,7 +105,7 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
     name: 'comparison',
     title: `${metric.title} ${across ? 'against' : 'by'} ${lowerCased((across ?? axis).title)}`,
     key: sentences(
-      places.some(({ variant }) => data.variants[variant].isUnmet) && `× misses a requirement: ${data.requirements}.`,
+      places.some(({ variant }) => data.variants[variant].isUnmet) && `× is ruled out. Required: ${data.requirements}.`,
       some(({ hasArrow }) => hasArrow) && 'An arrow marks the highest load before saturation.',
       places.some(({ variant }) => saturated[variant]) && 'Faint points are saturated.',
       grey.length > 0 && `Grey lines: ${grey.length > GREY_NAMES_MAX ? `${grey.length} more` : grey.join('; ')}.`,

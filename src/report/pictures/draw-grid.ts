@@ -51,10 +51,14 @@ function layoutOf({ across, down, panels, cells, columns: titles }: GridPicture,
 }
 
 function drawCell(cell: GridCell, { width, height, shows, hasMarkBeside }: GridLayout): Html {
-  const isGrey = cell.emphasis === 'grey';
   const gap = shows === 'nothing' ? 1 : 4;
-  const frame = cell.emphasis === 'bold' && html` stroke="${OUTCOME_COLOURS.ok}" stroke-width="2"`;
-  const box = html`<rect x="1" y="1" width="${rounded(Math.max(1, width - gap))}" height="${rounded(height - gap)}" rx="2" fill="${isGrey || cell.shade === 0 ? STATE_COLOURS.follower : FAULT_COLOUR}" fill-opacity="${isGrey ? 0.22 : Number((0.07 + 0.4 * cell.shade).toFixed(2))}"${frame}/>`;
+  const [colour, opacity] = {
+    bold: [OUTCOME_COLOURS.ok, 0.2],
+    grey: [STATE_COLOURS.follower, 0.22],
+    plain: [FAULT_COLOUR, Number((0.05 + 0.42 * cell.shade).toFixed(2))],
+  }[cell.emphasis];
+  const frame = cell.emphasis === 'bold' && html` stroke="${colour}" stroke-width="2"`;
+  const box = html`<rect x="1" y="1" width="${rounded(Math.max(1, width - gap))}" height="${rounded(height - gap)}" rx="2" fill="${colour}" fill-opacity="${opacity}"${frame}/>`;
   const middle = (width - gap) / 2 + 1;
   const value = shows === 'nothing' ? [] : hasMarkBeside ? [markedValue(cell)] : [cell.text, cell.mark];
   const sides = shows === 'stacked' || shows === 'side by side' ? cell.cells : [];
@@ -76,6 +80,12 @@ function drawCell(cell: GridCell, { width, height, shows, hasMarkBeside }: GridL
 
 /** Where labels have no room, only every n-th is written. */
 const everyNth = (needed: number, room: number): number => Math.max(1, Math.ceil(needed / room));
+
+function sidesKey(columns: readonly string[], isStacked: boolean): string {
+  const [left, right] = columns;
+  const named = columns.length === 2 && !isStacked ? `${left} (left) and ${right} (right)` : columns.join(', then ');
+  return `Small numbers: ${named}.`;
+}
 
 export function drawGrid(picture: GridPicture, total: number): DrawnPart {
   const { across, down, panels, cells } = picture;
@@ -105,10 +115,10 @@ export function drawGrid(picture: GridPicture, total: number): DrawnPart {
     return html`${panel % columns === 0 && moved(0, top, side)}${moved(left + (panel % columns) * (panelWidth + PANEL_GAP), top, html`${above}${moved(0, head, own)}`)}`;
   });
   const hasSides = shows === 'stacked' || shows === 'side by side';
-  const note = hasSides ? wrapText(`Below each value: ${picture.columns.join('; ')}.`, total) : [];
-  const top = hasSides ? LINE * note.length + 2 : 0;
+  const note = hasSides ? wrapText(sidesKey(picture.columns, shows === 'stacked'), total) : [];
+  const top = hasSides ? LINE * note.length + 6 : 0;
   return {
-    content: html`${quiet(text(note, 0, 4))}${moved(0, top, drawn)}`,
+    content: html`${text(note, 0, 6)}${moved(0, top, drawn)}`,
     height: top + rowHeight * Math.ceil(panels.length / columns) - 8,
   };
 }

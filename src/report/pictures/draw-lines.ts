@@ -10,6 +10,8 @@ import { BOLDER, bold, type DrawnPart, LINE, moved, quiet, rounded, text, textWi
 /** In pixels: the width of a legend's symbol with its space, and the height of the strip of winners. */
 const SYMBOL = 34;
 const STRIP = 20;
+/** A winner's part of the strip reaches this share of the way to the next setting. */
+const WINNER_REACH = 0.35;
 /** Among more ticks, only those with a label are drawn. */
 const CROWDED_TICKS = 12;
 
@@ -44,14 +46,18 @@ function drawAxes({ x, y, width, height }: LineLayout, hasLabels: boolean): Html
   return quiet(html`${rows}${ticks}<path d="M0,${height}H${width}" stroke="currentColor" opacity="0.4"/>`);
 }
 
-/** Each winner reaches halfway to the next setting. A name that does not fit is cut, and a tie then has no names. */
+/** A gap between two winners shows that the change lies somewhere between their settings. A name that does not fit is cut, and a tie then has no names. */
 function drawWinners({ winners = [] }: PicturePanel, { x, width, height }: LineLayout, hasLabel: boolean): Html {
-  const edge = (i: number): number =>
-    i === 0 ? 0 : i === winners.length ? width : (width * (x.at(winners[i - 1].x) + x.at(winners[i].x))) / 2;
+  const towards = (i: number, next: number): number => {
+    const at = (index: number): number => width * x.at(winners[index].x);
+    return next < 0 ? 0 : next === winners.length ? width : at(i) + WINNER_REACH * (at(next) - at(i));
+  };
   const starts = [...winners.keys()].filter((i) => winners[i].text !== winners[i - 1]?.text);
   const parts = starts.map((start, i) => {
     const { text: name, style } = winners[start];
-    const [from, to] = [edge(start), edge(starts[i + 1] ?? winners.length)];
+    const end = starts[i + 1] ?? winners.length;
+    const from = towards(start, start - 1);
+    const to = towards(end - 1, end);
     const [first, ...more] = wrapText(name, to - from - 8);
     const shown = more.length === 0 ? first : style < 0 ? name.split(':')[0] : `${first}…`;
     const fits = textWidth(shown) <= to - from;

@@ -18,6 +18,9 @@ const ARROW = 'M0,-7L0,-18M-3,-14L0,-18L3,-14';
 /** The radius of a marker, with some space. */
 const MARKER = 6;
 
+/** More bands would blur into one, and are drawn fainter. */
+const BANDS_MAX = 3;
+
 /** The pieces of a line between its interruptions. */
 function piecesOf({ points }: PictureLine, { x, y, width, height }: LineLayout): Placed[][] {
   const pieces: Placed[][] = [[]];
@@ -68,7 +71,7 @@ function drawMarker(line: PictureLine, point: Placed, { x, width }: LineLayout):
   return html`<g stroke="${colour}" fill="none"${isFaint && html` stroke-opacity="0.35"`}><title>${detail}</title>${bars !== '' && html`<path d="${bars}"/>`}<path pointer-events="all" transform="translate(${at} ${mean})" d="${marker}${hasArrow && ARROW}" stroke-width="1.5"/></g>`;
 }
 
-function drawLine({ along }: LinePicture, line: PictureLine, layout: LineLayout): Html {
+function drawLine({ along, lines }: LinePicture, line: PictureLine, layout: LineLayout): Html {
   const pieces = piecesOf(line, layout);
   if (along === 'rank') return drawRanks(line, pieces.flat(), layout);
   const { colour } = seriesStyle(line.style);
@@ -80,8 +83,9 @@ function drawLine({ along }: LinePicture, line: PictureLine, layout: LineLayout)
   const band = joined.map(
     (piece) => `M${through(piece, 'low', inSteps)} ${through(piece.toReversed(), 'high', inSteps)}Z`,
   );
+  const isCrowded = lines.filter(({ panel, style }) => panel === line.panel && style >= 0).length > BANDS_MAX;
   const lone = pieces.filter((piece) => piece.length === 1).flat();
-  return html`${line.style >= 0 && html`<path d="${band}" fill="${colour}" opacity="0.15" pointer-events="none"/>`}${path}${lone.map(({ at, mean }) => html`<circle cx="${at}" cy="${mean}" r="1.6" fill="${colour}"/>`)}`;
+  return html`${line.style >= 0 && html`<path d="${band}" fill="${colour}" opacity="${isCrowded ? 0.05 : 0.15}" pointer-events="none"/>`}${path}${lone.map(({ at, mean }) => html`<circle cx="${at}" cy="${mean}" r="1.6" fill="${colour}"/>`)}`;
 }
 
 type Box = readonly [left: number, right: number, top: number, bottom: number];

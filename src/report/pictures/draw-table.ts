@@ -1,6 +1,5 @@
 /** Draws groups of bars with further columns. In a narrow picture each name stands above its bar, and the columns below it. */
 import { type Html, html } from '../html/html.ts';
-import { FAULT_COLOUR } from '../theme.ts';
 import type { PictureBar, PictureEntry, SideValue, TablePicture } from './picture.ts';
 import { seriesStyle } from './series-style.ts';
 import { BOLDER, bold, type DrawnPart, LINE, quiet, rounded, SIZE, text, widest, wrapText } from './svg-text.ts';
@@ -33,8 +32,11 @@ export const emphasized = ({ emphasis }: PictureEntry, content: readonly Html[])
       ? html`<g fill-opacity="0.6">${content}</g>`
       : html`${content}`;
 
-export const sideValue = ({ isBad }: SideValue, content: readonly Html[]): Html =>
-  isBad ? html`<g fill="${FAULT_COLOUR}" font-weight="600">${content}</g>` : quiet(content);
+/** A red that is none of the colours of series. */
+const BAD_COLOUR = '#dc3545';
+
+export const sideValue = ({ tone }: SideValue, content: readonly Html[]): Html =>
+  tone === undefined ? quiet(content) : bold(tone === 'bad' ? html`<g fill="${BAD_COLOUR}">${content}</g>` : content);
 
 /** The part of a drawing that shows one variant. */
 export const entry = ({ variant, label, text: value, margin }: PictureEntry, content: Html): Html =>
@@ -98,7 +100,7 @@ function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout
   let bottom = Math.max(top + LINE * label.length, y + LINE);
   const cells = bar.cells.map((cell, i) => {
     if (i < columns.length) return sideValue(cell, text(cell.text, columns[i].end, y + 13, 'end'));
-    if (!isNarrow && !cell.isBad) return false;
+    if (!isNarrow && cell.tone === undefined) return false;
     const lines = wrapText(`${titles[i]}: ${cell.text}`, (width - indent) / BOLDER);
     const drawn = sideValue(cell, text(lines, indent, bottom + 14));
     bottom += LINE * lines.length;

@@ -66,8 +66,11 @@ export function lineLayout(picture: LinePicture, total: number): LineLayout {
   const isSelfEvident = along === 'rank' || (typeof along !== 'string' && lines.length === 1);
   const named = isSelfEvident ? [] : series;
   const names = BOLDER * widest(named.map((line) => line.series));
-  // A line against another metric may end anywhere.
-  const endsAtRight = typeof along === 'string' || along.settings !== undefined;
+  // A line against another metric may end anywhere, and one of percentiles ends at its timeouts.
+  const ends = named.map(({ points }) => points.findLast((point) => point.y)?.x);
+  const endsAtRight =
+    along === 'time' ||
+    (along === 'percentile' ? new Set(ends).size === 1 : along !== 'rank' && along.settings !== undefined);
   const hasEndLabels = named.length > 0 && panels.length === 1 && endsAtRight && names < 0.3 * total;
   const width = Math.floor((total - left - (hasEndLabels ? names : 0)) / columns - PANEL_GAP);
   const height = Math.round(Math.max(panels.length > columns ? 130 : 210, Math.min(280, 0.45 * width)));

@@ -76,8 +76,8 @@ export interface LinePicture extends PictureBase {
 
 export interface SideValue {
   readonly text: string;
-  /** It shows lost data, a missed requirement or the catch of the winner. */
-  readonly isBad: boolean;
+  /** `bad`: lost data, or a missed requirement. `catch`: the price of the winner. */
+  readonly tone?: 'bad' | 'catch';
 }
 
 /** What tables and grids show of a variant. */

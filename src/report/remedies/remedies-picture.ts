@@ -35,7 +35,7 @@ export function remediesPicture(comparison: Comparison, search: RemedySearch): T
       mark: group === 'remedy' ? '' : group,
       margin: `(from ${before} to ${after}) ${gainInterval(trial)}`.trimEnd(),
       emphasis: group === 'remedy' ? 'bold' : 'plain',
-      cells: [costText(trial), ...(hasSeeds ? [String(gain.runs)] : [])].map((text) => ({ text, isBad: false })),
+      cells: [costText(trial), ...(hasSeeds ? [String(gain.runs)] : [])].map((text) => ({ text })),
       row: { change: name, verdict, share: removedShare(trial) },
     };
   });

@@ -57,7 +57,9 @@ const CONDITIONS = [
   /^(jobs|faults|topology\.links|topology\.node\.clock|duration|warmup)\b/,
   // But how clients connect and handle failures is a part of the design.
   /^clients(?!\.[^.]+\.(retry|hedge|circuitBreaker|target|\w*([tT]imeout|Connections))\b)\b/,
-  /^services\.[^.]+(\.endpoints\.[^.]+)?\.(serviceTime|(request|response|message|entry)Size)\b/,
+  // The work of a request, and how a service or a dependency misbehaves.
+  /^services\.[^.]+(\.endpoints\.[^.]+)?\.(serviceTime|waitTime|latency|(request|response|message|entry)Size)\b/,
+  /^services\.[^.]+(\.endpoints\.[^.]+)?\.(errors|hiccup|poison|availability|outages|(mean|during)Outage)\b/,
   /^services\.[^.]+\.releases\b.*\.bad\b/,
 ];
 

@@ -49,7 +49,7 @@ describe('the answer with one choice', () => {
   });
 
   it.each([
-    ['clients.web.retry', '{attempts: 3, budget: 10%}', 'none', 'attempts 3, budget 10%', 'Retry: none'],
+    ['clients.web.retry', '{attempts: 3, budget: 10%}', 'none', 'Retry: attempts 3, budget 10%', 'Retry: none'],
     ['services.web.balancer', '{ring-hash: {virtualNodes: 8}}', 'random', 'Ring-hash (virtual nodes 8)', 'Random'],
     ['services.web.healthChecks.every', '500ms', '8s', 'Health-check interval: 500 ms', '8 s'],
   ])('puts the values of %s into words', (path, first, second, best, worst) => {
@@ -57,6 +57,19 @@ describe('the answer with one choice', () => {
       best,
       worst,
     ]);
+  });
+
+  it.each([
+    [P99, /^Best: “b”.* against timeouts for “a”\.$/],
+    ['latency.web.call.mean', /^The variants cannot be ranked/],
+  ])('does not let a short timeout win by %s', (metric, expected) => {
+    const measured = compare(
+      [quick, slow].map((row) => row.map((each) => ({ [metric]: each }))),
+      { axes: [BALANCER], metrics: [metric] },
+    );
+    const [first, second] = measured.variants;
+    const variants = [{ ...first, means: [{ ...first.means[0]!, censored: true as const }] }, second];
+    expect(answerSentence({ ...measured, variants })).toMatch(expected);
   });
 
   it('ranks nothing if nothing differs, or with one seed', () => {
@@ -84,10 +97,28 @@ describe('the answer with several axes', () => {
     expect(answer([slow, quick, around(1), around(2)], { axes: [RATE, BALANCER] })).toBe(expected);
   });
 
+  it('gives the range of each winner along a sweep', () => {
+    const axes = [BALANCER, { ...RATE, values: ['9/s', '1/s', '5/s'] }];
+    expect(
+      answer(
+        [9, 1, 2, 7, 2, 3].map((mean) => around(mean)),
+        { axes },
+      ),
+    ).toContain('Best: “a” at “1/s” to “5/s”; “b” at “9/s”.');
+  });
+
+  it.each(['waitTime', 'endpoints.get.errors', 'availability', 'serviceTime.exponential'])(
+    'takes %s for a condition',
+    (key) => {
+      const axes = [BALANCER, { path: `services.web.${key}`, values: ['1', '2'] }];
+      expect(answer([slow, around(2), quick, around(1)], { axes })).toMatch(/^Best at every/);
+    },
+  );
+
   it('names a choice that leads everywhere, with the condition in which that matters most', () => {
     const axes = [BALANCER, RATE];
     expect(answer([slow, around(2), quick, around(1)], { axes })).toMatch(
-      /^Best at every “offered load”: “b”\. .* at “9\/s”: 1\.0\d s, against 2\.0\d s for “a”\.$/,
+      /^Best at every “offered load”: “b”\. .* at “Offered load: 9\/s”: 1\.0\d s, against 2\.0\d s for “a”\.$/,
     );
     expect(answer([quickToo, around(2), quick, around(1)], { axes })).toMatch(
       /^Best or tied at every “offered load”: “b”/,
@@ -97,7 +128,7 @@ describe('the answer with several axes', () => {
   it('names the best combination of two choices, or what a tie has in common', () => {
     const axes = [BALANCER, QUEUE];
     expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toMatch(/^Best: “b, LIFO”/);
-    expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Tie: the 2 variants with “LIFO”/);
+    expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Best: “LIFO”, with any “balancer”/);
     expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tie: 3 of 4 variants/);
   });
 
@@ -116,7 +147,7 @@ describe('requirements and harms', () => {
 
   it('keep a variant that misses a requirement from being the best, unless the expectation is none', () => {
     const lossy = rows({ 'availability.requests': 0.9 });
-    expect(answer(lossy, { expect: [AVAILABLE] })).toMatch(/^Best: “Maglev”/);
+    expect(answer(lossy, { expect: [AVAILABLE] })).toMatch(/^Best within the requirements: “Maglev”/);
     expect(answer(lossy, { expect: [AVAILABLE], disqualify: false })).toMatch(/^Best: “Random”/);
     expect(answer(lossy, { expect: [{ ...AVAILABLE, operator: '<' }] })).toMatch(/^Best: “Random”/);
     expect(
@@ -128,10 +159,10 @@ describe('requirements and harms', () => {
 
   it('always show violations and lost writes', () => {
     expect(answer(rows({ violations: 1 }), { disqualify: false })).toMatch(
-      /^Best: “Maglev”.* An invariant is violated by “Random”\.$/,
+      /^Best within the requirements: “Maglev”.* An invariant is violated by “Random”\.$/,
     );
     expect(answer(rows({ 'stores.store.lostWrites': 2 }))).toMatch(
-      /^Best: “Random”.* Acknowledged writes lost: 2 a run with “Random”\.$/,
+      /^Best: “Random”.* Acknowledged writes lost: 2 per run with “Random”\.$/,
     );
   });
 
@@ -153,7 +184,7 @@ it.each([
   ['services.web.queue', 'queue', 'queue'],
   ['services.store.options.readQuorum', 'readQuorum', 'read quorum'],
   ['services.web.scaling.min', 'min', 'scaling minimum'],
-  ['clients.users.retry.attempts', 'attempts', 'retry attempts'],
+  ['clients.users.retry.attempts', 'attempts', 'attempts'],
   ['clients.a.arrivals.poisson', 'a.arrivals.poisson', 'a offered load'],
   ['topology.links.cross-zone.latency.uniform', 'uniform', 'cross-zone latency'],
   ['topology.nodes', 'nodes', 'nodes'],

@@ -80,11 +80,11 @@ describe('the first picture', () => {
       value: 0.99,
     } as const;
     const { key, groups } = pictureOf(rows, { expect: [expectation] }) as TablePicture;
-    expect(key).toContain('Grey misses a requirement: availability by request ≥ 99 %.');
+    expect(key).toContain('Required: availability by request ≥ 99 %.');
     expect(groups[0].bars.at(-1)).toMatchObject({
       label: 'Random',
       emphasis: 'grey',
-      cells: [{ text: '90 %', isBad: true }],
+      cells: [{ text: '90 %', tone: 'bad' }],
     });
   });
 

@@ -36,7 +36,10 @@ export const isHarmMetric = ({ name }: MetricInfo): boolean =>
 export function sideMetrics({ metrics, variants, expectations }: Comparison): number[] {
   const where = (test: (info: MetricInfo, metric: number) => boolean): number[] =>
     metrics.flatMap((info, metric) => (test(info, metric) ? metric : []));
-  const hasPrice = metrics.some(({ asked, unit }) => asked && unit === 'money');
+  // A second price on another basis would only confuse.
+  const hasPrice = metrics.some(
+    ({ asked, unit, name }) => asked && (unit === 'money' || /\.(serverHours|readyMean)$/.test(name)),
+  );
   const unasked = ALWAYS_CHECKED.filter((name) => name !== COST_METRIC || !hasPrice);
   return [
     ...new Set([

@@ -8,6 +8,7 @@
  */
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { holm } from '../../../core/statistics/holm.ts';
+import { isCensoredByTimeouts } from '../../../engine/measure/timed-out-latency.ts';
 import { isChoice, variedAxes } from '../axes.ts';
 import type { Comparison, Interval } from '../comparison.ts';
 import { judgeDifferences, LEVEL } from '../rank.ts';
@@ -16,7 +17,7 @@ import { differenceTo, type SeedValues } from './against-reference.ts';
 /**
  * - `best`: the best mean, and no variant ties with it.
  * - `tied`: the best mean and the next ones, up to the first that is significantly worse.
- * - `behind`: significantly worse than the best.
+ * - `behind`: significantly worse than the best, or a percentile that lies among the timeouts while that of the best does not.
  * - `open`: its mean is worse than one that is behind, or only a lower bound, and the runs cannot confirm the difference.
  * - `unmet`: it misses a requirement.
  */
@@ -86,6 +87,8 @@ export function standingsOf(comparison: Comparison, metric: number, level = LEVE
   const { variants, metrics, method } = comparison;
   const info = metrics[metric];
   const unmet = hasBest(comparison, metric) ? unmetVariants(comparison) : new Set<number>();
+  // One timeout makes a mean a lower bound, which may still be close. A percentile among the timeouts was never reached.
+  const isPercentile = isCensoredByTimeouts(info.name) && /\.p\d+$/.test(info.name);
   const meanOf = (variant: number): Interval | null => variants[variant].means[metric];
   const tierOf = (variant: number): number =>
     meanOf(variant) === null ? 4 : 2 * Number(unmet.has(variant)) + Number(meanOf(variant)?.censored === true);
@@ -126,7 +129,8 @@ export function standingsOf(comparison: Comparison, metric: number, level = LEVE
       if (meanOf(variant) === null) return 'unmeasured';
       if (unmet.has(variant)) return 'unmet';
       if (leaders.includes(variant)) return leaders.length === 1 ? 'best' : 'tied';
-      return judged.get(variant)?.isSignificant ? 'behind' : 'open';
+      const timesOut = isPercentile && leaders.length > 0 && meanOf(variant)?.censored;
+      return timesOut || judged.get(variant)?.isSignificant ? 'behind' : 'open';
     };
     const order = sorted.map((variant) => ({ variant, place: placeOf(variant), ...judged.get(variant) }));
     // A lower bound below the best mean may belong to the best variant.

@@ -1,0 +1,39 @@
+import { variedAxes } from '../../simulation/compare/axes.ts';
+import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
+import type { ConditionStandings } from '../../simulation/compare/findings/standings.ts';
+import { plain } from '../text/typeset.ts';
+import { quoted, variantLabel } from './axis-words.ts';
+import { seriesAxes } from './chart-data.ts';
+import { columnFormat } from './column-format.ts';
+import { comparedMetric } from './compared-metric.ts';
+
+export const TEXT_MAX = 160;
+
+export const titleOf = (comparison: Comparison, metric: number): string =>
+  plain(comparedMetric(comparison, metric).title, TEXT_MAX);
+
+/** Two values as the picture has them, or with more digits if they would read the same. */
+export function valuesOf(comparison: Comparison, metric: number, pair: readonly number[]): string[] {
+  const { unit, format } = comparedMetric(comparison, metric);
+  const values = pair.map((variant) => comparison.variants[variant].means[metric] as Interval);
+  const [first, second] = values.map(format.mean);
+  return first === second ? values.map(columnFormat(unit, values).mean) : [first, second];
+}
+
+/** `6.2 s to 6.5 s`, or one value. */
+export function rangeOf(comparison: Comparison, metric: number, some: readonly number[]): string {
+  const { format } = comparedMetric(comparison, metric);
+  const values = some
+    .flatMap((variant) => comparison.variants[variant].means[metric] ?? [])
+    .sort((a, b) => a.mean - b.mean);
+  return [...new Set([values[0], values[values.length - 1]].map(format.mean))].join(' to ');
+}
+
+export const choiceName = (comparison: Comparison, variant: number): string =>
+  quoted(variantLabel(comparison, variant, seriesAxes(comparison)));
+
+export const conditionAxes = (comparison: Comparison): number[] =>
+  variedAxes(comparison.axes).filter((axis) => !seriesAxes(comparison).includes(axis));
+
+export const conditionName = (comparison: Comparison, { order }: ConditionStandings): string =>
+  quoted(variantLabel(comparison, order[0].variant, conditionAxes(comparison)));

@@ -1,0 +1,206 @@
+/** The standings of a comparison in one line, from a few fixed forms. */
+
+import { listed } from '../../core/list-text.ts';
+import { axisQuantity } from '../../simulation/compare/axes.ts';
+import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
+import {
+  choiceKey,
+  findingsOf,
+  isDecisive,
+  metricIndex,
+  widestCondition,
+} from '../../simulation/compare/findings/findings.ts';
+import { type ConditionStandings, hasBest, leadersOf } from '../../simulation/compare/findings/standings.ts';
+import { choiceName, conditionAxes, conditionName, rangeOf, titleOf, valuesOf } from './answer-words.ts';
+import { axisName, quoted, valueText, variantLabel } from './axis-words.ts';
+import { seriesAxes } from './chart-data.ts';
+import { comparedMetric, requirementsText } from './compared-metric.ts';
+import { lowerCased } from './picture-view.ts';
+
+/** A longer list of names would be unreadable. */
+const NAMES_MAX = 3;
+
+/** Bit for bit, in every run of every variant. */
+export const nothingDiffers = ({ variants, values }: Comparison): boolean =>
+  variants.every(({ runs }) => runs > 0) &&
+  values.every((runs) => runs.every((run, seed) => run.every((figure, at) => figure === values[0][seed][at])));
+
+/** The variants of one condition that are measured and meet the requirements. */
+const contenders = ({ order }: ConditionStandings): number[] =>
+  order.flatMap(({ variant, place }) => (place === 'unmet' || place === 'unmeasured' ? [] : variant));
+
+/** Sentences, of which the last has the numbers. */
+export function generatedHeadline(comparison: Comparison): string[] {
+  const { pictured, standings, metrics } = findingsOf(comparison);
+  const metric = metricIndex(comparison, pictured);
+  const title = titleOf(comparison, metric);
+  const all = standings.flatMap(contenders);
+  if (standings.every(({ order }) => order[0].place === 'unmeasured'))
+    return ['None of the requested metrics was measured.'];
+  if (all.length === 0) return [`No variant meets the requirements: ${requirementsText(comparison)}.`];
+  if (nothingDiffers(comparison))
+    return ['No metric differs between the variants: the varied setting has no effect in these runs.'];
+  if (standings.every((each) => leadersOf(each).length === 0)) {
+    const { whyCensored } = comparedMetric(comparison, metric);
+    return [
+      `The variants cannot be ranked by ${lowerCased(title)}: values are only lower bounds, because ${whyCensored}.`,
+    ];
+  }
+  const range = `${title}: ${rangeOf(comparison, metric, all)}.`;
+  if (comparison.variants.every(({ runs }) => runs < 2)) return ['One seed cannot rank the variants.', range];
+  const isRanked = hasBest(comparison, metric);
+  if (!isDecisive(standings))
+    return [`No clear difference${standings.length > 1 ? ' between the choices' : ''}.`, range];
+  const tiedFirst =
+    metric > 0 && metrics[0].outcome !== 'unmeasured' ? [`${titleOf(comparison, 0)}: no clear difference.`] : [];
+  if (!isRanked) return [...tiedFirst, `${title}: ${endsOf(comparison, metric, all)}.`];
+  const widest = widestCondition(standings);
+  const always = leadersOf(widest).filter((variant) =>
+    leadsEverywhere(comparison, choiceKey(comparison, widest, variant)),
+  );
+  if (always.length === 0) return [...tiedFirst, ...changingWinner(comparison, title)];
+  const common = commonChoice(comparison, always, widest);
+  const names = common ?? tieNames(comparison, always, widest);
+  const subject = standings.length > 1 ? `${title} at ${conditionName(comparison, widest)}` : title;
+  const [own, against] = leadOf(comparison, metric, widest, always);
+  // A later metric does not break the tie in the first. It is a fact for the reader to weigh.
+  if (tiedFirst.length > 0) return [...tiedFirst, `${subject}: ${own} for ${names}${against}.`];
+  const hasContrast = common !== undefined || standings.length > 1;
+  return [
+    verdictOf(comparison, names, always.length, common === undefined),
+    `${subject}: ${own}${hasContrast ? against : ''}.`,
+  ];
+}
+
+/** For a metric or axes that have no best value. */
+function endsOf(comparison: Comparison, metric: number, some: readonly number[]): string {
+  const meanOf = (variant: number): number => comparison.variants[variant].means[metric]?.mean ?? 0;
+  const sorted = some.toSorted((a, b) => meanOf(a) - meanOf(b));
+  const ends = [sorted[0], sorted[sorted.length - 1]];
+  const [low, high] = valuesOf(comparison, metric, ends).map(
+    (value, i) => `${value} for ${quoted(variantLabel(comparison, ends[i]))}`,
+  );
+  return `from ${low} to ${high}`;
+}
+
+/** `“A”` for one variant, and `“A”, with any “queue”` for all that have some choice. Undefined for other variants. */
+function commonChoice(
+  comparison: Comparison,
+  some: readonly number[],
+  { order }: ConditionStandings,
+): string | undefined {
+  const { variants } = comparison;
+  const sharesWith = (variant: number, axis: number): boolean =>
+    variants[variant].at[axis] === variants[some[0]].at[axis];
+  const shared = seriesAxes(comparison).filter((axis) => some.every((variant) => sharesWith(variant, axis)));
+  const alike = order.filter(({ variant }) => shared.every((axis) => sharesWith(variant, axis)));
+  if (shared.length === 0 || alike.length > some.length) return undefined;
+  const free = seriesAxes(comparison).filter((axis) => !shared.includes(axis));
+  const name = quoted(variantLabel(comparison, some[0], shared));
+  return free.length === 0 ? name : `${name}, with any ${axisNames(comparison, free)}`;
+}
+
+/** `“A” and “B”`, or `6 of 9 variants`. */
+function tieNames(comparison: Comparison, tied: readonly number[], { order }: ConditionStandings): string {
+  const isShort = tied.length <= NAMES_MAX && seriesAxes(comparison).length === 1;
+  return isShort
+    ? listed(tied.map((variant) => choiceName(comparison, variant)))
+    : `${tied.length} of ${order.length} variants`;
+}
+
+/** `44 ms` and `, against 66 ms for “B”`, where that is the worst of those that are significantly behind. */
+function leadOf(
+  comparison: Comparison,
+  metric: number,
+  condition: ConditionStandings,
+  leaders: readonly number[],
+): [own: string, against: string] {
+  const worst = condition.order.findLast(({ place }) => place === 'behind')?.variant;
+  const own = rangeOf(comparison, metric, leaders);
+  if (worst === undefined) return [own, ''];
+  const [best, other] = valuesOf(comparison, metric, [leaders[0], worst]);
+  // The name of a single axis of quantities has been said with the best value.
+  const [axis, second] = seriesAxes(comparison);
+  const text = valueText(comparison.axes[axis].values[comparison.variants[worst].at[axis]]);
+  const name = second === undefined && /^\d.*\D/.test(text) ? quoted(text) : choiceName(comparison, worst);
+  // Only a percentile among the timeouts is behind although its bound is not.
+  const [least, bound] = [leaders[0], worst].map((variant) => comparison.variants[variant].means[metric] as Interval);
+  const isTimeout = bound.censored && bound.mean <= least.mean;
+  return [leaders.length === 1 ? best : own, `, against ${isTimeout ? 'timeouts' : other} for ${name}`];
+}
+
+const axisNames = ({ axes }: Comparison, some: readonly number[]): string =>
+  listed(some.map((axis) => quoted(axisName(axes[axis]))));
+
+/** The conditions that have leaders, with the keys of their choices. */
+const ledConditions = (comparison: Comparison) =>
+  findingsOf(comparison)
+    .standings.map((each) => ({
+      ...each,
+      keys: leadersOf(each).map((variant) => choiceKey(comparison, each, variant)),
+    }))
+    .filter(({ keys }) => keys.length > 0);
+
+const leadsEverywhere = (comparison: Comparison, key: string): boolean =>
+  findingsOf(comparison).standings.every((each) => {
+    const leaders = leadersOf(each);
+    return leaders.length === 0 || leaders.some((variant) => choiceKey(comparison, each, variant) === key);
+  });
+
+/** `names`: of the `count` choices that lead in every condition. */
+function verdictOf(comparison: Comparison, names: string, count: number, isTie: boolean): string {
+  const { standings } = findingsOf(comparison);
+  const led = ledConditions(comparison);
+  const rank = isTie ? 'Tie' : led.every(({ keys }) => keys.length === count) ? 'Best' : 'Best or tied';
+  const [{ order }] = standings;
+  if (standings.length === 1) {
+    const isAlone = order.slice(1).every(({ place }) => place === 'unmet');
+    const among = order.some(({ place }) => place === 'unmet') ? ' within the requirements' : '';
+    return isAlone ? `Only ${names} meets the requirements.` : `${rank}${among}: ${names}.`;
+  }
+  const conditions = conditionAxes(comparison);
+  const everywhere = conditions.length === 1 ? `at every ${axisNames(comparison, conditions)}` : 'in every condition';
+  return `${rank} ${led.length < standings.length ? 'wherever there is a winner' : everywhere}: ${names}.`;
+}
+
+function changingWinner(comparison: Comparison, title: string): string[] {
+  const conditions = conditionAxes(comparison);
+  const led = ledConditions(comparison);
+  const flipsAlong = (axis: number): boolean =>
+    led.some((a) =>
+      led.some(
+        (b) =>
+          conditions.every((other) => other === axis || a.at[other] === b.at[other]) &&
+          !a.keys.some((key) => b.keys.includes(key)),
+      ),
+    );
+  const flipping = conditions.filter(flipsAlong);
+  const along = flipping.length > 0 ? flipping : conditions;
+  const winners = conditions.length === 1 ? winnersAlong(comparison, conditions[0], led) : undefined;
+  return [
+    `${title}: the winner changes with ${axisNames(comparison, along)}.`,
+    ...(winners ? [`Best: ${winners}.`] : []),
+  ];
+}
+
+/** `“A” at “10/s” to “20/s”; “B” at “42/s”`, without the conditions that have a tie. Undefined unless that is two or three names. */
+function winnersAlong(comparison: Comparison, axis: number, led: ReturnType<typeof ledConditions>): string | undefined {
+  const { values } = comparison.axes[axis];
+  const numbers = axisQuantity(comparison.axes[axis])?.numbers;
+  const positionOf = (value: number): number => numbers?.[value] ?? value;
+  const ordered = [...values.keys()].sort((a, b) => positionOf(a) - positionOf(b));
+  const runs: { key: string; variant: number; texts: string[] }[] = [];
+  let last: string | undefined;
+  for (const value of ordered) {
+    const condition = led.find(({ at, keys }) => at[axis] === value && keys.length === 1);
+    const key = condition?.keys[0];
+    if (condition && key !== last)
+      runs.push({ key: condition.keys[0], variant: condition.order[0].variant, texts: [] });
+    if (condition) runs[runs.length - 1].texts.push(quoted(valueText(values[value])));
+    last = key;
+  }
+  if (new Set(runs.map(({ key }) => key)).size < 2 || runs.length > NAMES_MAX) return undefined;
+  const where = (texts: readonly string[]): string =>
+    numbers && texts.length > 1 ? `${texts[0]} to ${texts.at(-1)}` : listed(texts);
+  return runs.map(({ variant, texts }) => `${choiceName(comparison, variant)} at ${where(texts)}`).join('; ');
+}
