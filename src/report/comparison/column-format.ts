@@ -1,4 +1,4 @@
-/** The values of one metric as text: all in one unit, and each rounded to what its interval supports. */
+/** The values of one metric as text: in one unit if that suits them all, and each rounded to what its interval supports. */
 import type { Interval, MetricInfo } from '../../simulation/compare/comparison.ts';
 import { RESOLUTION } from '../../simulation/compare/paired-difference.ts';
 import { atLeast } from '../format.ts';
@@ -41,7 +41,7 @@ const UNITS: Readonly<Record<MetricInfo['unit'], readonly ColumnUnit[]>> = {
 };
 
 /** Significant digits: the range, and their number without an interval. Those of an availability count in what it lacks. */
-const DIGITS = { least: 2, usual: 3, most: 4 };
+const DIGITS = { least: 2, usual: 3, most: 3 };
 /** Rounding noise, relative to the mean. */
 const NOISE = 1e-12;
 
@@ -76,6 +76,16 @@ function halfWidth({ mean, ci95 }: Interval): number {
 export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interval | null)[]): ColumnFormat {
   const means = column.flatMap((value) => (value !== null && Number.isFinite(value.mean) ? [value.mean] : []));
   const [suffix, size] = unitFor(unit, means.map(Math.abs));
+  const largest = Math.max(...means) / size;
+  if (unit === 'seconds' && largest >= 1000 && means.length > 1) {
+    const own = (value: Interval): ColumnFormat => columnFormat(unit, [value]);
+    return {
+      mean: (value) => own(value).mean(value),
+      margin: (value) => own(value).margin(value),
+      difference: (value) => own(value).difference(value),
+      differenceMargin: (value) => own(value).differenceMargin(value),
+    };
+  }
   const range = Math.max(...means) - Math.min(...means);
   const [prefix, separator] = unit === 'money' ? ['$', ','] : ['', ' '];
   const decimalsOf = (value: Interval, isDifference: boolean): number => {

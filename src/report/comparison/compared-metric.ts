@@ -49,7 +49,7 @@ export function comparedMetric(
       metrics.map((each) => each.name),
     ),
     counts: whatCounts(name),
-    whyCensored: isCensoredByTimeouts(name) ? 'requests timed out' : 'it had not ended when a run did',
+    whyCensored: isCensoredByTimeouts(name) ? 'requests timed out' : 'a run ended first',
     format: columnFormat(
       unit,
       variants.map(({ means }) => means[metric]),

@@ -11,6 +11,8 @@ import { DIRECTIONS, spreadOf, sweepPicture } from './sweep-picture.ts';
 
 const MARKS: Partial<Record<StandingPlace, string>> = { best: 'best', tied: 'tie', open: '?', unmet: 'ruled out' };
 const COLUMNS_MAX = { table: 4, grid: 2 };
+/** A metric that was not requested gets a column if it differs by this share. */
+const NOTABLE_GAP = 0.05;
 /** More cells show only bad values beside their own. */
 const DETAILED_CELLS_MAX = 40;
 /** With more variants in a group, a table has the best ones and the worst ones. */
@@ -31,19 +33,22 @@ interface Entries {
 function entriesOf(data: ChartData, metric: number, shown: readonly number[], most: number): Entries {
   const { name, unit, better, means, standings } = data.metrics[metric];
   const format = columnFormat(unit, means);
-  const sides = data.sides
+  const differing = data.sides
     .filter((side) => side !== metric)
     .map((side) => {
       const other = data.metrics[side];
       const { mean } = columnFormat(other.unit, other.means);
       return { ...other, bad: new Set(other.bad), texts: other.means.map((value) => (value ? mean(value) : '—')) };
     })
-    .filter(
-      ({ texts, bad }) =>
-        bad.size > 0 || new Set(shown.flatMap((variant) => (means[variant] ? texts[variant] : []))).size > 1,
-    )
-    .sort((a, b) => Number(b.bad.size > 0) - Number(a.bad.size > 0) || Number('caught' in b) - Number('caught' in a))
-    .filter(({ bad }, i) => i < most || bad.size > 0);
+    .filter((side) => {
+      const measured = shown.filter((variant) => means[variant]);
+      const sizes = measured.map((variant) => magnitudeOf(side, side.means[variant]?.mean ?? 0));
+      const isNotable = side.asked || Math.min(...sizes) <= (1 - NOTABLE_GAP) * Math.max(...sizes);
+      return side.bad.size > 0 || (isNotable && new Set(measured.map((variant) => side.texts[variant])).size > 1);
+    });
+  const needed = differing.filter(({ bad, caught }) => bad.size > 0 || caught !== undefined);
+  const kept = [...new Set([...needed, ...differing])].filter(({ bad }, i) => i < most || bad.size > 0);
+  const sides = differing.filter((side) => kept.includes(side));
   const placeOf = (variant: number): StandingPlace | undefined =>
     data.variants[variant].isUnmet
       ? 'unmet'

@@ -97,9 +97,13 @@ export function warnings(comparison: Comparison): Html {
   return html`<div class="warnings">${paragraphs.slice(0, WARNINGS_SHOWN)}${more.length > 0 && folded(`More warnings: ${more.length}`, more)}</div>`;
 }
 
+/** A description of up to two lines stands below the question. */
+const isBrief = ({ scenario: { description } }: Comparison): boolean => description !== '' && description.length <= 260;
+
 export function header(comparison: Comparison): Html {
   const { headline, caveat, details } = answerOf(comparison);
   return html`<header><h1>${comparison.scenario.name}</h1>
+${isBrief(comparison) && html`<p class="setting">${holdNumbers(comparison.scenario.description)}</p>`}
 <p class="answer">${holdNumbers(headline)}</p>
 ${details.length > 0 && html`<p class="details">${holdNumbers(details.join(' '))}</p>`}
 ${caveat !== '' && html`<p class="catch">${holdNumbers(caveat)}</p>`}
@@ -124,8 +128,8 @@ export function methodNotes(comparison: Comparison): Html {
 }
 
 /** It follows the first chart, so that a reader in a hurry gets the answer first. */
-export function textSection({ text, scenario }: Comparison): Html | undefined {
-  const parts = paragraphs(text === '' ? scenario.description : text);
+export function textSection(comparison: Comparison): Html | undefined {
+  const parts = paragraphs(`${isBrief(comparison) ? '' : comparison.scenario.description}\n\n${comparison.text}`);
   return parts.length === 0
     ? undefined
     : html`<section class="text-of-file"><h2>What to look at</h2>${parts}</section>`;

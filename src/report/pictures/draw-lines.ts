@@ -88,7 +88,7 @@ function drawLegend({ panels, along }: LinePicture, { named, hasEndLabels }: Lin
     height = top + LINE * label.length + 4;
     return panels.length === 1 ? ofVariant(line, entry) : entry;
   });
-  return { content: html`${entries}`, height };
+  return { content: html`${entries}`, height: height && height + 6 };
 }
 
 export function drawLines(picture: LinePicture, width: number): DrawnPart {

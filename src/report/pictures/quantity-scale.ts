@@ -11,7 +11,6 @@ export interface PictureScale {
   at(value: number): number;
 }
 
-/** It is used for values from twice its size. */
 type DisplayUnit = readonly [suffix: string, size: number];
 
 const LARGE_NUMBERS: readonly DisplayUnit[] = [
@@ -45,11 +44,12 @@ const DISPLAY_UNITS: Readonly<Record<Quantity['unit'], readonly DisplayUnit[]>> 
 };
 
 /** Above this ratio of the values, a linear scale shows only the largest. */
-const RATIO_FOR_LOG = 30;
+const RATIO_FOR_LOG = 20;
 /** The room for markers at the ends, as a share of the scale. */
 const MARGIN = 0.05;
 
-function unitFor({ unit, unitName }: Quantity, value: number, times = 2): DisplayUnit {
+/** The largest unit of which the value is at least `times` as much. */
+function unitFor({ unit, unitName }: Quantity, value: number, times: number): DisplayUnit {
   const units = unitName === undefined || unit === 'share' ? DISPLAY_UNITS[unit] : LARGE_NUMBERS;
   return units.find(([, size]) => value >= times * size) ?? units[units.length - 1];
 }
@@ -61,7 +61,9 @@ function tickOf({ unit }: Quantity, amount: number, [suffix, size]: DisplayUnit)
 }
 
 function linearTicks(quantity: Quantity, low: number, high: number, room: number): [number, string][] {
-  const unit = unitFor(quantity, Math.max(high, -low));
+  const most = Math.max(high, -low);
+  // Fractions of a minute or an hour are hard to read.
+  const unit = unitFor(quantity, most, quantity.unit === 'seconds' && most > 60 ? room : 2);
   const [from, to] = [low, high].map((end) => end / unit[1]);
   const decade = 10 ** Math.floor(Math.log10((to - from) / room));
   const step = decade * ([1, 2, 5].find((digit) => digit * decade >= (to - from) / room) ?? 10);
@@ -72,7 +74,7 @@ function linearTicks(quantity: Quantity, low: number, high: number, room: number
 
 /** Each tick has its own unit: 10 ms, 100 ms, 1 s. Seconds stay seconds, since their larger units are no powers of ten. */
 function logTicks(quantity: Quantity, low: number, high: number, room: number): [number, string][] {
-  const base = quantity.unit === 'bytes' ? unitFor(quantity, low)[1] : 1;
+  const base = quantity.unit === 'bytes' ? unitFor(quantity, low, 1)[1] : 1;
   const [from, to] = [low, high].map((end) => Math.floor(Math.log10(end / base)));
   const digits = 3 * Math.log10(high / low) <= room + 1 ? [1, 2, 5] : [1];
   return Array.from({ length: to - from + 1 }, (_, i) => digits.map((digit) => base * Number(`${digit}e${from + i}`)))

@@ -32,7 +32,7 @@ const subjectOf = ({ name, unit }: MetricInfo): string =>
 export const isHarmMetric = ({ name }: MetricInfo): boolean =>
   name === 'violations' || findMetric(name)?.metric.loses !== undefined;
 
-/** The metrics that are shown beside another one, the most important first: harms, requirements, the requested ones, availability and cost. */
+/** The metrics that are shown beside another one, the most important first: harms, the requested ones, requirements, availability and cost. */
 export function sideMetrics({ metrics, variants, expectations }: Comparison): number[] {
   const where = (test: (info: MetricInfo, metric: number) => boolean): number[] =>
     metrics.flatMap((info, metric) => (test(info, metric) ? metric : []));
@@ -44,8 +44,8 @@ export function sideMetrics({ metrics, variants, expectations }: Comparison): nu
   return [
     ...new Set([
       ...where((info, metric) => isHarmMetric(info) && variants.some(({ means }) => means[metric]?.mean)),
-      ...where(({ name }) => expectations.some(({ requirement }) => requirement?.metric === name)),
       ...where(({ asked }) => asked),
+      ...where(({ name }) => expectations.some(({ requirement }) => requirement?.metric === name)),
       ...unasked.flatMap((checked) => where(({ name }) => name === checked)),
     ]),
   ];
