@@ -119,6 +119,8 @@ export function plantedComparison(index: number, hasEffect: boolean): PlantedOut
   const leaders = findingsOf(comparison).standings.flatMap(leadersOf);
   const hasBest = (variant: number): boolean =>
     axis.values[comparison.variants[variant].at[comparison.axes.indexOf(axis)]] === best;
-  const isNamed = headline.includes(valueLabel(axis, axis.values.indexOf(best))) || /^Tie: \d+ of/.test(headline);
+  const isNamed =
+    headline.includes(valueLabel(axis, axis.values.indexOf(best))) ||
+    /^Tied for best( in every case)?: \d+ of/.test(headline);
   return { headline, isRight: isNamed && leaders.length > 0 && leaders.every(hasBest) };
 }

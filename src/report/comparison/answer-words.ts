@@ -2,7 +2,7 @@ import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
 import type { ConditionStandings } from '../../simulation/compare/findings/standings.ts';
 import { plain } from '../text/typeset.ts';
-import { quoted, variantLabel } from './axis-words.ts';
+import { axisName, quoted, valueText, variantLabel } from './axis-words.ts';
 import { seriesAxes } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
 import { comparedMetric } from './compared-metric.ts';
@@ -35,5 +35,11 @@ export const choiceName = (comparison: Comparison, variant: number): string =>
 export const conditionAxes = (comparison: Comparison): number[] =>
   variedAxes(comparison.axes).filter((axis) => !seriesAxes(comparison).includes(axis));
 
-export const conditionName = (comparison: Comparison, { order }: ConditionStandings): string =>
-  quoted(variantLabel(comparison, order[0].variant, conditionAxes(comparison)));
+/** ` (outage: 25 s)`; empty if there are no conditions. */
+export function conditionText(comparison: Comparison, { at }: ConditionStandings): string {
+  const { axes } = comparison;
+  const settings = conditionAxes(comparison).map(
+    (axis) => `${axisName(axes[axis])}: ${valueText(axes[axis].values[at[axis]])}`,
+  );
+  return settings.length === 0 ? '' : ` (${plain(settings.join(', '), TEXT_MAX)})`;
+}

@@ -1,5 +1,6 @@
 /** The axes of a comparison and its metrics in words. */
 
+import { faultKinds } from '../../engine/faults/registry.ts';
 import { createReporter } from '../../scenario/problems/reporter.ts';
 import { sourceText } from '../../scenario/problems/source-text.ts';
 import { readYaml } from '../../scenario/yaml/read-yaml.ts';
@@ -56,6 +57,8 @@ const KEY_NAMES = new Map([
 export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string {
   if (!`.${path}`.endsWith(`.${label}`) || (label === 'change' && path === CHANGES_PATH)) return label;
   const all = path.replace(/\[\d+\]/g, '').split('.');
+  // The key of a fault's kind holds its target.
+  if (all[0] === 'faults' && faultKinds.has(label)) return `target of the ${inWords(label)}`;
   const needed = all.length - label.split('.').length;
   const keys = all.filter((key, i) => {
     const isName = NAMED_ENTRIES.test(all[i - 1] ?? '');
@@ -70,7 +73,7 @@ export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string 
     words
       .join(' ')
       .replace(/^health-check$/, 'health checks')
-      .replace(/\bcpu\b/, 'CPU')
+      .replace(/\b(cpu|ttl)\b/, (word) => word.toUpperCase())
       .trim() || label
   );
 }
@@ -111,7 +114,9 @@ export function valueText(axisValue: AxisValue): string {
   const tree = isUnnamedMapping(axisValue) ? readYaml(sourceText('', value), createReporter()) : undefined;
   if (tree !== undefined) return treeInWords(tree).replace(/^[a-z][a-z-]+(?= \(.*\)$)/, properName);
   if (text === value && /^[\d.]+[a-zA-Zµ%]+(\/s)?$/.test(text)) return text.replace(/^[\d.]+(?![\d.]|e\d)/, '$& ');
-  return text === value && /^[a-z][a-z\d-]+$/.test(text) && !NO_NAME.test(text) ? properName(text) : text;
+  return text === value && (/^[a-z][a-z-]+$/.test(text) || SPELLINGS.has(text)) && !NO_NAME.test(text)
+    ? properName(text)
+    : text;
 }
 
 const properName = (name: string): string =>

@@ -3,7 +3,7 @@ import { findMetric } from '../../engine/measure/metric-families.ts';
 import { isChoice, variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval, MetricInfo } from '../../simulation/compare/comparison.ts';
 import type { SeedValues } from '../../simulation/compare/findings/against-reference.ts';
-import { isHarmMetric, sideMetrics } from '../../simulation/compare/findings/catches.ts';
+import { isHarmMetric, sideMetrics, subjectOf } from '../../simulation/compare/findings/catches.ts';
 import { findingsOf, metricIndex } from '../../simulation/compare/findings/findings.ts';
 import {
   type ConditionStandings,
@@ -45,6 +45,8 @@ export interface ChartVariant {
 export interface ChartMetric extends MetricInfo {
   readonly title: string;
   readonly unitName?: string;
+  /** Metrics with the same subject say about the same. */
+  readonly subject: string;
   /** What it counts, and why values are lower bounds, if there is anything to say. */
   readonly notes: string;
   readonly means: readonly (Interval | null)[];
@@ -131,6 +133,7 @@ export function chartData(comparison: Comparison): ChartData {
     return {
       ...info,
       title,
+      subject: subjectOf(info),
       unitName: unitNameOf(info.name, names),
       notes: `${counts} ${isCensored ? `≥ marks a lower bound, because ${whyCensored}.` : ''}`.trim(),
       means,

@@ -40,8 +40,8 @@ const UNITS: Readonly<Record<MetricInfo['unit'], readonly ColumnUnit[]>> = {
   number: [['', 1, 0]],
 };
 
-/** Significant digits: the range, and their number without an interval. Those of an availability count in what it lacks. */
-const DIGITS = { least: 2, usual: 3, most: 3 };
+/** Significant digits: the most are those of a value without an interval. Those of an availability count in what it lacks. */
+const DIGITS = { least: 2, most: 3 };
 /** Rounding noise, relative to the mean. */
 const NOISE = 1e-12;
 
@@ -51,7 +51,7 @@ function unitFor(unit: MetricInfo['unit'], magnitudes: readonly number[]): Colum
   if (positive.length === 0) return units.find(([, size]) => size === 1) ?? units[0];
   const at = units.findIndex(([, size, from]) => Math.max(...positive) >= from * size);
   // The smallest value should not be mostly zeros, nor a fraction of a minute.
-  const least = unit === 'seconds' && units[at][1] > 1 ? units[at][1] : units[at][1] / 10;
+  const least = unit === 'seconds' && units[at][1] > 1 ? units[at][1] : units[at][1] / 5;
   return Math.min(...positive) < least ? (units[at + 1] ?? units[at]) : units[at];
 }
 
@@ -75,7 +75,10 @@ function halfWidth({ mean, ci95 }: Interval): number {
 
 export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interval | null)[]): ColumnFormat {
   const means = column.flatMap((value) => (value !== null && Number.isFinite(value.mean) ? [value.mean] : []));
-  const [suffix, size] = unitFor(unit, means.map(Math.abs));
+  const [suffix, size] = unitFor(
+    unit,
+    means.map((mean) => Number(Math.abs(mean).toPrecision(DIGITS.most))),
+  );
   const largest = Math.max(...means) / size;
   if (unit === 'seconds' && largest >= 1000 && means.length > 1) {
     const own = (value: Interval): ColumnFormat => columnFormat(unit, [value]);
@@ -95,7 +98,7 @@ export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interva
     const half = halfWidth(value) / size;
     const first = firstDecimal(Math.abs(isNearOne ? 1 - mean : mean) / size || half || 1) - Number(isNearOne);
     // An interval that begins with 1 or 2 keeps two digits, as in the rule of the Particle Data Group.
-    const wanted = half > 0 ? firstDecimal(half / 3) : first + DIGITS.usual - 1;
+    const wanted = half > 0 ? firstDecimal(half / 3) : first + DIGITS.most - 1;
     const decimals = Math.min(first + DIGITS.most - 1, Math.max(first + DIGITS.least - 1, wanted));
     // Paired differences can be far more precise than the means, and must stay visible.
     const least = (unit === 'seconds' ? RESOLUTION : NOISE) * Math.abs(mean);

@@ -13,11 +13,11 @@ input[type="checkbox"] { accent-color: var(--accent); width: 1rem; height: 1rem;
 a { color: var(--accent); text-underline-offset: 0.2em; }
 .first figcaption, .why figcaption { font-size: 0.8125rem; line-height: 1.45; margin-top: 0.7rem; }
 .answer { font-size: 1.3rem; line-height: 1.3; letter-spacing: -0.01em; font-weight: 640; margin: 0.5rem 0 0.6rem; max-width: none; }
-.catch { color: var(--bad); font-size: 1.0625rem; line-height: 1.4; font-weight: 560; }
+.catch { border-left: 4px solid #dc3545; padding-left: 0.6rem; line-height: 1.4; font-weight: 560; }
 .setting { color: var(--quiet); font-size: 0.8125rem; line-height: 1.4; margin-top: 0.15rem; }
-.details { color: var(--quiet); line-height: 1.45; }
+.details { line-height: 1.45; }
 header p, .warnings p, .first figcaption, .why figcaption { max-width: none; }
-header p { margin-bottom: 0.4rem; }
+header p { margin-bottom: 0.3rem; }
 .warnings p { font-size: 0.875rem; line-height: 1.45; margin: 0.6rem 0 0; }
 .why, .text-of-file { margin: 1.5rem 0; }
 .why h2, .text-of-file h2 { font-size: 1.0625rem; }

@@ -3,6 +3,7 @@
 import { listed } from '../../core/list-text.ts';
 import { axisQuantity } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
+import { betterRival } from '../../simulation/compare/findings/catches.ts';
 import {
   choiceKey,
   findingsOf,
@@ -11,7 +12,8 @@ import {
   widestCondition,
 } from '../../simulation/compare/findings/findings.ts';
 import { type ConditionStandings, hasBest, leadersOf } from '../../simulation/compare/findings/standings.ts';
-import { choiceName, conditionAxes, conditionName, rangeOf, titleOf, valuesOf } from './answer-words.ts';
+import { plain } from '../text/typeset.ts';
+import { choiceName, conditionAxes, conditionText, rangeOf, TEXT_MAX, titleOf, valuesOf } from './answer-words.ts';
 import { axisName, quoted, valueText, variantLabel } from './axis-words.ts';
 import { seriesAxes } from './chart-data.ts';
 import { comparedMetric, requirementsText } from './compared-metric.ts';
@@ -29,7 +31,7 @@ export const nothingDiffers = ({ variants, values }: Comparison): boolean =>
 const contenders = ({ order }: ConditionStandings): number[] =>
   order.flatMap(({ variant, place }) => (place === 'unmet' || place === 'unmeasured' ? [] : variant));
 
-/** Sentences, of which the last has the numbers. */
+/** The verdict, and then sentences with numbers. */
 export function generatedHeadline(comparison: Comparison): string[] {
   const { pictured, standings, metrics } = findingsOf(comparison);
   const metric = metricIndex(comparison, pictured);
@@ -52,24 +54,52 @@ export function generatedHeadline(comparison: Comparison): string[] {
   if (!isDecisive(standings))
     return [`No clear difference${standings.length > 1 ? ' between the choices' : ''}.`, range];
   const tiedFirst =
-    metric > 0 && metrics[0].outcome !== 'unmeasured' ? [`${titleOf(comparison, 0)}: no clear difference.`] : [];
-  if (!isRanked) return [...tiedFirst, `${title}: ${endsOf(comparison, metric, all)}.`];
+    metric > 0 && metrics[0].outcome !== 'unmeasured' && `${titleOf(comparison, 0)}: no clear difference.`;
+  if (!isRanked) return [tiedFirst || [], `${title}: ${endsOf(comparison, metric, all)}.`].flat();
   const widest = widestCondition(standings);
   const always = leadersOf(widest).filter((variant) =>
     leadsEverywhere(comparison, choiceKey(comparison, widest, variant)),
   );
-  if (always.length === 0) return [...tiedFirst, ...changingWinner(comparison, title)];
-  const common = commonChoice(comparison, always, widest);
-  const names = common ?? tieNames(comparison, always, widest);
-  const subject = standings.length > 1 ? `${title} at ${conditionName(comparison, widest)}` : title;
-  const [own, against] = leadOf(comparison, metric, widest, always);
+  const leaders = always.length > 0 ? always : leadersOf(widest);
+  const common = commonChoice(comparison, leaders, widest);
+  const names = common ?? someNames(comparison, leaders, widest);
+  const [own, against] = leadOf(comparison, metric, widest, leaders);
+  const subject = `${title}${conditionText(comparison, widest)}`;
+  const fact = `${subject}: ${own} for ${names}${against}.`;
+  if (always.length === 0) return [tiedFirst || [], changingWinner(comparison, title), fact].flat();
   // A later metric does not break the tie in the first. It is a fact for the reader to weigh.
-  if (tiedFirst.length > 0) return [...tiedFirst, `${subject}: ${own} for ${names}${against}.`];
-  const hasContrast = common !== undefined || standings.length > 1;
+  if (tiedFirst) return [tiedFirst, fact];
   return [
     verdictOf(comparison, names, always.length, common === undefined),
-    `${subject}: ${own}${hasContrast ? against : ''}.`,
+    `${subject}: ${own}${common !== undefined || standings.length > 1 ? against : ''}.`,
+    ...withinTie(comparison, metric, widest),
   ];
+}
+
+/** The first other requested metric in which the tied variants differ clearly. It gives both ends, and picks none. */
+function withinTie(comparison: Comparison, ranked: number, condition: ConditionStandings): string[] {
+  const { metrics, variants } = comparison;
+  const tied = leadersOf(condition);
+  for (const [metric, { asked, better }] of metrics.entries()) {
+    if (!asked || metric === ranked || better === 'neither' || tied.some((variant) => !variants[variant].means[metric]))
+      continue;
+    const badness = (variant: number): number =>
+      (better === 'higher' ? -1 : 1) * (variants[variant].means[metric]?.mean ?? 0);
+    const worst = tied.reduce((a, b) => (badness(b) > badness(a) ? b : a));
+    const best = betterRival(
+      comparison,
+      metric,
+      worst,
+      tied.filter((variant) => variant !== worst),
+    );
+    if (best === undefined) continue;
+    const [low, high] = valuesOf(comparison, metric, [best, worst]);
+    const title = lowerCased(titleOf(comparison, metric));
+    return [
+      `Within the tie, ${title}: ${low} for ${choiceName(comparison, best)}, against ${high} for ${choiceName(comparison, worst)}.`,
+    ];
+  }
+  return [];
 }
 
 /** For a metric or axes that have no best value. */
@@ -83,7 +113,7 @@ function endsOf(comparison: Comparison, metric: number, some: readonly number[])
   return `from ${low} to ${high}`;
 }
 
-/** `“A”` for one variant, and `“A”, with any “queue”` for all that have some choice. Undefined for other variants. */
+/** `“A”` for one variant, and `“A”, whatever the queue` for all that have some choice. Undefined for other variants. */
 function commonChoice(
   comparison: Comparison,
   some: readonly number[],
@@ -97,11 +127,11 @@ function commonChoice(
   if (shared.length === 0 || alike.length > some.length) return undefined;
   const free = seriesAxes(comparison).filter((axis) => !shared.includes(axis));
   const name = quoted(variantLabel(comparison, some[0], shared));
-  return free.length === 0 ? name : `${name}, with any ${axisNames(comparison, free)}`;
+  return free.length === 0 ? name : `${name}, whatever the ${axisNames(comparison, free)}`;
 }
 
 /** `“A” and “B”`, or `6 of 9 variants`. */
-function tieNames(comparison: Comparison, tied: readonly number[], { order }: ConditionStandings): string {
+function someNames(comparison: Comparison, tied: readonly number[], { order }: ConditionStandings): string {
   const isShort = tied.length <= NAMES_MAX && seriesAxes(comparison).length === 1;
   return isShort
     ? listed(tied.map((variant) => choiceName(comparison, variant)))
@@ -117,7 +147,9 @@ function leadOf(
 ): [own: string, against: string] {
   const worst = condition.order.findLast(({ place }) => place === 'behind')?.variant;
   const own = rangeOf(comparison, metric, leaders);
-  if (worst === undefined) return [own, ''];
+  const unmet = condition.order.flatMap(({ variant, place }) => (place === 'unmet' ? variant : []));
+  if (worst === undefined)
+    return [own, unmet.length === 0 ? '' : `. Ruled out: ${someNames(comparison, unmet, condition)}`];
   const [best, other] = valuesOf(comparison, metric, [leaders[0], worst]);
   // The name of a single axis of quantities has been said with the best value.
   const [axis, second] = seriesAxes(comparison);
@@ -130,7 +162,7 @@ function leadOf(
 }
 
 const axisNames = ({ axes }: Comparison, some: readonly number[]): string =>
-  listed(some.map((axis) => quoted(axisName(axes[axis]))));
+  listed(some.map((axis) => plain(axisName(axes[axis]), TEXT_MAX)));
 
 /** The conditions that have leaders, with the keys of their choices. */
 const ledConditions = (comparison: Comparison) =>
@@ -151,16 +183,13 @@ const leadsEverywhere = (comparison: Comparison, key: string): boolean =>
 function verdictOf(comparison: Comparison, names: string, count: number, isTie: boolean): string {
   const { standings } = findingsOf(comparison);
   const led = ledConditions(comparison);
-  const rank = isTie ? 'Tie' : led.every(({ keys }) => keys.length === count) ? 'Best' : 'Best or tied';
-  const [{ order }] = standings;
-  if (standings.length === 1) {
-    const isAlone = order.slice(1).every(({ place }) => place === 'unmet');
-    const among = order.some(({ place }) => place === 'unmet') ? ' within the requirements' : '';
-    return isAlone ? `Only ${names} meets the requirements.` : `${rank}${among}: ${names}.`;
-  }
-  const conditions = conditionAxes(comparison);
-  const everywhere = conditions.length === 1 ? `at every ${axisNames(comparison, conditions)}` : 'in every condition';
-  return `${rank} ${led.length < standings.length ? 'wherever there is a winner' : everywhere}: ${names}.`;
+  const rank = isTie ? 'Tied for best' : led.every(({ keys }) => keys.length === count) ? 'Best' : 'Best or tied';
+  const places = standings.flatMap(({ order }) => order.map(({ place }) => place));
+  if (standings.length === 1 && places.slice(1).every((place) => place === 'unmet'))
+    return `Only ${names} meets the requirements.`;
+  const where =
+    standings.length === 1 ? '' : led.length < standings.length ? ' wherever there is a winner' : ' in every case';
+  return `${rank}${where}${places.includes('unmet') ? `${where && ','} within the requirements` : ''}: ${names}.`;
 }
 
 function changingWinner(comparison: Comparison, title: string): string[] {
@@ -178,12 +207,12 @@ function changingWinner(comparison: Comparison, title: string): string[] {
   const along = flipping.length > 0 ? flipping : conditions;
   const winners = conditions.length === 1 ? winnersAlong(comparison, conditions[0], led) : undefined;
   return [
-    `${title}: the winner changes with ${axisNames(comparison, along)}.`,
+    `${title}: the winner changes with the ${axisNames(comparison, along)}.`,
     ...(winners ? [`Best: ${winners}.`] : []),
   ];
 }
 
-/** `“A” at “10/s” to “20/s”; “B” at “42/s”`, without the conditions that have a tie. Undefined unless that is two or three names. */
+/** `“A” at 10/s to 20/s; “B” at 42/s`, without the conditions that have a tie. Undefined unless that is two or three names. */
 function winnersAlong(comparison: Comparison, axis: number, led: ReturnType<typeof ledConditions>): string | undefined {
   const { values } = comparison.axes[axis];
   const numbers = axisQuantity(comparison.axes[axis])?.numbers;
@@ -196,7 +225,8 @@ function winnersAlong(comparison: Comparison, axis: number, led: ReturnType<type
     const key = condition?.keys[0];
     if (condition && key !== last)
       runs.push({ key: condition.keys[0], variant: condition.order[0].variant, texts: [] });
-    if (condition) runs[runs.length - 1].texts.push(quoted(valueText(values[value])));
+    if (condition)
+      runs[runs.length - 1].texts.push(numbers ? valueText(values[value]) : quoted(valueText(values[value])));
     last = key;
   }
   if (new Set(runs.map(({ key }) => key)).size < 2 || runs.length > NAMES_MAX) return undefined;

@@ -8,7 +8,7 @@ import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
 import { changeSentence } from '../changes/change-headline.ts';
 import { remedyDetails, remedyHeadline } from '../remedies/messages.ts';
 import { plain } from '../text/typeset.ts';
-import { choiceName, conditionName, rangeOf, TEXT_MAX, titleOf, valuesOf } from './answer-words.ts';
+import { choiceName, conditionText, rangeOf, TEXT_MAX, titleOf, valuesOf } from './answer-words.ts';
 import { comparedMetric } from './compared-metric.ts';
 import { generatedHeadline, nothingDiffers } from './generated-headline.ts';
 import { variantNames } from './messages.ts';
@@ -34,8 +34,11 @@ export function answerOf(comparison: Comparison): ComparisonAnswer {
   const ofChanges = changes && variants.some(({ runs }) => runs > 1) && !nothingDiffers(comparison);
   const written = writtenHeadline(comparison) ?? (ofChanges ? changeSentence(comparison, changes) : undefined);
   const parts = written === undefined ? generatedHeadline(comparison) : [written];
-  const details = parts.length > 1 && sentences(...parts).length > HEADLINE_MAX ? parts.splice(-1) : [];
-  return { headline: sentences(...parts), caveat, details };
+  // The first two sentences stand together if they fit, unless the second is about one of several conditions.
+  const isOneLine =
+    findingsOf(comparison).standings.length === 1 || findingsOf(comparison).pictured !== comparison.metrics[0].name;
+  const count = isOneLine && sentences(...parts.slice(0, 2)).length <= HEADLINE_MAX ? 2 : 1;
+  return { headline: sentences(...parts.slice(0, count)), caveat, details: parts.slice(count) };
 }
 
 /** The whole answer as one paragraph. */
@@ -79,10 +82,10 @@ function caveatOf(comparison: Comparison): string {
     .slice(0, changes ? undefined : 1)
     .map(({ metric, rival }) => {
       const [own, other] = valuesOf(comparison, metric, [winner?.variant ?? rival, rival]);
-      return `${lowerCased(titleOf(comparison, metric))} ${own}, against ${other} for ${choiceName(comparison, rival)}`;
+      return `${lowerCased(titleOf(comparison, metric))} ${own}${metrics[metric].unit === 'count' && !changes ? ' per run' : ''}, against ${other} for ${choiceName(comparison, rival)}`;
     });
   const clauses = [...missed.map((expression) => `it misses ${plain(expression, TEXT_MAX)}`), ...catches];
-  const where = standings.length > 1 ? ` at ${conditionName(comparison, widestCondition(standings))}` : '';
+  const where = conditionText(comparison, widestCondition(standings));
   const isIncomplete = variants.some(({ means }) => means[metricIndex(comparison, pictured)]?.unvisitedStates);
   return sentences(
     ...harms,

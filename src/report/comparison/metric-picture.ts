@@ -31,7 +31,7 @@ interface Entries {
 
 /** `most`: the number of further columns. Bad values get theirs in any case, and a column whose values do not differ gets none. */
 function entriesOf(data: ChartData, metric: number, shown: readonly number[], most: number): Entries {
-  const { name, unit, better, means, standings } = data.metrics[metric];
+  const { name, unit, better, means, standings, subject } = data.metrics[metric];
   const format = columnFormat(unit, means);
   const differing = data.sides
     .filter((side) => side !== metric)
@@ -43,7 +43,8 @@ function entriesOf(data: ChartData, metric: number, shown: readonly number[], mo
     .filter((side) => {
       const measured = shown.filter((variant) => means[variant]);
       const sizes = measured.map((variant) => magnitudeOf(side, side.means[variant]?.mean ?? 0));
-      const isNotable = side.asked || Math.min(...sizes) <= (1 - NOTABLE_GAP) * Math.max(...sizes);
+      const repeats = side.subject === subject;
+      const isNotable = side.asked || (!repeats && Math.min(...sizes) <= (1 - NOTABLE_GAP) * Math.max(...sizes));
       return side.bad.size > 0 || (isNotable && new Set(measured.map((variant) => side.texts[variant])).size > 1);
     });
   const needed = differing.filter(({ bad, caught }) => bad.size > 0 || caught !== undefined);

@@ -180,9 +180,19 @@ function showsDifference({ along, lines }: LinePicture): boolean {
   return own.some((a) => own.some((b) => a !== b && (along === 'rank' || a.panel === b.panel) && liesAbove(a, b)));
 }
 
+const LEGIBLE_LINES_MAX = 5;
+
+/** Whether it can be read at a glance: it has few lines in a panel, and no percentiles that end early among timeouts. */
+function isLegible({ along, lines }: LinePicture): boolean {
+  if (along === 'rank') return true;
+  const ends = new Set(lines.map(({ points }) => points.findLast(({ y }) => y)?.x));
+  const endsEarly = along === 'percentile' && ends.size > 1 && [...ends].some((share = 0) => share < 0.99);
+  return !endsEarly && new Set(lines.map(({ series }) => series)).size <= LEGIBLE_LINES_MAX;
+}
+
 export interface ProfilePictures {
   readonly all: readonly LinePicture[];
-  /** Undefined unless the file asks for one, or the variants differ in one that explains the metric. */
+  /** Undefined unless the file asks for one, or the variants differ in a legible one that explains the metric. */
   readonly mechanism: LinePicture | undefined;
 }
 
@@ -200,6 +210,7 @@ export function profilePictures(comparison: Comparison, data: ChartData): Profil
   );
   return {
     all: [...byKind.values()].filter((each) => each !== undefined),
-    mechanism: (comparison.picture && byKind.get(comparison.picture)) ?? mechanisms.find(showsDifference),
+    mechanism:
+      (comparison.picture && byKind.get(comparison.picture)) ?? mechanisms.filter(isLegible).find(showsDifference),
   };
 }

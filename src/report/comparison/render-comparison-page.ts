@@ -105,7 +105,7 @@ export function header(comparison: Comparison): Html {
   return html`<header><h1>${comparison.scenario.name}</h1>
 ${isBrief(comparison) && html`<p class="setting">${holdNumbers(comparison.scenario.description)}</p>`}
 <p class="answer">${holdNumbers(headline)}</p>
-${details.length > 0 && html`<p class="details">${holdNumbers(details.join(' '))}</p>`}
+${(comparison.remedies ? [details.join(' ')] : details).map((text) => text !== '' && html`<p class="details">${holdNumbers(text)}</p>`)}
 ${caveat !== '' && html`<p class="catch">${holdNumbers(caveat)}</p>`}
 ${comparison.interrupted && html`<p class="bad">Interrupted: some runs are missing.</p>`}</header>`;
 }

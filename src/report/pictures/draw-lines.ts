@@ -10,8 +10,8 @@ import { BOLDER, bold, type DrawnPart, LINE, moved, quiet, rounded, text, textWi
 /** In pixels: the width of a legend's symbol with its space, and the height of the strip of winners. */
 const SYMBOL = 34;
 const STRIP = 20;
-/** A winner's part of the strip reaches this share of the way to the next setting. */
-const WINNER_REACH = 0.35;
+/** A winner's part of the strip reaches at most this many pixels beyond its settings. */
+const WINNER_REACH = 50;
 /** Among more ticks, only those with a label are drawn. */
 const CROWDED_TICKS = 12;
 
@@ -48,19 +48,19 @@ function drawAxes({ x, y, width, height }: LineLayout, hasLabels: boolean): Html
 
 /** A gap between two winners shows that the change lies somewhere between their settings. A name that does not fit is cut, and a tie then has no names. */
 function drawWinners({ winners = [] }: PicturePanel, { x, width, height }: LineLayout, hasLabel: boolean): Html {
-  const towards = (i: number, next: number): number => {
-    const at = (index: number): number => width * x.at(winners[index].x);
-    return next < 0 ? 0 : next === winners.length ? width : at(i) + WINNER_REACH * (at(next) - at(i));
-  };
+  const at = (i: number): number => width * x.at(winners[i].x);
+  /** Where the part of a winner at setting `i` ends towards its neighbour, if it reaches `share` of the way there. */
+  const towards = (i: number, next: number, share: number): number =>
+    next < 0 ? 0 : next === winners.length ? width : at(i) + share * (at(next) - at(i));
   const starts = [...winners.keys()].filter((i) => winners[i].text !== winners[i - 1]?.text);
   const parts = starts.map((start, i) => {
     const { text: name, style } = winners[start];
     const end = starts[i + 1] ?? winners.length;
-    const from = towards(start, start - 1);
-    const to = towards(end - 1, end);
-    const [first, ...more] = wrapText(name, to - from - 8);
+    const from = Math.max(towards(start, start - 1, 0.48), at(start) - WINNER_REACH);
+    const to = Math.min(towards(end - 1, end, 0.48), at(end - 1) + WINNER_REACH);
+    const [first, ...more] = wrapText(name, to - from - 4);
     const shown = more.length === 0 ? first : style < 0 ? name.split(':')[0] : `${first}…`;
-    const fits = textWidth(shown) <= to - from;
+    const fits = textWidth(shown) <= to - from + 4;
     return html`<g><title>${name}</title><rect x="${rounded(from)}" width="${rounded(Math.max(1, to - from - 2))}" height="${STRIP}" rx="2" fill="${seriesStyle(style).colour}" opacity="${style < 0 ? 0.2 : 0.4}"/>${fits && text(shown, (from + to) / 2 - 1, 14, 'middle')}</g>`;
   });
   return moved(

@@ -12,7 +12,7 @@ function column(unit: MetricInfo['unit'], ...values: readonly (readonly number[]
 
 it('writes a column in one unit, each value rounded to its interval', () => {
   expect(column('seconds', [0.31642, 0.05], [1.1873, 0.17])).toEqual(['0.32 s ± 0.05 s', '1.19 s ± 0.17 s']);
-  expect(column('seconds', [0.002, 0], [3, 0])).toEqual(['2 ms', '3 000 ms']);
+  expect(column('seconds', [0.002, 0], [3, 0])).toEqual(['2 ms', '3 s']);
   expect(column('money', [1681.92, 0], [30_274.6, 0])).toEqual(['$1,682', '$30,275']);
 });
 

@@ -19,14 +19,14 @@ describe('the answer with one choice', () => {
     );
   });
 
-  it('calls a tie a tie, and picks none of it by another metric', () => {
+  it('calls a tie a tie, and says how its variants differ in another metric', () => {
     const rows = [
       beside(slow, { 'cost.perYear': 1 }),
       beside(quick, { 'cost.perYear': 1 }),
       beside(quickToo, { 'cost.perYear': 9 }),
     ];
     expect(answer(rows, { metrics: [P99, 'cost.perYear'] })).toMatch(
-      /^Tie: “(Maglev|Jump-hash)” and “(Maglev|Jump-hash)”\. [^“]*$/,
+      /^Tied for best: “(Maglev|Jump-hash)” and “(Maglev|Jump-hash)”\. [^“]*\. Within the tie, cost per year: \$1 for “Maglev”, against \$9 for “Jump-hash”\.$/,
     );
   });
 
@@ -91,10 +91,9 @@ describe('the answer with one choice', () => {
 
 describe('the answer with several axes', () => {
   it('says that the winner changes with a condition, in either order of the axes', () => {
-    const expected =
-      '99th-percentile latency: the winner changes with “offered load”. Best: “b” at “1/s”; “a” at “9/s”.';
-    expect(answer([slow, around(1), quick, around(2)], { axes: [BALANCER, RATE] })).toBe(expected);
-    expect(answer([slow, quick, around(1), around(2)], { axes: [RATE, BALANCER] })).toBe(expected);
+    const expected = '99th-percentile latency: the winner changes with the offered load. Best: “b” at 1/s; “a” at 9/s.';
+    expect(answer([slow, around(1), quick, around(2)], { axes: [BALANCER, RATE] })).toContain(expected);
+    expect(answer([slow, quick, around(1), around(2)], { axes: [RATE, BALANCER] })).toContain(expected);
   });
 
   it('gives the range of each winner along a sweep', () => {
@@ -104,32 +103,30 @@ describe('the answer with several axes', () => {
         [9, 1, 2, 7, 2, 3].map((mean) => around(mean)),
         { axes },
       ),
-    ).toContain('Best: “a” at “1/s” to “5/s”; “b” at “9/s”.');
+    ).toContain('Best: “a” at 1/s to 5/s; “b” at 9/s.');
   });
 
   it.each(['waitTime', 'endpoints.get.errors', 'availability', 'serviceTime.exponential'])(
     'takes %s for a condition',
     (key) => {
       const axes = [BALANCER, { path: `services.web.${key}`, values: ['1', '2'] }];
-      expect(answer([slow, around(2), quick, around(1)], { axes })).toMatch(/^Best at every/);
+      expect(answer([slow, around(2), quick, around(1)], { axes })).toMatch(/^Best in every case/);
     },
   );
 
   it('names a choice that leads everywhere, with the condition in which that matters most', () => {
     const axes = [BALANCER, RATE];
     expect(answer([slow, around(2), quick, around(1)], { axes })).toMatch(
-      /^Best at every “offered load”: “b”\. .* at “Offered load: 9\/s”: 1\.0\d s, against 2\.0\d s for “a”\.$/,
+      /^Best in every case: “b”\. .* \(offered load: 9\/s\): 1\.0\d s, against 2\.0\d s for “a”\.$/,
     );
-    expect(answer([quickToo, around(2), quick, around(1)], { axes })).toMatch(
-      /^Best or tied at every “offered load”: “b”/,
-    );
+    expect(answer([quickToo, around(2), quick, around(1)], { axes })).toMatch(/^Best or tied in every case: “b”/);
   });
 
   it('names the best combination of two choices, or what a tie has in common', () => {
     const axes = [BALANCER, QUEUE];
     expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toMatch(/^Best: “b, LIFO”/);
-    expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Best: “LIFO”, with any “balancer”/);
-    expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tie: 3 of 4 variants/);
+    expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Best: “LIFO”, whatever the balancer/);
+    expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tied for best: 3 of 4 variants/);
   });
 
   it('moves its numbers out of a headline that would be too long', () => {
@@ -187,6 +184,8 @@ it.each([
   ['clients.users.retry.attempts', 'attempts', 'attempts'],
   ['clients.a.arrivals.poisson', 'a.arrivals.poisson', 'a offered load'],
   ['topology.links.cross-zone.latency.uniform', 'uniform', 'cross-zone latency'],
+  ['faults.0.crash', 'crash', 'target of the crash'],
+  ['services.cache.ttl', 'ttl', 'TTL'],
   ['topology.nodes', 'nodes', 'nodes'],
   ['faults[0].for', 'for', 'fault length'],
   ['services.web.queue', 'my label', 'my label'],

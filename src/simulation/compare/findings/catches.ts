@@ -25,7 +25,7 @@ const ALWAYS_CHECKED = ['availability.requests', 'availability.time', COST_METRI
 const GAP = { least: 0.05, evident: 0.5 };
 
 /** Availability, its downtime and the prices of services each say the same as another metric. */
-const subjectOf = ({ name, unit }: MetricInfo): string =>
+export const subjectOf = ({ name, unit }: MetricInfo): string =>
   unit === 'money' ? 'cost' : /^availability\.|^downtime\.seconds$/.test(name) ? 'availability' : name;
 
 /** Whether any value above 0 means a violation or lost data. */
@@ -51,7 +51,8 @@ export function sideMetrics({ metrics, variants, expectations }: Comparison): nu
   ];
 }
 
-function betterRival(
+/** The best of the `rivals` that are clearly better than `winner` by the metric. */
+export function betterRival(
   { metrics, variants, values }: Comparison,
   metric: number,
   winner: number,

@@ -102,7 +102,7 @@ function bestChange(comparison: Comparison): ComparisonWinner | undefined {
   return best && { variant: best.variant, ...catchesOf(comparison, 0, best.variant, [0]) };
 }
 
-/** The condition in which the choice matters most: that with the largest significant difference, or else the first. */
+/** The condition in which the choice matters most: that with the largest significant difference, or else the one that rules out most. */
 export function widestCondition(standings: readonly ConditionStandings[]): ConditionStandings {
   const widthOf = ({ order }: ConditionStandings): number =>
     order.reduce(
@@ -110,7 +110,8 @@ export function widestCondition(standings: readonly ConditionStandings[]): Condi
       0,
     );
   const led = standings.filter((each) => leadersOf(each).length > 0);
-  return led.reduce((widest, each) => (widthOf(each) > widthOf(widest) ? each : widest), led[0] ?? standings[0]);
+  const unmetIn = ({ order }: ConditionStandings): number => order.filter(({ place }) => place === 'unmet').length;
+  return led.toSorted((a, b) => widthOf(b) - widthOf(a) || unmetIn(b) - unmetIn(a))[0] ?? standings[0];
 }
 
 /** A text that two variants share if they differ only in their conditions. */
