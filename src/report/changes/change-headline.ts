@@ -1,4 +1,4 @@
-/** Which change buys the most, in one sentence. It calls a change better only if its paired difference is significant. */
+/** Which change buys the most. It calls a change better only if its paired difference is significant. */
 import type { ChangeRanking, Comparison, RankedChange } from '../../simulation/compare/comparison.ts';
 import { quoted } from '../comparison/axis-words.ts';
 import { formatDollars, formatGain, formatGainInterval, quantityName, verdictOf } from './change-rows.ts';
@@ -20,16 +20,20 @@ function gainPhrase(ranking: ChangeRanking, change: RankedChange): string {
 }
 
 /** The changes that are significantly better than the baseline, but for `best`, which gain about as much or cost nothing. */
-function runnerUp(comparison: Comparison, ranking: ChangeRanking, [best, ...others]: readonly RankedChange[]): string {
+function runnerUp(
+  comparison: Comparison,
+  ranking: ChangeRanking,
+  [best, ...others]: readonly RankedChange[],
+): string[] {
   const isFree = ({ costAddedPerYear: cost }: RankedChange): boolean => cost !== null && cost.mean < 0.5;
   const pairs = comparison.rankings.find(({ metric }) => metric === ranking.metric)?.pairs ?? [];
   const isClose = ({ variant }: RankedChange): boolean =>
     pairs.some(({ a, b, distinguishable }) => a === best.variant && b === variant && !distinguishable);
   const other = (isFree(best) ? undefined : others.find(isFree)) ?? others.find(isClose);
-  if (other === undefined) return '';
+  if (other === undefined) return [];
   const close = isClose(other) ? ', which is not significantly less' : '';
   const verb = ranking.quantity === 'metric' ? 'gains' : 'saves';
-  return `; ${nameOf(other)} ${verb} ${sizeOf(ranking, other)}${costPhrase(other)}${close}`;
+  return [`${nameOf(other)} ${verb} ${sizeOf(ranking, other)}${costPhrase(other)}${close}.`];
 }
 
 function noWinner(ranking: ChangeRanking): string {
@@ -41,13 +45,13 @@ function noWinner(ranking: ChangeRanking): string {
   return `${begin}; ${nameOf(first)} ${gainPhrase(ranking, first)} in these runs, which may be chance`;
 }
 
-/** Ends with a full stop. */
-export function changeSentence(comparison: Comparison, ranking: ChangeRanking): string {
+/** The verdict, and then a sentence on the runner-up if there is one. */
+export function changeSentences(comparison: Comparison, ranking: ChangeRanking): string[] {
   const better = ranking.ranked.filter((change) => verdictOf(change) === 'better');
   const [best] = better;
-  if (best === undefined) return `${noWinner(ranking)}.`;
+  if (best === undefined) return [`${noWinner(ranking)}.`];
   const rank = best === ranking.ranked[0] ? 'buys the most' : 'has the largest significant gain';
   const interval = `(95 % interval ${formatGainInterval(ranking, best.gain)})`;
   const claim = `${nameOf(best)} ${rank}: it ${gainPhrase(ranking, best)} ${interval}${costPhrase(best)}`;
-  return `${claim}${runnerUp(comparison, ranking, better)}.`;
+  return [`${claim}.`, ...runnerUp(comparison, ranking, better)];
 }

@@ -5,7 +5,7 @@ import { isHarmMetric } from '../../simulation/compare/findings/catches.ts';
 import { slotIndices } from '../../simulation/compare/findings/claims.ts';
 import { findingsOf, metricIndex, widestCondition } from '../../simulation/compare/findings/findings.ts';
 import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
-import { changeSentence } from '../changes/change-headline.ts';
+import { changeSentences } from '../changes/change-headline.ts';
 import { remedyDetails, remedyHeadline } from '../remedies/messages.ts';
 import { plain } from '../text/typeset.ts';
 import { choiceName, conditionText, rangeOf, TEXT_MAX, titleOf, valuesOf } from './answer-words.ts';
@@ -32,8 +32,9 @@ export function answerOf(comparison: Comparison): ComparisonAnswer {
   if (remedies)
     return { headline: remedyHeadline(comparison, remedies), caveat, details: remedyDetails(comparison, remedies) };
   const ofChanges = changes && variants.some(({ runs }) => runs > 1) && !nothingDiffers(comparison);
-  const written = writtenHeadline(comparison) ?? (ofChanges ? changeSentence(comparison, changes) : undefined);
-  const parts = written === undefined ? generatedHeadline(comparison) : [written];
+  const written = writtenHeadline(comparison);
+  const generated = (): string[] => (ofChanges ? changeSentences(comparison, changes) : generatedHeadline(comparison));
+  const parts = written === undefined ? generated() : [written];
   // The first two sentences stand together if they fit, unless the second is about one of several conditions.
   const isOneLine =
     findingsOf(comparison).standings.length === 1 || findingsOf(comparison).pictured !== comparison.metrics[0].name;

@@ -116,8 +116,8 @@ describe('the answer with several axes', () => {
 
   it('names a choice that leads everywhere, with the condition in which that matters most', () => {
     const axes = [BALANCER, RATE];
-    expect(answer([slow, around(2), quick, around(1)], { axes })).toMatch(
-      /^Best in every case: “b”\. .* \(offered load: 9\/s\): 1\.0\d s, against 2\.0\d s for “a”\.$/,
+    expect(answer([slow, around(3), quick, around(1.5)], { axes })).toMatch(
+      /^Best in every case: “b”\. .* \(offered load: 9\/s\): 1\.5\d s, against 3\.0\d s for “a”\.$/,
     );
     expect(answer([quickToo, around(2), quick, around(1)], { axes })).toMatch(/^Best or tied in every case: “b”/);
   });

@@ -36,8 +36,8 @@ describe('a comparison as text', () => {
   it('has the answer of the page, and the rows of its table in the order of their means', () => {
     expect(renderComparison(assembleComparison(runsOf(P99), CONTEXT), STYLE)).toMatchInlineSnapshot(`
       "Four balancers
-      Tie: “Power-of-two” and “Round-robin”. 99th-percentile latency: 13.2 ms to
-      13.4 ms.
+      Tied for best: “Power-of-two” and “Round-robin”. 99th-percentile latency:
+      13.2 ms to 13.4 ms.
       4 variants, 4 seeds each
 
       99th-percentile latency, lower is better
@@ -50,8 +50,9 @@ describe('a comparison as text', () => {
       Latencies are computed per run; a request that timed out counts as the slowest,
       and one with an error reply does not count. Values are means per run. Each
       variant is tested against the best of its condition, paired by seed, at a level
-      of 5 % (Holm). A tie is not significantly different. About 28 more seeds would
-      show a difference of 150 µs in 99th-percentile latency.
+      of 5 % (Holm). Variants tie if they do not differ significantly, or if their
+      times are within 1 %. About 28 more seeds would show a difference of 150 µs in
+      99th-percentile latency.
       "
     `);
   });
