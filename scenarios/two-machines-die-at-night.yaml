@@ -1,4 +1,4 @@
-name: Two machines die at night
+name: When two machines die at night, is the first repaired in time?
 description: >-
   At three in the morning, one of a store's three machines crashes, and the other two keep serving. Forty-five minutes
   later a second one crashes, which breaks the quorum unless the first has been repaired. Automation restarts the
@@ -32,9 +32,17 @@ expect:
 compare:
   vary:
     repair:
-      label: who repairs
-      values: {no repair: none, people: people, automation: automatic}
-  metrics: [availability.time, repair.timeToRepair.mean, repair.downtime.noticing, repair.downtime.deciding, repair.downtime.doing]
+      label: Repair
+      values: {No repair: none, Operator: people, Automation: automatic}
+  metrics: [downtime.seconds, availability.time, repair.timeToRepair.mean]
+  disqualify: false
+  answer: >-
+    With automation it is, and the store is down for only seconds. An operator is often too late: {Operator} on average.
+  claims:
+    - "{Automation} is best"
+    - "{Automation} < 30s"
+    - "{repair.timeToRepair.mean, Automation} < 45min"
+    - "{Operator} > 10 * {Automation}"
   text: |-
     The first crash causes no downtime under any repair policy, which hides that the redundancy is gone. The downtime
     after the second crash depends on how soon the first was repaired. With an operator, most of the time goes into

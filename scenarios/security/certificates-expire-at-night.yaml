@@ -1,10 +1,10 @@
-name: Certificates that expire at night
+name: How long is a store down when its certificates expire?
 description: >-
   The certificates of a Raft store were issued together, and their renewal is broken. They expire at 02:00 on the tenth night. Nothing
   happens at first, because open connections are not checked again. Within ten minutes all connections have been replaced, every
   handshake fails, and five healthy nodes have no leader. An operator installs new certificates at 02:45.
 duration: 14d
-runs: 1
+runs: 3
 topology: {zones: [a, b, c]}
 services:
   store: {kind: replicated-store, consensus: raft, instances: 5}
@@ -21,7 +21,17 @@ expect:
   - availability.time > 99.77%
   - skippedSeconds > 13d
 compare:
-  changes:
-    renewal works: {security.certificates: {lifetime: 90d, age: 79d22h}}
-    issued over a week: {security.certificates: {lifetime: 90d, age: 79d22h, spread: 7d, renewAt: none, replaceAfter: 45min}}
-  metrics: [downtime.seconds, availability.time]
+  vary:
+    security.certificates:
+      label: Certificates
+      values:
+        Issued together: {lifetime: 90d, age: 79d22h, renewAt: none, replaceAfter: 45min}
+        Issued over a week: {lifetime: 90d, age: 79d22h, spread: 7d, renewAt: none, replaceAfter: 45min}
+        Renewed in time: {lifetime: 90d, age: 79d22h}
+  metrics: [downtime.seconds]
+  disqualify: false
+  answer: >-
+    For {Issued together} if they were issued together, but only {Issued over a week} if they were issued over a week.
+  claims:
+    - "{Issued together} > 10 * {Issued over a week}"
+    - "{Renewed in time} == 0s"

@@ -1,4 +1,4 @@
-name: A forged vote, with and without authentication
+name: Which protection stops a forged Raft vote?
 description: >-
   A partition leaves two of five Raft nodes each on its own. An outsider answers their requests for votes in the
   names of the nodes that they cannot reach. With mutual TLS, as here, the forged votes are rejected. Run `fivenines compare` to see
@@ -22,8 +22,18 @@ expect:
   - security.store.believed == 0
 compare:
   vary:
-    security.traffic.store: {label: protection, values: [none, tls, mutual-tls, hmac]}
-  metrics: [violations, security.store.believed, security.store.rejected]
+    security.traffic.store:
+      label: Protection
+      values: {Plain text: none, Server-only TLS: tls, Mutual TLS: mutual-tls, HMAC: hmac}
+  metrics: [security.store.believed, violations]
+  disqualify: false
+  answer: >-
+    Mutual TLS or an HMAC. With server-only TLS, nodes believe {Server-only TLS} forged votes, as many as in plain text.
+  claims:
+    - "{Mutual TLS} == 0"
+    - "{HMAC} == 0"
+    - "{Server-only TLS} > 0"
+    - "{Server-only TLS} ties {Plain text}"
   text: |-
     Without authentication the forged votes are believed, and nodes lead that no majority has elected. TLS without client certificates
     does not help, since an outsider can open a connection of its own to a server. Mutual TLS and a shared key both reject the votes.

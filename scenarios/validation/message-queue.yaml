@@ -1,4 +1,4 @@
-name: message-queue
+name: Does a queue with failing consumers match M/M/3 theory?
 description: >
   Three consumers with one slot each take Poisson messages from one broker, and fail and return independently. A message's time is drawn
   for each delivery, so the system is the M/M/3 queue with failing servers.
