@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { comparisonDamage } from '../../../src/host/campaigns/stored/stored-shape.ts';
 import { answerSentence } from '../../../src/report/comparison/headline.ts';
 import { answerNotes } from '../../../src/report/comparison/messages.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -88,4 +89,13 @@ it.each([
   ['claims: ["{balancer=2, 3} < {errors, balancer=2, 3}"]', 'different units'],
 ])('refuses %.40s', (keys, message) => {
   expect(() => specOf(keys)).toThrow(message);
+});
+
+it('is stored with its claims, and a damaged slot is found', () => {
+  const stored = JSON.parse(
+    JSON.stringify(compared(`${ANSWER}\n  claims: ["{balancer=2, 3} ties {blind, cheap, 3}"]`)),
+  );
+  expect([comparisonDamage(stored), answerSentence(stored)]).toEqual([undefined, 'Blind takes 4.00 s, with 7 errors.']);
+  stored.claims[0].right.at[0] = 9;
+  expect(comparisonDamage(stored)).toContain('claims[0].right.at[0]');
 });

@@ -2,6 +2,7 @@
 
 import { metricsOf } from '../../../engine/measure/metrics.ts';
 import type { Result } from '../../../engine/measure/result.ts';
+import type { WrittenClaim } from '../../../scenario/compare-spec.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
 
 /** Returns what is wrong with the value at `path`, or undefined. */
@@ -146,6 +147,13 @@ const DESIGN = record({
   ),
 });
 
+const CLAIM_FIELDS: Readonly<Record<WrittenClaim['kind'], (slot: Check) => Record<string, Check>>> = {
+  best: () => ({}),
+  tie: (right) => ({ right }),
+  order: (right) => ({ right, operator: oneOf('<', '>'), factor: number }),
+  bound: () => ({ operator: oneOf('<', '<=', '==', '>=', '>'), value: number }),
+};
+
 export function comparisonDamage(stored: unknown): string | undefined {
   const damage = DESIGN(stored, '');
   if (damage !== undefined) return damage;
@@ -162,7 +170,16 @@ export function comparisonDamage(stored: unknown): string | undefined {
     order: list(record({ variant }), 'some'),
     pairs: list(record({ a: variant, b: variant, difference: INTERVAL, distinguishable: flag })),
   });
+  const slot = record({ metric: text, at });
+  const part: Check = (value, path) => (typeof value === 'string' ? undefined : slot(value, path));
+  const claim: Check = (value, path) =>
+    record({ text, kind: oneOf('best', 'tie', 'order', 'bound'), left: slot })(value, path) ??
+    record(CLAIM_FIELDS[(value as WrittenClaim).kind](slot))(value, path);
+  const requirement = record({ metric: text, unmetBy: list(variant) });
   return record({
+    writtenAnswer: optional(record({ parts: list(part) })),
+    claims: optional(list(claim)),
+    expectations: list(record({ expression: text, missedBy: list(variant), requirement: optional(requirement) })),
     variants: list(record({ name: text, at, runs: number, means: list(orNull(INTERVAL), metrics.length) }), count),
     values: list(list(list(orNull(number), metrics.length), seeds.length), count),
     rankings: list(ranking),
