@@ -38,6 +38,7 @@ const NAMED_ENTRIES = /^(services|clients|jobs|compression|backups|endpoints|zon
 /** Keys that are no nouns, or not the usual ones. */
 const KEY_NAMES = new Map([
   ['arrivals', 'offered load'],
+  ['errors', 'error rate'],
   ['every', 'interval'],
   ['at', 'start'],
   ['for', 'length'],

@@ -69,8 +69,9 @@ export function requirementsText({ expectations, metrics }: Comparison): string 
     ({ expression }) => {
       const [, metric, operator, value] = /^\s*([^\s<>=!]+)\s*([<>=!]+)\s*(.*)$/.exec(expression) ?? [];
       if (metric === undefined) return expression;
+      const isMoney = metrics[names.indexOf(metric)]?.unit === 'money';
       const amount = metric.endsWith('.nines') ? `${value} nines` : value.replace(/^[\d.]+(?=[a-zA-Z%]+$)/, '$& ');
-      return `${lowerCased(metricTitle(metric, names))} ${OPERATORS[operator] ?? operator} ${amount}`;
+      return `${lowerCased(metricTitle(metric, names))} ${OPERATORS[operator] ?? operator} ${isMoney ? '$' : ''}${amount}`;
     },
   );
   return plain(texts.join('; '), 300);

@@ -3,6 +3,7 @@
 import { listed } from '../../core/list-text.ts';
 import { axisQuantity } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
+import { magnitudeOf } from '../../simulation/compare/findings/against-reference.ts';
 import { betterRival } from '../../simulation/compare/findings/catches.ts';
 import {
   choiceKey,
@@ -62,18 +63,48 @@ export function generatedHeadline(comparison: Comparison): string[] {
   );
   const leaders = always.length > 0 ? always : leadersOf(widest);
   const common = commonChoice(comparison, leaders, widest);
-  const names = common ?? someNames(comparison, leaders, widest);
+  const names = common ?? tieNames(comparison, leaders, widest);
   const [own, against] = leadOf(comparison, metric, widest, leaders);
   const subject = `${title}${conditionText(comparison, widest)}`;
   const fact = `${subject}: ${own} for ${names}${against}.`;
-  if (always.length === 0) return [tiedFirst || [], changingWinner(comparison, title), fact].flat();
+  if (always.length === 0)
+    return [
+      tiedFirst || [],
+      changingWinner(comparison, title),
+      fact,
+      betterRuledOut(comparison, metric, widest),
+    ].flat();
   // A later metric does not break the tie in the first. It is a fact for the reader to weigh.
   if (tiedFirst) return [tiedFirst, fact];
   return [
     verdictOf(comparison, names, always.length, common === undefined),
     `${subject}: ${own}${common !== undefined || standings.length > 1 ? against : ''}.`,
     ...withinTie(comparison, metric, widest),
+    ...betterRuledOut(comparison, metric, widest),
   ];
+}
+
+/** What the requirements cost: the variant with the best value, if it misses one. */
+function betterRuledOut(comparison: Comparison, metric: number, { order }: ConditionStandings): string[] {
+  const sign = comparison.metrics[metric].better === 'higher' ? 1 : -1;
+  const unmet = order.find(({ place }) => place === 'unmet');
+  const value = unmet && comparison.variants[unmet.variant].means[metric];
+  if (!unmet?.isSignificant || value?.censored || sign * (unmet.difference?.mean ?? 0) <= 0) return [];
+  return [
+    `${choiceName(comparison, unmet.variant)} reaches ${rangeOf(comparison, metric, [unmet.variant])}, but is ruled out.`,
+  ];
+}
+
+/** A lead below this share of the best value is narrow. */
+const NARROW_LEAD = 0.05;
+
+function isNarrow(comparison: Comparison, { order }: ConditionStandings): boolean {
+  const metric = metricIndex(comparison, findingsOf(comparison).pictured);
+  const [best, next] = [order[0], order.find(({ place }) => place === 'behind')].map(
+    (each) => each && comparison.variants[each.variant].means[metric],
+  );
+  if (!best || !next || next.censored) return false;
+  return Math.abs(next.mean - best.mean) < NARROW_LEAD * magnitudeOf(comparison.metrics[metric], best.mean);
 }
 
 /** The first other requested metric in which the tied variants differ clearly. It gives both ends, and picks none. */
@@ -131,7 +162,7 @@ function commonChoice(
 }
 
 /** `“A” and “B”`, or `6 of 9 variants`. */
-function someNames(comparison: Comparison, tied: readonly number[], { order }: ConditionStandings): string {
+function tieNames(comparison: Comparison, tied: readonly number[], { order }: ConditionStandings): string {
   const isShort = tied.length <= NAMES_MAX && seriesAxes(comparison).length === 1;
   return isShort
     ? listed(tied.map((variant) => choiceName(comparison, variant)))
@@ -147,9 +178,7 @@ function leadOf(
 ): [own: string, against: string] {
   const worst = condition.order.findLast(({ place }) => place === 'behind')?.variant;
   const own = rangeOf(comparison, metric, leaders);
-  const unmet = condition.order.flatMap(({ variant, place }) => (place === 'unmet' ? variant : []));
-  if (worst === undefined)
-    return [own, unmet.length === 0 ? '' : `. Ruled out: ${someNames(comparison, unmet, condition)}`];
+  if (worst === undefined) return [own, ''];
   const [best, other] = valuesOf(comparison, metric, [leaders[0], worst]);
   // The name of a single axis of quantities has been said with the best value.
   const [axis, second] = seriesAxes(comparison);
@@ -183,7 +212,8 @@ const leadsEverywhere = (comparison: Comparison, key: string): boolean =>
 function verdictOf(comparison: Comparison, names: string, count: number, isTie: boolean): string {
   const { standings } = findingsOf(comparison);
   const led = ledConditions(comparison);
-  const rank = isTie ? 'Tied for best' : led.every(({ keys }) => keys.length === count) ? 'Best' : 'Best or tied';
+  const best = led.every((each) => isNarrow(comparison, each)) ? 'Narrowly best' : 'Best';
+  const rank = isTie ? 'Tied for best' : led.every(({ keys }) => keys.length === count) ? best : 'Best or tied';
   const places = standings.flatMap(({ order }) => order.map(({ place }) => place));
   if (standings.length === 1 && places.slice(1).every((place) => place === 'unmet'))
     return `Only ${names} meets the requirements.`;
@@ -203,12 +233,13 @@ function changingWinner(comparison: Comparison, title: string): string[] {
           !a.keys.some((key) => b.keys.includes(key)),
       ),
     );
+  const hasUnmet = led.some(({ order }) => order.some(({ place }) => place === 'unmet'));
   const flipping = conditions.filter(flipsAlong);
   const along = flipping.length > 0 ? flipping : conditions;
   const winners = conditions.length === 1 ? winnersAlong(comparison, conditions[0], led) : undefined;
   return [
     `${title}: the winner changes with the ${axisNames(comparison, along)}.`,
-    ...(winners ? [`Best: ${winners}.`] : []),
+    ...(winners ? [`Best${hasUnmet ? ' within the requirements' : ''}: ${winners}.`] : []),
   ];
 }
 

@@ -62,7 +62,7 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
       x: across ? (other?.mean ?? 0) : settingOf(variant),
       xSpread: other ? spreadOf(other) : undefined,
       y: value && spreadOf(value),
-      label: data.variants[variant].isUnmet ? `${isBound ? '≥ ' : ''}×` : isBound ? '≥' : undefined,
+      label: data.variants[variant].isUnmet ? `${isBound ? '≥, ' : ''}ruled out` : isBound ? '≥' : undefined,
       detail: value ? `${labelOf(data, variant)}: ${format.mean(value)} ${format.margin(value)}`.trimEnd() : '',
       isFaint: saturated[variant] || data.variants[variant].isUnmet,
       hasArrow: !saturated[variant] && later.length > 0 && later.every((each) => saturated[each]),
@@ -105,9 +105,10 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
     name: 'comparison',
     title: `${metric.title} ${across ? 'against' : 'by'} ${lowerCased((across ?? axis).title)}`,
     key: sentences(
-      places.some(({ variant }) => data.variants[variant].isUnmet) && `× is ruled out. Required: ${data.requirements}.`,
+      places.some(({ variant }) => data.variants[variant].isUnmet) &&
+        `Faint points are ruled out. Required: ${data.requirements}.`,
       some(({ hasArrow }) => hasArrow) && 'An arrow marks the highest load before saturation.',
-      places.some(({ variant }) => saturated[variant]) && 'Faint points are saturated.',
+      places.some(({ variant }) => saturated[variant]) && 'Saturated points are faint.',
       grey.length > 0 && `Grey lines: ${grey.length > GREY_NAMES_MAX ? `${grey.length} more` : grey.join('; ')}.`,
       note,
     ),

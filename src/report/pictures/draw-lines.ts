@@ -107,7 +107,7 @@ export function drawLines(picture: LinePicture, width: number): DrawnPart {
     return moved(
       left + (i % columns) * (layout.width + PANEL_GAP),
       top + Math.floor(i / columns) * rowHeight + head,
-      html`${bold(text(titles[i], 0, 16 - head))}${drawFaults(panel, layout)}${drawAxes(layout, isFirst)}${drawSeries(picture, i, layout)}${drawWinners(panel, layout, isFirst)}`,
+      html`${bold(text(titles[i], 0, 12 - head))}${drawFaults(panel, layout)}${drawAxes(layout, isFirst)}${drawSeries(picture, i, layout)}${drawWinners(panel, layout, isFirst)}`,
     );
   });
   const middle = xTitle.length > 1 ? width / 2 : left + (columns * (layout.width + PANEL_GAP) - PANEL_GAP) / 2;

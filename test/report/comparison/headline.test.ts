@@ -19,6 +19,10 @@ describe('the answer with one choice', () => {
     );
   });
 
+  it('says if the lead is narrow', () => {
+    expect(answer([slow, quick, around(0.103, 1)])).toMatch(/^Narrowly best: “Maglev”/);
+  });
+
   it('calls a tie a tie, and says how its variants differ in another metric', () => {
     const rows = [
       beside(slow, { 'cost.perYear': 1 }),
@@ -152,6 +156,11 @@ describe('requirements and harms', () => {
         expect: [{ ...AVAILABLE, expression: 'availability.requests > 100%', operator: '>', value: 1 }],
       }),
     ).toBe('No variant meets the requirements: availability by request > 100 %.');
+  });
+
+  it('name a variant that would be better but is ruled out', () => {
+    const { details } = answerOf(compare(rows({ 'availability.requests': 0.9 }), { expect: [AVAILABLE] }));
+    expect(details.at(-1)).toMatch(/^“Random” reaches 10\d ms, but is ruled out\.$/);
   });
 
   it('always show violations and lost writes', () => {
