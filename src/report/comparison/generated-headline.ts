@@ -67,31 +67,26 @@ export function generatedHeadline(comparison: Comparison): string[] {
   const [own, against] = leadOf(comparison, metric, widest, leaders);
   const subject = `${title}${conditionText(comparison, widest)}`;
   const fact = `${subject}: ${own} for ${names}${against}.`;
-  if (always.length === 0)
-    return [
-      tiedFirst || [],
-      changingWinner(comparison, title),
-      fact,
-      betterRuledOut(comparison, metric, widest),
-    ].flat();
+  const ruledOut = betterRuledOut(comparison, metric, widest);
+  if (always.length === 0) return [tiedFirst || [], changingWinner(comparison, title), ruledOut[0] ?? fact].flat();
   // A later metric does not break the tie in the first. It is a fact for the reader to weigh.
   if (tiedFirst) return [tiedFirst, fact];
   return [
     verdictOf(comparison, names, always.length, common === undefined),
     `${subject}: ${own}${common !== undefined || standings.length > 1 ? against : ''}.`,
     ...withinTie(comparison, metric, widest),
-    ...betterRuledOut(comparison, metric, widest),
+    ...ruledOut,
   ];
 }
 
 /** What the requirements cost: the variant with the best value, if it misses one. */
-function betterRuledOut(comparison: Comparison, metric: number, { order }: ConditionStandings): string[] {
+function betterRuledOut(comparison: Comparison, metric: number, condition: ConditionStandings): string[] {
   const sign = comparison.metrics[metric].better === 'higher' ? 1 : -1;
-  const unmet = order.find(({ place }) => place === 'unmet');
+  const unmet = condition.order.find(({ place }) => place === 'unmet');
   const value = unmet && comparison.variants[unmet.variant].means[metric];
   if (!unmet?.isSignificant || value?.censored || sign * (unmet.difference?.mean ?? 0) <= 0) return [];
   return [
-    `${choiceName(comparison, unmet.variant)} reaches ${rangeOf(comparison, metric, [unmet.variant])}, but is ruled out.`,
+    `${choiceName(comparison, unmet.variant)} reaches ${rangeOf(comparison, metric, [unmet.variant])}${conditionText(comparison, condition)}, but is ruled out.`,
   ];
 }
 
