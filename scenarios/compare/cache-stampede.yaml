@@ -1,6 +1,6 @@
 name: What stops a stampede when a hot key expires?
 description: >-
-  One page gets 500 reads a second. It is cached for 10 s, and the origin takes 200 ms to render it.
+  One page gets 500 reads a second. It is cached for 10 s, and the origin takes 200 ms to render it again.
 duration: 1min
 warmup: 1s
 runs: 8

@@ -80,7 +80,8 @@ export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interva
     means.map((mean) => Number(Math.abs(mean).toPrecision(DIGITS.most))),
   );
   const largest = Math.max(...means) / size;
-  if (unit === 'seconds' && largest >= 1000 && means.length > 1) {
+  const smallest = Math.min(...means.filter((mean) => mean > 0)) / size;
+  if (unit === 'seconds' && (largest >= 1000 || smallest < 0.1) && means.length > 1) {
     const own = (value: Interval): ColumnFormat => columnFormat(unit, [value]);
     return {
       mean: (value) => own(value).mean(value),

@@ -40,10 +40,12 @@ function entriesOf(data: ChartData, metric: number, shown: readonly number[], mo
       const { mean } = columnFormat(other.unit, other.means);
       return { ...other, bad: new Set(other.bad), texts: other.means.map((value) => (value ? mean(value) : '—')) };
     })
-    .filter((side) => {
+    .filter((side, i, all) => {
       const measured = shown.filter((variant) => means[variant]);
       const sizes = measured.map((variant) => magnitudeOf(side, side.means[variant]?.mean ?? 0));
-      const repeats = side.subject === subject;
+      const repeats =
+        side.subject === subject ||
+        all.slice(0, i).some((other) => other.subject === side.subject && `${other.texts}` === `${side.texts}`);
       const isNotable = side.asked || (!repeats && Math.min(...sizes) <= (1 - NOTABLE_GAP) * Math.max(...sizes));
       return side.bad.size > 0 || (isNotable && new Set(measured.map((variant) => side.texts[variant])).size > 1);
     });

@@ -23,7 +23,7 @@ export interface ComparisonStyle {
 const ROWS_MAX = 60;
 /** Longer names and headings are wrapped, because they often differ only at their ends. */
 const NAME_WIDTH = 32;
-const HEADING_WIDTH = 16;
+const HEADING_WIDTH = 18;
 
 /** Ends with a line feed. */
 export function renderComparison(comparison: Comparison, { color, width }: ComparisonStyle): string {
@@ -36,7 +36,7 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
   const notes = answerNotes(comparison);
   const sections: string[][] = [
     [
-      `${paint('bold', plain(scenario.name, width - 12))}${state}`,
+      `${paint('bold', plain(scenario.name, width - (interrupted ? 13 : 0)))}${state}`,
       ...wrap(headline, width),
       ...(details.length === 0 ? [] : wrap(details.join(' '), width)),
       ...(caveat === '' ? [] : painted('yellow', caveat)),

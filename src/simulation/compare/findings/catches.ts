@@ -13,7 +13,7 @@ export interface MetricCatch {
 }
 
 export interface WinnerCatches {
-  /** The expectations that the winner misses, as they are written. */
+  /** The requirements that the winner misses, as they are written. */
   readonly missed: readonly string[];
   readonly catches: readonly MetricCatch[];
   /** The metrics that were examined. */
@@ -106,7 +106,9 @@ export function catchesOf(
     if (rival !== undefined) bySubject.set(subject, { metric: metrics[i].name, rival });
   }
   return {
-    missed: expectations.flatMap(({ expression, missedBy }) => (missedBy.includes(winner) ? [expression] : [])),
+    missed: expectations.flatMap(({ expression, requirement }) =>
+      requirement?.unmetBy.includes(winner) ? [expression] : [],
+    ),
     catches: [...bySubject.values()],
     checked: checked.map((i) => metrics[i].name),
   };
