@@ -111,6 +111,8 @@ const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string
     new RegExp(`^alerts\\.(?:(.+)\\.)?(${Object.keys(ALERT_MEASURES).join('|')})(?:\\.${QUANTILE})?$`),
     ([alert, what, q]) => `${q ? `${QUANTILES[q]} ` : ''}${ALERT_MEASURES[what]}${alert ? ` (${alert})` : ''}`,
   ],
+  [/^changes\.(.+)\.time$/, ([change]) => `duration of the change (${change})`],
+  [/^repair\.needless$/, () => 'needless repairs'],
   [/^objective\.attained$/, () => 'attainment of the objective'],
   [/^answeredAtEnd$/, () => 'availability in the last tenth of the run'],
   [/^cost\.perYear$/, () => 'cost per year'],

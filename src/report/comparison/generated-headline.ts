@@ -85,9 +85,14 @@ function betterRuledOut(comparison: Comparison, metric: number, condition: Condi
   const unmet = condition.order.find(({ place }) => place === 'unmet');
   const value = unmet && comparison.variants[unmet.variant].means[metric];
   if (!unmet?.isSignificant || value?.censored || sign * (unmet.difference?.mean ?? 0) <= 0) return [];
-  return [
-    `${choiceName(comparison, unmet.variant)} reaches ${rangeOf(comparison, metric, [unmet.variant])}${conditionText(comparison, condition)}, but is ruled out.`,
-  ];
+  const { variant } = unmet;
+  const missed = comparison.expectations.find(({ requirement }) => requirement?.unmetBy.includes(variant));
+  const side = metricIndex(comparison, missed?.requirement?.metric ?? '');
+  const reason = comparison.variants[variant].means[side]
+    ? `: ${lowerCased(titleOf(comparison, side))} ${rangeOf(comparison, side, [variant])}`
+    : '';
+  const own = `${rangeOf(comparison, metric, [variant])}${conditionText(comparison, condition)}`;
+  return [`${choiceName(comparison, variant)} has ${own}, but is ruled out${reason}.`];
 }
 
 /** A lead below this share of the best value is narrow. */
@@ -156,11 +161,15 @@ function commonChoice(
   return free.length === 0 ? name : `${name}, whatever the ${axisNames(comparison, free)}`;
 }
 
-/** `“A” and “B”`, or `6 of 9 variants`. */
+/** `“A” and “B”`, `all but “C”`, or `6 of 9 variants`. */
 function tieNames(comparison: Comparison, tied: readonly number[], { order }: ConditionStandings): string {
-  const isShort = tied.length <= NAMES_MAX && seriesAxes(comparison).length === 1;
-  return isShort
-    ? listed(tied.map((variant) => choiceName(comparison, variant)))
+  const named = (some: readonly number[]): string => listed(some.map((variant) => choiceName(comparison, variant)));
+  const others = order.flatMap(({ variant }) => (tied.includes(variant) ? [] : variant));
+  // The name of a combination is long, so fewer of them fit.
+  const most = seriesAxes(comparison).length === 1 ? NAMES_MAX : NAMES_MAX - 1;
+  if (tied.length <= most) return named(tied);
+  return others.length > 0 && others.length <= most
+    ? `all but ${named(others)}`
     : `${tied.length} of ${order.length} variants`;
 }
 
@@ -182,7 +191,10 @@ function leadOf(
   // Only a percentile among the timeouts is behind although its bound is not.
   const [least, bound] = [leaders[0], worst].map((variant) => comparison.variants[variant].means[metric] as Interval);
   const isTimeout = bound.censored && bound.mean <= least.mean;
-  return [leaders.length === 1 ? best : own, `, against ${isTimeout ? 'timeouts' : other} for ${name}`];
+  return [
+    leaders.length === 1 ? best : own,
+    isTimeout ? `; with ${name}, it lies among the timeouts` : `, against ${other} for ${name}`,
+  ];
 }
 
 const axisNames = ({ axes }: Comparison, some: readonly number[]): string =>

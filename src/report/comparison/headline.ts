@@ -76,10 +76,12 @@ function caveatOf(comparison: Comparison): string {
   const missed = changes
     ? (winner?.missed ?? []).filter((expression) => remedies || expression !== UNBROKEN.expression)
     : [];
-  // The headline of a remedy has its cost, and an author's answer may be about another variant than the winner.
+  // The headline of a change has its cost, and an author's answer may be about another variant than the winner.
   const catches = (writtenHeadline(comparison) === undefined ? (winner?.catches ?? []) : [])
     .map(({ metric, rival }) => ({ metric: metricIndex(comparison, metric), rival }))
-    .filter(({ metric }) => (remedies ? metrics[metric].unit !== 'money' : !isHarmMetric(metrics[metric])))
+    .filter(
+      ({ metric }) => !(changes && metrics[metric].unit === 'money') && (remedies || !isHarmMetric(metrics[metric])),
+    )
     .slice(0, changes ? undefined : 1)
     .map(({ metric, rival }) => {
       const [own, other] = valuesOf(comparison, metric, [winner?.variant ?? rival, rival]);

@@ -10,6 +10,8 @@ import { arrange, labelOf, lowerCased, type PictureView, sentences } from './pic
 import { DIRECTIONS, spreadOf, sweepPicture } from './sweep-picture.ts';
 
 const MARKS: Partial<Record<StandingPlace, string>> = { best: 'best', tied: 'tie', open: '?', unmet: 'ruled out' };
+/** The mark of a percentile that lies among the timeouts. */
+const TIMEOUTS = 'times out';
 const COLUMNS_MAX = { table: 4, grid: 2 };
 /** A metric that was not requested gets a column if it differs by this share. */
 const NOTABLE_GAP = 0.05;
@@ -75,7 +77,7 @@ function entriesOf(data: ChartData, metric: number, shown: readonly number[], mo
         text: value ? format.mean(value) : data.variants[variant].blank,
         mark:
           (place && MARKS[place]) ??
-          (value?.censored && place === 'behind' && name.startsWith('latency.') ? 'timeouts' : ''),
+          (value?.censored && place === 'behind' && /^latency\..*\.p\d+$/.test(name) ? TIMEOUTS : ''),
         margin: value ? format.margin(value) : '',
         emphasis: place === 'unmet' ? 'grey' : place === 'best' || place === 'tied' ? 'bold' : 'plain',
         cells: sides.map(({ texts, bad, caught }) => ({
@@ -132,12 +134,12 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
     const bars = sorted.toSpliced(BARS.most - BARS.worst, Math.max(0, sorted.length - BARS.most)).map((place) => {
       const { style, isUnmet } = data.variants[place.variant];
       const value = means[place.variant];
+      const entry = entries.of(place.variant, only?.values[place.series].text ?? series[place.series]);
       return {
-        ...entries.of(place.variant, only?.values[place.series].text ?? series[place.series]),
+        ...entry,
         style: isUnmet ? -1 : series.length > SERIES_COLOURS.length || style < 0 ? NEUTRAL : style,
-        // The bar of a lower bound must not look better than that of the best.
-        length:
-          value && !(value.censored && value.mean < (means[sorted[0].variant]?.mean ?? 0)) ? lengthOf(value) : null,
+        length: value && lengthOf(value),
+        isOpenEnded: entry.mark === TIMEOUTS,
       };
     });
     return { title: own, bars };

@@ -62,7 +62,13 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
       x: across ? (other?.mean ?? 0) : settingOf(variant),
       xSpread: other ? spreadOf(other) : undefined,
       y: value && spreadOf(value),
-      label: data.variants[variant].isUnmet ? `${isBound ? '≥, ' : ''}ruled out` : isBound ? '≥' : undefined,
+      label: data.variants[variant].isUnmet
+        ? `${isBound ? '≥, ' : ''}ruled out`
+        : isBound
+          ? value?.censored
+            ? format.mean(value)
+            : '≥'
+          : undefined,
       detail: value ? `${labelOf(data, variant)}: ${format.mean(value)} ${format.margin(value)}`.trimEnd() : '',
       isFaint: saturated[variant] || data.variants[variant].isUnmet,
       hasArrow: !saturated[variant] && later.length > 0 && later.every((each) => saturated[each]),

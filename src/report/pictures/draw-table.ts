@@ -81,7 +81,10 @@ function layoutOf({ groups, columns: titles }: TablePicture, width: number): Tab
   // One wide interval must not shrink all bars.
   const reach = 0.3 * (most - least);
   const start = least < 0 ? Math.max(least - reach, Math.min(...bars.map(({ length }) => length?.[1] ?? 0))) : 0;
-  const end = Math.min(most + reach, Math.max(0, ...bars.map(({ length }) => length?.[2] ?? 0)));
+  const longest = bars.some(({ isOpenEnded }) => isOpenEnded)
+    ? Infinity
+    : Math.max(0, ...bars.map(({ length }) => length?.[2] ?? 0));
+  const end = Math.min(most + reach, longest);
   const place = (length: number): number =>
     rounded(left + (room * (Math.min(end, Math.max(start, length)) - start)) / (end - start || 1));
   return { isNarrow, width, indent, labelWidth, columns, place };
@@ -92,11 +95,16 @@ function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout
   const { isNarrow, width, indent, labelWidth, columns, place } = layout;
   const label = wrapText(bar.label, labelWidth / BOLDER, SIZE.large);
   const y = top + (isNarrow ? LINE * label.length + 2 : (LINE * (label.length - 1)) / 2);
-  const [zero, mean, low, high] = [0, ...(bar.length ?? [0, 0, 0])].map(place);
+  const [zero, mean, low, high] = [
+    0,
+    ...(bar.isOpenEnded ? Array<number>(3).fill(Infinity) : (bar.length ?? [0, 0, 0])),
+  ].map(place);
   const colour = typeof bar.style === 'string' ? bar.style : seriesStyle(bar.style).colour;
-  const marks =
-    bar.length &&
-    html`<rect x="${Math.min(zero, mean)}" y="${y + 1}" width="${Math.max(1.5, rounded(Math.abs(mean - zero)))}" height="${BAR}" rx="2" fill="${colour}"${bar.emphasis === 'grey' && html` opacity="0.45"`}/><path d="M${low},${y + 1 + BAR / 2}H${high}" stroke="currentColor" stroke-width="1.2"/>`;
+  const middle = y + 1 + BAR / 2;
+  const marks = bar.isOpenEnded
+    ? html`<path d="M${zero},${y + 1}H${mean - BAR / 2}L${mean},${middle}l${-BAR / 2},${BAR / 2}H${zero}Z" fill="${colour}" opacity="0.45"/>`
+    : bar.length &&
+      html`<rect x="${Math.min(zero, mean)}" y="${y + 1}" width="${Math.max(1.5, rounded(Math.abs(mean - zero)))}" height="${BAR}" rx="2" fill="${colour}"${bar.emphasis === 'grey' && html` opacity="0.45"`}/><path d="M${low},${middle}H${high}" stroke="currentColor" stroke-width="1.2"/>`;
   let bottom = Math.max(top + LINE * label.length, y + LINE);
   const cells = bar.cells.map((cell, i) => {
     if (i < columns.length) return sideValue(cell, text(cell.text, columns[i].end, y + 13, 'end'));

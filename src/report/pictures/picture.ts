@@ -101,6 +101,8 @@ export interface PictureBar extends PictureEntry {
   readonly style: number | string;
   /** In any unit that all bars share. Null if it was not measured. */
   readonly length: MeanRange | null;
+  /** Its true length is unknown, so it reaches beyond all others and ends in a tip. */
+  readonly isOpenEnded?: boolean;
 }
 
 /** Groups of rows with bars. */

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { indexPage, rowOf, rowStart, rowsIn } from '../../../src/host/gallery/scenario-index/index-page.ts';
+import { indexPage, NOT_RUN, rowOf, rowStart, rowsIn } from '../../../src/host/gallery/scenario-index/index-page.ts';
 import { type ListedScenario, listScenarios } from '../../../src/host/gallery/scenario-index/list-scenarios.ts';
 import '../../../src/service-kinds/registry.ts';
 import { PROJECT, temporaryFolder } from '../../cli/fivenines.ts';
@@ -45,6 +45,7 @@ describe('scenarios/README.md', () => {
     expect(problems).toEqual([]);
     const stale = listed.filter((each) => !rows.get(each.file)?.startsWith(rowStart(each)));
     expect(stale.length, advice(stale)).toBe(0);
+    expect(shipped).not.toContain(NOT_RUN);
     expect(shipped, advice(quick.slice(0, 1))).toBe(indexPage(listed, rows));
   });
 

@@ -64,7 +64,7 @@ describe('the answer with one choice', () => {
   });
 
   it.each([
-    [P99, /^Best: “b”.* against timeouts for “a”\.$/],
+    [P99, /^Best: “b”.*; with “a”, it lies among the timeouts\.$/],
     ['latency.web.call.mean', /^The variants cannot be ranked/],
   ])('does not let a short timeout win by %s', (metric, expected) => {
     const measured = compare(
@@ -130,7 +130,7 @@ describe('the answer with several axes', () => {
     const axes = [BALANCER, QUEUE];
     expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toMatch(/^Best: “b, LIFO”/);
     expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Best: “LIFO”, whatever the balancer/);
-    expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tied for best: 3 of 4 variants/);
+    expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tied for best: all but “a, FIFO”/);
   });
 
   it('moves its numbers out of a headline that would be too long', () => {
@@ -160,7 +160,7 @@ describe('requirements and harms', () => {
 
   it('name a variant that would be better but is ruled out', () => {
     const { details } = answerOf(compare(rows({ 'availability.requests': 0.9 }), { expect: [AVAILABLE] }));
-    expect(details.at(-1)).toMatch(/^“Random” reaches 10\d ms, but is ruled out\.$/);
+    expect(details.at(-1)).toMatch(/^“Random” has 10\d ms, but is ruled out: availability by request 90 %\.$/);
   });
 
   it('always show violations and lost writes', () => {

@@ -24,8 +24,11 @@ const CPU_SECONDS_MAX = 120;
 const RUNS_MIN = 5;
 /** In nines. The default of 0.1 needs up to nine times as many samples. */
 const ROUGH_PRECISION = 0.3;
+/** The estimate of the time leaves out the cycles of rare events. A cycle of a store takes about a tenth of a second. */
+const CYCLES_MAX = 500;
 
 function shorteningOf(scenario: Scenario, cpuSeconds: number): string[] {
+  if ((scenario.rareEvents?.cycles ?? 0) > CYCLES_MAX) return ['--set', `rareEvents.cycles=${CYCLES_MAX}`];
   if (cpuSeconds <= CPU_SECONDS_MAX) return [];
   if (chooseMethod(scenario).name === 'incidents') return ['--precision', String(ROUGH_PRECISION)];
   const runs = Math.max(RUNS_MIN, Math.floor((scenario.runs * CPU_SECONDS_MAX) / cpuSeconds));
