@@ -9,7 +9,7 @@ import type {
   WithheldInterval,
 } from '../engine/measure/result.ts';
 import type { TimeStatistic } from '../engine/measure/statistics-result.ts';
-import type { Interval, MetricInfo } from '../simulation/compare/comparison.ts';
+import type { MetricInfo } from '../simulation/compare/comparison.ts';
 
 const LADDER = [
   { seconds: 365 * 86_400, unit: 'y', next: 'd', nextSeconds: 86_400 },
@@ -163,21 +163,6 @@ export function formatNinesInterval({ ci95 }: AvailabilityEstimate): string | un
   if (ci95 === null || ci95[0] >= 1) return undefined;
   const [low, high] = ci95.map((end) => (end >= 1 ? undefined : Math.max(0, -log10(1 - end)).toFixed(2)));
   return high === undefined ? `at least ${low}` : `${low} … ${high}`;
-}
-
-/** The rounding noise, relative to the mean. */
-const NOISE = 1e-14;
-
-/** How sure a mean is: `± 12 ms`; where a bound of the quantity cuts the interval off, its ends: `[0 s, 475 ms]`. Empty for one seed. */
-export function formatMargin(unit: MetricInfo['unit'], { mean, ci95 }: Interval): string {
-  if (ci95 === null) return '';
-  const [low, high] = ci95;
-  // A fixed cost varies only by rounding.
-  if (unit === 'money' && high - low <= 100 * NOISE * Math.abs(mean)) return '';
-  if (Math.abs(low + high - 2 * mean) > NOISE * Math.abs(mean)) {
-    return `[${formatFigure(unit, low)}, ${formatFigure(unit, high)}]`;
-  }
-  return `± ${formatFigure(unit, (high - low) / 2)}`;
 }
 
 /**

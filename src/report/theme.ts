@@ -21,17 +21,6 @@ export const STATE_COLOURS = {
 
 export const OUTCOME_COLOURS = { ok: '#12936b', fail: '#d9560b', info: '#b58a1f' } as const;
 
-/** The Vega-Lite mark beside a point that is only a bound. */
-export const BOUND_MARK = {
-  type: 'text',
-  align: 'right',
-  baseline: 'bottom',
-  dx: -4,
-  dy: -1,
-  fontSize: 13,
-  color: INK,
-} as const;
-
 /** On a report's first screen, each of these has one meaning. `loss` is also overload. */
 export const MEANING_COLOURS = {
   loss: '#d2490c',

@@ -4,7 +4,6 @@ import {
   formatAvailability,
   formatCount,
   formatDifference,
-  formatMargin,
   formatMetric,
   formatNines,
   formatSeconds,
@@ -99,17 +98,6 @@ describe('the other formats', () => {
     expect(formatMetric('violations == 0', 0)).toBe('0');
     expect(formatMetric('load.store.jain >= 0.9', 0.912_345_67)).toBe('0.912346');
     expect(formatMetric('failover.p99 < 4s', null)).toBe('not measured');
-  });
-});
-
-describe('formatMargin', () => {
-  it.each([
-    [0.2, [0.1, 0.3], '± 100 ms'],
-    [0.2, [0, 0.475], '[0 s, 475 ms]'],
-    [0.2, [0.2, 0.2], '± 0 s'],
-    [0.2, null, ''],
-  ] as const)('%d in %j → %s', (mean, ci95, text) => {
-    expect(formatMargin('seconds', { mean, ci95, runs: 3 })).toBe(text);
   });
 });
 

@@ -34,14 +34,5 @@ export function sampleSize(question: SampleSizeQuestion): number | undefined {
   return undefined;
 }
 
-/** The inverse of `sampleSize`: the smallest difference that a number of pairs (2 or more) can detect. */
-export const detectableDifference = ({
-  standardDeviation,
-  pairs,
-  alpha,
-  power,
-}: Omit<SampleSizeQuestion, 'difference' | 'most'> & { readonly pairs: number }): number =>
-  (quantiles(alpha, power, pairs) * standardDeviation) / Math.sqrt(pairs);
-
 const quantiles = (alpha: number, power: number, pairs: number): number =>
   studentTQuantile(1 - alpha / 2, pairs - 1) + studentTQuantile(power, pairs - 1);

@@ -47,14 +47,3 @@ export const tip = (field: string, title = field, format?: string) =>
   format === undefined
     ? { field, type: 'nominal' as const, title }
     : { field, type: 'quantitative' as const, title, format };
-
-/** A Vega expression that breaks a text of more than `most` characters at the first space or hyphen near its middle. */
-export const twoLinesExpression = (text: string, most = 22): string =>
-  `length(${text}) <= ${most} ? ${text} : split(replace(${text}, regexp('^(.{' + floor(0.4 * length(${text})) + ',}?[ -])'), '$1\\n'), '\\n')`;
-
-/** For an axis of names that must not be cut. */
-export const wholeLabels = (text = 'datum.label') => ({
-  labelLimit: 0,
-  labelLineHeight: 11,
-  labelExpr: twoLinesExpression(text),
-});

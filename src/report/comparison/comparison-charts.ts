@@ -174,7 +174,8 @@ export function metricPlots(comparison: Comparison, whole: ChartData, plots: rea
 }
 
 function plotChart(comparison: Comparison, { picture, data, view, across }: DrawnPlot): Chart {
-  const [x, y] = [data.metrics[across], data.metrics[view.metric]];
+  const x = data.metrics[across];
+  const y = data.metrics[view.metric];
   const { series, panels, places } = arrange(data, view, Infinity);
   const columnsOf = axisColumns(comparison);
   const rows = places.map(({ variant, ...place }) => ({

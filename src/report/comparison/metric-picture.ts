@@ -167,7 +167,8 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
 function gridPicture(data: ChartData, view: PictureView): GridPicture {
   const metric = data.metrics[view.metric];
   const { title, better, means, notes } = metric;
-  const [across, down] = [view.along, view.series[0]];
+  const across = view.along;
+  const down = view.series[0];
   const { panels, places, note } = arrange(data, { ...view, held: view.held.with(down, -1) });
   const entries = entriesOf(
     data,

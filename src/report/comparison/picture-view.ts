@@ -96,7 +96,8 @@ export function arrange(
   const open = (axis: number): boolean => axis !== along && !fixed.includes(axis);
   const ofSeries = series.filter(open);
   const ofPanels = variedOf(data).filter((axis) => open(axis) && !series.includes(axis));
-  const [names, titles] = [new Map<string, string>(), new Map<string, string>()];
+  const names = new Map<string, string>();
+  const titles = new Map<string, string>();
   const keyed = variants.flatMap(({ at }, variant) => {
     if (fixed.some((axis) => at[axis] !== held[axis])) return [];
     const [name, title] = [ofSeries, ofPanels].map((some) => some.map((axis) => at[axis]).join());

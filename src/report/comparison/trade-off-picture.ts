@@ -81,7 +81,8 @@ export function tradeOffPoints(data: ChartData, { x, y, held }: TradeOff): Trade
 
 /** Undefined if no variant has both metrics. */
 export function tradeOffPicture(data: ChartData, tradeOff: TradeOff): LinePicture | undefined {
-  const [x, y] = [data.metrics[tradeOff.x], data.metrics[tradeOff.y]];
+  const x = data.metrics[tradeOff.x];
+  const y = data.metrics[tradeOff.y];
   const all = tradeOffPoints(data, tradeOff).sort((a, b) => a.x.mean - b.x.mean);
   if (all.length === 0) return undefined;
   const pointsWhere = (test: (point: TradeOffPoint) => boolean): PicturePoint[] =>

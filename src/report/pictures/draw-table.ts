@@ -77,7 +77,8 @@ function layoutOf({ groups, columns: titles }: TablePicture, width: number): Tab
     end: width - 1 - fitting.slice(i + 1).reduce((sum, { size }) => sum + size, 0),
   }));
   const means = bars.map(({ length }) => length?.[0] ?? 0);
-  const [least, most] = [Math.min(0, ...means), Math.max(0, ...means)];
+  const least = Math.min(0, ...means);
+  const most = Math.max(0, ...means);
   // One wide interval must not shrink all bars.
   const reach = 0.3 * (most - least);
   const start = least < 0 ? Math.max(least - reach, Math.min(...bars.map(({ length }) => length?.[1] ?? 0))) : 0;

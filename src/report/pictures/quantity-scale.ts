@@ -129,7 +129,8 @@ export function quantityScale(
   const [smallest] = extent(means.filter((mean) => mean > 0));
   if (smallest > 0 && (quantity.isLog ?? (leastMean > 0 && mostMean >= RATIO_FOR_LOG * leastMean))) {
     const [least, most] = extent([...means, ...ends].filter((end) => end > smallest / 3));
-    const [low, high] = [least / 1.25, most * 1.25];
+    const low = least / 1.25;
+    const high = most * 1.25;
     const ticks = logTicks(quantity, low, high, room);
     return {
       title: `${title}, logarithmic`,

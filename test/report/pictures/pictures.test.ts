@@ -6,7 +6,6 @@ import { chartToSvg } from '../../../src/report/chart-formats.ts';
 import { chartData } from '../../../src/report/comparison/chart-data.ts';
 import { comparisonPictures } from '../../../src/report/comparison/comparison-pictures.ts';
 import { answerNotes } from '../../../src/report/comparison/messages.ts';
-import { formatMargin } from '../../../src/report/format.ts';
 import { drawPicture } from '../../../src/report/pictures/draw-picture.ts';
 import type { LinePicture } from '../../../src/report/pictures/picture.ts';
 import { pictureChart } from '../../../src/report/pictures/picture-chart.ts';
@@ -269,7 +268,6 @@ it('ranks changes with their nines, in one unit, and gives a fixed cost no inter
     '7.88 h, 4.00',
     '0.0876 h, 3.00',
   ]);
-  expect(formatMargin('money', { mean: 5000, ci95: [5000 - 5e-13, 5000 + 5e-13], runs: 3 })).toBe('');
 });
 
 it('the 99th percentile over time is not lower where windows have few requests', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerOf, answerSentence } from '../../../src/report/comparison/headline.ts';
+import { answerSentence } from '../../../src/report/comparison/headline.ts';
 import type { CompareChange } from '../../../src/scenario/compare-spec.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
@@ -52,7 +52,7 @@ describe('the ranking of changes', () => {
   });
 
   it('names the best change and the best one that is free', () => {
-    expect(answerOf(compared(variants)).headline).toBe(
+    expect(answerSentence(compared(variants))).toBe(
       '“replica” buys the most: it saves 6 h of downtime a year (95 % interval 4.7 h to 7.3 h) for $600 more a year; ' +
         '“free” saves 60 min at no added cost.',
     );
