@@ -141,7 +141,7 @@ runs: 2
 topology: {nodes: 1, node: {cores: 1}}
 services: {web: {kind: pool, serviceTime: {exponential: 50ms}}}
 clients: {users: {target: web, arrivals: {poisson: 10/s}, retry: none}}
-compare: {vary: {clients.users.timeout: [200ms, 10s]}, metrics: [latency.users.call.p50]}`);
+compare: {vary: {clients.users.timeout: [200ms, 10s]}, metrics: [latency.users.call.p50], picture: latency}`);
   const [short, long] = between(main, 0.5);
   expect(short).toBeCloseTo(means()[0], 4);
   expect(short).toBeCloseTo(long, 3);

@@ -53,7 +53,7 @@ describe('the ranking of changes', () => {
 
   it('names the best change and the best one that is free', () => {
     expect(answerSentence(compared(variants))).toBe(
-      '“replica” buys the most: it saves 6 h of downtime a year (95 % interval 4.7 h to 7.3 h) for $600 more a year; ' +
+      '“replica” buys the most: it saves 6 h of downtime a year (95 % interval 4.7 h to 7.3 h) for $600 more a year. ' +
         '“free” saves 60 min at no added cost.',
     );
   });
