@@ -78,7 +78,8 @@ function rareEventsNumber({ summary: { rareEvents, availability } }: Result): Ke
   const seconds = rareEvents?.downtimeSecondsPerYear ?? 0;
   const inRuns = (availability.time?.corrected ?? availability.time)?.downtimeSecondsPerYear ?? 0;
   if (seconds <= RARE_ABOVE_RUNS * inRuns) return undefined;
-  return { value: `about ${roughSeconds(seconds)}`, label: 'of downtime a year, by the estimate of rare events' };
+  const label = 'of downtime a year, by the estimate of rare events';
+  return { value: `about ${roughSeconds(seconds)}`, label, isBad: true };
 }
 
 /** The answer has the first harm. If no data is lost, one number says so for the first kind of data that is counted. */

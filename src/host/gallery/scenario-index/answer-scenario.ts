@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Result } from '../../../engine/measure/result.ts';
 import { answerOf } from '../../../report/comparison/headline.ts';
 import { findingsOf } from '../../../report/findings/findings.ts';
+import { keyNumbers } from '../../../report/findings/key-numbers.ts';
 import { answerSentences } from '../../../report/findings/messages.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
@@ -30,11 +31,15 @@ function tippingAnswer({ panels, load, triggerSeconds }: TippingMap): string {
   return sentences.join(' ');
 }
 
-const RUN: AnswerSource = {
-  words: ['run', '--resume'],
-  stored: 'result.json',
-  answerIn: (result: Result) => answerSentences(findingsOf(result), result)[0],
-};
+/** If the runs lost nothing, the answer also has the first key number that is a harm. */
+function runAnswer(result: Result): string {
+  const findings = findingsOf(result);
+  const [answer] = answerSentences(findings, result);
+  const number = findings.harms.length === 0 ? keyNumbers(findings, result).find(({ isBad }) => isBad) : undefined;
+  return number === undefined ? answer : `${answer} Also: ${number.value} ${number.label}.`;
+}
+
+const RUN: AnswerSource = { words: ['run', '--resume'], stored: 'result.json', answerIn: runAnswer };
 const COMPARISON: AnswerSource = {
   words: ['compare', '--resume'],
   stored: 'comparison.json',
