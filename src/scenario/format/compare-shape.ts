@@ -89,27 +89,35 @@ const namedValuesShape: Shape<AxisDraft['values']> = {
   },
 };
 
-const full = record(`${WHAT}, or {values: …, label: …}`, {
+const AXIS = `${WHAT}, or {values: …, label: …}`;
+
+const axisFields = {
   values: required(
     namedValuesShape,
     'the values to compare; if they have names, as in {small: 2, large: 20}, reports use the names',
   ),
   label: optional(text('a text'), 'the name of the axis in reports (default: it follows from the path)'),
+};
+
+const rankedAxis = record(AXIS, {
+  ...axisFields,
   role: optional(
     choice('role', AXIS_ROLES),
     'a choice is what the reader decides, and a condition is what the world does; choices are ranked within each condition (default: loads, faults, sizes of work and the network are conditions)',
   ),
 });
 
-const varyShape: Shape<readonly AxisDraft[]> = {
-  what: 'values by path such as {services.web.balancer: [random, power-of-two]}',
+const AXES = 'values by path such as {services.web.balancer: [random, power-of-two]}';
+
+const axesOf = (full: Shape<Omit<AxisDraft, 'path' | 'key'>>): Shape<readonly AxisDraft[]> => ({
+  what: AXES,
   schema: (definitions) => ({
     type: 'object',
     minProperties: 1,
     additionalProperties: { anyOf: [valuesShape.schema(definitions), full.schema(definitions)] },
   }),
   decode: (node, reporter) => {
-    const map = expectMap(node, varyShape.what, reporter);
+    const map = expectMap(node, AXES, reporter);
     return map?.entries.flatMap(({ key, value }): AxisDraft[] => {
       const axis = { path: key.text, key, label: undefined };
       if (value.type !== 'map') return [{ ...axis, values: valuesShape.decode(value, reporter) ?? [] }];
@@ -117,7 +125,10 @@ const varyShape: Shape<readonly AxisDraft[]> = {
       return decoded === undefined ? [] : [{ ...axis, ...decoded }];
     });
   },
-};
+});
+
+/** Controls and the axes of a map are not ranked, so they have no role. */
+const unrankedAxes = axesOf(record(AXIS, axisFields));
 
 export interface ChangeDraft {
   /** The name. */
@@ -146,7 +157,7 @@ const changesShape: Shape<readonly ChangeDraft[]> = {
 };
 
 const oneAxis = (example: string): Shape<AxisDraft> =>
-  refine({ ...varyShape, what: `one path with its values, such as ${example}` }, (axes, node, reporter) => {
+  refine({ ...unrankedAxes, what: `one path with its values, such as ${example}` }, (axes, node, reporter) => {
     if (node.type !== 'map' || node.entries.length === 1) return axes[0];
     return reporter.report(node, say('conflict', `${node.path} takes exactly one path`, { expected: example }));
   });
@@ -191,7 +202,7 @@ const predictionShape = refine(predictionRecord, (value, node, reporter) =>
 
 export const compareShape = record('a comparison such as {vary: {services.web.balancer: [random, power-of-two]}}', {
   vary: optional(
-    varyShape,
+    axesOf(rankedAxis),
     'the settings to vary: a mapping from the path of each to the values to compare. Every combination of values is one variant',
   ),
   changes: optional(
@@ -231,7 +242,7 @@ export const compareShape = record('a comparison such as {vary: {services.web.ba
     'curves to draw beside the simulated ones: a mapping from a metric to a CSV file. The first column of the file has values of a numeric setting under vary, and each further column is a curve, named by its header',
   ),
   controls: optional(
-    varyShape,
+    unrankedAxes,
     'the settings that the reader of a lab (`fivenines play`) can change, written like vary. Quantities become a slider, and other values a menu. A control starts at the value of the file. There can be up to 50',
   ),
   prediction: optional(predictionShape, 'a question that a lab asks before it shows its results'),

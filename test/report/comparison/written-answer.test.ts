@@ -85,6 +85,7 @@ it.each([
   ['answer: "a { b"', 'belongs to no slot'],
   [`answer: ${'a'.repeat(1001)}`, 'too long'],
   ['claims: ["{balancer=2, 3} wins"]', 'is no claim'],
+  ['controls: {duration: {role: choice, values: [1s, 2s]}}', 'role'],
   ['claims: ["{balancer=2, 3} < 5kB"]', 'the value of this claim is wrong'],
   ['claims: ["{balancer=2, 3} < {errors, balancer=2, 3}"]', 'different units'],
 ])('refuses %.40s', (keys, message) => {
