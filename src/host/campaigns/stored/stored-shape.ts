@@ -179,7 +179,10 @@ export function comparisonDamage(stored: unknown): string | undefined {
   return record({
     writtenAnswer: optional(record({ parts: list(part) })),
     claims: optional(list(claim)),
-    expectations: list(record({ expression: text, missedBy: list(variant), requirement: optional(requirement) })),
+    // The first release stored none.
+    expectations: optional(
+      list(record({ expression: text, missedBy: list(variant), requirement: optional(requirement) })),
+    ),
     variants: list(record({ name: text, at, runs: number, means: list(orNull(INTERVAL), metrics.length) }), count),
     values: list(list(list(orNull(number), metrics.length), seeds.length), count),
     rankings: list(ranking),
