@@ -1,6 +1,7 @@
 /** The comparison of a scenario as a page carries it. */
 import { kindAtPath } from '../../algorithms/one-function/kinds.ts';
 import type { FunctionName } from '../../algorithms/one-function/one-function.ts';
+import { axisTitle, valueText } from '../../report/comparison/axis-words.ts';
 import { quantityOf } from '../../scenario/axis-quantity.ts';
 import type { CompareAxis, CompareSpec } from '../../scenario/compare-spec.ts';
 import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
@@ -8,14 +9,24 @@ import { joinedTree } from '../../scenario/joined-tree.ts';
 import { printTree } from '../../scenario/print/print-text.ts';
 import { childrenOf, nodeAt, segmentsOf } from '../../scenario/yaml/paths.ts';
 import type { TreeNode } from '../../scenario/yaml/tree.ts';
+import { describeAxes } from '../../simulation/compare/axes.ts';
+import { axesOf } from './lab-state.ts';
 
 interface LabControl extends CompareAxis {
   /** The index of the value that the file has; −1 if it has none of them. */
   readonly initial: number;
 }
 
+/** An axis as the page shows it. The words come with the lab, because making them needs a YAML parser. */
+export interface ShownAxis {
+  readonly title: string;
+  readonly values: readonly string[];
+  readonly isNumeric: boolean;
+}
+
 export interface LabSpec extends CompareSpec {
   readonly controls?: readonly LabControl[];
+  readonly shown: { readonly controls: readonly ShownAxis[]; readonly axes: readonly ShownAxis[] };
   /** The first axis that varies an algorithm which the reader can write. */
   readonly own?: { readonly axis: number; readonly functionName: FunctionName };
 }
@@ -50,6 +61,13 @@ function withClientNamed(axis: CompareAxis, tree: TreeNode): CompareAxis {
   return axis.label === undefined && isOneOfSeveral && isRate ? { ...axis, label: `load from ${client}` } : axis;
 }
 
+const shownAxes = (axes: readonly CompareAxis[]): ShownAxis[] =>
+  describeAxes(axes).map((axis) => ({
+    title: axisTitle(axis),
+    values: axis.values.map((value) => valueText(value)),
+    isNumeric: axis.values[0].number !== null,
+  }));
+
 /** A control starts at the value of the file, so that a lab first shows what `fivenines compare` does. */
 export function labSpecOf(source: ScenarioSource, spec: CompareSpec): LabSpec {
   const controls = spec.controls?.map((control) => {
@@ -63,5 +81,6 @@ export function labSpecOf(source: ScenarioSource, spec: CompareSpec): LabSpec {
     const kind = kindAtPath(path);
     return kind === undefined ? [] : { axis, functionName: kind.functionName };
   });
-  return { ...spec, controls, own };
+  const shown = { controls: shownAxes(controls ?? []), axes: shownAxes(axesOf(spec)) };
+  return { ...spec, controls, shown, own };
 }

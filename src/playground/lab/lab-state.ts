@@ -4,7 +4,7 @@
  * whether they still mean the same.
  */
 
-import type { CompareAxis } from '../../scenario/compare-spec.ts';
+import type { CompareAxis, CompareSpec } from '../../scenario/compare-spec.ts';
 import { axisOfChanges } from '../../simulation/compare/changes.ts';
 import type { LabSpec } from './lab-spec.ts';
 
@@ -32,7 +32,7 @@ export function haveSameChoices(a: LabSpec, b: LabSpec): boolean {
   return choicesOf(a) === choicesOf(b);
 }
 
-export const axesOf = ({ vary, changes }: LabSpec): readonly CompareAxis[] =>
+export const axesOf = ({ vary, changes }: CompareSpec): readonly CompareAxis[] =>
   changes ? [axisOfChanges(changes)] : vary;
 
 /** By axis: the indices of its ticked values. */
