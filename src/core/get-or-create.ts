@@ -1,5 +1,9 @@
 /** The value of `key`, created and kept on first use. */
-export function getOrCreate<K, V>(map: Map<K, V>, key: K, create: () => V): V {
+export function getOrCreate<K, V>(
+  map: Pick<Map<K, V>, 'get'> & { set(key: K, value: V): unknown },
+  key: K,
+  create: () => V,
+): V {
   const existing = map.get(key);
   if (existing !== undefined) return existing;
   const created = create();

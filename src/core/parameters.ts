@@ -38,6 +38,8 @@ export type ParameterValue = boolean | number | string | Range | DistributionSpe
 
 export interface Parameter {
   readonly type: ParameterType;
+  /** Its name in the charts of a comparison. Absent: its key in words. */
+  readonly title?: string;
   /** A one-line description. */
   readonly doc: string;
   /** Absent: the parameter is required, unless `optional`. */

@@ -97,7 +97,7 @@ export interface CompareAxis {
   readonly values: readonly string[];
   /** The label of each value. Default: the value as written. */
   readonly names?: readonly string[];
-  /** Default: it follows from the path. */
+  /** Default: the role that the setting declares. */
   readonly role?: AxisRole;
 }
 

@@ -13,8 +13,8 @@ import { withProductKeys } from './products/product-keys.ts';
 import { serviceFormats, writtenKinds } from './service-formats.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 
-/** Plain data, the same at each call for the same vocabulary. */
-export const jsonSchema = (vocabulary: Vocabulary = builtInVocabulary): JsonSchema => {
+/** The schema with the declarations of its settings (`decode/setting.ts`). */
+export const schemaWithDeclarations = (vocabulary: Vocabulary = builtInVocabulary): JsonSchema => {
   const definitions = new Map<string, JsonSchema>();
   const root = scenarioShape(vocabulary).schema(definitions);
   return {
@@ -24,6 +24,10 @@ export const jsonSchema = (vocabulary: Vocabulary = builtInVocabulary): JsonSche
     definitions: Object.fromEntries(definitions),
   };
 };
+
+/** Plain data, the same at each call for the same vocabulary. The copy leaves the declarations out. */
+export const jsonSchema = (vocabulary: Vocabulary = builtInVocabulary): JsonSchema =>
+  structuredClone(schemaWithDeclarations(vocabulary));
 
 export interface FileKey {
   /** From the section on, as in `--set`: `links.cross-zone.latency`. */

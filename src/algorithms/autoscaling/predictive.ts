@@ -68,6 +68,7 @@ export const predictive: BuiltIn<AutoscalingAlgorithm> = {
   options: {
     cpu: {
       type: 'share',
+      title: 'CPU target',
       doc: 'target CPU utilisation of an instance; 60 % if no target is given',
       optional: true,
       source: 'a choice: it leaves 40 % for errors of the forecast',

@@ -49,6 +49,7 @@ export const targetTracking: BuiltIn<AutoscalingAlgorithm> = {
   options: {
     cpu: {
       type: 'share',
+      title: 'CPU target',
       doc: 'the target CPU utilisation: the cores in use, as a share of those that the instances have reserved; 50 % if no target is given',
       optional: true,
       source: 'AWS, examples of its documentation',

@@ -21,6 +21,7 @@ export const boundedLoadHash: BuiltIn<BalancingAlgorithm> = {
   options: {
     balance: {
       type: 'number',
+      title: 'load bound',
       doc: 'the factor c: the maximum load of a backend, as a multiple of the average load',
       default: 1.25,
       source: 'A. Rodland, Vimeo 2016; HAProxy 3.2 documents 125 to 200 %',

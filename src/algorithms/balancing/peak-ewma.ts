@@ -24,6 +24,7 @@ export const peakEwma: BuiltIn<BalancingAlgorithm> = {
   options: {
     d: {
       type: 'integer',
+      title: 'sampled servers',
       doc: 'the number of backends sampled',
       default: 2,
       source: 'Finagle 24: p2cPeakEwma',

@@ -16,6 +16,7 @@ import { leastOfSample, sampleOf, weightedAvailable } from './parts/choose-avail
 const options = {
   d: {
     type: 'integer',
+    title: 'sampled servers',
     doc: 'the number of backends sampled',
     default: 2,
     source: 'Mitzenmacher 2001; Envoy API v3: choice_count',

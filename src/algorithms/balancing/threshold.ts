@@ -18,6 +18,7 @@ export const threshold: BuiltIn<BalancingAlgorithm> = {
   options: {
     threshold: {
       type: 'integer',
+      title: 'threshold',
       doc: 'the maximum number of requests at a backend, including the new one',
       default: 2,
       source: 'a choice: one in service and one waiting; the paper varies it with the load',

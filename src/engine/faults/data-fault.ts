@@ -29,6 +29,7 @@ export const damageParameters = (detect: Micros): Parameters => ({
   share: { type: 'share', doc: 'the share of the store’s data that is damaged', default: 1, min: 0, max: 1 },
   detect: {
     type: 'random-duration',
+    title: 'time to detection',
     doc: 'the time until an operator knows of the damage; the default is an assumption',
     default: { kind: 'constant', value: detect },
   },

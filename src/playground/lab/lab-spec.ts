@@ -1,7 +1,8 @@
 /** The comparison of a scenario as a page carries it. */
 import { kindAtPath } from '../../algorithms/one-function/kinds.ts';
 import type { FunctionName } from '../../algorithms/one-function/one-function.ts';
-import { axisTitle, valueText } from '../../report/comparison/axis-words.ts';
+import { axisTitle } from '../../report/comparison/axis-words.ts';
+import { valueText } from '../../report/comparison/value-words.ts';
 import { quantityOf } from '../../scenario/axis-quantity.ts';
 import type { CompareAxis, CompareSpec } from '../../scenario/compare-spec.ts';
 import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
@@ -64,7 +65,7 @@ function withClientNamed(axis: CompareAxis, tree: TreeNode): CompareAxis {
 const shownAxes = (axes: readonly CompareAxis[]): ShownAxis[] =>
   describeAxes(axes).map((axis) => ({
     title: axisTitle(axis),
-    values: axis.values.map((value) => valueText(value)),
+    values: axis.values.map((_, i) => valueText(axis, i)),
     isNumeric: axis.values[0].number !== null,
   }));
 

@@ -2,10 +2,11 @@ import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
 import type { ConditionStandings } from '../../simulation/compare/findings/standings.ts';
 import { plain } from '../text/typeset.ts';
-import { axisName, quoted, valueText, variantLabel } from './axis-words.ts';
+import { axisName, quoted, variantLabel } from './axis-words.ts';
 import { seriesAxes } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
 import { comparedMetric } from './compared-metric.ts';
+import { valueText } from './value-words.ts';
 
 export const TEXT_MAX = 160;
 
@@ -39,7 +40,7 @@ export const conditionAxes = (comparison: Comparison): number[] =>
 export function conditionText(comparison: Comparison, { at }: ConditionStandings): string {
   const { axes } = comparison;
   const settings = conditionAxes(comparison).map(
-    (axis) => `${axisName(axes[axis])}: ${valueText(axes[axis].values[at[axis]])}`,
+    (axis) => `${axisName(axes[axis])}: ${valueText(axes[axis], at[axis])}`,
   );
   return settings.length === 0 ? '' : ` (${plain(settings.join(', '), TEXT_MAX)})`;
 }

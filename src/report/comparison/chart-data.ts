@@ -18,8 +18,9 @@ import { withNines } from '../../simulation/compare/nines.ts';
 import { loadSweep, serviceOfLatency } from '../../simulation/compare/saturation.ts';
 import type { Quantity } from '../pictures/picture.ts';
 import { SERIES_COLOURS } from '../pictures/series-style.ts';
-import { axisTitle, quantityOfAxis, valueLabel, valueText } from './axis-words.ts';
+import { axisTitle, quantityOfAxis, valueLabel } from './axis-words.ts';
 import { comparedMetric, requirementsText } from './compared-metric.ts';
+import { valueText } from './value-words.ts';
 
 export interface ChartAxis {
   readonly title: string;
@@ -150,7 +151,7 @@ export function chartData(comparison: Comparison): ChartData {
       title: axisTitle(axis),
       column: axis.label,
       isChoice: isChoice(axis),
-      values: axis.values.map((value, i) => ({ text: valueText(value), label: valueLabel(axis, i) })),
+      values: axis.values.map((_, i) => ({ text: valueText(axis, i), label: valueLabel(axis, i) })),
       quantity: quantityOfAxis(axis),
     })),
     variants: variants.map(({ at, runs, failure }, variant) => ({

@@ -41,7 +41,8 @@ function barOf(metric: ChartMetric, reference: number, label: string, tested: Te
   const verdict = isSignificant ? direction : isSame ? 'the same in every seed' : 'not significant';
   const colour = isSignificant && metric.better !== 'neither' ? OUTCOME_COLOURS[isGain ? 'ok' : 'fail'] : undefined;
   // The difference of two lower bounds is no bound at all.
-  const [isBound, isBaseBound] = [variant, reference].map((each) => metric.means[each]?.censored);
+  const isBound = metric.means[variant]?.censored;
+  const isBaseBound = metric.means[reference]?.censored;
   const bound = isBaseBound ? (isBound ? '?' : '≤') : isBound ? '≥' : '';
   const open = isSignificant ? '' : isSame ? 'same' : seeds;
   const row = {

@@ -15,10 +15,11 @@ import {
 import { type ConditionStandings, hasBest, leadersOf } from '../../simulation/compare/findings/standings.ts';
 import { plain } from '../text/typeset.ts';
 import { choiceName, conditionAxes, conditionText, rangeOf, TEXT_MAX, titleOf, valuesOf } from './answer-words.ts';
-import { axisName, quoted, valueText, variantLabel } from './axis-words.ts';
+import { axisName, quoted, variantLabel } from './axis-words.ts';
 import { seriesAxes } from './chart-data.ts';
 import { comparedMetric, requirementsText } from './compared-metric.ts';
 import { lowerCased } from './picture-view.ts';
+import { valueText } from './value-words.ts';
 
 /** A longer list of names would be unreadable. */
 const NAMES_MAX = 3;
@@ -100,9 +101,9 @@ const NARROW_LEAD = 0.05;
 
 function isNarrow(comparison: Comparison, { order }: ConditionStandings): boolean {
   const metric = metricIndex(comparison, findingsOf(comparison).pictured);
-  const [best, next] = [order[0], order.find(({ place }) => place === 'behind')].map(
-    (each) => each && comparison.variants[each.variant].means[metric],
-  );
+  const behind = order.find(({ place }) => place === 'behind');
+  const best = comparison.variants[order[0].variant].means[metric];
+  const next = behind && comparison.variants[behind.variant].means[metric];
   if (!best || !next || next.censored) return false;
   return Math.abs(next.mean - best.mean) < NARROW_LEAD * magnitudeOf(comparison.metrics[metric], best.mean);
 }
@@ -186,10 +187,11 @@ function leadOf(
   const [best, other] = valuesOf(comparison, metric, [leaders[0], worst]);
   // The name of a single axis of quantities has been said with the best value.
   const [axis, second] = seriesAxes(comparison);
-  const text = valueText(comparison.axes[axis].values[comparison.variants[worst].at[axis]]);
+  const text = valueText(comparison.axes[axis], comparison.variants[worst].at[axis]);
   const name = second === undefined && /^\d.*\D/.test(text) ? quoted(text) : choiceName(comparison, worst);
   // Only a percentile among the timeouts is behind although its bound is not.
-  const [least, bound] = [leaders[0], worst].map((variant) => comparison.variants[variant].means[metric] as Interval);
+  const least = comparison.variants[leaders[0]].means[metric] as Interval;
+  const bound = comparison.variants[worst].means[metric] as Interval;
   const isTimeout = bound.censored && bound.mean <= least.mean;
   return [
     leaders.length === 1 ? best : own,
@@ -263,8 +265,8 @@ function winnersAlong(comparison: Comparison, axis: number, led: ReturnType<type
     const key = condition?.keys[0];
     if (condition && key !== last)
       runs.push({ key: condition.keys[0], variant: condition.order[0].variant, texts: [] });
-    if (condition)
-      runs[runs.length - 1].texts.push(numbers ? valueText(values[value]) : quoted(valueText(values[value])));
+    const text = valueText(comparison.axes[axis], value);
+    if (condition) runs[runs.length - 1].texts.push(numbers ? text : quoted(text));
     last = key;
   }
   if (new Set(runs.map(({ key }) => key)).size < 2 || runs.length > NAMES_MAX) return undefined;

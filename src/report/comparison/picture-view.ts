@@ -85,6 +85,9 @@ export interface Arrangement {
   readonly note: string;
 }
 
+const positionsOf = (map: ReadonlyMap<string, string>): Map<string, number> =>
+  new Map([...map.keys()].map((key, i) => [key, i]));
+
 export function arrange(
   data: ChartData,
   { along, series, held }: Pick<PictureView, 'along' | 'series' | 'held'>,
@@ -100,12 +103,14 @@ export function arrange(
   const titles = new Map<string, string>();
   const keyed = variants.flatMap(({ at }, variant) => {
     if (fixed.some((axis) => at[axis] !== held[axis])) return [];
-    const [name, title] = [ofSeries, ofPanels].map((some) => some.map((axis) => at[axis]).join());
+    const name = ofSeries.map((axis) => at[axis]).join();
+    const title = ofPanels.map((axis) => at[axis]).join();
     names.set(name, ofSeries.map((axis) => axes[axis].values[at[axis]].label).join(', '));
     titles.set(title, ofPanels.map((axis) => setting(axis, at[axis])).join(', '));
     return { variant, name, title };
   });
-  const [seriesAt, panelAt] = [names, titles].map((map) => new Map([...map.keys()].map((key, i) => [key, i])));
+  const seriesAt = positionsOf(names);
+  const panelAt = positionsOf(titles);
   const places = keyed.map(({ variant, name, title }) => ({
     variant,
     series: seriesAt.get(name) ?? 0,

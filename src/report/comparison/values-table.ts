@@ -3,8 +3,9 @@
 import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { type Html, html, renderTable } from '../html/html.ts';
-import { axisName, valueText } from './axis-words.ts';
+import { axisName } from './axis-words.ts';
 import { comparedMetric } from './compared-metric.ts';
+import { valueText } from './value-words.ts';
 
 const ROWS_MAX = 500;
 const COLUMNS_MAX = 8;
@@ -18,7 +19,7 @@ export function valuesTable({ axes, variants, metrics }: Comparison): Html {
     .flatMap((info, index) => (info.asked ? [{ ...comparedMetric({ metrics, variants }, index), index }] : []))
     .slice(0, COLUMNS_MAX);
   const rows = variants.slice(0, ROWS_MAX).map(({ at, means }) => [
-    ...live.map((axis) => valueText(axes[axis].values[at[axis]])),
+    ...live.map((axis) => valueText(axes[axis], at[axis])),
     ...asked.map(({ format, index }) => {
       const figure = means[index];
       if (figure === null) return 'none';

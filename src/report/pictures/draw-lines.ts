@@ -19,7 +19,8 @@ const CROWDED_TICKS = 12;
 function drawFaults({ faults = [] }: PicturePanel, { x, width, height }: LineLayout): Html[] {
   let free = 0;
   return faults.map(({ kind, startSeconds, endSeconds }) => {
-    const [from, to] = [startSeconds, endSeconds].map((time) => rounded(width * x.at(time)));
+    const from = rounded(width * x.at(startSeconds));
+    const to = rounded(width * x.at(endSeconds));
     const label = kind.replaceAll('-', ' ').replace('cpu', 'CPU');
     const at = Math.min(from + 3, width - textWidth(label));
     const hasRoom = at >= free;
@@ -95,7 +96,8 @@ export function drawLines(picture: LinePicture, width: number): DrawnPart {
   const layout = lineLayout(picture, width);
   const { left, columns } = layout;
   const legend = drawLegend(picture, layout, width);
-  const [xTitle, yTitle] = [layout.x, layout.y].map(({ title }) => wrapText(title, width));
+  const xTitle = wrapText(layout.x.title, width);
+  const yTitle = wrapText(layout.y.title, width);
   const titles = picture.panels.map(({ title }) => wrapText(title, (layout.width + PANEL_GAP - 6) / BOLDER));
   const head = LINE * (1 + Math.max(...titles.map(({ length }) => length)));
   const top = legend.height + LINE * yTitle.length;

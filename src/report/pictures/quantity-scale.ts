@@ -64,7 +64,8 @@ function linearTicks(quantity: Quantity, low: number, high: number, room: number
   const most = Math.max(high, -low);
   // Fractions of a minute or an hour are hard to read.
   const unit = unitFor(quantity, most, quantity.unit === 'seconds' && most > 60 ? room : 2);
-  const [from, to] = [low, high].map((end) => end / unit[1]);
+  const from = low / unit[1];
+  const to = high / unit[1];
   const decade = 10 ** Math.floor(Math.log10((to - from) / room));
   const step = decade * ([1, 2, 5].find((digit) => digit * decade >= (to - from) / room) ?? 10);
   const first = Math.ceil(from / step);
@@ -75,7 +76,8 @@ function linearTicks(quantity: Quantity, low: number, high: number, room: number
 /** Each tick has its own unit: 10 ms, 100 ms, 1 s. Seconds stay seconds, since their larger units are no powers of ten. */
 function logTicks(quantity: Quantity, low: number, high: number, room: number): [number, string][] {
   const base = quantity.unit === 'bytes' ? unitFor(quantity, low, 1)[1] : 1;
-  const [from, to] = [low, high].map((end) => Math.floor(Math.log10(end / base)));
+  const from = Math.floor(Math.log10(low / base));
+  const to = Math.floor(Math.log10(high / base));
   const digits = 3 * Math.log10(high / low) <= room + 1 ? [1, 2, 5] : [1];
   return Array.from({ length: to - from + 1 }, (_, i) => digits.map((digit) => base * Number(`${digit}e${from + i}`)))
     .flat()

@@ -1,4 +1,5 @@
 /** An algorithm by its name, or as a mapping from its name to its options: `power-of-two`, `{power-of-d-choices: {d: 3}}`. */
+
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import type {
@@ -20,6 +21,7 @@ import { quantity, quantityKinds, quantityRange } from './quantity.ts';
 import { randomDuration, randomQuantity } from './random-quantity.ts';
 import { type Field, record } from './record.ts';
 import { choice, text, truth } from './scalars.ts';
+import { titled } from './setting.ts';
 import { type JsonSchema, type JsonValue, printWith, reportWrongType, type Shape } from './shape.ts';
 
 /** The shape of one option's value, from the descriptor with which an algorithm or a fault declares it (`core/parameters.ts`). */
@@ -71,7 +73,8 @@ const describe = (parameter: Parameter): string => {
 
 /** A parameter as a key of a record: required unless it is optional or has a default. */
 const parameterField = (parameter: Parameter): Field<ParameterValue | undefined> => {
-  const shape = parameterShape(parameter);
+  const { title } = parameter;
+  const shape = title === undefined ? parameterShape(parameter) : titled(title, parameterShape(parameter));
   const required = parameter.default === undefined && !parameter.optional;
   return {
     what: shape.what,

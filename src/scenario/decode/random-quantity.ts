@@ -2,6 +2,7 @@
  * A random quantity: a distribution such as `{lognormal: {median: 1ms, p99: 8ms}}`, or a constant, written bare or as
  * `{constant: 5ms}`.
  */
+
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { MILLISECOND, YEAR } from '../../core/time.ts';
@@ -16,6 +17,7 @@ import { either, oneKey } from './alternatives.ts';
 import { listOf } from './collections.ts';
 import { type Bounds, type FileQuantityKind, quantity, quantityRange } from './quantity.ts';
 import { record, required } from './record.ts';
+import { titled } from './setting.ts';
 import { definition, expectMap, refine, type Shape } from './shape.ts';
 
 const SHAPE_PARAMETER = quantity('number', { above: 0, max: 1_000 });
@@ -146,7 +148,9 @@ export const randomQuantity = (name: string, kind: FileQuantityKind, bounds: Bou
   const self: Shape<DistributionSpec> = definition(name, what, () => {
     const shapes = variants(kind, bounds, self);
     const print = (spec: DistributionSpec): Written => printRandom(kind, spec);
-    return { ...either(shapes.constant, oneKey('distribution', shapes)), print };
+    // The kind of distribution does not say what the quantity is.
+    const forms = Object.fromEntries(Object.entries(shapes).map(([form, shape]) => [form, titled('', shape)]));
+    return { ...either(shapes.constant, oneKey('distribution', forms)), print };
   });
   return self;
 };

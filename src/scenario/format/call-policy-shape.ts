@@ -10,6 +10,7 @@ import { listOf } from '../decode/collections.ts';
 import { positive, quantity, quantityRange, type ShareOr, share, shareOr, unlimitedOr } from '../decode/quantity.ts';
 import { inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
 import { choice, truth } from '../decode/scalars.ts';
+import { asChoice, titled } from '../decode/setting.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { printQuantity } from '../print/print-quantity.ts';
@@ -38,7 +39,7 @@ const budget: Shape<RetrySpec['budget']> = either(unlimitedOr('share', { min: 0,
 
 const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, budget: 10%}', {
   attempts: inherited(
-    quantity('integer', { min: 1, max: 100_000 }),
+    titled('attempts', quantity('integer', { min: 1, max: 100_000 })),
     DEFAULTS.attempts,
     'the total number of attempts; 1 means no retries. The default is for clients; calls between services make 1 attempt',
   ),
@@ -54,7 +55,10 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
     'the algorithm that allows or delays each retry, in place of `budget` (default: that budget)',
   ),
   on: optional(
-    listOf('a list of conditions such as [refused, reset]', choice('condition', RETRY_CONDITIONS)),
+    titled(
+      'retried failures',
+      listOf('a list of conditions such as [refused, reset]', choice('condition', RETRY_CONDITIONS)),
+    ),
     'the kinds of failure that are retried. refused: no connection could be made, or a replica of a store is not its leader; reset: the connection broke, or the leader was deposed during a write; timeout: no reply came in time; error: any ' +
       'error reply; overload: only the reply of a server that sheds load or limits the rate (default: all)',
   ),
@@ -86,12 +90,12 @@ export const retryShape: Shape<RetryDraft> = refine(
 
 /** The last attempt is not cut short: nothing would come after it. */
 export const attemptTimeoutField = optional(
-  located(quantity('duration', { above: 0 })),
+  asChoice(located(quantity('duration', { above: 0 }))),
   'the timeout of each attempt (a first try or a retry) except the last, which may use the rest of `timeout`. Without this setting, any attempt may use the rest of `timeout`, except that a client of a store moves on to the next replica after a third of it',
 );
 
 export const connectTimeoutField = optional(
-  quantity('duration', { above: 0 }),
+  asChoice(quantity('duration', { above: 0 })),
   'for calls to a pool, or to a store with `dns` or `proxy`: how long an attempt waits to connect to a machine that does not respond, as after a crash. The attempt then counts as refused. If this is set, attemptTimeout starts only once the connection is made (default: only the other timeouts apply)',
 );
 
@@ -149,11 +153,15 @@ export const circuitBreakerShape = record('a circuit breaker such as {window: 10
     'the minimum number of responses in the window before the breaker may open',
   ),
   failures: withDefault(
-    quantity('share', { above: 0, max: 1 }),
+    titled('circuit-breaker threshold', quantity('share', { above: 0, max: 1 })),
     DEFAULTS.breakerFailures,
     'the share of failures in the window at which the breaker opens',
   ),
-  open: withDefault(positive, DEFAULTS.breakerOpen, 'how long the breaker stays open and rejects all requests'),
+  open: withDefault(
+    titled('circuit-breaker open time', positive),
+    DEFAULTS.breakerOpen,
+    'how long the breaker stays open and rejects all requests',
+  ),
   probes: withDefault(
     inARow,
     DEFAULTS.breakerProbes,
@@ -169,16 +177,16 @@ export const circuitBreakerShape = record('a circuit breaker such as {window: 10
 /** The keys of `CallPolicy.circuitBreaker`, `connections` and `persistentConnections`. */
 export const callerLimitFields = {
   circuitBreaker: optionalPart(
-    located(circuitBreakerShape),
+    asChoice(located(circuitBreakerShape)),
     'the caller stops sending while too many of its calls fail; off by default',
   ),
   maxConnections: optional(
-    located(unlimitedOr('integer', { min: 1, max: 1e6 })),
+    asChoice(located(unlimitedOr('integer', { min: 1, max: 1e6 }))),
     "the size of the caller's connection pool; further calls wait for a connection. The calls of a server that have the same target " +
       'and the same settings share one connection pool (default: unlimited)',
   ),
   connectionTimeout: optional(
-    located(quantity('duration')),
+    asChoice(located(quantity('duration'))),
     "the longest time that a call waits for a free connection when maxConnections are in use (default: until the call's timeout)",
   ),
   persistentConnections: persistentConnectionsField,

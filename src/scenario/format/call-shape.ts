@@ -6,6 +6,7 @@ import { listOf, listOfParts } from '../decode/collections.ts';
 import { quantity, share } from '../decode/quantity.ts';
 import { decodeDefault, inherited, optional, record, required, withDefault } from '../decode/record.ts';
 import { choice, references, truth } from '../decode/scalars.ts';
+import { titled } from '../decode/setting.ts';
 import { attempted, type Decoded, type Located, located, refine } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages as commonMessages } from '../messages.ts';
@@ -49,11 +50,11 @@ const settings = {
     'makes the call a write instead of a read; for a target that is a store, its load balancer, a cache or the origin of a cache',
   ),
   count: optional(
-    count,
+    titled('fan-out', count),
     'the fan-out: this many calls are made at once, each with its own data key and its own choice of a server (default: 1)',
   ),
   waitFor: optional(
-    located(count),
+    titled('awaited replies', located(count)),
     'with count: how many of the calls must succeed; the others are not waited for (default: all)',
   ),
   timeout: inherited(
@@ -108,7 +109,10 @@ const alternative = record('an alternative such as {target: cell1, share: 10%}',
 const entry = record('a call such as {target: store, timeout: 200ms}', {
   target: optional(serviceName, 'the service to call; required unless oneOf lists alternative targets'),
   oneOf: optional(
-    located(listOf('a list of alternatives such as {target: cell1, share: 10%}', located(alternative))),
+    titled(
+      'alternatives',
+      located(listOf('a list of alternatives such as {target: cell1, share: 10%}', located(alternative))),
+    ),
     'alternative targets: each request calls exactly one of them, and its retries call the same one. The other settings of this call, such as timeout, apply to all alternatives',
   ),
   by: withDefault(

@@ -10,6 +10,7 @@ import { positive, quantity, share } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
 import { inherited, longRecord, optional, record, required } from '../decode/record.ts';
 import { choice, references, scalarOrNothing, scalarValue, text } from '../decode/scalars.ts';
+import { asChoice, titled } from '../decode/setting.ts';
 import { type Decoded, expectMap, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
@@ -109,44 +110,48 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
     'probe: sends a request from each zone at a fixed interval. open: requests arrive independently of ' +
       'responses. closed: each caller waits for its response. scripted: makes calls at set times',
   ),
-  target: required(references('the name of a service'), 'the service to call'),
+  target: required(asChoice(references('the name of a service')), 'the service to call'),
   endpoint: endpointField,
   from: optional(
-    references('each zone, zone a, region eu or a list of zones'),
+    titled('location of the clients', references('each zone, zone a, region eu or a list of zones')),
     'the zones in which the client has machines, one in each; by default all zones. A scripted client has only one machine, by default in the first zone',
   ),
-  every: inherited(located(positive), DEFAULTS.probeEvery, 'for a probe: the time between two requests from a zone'),
+  every: inherited(
+    titled('probe interval', located(positive)),
+    DEFAULTS.probeEvery,
+    'for a probe: the time between two requests from a zone',
+  ),
   path: optional(
     located(references('write, read, all, a service, write to db, read from db, or a list of them')),
     'for a probe of a pool: the calls to further services that every probe request causes, even if only some ordinary requests do. With `write`, these are all writes to stores; other values are `read`, `all`, the name of a service, `write to db`, `read from db`, or a list. The probe also causes the calls that lead to those and the calls that every request makes, but no others (default: a probe request causes the same random calls as any other request)',
   ),
   arrivals: optional(
-    located(arrivalsShape),
+    titled('offered load', located(arrivalsShape)),
     'for an open-loop client: the arrival process of its requests, summed over all zones',
   ),
   concurrency: optional(
-    located(quantity('integer', { min: 1, max: 1e6 })),
+    titled('concurrent callers', located(quantity('integer', { min: 1, max: 1e6 }))),
     'for a closed-loop client: the number of concurrent callers, summed over all zones',
   ),
   think: inherited(
-    located(randomDuration),
+    titled('think time', located(randomDuration)),
     DEFAULTS.think,
     "for a closed-loop client: the think time between a response and the caller's next request",
   ),
   operations: optional(located(scriptShape), 'for a scripted client: the calls and their times; calls may overlap'),
   timeout: inherited(
-    positive,
+    asChoice(titled('client timeout', positive)),
     DEFAULTS.clientTimeout,
     'the timeout of a request over all attempts; a probe has a default of its own, 1 s',
   ),
   attemptTimeout: attemptTimeoutField,
   connectTimeout: connectTimeoutField,
   retry: optional(
-    retryShape,
+    asChoice(retryShape),
     `the retry policy (default ${DEFAULTS.attempts.text} attempts; a probe retries until its timeout)`,
   ),
   hedge: optionalPart(
-    located(hedgeShape),
+    asChoice(located(hedgeShape)),
     'hedging: a second attempt is sent while a slow first one is still in flight. Requests to a store cannot be hedged. Both attempts need the same service time, so hedging helps against slow servers, but not against expensive requests',
   ),
   ...callerLimitFields,

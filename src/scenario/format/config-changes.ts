@@ -1,4 +1,5 @@
 /** `configChanges`: changes of configuration, by name. Shape, compile step and printer. */
+
 import { nearestName } from '../../core/nearest-name.ts';
 import type { ConfigChangeSpec } from '../../engine/service-runtime/config-changes/config-change.ts';
 import { kindOf } from '../../engine/service-runtime/registry.ts';
@@ -8,6 +9,7 @@ import { listOf, mapOf } from '../decode/collections.ts';
 import { duration, quantity, share } from '../decode/quantity.ts';
 import { printRecord, Resolved, record, required, withDefault } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
+import { asCondition, titled } from '../decode/setting.ts';
 import { type Decoded, located, refine } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import { byName, type Mapping, unlessEmpty, unlessSame } from '../print/yaml-layout.ts';
@@ -56,7 +58,11 @@ const stagesShape = refine(
 );
 
 const defectShape = record('a defect such as {errors: 50%}', {
-  errors: withDefault(share, DEFAULT.errors, 'the share of the requests that fail at a node that has the change'),
+  errors: withDefault(
+    titled('error rate of the defect', share),
+    DEFAULT.errors,
+    'the share of the requests that fail at a node that has the change',
+  ),
   after: withDefault(duration, DEFAULT.after, 'the defect shows this long after the first node has the change'),
   chance: withDefault(
     share,
@@ -88,7 +94,7 @@ const changeRecord = record('a configuration change such as {target: web, at: 10
     DEFAULT.bake,
     'how long the alerts of `analysis` keep watching after all nodes have the change',
   ),
-  bad: optionalPart(defectShape, 'the defect of the new configuration; none by default'),
+  bad: optionalPart(asCondition(titled('defect', defectShape)), 'the defect of the new configuration; none by default'),
 });
 
 export const configChangesShape = mapOf(

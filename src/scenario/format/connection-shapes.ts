@@ -7,6 +7,7 @@ import { listOf } from '../decode/collections.ts';
 import { duration, quantity, unlimitedOr } from '../decode/quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
 import { choice } from '../decode/scalars.ts';
+import { asChoice, titled } from '../decode/setting.ts';
 import { located } from '../decode/shape.ts';
 import { healthChecksShape } from './health-checks-shape.ts';
 
@@ -34,7 +35,7 @@ export const persistentConnectionsShape = record('persistent connections such as
 });
 
 export const persistentConnectionsField = optionalPart(
-  located(persistentConnectionsShape),
+  asChoice(located(persistentConnectionsShape)),
   'connections stay with the server to which they were opened, so a new server or a new primary gets requests only when they are replaced. For a pool, or a store with `dns` or `proxy` (default: each attempt chooses its server)',
 );
 
@@ -64,7 +65,7 @@ export const storeProxyShape = record('a proxy such as {healthChecks: {every: 3s
 /** The keys that only the calls of services have. */
 export const storeRouteFields = {
   dns: optionalPart(
-    located(primaryNameShape),
+    titled('DNS', located(primaryNameShape)),
     "for a replicated store: the caller finds the primary by a DNS name, and follows no redirects (default: the store's client library finds the leader)",
   ),
   proxy: optionalPart(

@@ -2,6 +2,7 @@
  * An entry of `faults`: the key that names a kind of fault says what breaks, its value where; the other keys say when and
  * how. Which keys those are depends on the kind, so each kind has its own record.
  */
+
 import { nearestName } from '../../core/nearest-name.ts';
 import type { ParameterValue } from '../../core/parameters.ts';
 import type { TIMING_KEYS } from '../../engine/faults/fault.ts';
@@ -11,6 +12,7 @@ import { quantity } from '../decode/quantity.ts';
 import { randomDuration, randomGap } from '../decode/random-quantity.ts';
 import { type Field, optional, record, required, withDefault } from '../decode/record.ts';
 import { choice, references, text } from '../decode/scalars.ts';
+import { titled } from '../decode/setting.ts';
 import { type Decoded, expectMap, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
@@ -56,11 +58,11 @@ const COMMON = {
     'inject the fault repeatedly, with this time before the first start and from one start to the next',
   ),
   mtbf: optional(
-    located(randomGap),
+    titled('mean time between failures', located(randomGap)),
     'mean time between failures: how long each node or failure domain of the target is up between a repair and its next failure',
   ),
   repair: optional(
-    located(randomDuration),
+    titled('repair time', located(randomDuration)),
     'with mtbf: how long each failure lasts (default until a repair rule repairs it, if the scenario has such rules)',
   ),
   for: optional(

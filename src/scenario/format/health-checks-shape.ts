@@ -1,9 +1,11 @@
 /** The active health checks of a pool's balancers, and of a proxy in front of a store. */
+
 import type { Micros } from '../../core/time.ts';
 import type { HealthCheckSpec } from '../../engine/service-runtime/health-checks/health-checks.ts';
 import { positive, quantity } from '../decode/quantity.ts';
 import { decodeDefault, inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
 import { choice, truth } from '../decode/scalars.ts';
+import { titled } from '../decode/setting.ts';
 import { refine } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { unlessSame } from '../print/yaml-layout.ts';
@@ -15,19 +17,23 @@ const standardCheckTimeout = decodeDefault(positive, DEFAULTS.healthCheckTimeout
 const checkTimeoutFor = (every: Micros): Micros => Math.min(every, standardCheckTimeout().value);
 
 const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
-  every: withDefault(positive, DEFAULTS.healthCheckEvery, 'the interval at which each balancer checks each server'),
+  every: withDefault(
+    titled('health-check interval', positive),
+    DEFAULTS.healthCheckEvery,
+    'the interval at which each balancer checks each server',
+  ),
   timeout: inherited(
-    positive,
+    titled('health-check timeout', positive),
     DEFAULTS.healthCheckTimeout,
     'a check without a response within this time fails. A value above `every` is reduced to `every`',
   ),
   unhealthyAfter: withDefault(
-    inARow,
+    titled('unhealthy threshold', inARow),
     DEFAULTS.unhealthyAfter,
     'the number of consecutive failed checks after which a server is unhealthy',
   ),
   healthyAfter: withDefault(
-    inARow,
+    titled('healthy threshold', inARow),
     DEFAULTS.healthyAfter,
     'the number of consecutive successful checks after which an unhealthy server is healthy again',
   ),
@@ -51,7 +57,7 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
   ),
   everyWhileUnhealthy: optional(positive, 'the interval between the checks of an unhealthy server (default: `every`)'),
   queued: withDefault(
-    truth,
+    titled('queued health checks', truth),
     DEFAULTS.no,
     "a check waits in the server's queue as a request does, so an overloaded server fails it",
   ),

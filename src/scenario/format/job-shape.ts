@@ -1,9 +1,11 @@
 /** `jobs.<name>`: the workload of batch clusters. */
+
 import type { Range } from '../../core/parameters.ts';
 import { quantity, quantityRange, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
 import { references, text, truth } from '../decode/scalars.ts';
+import { titled } from '../decode/setting.ts';
 import { type Decoded, expectScalar, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
@@ -45,7 +47,7 @@ const fields = {
     DEFAULTS.priority,
     'the priority of the jobs; a higher number is more important',
   ),
-  arrivals: required(located(arrivalsShape), 'the arrival process of the jobs'),
+  arrivals: required(titled('offered load', located(arrivalsShape)), 'the arrival process of the jobs'),
   tasks: withDefault(tasksShape, DEFAULTS.tasks, 'the number of tasks of a job, or a range from which it is drawn'),
   cores: withDefault(
     located(quantity('integer', { min: 1, max: 1024 })),

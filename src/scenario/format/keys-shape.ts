@@ -1,9 +1,11 @@
 /** `clients.<name>.keys`: which keys requests touch. */
+
 import type { KeySpec } from '../../engine/workload/client.ts';
 import { KEY_KINDS } from '../../engine/workload/key-kinds.ts';
 import { either } from '../decode/alternatives.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
+import { titled } from '../decode/setting.ts';
 import { refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
@@ -15,24 +17,24 @@ const DEFAULT_COUNT = Number(DEFAULTS.keyCount.text);
 
 const written = record('keys such as {zipf: 0.99, count: 10000}', {
   uniform: optional(
-    either(count, record('{count: 10000}', { count: required(count, 'how many keys') })),
+    titled('keys', either(count, record('{count: 10000}', { count: required(count, 'how many keys') }))),
     'this many keys, all equally likely',
   ),
   zipf: optional(
-    quantity('number', { min: 0, max: 10 }),
+    titled('Zipf exponent', quantity('number', { min: 0, max: 10 })),
     'the exponent of the Zipf distribution; 0 is uniform, 0.99 is what YCSB uses',
   ),
   sequential: optional(count, 'this many keys in ascending order, as timestamps are'),
   'hot-set': optional(
     record('{count: 10000, hot: 100, share: 90%}', {
-      count: required(count, 'how many keys'),
+      count: required(titled('keys', count), 'how many keys'),
       hot: required(count, 'how many of the keys are hot'),
       share: required(quantity('share', { min: 0, max: 1 }), 'share of the accesses that go to the hot ones'),
     }),
     'a few keys take most of the accesses',
   ),
   count: optional(
-    count,
+    titled('keys', count),
     `with zipf: the number of data keys, as in {zipf: 0.99, count: 10000} (default ${DEFAULTS.keyCount.text})`,
   ),
 });

@@ -7,6 +7,7 @@ import { quantity, shareOr, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
 import { choice, text } from '../decode/scalars.ts';
+import { asCondition, titled } from '../decode/setting.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { nodesShape } from './service-fields.ts';
@@ -20,14 +21,24 @@ const overrun = record('an overrun such as {chance: 5%, takes: 2h}', {
     quantity('share', { min: 0, max: 1 }),
     'the chance that an occurrence goes wrong; the same occurrences go wrong in all variants of a comparison',
   ),
-  takes: required(randomDuration, 'how long each machine is off when the maintenance goes wrong'),
+  takes: required(
+    titled('overrun time', randomDuration),
+    'how long each machine is off when the maintenance goes wrong',
+  ),
 });
 
 export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 5min}', {
   ...timingFields,
   nodes: optional(nodesShape, 'the nodes to work on; all nodes by default'),
-  takes: withDefault(randomDuration, DEFAULTS.maintenanceTakes, 'how long a machine is off'),
-  bad: optionalPart(overrun, 'occurrences that take longer than planned; none by default'),
+  takes: withDefault(
+    titled('maintenance time', randomDuration),
+    DEFAULTS.maintenanceTakes,
+    'how long a machine is off',
+  ),
+  bad: optionalPart(
+    asCondition(titled('overrun', overrun)),
+    'occurrences that take longer than planned; none by default',
+  ),
   unavailable: withDefault(
     shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 }),
     DEFAULTS.disruptionBudget,

@@ -6,6 +6,7 @@ import { listOf, listOfParts, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, partialRecord, required, withDefault } from '../decode/record.ts';
 import { choice, text, truth } from '../decode/scalars.ts';
+import { asCondition, titled } from '../decode/setting.ts';
 import type { Shape } from '../decode/shape.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -58,11 +59,11 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     description: optional(text('a text'), 'a description for reports'),
     ...extendsFields,
     duration: required(
-      located(quantity('duration', { above: 0 })),
+      asCondition(located(quantity('duration', { above: 0 }))),
       'the simulated time that is measured, after the warm-up',
     ),
     warmup: withDefault(
-      quantity('duration'),
+      asCondition(quantity('duration')),
       DEFAULTS.warmup,
       'the simulated time before measuring starts, under the same load',
     ),
@@ -87,19 +88,22 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       'whether time in which the cluster is idle is skipped; the fuzzer `fivenines hunt` turns this off in the scenario files that it writes, so that they repeat a failing run exactly',
     ),
     topology: optional(
-      located(topologyShape),
+      titled('', located(topologyShape)),
       'the nodes, their failure domains, hardware and links; not needed if each service creates its own nodes with `instances`',
     ),
     services: required(
-      mapOf('services such as {store: {kind: replicated-store, consensus: raft}}', serviceShape(vocabulary)),
+      titled(
+        '',
+        mapOf('services such as {store: {kind: replicated-store, consensus: raft}}', serviceShape(vocabulary)),
+      ),
       'the services that run on the nodes, by name',
     ),
     clients: optional(
-      mapOf('clients such as {web: {target: store, arrivals: {poisson: 200/s}}}', clientShape),
+      asCondition(titled('', mapOf('clients such as {web: {target: store, arrivals: {poisson: 200/s}}}', clientShape))),
       'the clients that call the services, by name',
     ),
     jobs: optional(
-      mapOf('jobs such as {reports: {target: batch, arrivals: {poisson: 2/min}, runtime: 30s}}', jobShape),
+      asCondition(mapOf('jobs such as {reports: {target: batch, arrivals: {poisson: 2/min}, runtime: 30s}}', jobShape)),
       'kinds of jobs that are submitted to batch clusters, by name',
     ),
     controlPlane: withDefault(
@@ -124,9 +128,12 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       compressionShape,
       'for each service, by name: how the messages that it receives, sends and exchanges between its own nodes are compressed',
     ),
-    security: optionalPart(securityShape, 'TLS and message authentication, certificates, and access control'),
+    security: optionalPart(
+      titled('', securityShape),
+      'TLS and message authentication, certificates, and access control',
+    ),
     faults: optional(
-      listOfParts('a list of faults such as {crash: n1, at: 10s}', located(faultShape(vocabulary.faults))),
+      asCondition(listOfParts('a list of faults such as {crash: n1, at: 10s}', located(faultShape(vocabulary.faults)))),
       'the faults to inject, each with its target and timing; see fivenines list faults',
     ),
     alerts: optionalPart(alertsShape, 'alert rules by name, or the name of a preset; see fivenines list alerts'),

@@ -1,9 +1,11 @@
 /** `arrivals.schedule`: an initial rate, and its steps, ramps and spikes. */
+
 import { endOfChange, type RateChange, stepsOfSchedule } from '../../engine/workload/arrivals/schedule.ts';
 import type { ArrivalSpec } from '../../engine/workload/client.ts';
 import { listOf } from '../decode/collections.ts';
 import { duration, quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
+import { titled } from '../decode/setting.ts';
 import { located, refine, type Shape } from '../decode/shape.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { say } from '../problems/phrases.ts';
@@ -27,7 +29,7 @@ export const scheduleMessages = {
 
 export const rateChangeShape = record('a change such as {at: 30s, rate: 500/s}', {
   at: optional(duration, 'when the change begins; the first entry needs none'),
-  rate: required(quantity('rate', { min: 0, max: 1e9 }), 'the new rate of Poisson arrivals'),
+  rate: required(titled('offered load', quantity('rate', { min: 0, max: 1e9 })), 'the new rate of Poisson arrivals'),
   over: optional(duration, 'the length of a linear ramp to the new rate (default: a step)'),
   for: optional(
     quantity('duration', { min: 1 }),

@@ -1,10 +1,12 @@
 /** `topology`: machines, where they stand, and the links between them. */
+
 import { either } from '../decode/alternatives.ts';
 import { mapOf, mapOrNames } from '../decode/collections.ts';
 import { quantity, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration, randomOffset } from '../decode/random-quantity.ts';
 import { inherited, optional, record, withDefault } from '../decode/record.ts';
 import { truth } from '../decode/scalars.ts';
+import { asCondition, titled } from '../decode/setting.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS, LATENCY_DEFAULTS } from '../defaults.ts';
 
@@ -44,9 +46,9 @@ const clock = record('a clock: offset, drift', {
 export const SPEED_BOUNDS = { min: 0.001, max: 1000 };
 
 export const machineShape = record('a machine: cores, speed, disk, clock', {
-  cores: inherited(quantity('integer', { min: 1, max: 1024 }), DEFAULTS.cores, 'CPU cores'),
+  cores: inherited(titled('cores', quantity('integer', { min: 1, max: 1024 })), DEFAULTS.cores, 'CPU cores'),
   speed: inherited(
-    quantity('number', SPEED_BOUNDS),
+    titled('CPU speed', quantity('number', SPEED_BOUNDS)),
     DEFAULTS.speed,
     'the relative speed of the cores; at 0.5, work takes twice as long',
   ),
@@ -56,7 +58,7 @@ export const machineShape = record('a machine: cores, speed, disk, clock', {
     'the price of the node in US dollars an hour, from which the metric cost.perYear is computed; a `price` on the service overrides it',
   ),
   disk: optional(disk, 'the speed and size of the node’s disk'),
-  clock: optional(clock, 'the accuracy of the node’s clock'),
+  clock: optional(asCondition(clock), 'the accuracy of the node’s clock'),
 });
 
 export type MachineDraft = Decoded<typeof machineShape>;
@@ -137,7 +139,10 @@ export const topologyShape = record('a topology: nodes, zones or regions, and li
     'the zones, by name, of a topology with only one region. A plain list of names is enough if the services create their own nodes with `instances`',
   ),
   regions: optional(mapOrNames('regions such as {eu: {zones: {a: {nodes: 2}}}}', region), 'regions by name'),
-  links: optional(linksShape, 'the latency, loss and bandwidth of links, by the distance between their ends'),
+  links: optional(
+    asCondition(titled('', linksShape)),
+    'the latency, loss and bandwidth of links, by the distance between their ends',
+  ),
   streamTimeout: optional(
     quantity('duration', { min: 1000 }),
     'a connection on which nothing gets through breaks after this time, and loses the messages that wait in it. Linux takes about 15min. With this key, no time is skipped or extrapolated (default: 5s, as between the members of etcd)',

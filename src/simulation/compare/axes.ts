@@ -1,6 +1,7 @@
 /** Axes of a comparison as people see them, and which of them it is about. */
 import { type AxisQuantity, quantityOf } from '../../scenario/axis-quantity.ts';
 import type { CompareAxis } from '../../scenario/compare-spec.ts';
+import { stepsOf } from '../../scenario/setting-path.ts';
 import type { Axis } from './comparison.ts';
 
 /** `{power-of-d-choices: {d: 3}}` */
@@ -52,20 +53,9 @@ function shortestLabel(path: string, axes: readonly CompareAxis[]): string {
 export const axisQuantity = ({ values }: Axis): AxisQuantity | undefined =>
   quantityOf(values.map(({ value }) => value)) ?? quantityOf(values.map(({ text }) => text));
 
-/** The settings that happen to a design. Variants that differ in them are no alternatives. */
-const CONDITIONS = [
-  /^(jobs|faults|topology\.links|topology\.node\.clock|duration|warmup)\b/,
-  // But how clients connect and handle failures is a part of the design.
-  /^clients(?!\.[^.]+\.(retry|hedge|circuitBreaker|target|\w*([tT]imeout|Connections))\b)\b/,
-  // The work of a request, and how a service or a dependency misbehaves.
-  /^services\.[^.]+(\.endpoints\.[^.]+)?\.(serviceTime|waitTime|latency|(request|response|message|entry)Size)\b/,
-  /^services\.[^.]+(\.endpoints\.[^.]+)?\.(errors|hiccup|poison|availability|outages|(mean|during)Outage)\b/,
-  /^services\.[^.]+\.releases\b.*\.bad\b/,
-];
-
-/** Whether the reader decides the value of an axis. Otherwise the axis is a condition. */
+/** Whether the reader decides the value of an axis. Otherwise the axis is a condition. The innermost declaration holds. */
 export const isChoice = ({ path, role }: Pick<Axis, 'path' | 'role'>): boolean =>
-  role === undefined ? !CONDITIONS.some((condition) => condition.test(path)) : role === 'choice';
+  (role ?? stepsOf(path).findLast((step) => step.role !== undefined)?.role) !== 'condition';
 
 /** The axes with several values. */
 export const variedAxes = (axes: readonly { readonly values: readonly unknown[] }[]): number[] =>

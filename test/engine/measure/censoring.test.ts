@@ -243,7 +243,7 @@ it('a queue that drops every message has no latency', () => {
   const text = renderSummary(result, { color: false, width: 80, isBrief: true });
   expect(result.expectations).toMatchObject([{ pass: false }]);
   expect(text).toContain('No message of s was processed');
-  expect(text).not.toContain('enqueue to completion');
+  expect(text).not.toContain('time to completion');
 });
 
 it('the charts of durations say if they draw lower bounds', () => {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { axisName } from '../../../src/report/comparison/axis-words.ts';
 import { answerOf, answerSentence } from '../../../src/report/comparison/headline.ts';
 import { around, BALANCER, beside, compare, P99, QUEUE, RATE } from './invented-runs.ts';
 
@@ -53,7 +52,13 @@ describe('the answer with one choice', () => {
   });
 
   it.each([
-    ['clients.web.retry', '{attempts: 3, budget: 10%}', 'none', 'Retry: attempts 3, budget 10%', 'Retry: none'],
+    [
+      'clients.web.retry',
+      '{attempts: 3, budget: 10%}',
+      '{attempts: 1}',
+      'Retry: attempts 3, budget 10%',
+      'Retry: attempts 1',
+    ],
     ['services.web.balancer', '{ring-hash: {virtualNodes: 8}}', 'random', 'Ring-hash (virtual nodes 8)', 'Random'],
     ['services.web.healthChecks.every', '500ms', '8s', 'Health-check interval: 500 ms', '8 s'],
   ])('puts the values of %s into words', (path, first, second, best, worst) => {
@@ -179,25 +184,4 @@ describe('requirements and harms', () => {
     expect(answerOf(compare(rows({ 'cost.perYear': 2000 }))).caveat).toContain('cost per year $2,000, against $1,000');
     expect(answerOf(compare(rows({ 'cost.perYear': 500 }))).caveat).toBe('');
   });
-});
-
-it.each([
-  ['services.web.healthChecks.every', 'every', 'health-check interval'],
-  ['services.web.healthChecks', 'healthChecks', 'health checks'],
-  ['services.web.serviceTime.exponential', 'exponential', 'service time'],
-  ['services.web.serviceTime.lognormal.p99', 'p99', 'service time p99'],
-  ['services.web.balancer', 'web.balancer', 'web balancer'],
-  ['services.web.queue', 'queue', 'queue'],
-  ['services.store.options.readQuorum', 'readQuorum', 'read quorum'],
-  ['services.web.scaling.min', 'min', 'scaling minimum'],
-  ['clients.users.retry.attempts', 'attempts', 'attempts'],
-  ['clients.a.arrivals.poisson', 'a.arrivals.poisson', 'a offered load'],
-  ['topology.links.cross-zone.latency.uniform', 'uniform', 'cross-zone latency'],
-  ['faults.0.crash', 'crash', 'target of the crash'],
-  ['services.cache.ttl', 'ttl', 'TTL'],
-  ['topology.nodes', 'nodes', 'nodes'],
-  ['faults[0].for', 'for', 'fault length'],
-  ['services.web.queue', 'my label', 'my label'],
-])('the axis %s with the label %s is called "%s"', (path, label, name) => {
-  expect(axisName({ path, label })).toBe(name);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeAxes } from '../../../src/simulation/compare/axes.ts';
+import { describeAxes, isChoice } from '../../../src/simulation/compare/axes.ts';
 import { gridSize, tooLarge } from '../../../src/simulation/compare/grid.ts';
 import { mergeAxes, parseUntil, parseVary } from '../../../src/simulation/compare/parse-options.ts';
 
@@ -96,6 +96,43 @@ describe('axes of the file and of the command line', () => {
     expect(tooLarge(gridSize([1000, 1000], 20))).toMatch(/^1,000,000 variants with 20,000,000 runs are more/);
     expect(tooLarge(gridSize([100], 1e5))).toMatch(/^100 variants with 10,000,000 runs .* at most 200,000 runs/);
     expect(tooLarge(gridSize([1500], 2))).toMatch(/^1,500 variants make 1,124,250 pairs/);
+  });
+});
+
+describe('the role of an axis', () => {
+  it.each([
+    'services.web.balancer',
+    'services.web.node.cores',
+    'services.web.calls[0].retry.attempts',
+    'services.web.balancer.my-plug-in.draws',
+    'clients.*.timeout',
+    'clients.users.retry.budget.share',
+    'clients.users.circuitBreaker.open',
+    'clients.users.persistentConnections',
+    'maintenance.patch.unavailable',
+  ])('%s is a choice', (path) => {
+    expect(isChoice({ path })).toBe(true);
+    expect(isChoice({ path, role: 'condition' })).toBe(false);
+  });
+
+  it.each([
+    'duration',
+    'faults[0].for',
+    'jobs.reports.runtime',
+    'clients.users.arrivals.poisson',
+    'clients.retry.keys.zipf',
+    'topology.links.cross-zone.latency',
+    'topology.nodes.n3.clock.drift',
+    'services.web.node.clock.offset',
+    'services.web.serviceTime.lognormal.p99',
+    'services.web.endpoints.search.errors',
+    'services.web.releases.0.bad.errors',
+    'services.bank.outages.0.for',
+    'configChanges.flags.bad.errors',
+    'maintenance.patch.bad.chance',
+  ])('%s is a condition', (path) => {
+    expect(isChoice({ path })).toBe(false);
+    expect(isChoice({ path, role: 'choice' })).toBe(true);
   });
 });
 

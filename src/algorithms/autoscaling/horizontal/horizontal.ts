@@ -108,6 +108,7 @@ export const horizontal: BuiltIn<AutoscalingAlgorithm> = {
   options: {
     cpu: {
       type: 'share',
+      title: 'CPU target',
       doc: 'the target CPU utilisation: the cores in use, as a share of those that the instances have reserved; 80 % if no target is given',
       optional: true,
       source: 'Kubernetes 1.37: 80 % where no metrics are given',

@@ -46,6 +46,7 @@ export const multiPaxosOptions = {
   },
   phase1Quorum: {
     type: 'integer',
+    title: 'phase-1 quorum',
     doc: 'the number of acceptors that must promise before a proposer leads; 0 for a majority. If a membership change adds voters, this number is raised as far as needed for every quorum of phase 1 to intersect every quorum of phase 2',
     default: 0,
     source: 'Flexible Paxos (OPODIS 2016) §5; majorities in Paxos Made Simple §2.2',
@@ -54,6 +55,7 @@ export const multiPaxosOptions = {
   },
   phase2Quorum: {
     type: 'integer',
+    title: 'phase-2 quorum',
     doc: 'the number of acceptors that must accept a value for it to be chosen, or all of them if there are fewer; 0 for a majority',
     default: 0,
     source: 'Flexible Paxos (OPODIS 2016) §5; majorities in Paxos Made Simple §2.2',

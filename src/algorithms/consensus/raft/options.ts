@@ -45,6 +45,7 @@ export const raftOptions = {
   },
   preVote: {
     type: 'boolean',
+    title: 'pre-vote',
     doc: 'ask whether an election could be won before raising the term, so that a replica that was cut off does not depose the leader when it returns',
     default: true,
     source: 'dissertation §9.6; on by default since etcd 3.5',

@@ -16,6 +16,7 @@ const step = (doc: string) =>
 export const primaryBackupOptions = {
   acknowledge: {
     type: { oneOf: ACKNOWLEDGEMENTS },
+    title: 'acknowledgement',
     doc: 'when a write is acknowledged. synchronous: when every member has it on disk; semi-synchronous: when as many backups have it as the option `replicas` says; asynchronous: when the primary has it',
     default: 'synchronous',
     source: 'PacificA §2.2; Kafka: acks=all. MySQL and PostgreSQL are asynchronous by default',

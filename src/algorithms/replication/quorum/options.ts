@@ -32,6 +32,7 @@ export const quorumOptions = {
   },
   conflicts: {
     type: { oneOf: ['last-write-wins', 'siblings'] },
+    title: 'conflict resolution',
     doc:
       'how concurrent writes are resolved. last-write-wins: the write with the later timestamp on its ' +
       "coordinator's clock wins; siblings: both are kept, and reads return all values until the next write",
@@ -41,6 +42,7 @@ export const quorumOptions = {
   },
   handoff: {
     type: { oneOf: ['sloppy', 'strict', 'off'] },
+    title: 'hinted handoff',
     doc:
       'hinted handoff of a write for an unreachable replica. sloppy: a fallback replica stores the value and a hint, and ' +
       'counts towards W; strict: the coordinator stores both, which does not count; off: the replica misses the write',

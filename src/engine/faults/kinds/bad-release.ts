@@ -27,6 +27,7 @@ export const badRelease: FaultKind = {
     effect: { type: { oneOf: ['slow', 'crash-loop'] }, doc: 'the defect of the new version', default: 'slow' },
     factor: {
       type: 'number',
+      title: 'slowdown factor',
       doc: 'with the effect slow: how many times as long CPU work takes',
       default: 4,
       min: 1,

@@ -15,7 +15,14 @@ export const slowCpu: FaultKind = {
   audible: true,
   simpler: 'pause',
   parameters: {
-    factor: { type: 'number', doc: 'how many times as long work takes', default: 10, min: 1, max: 1_000_000 },
+    factor: {
+      type: 'number',
+      title: 'slowdown factor',
+      doc: 'how many times as long work takes',
+      default: 10,
+      min: 1,
+      max: 1_000_000,
+    },
   },
   neutral: { factor: 1 },
   inject: ({ servers, cluster, parameters }) =>

@@ -19,8 +19,21 @@ export const slowDisk: FaultKind = {
   strains: { what: 'disk', parameter: 'factor' },
   needs: 'disk',
   parameters: {
-    factor: { type: 'number', doc: 'how many times as long an operation takes', default: 10, min: 1, max: 1_000_000 },
-    stall: { type: 'duration', doc: 'a delay that is added to every disk operation', default: 0, min: 0 },
+    factor: {
+      type: 'number',
+      title: 'slowdown factor',
+      doc: 'how many times as long an operation takes',
+      default: 10,
+      min: 1,
+      max: 1_000_000,
+    },
+    stall: {
+      type: 'duration',
+      title: 'disk stall',
+      doc: 'a delay that is added to every disk operation',
+      default: 0,
+      min: 0,
+    },
   },
   neutral: { factor: 1, stall: 0 },
   inject: ({ servers, cluster, parameters }) =>

@@ -6,6 +6,7 @@ import { duration, quantity, unlimitedOr } from '../../../scenario/decode/quanti
 import { randomQuantity } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
+import { asCondition, titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, expectScalar, printWith, type Shape } from '../../../scenario/decode/shape.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import type { CacheSpec } from '../cache.ts';
@@ -37,22 +38,22 @@ const randomSize = randomQuantity('randomSize', 'size', { max: 1e12 });
 export const cacheFields = (vocabulary: Vocabulary) => ({
   capacity: required(capacityShape, 'the capacity of the cache on one server: a number of entries, or a size in bytes'),
   entrySize: withDefault(
-    randomSize,
+    asCondition(randomSize),
     { text: '1kB', source: 'the size of a record in YCSB' },
     'the size of a cached value. It is drawn once for each key, unless a replayed traffic log gives the size. It uses network bandwidth, also between the cache and its origin, and counts towards a capacity that is given in bytes',
   ),
   policy: withDefault(
-    algorithmShape('cache policy', vocabulary.cachePolicies),
+    titled('eviction policy', algorithmShape('cache policy', vocabulary.cachePolicies)),
     { text: 'lru', source: 'the most common one' },
     'the eviction policy; see fivenines list cache-policies',
   ),
   ttl: withDefault(
-    unlimitedOr('duration', { above: 0 }),
+    titled('TTL', unlimitedOr('duration', { above: 0 })),
     { text: 'unlimited', source: 'as in memcached and Redis' },
     'an entry expires this long after it was stored',
   ),
   jitter: withDefault(
-    quantity('share', { min: 0, max: 1 }),
+    titled('TTL jitter', quantity('share', { min: 0, max: 1 })),
     { text: '0%', source: 'none' },
     'each TTL is shortened by a random share of up to this, so that entries that were filled together do not expire together',
   ),
@@ -67,12 +68,12 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
     'for this long after its expiry an entry is served if the call to the origin fails or times out',
   ),
   coalesce: withDefault(
-    truth,
+    titled('request coalescing', truth),
     { text: 'false', source: 'as proxy_cache_lock of nginx' },
     'concurrent misses of one key share one call to the origin. Only the misses at one cache server are combined, or in look-aside mode those of one caller',
   ),
   writes: withDefault(
-    choice('handling of writes', WRITE_MODES),
+    titled('write policy', choice('handling of writes', WRITE_MODES)),
     { text: 'invalidate', source: 'Nishtala et al., NSDI 2013' },
     'what happens to the cached entry after the origin has accepted a write. invalidate: it is deleted. through: it gets the new value. around: it stays unchanged',
   ),

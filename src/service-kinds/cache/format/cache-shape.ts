@@ -5,6 +5,7 @@ import { positive, quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references } from '../../../scenario/decode/scalars.ts';
+import { asCondition } from '../../../scenario/decode/setting.ts';
 import { refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { attemptTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
 import { callShape } from '../../../scenario/format/call-shape.ts';
@@ -64,7 +65,7 @@ function cacheRecord(vocabulary: Vocabulary) {
     ),
     ...ofPools,
     serviceTime: withDefault(
-      randomDuration,
+      asCondition(randomDuration),
       { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
       'CPU time of a request at a cache server',
     ),

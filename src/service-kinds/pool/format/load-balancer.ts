@@ -12,6 +12,7 @@ import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, required, withDefault } from '../../../scenario/decode/record.ts';
 import { references } from '../../../scenario/decode/scalars.ts';
+import { asCondition } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { attemptTimeoutField, connectTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
 import { FORWARD_TO, persistentConnectionsField, proxyRoleShape } from '../../../scenario/format/connection-shapes.ts';
@@ -76,7 +77,7 @@ const balancerRecord = (vocabulary: Vocabulary) =>
     retry: optional(retryShape, 'how the load balancer retries a request that a backend has failed (default: none)'),
     persistentConnections: persistentConnectionsField,
     serviceTime: withDefault(
-      randomDuration,
+      asCondition(randomDuration),
       { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
       'CPU time of a forwarded request',
     ),

@@ -9,6 +9,7 @@ import { duration, quantity, share, unlimitedOr } from '../../../scenario/decode
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
+import { asCondition, titled } from '../../../scenario/decode/setting.ts';
 import { attempted, type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { circuitBreakerShape } from '../../../scenario/format/call-policy-shape.ts';
@@ -70,7 +71,7 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
 });
 
 const messageSize = withDefault(
-  quantity('size', { max: 1e9 }),
+  asCondition(quantity('size', { max: 1e9 })),
   DEFAULTS.messageSize,
   'the size of one request (requestSize) or response (responseSize), to which the simulator adds a fixed network overhead',
 );
@@ -99,14 +100,14 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     'the weight of each server, which sets its share of the requests under a weighted balancer: one number for all, a list, or a mapping by node such as {n1: 5}; 1 by default',
   ),
   serviceTime: optional(
-    randomDuration,
+    asCondition(randomDuration),
     'the CPU time of a request on one core of nominal speed. A retry of the request needs the same time. A pool needs serviceTime, waitTime or both',
   ),
   waitTime: optional(
-    randomDuration,
+    asCondition(randomDuration),
     'the time after its CPU time for which a request still occupies a concurrency slot, but no core, as when it waits for I/O; drawn for each attempt (default: none)',
   ),
-  hiccup: optionalPart(hiccup, 'occasional extra CPU time for a request, as from pauses or cache misses'),
+  hiccup: optionalPart(asCondition(hiccup), 'occasional extra CPU time for a request, as from pauses or cache misses'),
   concurrency: optional(
     count(),
     "the request slots of a server: how many requests it has in progress at once, including those that wait for I/O or for calls. Further requests queue (default: the number of cores of the service's largest node, or 1,000 with the discipline processor-sharing)",
@@ -126,8 +127,16 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     truth,
     "whether its calls end when its own caller gives up, as with gRPC. With false, it goes on working for a caller that has left, as most HTTP services do, and only each call's timeout ends that call (default: true, but false behind the products haproxy and nginx)",
   ),
-  startUp: withDefault(startUp, { text: '{}', source: 'see its keys' }, 'the start-up and warm-up of a new server'),
-  drain: withDefault(duration, DEFAULTS.drain, 'how long a stopping server may take to finish its requests'),
+  startUp: withDefault(
+    titled('start-up', startUp),
+    { text: '{}', source: 'see its keys' },
+    'the start-up and warm-up of a new server',
+  ),
+  drain: withDefault(
+    titled('drain time', duration),
+    DEFAULTS.drain,
+    'how long a stopping server may take to finish its requests',
+  ),
   calls: callsField,
   consumes: optional(
     references('the name of a queue, or a list of them'),
@@ -143,7 +152,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     'from which of the queues in `consumes` a free slot takes its next message. With listed, it is the first that has one, so the later queues can starve. With weights such as {urgent: 3}, it is drawn among those that have one; the default weight is 1 (default: the queues take turns)',
   ),
   endpoints: optional(
-    endpointsShape,
+    titled('', endpointsShape),
     'named operations, each with its own service time and calls. Clients and calls choose them with `endpoint`',
   ),
   ...limitFields,

@@ -15,6 +15,7 @@ import {
   withDefault,
 } from '../../../scenario/decode/record.ts';
 import { choice, truth } from '../../../scenario/decode/scalars.ts';
+import { asCondition, titled } from '../../../scenario/decode/setting.ts';
 import { located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { alertsShape } from '../../../scenario/format/alerts-shape.ts';
@@ -101,7 +102,7 @@ function printStrategy(strategy: ReleaseStrategy): Written {
 
 const defect = record('a fault such as {errors: 5%}', {
   errors: withDefault(
-    share,
+    titled('error rate of the defect', share),
     DEFAULTS.defectErrors,
     'the share of the requests that fail at a new server, among those that meet the conditions load, after and keys',
   ),
@@ -163,7 +164,7 @@ const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
     located(alertsShape),
     "alerts on the new servers' metrics; the release is rolled back if one fires. None by default",
   ),
-  bad: optionalPart(defect, 'the defect of the new version; none by default'),
+  bad: optionalPart(asCondition(titled('defect', defect)), 'the defect of the new version; none by default'),
 });
 
 export const releaseShape = timed(releaseRecord);

@@ -7,6 +7,7 @@ import { listOf } from '../../../scenario/decode/collections.ts';
 import { duration, quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { longRecord, optional, record, withDefault } from '../../../scenario/decode/record.ts';
 import { choice } from '../../../scenario/decode/scalars.ts';
+import { asCondition } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { shortObjective } from '../../../scenario/format/objective.ts';
@@ -57,7 +58,7 @@ export const queueShape = (vocabulary: Vocabulary) =>
       'messages that are older than this are dropped',
     ),
     messageSize: withDefault(
-      quantity('size', { max: 1e9 }),
+      asCondition(quantity('size', { max: 1e9 })),
       DEFAULTS.messageSize,
       'the size of a message, on the wire and on disk',
     ),
@@ -110,7 +111,7 @@ export const queueShape = (vocabulary: Vocabulary) =>
       'with `partitions`: how long all partitions stop delivering when a consumer joins or leaves',
     ),
     poison: withDefault(
-      poison,
+      asCondition(poison),
       { text: '{}', source: 'none' },
       'poison messages: a consumer spends its usual time on one and then fails, at every delivery',
     ),

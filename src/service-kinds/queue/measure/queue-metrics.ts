@@ -78,7 +78,7 @@ const counted = (sum: keyof RunQueue, title: string, better: DeclaredMetric['bet
 const metrics: MetricFamily<RunQueue, QueueSummary>['metrics'] = {
   enqueued: counted('enqueued', 'messages enqueued', 'neither'),
   processed: counted('processed', 'messages processed', 'higher'),
-  latency: { title: 'enqueue to completion', ...TIMES, ranks: 'p99', risesWithLoad: true },
+  latency: { title: 'time to completion', ...TIMES, ranks: 'p99', risesWithLoad: true },
   meanBacklog: {
     ...titled('mean backlog', 'number', 'lower'),
     estimated: { sum: 'waiting', of: (waiting, { seconds }) => waiting / seconds },

@@ -8,6 +8,7 @@ import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, text, truth } from '../../../scenario/decode/scalars.ts';
+import { asCondition, titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, type Definitions, type JsonSchema, later, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
@@ -65,9 +66,13 @@ export const operationShape = record('an operation such as {at: 40s, add-voter: 
 });
 
 const cpu = record('CPU costs: request, message', {
-  request: withDefault(randomDuration, DEFAULTS.requestCost, 'CPU time for a client request, on any core'),
+  request: withDefault(
+    asCondition(titled('CPU time per request', randomDuration)),
+    DEFAULTS.requestCost,
+    'CPU time for a client request, on any core',
+  ),
   message: withDefault(
-    randomDuration,
+    asCondition(titled('CPU time per message', randomDuration)),
     DEFAULTS.messageCost,
     'the CPU time for each message that a replica receives from another, one at a time. Sending costs none, so include the cost of the message that this one answers',
   ),
@@ -75,7 +80,7 @@ const cpu = record('CPU costs: request, message', {
 
 /** The keys that every service with a replicated log has. */
 export const replicaFields = {
-  options: optional(later, 'options of the protocol or scheme'),
+  options: optional(titled('', later), 'options of the protocol or scheme'),
   cpu: withDefault(cpu, { text: '{}', source: 'see its keys' }, 'the CPU cost of requests and messages'),
   queueLimit: withDefault(
     quantity('integer', { min: 1, max: 1e9 }),

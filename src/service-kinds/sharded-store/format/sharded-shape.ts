@@ -7,6 +7,7 @@ import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, text, truth } from '../../../scenario/decode/scalars.ts';
+import { titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, later, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
@@ -154,7 +155,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
       'the protocol of every range and of the placement driver',
     ),
     options: optional(
-      later,
+      titled('', later),
       'options of the protocol; unlike in other stores, a snapshot is taken every 256 log entries (snapshotEvery) and 64 entries are kept behind it (snapshotKeep) by default',
     ),
     hibernate: withDefault(

@@ -1,0 +1,53 @@
+/** Finds the definitions of the keys in a path such as `services.web.healthChecks.every`. */
+import { getOrCreate } from '../core/get-or-create.ts';
+import { type Declaration, declarationOf } from './decode/setting.ts';
+import type { JsonSchema } from './decode/shape.ts';
+import { schemaWithDeclarations } from './json-schema.ts';
+
+export interface PathStep extends Declaration {
+  readonly key: string;
+  /** Whether the key is a name that the user chose, or an index into a list. */
+  readonly isEntry: boolean;
+}
+
+type Schemas = Readonly<Record<string, JsonSchema>>;
+
+let fileSchema: JsonSchema | undefined;
+const known = new Map<string, readonly PathStep[]>();
+
+/** The schema itself, and all that it refers to or offers as alternatives. */
+function formsOf(schema: JsonSchema, definitions: Schemas): JsonSchema[] {
+  const referred = typeof schema.$ref === 'string' ? [definitions[schema.$ref.replace('#/definitions/', '')]] : [];
+  const alternatives = [schema.allOf, schema.anyOf, schema.oneOf].flatMap((list) => (list ?? []) as JsonSchema[]);
+  return [schema, ...[...referred, ...alternatives].flatMap((each) => formsOf(each, definitions))];
+}
+
+const propertyOf = ({ properties = {} }: JsonSchema, key: string): JsonSchema[] =>
+  Object.hasOwn(properties as Schemas, key) ? [(properties as Schemas)[key]] : [];
+
+const entriesOf = ({ items, additionalProperties }: JsonSchema): JsonSchema[] =>
+  [items, additionalProperties].filter((entry): entry is JsonSchema => typeof entry === 'object');
+
+/** A path does not say which kind of service or fault it means, so a declaration counts only if no other contradicts it. */
+function agreed<K extends keyof Declaration>(forms: readonly JsonSchema[], property: K): Declaration[K] {
+  const values = new Set(forms.flatMap((form) => declarationOf(form)[property] ?? []));
+  return values.size === 1 ? ([...values][0] as Declaration[K]) : undefined;
+}
+
+function findSteps(path: string): PathStep[] {
+  fileSchema ??= schemaWithDeclarations();
+  const definitions = fileSchema.definitions as Schemas;
+  let forms = [fileSchema];
+  return keysOf(path).map((key) => {
+    const properties = forms.flatMap((form) => propertyOf(form, key));
+    const entries = properties.length > 0 ? [] : forms.flatMap(entriesOf);
+    forms = [...properties, ...entries].flatMap((schema) => formsOf(schema, definitions));
+    return { key, isEntry: entries.length > 0, title: agreed(forms, 'title'), role: agreed(forms, 'role') };
+  });
+}
+
+/** `faults[0].for` and `faults.0.for` have the same keys. */
+export const keysOf = (path: string): string[] => path.replace(/\[(\d+)\]/g, '.$1').split('.');
+
+/** One step for each key. A key that the format does not know declares nothing. */
+export const stepsOf = (path: string): readonly PathStep[] => getOrCreate(known, path, () => findSteps(path));
