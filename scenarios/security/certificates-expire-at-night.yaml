@@ -29,6 +29,7 @@ compare:
         Issued over a week: {lifetime: 90d, age: 79d22h, spread: 7d, renewAt: none, replaceAfter: 45min}
         Renewed in time: {lifetime: 90d, age: 79d22h}
   metrics: [downtime.seconds]
+  picture: errors
   disqualify: false
   answer: >-
     For {Issued together} if they were issued together, but only {Issued over a week} if they were issued over a week.
