@@ -531,7 +531,7 @@ const job = some(
   return record.gang === true ? { ...record, tasks: 1 } : record;
 });
 
-const compare: Drafts = some(
+const unansweredCompare: Drafts = some(
   {
     vary: some(
       {
@@ -542,6 +542,7 @@ const compare: Drafts = some(
         'services.web.queue': fc.constant<Json>({
           values: ['lifo', 100, { discipline: 'codel' }],
           label: 'queue: how',
+          role: 'condition',
         }),
       },
       ['duration'],
@@ -555,9 +556,22 @@ const compare: Drafts = some(
       'load.web.cv ± 0.1',
     ),
     text,
+    disqualify: fc.boolean(),
   },
   ['vary'],
 );
+
+const answeredCompare: Drafts = some(
+  {
+    vary: fc.constant<Json>({ 'services.web.balancer': { values: { 'at random': 'random', hashed: 'ring-hash' } } }),
+    metrics: fc.constant<Json>(['pools.web.goodput']),
+    answer: fc.constantFrom('Either.', 'Hashing gives {hashed}, against {at random}.'),
+    claims: fc.subarray(['{hashed} > 1/s', '{at random} < 2 * {hashed}'], { minLength: 1 }),
+  },
+  ['vary', 'metrics', 'answer'],
+);
+
+const compare: Drafts = fc.oneof(unansweredCompare, answeredCompare);
 
 /** Options that go together whatever they are. */
 const options = fc
