@@ -4,7 +4,7 @@ import { listed } from '../../core/list-text.ts';
 import { axisQuantity } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
 import { magnitudeOf } from '../../simulation/compare/findings/against-reference.ts';
-import { betterRival } from '../../simulation/compare/findings/catches.ts';
+import { betterRival, isHarmMetric } from '../../simulation/compare/findings/catches.ts';
 import {
   choiceKey,
   findingsOf,
@@ -89,9 +89,9 @@ function betterRuledOut(comparison: Comparison, metric: number, condition: Condi
   const { variant } = unmet;
   const missed = comparison.expectations.find(({ requirement }) => requirement?.unmetBy.includes(variant));
   const side = metricIndex(comparison, missed?.requirement?.metric ?? '');
-  const reason = comparison.variants[variant].means[side]
-    ? `: ${lowerCased(titleOf(comparison, side))} ${rangeOf(comparison, side, [variant])}`
-    : '';
+  // The caveat has the lost data and the violations.
+  const hasReason = comparison.variants[variant].means[side] && !isHarmMetric(comparison.metrics[side]);
+  const reason = hasReason ? `: ${lowerCased(titleOf(comparison, side))} ${rangeOf(comparison, side, [variant])}` : '';
   const own = `${rangeOf(comparison, metric, [variant])}${conditionText(comparison, condition)}`;
   return [`${choiceName(comparison, variant)} has ${own}, but is ruled out${reason}.`];
 }
@@ -174,24 +174,31 @@ function tieNames(comparison: Comparison, tied: readonly number[], { order }: Co
     : `${tied.length} of ${order.length} variants`;
 }
 
-/** `44 ms` and `, against 66 ms for “B”`, where that is the worst of those that are significantly behind. */
+/** A variant that is significantly behind: the one that the catch names, so that gain and price have one basis, or else the worst. */
+function opponentOf(comparison: Comparison, { order }: ConditionStandings): number | undefined {
+  const behind = order.flatMap(({ variant, place }) => (place === 'behind' ? variant : []));
+  const rival = findingsOf(comparison).winner?.catches[0]?.rival;
+  return behind.find((variant) => variant === rival) ?? behind.at(-1);
+}
+
+/** `44 ms` and `, against 66 ms for “B”`. */
 function leadOf(
   comparison: Comparison,
   metric: number,
   condition: ConditionStandings,
   leaders: readonly number[],
 ): [own: string, against: string] {
-  const worst = condition.order.findLast(({ place }) => place === 'behind')?.variant;
+  const opponent = opponentOf(comparison, condition);
   const own = rangeOf(comparison, metric, leaders);
-  if (worst === undefined) return [own, ''];
-  const [best, other] = valuesOf(comparison, metric, [leaders[0], worst]);
+  if (opponent === undefined) return [own, ''];
+  const [best, other] = valuesOf(comparison, metric, [leaders[0], opponent]);
   // The name of a single axis of quantities has been said with the best value.
   const [axis, second] = seriesAxes(comparison);
-  const text = valueText(comparison.axes[axis], comparison.variants[worst].at[axis]);
-  const name = second === undefined && /^\d.*\D/.test(text) ? quoted(text) : choiceName(comparison, worst);
+  const text = valueText(comparison.axes[axis], comparison.variants[opponent].at[axis]);
+  const name = second === undefined && /^\d.*\D/.test(text) ? quoted(text) : choiceName(comparison, opponent);
   // Only a percentile among the timeouts is behind although its bound is not.
   const least = comparison.variants[leaders[0]].means[metric] as Interval;
-  const bound = comparison.variants[worst].means[metric] as Interval;
+  const bound = comparison.variants[opponent].means[metric] as Interval;
   const isTimeout = bound.censored && bound.mean <= least.mean;
   return [
     leaders.length === 1 ? best : own,
@@ -200,7 +207,7 @@ function leadOf(
 }
 
 const axisNames = ({ axes }: Comparison, some: readonly number[]): string =>
-  listed(some.map((axis) => plain(axisName(axes[axis]), TEXT_MAX)));
+  listed(some.map((axis) => plain(lowerCased(axisName(axes[axis])), TEXT_MAX)));
 
 /** The conditions that have leaders, with the keys of their choices. */
 const ledConditions = (comparison: Comparison) =>

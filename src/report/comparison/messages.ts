@@ -7,6 +7,7 @@ import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
 import { assumptionSentences } from '../assumption-messages.ts';
 import { formatFigure, formatSpread } from '../format.ts';
 import { type IntervalNote, withheldSentences } from '../interval-messages.ts';
+import { choiceName } from './answer-words.ts';
 import { quoted, titleOfMetric, variantLabel } from './axis-words.ts';
 import { comparedMetric } from './compared-metric.ts';
 import { lowerCased, sentences } from './picture-view.ts';
@@ -57,8 +58,12 @@ const NAMES_MAX = 3;
 
 export function variantNames(comparison: Comparison, some: readonly number[]): string {
   if (some.length === comparison.variants.length) return 'every variant';
-  if (some.length > NAMES_MAX) return `${some.length} of ${comparison.variants.length} variants`;
-  return some.map((variant) => quoted(variantLabel(comparison, variant))).join(', ');
+  const choices = new Set(some.map((variant) => choiceName(comparison, variant)));
+  const alike = [...comparison.variants.keys()].filter((variant) => choices.has(choiceName(comparison, variant)));
+  // What holds for a choice in every condition needs no conditions.
+  const names =
+    alike.length === some.length ? [...choices] : some.map((variant) => quoted(variantLabel(comparison, variant)));
+  return names.length > NAMES_MAX ? `${some.length} of ${comparison.variants.length} variants` : names.join(', ');
 }
 
 /** The picture shows who misses a requirement, and the answer who violates an invariant. Most candidates for remedies miss what the scenario misses. */

@@ -139,4 +139,4 @@ export const sentences = (...parts: readonly (string | false | undefined)[]): st
 
 /** A title inside a sentence. */
 export const lowerCased = (title: string): string =>
-  title.replace(/^(?!Jain|Gini)[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());
+  title.replace(/^(?!Jain|Gini|Zipf|Raft|Paxos)[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());

@@ -177,6 +177,31 @@ describe('requirements and harms', () => {
     );
   });
 
+  it('name a choice once if it loses writes in every condition', () => {
+    const lossy = beside(quick, { 'stores.store.lostWrites': 2 });
+    const safe = beside(slow, { 'stores.store.lostWrites': 0 });
+    const axes = [
+      { ...BALANCER, values: ['random', 'maglev'] },
+      { ...RATE, values: ['10/s', '20/s'] },
+    ];
+    expect(answerOf(compare([lossy, lossy, safe, safe], { axes })).caveat).toBe(
+      'Acknowledged writes lost: 2 per run with “Random”.',
+    );
+  });
+
+  it('give the gain and the catch against the same variant', () => {
+    const priced = [
+      [quick, 3000],
+      [around(0.15), 1000],
+      [slow, 2000],
+    ] as const;
+    const { headline, caveat } = answerOf(
+      compare(priced.map(([runs, cost]) => beside(runs, { 'cost.perYear': cost }))),
+    );
+    expect(headline).toMatch(/against 15\d ms for “Maglev”\.$/);
+    expect(caveat).toMatch(/against \$1,000 for “Maglev”\.$/);
+  });
+
   it('have the catch in availability or cost, although neither was requested', () => {
     expect(answerOf(compare(rows({ 'availability.requests': 0.74 }))).caveat).toBe(
       'The catch of “Random”: availability by request 74 %, against 100 % for “Maglev”.',
