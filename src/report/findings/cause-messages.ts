@@ -2,6 +2,7 @@
 
 import type { CauseForm, Counterfactual, LossMeasure } from '../../engine/measure/causes/measured-causes.ts';
 import type { Cause } from '../../engine/measure/incidents/causes.ts';
+import type { ServiceBalance } from '../../engine/measure/result.ts';
 import type { CauseFinding, SourceFinding } from './findings.ts';
 import { wordsOfMeasure } from './harm-messages.ts';
 import { roughAvailability } from './rounding.ts';
@@ -16,7 +17,7 @@ const LABELS_MAX = 4;
 
 /** What a service is short of, by the way in which it loses requests without any source. Each completes "web …". */
 const SHORTAGES: Readonly<Record<string, string | undefined>> = {
-  overload: 'has too little capacity',
+  overload: 'is overloaded',
   'all slots busy': 'has too few request slots',
   'queue full': 'has too short a queue',
   'rate limit': 'has too low a rate limit',
@@ -29,6 +30,16 @@ const SHORTAGES: Readonly<Record<string, string | undefined>> = {
   'disk full': 'has too small a disk',
   election: 'holds elections without a fault',
 } satisfies Partial<Record<Cause, string>>;
+
+/** The ways of losing requests that one busy server can bring about while the others have room. */
+const OF_ONE_SERVER: readonly string[] = [
+  'overload',
+  'all slots busy',
+  'queue full',
+  'slow response',
+] satisfies Cause[];
+/** From this use on, the other servers are saturated too, and only the queues differ. */
+export const SATURATED = 0.9;
 
 /** A share in whole per cent, which is never rounded to none or to all. */
 export function wholePercent(share: number): string {
@@ -66,17 +77,28 @@ function alternatives(sets: readonly (readonly string[])[]): string {
     : `either ${sets.map(together).join(', or ')}`;
 }
 
-/** `sets`: the labels of `MeasuredCause.sets`. */
+/** A service is said to lack capacity only if its `balance` is known, and shows no servers with room beside an overloaded one. */
+function shortageOf(service: string, mechanism: string, balance: ServiceBalance | undefined): string {
+  const { server, hot = 1, isThroughout, peakWaiting, othersUse = 1 } = balance?.uneven ?? {};
+  const hasRoom = othersUse < SATURATED;
+  if (OF_ONE_SERVER.includes(mechanism) && hasRoom && isThroughout && peakWaiting !== undefined)
+    return `uneven load overloads ${server}${hot > 1 ? ` and ${hot - 1} more` : ''}`;
+  if (mechanism === 'overload' && balance !== undefined && !hasRoom) return `${service} has too little capacity`;
+  return `${service} ${SHORTAGES[mechanism]}`;
+}
+
+/** `sets`: the labels of `MeasuredCause.sets`. `balance`: that of the service. */
 export function causeName(
   form: CauseForm,
   sets: readonly (readonly string[])[],
   service: string,
   mechanism: string,
+  balance?: ServiceBalance,
 ): string {
   const how = mechanismText(service, mechanism);
   if (mechanism === '' && sets.length === 0) return form === 'design' ? 'the design, without a fault' : NO_SOURCE_NAME;
   if (form === 'design')
-    return SHORTAGES[mechanism] && service ? `${service} ${SHORTAGES[mechanism]}` : `${how}, without a fault`;
+    return SHORTAGES[mechanism] && service ? shortageOf(service, mechanism, balance) : `${how}, without a fault`;
   if (form === 'during') return sets.length === 0 ? how : `during ${listOf(sets[0], 'and')}`;
   return form === 'either' ? alternatives(sets) : together(sets[0]);
 }

@@ -60,7 +60,9 @@ function availabilityNumbers({ availability, harms }: RunFindings, result: Resul
   const [outlook] = summary.estimate?.outlook.filter((each) => each.measure === measure).slice(-1) ?? [];
   return [
     // Without a harm, the answer has said it.
-    harms.length === 0 ? undefined : numberOf(measure, harms[0].measure === measure && availability.mean < 0.999),
+    harms.length === 0
+      ? undefined
+      : numberOf(measure, harms.some((harm) => harm.measure === measure) && availability.mean < 0.999),
     estimate && intervalNumber(estimate, result),
     hasUsers ? numberOf(measure === 'time' ? 'requests' : 'time', false) : undefined,
     outlook && {

@@ -3,7 +3,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type CauseTable, NO_SOURCE } from '../../engine/measure/causes/attribution.ts';
 import type { LossMeasure, MeasuredCauses } from '../../engine/measure/causes/measured-causes.ts';
-import type { IncidentEstimate, Result } from '../../engine/measure/result.ts';
+import type { IncidentEstimate, Result, Summary } from '../../engine/measure/result.ts';
 import { STEADY_TIME } from '../../simulation/shortcuts/incidents/describe-estimate.ts';
 import { classRows } from '../sections/estimate.ts';
 import { lostRequests } from '../verdict.ts';
@@ -15,10 +15,14 @@ import type { HarmFinding } from './harm-findings.ts';
 const SOURCES_MAX = 8;
 
 /** `whole`: the loss that the shares are of. */
-export function measuredFindings({ sources, causes }: MeasuredCauses, whole: number): CauseFinding[] {
+export function measuredFindings(
+  { sources, causes }: MeasuredCauses,
+  whole: number,
+  balances?: Summary['loadBalance'],
+): CauseFinding[] {
   const labelsOf = (positions: readonly number[]): string[] => positions.map((source) => sources[source].label);
   return causes.map(({ form, sets, share, service, mechanism, during, ...rest }) => ({
-    name: causeName(form, sets.map(labelsOf), service, mechanism),
+    name: causeName(form, sets.map(labelsOf), service, mechanism, balances?.[service]),
     form,
     sources: sets.map(labelsOf),
     ...(sets.length > 0 && mechanism !== '' && { effect: mechanismText(service, mechanism) }),
@@ -77,7 +81,8 @@ function causesOf(result: Result, availability: AvailabilityFinding): CauseFindi
   const measured = (1 - (summary.availability.time?.mean ?? 1)) / (1 - availability.mean) || 0;
   const whole = isByTime ? availability.downSeconds * measured : availability.lostRequests;
   if (summary.estimate !== undefined) return byClass(summary.estimate, availability, whole);
-  if (result.causes?.measure === availability.measure) return measuredFindings(result.causes, whole);
+  if (result.causes?.measure === availability.measure)
+    return measuredFindings(result.causes, whole, summary.loadBalance);
   if (summary.causes !== undefined) return byTiming(summary.causes[isByTime ? 'downtime' : 'lostRequests'], whole);
   // The first release has no attribution.
   const plain = isByTime
@@ -87,9 +92,12 @@ function causesOf(result: Result, availability: AvailabilityFinding): CauseFindi
 }
 
 /** Undefined if the result has none, as one of an earlier release. */
-function causesOfHarm({ summary: { estimate }, causes }: Result, harm: HarmFinding): CauseFinding[] | undefined {
+function causesOfHarm(
+  { summary: { estimate, loadBalance }, causes }: Result,
+  harm: HarmFinding,
+): CauseFinding[] | undefined {
   const { measure, amount: whole = 0 } = harm;
-  if (causes?.measure === measure) return measuredFindings(causes, whole);
+  if (causes?.measure === measure) return measuredFindings(causes, whole, loadBalance);
   if (estimate?.steady.harmShares?.[measure] === undefined) return undefined;
   const rows = [
     ...estimate.classes.map(({ name, harmShares, perYear, downSeconds }, i) => ({

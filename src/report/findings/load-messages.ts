@@ -5,7 +5,7 @@ import { askFamilies } from '../../engine/measure/metric-families.ts';
 import { UNEVEN_RATIO } from '../../engine/measure/overview/find-uneven-period.ts';
 import type { LoadResource, Result, UnevenPeriod } from '../../engine/measure/result.ts';
 import { formatCount, formatRate } from '../format.ts';
-import { wholePercent } from './cause-messages.ts';
+import { SATURATED, wholePercent } from './cause-messages.ts';
 import type { LoadFinding } from './findings.ts';
 import { spanText } from './messages.ts';
 import { roughSeconds } from './rounding.ts';
@@ -18,8 +18,6 @@ const LONG_WINDOW_SECONDS = 3600;
 const ONE_PERIOD = 0.8;
 /** A range is named from this share of the requests on. */
 const HOT_RANGE_SHARE = 0.25;
-/** From this use on, the other servers are saturated too, and only the queues differ. */
-const SATURATED = 0.9;
 /** Beside an uneven load, an overload of most servers is mentioned from this many windows on. */
 const LASTING_WINDOWS = 3;
 const NAMES_MAX = 3;

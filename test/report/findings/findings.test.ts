@@ -63,6 +63,13 @@ describe('the findings of a run', () => {
     ]);
   });
 
+  it('do not say that a service lacks capacity if only one of its servers does', () => {
+    const settings =
+      'instances: 4, node: {cores: 1}, serviceTime: 10ms, balancer: weighted-random, weights: [4, 1, 1, 1]';
+    const skewed = runText(pool(settings, 200)).result;
+    expect(answerSentences(findingsOf(skewed), skewed)[1]).toBe('Cause: uneven load overloads web-1.');
+  });
+
   it('draw a run of one second on one server', async () => {
     const tiny = runText(pool('instances: 1, serviceTime: 1ms', 5).replace('100s', '1s'));
     expect(answerSentences(findingsOf(tiny.result), tiny.result)).toEqual(['No request was lost in 1 s.']);
