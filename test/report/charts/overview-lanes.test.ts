@@ -20,10 +20,10 @@ it('keeps the names of faults that read like descriptions', () => {
     (what) => `name: loss of ${what}, crash: web-1`,
   );
   expect(lanesOf(faults)).toEqual([
-    'loss of power',
-    'loss of cooling',
-    'loss of water',
-    'loss of light',
+    'loss of power: crash of web-1',
+    'loss of cooling: crash of web-1',
+    'loss of water: crash of web-1',
+    'loss of light: crash of web-1',
     '2 other kinds of faults and changes',
   ]);
 });

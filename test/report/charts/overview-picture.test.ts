@@ -35,6 +35,27 @@ clients: {users: {target: web, arrivals: ${arrivals}, timeout: 5s, retry: none}}
     expect(Math.max(...rates)).toBeGreaterThan(300);
     expect(Math.max(...rates)).toBeLessThan(450);
   });
+
+  it('has no gap while the requests of a surge wait for their timeout', () => {
+    const result = overload('{schedule: [{rate: 5/s}, {at: 20s, rate: 300/s, for: 10s}]}');
+    const surge = marksOf(result, 'series').filter(({ row, value = 0 }) => row === 'Requests' && value > 100);
+    expect(surge[0].start_seconds).toBeCloseTo(20, -0.3);
+    expect(surge.at(-1)?.end_seconds).toBeCloseTo(30, -0.3);
+  });
+});
+
+it('says what a named fault does', () => {
+  const { result } = runText(store('name: fibre cut, isolate: db-2'));
+  expect(textsOf(result, 'disturbance name')).toEqual([expect.stringMatching(/^fibre cut: .*db-2/)]);
+});
+
+it('draws the metadata servers of a file system as up, although they use no disk', () => {
+  const { result } = runText(`duration: 60s
+topology: {nodes: 7}
+services: {files: {kind: file-system, nodes: n4..n7, metadata: {nodes: n1..n3}, blocks: 100}}
+clients: {users: {target: files, arrivals: {poisson: 40/s}, mix: {read: 100%}, valueSize: 5MB}}
+faults: [{stop: n7, at: 10s, for: 10s}]`);
+  expect(marksOf(result, 'up').map(({ row }) => row)).toEqual(['n1', 'n2', 'n3']);
 });
 
 describe('a degraded server', () => {

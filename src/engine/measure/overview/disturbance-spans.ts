@@ -61,8 +61,9 @@ export function disturbanceSpans(
     endSeconds: toSeconds(Math.min(end, period.end)),
   });
   const known = [
-    ...faults.map(({ id, description, kind, category, start, end }) => ({
+    ...faults.map(({ id, description, title, kind, category, start, end }) => ({
       ...spanOf(description, kind, start, end, labelOfFault(id)),
+      ...(title !== undefined && { title }),
       ...(category !== undefined && { category }),
     })),
     ...changes.map((change) => ({

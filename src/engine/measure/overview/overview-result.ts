@@ -9,6 +9,8 @@ export interface SecondsSpan {
 export interface DisturbanceSpan extends SecondsSpan {
   /** Its name in the scenario, or else its description. */
   readonly name: string;
+  /** For a fault with a name: its name and its description, as in `fibre cut: partition of zone a from the rest`. */
+  readonly title?: string;
   /** The label of its source in the causes, if that is not `name`. */
   readonly source?: string;
   /** The kind of the fault, or `change`. */
@@ -21,8 +23,6 @@ export interface DisturbanceSpan extends SecondsSpan {
 export interface RequestBin extends SecondsSpan {
   readonly ended: number;
   readonly lost: number;
-  /** In the last bin of a run: those of `ended` that were still in flight when the run ended. Absent: none. */
-  readonly endedLater?: number;
 }
 
 /** Lost requests with one attribution that followed each other closely. */
@@ -136,6 +136,8 @@ export interface LatencyCourse {
 export interface Overview extends TimeView {
   readonly seed: number;
   readonly latency?: LatencyCourse;
+  /** The requests that clients other than probes made, in equal windows. Absent before version 0.6.0. */
+  readonly arrivals?: readonly number[];
   /** The worst first. */
   readonly harms?: readonly HarmRow[];
   /** The largest first. */

@@ -1,5 +1,5 @@
 /**
- * When the requests of the measured period ended, and how many of them were lost. A request counts at its end, so that a picture never
+ * When the requests of the measured period ended, and how many of them were lost. A loss counts at the request's end, so that a picture never
  * shows a loss before its cause. The log is fine enough to enlarge an incident of a second in a run of a year.
  */
 
@@ -34,7 +34,8 @@ export class RequestLog {
   private readonly tick: Micros;
   /** No entry reaches across this time, at which a fault began. */
   private cutAt: Micros;
-  private endedLater = 0;
+  /** The requests that were made in each window. */
+  private readonly made: Float64Array;
 
   /** Counts either the probes or the other clients. */
   constructor(trace: Trace, period: Period, ofProbes: boolean) {
@@ -42,23 +43,25 @@ export class RequestLog {
     this.windows = windowsOf(period, BINS.most);
     this.tick = Math.max(1, Math.min(TICK_MAX, Math.floor((period.end - period.start) / TICKS_MIN)));
     this.cutAt = period.start;
+    this.made = new Float64Array(this.windows.count);
     const isCounted = trace.operations.bySubject(({ probe }) => probe === ofProbes);
     trace.operations.take(({ count, subjects, changes, times, madeAt }) => {
       for (let i = 0; i < count; i++) {
-        if (changes[i] === INVOKED || !isMeasured(period, madeAt[i]) || !isCounted.get(subjects[i])) continue;
-        this.addAt(times[i], 1, changes[i] === ANSWERED ? 0 : 1);
+        if (!isMeasured(period, madeAt[i]) || !isCounted.get(subjects[i])) continue;
+        if (changes[i] === INVOKED) this.made[this.windows.at(madeAt[i])]++;
+        else this.addAt(times[i], 1, changes[i] === ANSWERED ? 0 : 1);
       }
     });
     trace.subscribe('fault', ({ time, phase }) => {
       if (phase === 'start' && time < period.end) this.cutAt = Math.max(this.cutAt, time);
     });
     trace.subscribe('skip', ({ from, time, credits }) => {
-      for (const { probe, count } of credits) if (probe === ofProbes) this.addOver(from, time, count, 0);
+      for (const { probe, count } of credits) if (probe === ofProbes) this.addSkipped(from, time, count, 0);
     });
     trace.subscribe('extrapolation', ({ from, time, requests }) => {
       for (const { caller, answered, failures } of requests) {
         const lost = failures.reduce((sum, { count }) => sum + count, 0);
-        if (caller.probe === ofProbes) this.addOver(from, time, answered + lost, lost);
+        if (caller.probe === ofProbes) this.addSkipped(from, time, answered + lost, lost);
       }
     });
   }
@@ -71,7 +74,6 @@ export class RequestLog {
   addAt(at: Micros, ended: number, lost: number): void {
     const { period, tick, windows } = this;
     const time = Math.min(at, period.end - 1);
-    if (at > time) this.endedLater += ended;
     const last = this.entries[this.entries.length - 1];
     if (last !== undefined && time < last.end && last.start >= this.cutAt && last.end - last.start <= tick) {
       last.ended += ended;
@@ -81,6 +83,16 @@ export class RequestLog {
     }
     const window = windows.at(time);
     this.addOver(time, Math.min(windows.bound(window + 1), time + tick), ended, lost);
+  }
+
+  /** The requests that were made in each of the equal windows of the period. */
+  arrivals(): number[] {
+    return Array.from(this.made, (count) => Number(count.toPrecision(6)));
+  }
+
+  private addSkipped(from: Micros, until: Micros, ended: number, lost: number): void {
+    this.windows.addOver(this.made, from, until, ended / (until - from));
+    this.addOver(from, until, ended, lost);
   }
 
   private addOver(start: Micros, until: Micros, ended: number, lost: number): void {
@@ -136,7 +148,6 @@ export class RequestLog {
       endSeconds: toSeconds(end),
       ended: Number(ended.toPrecision(10)),
       lost: Number(lost.toPrecision(10)),
-      ...(end === this.period.end && this.endedLater > 0 && { endedLater: this.endedLater }),
     }));
   }
 }

@@ -152,6 +152,7 @@ function recordOverview(
       seed: facts.seed,
       ...viewOf(period, true),
       ...(latency && { latency }),
+      ...(hasClients && !facts.hasOnlyProbes && { arrivals: ofUsers.arrivals() }),
       bursts,
       outages: burstsOf(downtimeAsLosses(facts), period),
       ...(incident && { incident: viewOf(incident, false) }),

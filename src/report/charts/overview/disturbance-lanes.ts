@@ -40,6 +40,12 @@ function lanesOf(
   ];
 }
 
+/** The name that a scenario gives a fault need not say what the fault does. Undefined unless all spans have the same title. */
+function commonTitle(name: string, spans: readonly DisturbanceSpan[]): string | undefined {
+  const [{ title }] = spans;
+  return spans.every((span) => span.name === name && span.title === title) ? title : undefined;
+}
+
 /**
  * Returns the function that draws the bands of the faults, and the line of the violation, over what has been added since.
  * `violation`: the first of the run.
@@ -53,7 +59,7 @@ export function addDisturbances(
   const isIdle = (span: DisturbanceSpan): boolean => remarks.get(labelOf(span)) === 'no effect';
   for (const { name, spans } of lanesOf(disturbances, remarks)) {
     const top = layout.height;
-    const text = remarks.has(name) ? `${name} (${remarks.get(name)})` : name;
+    const text = remarks.has(name) ? `${name} (${remarks.get(name)})` : (commonTitle(name, spans) ?? name);
     layout.add('disturbance name', top, top + 12, {
       ...layout.times(spans[0]),
       text,

@@ -111,7 +111,7 @@ export function overviewCharts(result: Result): Chart[] {
   addHarms(layout, harms);
   addLosses(layout, isByTime(result));
   if (latency !== undefined) addLatency(layout, latency);
-  addTraffic(layout);
+  addTraffic(layout, result.overview?.arrivals);
   addServices(layout, shownServices(services, result, ROWS.run));
   addBands();
   if (layout.marks.length === 0) return [];

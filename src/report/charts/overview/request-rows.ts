@@ -10,6 +10,7 @@ import { HEIGHT, lengthOf, type OverviewLayout, roundUp, runsWithin, short } fro
 const PARTS = 10;
 /** The traffic is drawn if one part has this many times the rate of another, and chance does not explain that. */
 const TRAFFIC = { ratio: 1.5, standardErrors: 6 };
+const ARRIVALS_PER_BIN = 20;
 /** The probes get a row if their shares differ from those of the other clients by this much of their own. */
 const PROBES_DIFFER = 0.3;
 /** Bars of a count share a number while their gaps are below this share of the view. It leaves a phone room for each number. */
@@ -30,25 +31,33 @@ function byPart(view: SecondsSpan, bins: readonly RequestBin[], field: 'ended' |
   );
 }
 
-/** An overload without a fault has its reason in the traffic. */
-export function addTraffic(layout: OverviewLayout): void {
-  const { countsProbes } = layout.view;
-  // The requests that were in flight at the end would make a peak that dwarfs any surge.
-  const requests = layout.view.requests.map(({ endedLater = 0, ...bin }) => ({
-    ...bin,
-    ended: Math.max(0, bin.ended - endedLater),
+/** Equal windows as bins. Thin traffic gets fewer of them, or single requests would look like peaks. */
+function arrivalBins(view: SecondsSpan, arrivals: readonly number[]): RequestBin[] {
+  const width = lengthOf(view) / arrivals.length;
+  const size = [1, 2, 4, 5, 10].find((each) => (each * sum(arrivals)) / arrivals.length >= ARRIVALS_PER_BIN) ?? 20;
+  return Array.from({ length: Math.ceil(arrivals.length / size) }, (_, i) => ({
+    startSeconds: view.startSeconds + i * size * width,
+    endSeconds: Math.min(view.endSeconds, view.startSeconds + (i + 1) * size * width),
+    ended: sum(arrivals.slice(i * size, (i + 1) * size)),
+    lost: 0,
   }));
+}
+
+/** An overload without a fault has its reason in the traffic. Without `arrivals`, requests count at their end. */
+export function addTraffic(layout: OverviewLayout, arrivals: readonly number[] | undefined): void {
+  if (arrivals === undefined && layout.view.countsProbes) return;
+  const requests = arrivals === undefined ? layout.view.requests : arrivalBins(layout.view, arrivals);
   const counts = byPart(layout.view, requests, 'ended');
   const least = Math.min(...counts);
   const most = Math.max(...counts);
   const varies = most > TRAFFIC.ratio * least && most - least > TRAFFIC.standardErrors * Math.sqrt(most + least);
-  if (countsProbes || !varies) return;
+  if (!varies) return;
   const cells = requests.map((bin) => ({ ...bin, value: short(bin.ended / lengthOf(bin)) }));
   const format = (rate: number): string => useText('requests', rate);
   const row = 'Requests';
   const yOf = layout.addStrip(row, HEIGHT.series, roundUp(Math.max(...cells.map(({ value }) => value))), format);
   for (const { value, ...span } of cells)
-    layout.add('series', yOf(value), yOf(0), { row, ...layout.times(span), value, text: `${format(value)} ended` });
+    layout.add('series', yOf(value), yOf(0), { row, ...layout.times(span), value, text: format(value) });
 }
 
 function addShares(

@@ -108,7 +108,7 @@ class RowPainter {
   private paintLoad(): boolean {
     const { layout, service, row, top, bottom } = this;
     const { resource, rows } = service;
-    if (resource === undefined || row.use === undefined) return false;
+    if (resource === undefined || !row.use?.some((value) => value !== null)) return false;
     const most =
       resource === 'requests' ? Math.max(...rows.flatMap(({ use = [] }) => use.map((each) => each ?? 0))) : 1;
     for (const { value, ...span } of whileOn(layout.runsOf(row.use), row)) {
