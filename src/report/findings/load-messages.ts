@@ -37,8 +37,8 @@ const withResource = (resource: LoadResource, use: number, owner = 'its'): strin
     : `${useText(resource, use)} ${resource === 'slots' ? `of ${owner} slots` : resource}`;
 
 /** Why the server stands out, as far as that was counted. */
-function reasonOf(
-  { server, ready, hot, leaders, hotShard, requestRatio }: UnevenPeriod,
+export function reasonOf(
+  { server, ready, leaders, hotShard, requestRatio }: UnevenPeriod,
   { resource }: LoadFinding,
 ): string | undefined {
   const isCrowded = leaders !== undefined && leaders.onServer >= (MORE_THAN_SHARE * leaders.all) / ready;
@@ -48,19 +48,18 @@ function reasonOf(
   ].filter(Boolean);
   if (reasons.length > 0) return reasons.join(', and ');
   if (requestRatio === undefined || resource === 'requests') return undefined;
-  const subject = hot > 1 ? server : 'it';
   return requestRatio >= MORE_THAN_SHARE
-    ? `${subject} gets ${requestRatio.toFixed(1)} times the mean number of requests`
-    : `${subject} gets no more requests than the others`;
+    ? `${server} gets ${requestRatio.toFixed(1)} times the mean number of requests`
+    : `${server} gets no more requests than the others`;
 }
 
-/** `web-3 at 100 % CPU, the others at 40 %`. `queue` follows the use of the server. */
+/** `web-3 at 100 % CPU, the others average 40 %`. `queue` follows the use of the server. */
 function contrastOf({ resource }: LoadFinding, uneven: UnevenPeriod, queue = ''): string {
   const { server, zone, hot, use, othersUse, peakWaiting = 0 } = uneven;
   if (resource !== 'requests' && othersUse >= SATURATED && peakWaiting > 1)
     return `all saturated, up to ${waitingText(peakWaiting)} at ${server}`;
   const subject = zone !== undefined ? `zone ${zone}` : hot > 1 ? `${server} and ${hot - 1} more` : server;
-  return `${subject} at ${withResource(resource, use)}${queue}, the others at ${useText(resource, othersUse)}`;
+  return `${subject} at ${withResource(resource, use)}${queue}, the others average ${useText(resource, othersUse)}`;
 }
 
 function unevenClause(finding: LoadFinding, uneven: UnevenPeriod): string {

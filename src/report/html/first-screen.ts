@@ -4,7 +4,7 @@ import type { Result } from '../../engine/measure/result.ts';
 import { typicalChartName } from '../charts/overview/overview-charts.ts';
 import { wholePercent } from '../findings/cause-messages.ts';
 import type { LoadFinding, RunFindings } from '../findings/findings.ts';
-import { unevenServices, useText } from '../findings/load-messages.ts';
+import { reasonOf, unevenServices, useText } from '../findings/load-messages.ts';
 import { causesTitle, type ListedCause, leaderByRequests, listedCauses, spanText } from '../findings/messages.ts';
 import { formatCount, holdNumbers } from '../format.ts';
 import { type Html, html, trusted } from './html.ts';
@@ -47,7 +47,8 @@ function causeList(
 }
 
 /** The servers of the least even service in its worst period. */
-function loadBars({ service, resource, uneven }: LoadFinding): Html | undefined {
+function loadBars(finding: LoadFinding): Html | undefined {
+  const { service, resource, uneven } = finding;
   if (uneven === undefined) return undefined;
   const { servers, ready, isThroughout } = uneven;
   const most = resource === 'requests' ? Math.max(...servers.map(({ use }) => use)) : 1;
@@ -55,8 +56,9 @@ function loadBars({ service, resource, uneven }: LoadFinding): Html | undefined 
     const queue = waiting >= 10 && `, ${formatCount(Math.round(waiting))} waiting`;
     return html`<li><span>${name}</span>${bar(use / most, uneven.peakWaiting && (isHot || queue) ? '' : 'load')}<span class="number">${isHot ? html`<b>${useText(resource, use)}</b>` : useText(resource, use)}${queue}</span></li>`;
   });
+  const reason = reasonOf(uneven, finding);
   const part = servers.length < ready ? `, the busiest and idlest of ${ready} servers` : '';
-  return html`<div class="bars servers"><h2>Where the load went <small>${resource} of ${service}${resource === 'requests' && ' while ready'}${!isThroughout && ` ${spanText(uneven)}`}${part}</small></h2><ol>${items}</ol></div>`;
+  return html`<div class="bars servers"><h2>Where the load went <small>${resource} of ${service}${resource === 'requests' && ' while ready'}${!isThroughout && ` ${spanText(uneven)}`}${part}</small></h2><ol>${items}</ol>${reason && html`<p class="quiet">${holdNumbers(reason)}</p>`}</div>`;
 }
 
 /** `isBesideIncidents`: whether the page is in the folder that has the playground of the typical incidents. */

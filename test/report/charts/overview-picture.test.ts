@@ -44,6 +44,16 @@ clients: {users: {target: web, arrivals: ${arrivals}, timeout: 5s, retry: none}}
   });
 });
 
+it('does not call a crash the costliest incident beside an overload that loses more', () => {
+  const { result } = runText(`duration: 10min
+services: {web: {kind: pool, instances: 2, node: {cores: 1}, serviceTime: 50ms, queue: {limit: 5}}}
+clients: {users: {target: web, arrivals: {schedule: [{rate: 5/s}, {at: 1min, rate: 80/s, for: 15s}]}, retry: none}}
+faults: [{kill: web-1, at: 7min, for: 5s}]`);
+  const { startSeconds, endSeconds } = result.overview!.incident!;
+  expect(startSeconds).toBeLessThanOrEqual(60);
+  expect(endSeconds).toBeLessThan(120);
+});
+
 it('says what a named fault does', () => {
   const { result } = runText(store('name: fibre cut, isolate: db-2'));
   expect(textsOf(result, 'disturbance name')).toEqual([expect.stringMatching(/^fibre cut: .*db-2/)]);

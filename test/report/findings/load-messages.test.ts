@@ -30,7 +30,7 @@ describe('the labelled number of the load', () => {
   it('names the server that stands out in any service', () => {
     expect(wordsOf(tiers(SLOW))).toMatchObject({
       value: 'uneven',
-      label: 'load; web-3 at 60 % CPU, the others at 30 %',
+      label: 'load; web-3 at 60 % CPU, the others average 30 %',
       isBad: true,
     });
   });

@@ -40,6 +40,16 @@ export function burstsBySlot(losses: readonly LossBurst[], { start, end }: Perio
   return joined(losses, Infinity, (loss) => `${slotOf(loss)}\n${loss.service}\n${loss.cause}\n${loss.source}`);
 }
 
+/** Losses without a source that go on for more than half of the period are no incident. They count only if there is none. */
+function costliestOf(losses: readonly LossBurst[], period: Period): LossBurst | undefined {
+  const together = (some: readonly LossBurst[]): LossBurst[] => joined(some, gapOf(period), () => '');
+  const isPassing = ({ startSeconds, endSeconds }: LossBurst): boolean =>
+    endSeconds - startSeconds <= toSeconds(period.end - period.start) / 2;
+  const traced = losses.filter(({ source }) => source !== undefined);
+  const untraced = together(losses.filter(({ source }) => source === undefined));
+  return together([...traced, ...untraced.filter(isPassing)])[0] ?? untraced[0];
+}
+
 /** The view around the costliest losses from `period.start` on, or else around the first disturbance. */
 export function incidentView(
   losses: readonly LossBurst[],
@@ -47,8 +57,7 @@ export function incidentView(
   period: Period,
 ): Period | undefined {
   const own = losses.filter(({ endSeconds }) => endSeconds >= toSeconds(period.start));
-  const traced = own.filter(({ source }) => source !== undefined);
-  const [worst] = joined(traced.length > 0 ? traced : own, gapOf(period), () => '');
+  const worst = costliestOf(own, period);
   const first = disturbances.find(({ startSeconds }) => startSeconds >= toSeconds(period.start));
   const quiet = first && {
     ...first,

@@ -59,7 +59,9 @@ export function addDisturbances(
   const isIdle = (span: DisturbanceSpan): boolean => remarks.get(labelOf(span)) === 'no effect';
   for (const { name, spans } of lanesOf(disturbances, remarks)) {
     const top = layout.height;
-    const text = remarks.has(name) ? `${name} (${remarks.get(name)})` : (commonTitle(name, spans) ?? name);
+    // A fault that loses nothing can still show in the latency below it.
+    const remark = remarks.get(name) === 'no effect' ? 'no added loss' : remarks.get(name);
+    const text = remark === undefined ? (commonTitle(name, spans) ?? name) : `${name} (${remark})`;
     layout.add('disturbance name', top, top + 12, {
       ...layout.times(spans[0]),
       text,
