@@ -49,5 +49,7 @@ function findSteps(path: string): PathStep[] {
 /** `faults[0].for` and `faults.0.for` have the same keys. */
 export const keysOf = (path: string): string[] => path.replace(/\[(\d+)\]/g, '.$1').split('.');
 
+export const isIndex = (key: string): boolean => /^\d+$/.test(key);
+
 /** One step for each key. A key that the format does not know declares nothing. */
 export const stepsOf = (path: string): readonly PathStep[] => getOrCreate(known, path, () => findSteps(path));

@@ -35,7 +35,7 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
     expect(stdout).toMatch(/^small\nBest: “Election timeout: 1s\.\.2s”.*\n(.+\n)*4 variants, 3 seeds each\n/);
     expect(stdout).toContain('write latency is a lower bound for every variant');
     expect(stdout).toMatch(
-      /\nAvailability by time, higher is better\n(.+\n){2} +Election timeout: 1s\.\.2s, Raft .* tie/,
+      /\nAvailability by time, higher is better\n(.+\n){2} +Election timeout: 1s\.\.2s \+ Raft .* tie/,
     );
     expect(stdout).toContain(`Report    ${FOLDER}/index.html`);
     expect(readdirSync(join(cwd, FOLDER))).toEqual(

@@ -1,4 +1,4 @@
-/** Gives every node the same number of replicas and of leaders, as far as failure domains allow. It ignores load. */
+/** Evens out the numbers of replicas and of leaders, as far as failure domains and single moves allow. It ignores load. */
 import type { BuiltIn } from '../../core/parameters.ts';
 import { balanceLeaders, balanceReplicaCounts, fewestReplicas } from './parts/balance.ts';
 import type { RangePlacement } from './range-placement.ts';

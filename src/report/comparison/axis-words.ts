@@ -1,13 +1,14 @@
 /** The axes of a comparison and its metrics in words. */
 
 import { faultKinds } from '../../engine/faults/registry.ts';
-import { keysOf, type PathStep, stepsOf } from '../../scenario/setting-path.ts';
+import { isIndex, keysOf, type PathStep, stepsOf } from '../../scenario/setting-path.ts';
 import { axisQuantity, variedAxes } from '../../simulation/compare/axes.ts';
 import { CHANGES_PATH } from '../../simulation/compare/changes.ts';
 import type { Axis, Comparison } from '../../simulation/compare/comparison.ts';
 import { capitalized, inWords, metricTitle } from '../metric-title.ts';
 import type { Quantity } from '../pictures/picture.ts';
 import { plain } from '../text/typeset.ts';
+import { COMBINED } from './picture-view.ts';
 import { isUnnamedMapping, keyInWords, NO_NAME, valueText } from './value-words.ts';
 
 /** Keys that mean the same in every part of a file, and are no nouns. */
@@ -23,6 +24,8 @@ const KEY_NOUNS = new Map([
 const titleOfStep = ({ key, title }: PathStep): string =>
   title ?? KEY_NOUNS.get(key) ?? keyInWords(key).replace(/\b(cpu|ttl)\b/, (word) => word.toUpperCase());
 
+const singular = (noun: string): string => noun.replace(/(?<![is])s$/, '');
+
 const isWorded = ({ isEntry, title }: PathStep): boolean => !isEntry && title !== '';
 
 /** The declared title, or else the key in words. A key of one word follows the setting that it is a part of: `fault length`. */
@@ -34,7 +37,7 @@ function settingName(steps: readonly PathStep[]): string | undefined {
   const isClear = own.title !== undefined || /[A-Z]/.test(own.key);
   if (parent === undefined || isClear) return titleOfStep(own);
   const isCollection = steps[steps.indexOf(parent) + 1].isEntry;
-  return `${isCollection ? titleOfStep(parent).replace(/(?<![is])s$/, '') : titleOfStep(parent)} ${titleOfStep(own)}`;
+  return `${isCollection ? singular(titleOfStep(parent)) : titleOfStep(parent)} ${titleOfStep(own)}`;
 }
 
 /** What titles and tables call the axis: the label of the file, or else the name of its setting. */
@@ -43,12 +46,13 @@ export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string 
   const steps = stepsOf(path);
   // The key of a fault's kind holds its target.
   if (steps[0].key === 'faults' && faultKinds.has(label)) return `target of the ${inWords(label)}`;
-  const name = settingName(steps) ?? label;
-  // A label has several keys where its last one does not tell two axes apart.
-  const distinguishing = steps.slice(-keysOf(label).length, -1);
-  const entry = distinguishing.find(({ isEntry }) => isEntry)?.key;
+  const name = settingName(steps);
+  if (name === undefined) return label;
+  // An entry is named if it is the setting itself, such as one of several faults, or if the label needs it to tell two axes apart.
+  const entry = steps.slice(-keysOf(label).length).find(({ isEntry, key }) => isEntry && key !== '*');
   if (entry === undefined) return name;
-  return /^\d+$/.test(entry) ? `${name} #${Number(entry) + 1}` : `${entry} ${name}`;
+  const noun = entry === steps.at(-1) ? singular(name) : name;
+  return isIndex(entry.key) ? `${noun} #${Number(entry.key) + 1}` : `${entry.key} ${noun}`;
 }
 
 export const axisTitle = (axis: Axis): string => capitalized(axisName(axis));
@@ -85,7 +89,7 @@ export const variantLabel = (
   { axes, variants }: Pick<Comparison, 'axes' | 'variants'>,
   variant: number,
   some = variedAxes(axes),
-): string => some.map((axis) => valueLabel(axes[axis], variants[variant].at[axis])).join(', ');
+): string => some.map((axis) => valueLabel(axes[axis], variants[variant].at[axis])).join(COMBINED);
 
 const QUOTED_MAX = 120;
 

@@ -55,8 +55,11 @@ export function generatedHeadline(comparison: Comparison): string[] {
   const isRanked = hasBest(comparison, metric);
   if (!isDecisive(standings))
     return [`No clear difference${standings.length > 1 ? ' between the choices' : ''}.`, range];
+  const firstRange = all.some((variant) => comparison.variants[variant].means[0])
+    ? ` (${rangeOf(comparison, 0, all)})`
+    : '';
   const tiedFirst =
-    metric > 0 && metrics[0].outcome !== 'unmeasured' && `${titleOf(comparison, 0)}: no clear difference.`;
+    metric > 0 && metrics[0].outcome !== 'unmeasured' && `${titleOf(comparison, 0)}: no clear difference${firstRange}.`;
   if (!isRanked) return [tiedFirst || [], `${title}: ${endsOf(comparison, metric, all)}.`].flat();
   const widest = widestCondition(standings);
   const always = leadersOf(widest).filter((variant) =>

@@ -18,6 +18,9 @@ export interface PictureView {
   readonly coloured?: readonly number[];
 }
 
+/** Joins the values of several axes. A value can have commas of its own. */
+export const COMBINED = ' + ';
+
 /** With fewer values, a number is shown like a name. A choice stays in a table for longer, which has room for its price. */
 const SWEEP_VALUES_MIN = { condition: 3, choice: 9 };
 /** More rows would not fit on a screen, and more lines would be indistinguishable. */
@@ -105,7 +108,7 @@ export function arrange(
     if (fixed.some((axis) => at[axis] !== held[axis])) return [];
     const name = ofSeries.map((axis) => at[axis]).join();
     const title = ofPanels.map((axis) => at[axis]).join();
-    names.set(name, ofSeries.map((axis) => axes[axis].values[at[axis]].label).join(', '));
+    names.set(name, ofSeries.map((axis) => axes[axis].values[at[axis]].label).join(COMBINED));
     titles.set(title, ofPanels.map((axis) => setting(axis, at[axis])).join(', '));
     return { variant, name, title };
   });
@@ -132,7 +135,7 @@ export function arrange(
 export const labelOf = (data: ChartData, variant: number): string =>
   variedOf(data)
     .map((axis) => data.axes[axis].values[data.variants[variant].at[axis]].label)
-    .join(', ');
+    .join(COMBINED);
 
 /** Joins the sentences that apply. */
 export const sentences = (...parts: readonly (string | false | undefined)[]): string => parts.filter(Boolean).join(' ');

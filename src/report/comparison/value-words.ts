@@ -3,6 +3,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { createReporter } from '../../scenario/problems/reporter.ts';
 import { sourceText } from '../../scenario/problems/source-text.ts';
+import { isIndex, type PathStep, stepsOf } from '../../scenario/setting-path.ts';
 import { readYaml } from '../../scenario/yaml/read-yaml.ts';
 import type { MapEntry, TreeNode } from '../../scenario/yaml/tree.ts';
 import { isChoice } from '../../simulation/compare/axes.ts';
@@ -36,7 +37,10 @@ const properName = (name: string): string =>
   SPELLINGS.get(name) ??
   capitalized(name.replace(PROPER_NAMES, capitalized).replace(ACRONYMS, (word) => word.toUpperCase()));
 
-const nestedInWords = (node: TreeNode): string => (node.type === 'scalar' ? node.text : `(${treeInWords(node)})`);
+const withSpacedUnit = (text: string): string => text.replace(/^[\d.]+(?=[a-zA-Zµ%]+(\/s)?$)/, '$& ');
+
+const nestedInWords = (node: TreeNode): string =>
+  node.type === 'scalar' ? withSpacedUnit(node.text) : `(${treeInWords(node)})`;
 
 const entryInWords = ({ key, value }: MapEntry): string => `${keyInWords(key.text)} ${nestedInWords(value)}`;
 
@@ -61,16 +65,20 @@ function partsOf(axisValue: AxisValue): string[] | undefined {
 function scalarInWords({ text, value }: AxisValue): string {
   if (text !== value) return text;
   if (text === '[]') return 'none';
-  if (/^[\d.]+[a-zA-Zµ%]+(\/s)?$/.test(text)) return text.replace(/^[\d.]+(?![\d.]|e\d)/, '$& ');
-  return SPELLINGS.has(text) || (/^[a-z][a-z-]+$/.test(text) && !NO_NAME.test(text)) ? properName(text) : text;
+  return SPELLINGS.has(text) || (/^[a-z][a-z-]+$/.test(text) && !NO_NAME.test(text))
+    ? properName(text)
+    : withSpacedUnit(text);
 }
 
-/** Mappings are described by what tells them apart. One with several settings beside `none` is `on`. */
+/** Mappings are described by what tells them apart. One with several settings beside `none` is `on`, if the axis says what it is. */
 function valuesInWords(axis: Axis): string[] {
   const { values } = axis;
   const parts = values.map(partsOf);
   const mappings = parts.filter((each) => each !== undefined);
-  const isSwitch = isChoice(axis) && values.length === 2 && values.some(({ value }) => value === 'none');
+  const { isEntry, key } = stepsOf(axis.path).at(-1) as PathStep;
+  const isNamedEntry = isEntry && !isIndex(key);
+  const isSwitch =
+    (isChoice(axis) || isNamedEntry) && values.length === 2 && values.some(({ value }) => value === 'none');
   const isCommon = (part: string): boolean => mappings.every((each) => each.includes(part));
   const differing = (own: readonly string[]): string[] => own.filter((part) => !isCommon(part));
   const canShorten = mappings.every((own) => differing(own).length > 0);
@@ -85,7 +93,7 @@ function valuesInWords(axis: Axis): string[] {
 const wordsByAxis = new WeakMap<Axis, readonly string[]>();
 
 /**
- * The one spelling of a value: `Multi-Paxos`, `attempts 3, budget 10%`, `Ring-hash (virtual nodes 8)`. A name that the user chose is not
+ * The one spelling of a value: `Multi-Paxos`, `attempts 3, budget 10 %`, `Ring-hash (virtual nodes 8)`. A name that the user chose is not
  * changed. Data files keep `text`.
  */
 export const valueText = (axis: Axis, index: number): string =>

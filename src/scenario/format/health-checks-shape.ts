@@ -46,7 +46,11 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
     DEFAULTS.no,
     'a check fails at once if its connection is refused, and not at its timeout',
   ),
-  connectOnly: withDefault(truth, DEFAULTS.no, 'a check only opens a TCP connection, so a paused server passes it'),
+  connectOnly: withDefault(
+    titled('TCP-only checks', truth),
+    DEFAULTS.no,
+    'a check only opens a TCP connection, so a paused server passes it',
+  ),
   connectTimeout: optional(
     positive,
     'how long a check waits for a machine that does not answer its connection, if that is less than `timeout`',

@@ -19,6 +19,8 @@ it.each([
   ['topology.nodes', 'nodes', 'nodes'],
   ['faults[0].for', 'for', 'fault length'],
   ['faults[1].for', 'faults[1].for', 'fault length #2'],
+  ['compression.web', 'web', 'web compression'],
+  ['services.cache', 'cache', 'cache'],
   ['faults.0.factor', 'factor', 'slowdown factor'],
   ['services.web.calls.0.timeout', 'timeout', 'call timeout'],
   ['services.web.autoscaler.horizontal.cpu', 'cpu', 'CPU target'],
@@ -39,19 +41,20 @@ it.each([
   [
     'clients.users.retry',
     ['{attempts: 3, budget: 5%}', '{attempts: 3, budget: 20%}'],
-    ['Retry: budget 5%', 'Retry: budget 20%'],
+    ['Retry: budget 5 %', 'Retry: budget 20 %'],
   ],
   [
     'clients.users.retry',
     ['{attempts: 3}', '{attempts: 3, budget: 20%}'],
-    ['Retry: attempts 3', 'Retry: attempts 3, budget 20%'],
+    ['Retry: attempts 3', 'Retry: attempts 3, budget 20 %'],
   ],
   [
     'faults',
     ['[]', '[{kill: n1, at: 5s}]', '[{crash: n1, at: 5s}]'],
     ['Faults: none', 'Faults: kill n1', 'Faults: crash n1'],
   ],
-  ['faults.0', ['none', '{crash: n1, at: 5s}'], ['Faults: none', 'Faults: crash n1, at 5s']],
+  ['faults.0', ['none', '{crash: n1, at: 5s}'], ['Fault #1: none', 'Fault #1: crash n1, at 5 s']],
+  ['faults.hang', ['none', '{name: hang, pause: n1, at: 5s}'], ['Hang fault: none', 'Hang fault: on']],
   ['services.web.balancer', ['random', '{ring-hash: {virtualNodes: 8}}'], ['Random', 'Ring-hash (virtual nodes 8)']],
 ])('the values of %s, %j, are called %j', (path, values, labels) => {
   const [axis] = describeAxes([{ path, values }]);

@@ -93,8 +93,8 @@ describe('a sweep of the load', () => {
         'Throughput, higher is better (requests/s)',
         'Median write latency, lower is better',
         '100 ms',
-        'Raft, 3 regions',
-        'Chain, 5 regions',
+        'Raft + 3 regions',
+        'Chain + 5 regions',
       ]),
     );
     // Raft saturates after 500/s, over three regions and over five.

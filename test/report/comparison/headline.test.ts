@@ -39,7 +39,7 @@ describe('the answer with one choice', () => {
       /^No clear difference\. 99th-percentile latency: 100 ms to 101 ms\.$/,
     );
     expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toBe(
-      '99th-percentile latency: no clear difference. Cost per year: $1,000 for “a”, against $2,000 for “b”.',
+      '99th-percentile latency: no clear difference (100 ms to 101 ms). Cost per year: $1,000 for “a”, against $2,000 for “b”.',
     );
   });
 
@@ -56,7 +56,7 @@ describe('the answer with one choice', () => {
       'clients.web.retry',
       '{attempts: 3, budget: 10%}',
       '{attempts: 1}',
-      'Retry: attempts 3, budget 10%',
+      'Retry: attempts 3, budget 10 %',
       'Retry: attempts 1',
     ],
     ['services.web.balancer', '{ring-hash: {virtualNodes: 8}}', 'random', 'Ring-hash (virtual nodes 8)', 'Random'],
@@ -133,9 +133,9 @@ describe('the answer with several axes', () => {
 
   it('names the best combination of two choices, or what a tie has in common', () => {
     const axes = [BALANCER, QUEUE];
-    expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toMatch(/^Best: “b, LIFO”/);
+    expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toMatch(/^Best: “b \+ LIFO”/);
     expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Best: “LIFO”, whatever the balancer/);
-    expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tied for best: all but “a, FIFO”/);
+    expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tied for best: all but “a \+ FIFO”/);
   });
 
   it('moves its numbers out of a headline that would be too long', () => {

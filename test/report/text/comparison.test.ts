@@ -27,10 +27,12 @@ const runsOf = (rows: readonly (readonly number[])[]) =>
 
 describe('a comparison as text', () => {
   it('continues a long name on the next line', () => {
-    const values = [1, 2].map((last) => `{attempts: 3, budget: unlimited, backoff: ${last}s}`);
+    const values = [1, 2].map(
+      (last) => `{attempts: ${last + 1}, budget: ${last}0%, backoff: ${last}s, jitter: ${last === 1}}`,
+    );
     const context = { ...CONTEXT, axes: [{ path: 'clients.web.retry', values }] };
     const text = renderComparison(assembleComparison(runsOf(P99.slice(0, 2)), context), STYLE);
-    expect(text).toMatch(/ {2}attempts 3, budget unlimited, +13.4 ms.*\n {4}backoff 2s\n/);
+    expect(text).toMatch(/ {2}attempts 3, budget 20 %,.* +13.4 ms.*\n {4}.*jitter false\n/);
   });
 
   it('has the answer of the page, and the rows of its table in the order of their means', () => {
