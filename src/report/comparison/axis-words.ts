@@ -45,7 +45,7 @@ export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string 
   if (!`.${path}`.endsWith(`.${label}`) || (label === 'change' && path === CHANGES_PATH)) return label;
   const steps = stepsOf(path);
   // The key of a fault's kind holds its target.
-  if (steps[0].key === 'faults' && faultKinds.has(label)) return `target of the ${inWords(label)}`;
+  if (steps[0].key === 'faults' && steps.length > 2 && faultKinds.has(label)) return `target of the ${inWords(label)}`;
   const name = settingName(steps);
   if (name === undefined) return label;
   // An entry is named if it is the setting itself, such as one of several faults, or if the label needs it to tell two axes apart.

@@ -21,6 +21,7 @@ it.each([
   ['faults[1].for', 'faults[1].for', 'fault length #2'],
   ['compression.web', 'web', 'web compression'],
   ['services.cache', 'cache', 'cache'],
+  ['faults.crash', 'crash', 'crash fault'],
   ['faults.0.factor', 'factor', 'slowdown factor'],
   ['services.web.calls.0.timeout', 'timeout', 'call timeout'],
   ['services.web.autoscaler.horizontal.cpu', 'cpu', 'CPU target'],
