@@ -79,8 +79,11 @@ export function valueLabel(axis: Axis, index: number): string {
   // Beside `none`, a value turns something on, and only the axis says what.
   const isSwitch = isUnnamed && axis.values.some((each) => each.text === 'none');
   const isBare = NO_NAME.test(text) && !/^\S+ .*[a-z]{3}/.test(text);
+  // A key such as `options` adds nothing to the settings in it.
+  const onlyGroups = stepsOf(axis.path).at(-1)?.title === '';
   const needsAxis =
-    axis.path !== CHANGES_PATH && (isBare || isSwitch || (isUnnamedMapping(value) && /^[a-z]/.test(text)));
+    axis.path !== CHANGES_PATH &&
+    (isBare || isSwitch || (isUnnamedMapping(value) && /^[a-z]/.test(text) && !onlyGroups));
   return needsAxis ? `${capitalized(label)}: ${text}` : text;
 }
 

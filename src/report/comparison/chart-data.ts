@@ -1,6 +1,7 @@
 /** What the pictures of a comparison are made from, as plain data with all its words. A page carries it for its menus. */
 import { findMetric } from '../../engine/measure/metric-families.ts';
-import { isChoice, variedAxes } from '../../simulation/compare/axes.ts';
+import { variedAxes } from '../../simulation/compare/axes.ts';
+import { isChoice } from '../../simulation/compare/axis-role.ts';
 import type { Comparison, Interval, MetricInfo } from '../../simulation/compare/comparison.ts';
 import type { SeedValues } from '../../simulation/compare/findings/against-reference.ts';
 import { isHarmMetric, sideMetrics, subjectOf } from '../../simulation/compare/findings/catches.ts';

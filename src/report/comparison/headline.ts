@@ -3,7 +3,14 @@
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { isHarmMetric } from '../../simulation/compare/findings/catches.ts';
 import { slotIndices } from '../../simulation/compare/findings/claims.ts';
-import { findingsOf, metricIndex, widestCondition } from '../../simulation/compare/findings/findings.ts';
+import {
+  type ComparisonWinner,
+  findingsOf,
+  metricIndex,
+  widestCondition,
+  winnerIn,
+} from '../../simulation/compare/findings/findings.ts';
+import type { ConditionStandings } from '../../simulation/compare/findings/standings.ts';
 import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
 import { changeSentences } from '../changes/change-headline.ts';
 import { remedyDetails, remedyHeadline } from '../remedies/messages.ts';
@@ -61,10 +68,20 @@ function writtenHeadline(comparison: Comparison): string | undefined {
   return parts?.includes(undefined) ? undefined : parts?.join('');
 }
 
+/** The winner whose catch is said. If the winner changes with the conditions and the first has no catch, it is the other one. */
+function pricedWinner(comparison: Comparison): { winner?: ComparisonWinner; condition: ConditionStandings } {
+  const { winner, pictured, standings } = findingsOf(comparison);
+  const other = winner?.interaction?.kind === 'reversal' ? winner.interaction.variant : undefined;
+  const condition = standings.find(({ order }) => order[0].variant === other);
+  if (condition === undefined || winner?.catches.length) return { winner, condition: widestCondition(standings) };
+  return { winner: winnerIn(comparison, metricIndex(comparison, pictured), condition), condition };
+}
+
 /** The candidates for remedies mostly have the harms of the scenario, so only those of the best one are said. */
 function caveatOf(comparison: Comparison): string {
   const { metrics, variants, remedies, changes } = comparison;
-  const { winner, pictured, standings, claims = [] } = findingsOf(comparison);
+  const { pictured, claims = [] } = findingsOf(comparison);
+  const { winner, condition } = pricedWinner(comparison);
   const harms = (remedies ? [] : metrics).flatMap((info, metric) => {
     const some = isHarmMetric(info)
       ? variants.flatMap(({ means }, variant) => (means[metric]?.mean ? variant : []))
@@ -88,7 +105,7 @@ function caveatOf(comparison: Comparison): string {
       return `${lowerCased(titleOf(comparison, metric))} ${own}${metrics[metric].unit === 'count' && !changes ? ' per run' : ''}, against ${other} for ${choiceName(comparison, rival)}`;
     });
   const clauses = [...missed.map((expression) => `it misses ${plain(expression, TEXT_MAX)}`), ...catches];
-  const where = conditionText(comparison, widestCondition(standings));
+  const where = conditionText(comparison, condition);
   const isIncomplete = variants.some(({ means }) => means[metricIndex(comparison, pictured)]?.unvisitedStates);
   return sentences(
     ...harms,

@@ -3,7 +3,7 @@
  * scenario files say is untrusted: all of it goes through `html`, and reaches the script as data alone.
  */
 
-import { isChoice } from '../../simulation/compare/axes.ts';
+import { isChoice } from '../../simulation/compare/axis-role.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { formatFigure, holdNumbers } from '../format.ts';
 import { methodsSection, type PageAssets, renderDocument } from '../html/document.ts';

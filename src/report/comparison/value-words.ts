@@ -6,7 +6,7 @@ import { sourceText } from '../../scenario/problems/source-text.ts';
 import { isIndex, type PathStep, stepsOf } from '../../scenario/setting-path.ts';
 import { readYaml } from '../../scenario/yaml/read-yaml.ts';
 import type { MapEntry, TreeNode } from '../../scenario/yaml/tree.ts';
-import { isChoice } from '../../simulation/compare/axes.ts';
+import { isChoice } from '../../simulation/compare/axis-role.ts';
 import type { Axis, AxisValue } from '../../simulation/compare/comparison.ts';
 import { capitalized, inWords } from '../metric-title.ts';
 
@@ -46,6 +46,7 @@ const entryInWords = ({ key, value }: MapEntry): string => `${keyInWords(key.tex
 
 function treeInWords(node: TreeNode): string {
   if (node.type === 'scalar') return node.text;
+  if (node.type === 'list' && node.items.length === 1) return treeInWords(node.items[0]);
   if (node.type === 'list') return node.items.map(nestedInWords).join(', ') || 'empty';
   return node.entries.map(entryInWords).join(', ') || 'defaults';
 }

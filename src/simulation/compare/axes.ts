@@ -1,7 +1,7 @@
 /** Axes of a comparison as people see them, and which of them it is about. */
 import { type AxisQuantity, quantityOf } from '../../scenario/axis-quantity.ts';
 import type { CompareAxis } from '../../scenario/compare-spec.ts';
-import { stepsOf } from '../../scenario/setting-path.ts';
+import { isChoice } from './axis-role.ts';
 import type { Axis } from './comparison.ts';
 
 /** `{power-of-d-choices: {d: 3}}` */
@@ -52,10 +52,6 @@ function shortestLabel(path: string, axes: readonly CompareAxis[]): string {
 /** From the values, or else from their names, as in `{3: n1..n3, 5: n1..n5}`. */
 export const axisQuantity = ({ values }: Axis): AxisQuantity | undefined =>
   quantityOf(values.map(({ value }) => value)) ?? quantityOf(values.map(({ text }) => text));
-
-/** Whether the reader decides the value of an axis. Otherwise the axis is a condition. The innermost declaration holds. */
-export const isChoice = ({ path, role }: Pick<Axis, 'path' | 'role'>): boolean =>
-  (role ?? stepsOf(path).findLast((step) => step.role !== undefined)?.role) !== 'condition';
 
 /** The axes with several values. */
 export const variedAxes = (axes: readonly { readonly values: readonly unknown[] }[]): number[] =>

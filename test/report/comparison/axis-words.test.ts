@@ -55,6 +55,8 @@ it.each([
     ['Faults: none', 'Faults: kill n1', 'Faults: crash n1'],
   ],
   ['faults.0', ['none', '{crash: n1, at: 5s}'], ['Fault #1: none', 'Fault #1: crash n1, at 5 s']],
+  ['services.db.options', ['{reads: any}', '{reads: primary}'], ['reads any', 'reads primary']],
+  ['services.bank', ['{errors: 5%}', '{outages: [{at: 5s}]}'], ['Bank: errors 5 %', 'Outages (at 5 s)']],
   ['faults.hang', ['none', '{name: hang, pause: n1, at: 5s}'], ['Hang fault: none', 'Hang fault: on']],
   ['services.web.balancer', ['random', '{ring-hash: {virtualNodes: 8}}'], ['Random', 'Ring-hash (virtual nodes 8)']],
 ])('the values of %s, %j, are called %j', (path, values, labels) => {

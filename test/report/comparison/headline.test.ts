@@ -189,6 +189,18 @@ describe('requirements and harms', () => {
     );
   });
 
+  it('have the price of a choice that wins only in the conditions with the smaller gap', () => {
+    const [dear, cheap] = [{ 'cost.perYear': 3000 }, { 'cost.perYear': 1000 }];
+    const runs = [beside(quick, dear), beside(around(0.9), dear), beside(slow, cheap), beside(slow, cheap)];
+    const axes = [
+      { ...BALANCER, values: ['random', 'maglev'] },
+      { ...RATE, values: ['10/s', '20/s'] },
+    ];
+    expect(answerOf(compare(runs, { axes })).caveat).toMatch(
+      /^The catch of “Random” \(.*10\/s\): cost per year \$3,000, against \$1,000/,
+    );
+  });
+
   it('give the gain and the catch against the same variant', () => {
     const priced = [
       [quick, 3000],

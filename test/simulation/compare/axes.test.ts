@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeAxes, isChoice } from '../../../src/simulation/compare/axes.ts';
+import { describeAxes } from '../../../src/simulation/compare/axes.ts';
+import { isChoice } from '../../../src/simulation/compare/axis-role.ts';
 import { gridSize, tooLarge } from '../../../src/simulation/compare/grid.ts';
 import { mergeAxes, parseUntil, parseVary } from '../../../src/simulation/compare/parse-options.ts';
 
@@ -111,8 +112,8 @@ describe('the role of an axis', () => {
     'clients.users.persistentConnections',
     'maintenance.patch.unavailable',
   ])('%s is a choice', (path) => {
-    expect(isChoice({ path })).toBe(true);
-    expect(isChoice({ path, role: 'condition' })).toBe(false);
+    expect(isChoice({ path, values: [] })).toBe(true);
+    expect(isChoice({ path, values: [], role: 'condition' })).toBe(false);
   });
 
   it.each([
@@ -131,8 +132,23 @@ describe('the role of an axis', () => {
     'configChanges.flags.bad.errors',
     'maintenance.patch.bad.chance',
   ])('%s is a condition', (path) => {
-    expect(isChoice({ path })).toBe(false);
-    expect(isChoice({ path, role: 'choice' })).toBe(true);
+    expect(isChoice({ path, values: [] })).toBe(false);
+    expect(isChoice({ path, values: [], role: 'choice' })).toBe(true);
+  });
+
+  it.each([
+    ['services.bank', ['{kind: external, outages: [{at: 20s, for: 1min}]}', '{kind: external, errors: 60%}'], false],
+    [
+      'services.web',
+      ['{kind: pool, serviceTime: 5ms, instances: 2}', '{kind: pool, serviceTime: 9ms, instances: 4}'],
+      true,
+    ],
+    ['clients.users', ['{arrivals: {poisson: 5/s}, timeout: 1s}', '{arrivals: {poisson: 5/s}, timeout: 2s}'], true],
+    ['services.web.releases', ['[{at: 1s, bad: {errors: 1%}}]', '[{at: 1s, bad: {errors: 9%}}]'], false],
+    ['services.web.releases', ['none', '[{at: 1s, bad: {errors: 9%}}]'], true],
+    ['faults', ['[]', '[{crash: n1, at: 5s}]'], false],
+  ])('%s with the values %j has the role of the settings that differ', (path, values, expected) => {
+    expect(isChoice(describeAxes([{ path, values }])[0])).toBe(expected);
   });
 });
 

@@ -2,7 +2,8 @@
  * The effect of each axis on one metric. An axis is judged where its effect is largest: on one *line* of the grid, whose variants differ
  * in that axis alone. It matters only if one of its pairs differs significantly, so the chance of a false claim is that of `rank.ts`.
  */
-import { isChoice, questionAxis } from '../axes.ts';
+import { questionAxis } from '../axes.ts';
+import { isChoice } from '../axis-role.ts';
 import type { Comparison, Ranking } from '../comparison.ts';
 
 export interface AxisEffect {

@@ -118,21 +118,32 @@ export function widestCondition(standings: readonly ConditionStandings[]): Condi
 export const choiceKey = ({ variants }: Comparison, { at }: ConditionStandings, variant: number): string =>
   variants[variant].at.filter((_, axis) => at[axis] < 0).join();
 
+/** The best variant of one condition, with its catches. Undefined in a tie. */
+export function winnerIn(
+  comparison: Comparison,
+  metric: number,
+  { order }: ConditionStandings,
+): ComparisonWinner | undefined {
+  const [{ variant, place }, ...others] = order;
+  if (place !== 'best' || !hasBest(comparison, metric)) return undefined;
+  const rivals = others.flatMap((other) => (other.place === 'unmet' ? [] : other.variant));
+  return { variant, ...catchesOf(comparison, metric, variant, rivals) };
+}
+
 function bestVariant(
   comparison: Comparison,
   metric: number,
   standings: readonly ConditionStandings[],
 ): ComparisonWinner | undefined {
   const condition = widestCondition(standings);
-  const [{ variant, place }, ...others] = condition.order;
-  if (place !== 'best' || !hasBest(comparison, metric)) return undefined;
-  const rivals = others.flatMap((other) => (other.place === 'unmet' ? [] : other.variant));
-  const key = choiceKey(comparison, condition, variant);
+  const winner = winnerIn(comparison, metric, condition);
+  if (winner === undefined) return undefined;
+  const key = choiceKey(comparison, condition, winner.variant);
   const reversed = standings.find(({ order }) =>
     order.some((each) => each.place === 'behind' && choiceKey(comparison, condition, each.variant) === key),
   );
   const interaction = reversed
     ? ({ kind: 'reversal', variant: reversed.order[0].variant } as const)
     : ({ kind: 'none' } as const);
-  return { variant, ...(standings.length > 1 && { interaction }), ...catchesOf(comparison, metric, variant, rivals) };
+  return { ...winner, ...(standings.length > 1 && { interaction }) };
 }

@@ -9,7 +9,8 @@
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { holm } from '../../../core/statistics/holm.ts';
 import { isCensoredByTimeouts } from '../../../engine/measure/timed-out-latency.ts';
-import { isChoice, variedAxes } from '../axes.ts';
+import { variedAxes } from '../axes.ts';
+import { isChoice } from '../axis-role.ts';
 import type { Comparison, Interval } from '../comparison.ts';
 import { judgeDifferences, LEVEL } from '../rank.ts';
 import { differenceTo, type SeedValues } from './against-reference.ts';
