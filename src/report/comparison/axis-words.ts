@@ -47,7 +47,7 @@ export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string 
   // The key of a fault's kind holds its target.
   if (steps[0].key === 'faults' && steps.length > 2 && faultKinds.has(label)) return `target of the ${inWords(label)}`;
   const name = settingName(steps);
-  if (name === undefined) return label;
+  if (name === undefined) return steps.at(-1)?.isEntry ? `settings of ${label}` : label;
   // An entry is named if it is the setting itself, such as one of several faults, or if the label needs it to tell two axes apart.
   const entry = steps.slice(-keysOf(label).length).find(({ isEntry, key }) => isEntry && key !== '*');
   if (entry === undefined) return name;

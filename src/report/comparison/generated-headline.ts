@@ -15,7 +15,7 @@ import {
 import { type ConditionStandings, hasBest, leadersOf } from '../../simulation/compare/findings/standings.ts';
 import { plain } from '../text/typeset.ts';
 import { choiceName, conditionAxes, conditionText, rangeOf, TEXT_MAX, titleOf, valuesOf } from './answer-words.ts';
-import { axisName, quoted, variantLabel } from './axis-words.ts';
+import { axisName, axisTitle, quoted, variantLabel } from './axis-words.ts';
 import { seriesAxes } from './chart-data.ts';
 import { comparedMetric, requirementsText } from './compared-metric.ts';
 import { lowerCased } from './picture-view.ts';
@@ -148,7 +148,7 @@ function endsOf(comparison: Comparison, metric: number, some: readonly number[])
   return `from ${low} to ${high}`;
 }
 
-/** `“A”` for one variant, and `“A”, whatever the queue` for all that have some choice. Undefined for other variants. */
+/** `“A”` for one variant, and `“A”, with any setting of “Queue”` for all that have some choice. Undefined for other variants. */
 function commonChoice(
   comparison: Comparison,
   some: readonly number[],
@@ -162,7 +162,9 @@ function commonChoice(
   if (shared.length === 0 || alike.length > some.length) return undefined;
   const free = seriesAxes(comparison).filter((axis) => !shared.includes(axis));
   const name = quoted(variantLabel(comparison, some[0], shared));
-  return free.length === 0 ? name : `${name}, whatever the ${axisNames(comparison, free)}`;
+  return free.length === 0
+    ? name
+    : `${name}, with any setting of ${listed(free.map((axis) => quoted(axisTitle(comparison.axes[axis]))))}`;
 }
 
 /** `“A” and “B”`, `all but “C”`, or `6 of 9 variants`. */
@@ -176,6 +178,11 @@ function tieNames(comparison: Comparison, tied: readonly number[], { order }: Co
     ? `all but ${named(others)}`
     : `${tied.length} of ${order.length} variants`;
 }
+
+const losesData = ({ metrics, variants }: Comparison, variant: number): boolean =>
+  metrics.some(
+    (info, metric) => isHarmMetric(info) && info.name !== 'violations' && variants[variant].means[metric]?.mean,
+  );
 
 /** A variant that is significantly behind: the one that the catch names, so that gain and price have one basis, or else the worst. */
 function opponentOf(comparison: Comparison, { order }: ConditionStandings): number | undefined {
@@ -202,10 +209,13 @@ function leadOf(
   // Only a percentile among the timeouts is behind although its bound is not.
   const least = comparison.variants[leaders[0]].means[metric] as Interval;
   const bound = comparison.variants[opponent].means[metric] as Interval;
+  const isSafer = losesData(comparison, leaders[0]) && !losesData(comparison, opponent);
   const isTimeout = bound.censored && bound.mean <= least.mean;
   return [
     leaders.length === 1 ? best : own,
-    isTimeout ? `; with ${name}, it lies among the timeouts` : `, against ${other} for ${name}`,
+    isTimeout
+      ? `; with ${name}, it lies among the timeouts`
+      : `, against ${other} for ${name}${isSafer ? ', which loses no data' : ''}`,
   ];
 }
 
@@ -238,7 +248,9 @@ function verdictOf(comparison: Comparison, names: string, count: number, isTie: 
     return `Only ${names} meets the requirements.`;
   const where =
     standings.length === 1 ? '' : led.length < standings.length ? ' wherever there is a winner' : ' in every case';
-  return `${rank}${where}${places.includes('unmet') ? `${where && ','} within the requirements` : ''}: ${names}.`;
+  const within = places.includes('unmet') ? `${where && ','} within the requirements` : '';
+  const isLossy = led.some((each) => leadersOf(each).every((variant) => losesData(comparison, variant)));
+  return `${rank}${where}${within}${isLossy ? ', but with lost data' : ''}: ${names}.`;
 }
 
 function changingWinner(comparison: Comparison, title: string): string[] {

@@ -1,7 +1,7 @@
 /** The answer of a comparison: the author's or a generated line, and what speaks against it. */
 
 import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { isHarmMetric } from '../../simulation/compare/findings/catches.ts';
+import { catchOfTie, isHarmMetric } from '../../simulation/compare/findings/catches.ts';
 import { slotIndices } from '../../simulation/compare/findings/claims.ts';
 import {
   type ComparisonWinner,
@@ -10,7 +10,7 @@ import {
   widestCondition,
   winnerIn,
 } from '../../simulation/compare/findings/findings.ts';
-import type { ConditionStandings } from '../../simulation/compare/findings/standings.ts';
+import { type ConditionStandings, hasBest, leadersOf } from '../../simulation/compare/findings/standings.ts';
 import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
 import { changeSentences } from '../changes/change-headline.ts';
 import { remedyDetails, remedyHeadline } from '../remedies/messages.ts';
@@ -77,6 +77,23 @@ function pricedWinner(comparison: Comparison): { winner?: ComparisonWinner; cond
   return { winner: winnerIn(comparison, metricIndex(comparison, pictured), condition), condition };
 }
 
+/** What speaks against all variants that tie for best. */
+function tieCatch(comparison: Comparison, condition: ConditionStandings): string | undefined {
+  const { changes, remedies, metrics } = comparison;
+  const { pictured } = findingsOf(comparison);
+  const tied = leadersOf(condition);
+  const isAnswered =
+    pictured === metrics[0].name && hasBest(comparison, 0) && writtenHeadline(comparison) === undefined;
+  if (changes || remedies || !isAnswered || tied.length < 2) return undefined;
+  const behind = condition.order.flatMap(({ variant, place }) => (place === 'behind' ? variant : []));
+  const found = catchOfTie(comparison, 0, tied, behind);
+  if (found === undefined) return undefined;
+  const metric = metricIndex(comparison, found.metric);
+  const own = `${lowerCased(titleOf(comparison, metric))} ${rangeOf(comparison, metric, tied)}`;
+  const other = `${rangeOf(comparison, metric, [found.rival])} for ${choiceName(comparison, found.rival)}`;
+  return `The catch of the best${conditionText(comparison, condition)}: ${own}, against ${other}.`;
+}
+
 /** The candidates for remedies mostly have the harms of the scenario, so only those of the best one are said. */
 function caveatOf(comparison: Comparison): string {
   const { metrics, variants, remedies, changes } = comparison;
@@ -116,6 +133,7 @@ function caveatOf(comparison: Comparison): string {
     winner &&
       clauses.length > 0 &&
       `The catch of ${choiceName(comparison, winner.variant)}${where}: ${clauses.join('; ')}.`,
+    tieCatch(comparison, condition),
     isIncomplete && 'The runs missed failure states that may change the answer.',
   );
 }

@@ -7,6 +7,7 @@ import { columnFormat } from './column-format.ts';
 import {
   type Arrangement,
   arrange,
+  COMBINED,
   choicesOf,
   labelOf,
   lowerCased,
@@ -96,12 +97,17 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
     [...new Set(sorted.map(({ variant }) => settingOf(variant)))].map((x) => {
       const here = sorted.filter((place) => place.panel === panel && settingOf(place.variant) === x);
       const leaders = here.filter(({ variant }) => ['best', 'tied'].includes(standings?.[variant].place ?? ''));
-      if (leaders.length === 1) return { x, text: series[leaders[0].series], style: styles[leaders[0].series] };
+      if (leaders.length === 1) {
+        const [{ variant, series: index }] = leaders;
+        const values = view.series.map((each) => data.axes[each].values[data.variants[variant].at[each]].text);
+        return { x, text: series[index], short: values.join(COMBINED), style: styles[index] };
+      }
       const names =
         leaders.length > 1 && leaders.length < here.length
           ? `: ${leaders.map((each) => series[each.series]).join(', ')}`
           : '';
-      return { x, text: leaders.length === 0 ? 'none' : `tie${names}`, style: -1 };
+      const short = leaders.length === 0 ? 'none' : 'tie';
+      return { x, text: `${short}${names}`, short, style: -1 };
     });
   const isHeld = view.series.some((each) => view.held[each] >= 0);
   const some = (test: (point: PicturePoint) => unknown): boolean => lines.some(({ points }) => points.some(test));

@@ -1,6 +1,7 @@
 /** The values of an axis in words. */
 
 import { getOrCreate } from '../../core/get-or-create.ts';
+import { faultKinds } from '../../engine/faults/registry.ts';
 import { createReporter } from '../../scenario/problems/reporter.ts';
 import { sourceText } from '../../scenario/problems/source-text.ts';
 import { isIndex, type PathStep, stepsOf } from '../../scenario/setting-path.ts';
@@ -39,28 +40,62 @@ const properName = (name: string): string =>
 
 const withSpacedUnit = (text: string): string => text.replace(/^[\d.]+(?=[a-zA-Zµ%]+(\/s)?$)/, '$& ');
 
-const nestedInWords = (node: TreeNode): string =>
-  node.type === 'scalar' ? withSpacedUnit(node.text) : `(${treeInWords(node)})`;
+/** Keys that read as English before their value: `at 5 s`. So does the kind of a fault: `crash n1`. */
+const PREPOSITIONS = ['at', 'for', 'after', 'every', 'until', 'within'];
 
-const entryInWords = ({ key, value }: MapEntry): string => `${keyInWords(key.text)} ${nestedInWords(value)}`;
+const nestedInWords = (node: TreeNode, path: string): string =>
+  node.type === 'scalar' ? withSpacedUnit(node.text) : `(${treeInWords(node, path)})`;
 
-function treeInWords(node: TreeNode): string {
+/** `path`: that of the mapping. */
+function entryInWords({ key, value }: MapEntry, path: string): string {
+  const own = `${path}.${key.text}`;
+  const name = stepsOf(own).at(-1)?.title || keyInWords(key.text);
+  const isPhrase = value.type !== 'scalar' || PREPOSITIONS.includes(key.text) || faultKinds.has(key.text);
+  return isPhrase ? `${keyInWords(key.text)} ${nestedInWords(value, own)}` : `${name} = ${nestedInWords(value, own)}`;
+}
+
+function treeInWords(node: TreeNode, path: string): string {
   if (node.type === 'scalar') return node.text;
-  if (node.type === 'list' && node.items.length === 1) return treeInWords(node.items[0]);
-  if (node.type === 'list') return node.items.map(nestedInWords).join(', ') || 'empty';
-  return node.entries.map(entryInWords).join(', ') || 'defaults';
+  if (node.type === 'map') return node.entries.map((entry) => entryInWords(entry, path)).join(', ') || 'defaults';
+  if (node.items.length === 1) return treeInWords(node.items[0], `${path}.0`);
+  return node.items.map((item) => nestedInWords(item, `${path}.0`)).join(', ') || 'empty';
 }
 
 /** Whether a value is a mapping, or a list of mappings, that the file gives no name. Its text is then YAML. */
 export const isUnnamedMapping = ({ text, value }: AxisValue): boolean =>
   /^(\[\s*)?\{/.test(value) && /\}(\s*\])?$/.test(text);
 
+interface Part {
+  readonly text: string;
+  /** It has settings of its own, such as the times of outages. */
+  readonly isNested: boolean;
+}
+
 /** The entries of an unnamed mapping, or the items of an unnamed list of them. Undefined for other values. */
-function partsOf(axisValue: AxisValue): string[] | undefined {
+function partsOf(axisValue: AxisValue, path: string): Part[] | undefined {
   const tree = isUnnamedMapping(axisValue) ? readYaml(sourceText('', axisValue.value), createReporter()) : undefined;
-  const node = tree?.type === 'list' && tree.items.length === 1 ? tree.items[0] : tree;
-  if (node?.type === 'list') return node.items.map(nestedInWords);
-  return node?.type === 'map' ? node.entries.map(entryInWords) : undefined;
+  if (tree?.type === 'list' && tree.items.length > 1)
+    return tree.items.map((item) => ({ text: nestedInWords(item, `${path}.0`), isNested: false }));
+  const node = tree?.type === 'list' ? tree.items[0] : tree;
+  if (node?.type !== 'map') return undefined;
+  const own = node === tree ? path : `${path}.0`;
+  return node.entries.map((entry) => ({ text: entryInWords(entry, own), isNested: entry.value.type !== 'scalar' }));
+}
+
+const textOf = (parts: readonly Part[]): string => parts.map(({ text }) => text).join(', ');
+
+/** Leaves out the parts that all mappings share, and then the nested ones, as long as each mapping keeps a text of its own. */
+function shortened(mappings: readonly (readonly Part[])[]): (readonly Part[])[] {
+  const isOwn = ({ text }: Part): boolean => !mappings.every((parts) => parts.some((part) => part.text === text));
+  const isPlain = ({ isNested }: Part): boolean => !isNested;
+  return [isOwn, isPlain].reduce(
+    (longer, keeps) => {
+      const shorter = longer.map((parts) => parts.filter(keeps));
+      const texts = new Set(shorter.map(textOf));
+      return texts.size === mappings.length && !texts.has('') ? shorter : longer;
+    },
+    [...mappings],
+  );
 }
 
 function scalarInWords({ text, value }: AxisValue): string {
@@ -74,19 +109,17 @@ function scalarInWords({ text, value }: AxisValue): string {
 /** Mappings are described by what tells them apart. One with several settings beside `none` is `on`, if the axis says what it is. */
 function valuesInWords(axis: Axis): string[] {
   const { values } = axis;
-  const parts = values.map(partsOf);
+  const parts = values.map((value) => partsOf(value, axis.path));
   const mappings = parts.filter((each) => each !== undefined);
+  const short = shortened(mappings);
   const { isEntry, key } = stepsOf(axis.path).at(-1) as PathStep;
   const isNamedEntry = isEntry && !isIndex(key);
   const isSwitch =
     (isChoice(axis) || isNamedEntry) && values.length === 2 && values.some(({ value }) => value === 'none');
-  const isCommon = (part: string): boolean => mappings.every((each) => each.includes(part));
-  const differing = (own: readonly string[]): string[] => own.filter((part) => !isCommon(part));
-  const canShorten = mappings.every((own) => differing(own).length > 0);
   return parts.map((own, i) => {
     if (own === undefined) return scalarInWords(values[i]);
     if (isSwitch && own.length > 1) return 'on';
-    const text = (canShorten ? differing(own) : own).join(', ') || 'defaults';
+    const text = textOf(short[mappings.indexOf(own)]) || 'defaults';
     return text.replace(/^[a-z][a-z-]+(?= \(.*\)$)/, properName);
   });
 }
@@ -94,7 +127,7 @@ function valuesInWords(axis: Axis): string[] {
 const wordsByAxis = new WeakMap<Axis, readonly string[]>();
 
 /**
- * The one spelling of a value: `Multi-Paxos`, `attempts 3, budget 10 %`, `Ring-hash (virtual nodes 8)`. A name that the user chose is not
+ * The one spelling of a value: `Multi-Paxos`, `attempts = 3, budget = 10 %`, `Ring-hash (virtual nodes = 8)`. A name that the user chose is not
  * changed. Data files keep `text`.
  */
 export const valueText = (axis: Axis, index: number): string =>

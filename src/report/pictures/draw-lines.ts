@@ -47,7 +47,7 @@ function drawAxes({ x, y, width, height }: LineLayout, hasLabels: boolean): Html
   return quiet(html`${rows}${ticks}<path d="M0,${height}H${width}" stroke="currentColor" opacity="0.4"/>`);
 }
 
-/** A gap between two winners shows that the change lies somewhere between their settings. A name that does not fit is cut, and a tie then has no names. */
+/** A gap between two winners shows that the change lies somewhere between their settings. A name that does not fit is shortened, and then cut. */
 function drawWinners({ winners = [] }: PicturePanel, { x, width, height }: LineLayout, hasLabel: boolean): Html {
   const at = (i: number): number => width * x.at(winners[i].x);
   /** Where the part of a winner at setting `i` ends towards its neighbour, if it reaches `share` of the way there. */
@@ -55,12 +55,12 @@ function drawWinners({ winners = [] }: PicturePanel, { x, width, height }: LineL
     next < 0 ? 0 : next === winners.length ? width : at(i) + share * (at(next) - at(i));
   const starts = [...winners.keys()].filter((i) => winners[i].text !== winners[i - 1]?.text);
   const parts = starts.map((start, i) => {
-    const { text: name, style } = winners[start];
+    const { text: name, short, style } = winners[start];
     const end = starts[i + 1] ?? winners.length;
     const from = Math.max(towards(start, start - 1, 0.48), at(start) - WINNER_REACH);
     const to = Math.min(towards(end - 1, end, 0.48), at(end - 1) + WINNER_REACH);
-    const [first, ...more] = wrapText(name, to - from - 4);
-    const shown = more.length === 0 ? first : style < 0 ? name.split(':')[0] : `${first}…`;
+    const [first, ...more] = wrapText(textWidth(name) <= to - from - 4 ? name : short, to - from - 4);
+    const shown = more.length === 0 ? first : `${first}…`;
     const fits = textWidth(shown) <= to - from + 4;
     return html`<g><title>${name}</title><rect x="${rounded(from)}" width="${rounded(Math.max(1, to - from - 2))}" height="${STRIP}" rx="2" fill="${seriesStyle(style).colour}" opacity="${style < 0 ? 0.2 : 0.4}"/>${fits && text(shown, (from + to) / 2 - 1, 14, 'middle')}</g>`;
   });

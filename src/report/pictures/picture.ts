@@ -60,8 +60,13 @@ export interface PicturePanel {
   /** Empty if it is the only one. */
   readonly title: string;
   readonly faults?: readonly MarkedFault[];
-  /** The best series at each `x`, in ascending order. A negative style is for a tie, or for none. */
-  readonly winners?: readonly { readonly x: number; readonly text: string; readonly style: number }[];
+  /** The best series at each `x`, in ascending order. A negative style is for a tie, or for none. `short` replaces a text that does not fit. */
+  readonly winners?: readonly {
+    readonly x: number;
+    readonly text: string;
+    readonly short: string;
+    readonly style: number;
+  }[];
 }
 
 /** Lines in panels with equal scales. */

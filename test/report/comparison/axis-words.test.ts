@@ -20,7 +20,7 @@ it.each([
   ['faults[0].for', 'for', 'fault length'],
   ['faults[1].for', 'faults[1].for', 'fault length #2'],
   ['compression.web', 'web', 'web compression'],
-  ['services.cache', 'cache', 'cache'],
+  ['services.cache', 'cache', 'settings of cache'],
   ['faults.crash', 'crash', 'crash fault'],
   ['faults.0.factor', 'factor', 'slowdown factor'],
   ['services.web.calls.0.timeout', 'timeout', 'call timeout'],
@@ -38,16 +38,16 @@ it.each([
 it.each([
   ['services.store.options.preVote', ['true', 'false'], ['Pre-vote: yes', 'Pre-vote: no']],
   ['services.web.healthChecks', ['none', '{every: 1s, timeout: 500ms}'], ['Health checks: none', 'Health checks: on']],
-  ['clients.users.retry', ['none', '{attempts: 3}'], ['Retry: none', 'Retry: attempts 3']],
+  ['clients.users.retry', ['none', '{attempts: 3}'], ['Retry: none', 'Retry: attempts = 3']],
   [
     'clients.users.retry',
     ['{attempts: 3, budget: 5%}', '{attempts: 3, budget: 20%}'],
-    ['Retry: budget 5 %', 'Retry: budget 20 %'],
+    ['Retry: budget = 5 %', 'Retry: budget = 20 %'],
   ],
   [
     'clients.users.retry',
     ['{attempts: 3}', '{attempts: 3, budget: 20%}'],
-    ['Retry: attempts 3', 'Retry: attempts 3, budget 20 %'],
+    ['Retry: attempts = 3', 'Retry: attempts = 3, budget = 20 %'],
   ],
   [
     'faults',
@@ -55,10 +55,19 @@ it.each([
     ['Faults: none', 'Faults: kill n1', 'Faults: crash n1'],
   ],
   ['faults.0', ['none', '{crash: n1, at: 5s}'], ['Fault #1: none', 'Fault #1: crash n1, at 5 s']],
-  ['services.db.options', ['{reads: any}', '{reads: primary}'], ['reads any', 'reads primary']],
-  ['services.bank', ['{errors: 5%}', '{outages: [{at: 5s}]}'], ['Bank: errors 5 %', 'Outages (at 5 s)']],
+  ['services.db.options', ['{reads: any}', '{reads: primary}'], ['reads = any', 'reads = primary']],
+  [
+    'services.bank',
+    ['{errors: 5%}', '{outages: [{at: 5s}]}'],
+    ['Settings of bank: error rate = 5 %', 'Outages (at 5 s)'],
+  ],
+  [
+    'services.bank',
+    ['{errors: 5%}', '{duringOutage: timeout, outages: [{at: 5s}]}'],
+    ['Settings of bank: error rate = 5 %', 'Settings of bank: kind of outage = timeout'],
+  ],
   ['faults.hang', ['none', '{name: hang, pause: n1, at: 5s}'], ['Hang fault: none', 'Hang fault: on']],
-  ['services.web.balancer', ['random', '{ring-hash: {virtualNodes: 8}}'], ['Random', 'Ring-hash (virtual nodes 8)']],
+  ['services.web.balancer', ['random', '{ring-hash: {virtualNodes: 8}}'], ['Random', 'Ring-hash (virtual nodes = 8)']],
 ])('the values of %s, %j, are called %j', (path, values, labels) => {
   const [axis] = describeAxes([{ path, values }]);
   expect(values.map((_, i) => valueLabel(axis, i))).toEqual(labels);

@@ -56,10 +56,10 @@ describe('the answer with one choice', () => {
       'clients.web.retry',
       '{attempts: 3, budget: 10%}',
       '{attempts: 1}',
-      'Retry: attempts 3, budget 10 %',
-      'Retry: attempts 1',
+      'Retry: attempts = 3, budget = 10 %',
+      'Retry: attempts = 1',
     ],
-    ['services.web.balancer', '{ring-hash: {virtualNodes: 8}}', 'random', 'Ring-hash (virtual nodes 8)', 'Random'],
+    ['services.web.balancer', '{ring-hash: {virtualNodes: 8}}', 'random', 'Ring-hash (virtual nodes = 8)', 'Random'],
     ['services.web.healthChecks.every', '500ms', '8s', 'Health-check interval: 500 ms', '8 s'],
   ])('puts the values of %s into words', (path, first, second, best, worst) => {
     expect(answer([quick, slow], { axes: [{ path, values: [first, second] }] }).match(/(?<=“).*?(?=”)/g)).toEqual([
@@ -134,7 +134,7 @@ describe('the answer with several axes', () => {
   it('names the best combination of two choices, or what a tie has in common', () => {
     const axes = [BALANCER, QUEUE];
     expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toMatch(/^Best: “b \+ LIFO”/);
-    expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Best: “LIFO”, whatever the balancer/);
+    expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Best: “LIFO”, with any setting of “Balancer”/);
     expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tied for best: all but “a \+ FIFO”/);
   });
 
@@ -173,7 +173,7 @@ describe('requirements and harms', () => {
       /^Best within the requirements: “Maglev”.* An invariant is violated by “Random”\.$/,
     );
     expect(answer(rows({ 'stores.store.lostWrites': 2 }))).toMatch(
-      /^Best: “Random”.* Acknowledged writes lost: 2 per run with “Random”\.$/,
+      /^Best, but with lost data: “Random”.* for “Maglev”, which loses no data\. Acknowledged writes lost: 2 per run with “Random”\.$/,
     );
   });
 
@@ -199,6 +199,14 @@ describe('requirements and harms', () => {
     expect(answerOf(compare(runs, { axes })).caveat).toMatch(
       /^The catch of “Random” \(.*10\/s\): cost per year \$3,000, against \$1,000/,
     );
+  });
+
+  it('have the price that all variants of a tie share', () => {
+    const [dear, cheap] = [{ 'cost.perYear': 3000 }, { 'cost.perYear': 1000 }];
+    const caveatWith = (second: typeof dear): string =>
+      answerOf(compare([beside(quick, dear), beside(quickToo, second), beside(slow, cheap)])).caveat;
+    expect(caveatWith(dear)).toMatch(/^The catch of the best: cost per year \$3,000, against \$1,000 for /);
+    expect(caveatWith(cheap)).toBe('');
   });
 
   it('give the gain and the catch against the same variant', () => {

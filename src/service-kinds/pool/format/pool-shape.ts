@@ -122,7 +122,11 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     algorithmShape('admission policy', admissionPolicies),
     'admission control: each server decides whether to accept a request as it arrives, after `shedding`; none by default',
   ),
-  dropExpired: withDefault(truth, DEFAULTS.dropExpired, 'drops queued requests whose caller has already timed out'),
+  dropExpired: withDefault(
+    titled('dropping of expired requests', truth),
+    DEFAULTS.dropExpired,
+    'drops queued requests whose caller has already timed out',
+  ),
   propagateDeadline: optional(
     truth,
     "whether its calls end when its own caller gives up, as with gRPC. With false, it goes on working for a caller that has left, as most HTTP services do, and only each call's timeout ends that call (default: true, but false behind the products haproxy and nginx)",
