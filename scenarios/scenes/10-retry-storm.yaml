@@ -18,7 +18,7 @@ services:
 clients:
   users:
     target: web
-    arrivals: {poisson: 75/s}
+    arrivals: {poisson: 60/s}
     keys: {uniform: 1000}
     timeout: 2s
     attemptTimeout: 400ms
