@@ -38,7 +38,7 @@ clients: {users: {target: web, arrivals: ${arrivals}, timeout: 5s, retry: none}}
 
   it('has no gap while the requests of a surge wait for their timeout', () => {
     const result = overload('{schedule: [{rate: 5/s}, {at: 20s, rate: 300/s, for: 10s}]}');
-    const surge = marksOf(result, 'series').filter(({ row, value = 0 }) => row === 'Requests' && value > 100);
+    const surge = marksOf(result, 'series').filter(({ row, value }) => row === 'Requests' && Number(value) > 100);
     expect(surge[0].start_seconds).toBeCloseTo(20, -0.3);
     expect(surge.at(-1)?.end_seconds).toBeCloseTo(30, -0.3);
   });
