@@ -215,7 +215,7 @@ function leadOf(
     leaders.length === 1 ? best : own,
     isTimeout
       ? `; with ${name}, it lies among the timeouts`
-      : `, against ${other} for ${name}${isSafer ? ', which loses no data' : ''}`,
+      : `, against ${other} for ${name}${isSafer ? ', which lost no data' : ''}`,
   ];
 }
 

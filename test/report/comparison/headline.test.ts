@@ -173,7 +173,7 @@ describe('requirements and harms', () => {
       /^Best within the requirements: “Maglev”.* An invariant is violated by “Random”\.$/,
     );
     expect(answer(rows({ 'stores.store.lostWrites': 2 }))).toMatch(
-      /^Best, but with lost data: “Random”.* for “Maglev”, which loses no data\. Acknowledged writes lost: 2 per run with “Random”\.$/,
+      /^Best, but with lost data: “Random”.* for “Maglev”, which lost no data\. Acknowledged writes lost: 2 per run with “Random”\.$/,
     );
   });
 
