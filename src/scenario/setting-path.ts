@@ -1,10 +1,10 @@
 /** Finds the definitions of the keys in a path such as `services.web.healthChecks.every`. */
 import { getOrCreate } from '../core/get-or-create.ts';
-import { type Declaration, declarationOf } from './decode/setting.ts';
+import { declarationOf, type SettingDeclaration } from './decode/setting.ts';
 import type { JsonSchema } from './decode/shape.ts';
 import { schemaWithDeclarations } from './json-schema.ts';
 
-export interface PathStep extends Declaration {
+export interface SettingStep extends SettingDeclaration {
   readonly key: string;
   /** Whether the key is a name that the user chose, or an index into a list. */
   readonly isEntry: boolean;
@@ -13,7 +13,7 @@ export interface PathStep extends Declaration {
 type Schemas = Readonly<Record<string, JsonSchema>>;
 
 let fileSchema: JsonSchema | undefined;
-const known = new Map<string, readonly PathStep[]>();
+const known = new Map<string, readonly SettingStep[]>();
 
 /** The schema itself, and all that it refers to or offers as alternatives. */
 function formsOf(schema: JsonSchema, definitions: Schemas): JsonSchema[] {
@@ -29,12 +29,12 @@ const entriesOf = ({ items, additionalProperties }: JsonSchema): JsonSchema[] =>
   [items, additionalProperties].filter((entry): entry is JsonSchema => typeof entry === 'object');
 
 /** A path does not say which kind of service or fault it means, so a declaration counts only if no other contradicts it. */
-function agreed<K extends keyof Declaration>(forms: readonly JsonSchema[], property: K): Declaration[K] {
+function agreed<K extends keyof SettingDeclaration>(forms: readonly JsonSchema[], property: K): SettingDeclaration[K] {
   const values = new Set(forms.flatMap((form) => declarationOf(form)[property] ?? []));
-  return values.size === 1 ? ([...values][0] as Declaration[K]) : undefined;
+  return values.size === 1 ? ([...values][0] as SettingDeclaration[K]) : undefined;
 }
 
-function findSteps(path: string): PathStep[] {
+function findSteps(path: string): SettingStep[] {
   fileSchema ??= schemaWithDeclarations();
   const definitions = fileSchema.definitions as Schemas;
   let forms = [fileSchema];
@@ -52,4 +52,4 @@ export const keysOf = (path: string): string[] => path.replace(/\[(\d+)\]/g, '.$
 export const isIndex = (key: string): boolean => /^\d+$/.test(key);
 
 /** One step for each key. A key that the format does not know declares nothing. */
-export const stepsOf = (path: string): readonly PathStep[] => getOrCreate(known, path, () => findSteps(path));
+export const stepsOf = (path: string): readonly SettingStep[] => getOrCreate(known, path, () => findSteps(path));

@@ -1,7 +1,7 @@
 /** The axes of a comparison and its metrics in words. */
 
 import { faultKinds } from '../../engine/faults/registry.ts';
-import { isIndex, keysOf, type PathStep, stepsOf } from '../../scenario/setting-path.ts';
+import { isIndex, keysOf, type SettingStep, stepsOf } from '../../scenario/setting-path.ts';
 import { axisQuantity, variedAxes } from '../../simulation/compare/axes.ts';
 import { CHANGES_PATH } from '../../simulation/compare/changes.ts';
 import type { Axis, Comparison } from '../../simulation/compare/comparison.ts';
@@ -21,15 +21,15 @@ const KEY_NOUNS = new Map([
   ['max', 'maximum'],
 ]);
 
-const titleOfStep = ({ key, title }: PathStep): string =>
+const titleOfStep = ({ key, title }: SettingStep): string =>
   title ?? KEY_NOUNS.get(key) ?? keyInWords(key).replace(/\b(cpu|ttl)\b/, (word) => word.toUpperCase());
 
 const singular = (noun: string): string => noun.replace(/(?<![is])s$/, '');
 
-const isWorded = ({ isEntry, title }: PathStep): boolean => !isEntry && title !== '';
+const isWorded = ({ isEntry, title }: SettingStep): boolean => !isEntry && title !== '';
 
 /** The declared title, or else the key in words. A key of one word follows the setting that it is a part of: `fault length`. */
-function settingName(steps: readonly PathStep[]): string | undefined {
+function settingName(steps: readonly SettingStep[]): string | undefined {
   const worded = steps.filter(isWorded);
   const own = worded.at(-1);
   const parent = worded.at(-2);

@@ -4,7 +4,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { faultKinds } from '../../engine/faults/registry.ts';
 import { createReporter } from '../../scenario/problems/reporter.ts';
 import { sourceText } from '../../scenario/problems/source-text.ts';
-import { isIndex, type PathStep, stepsOf } from '../../scenario/setting-path.ts';
+import { isIndex, type SettingStep, stepsOf } from '../../scenario/setting-path.ts';
 import { readYaml } from '../../scenario/yaml/read-yaml.ts';
 import type { MapEntry, TreeNode } from '../../scenario/yaml/tree.ts';
 import { isChoice } from '../../simulation/compare/axis-role.ts';
@@ -106,13 +106,13 @@ function scalarInWords({ text, value }: AxisValue): string {
     : withSpacedUnit(text);
 }
 
-/** Mappings are described by what tells them apart. One with several settings beside `none` is `on`, if the axis says what it is. */
+/** Mappings are described by the settings in which they differ. One with several settings beside `none` is `on`, if the axis says what it is. */
 function valuesInWords(axis: Axis): string[] {
   const { values } = axis;
   const parts = values.map((value) => partsOf(value, axis.path));
   const mappings = parts.filter((each) => each !== undefined);
   const short = shortened(mappings);
-  const { isEntry, key } = stepsOf(axis.path).at(-1) as PathStep;
+  const { isEntry, key } = stepsOf(axis.path).at(-1) as SettingStep;
   const isNamedEntry = isEntry && !isIndex(key);
   const isSwitch =
     (isChoice(axis) || isNamedEntry) && values.length === 2 && values.some(({ value }) => value === 'none');

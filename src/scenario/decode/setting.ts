@@ -2,7 +2,7 @@
 import type { AxisRole } from '../compare-spec.ts';
 import type { JsonSchema, Shape } from './shape.ts';
 
-export interface Declaration {
+export interface SettingDeclaration {
   /** A noun phrase that is clear alone. Empty for a key that only groups others, or gives the form of a value. */
   readonly title?: string;
   /** It holds for the keys inside the setting too, unless they declare their own. */
@@ -12,14 +12,14 @@ export interface Declaration {
 /** A symbol is not copied or serialized, so the published JSON Schema has no keyword that a strict validator would refuse. */
 const DECLARATION = Symbol('declaration');
 
-type DeclaringSchema = JsonSchema & { readonly [DECLARATION]?: Declaration };
+type DeclaringSchema = JsonSchema & { readonly [DECLARATION]?: SettingDeclaration };
 
-export const declarationOf = (schema: DeclaringSchema): Declaration => schema[DECLARATION] ?? {};
+export const declarationOf = (schema: DeclaringSchema): SettingDeclaration => schema[DECLARATION] ?? {};
 
 /** A shape, or a key of a record. */
 type Part = Pick<Shape<unknown>, 'schema'>;
 
-const declaring = <P extends Part>(declaration: Declaration, part: P): P => ({
+const declaring = <P extends Part>(declaration: SettingDeclaration, part: P): P => ({
   ...part,
   schema: (definitions): DeclaringSchema => {
     const schema = part.schema(definitions);
