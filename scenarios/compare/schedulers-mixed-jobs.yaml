@@ -30,6 +30,11 @@ compare:
         Dominant resource fairness: dominant-resource-fairness
         Shortest predicted job: history-based
         Priority: priority
+        Priority + random: random
+        Priority + least allocated: least-allocated
+        Priority + most allocated: most-allocated
+        Priority + balanced: balanced-allocation
+        Priority + best fit: best-fit
   metrics: [batches.grid.response.reports.p90, batches.grid.response.analyses.mean, batches.grid.response.genomes.mean]
   answer: >-
     Any but first come, first served. The 90th percentile of the short reports is {Priority} with priorities, and
@@ -39,11 +44,16 @@ compare:
     - "{Dominant resource fairness} < 1min"
     - "{Shortest predicted job} < 1min"
     - "{Priority} < 1min"
+    - "{Priority + random} < 1min"
+    - "{Priority + least allocated} < 1min"
+    - "{Priority + most allocated} < 1min"
+    - "{Priority + balanced} < 1min"
+    - "{Priority + best fit} < 1min"
   text: |-
-    With first come, first served, a burst of analyses delays every later job. With priorities, a report starts
-    at once by preempting other tasks. The schedulers random, least-allocated, most-allocated, balanced-allocation and
-    best-fit use priorities too, and their placement hardly matters here. Fair sharing and shortest-first ignore
-    priorities but are nearly as fast, because reports are small.
+    With first come, first served, a burst of analyses delays every later job. The schedulers that use priorities
+    start a report at once by preempting other tasks. Their placement rule (random, least or most allocated, balanced,
+    best fit) hardly matters. Fair sharing and shortest-first ignore priorities but are nearly as fast, because
+    reports are small.
 
     Dominant resource fairness serves the user with the smallest share of the resource that the user needs most, which
     helps the genome jobs. Running the shortest predicted job first helps them too, and the analyses as well. Values
