@@ -1,5 +1,6 @@
 /** The methods paragraph of a report, to be copied into a paper. It says only what the stored result records. */
 
+import { formatShare } from '../core/units/format-quantity.ts';
 import type { Result, ScenarioText } from '../engine/measure/result.ts';
 import type { Comparison } from '../simulation/compare/comparison.ts';
 import { whatCounts } from './comparison/compared-metric.ts';
@@ -151,15 +152,11 @@ const availabilityIntervals = ({ engine }: Stored): string =>
       'had too few incidents or missed dominant failure states.';
 
 function timeSentences({ total, skipped, extrapolated }: TimeSpent): string {
-  const percent = (seconds: number): string => {
-    const share = (100 * seconds) / total;
-    return share > 99.99 && share < 100 ? 'more than 99.99 %' : `${Number(share.toPrecision(share > 99 ? 4 : 3))} %`;
-  };
   if (skipped === 0 && extrapolated === 0) return 'No time was skipped or extrapolated.';
   return paragraph(
     skipped > 0 &&
-      `Of the measured time, ${percent(skipped)} was skipped while the system was idle; its requests count as successful, with latencies sampled in the same steady state.`,
+      `Of the measured time, ${formatShare(skipped / total)} was skipped while the system was idle; its requests count as successful, with latencies sampled in the same steady state.`,
     extrapolated > 0 &&
-      `Of the measured time, ${percent(extrapolated)} was fast-forwarded; its requests were extrapolated from simulated samples of the same regime and load.`,
+      `Of the measured time, ${formatShare(extrapolated / total)} was fast-forwarded; its requests were extrapolated from simulated samples of the same regime and load.`,
   );
 }

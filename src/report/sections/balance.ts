@@ -9,9 +9,9 @@ export const balanceSection: ReportSection = {
   heading: 'Load',
   topic: 'Load',
   blocks(result, medium) {
-    /** A leader has more than the mean by design, and a single server is the mean. */
+    /** A leader has more than the mean by design, a single server is the mean, and idle servers all have room. */
     const ratio = (verdict: string, value: number): string =>
-      verdict === 'leader' || verdict === 'single' ? '' : value.toFixed(2);
+      verdict === 'leader' || verdict === 'single' || verdict === 'idle' ? '' : value.toFixed(2);
     return [
       tableOf(medium, findingsOf(result).load, [
         [null, 'service', ({ service }) => service],

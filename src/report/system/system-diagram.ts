@@ -49,7 +49,7 @@ function serviceLines(service: ServiceSummary, loss: Loss): string[] {
   const { availability } = service;
   const use = describeUse(service);
   if (availability === undefined) return ['not called', use].filter((line) => line !== '');
-  const share = loss === undefined ? 'no failures' : `${roughShare(loss.of(service))} of ${loss.name}`;
+  const share = loss === undefined ? '' : `${roughShare(loss.of(service))} of ${loss.name}`;
   return [`${formatAvailability(availability)} available`, use, share].filter((line) => line !== '');
 }
 
@@ -61,7 +61,7 @@ function foldedLines(services: readonly ServiceSummary[], loss: Loss, share: num
   return [
     availabilities.length > 0 && `${formatAvailability(lowest)} ${lowest < 1 ? 'at worst' : 'available'}`,
     uses.length > 0 && `CPU ${roughShare(Math.max(...uses))} at most`,
-    loss === undefined ? 'no failures' : `${roughShare(share)} of ${loss.name}`,
+    loss !== undefined && `${roughShare(share)} of ${loss.name}`,
   ].filter((line) => line !== false);
 }
 

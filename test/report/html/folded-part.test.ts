@@ -113,6 +113,19 @@ describe('the folded part of a report', () => {
     }
   });
 
+  it('gives an idle service no measure of imbalance', async () => {
+    const text = textOf(await foldedPart(reportOf('a pool, a cache and a store'), false));
+    expect(text).toMatch(/\|cache\|+idle\|+[^|\d]/);
+  });
+
+  it('states one share of skipped time', async () => {
+    const { result, runs } = reportOf('ordinary');
+    const summary = { ...result.summary, skippedSeconds: 0.99229 * result.summary.virtualSeconds };
+    const text = textOf(await foldedPart({ result: { ...result, summary }, runs }, false));
+    expect(text).toContain('99.229 % of it skipped');
+    expect(text).toContain('Of the measured time, 99.229 % was skipped');
+  });
+
   it('counts a year where the headline does', () => {
     const { result } = edgeCase('ordinary');
     const { per, lostRequests } = findingsOf(result).availability!;

@@ -44,6 +44,18 @@ describe('the diagram of services', () => {
     expect(html).toContain('edge calls web');
   });
 
+  it('does not deny the failures of a service that no client noticed', () => {
+    const hidden = scenarioOf(`
+duration: 4s
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: ads, required: false}]}
+  ads: {kind: external, latency: 1ms, outages: [{at: 1s, for: 2s}]}
+clients: {users: {target: web, arrivals: {constant: 5/s}}}`);
+    const { html } = systemDiagram(summarize([runScenario(hidden, 1)])) ?? { html: '' };
+    expect(html).toMatch(/ads; external; 50(\.0+)?\s% available/);
+    expect(html).not.toContain('no failures');
+  });
+
   it('labels load balancers and caches by what they are, also in a printed scenario', () => {
     const written = scenarioOf(`
 duration: 2s

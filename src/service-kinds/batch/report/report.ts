@@ -22,13 +22,13 @@ import { jobResponseChart } from './job-response.ts';
 type NamedBatch = BatchSummary & { readonly name: string };
 
 function clusterTable(batches: readonly NamedBatch[], medium: Medium, basis: DowntimeBasis): ReportBlock {
-  const count = (mean: number): string => medium.count(basis.scaleMean(mean));
+  const count = (mean: number): string => medium.rate(basis.scaleMean(mean));
   const columns: TableColumn<NamedBatch>[] = [
     ['Batch clusters', 'cluster', ({ name }) => name],
-    ['jobs', 'jobs', ({ submitted }) => count(submitted.mean)],
-    ['finished', 'finished', ({ finished }) => count(finished.mean)],
+    ['jobs', 'jobs submitted', ({ submitted }) => count(submitted.mean)],
+    ['finished', 'of them finished', ({ finished }) => count(finished.mean)],
     ['failed', 'failed', ({ failed }) => count(failed.mean), 'optional'],
-    [null, 'not over', ({ unfinished }) => medium.count(unfinished.mean), 'optional'],
+    [null, 'unfinished at the end', ({ unfinished }) => medium.rate(unfinished.mean), 'optional'],
     ['late', 'late', ({ late }) => count(late.mean), 'optional'],
     ['cores', 'cores allocated', ({ cores }) => formatShare(cores.mean)],
     ['memory', 'memory allocated', ({ memory }) => formatShare(memory.mean)],

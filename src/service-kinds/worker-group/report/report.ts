@@ -15,7 +15,7 @@ export const workerGroupReport: KindReport = {
       const groups = named(result.summary.elections);
       if (groups.length === 0) return [];
       const { scaleMean } = downtimeBasis(result);
-      const count = (mean: number): string => medium.count(scaleMean(mean));
+      const count = (mean: number): string => medium.rate(scaleMean(mean));
       const columns: TableColumn<(typeof groups)[number]>[] = [
         ['Leaders', 'group', ({ name }) => name],
         ['elected', 'elections', ({ elections }) => count(elections.mean)],
