@@ -52,6 +52,7 @@ export {
 } from './scenario/products/product.ts';
 export type { Scenario } from './scenario/scenario.ts';
 export { defineSystem } from './search/protocols/define-system.ts';
+export { defineLab, type ProtocolLab } from './search/protocols/lab/protocol-lab.ts';
 export type {
   FaultBounds,
   NodePlace,

@@ -4,7 +4,7 @@
  */
 import { blame } from '../../core/blame.ts';
 import { ONE_FUNCTION_KINDS } from './kinds.ts';
-import type { FunctionName, OneFunctionKind, SeededRandom, UserFunction } from './one-function.ts';
+import type { OneFunctionKind, SeededRandom, UserFunction } from './one-function.ts';
 
 /** The value of the script. It evaluates the file, and returns what the file calls by the name of the function. */
 export type FileFactory = (scope: Readonly<Record<string, unknown>>) => unknown;
@@ -28,20 +28,28 @@ const exportOf = (name: string): RegExp =>
 
 export const hasDefaultExport = (text: string): boolean => DEFAULT_EXPORT.test(text.replace(BYTE_ORDER_MARK, ''));
 
+export const exportsName = (text: string, name: string): boolean =>
+  exportOf(name).test(text.replace(BYTE_ORDER_MARK, ''));
+
 /** The kinds whose functions the text exports. */
 export const exportedKinds = (text: string): OneFunctionKind[] =>
-  Object.values(ONE_FUNCTION_KINDS).filter(({ functionName }) =>
-    exportOf(functionName).test(text.replace(BYTE_ORDER_MARK, '')),
-  );
+  Object.values(ONE_FUNCTION_KINDS).filter(({ functionName }) => exportsName(text, functionName));
+
+/** The function that a file must export, and what messages call such a file. */
+export interface WantedExport {
+  readonly functionName: string;
+  readonly noun: string;
+}
 
 /** Why the text is no algorithm of this kind, as far as that shows without evaluating it. */
-export function whyNotOfKind(text: string, { functionName, noun }: OneFunctionKind): string | undefined {
+export function whyNotOfKind(text: string, { functionName, noun }: WantedExport): string | undefined {
   const wanted = `write \`export function ${functionName}(…) {…}\``;
   if (hasDefaultExport(text)) return `the ${noun} must have no default export: ${wanted}`;
   if (/^\s*import(?:\s+(?!type\b)\w|\s*[{*'"])/m.test(text))
     return `the ${noun} cannot import other files: copy what it needs into it`;
-  const isExported = exportedKinds(text).some((kind) => kind.functionName === functionName);
-  return isExported ? undefined : `the ${noun} exports no function named ${functionName}: ${wanted}`;
+  return exportsName(text, functionName)
+    ? undefined
+    : `the ${noun} exports no function named ${functionName}: ${wanted}`;
 }
 
 /** What scenarios call the algorithm of a file with this name, without its extension: `Ada Lovelace` is `ada-lovelace`. */
@@ -58,7 +66,7 @@ export function nameOfAlgorithm(stem: string): string {
 }
 
 /** An expression whose value is a `FileFactory`. */
-export function scriptOf(text: string, name: FunctionName): string {
+export function scriptOf(text: string, name: string): string {
   const blank = (found: string): string => found.replace(/\S/g, ' ');
   const body = text.replace(BYTE_ORDER_MARK, '').replace(DECLARATION, blank).replace(LIST, blank);
   const scope = '{ Math, console, Date, performance, process }';
@@ -74,22 +82,31 @@ const NO_CLOCK = Object.assign(refuseClock, { now: refuseClock });
 const printed = (value: unknown): string =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value);
 
-export interface OneFunctionFile {
-  /** What scenarios call the algorithm. */
-  readonly name: string;
-  readonly kind: OneFunctionKind;
+export interface StudentFile {
   readonly factory: FileFactory;
   /** Gets what the file passes to `console.log`. It calls `line` only if it has room for it. */
   readonly log: (line: () => string) => void;
 }
 
-/** Registers the algorithm without evaluating the file. Throws if its name is taken. */
-export function registerOneFunction({ name, kind, factory, log }: OneFunctionFile): void {
+export interface OneFunctionFile extends StudentFile {
+  /** What scenarios call the algorithm. */
+  readonly name: string;
+  readonly kind: OneFunctionKind;
+}
+
+/** Runs the top level of the file, and returns what it exports under the name of the function. */
+export function evaluateFile({ factory, log }: StudentFile, random: SeededRandom): unknown {
   const write = (...values: readonly unknown[]): void => log(() => values.map(printed).join(' '));
   const console = { log: write, info: write, warn: write, error: write, debug: write, table: write };
+  const seededMath = Object.create(Math, { random: { value: random } });
+  return factory({ Math: seededMath, console, Date: NO_CLOCK, performance: NO_CLOCK });
+}
+
+/** Registers the algorithm without evaluating the file. Throws if its name is taken. */
+export function registerOneFunction(file: OneFunctionFile): void {
+  const { name, kind } = file;
   const instantiate = (random: SeededRandom): UserFunction => {
-    const seededMath = Object.create(Math, { random: { value: random } });
-    const exported = factory({ Math: seededMath, console, Date: NO_CLOCK, performance: NO_CLOCK });
+    const exported = evaluateFile(file, random);
     if (typeof exported === 'function') return exported as UserFunction;
     throw blame(name, new TypeError(`the ${kind.noun} ${name} exports a ${kind.functionName} that is no function`));
   };

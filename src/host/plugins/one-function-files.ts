@@ -10,6 +10,7 @@ import {
   nameOfAlgorithm,
   registerOneFunction,
   scriptOf,
+  type WantedExport,
   whyNotOfKind,
 } from '../../algorithms/one-function/source.ts';
 import { replaceHidden } from '../../core/sanitize-text.ts';
@@ -48,7 +49,7 @@ export function freeName(file: string, kinds: readonly OneFunctionKind[]): strin
 }
 
 /** Parses the file without running any of it. Throws a OneFunctionError. */
-export function compileOneFunction(file: string, kind: OneFunctionKind): Script {
+export function compileOneFunction(file: string, kind: WantedExport): Script {
   const written = textOf(file);
   const fault = whyNotOfKind(written, kind);
   if (fault !== undefined) throw new OneFunctionError(`${shortPath(file)}: ${fault}`);

@@ -65,6 +65,9 @@ export const MISUSE = {
     `${name} relies on clocks, and an exploration gives each node an unrelated clock. Use hunt or checkSystem`,
   ofConsensus: (bound: string, name: string): string =>
     `the bound ${bound} is for consensus protocols, and ${name} is none: bound its timeouts`,
+  ruleOutsideNode: 'only the handlers of a node may call the rule of a lab, and no property',
+  badResult: (rule: string, returned: string, allowed: readonly unknown[] | undefined): string =>
+    `${rule} returned ${returned}, but must return ${allowed?.map((each) => JSON.stringify(each)).join(' or ') ?? 'a value'}`,
   nodeCount: (system: SystemDefinition, total: number): string =>
     `${system.name} cannot run on ${counted(total, 'node')}: it needs ${rangesOf(system)
       .map(({ role, min, max }) => `${min === max ? min : `${min} to ${max}`} × ${role}`)

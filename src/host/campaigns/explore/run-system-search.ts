@@ -1,13 +1,9 @@
 /** Runs the search of a system on this thread, and lets signals and timers through meanwhile. */
 import { setImmediate } from 'node:timers/promises';
 import { firstFew } from '../../../search/protocols/host/usage.ts';
-import {
-  ChunkSearch,
-  runsOfSystemChunk,
-  type SearchedChunk,
-  type SystemSearchOptions,
-} from '../../../search/protocols/search/search-chunk.ts';
-import { concludeSearch, type SystemReport } from '../../../search/protocols/search/search-system.ts';
+import type { SystemSearchOptions } from '../../../search/protocols/search/search-chunk.ts';
+import type { SystemReport } from '../../../search/protocols/search/search-system.ts';
+import { SerialSearch } from '../../../search/protocols/search/serial-search.ts';
 import type { SystemDefinition } from '../../../search/protocols/system.ts';
 import type { CheckBudget } from '../checks/check-budget.ts';
 import { runsText } from '../checks/messages.ts';
@@ -22,28 +18,20 @@ export async function runSystemSearch(
   options: SystemSearchOptions & { readonly runs: number },
   budget: CheckBudget,
 ): Promise<SystemReport> {
-  const chunks: SearchedChunk[] = [];
-  let search = new ChunkSearch(system, options, 0);
+  const search = new SerialSearch(system, options);
   let neverRan: string[];
   const code = watchUnusedCode();
   try {
-    for (let made = 1; ; made++) {
+    for (;;) {
       code.resume();
       refusingPromises(() => search.advance());
-      if (search.failure === undefined && made % RUNS_IN_A_ROW === 0) await setImmediate();
-      if (search.failure !== undefined || made === options.runs || budget.reasonToStop() !== undefined) break;
-      budget.showProgress(() => runsText(made, options.runs));
-      if (search.runs < runsOfSystemChunk(chunks.length)) continue;
-      chunks.push(search.result());
-      search = new ChunkSearch(system, options, chunks.length);
+      if (!search.hasFailed && search.runs % RUNS_IN_A_ROW === 0) await setImmediate();
+      if (search.hasFailed || search.runs === options.runs || budget.reasonToStop() !== undefined) break;
+      budget.showProgress(() => runsText(search.runs, options.runs));
     }
   } finally {
-    neverRan = firstFew(code.end(() => search.reads.callAgain()));
+    neverRan = firstFew(code.end(() => search.chunk.reads.callAgain()));
   }
-  const report = concludeSearch(system, [...chunks, search.result()], {
-    ...options,
-    failed: search,
-    shouldStop: () => false,
-  });
+  const report = search.conclude(() => false);
   return report.verdict === 'broken' ? report : { ...report, neverRan };
 }
