@@ -45,6 +45,7 @@ const BROWSER_SCRIPTS = {
   'playground-editor': { input: 'src/playground/page/editor/main.ts' },
   'run-page': { input: 'src/report/browser/run-page.ts' },
   'comparison-page': { input: 'src/report/browser/comparison-page.ts' },
+  'walkthrough-page': { input: 'src/report/browser/walkthrough-page.ts' },
   'history-page': { input: 'src/report/browser/history-page.ts' },
 };
 /** They find files of their own beside themselves, or are used by people's own tests as well. */

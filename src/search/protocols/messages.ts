@@ -242,5 +242,7 @@ export const UNRECOVERED = {
   noSuccess: (operation: unknown): string => `no new call of ${show(operation)} succeeds`,
 } as const;
 
+export const HOW_TO_STEP = "For a page that steps through this run, add the option writeTo: 'counterexamples'.";
+
 /** `stored`: a `StoredSchedule` as JSON. */
 export const regressionLine = (stored: string): string => `replaySystem(system, ${stored});`;

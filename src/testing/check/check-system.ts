@@ -14,7 +14,7 @@ import { systemSubject } from '../../host/campaigns/explore/subject.ts';
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
 import { causeOf } from '../../search/explore/properties/failures.ts';
 import { demandNames } from '../../search/protocols/define-system.ts';
-import { describeSystemReport, regressionLine } from '../../search/protocols/messages.ts';
+import { describeSystemReport, HOW_TO_STEP, regressionLine } from '../../search/protocols/messages.ts';
 import { NARROWING_KEYS, narrowSystem, type SystemNarrowing } from '../../search/protocols/narrow-system.ts';
 import type { SystemSearchOptions } from '../../search/protocols/search/search-chunk.ts';
 import type { SystemReport } from '../../search/protocols/search/search-system.ts';
@@ -27,7 +27,7 @@ export interface SystemCheckOptions<Names extends SystemNames = SystemNames>
   extends RandomCheckOptions,
     Omit<SystemSearchOptions, 'seed'>,
     SystemNarrowing<Names> {
-  /** The folder for the steps, the annotated trace and the diagram of a counterexample. Default: no files. */
+  /** The folder for the steps, the annotated trace and the page of a counterexample. Default: no files. */
   readonly writeTo?: string;
 }
 
@@ -110,7 +110,7 @@ async function failureOf(
   const files =
     writeTo && (await writeCounterexample(writeTo, { subject: systemSubject(system), transcript, report, replayOf }));
   return new FailedSystemCheck(
-    `${report}${files ? `Diagram: ${files.page}\n` : ''}Regression test:\n${replayOf()}`,
+    `${report}${files ? `Diagram: ${files.page}` : HOW_TO_STEP}\nRegression test:\n${replayOf()}`,
     result,
   );
 }

@@ -14,6 +14,7 @@ import { hasBounds } from '../../search/explore/bounds.ts';
 import type { Exploration } from '../../search/explore/exploration.ts';
 import { counted, describeExploration, describeWidened } from '../../search/explore/messages.ts';
 import { causeOf } from '../../search/explore/properties/failures.ts';
+import { HOW_TO_STEP } from '../../search/protocols/messages.ts';
 import { warnUntested } from './warn-untested.ts';
 
 /** The verdict is not `holds`. The message is the whole report. */
@@ -33,7 +34,7 @@ export class FailedExploration extends Error {
 }
 
 export interface ExplorationCheckOptions extends ExplorationLimits, Pick<CheckLimits, 'signal'> {
-  /** The folder for the steps, the annotated trace and the diagram of a counterexample. Default: no files. */
+  /** The folder for the steps, the annotated trace and the page of a counterexample. Default: no files. */
   readonly writeTo?: string;
 }
 
@@ -84,7 +85,13 @@ async function demandHolds(
       : await writeCounterexample(writeTo, { subject, transcript, report, replayOf, isShortest: true });
   const call = replayOf(files?.transcript);
   throw new FailedExploration(
-    [report, files && `Diagram: ${files.page}`, call && `Regression test:\n${call}`].filter(Boolean).join('\n'),
+    [
+      report,
+      files ? `Diagram: ${files.page}` : subject.regressionTest && HOW_TO_STEP,
+      call && `Regression test:\n${call}`,
+    ]
+      .filter(Boolean)
+      .join('\n'),
     exploration,
   );
 }

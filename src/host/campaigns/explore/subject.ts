@@ -1,6 +1,7 @@
 /** What the library and the command line do with the subject of an exploration, whatever its kind. */
 import type { ConsensusProtocol } from '../../../algorithms/consensus/consensus.ts';
 import type { SpaceTime } from '../../../report/space-time/space-time.ts';
+import type { Walkthrough } from '../../../report/walkthrough/walkthrough.ts';
 import type { ExplorationBounds } from '../../../search/explore/bounds.ts';
 import { drawReplay } from '../../../search/explore/counterexample/draw-replay.ts';
 import { replayTranscript } from '../../../search/explore/counterexample/replay-transcript.ts';
@@ -12,7 +13,7 @@ import type { StateViolation } from '../../../search/explore/properties/invarian
 import type { Stoppable } from '../../../search/explore/search-within.ts';
 import type { StoreAlgorithm } from '../../../search/hunt/hunted-algorithm.ts';
 import { systemExploration } from '../../../search/protocols/explore/system-exploration.ts';
-import { describeSystemReplay } from '../../../search/protocols/messages.ts';
+import { describeSystemReplay, regressionLine } from '../../../search/protocols/messages.ts';
 import { parseStored, replayStored } from '../../../search/protocols/search/replay-stored.ts';
 import { schemeSystem } from '../../../search/protocols/stores/scheme-system.ts';
 import type { SystemDefinition } from '../../../search/protocols/system.ts';
@@ -20,7 +21,8 @@ import { refusingPromises } from './refuse-promises.ts';
 
 export interface SubjectReplay {
   readonly violation: StateViolation | undefined;
-  readonly diagram: SpaceTime | undefined;
+  /** Absent without a violation. A protocol definition has a walkthrough, and a consensus protocol a diagram. */
+  readonly picture: Walkthrough | SpaceTime | undefined;
   readonly steps: readonly string[];
   /** The steps that were impossible. */
   readonly skipped: readonly unknown[];
@@ -34,6 +36,8 @@ export interface ExplorationSubject {
   readonly extension: string;
   explore(): Stoppable<Exploration>;
   replay(text: string): SubjectReplay;
+  /** The line of a test that holds the whole counterexample. */
+  regressionTest?(text: string): string;
 }
 
 export const systemSubject = (
@@ -43,18 +47,19 @@ export const systemSubject = (
   name: system.name,
   bounds,
   extension: 'steps.json',
+  regressionTest: regressionLine,
   explore: () => systemExploration({ system, bounds }),
   replay(text) {
     const replay = refusingPromises(() => replayStored(system, parseStored(text)));
     const { found, skipped } = replay;
-    const { counterexample, diagram } = found ?? {};
+    const { counterexample, walkthrough } = found ?? {};
     return {
       violation: counterexample && {
         property: counterexample.property,
         detail: counterexample.detail,
         [THROWN]: counterexample[THROWN],
       },
-      diagram,
+      picture: walkthrough,
       steps: counterexample?.steps ?? [],
       skipped,
       report: describeSystemReplay(system.name, replay),
@@ -74,7 +79,7 @@ const consensusSubject = (protocol: ConsensusProtocol, request: StoreRequest): E
     const { violation, skipped, steps } = replay;
     return {
       violation,
-      diagram: violation && drawReplay(replay, violation),
+      picture: violation && drawReplay(replay, violation),
       steps: steps.map((step) => step.text),
       skipped,
       report: describeReplay(protocol.name, replay),
@@ -91,6 +96,7 @@ export function storeSubject(algorithm: StoreAlgorithm, request: StoreRequest): 
   const subject = systemSubject(schemeSystem(algorithm, options, replicas, transport), bounds);
   return {
     ...subject,
+    regressionTest: undefined,
     *explore() {
       const found = { ...(yield* subject.explore()), options };
       if (found.verdict !== 'broken') return found;

@@ -1,6 +1,8 @@
 /** The files of a counterexample that is a list of steps. They are named after the property, and replace earlier ones. */
 import { join } from 'node:path';
 import { renderSpaceTime } from '../../../report/space-time/render-space-time.ts';
+import { renderWalkthrough } from '../../../report/walkthrough/render-walkthrough.ts';
+import { readBuilt } from '../../files/read-built.ts';
 import { writeFileWhole } from '../../files/write-file.ts';
 import { packageVersion } from '../../process/package-version.ts';
 import type { ExplorationSubject } from './subject.ts';
@@ -10,7 +12,7 @@ export interface CounterexampleFiles {
   readonly transcript: string;
   /** The annotated trace. */
   readonly trace: string;
-  /** The space–time diagram. */
+  /** The page with the space–time diagram. */
   readonly page: string;
 }
 
@@ -29,17 +31,24 @@ const NAME_LENGTH_MAX = 80;
 
 export async function writeCounterexample(folder: string, found: CounterexampleToWrite): Promise<CounterexampleFiles> {
   const { subject, transcript, isShortest, report, replayOf } = found;
-  const { violation, diagram } = subject.replay(transcript);
-  if (violation === undefined || diagram === undefined)
+  const { violation, picture } = subject.replay(transcript);
+  if (violation === undefined || picture === undefined)
     throw new Error(`${report}\nThis counterexample does not replay, so ${subject.name} is not deterministic.`);
   // The user's own invariants may have any name.
   const stem = join(folder, violation.property.replaceAll(/[^\w-]+/g, '-').slice(0, NAME_LENGTH_MAX));
   const files = { transcript: `${stem}.${subject.extension}`, trace: `${stem}.txt`, page: `${stem}.html` };
   const command = replayOf(files.transcript);
-  const page = await renderSpaceTime({ ...diagram, command }, packageVersion(), {
-    kind: isShortest ? 'a shortest counterexample' : 'a counterexample',
-    isValid: false,
-  });
+  const kind = isShortest ? 'a shortest counterexample' : 'a counterexample';
+  const page =
+    'lanes' in picture
+      ? await renderSpaceTime({ ...picture, command }, packageVersion(), { kind, isValid: false })
+      : await renderWalkthrough(picture, {
+          version: packageVersion(),
+          origin: `${kind} of ${subject.name}`,
+          script: readBuilt('walkthrough-page.js'),
+          command,
+          test: subject.regressionTest?.(transcript),
+        });
   writeFileWhole(files.transcript, transcript);
   writeFileWhole(files.trace, `${report}\nReplay: ${command}\n`);
   writeFileWhole(files.page, page);

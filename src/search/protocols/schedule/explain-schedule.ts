@@ -1,21 +1,20 @@
 /** Replays a schedule, and explains its violation. Steps that a fix has made impossible are skipped. */
 
-import type { SpaceTime } from '../../../report/space-time/space-time.ts';
+import type { Walkthrough } from '../../../report/walkthrough/walkthrough.ts';
 import type { TracedViolation } from '../../explore/exploration.ts';
-import { counted } from '../../explore/messages.ts';
 import { THROWN } from '../../explore/properties/failures.ts';
 import { type RunConditions, withBrokenAssumptions } from '../assumptions.ts';
 import { userFrames } from '../host/user-stack.ts';
 import { shorten } from '../plain-data.ts';
 import { withoutLiveness } from '../properties.ts';
 import type { SystemDefinition } from '../system.ts';
-import { drawRows } from './draw-rows.ts';
 import { findCycle } from './find-cycle.ts';
 import { heal, isLiveness } from './heal.ts';
 import { RunNarrator, type TraceRow } from './narrator.ts';
 import { FAULTS_OF_STEPS, type StepSchedule, type StoredSchedule, storeSchedule } from './schedule.ts';
 import { abridged, printedValue } from './state-changes.ts';
 import { SteppedRun } from './stepped-run.ts';
+import { walkthroughOf } from './walkthrough-of.ts';
 
 export interface SystemCounterexample extends TracedViolation {
   readonly stepCount: number;
@@ -26,7 +25,7 @@ export interface SystemCounterexample extends TracedViolation {
 }
 
 export interface ScheduleReplay {
-  readonly found?: { readonly counterexample: SystemCounterexample; readonly diagram: SpaceTime };
+  readonly found?: { readonly counterexample: SystemCounterexample; readonly walkthrough: Walkthrough };
   /** The numbers of the steps that were impossible, from 1. */
   readonly skipped: readonly number[];
   readonly sentKinds: ReadonlySet<string>;
@@ -56,12 +55,8 @@ export function explainSchedule(
   const ofCycle = recurring?.positions.map((position) => healedAt + position + 1) ?? [];
   const stepCount = recurring ? healedAt + recurring.start : run.length;
   const shownUntil = Math.min(stepCount, healedAt + HEALED_STEPS_SHOWN);
-  const narrated = narrate(checked, schedule, (step) => step <= shownUntil || ofCycle.includes(step));
-  const rows = narrated.slice(0, shownUntil + 1);
-  if (shownUntil < stepCount)
-    rows.push({ text: `… ${counted(stepCount - shownUntil, 'further step')}`, isLost: false, sent: [], facts: [] });
-  const cycle = recurring && { from: rows.length - 1, isPeriodic: recurring.isPeriodic };
-  rows.push(...narrated.slice(shownUntil + 1));
+  const rows = narrate(checked, schedule, { shownUntil, stepCount, ofCycle });
+  const cycle = recurring && { from: rows.length - 1 - ofCycle.length, isPeriodic: recurring.isPeriodic };
   if (isOfLiveness && healedAt < shownUntil)
     rows[healedAt + 1] = { ...rows[healedAt + 1], text: `No faults from here on. ${rows[healedAt + 1].text}` };
   const stack = userFrames(violation[THROWN]);
@@ -77,8 +72,8 @@ export function explainSchedule(
     }),
     schedule: storeSchedule(schedule, violation.property, system),
   };
-  const names = run.nodes.map(({ place }) => place.name);
-  return { found: { counterexample, diagram: drawRows(names, rows, counterexample) }, skipped, sentKinds };
+  const walkthrough = walkthroughOf(run, rows, counterexample, isOfLiveness ? healedAt + 1 : undefined);
+  return { found: { counterexample, walkthrough }, skipped, sentKinds };
 }
 
 const isIdle = (run: SteppedRun): boolean => run.inFlight.length === 0 && run.timers().length === 0;
@@ -94,12 +89,22 @@ function replay(system: SystemDefinition, schedule: StepSchedule, observe: (run:
   return { run, skipped, healedAt };
 }
 
-/** Which steps are worth showing is known only at the end of a run, so it is made again. Steps count from 1, and 0 is the start. */
-function narrate(system: SystemDefinition, schedule: StepSchedule, isShown: (step: number) => boolean): TraceRow[] {
+/** Steps count from 1, and 0 is the start. One row stands for those after `shownUntil`, up to `stepCount`. */
+interface ShownSteps {
+  readonly shownUntil: number;
+  readonly stepCount: number;
+  readonly ofCycle: readonly number[];
+}
+
+/** Which steps are worth showing is known only at the end of a run, so it is made again. */
+function narrate(system: SystemDefinition, schedule: StepSchedule, shown: ShownSteps): TraceRow[] {
+  const { shownUntil, stepCount, ofCycle } = shown;
   const narrator = new RunNarrator();
   replay(system, schedule, (run) => {
-    if (isShown(run.length)) narrator.observe(run);
-    else if (isShown(run.length + 1)) narrator.skip(run);
+    const step = run.length;
+    if (step <= shownUntil || ofCycle.includes(step)) narrator.observe(run);
+    else if (step === stepCount) narrator.leaveOut(run, stepCount - shownUntil);
+    else if (step + 1 === ofCycle[0]) narrator.skip(run);
   });
   return narrator.rows;
 }

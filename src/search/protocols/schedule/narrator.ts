@@ -1,26 +1,46 @@
 /** Observes a run, and describes each step in the words of the user's system: its messages, events and changes of state. */
 import { formatDuration } from '../../../core/units/format-quantity.ts';
+import type { NodeSnapshot } from '../../../report/walkthrough/walkthrough.ts';
 import { counted } from '../../explore/messages.ts';
 import { show, showMessage, showTagged } from '../plain-data.ts';
+import type { SystemCall, SystemNodeView } from '../system.ts';
 import type { ScheduleStep } from './schedule.ts';
 import { type PrintedValue, printedValue, stateChanges } from './state-changes.ts';
 import type { NodeMessage, StepEffects, SteppedRun } from './stepped-run.ts';
 
 export interface TraceRow extends StepEffects {
   readonly text: string;
+  /** The beginning of the text: what happens, without its effects. */
+  readonly cause: string;
   /** The message that the step took did not arrive. */
   readonly isLost: boolean;
+  /** By node. */
+  readonly before: readonly ObservedNode[];
+  readonly after: readonly ObservedNode[];
+  readonly reports: readonly { readonly node: number; readonly type: string; readonly fields: PrintedValue }[];
+  /** The calls that have begun or changed since the row before. */
+  readonly calls: readonly (SystemCall & { readonly number: number })[];
 }
 
-interface NodeBefore {
+export interface ObservedNode extends Omit<NodeSnapshot, 'state'> {
   readonly state: PrintedValue;
   readonly events: number;
-  readonly unsynced: number;
 }
 
-const statesOf = ({ nodes }: SteppedRun): NodeBefore[] =>
-  nodes.map((node) => ({
+function statusOf({ system, paused }: SteppedRun, { id, up, state }: SystemNodeView): NodeSnapshot['status'] {
+  if (!up || paused.has(id)) return up ? 'paused' : 'down';
+  try {
+    return system.isLeader?.(state) ? 'leader' : 'up';
+  } catch {
+    // The state may be broken, as after an exception in `create`. That is the violation to explain.
+    return 'up';
+  }
+}
+
+const statesOf = (run: SteppedRun): ObservedNode[] =>
+  run.nodes.map((node) => ({
     state: printedValue(node.view().state),
+    status: statusOf(run, node.view()),
     events: node.events.length,
     unsynced: node.disk.unsynced,
   }));
@@ -28,35 +48,64 @@ const statesOf = ({ nodes }: SteppedRun): NodeBefore[] =>
 export class RunNarrator {
   /** The first row is the start of the nodes, and has no text. */
   readonly rows: TraceRow[] = [];
-  private before: readonly NodeBefore[] = [];
+  private before: readonly ObservedNode[] = [];
+  private calls: readonly SystemCall[] = [];
 
   /** For a step that gets no row, before one that does. */
   skip(run: SteppedRun): void {
     this.before = statesOf(run);
   }
 
+  /** Adds a row that stands for `count` steps, of which the run has made the last. */
+  leaveOut(run: SteppedRun, count: number): void {
+    const text = `… ${counted(count, 'further step')}`;
+    const effects = { sent: [], facts: [], reports: [], isLost: false, calls: this.changedCalls(run) };
+    const before = (this.rows.at(-1) as TraceRow).after;
+    this.skip(run);
+    this.rows.push({ ...effects, text, cause: text, before, after: this.before });
+  }
+
   observe(run: SteppedRun): void {
     const { step, taken } = run.last;
-    const now = statesOf(run);
+    const { before } = this;
+    const after = statesOf(run);
     const isLost = taken !== undefined && (step?.type === 'lose' || !run.nodes[taken.to].up);
-    const clauses = now.flatMap((after, id) => {
+    const cause = step && causeOf(run, step, before[step.node]);
+    const clauses = run.nodes.flatMap(({ place: { id, name } }) => {
       if (step === undefined) return [];
-      const own = [
-        ...(id === step.node ? [causeOf(run, step, this.before[id])] : []),
-        ...effectsOf(run, id, this.before[id], after),
-      ];
-      return own.length === 0 ? [] : [{ id, text: `${run.nodes[id].place.name} ${own.join('; ')}` }];
+      const own = [...(id === step.node ? [cause] : []), ...effectsOf(run, id, before[id], after[id])];
+      return own.length === 0 ? [] : [{ id, text: `${name} ${own.join('; ')}` }];
     });
     clauses.sort((a, b) => Number(b.id === step?.node) - Number(a.id === step?.node));
-    this.rows.push({ ...run.last, isLost, text: clauses.map(({ text }) => text).join('. ') });
-    this.before = now;
+    this.rows.push({
+      ...run.last,
+      text: clauses.map(({ text }) => text).join('. '),
+      cause: step ? `${run.nodes[step.node].place.name} ${cause}` : '',
+      isLost,
+      before,
+      after,
+      reports: run.nodes.flatMap(({ events }, node) =>
+        events
+          .slice(before[node]?.events)
+          .map(({ type, ...fields }) => ({ node, type: String(type), fields: printedValue(fields) })),
+      ),
+      calls: this.changedCalls(run),
+    });
+    this.before = after;
+  }
+
+  /** A history replaces a call that changes. */
+  private changedCalls({ history }: SteppedRun): TraceRow['calls'] {
+    const known = this.calls;
+    this.calls = [...history.calls];
+    return this.calls.flatMap((call, number) => (call === known[number] ? [] : { ...call, number }));
   }
 }
 
 function causeOf(
   { nodes, last, history, hasStreams }: SteppedRun,
   step: ScheduleStep,
-  { unsynced }: NodeBefore,
+  { unsynced }: ObservedNode,
 ): string {
   switch (step.type) {
     case 'call':
@@ -96,7 +145,7 @@ function causeOf(
   }
 }
 
-function effectsOf({ nodes, last }: SteppedRun, id: number, before: NodeBefore, after: NodeBefore): string[] {
+function effectsOf({ nodes, last }: SteppedRun, id: number, before: ObservedNode, after: ObservedNode): string[] {
   const changes = stateChanges(before.state, after.state);
   const sent = last.sent.filter(({ from }) => from === id);
   const receivers = (kind: string): string[] =>

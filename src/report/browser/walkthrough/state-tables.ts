@@ -1,0 +1,33 @@
+/** The state of every node after a step, with what the step has changed. Each role has a table, with a column for each node. */
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { NodeSnapshot, Walkthrough } from '../../walkthrough/walkthrough.ts';
+import type { ValuePrinter } from './value-printer.ts';
+
+/** The row of a state that is no record. */
+const WHOLE = 'state';
+
+export function stateTables(walk: Walkthrough, step: number, values: ValuePrinter): TemplateResult[] {
+  const roles = new Set(walk.nodes.map(({ role }) => role));
+  const nodesOf = (role: string): number[] => [...walk.nodes.keys()].filter((node) => walk.nodes[node].role === role);
+  return [...roles].map((role) => table(walk, step, values, nodesOf(role)));
+}
+
+function table(walk: Walkthrough, step: number, values: ValuePrinter, nodes: readonly number[]): TemplateResult {
+  const { after, before = walk.steps[step - 1]?.after ?? after, node: acting } = walk.steps[step];
+  const fieldsOf = (state: number): ReadonlyMap<string, number> => values.fields(state) ?? new Map([[WHOLE, state]]);
+  // The rows are those of all steps, so that they stay in place.
+  const all = walk.steps.flatMap((each) => nodes.map((node) => each.after[node]));
+  const names = new Set([...new Set(all.map(({ state }) => state))].flatMap((state) => [...fieldsOf(state).keys()]));
+  const head = (node: number): TemplateResult => {
+    const { status } = after[node];
+    return html`<th scope="col" class=${node === acting ? 'is-acting' : ''}>${walk.nodes[node].name}${status === 'up' ? '' : ` (${status})`}</th>`;
+  };
+  const row = (name: string, cell: (was: NodeSnapshot, is: NodeSnapshot) => unknown): TemplateResult =>
+    html`<tr><th scope="row">${name}</th>${nodes.map((node) => html`<td class=${after[node].status === 'down' ? 'is-stale' : ''}>${cell(before[node], after[node])}</td>`)}</tr>`;
+  const fieldRow = (name: string): TemplateResult =>
+    row(name, (was, is) => values.change(fieldsOf(was.state).get(name), fieldsOf(is.state).get(name)));
+  const unsynced = (was: NodeSnapshot, is: NodeSnapshot): unknown =>
+    was.unsynced === is.unsynced ? is.unsynced : html`<mark>${was.unsynced} → ${is.unsynced}</mark>`;
+  return html`<div class="scroll"><table><thead><tr><th></th>${nodes.map(head)}</tr></thead>
+    <tbody>${[...names].map(fieldRow)}${all.some((each) => each.unsynced > 0) ? row('unsynced writes', unsynced) : nothing}</tbody></table></div>`;
+}

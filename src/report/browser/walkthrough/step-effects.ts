@@ -1,0 +1,80 @@
+/** What a step does besides changing states: its messages with their fates, its reports, and the calls so far. */
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { isNotable } from '../../walkthrough/layout.ts';
+import { callStatus, FATES, stepNumber } from '../../walkthrough/messages.ts';
+import type { Walkthrough, WalkthroughMessage, WalkthroughReport } from '../../walkthrough/walkthrough.ts';
+import type { ValuePrinter } from './value-printer.ts';
+
+export interface ShownStep {
+  readonly walk: Walkthrough;
+  readonly step: number;
+  readonly values: ValuePrinter;
+  /** See `ViewOptions`. */
+  readonly rule: string | undefined;
+  goTo(step: number): void;
+}
+
+/** Empty if the step has not called the rule. */
+export function ruleResults(walk: Walkthrough, step: number, values: ValuePrinter, rule: string | undefined): string {
+  const calls = walk.steps[step].reports.filter(({ type }) => type === rule);
+  const results = calls.map(({ fields }) => values.text(values.fields(fields)?.get('returns') as number));
+  return results.length === 0 ? '' : `Your rule returns ${results.join(', then ')}.`;
+}
+
+const section = (title: string, items: readonly unknown[]): TemplateResult | typeof nothing =>
+  items.length === 0 ? nothing : html`<h3>${title}</h3><ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
+
+const link = ({ walk, goTo }: ShownStep, step: number): TemplateResult =>
+  html`<button @click=${() => goTo(step)}>${step === 0 ? 'the start' : `step ${stepNumber(walk, step)}`}</button>`;
+
+function ruleCall({ values }: ShownStep, { type, fields }: WalkthroughReport): TemplateResult | typeof nothing {
+  const { given, returns } = Object.fromEntries(values.fields(fields) ?? []);
+  const parameters = [...(values.fields(given) ?? [])];
+  return section(
+    `${type}(${parameters.map(([name]) => name).join(', ')}) returns ${values.text(returns)} for`,
+    parameters.map(([name, value]) => html`<b>${name}</b> = ${values.text(value)}`),
+  );
+}
+
+/** Equal messages to several nodes share a line. */
+function sentMessages(shown: ShownStep): TemplateResult[] {
+  const { walk, step } = shown;
+  const sent = walk.messages.filter((message) => message.sent === step);
+  const fate = ({ to, arrivals }: WalkthroughMessage): TemplateResult => {
+    const each = arrivals.map((one, i) => html`${i > 0 ? ', and ' : ''}${FATES[one.fate]} ${link(shown, one.step)}`);
+    return html`<li>→ ${walk.nodes[to].name}: ${arrivals.length === 0 ? 'not delivered in these steps' : each}</li>`;
+  };
+  const lineOf = ({ from, text }: WalkthroughMessage): string =>
+    from === walk.steps[step].node ? text : `${text} from ${walk.nodes[from].name}`;
+  return [...new Set(sent.map(lineOf))].map(
+    (line) => html`${line}<ul class="quiet">${sent.filter((message) => lineOf(message) === line).map(fate)}</ul>`,
+  );
+}
+
+function callsSoFar({ walk, step }: ShownStep): TemplateResult[] {
+  return walk.calls
+    .filter((call) => call.began === step || (call.began < step && isNotable(call)))
+    .map((call) => {
+      const status = callStatus(call, step);
+      const isNew = call.began === step || status !== callStatus(call, step - 1);
+      return html`#${call.number} ${call.operation} at ${walk.nodes[call.node].name}: ${isNew ? html`<mark>${status}</mark>` : status}`;
+    });
+}
+
+function verdict({ walk: { steps, cycle, property, healedFrom }, step }: ShownStep): TemplateResult | typeof nothing {
+  if (step < (cycle?.from ?? steps.length - 1)) return nothing;
+  const ofLast = healedFrom === undefined ? `This step violates ${property}.` : `The run ends without ${property}.`;
+  return html`<p class="is-violation bad">${cycle ? `↻ ${cycle.text.replace(/:$/, '.')}` : `✗ ${ofLast}`}</p>`;
+}
+
+export function stepEffects(shown: ShownStep): TemplateResult {
+  const { walk, step, values, rule } = shown;
+  const { reports } = walk.steps[step];
+  const { sent } = walk.messages.find(({ arrivals }) => arrivals.some((each) => each.step === step)) ?? {};
+  const events = reports
+    .filter(({ type }) => type !== rule)
+    .map(({ node, type, fields }) => `${walk.nodes[node].name}: ${type} ${values.text(fields)}`);
+  return html`${verdict(shown)}${reports.map((report) => (report.type === rule ? ruleCall(shown, report) : nothing))}
+    ${sent === undefined ? nothing : html`<h3>The message is from ${link(shown, sent)}</h3>`}
+    ${section('Reports', events)}${section('Sends', sentMessages(shown))}${section('Calls so far', callsSoFar(shown))}`;
+}

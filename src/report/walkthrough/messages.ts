@@ -1,0 +1,46 @@
+/** The sentences of a walkthrough. */
+import { formatCount } from '../../core/units/format-quantity.ts';
+import type { Walkthrough, WalkthroughCall, WalkthroughMessage } from './walkthrough.ts';
+
+const steps = (count: number): string => `${formatCount(count)} ${count === 1 ? 'step' : 'steps'}`;
+
+export function describeLength({ stepCount, cycle }: Walkthrough): string {
+  if (cycle === undefined) return stepCount === 0 ? 'from the start' : `in ${steps(stepCount)}`;
+  return stepCount === 0 ? 'by a cycle from the start' : `by a cycle after ${steps(stepCount)}`;
+}
+
+const isInCycle = ({ cycle }: Walkthrough, step: number): boolean => cycle !== undefined && step >= cycle.from;
+
+/** On the diagram's axis. The annotated trace has the same numbers. */
+export function stepNumber(walk: Walkthrough, step: number): string {
+  if (isInCycle(walk, step)) return `↻${step - (walk.cycle?.from ?? 0) + 1}`;
+  return walk.steps[step].type === 'gap' ? '…' : step === 0 ? 'start' : String(step);
+}
+
+export function stepTitle(walk: Walkthrough, step: number): string {
+  const { from = 0 } = walk.cycle ?? {};
+  if (isInCycle(walk, step)) return `Step ${step - from + 1} of ${walk.steps.length - from} in the cycle`;
+  if (walk.steps[step].type === 'gap') return `Steps ${step} to ${formatCount(walk.stepCount)}`;
+  return step === 0 ? 'Start' : `Step ${step} of ${formatCount(walk.stepCount)}`;
+}
+
+export function stepCause({ steps: all }: Walkthrough, step: number): string {
+  if (step === 0) return 'The nodes start.';
+  return all[step].type === 'gap'
+    ? 'They are left out. The table shows what they have changed.'
+    : `${all[step].cause}.`;
+}
+
+export const FATES: Readonly<Record<WalkthroughMessage['arrivals'][number]['fate'], string>> = {
+  delivered: 'arrives in',
+  copy: 'a copy arrives in',
+  lost: 'is lost in',
+};
+
+/** What the client of a call knows after this step. */
+export function callStatus({ outcomes }: WalkthroughCall, step: number): string {
+  const outcome = outcomes.findLast((each) => each.step <= step);
+  if (outcome === undefined) return 'pending';
+  if (outcome.status === 'ok') return outcome.result === undefined ? 'succeeded' : `returned ${outcome.result}`;
+  return outcome.status === 'refused' ? 'refused' : 'no answer: its node crashed';
+}

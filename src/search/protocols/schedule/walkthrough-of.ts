@@ -1,0 +1,122 @@
+/** An annotated trace of a system as the data of the page that steps through it. */
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import type {
+  CallOutcome,
+  NodeSnapshot,
+  Walkthrough,
+  WalkthroughCall,
+  WalkthroughMessage,
+  WalkthroughStep,
+  WalkthroughValue,
+} from '../../../report/walkthrough/walkthrough.ts';
+import { describeCycle } from '../../explore/messages.ts';
+import { IS_FALSE, WAIT_TIMER } from '../messages.ts';
+import { show, showMessage } from '../plain-data.ts';
+import type { SystemCounterexample } from './explain-schedule.ts';
+import type { ObservedNode, TraceRow } from './narrator.ts';
+import { FAULTS_OF_STEPS, type ScheduleStep } from './schedule.ts';
+import type { PrintedValue } from './state-changes.ts';
+import type { NodeMessage, SteppedRun } from './stepped-run.ts';
+
+/** Most of a state outlasts a step, so each value is stored once. */
+class ValueTable {
+  readonly values: WalkthroughValue[] = [];
+  private readonly indices = new Map<string, number>();
+
+  indexOf({ text, items, fields }: PrintedValue): number {
+    // As in the text of a value, a field that is undefined counts as absent.
+    const defined = fields && [...fields].filter(([, part]) => part.text !== 'undefined');
+    const value = items
+      ? { items: items.map((item) => this.indexOf(item)) }
+      : defined
+        ? { fields: defined.map(([name, part]) => [name, this.indexOf(part)] as const) }
+        : text;
+    return getOrCreate(this.indices, JSON.stringify(value), () => this.values.push(value) - 1);
+  }
+}
+
+const LABELS: Partial<Record<ScheduleStep['type'], string>> = {
+  'fail-sync': 'failed sync',
+  stop: 'crash',
+  skew: 'clock skew',
+  drift: 'clock drift',
+};
+
+function labelOf({ step, calls }: TraceRow): string {
+  if (step === undefined) return '';
+  if ('kind' in step) return step.kind;
+  if (step.type === 'call') return `call #${calls.at(-1)?.number}`;
+  const isNamed = step.type === 'timeout' && typeof step.timer === 'string' && !step.timer.startsWith(WAIT_TIMER);
+  return isNamed ? String(step.timer) : (LABELS[step.type] ?? step.type);
+}
+
+function typeOf({ step, isLost }: TraceRow, index: number): WalkthroughStep['type'] {
+  if (step === undefined) return index === 0 ? 'start' : 'gap';
+  if (step.type === 'timeout') return 'timeout';
+  const isFault = ['crash', 'disconnect', 'duplicate'].includes(step.type) || step.type in FAULTS_OF_STEPS;
+  return isLost || isFault ? 'fault' : 'input';
+}
+
+function stepsOf(rows: readonly TraceRow[], table: ValueTable): WalkthroughStep[] {
+  const snapshots = (nodes: readonly ObservedNode[]): NodeSnapshot[] =>
+    nodes.map(({ state, status, unsynced }) => ({ state: table.indexOf(state), status, unsynced }));
+  return rows.map((row, index) => ({
+    type: typeOf(row, index),
+    node: row.step?.node,
+    label: labelOf(row),
+    cause: row.cause,
+    text: row.text,
+    reports: row.reports.map(({ node, type, fields }) => ({ node, type, fields: table.indexOf(fields) })),
+    after: snapshots(row.after),
+    before: index === 0 || row.before === rows[index - 1].after ? undefined : snapshots(row.before),
+  }));
+}
+
+function messagesOf(rows: readonly TraceRow[]): WalkthroughMessage[] {
+  const messages = new Map<NodeMessage, WalkthroughMessage & { arrivals: WalkthroughMessage['arrivals'][number][] }>();
+  const entryOf = (of: NodeMessage, sent?: number) =>
+    getOrCreate(messages, of, () => ({ from: of.from, to: of.to, text: showMessage(of.message), sent, arrivals: [] }));
+  for (const [index, { step, taken, sent, isLost }] of rows.entries()) {
+    const fate = isLost ? 'lost' : step?.type === 'duplicate' ? 'copy' : 'delivered';
+    if (taken !== undefined) entryOf(taken).arrivals.push({ step: index, fate });
+    for (const message of sent) entryOf(message, index);
+  }
+  return [...messages.values()];
+}
+
+function callsOf(rows: readonly TraceRow[]): WalkthroughCall[] {
+  const calls = new Map<number, WalkthroughCall & { outcomes: CallOutcome[] }>();
+  for (const [step, row] of rows.entries())
+    for (const { number, node, operation, status, result } of row.calls) {
+      const begun = () => ({ number, node, operation: show(operation), began: step, outcomes: [] });
+      const { outcomes } = getOrCreate(calls, number, begun);
+      if (status !== 'pending')
+        outcomes.push({ step, status, result: result === undefined ? undefined : show(result) });
+    }
+  return [...calls.values()];
+}
+
+/** `healedFrom`: see `Walkthrough`. */
+export function walkthroughOf(
+  { system, nodes }: SteppedRun,
+  rows: readonly TraceRow[],
+  found: SystemCounterexample,
+  healedFrom: number | undefined,
+): Walkthrough {
+  const { property, detail, stack = [], stepCount, cycle } = found;
+  const table = new ValueTable();
+  return {
+    system: system.name,
+    property,
+    detail: detail === IS_FALSE ? '' : detail,
+    stack,
+    stepCount,
+    nodes: nodes.map(({ place: { name, role } }) => ({ name, role })),
+    steps: stepsOf(rows, table),
+    values: table.values,
+    messages: messagesOf(rows),
+    calls: callsOf(rows),
+    healedFrom,
+    cycle: cycle && { from: cycle.from + 1, text: describeCycle(found) },
+  };
+}
