@@ -1,0 +1,56 @@
+/** A lab on Raft's commit rule (§5.4.2 of the paper). It supplies the vote rule, so it has the answer to `raft-vote.ts`. */
+import { defineLab } from 'fivenines';
+import { type RaftRules, raft, type VoteRequest, type Voter } from './protocols/raft.ts';
+
+function grantVote(me: Voter, request: VoteRequest): boolean {
+  if (request.term < me.term || me.votedFor !== null) return false;
+  if (request.lastLogTerm !== me.lastLogTerm) return request.lastLogTerm > me.lastLogTerm;
+  return request.lastLogIndex >= me.lastLogIndex;
+}
+
+export default defineLab<RaftRules['isCommitted']>({
+  title: 'When is an entry committed?',
+  description:
+    'A Raft leader copies its log to the other servers, and answers a client once the entry is committed: from then on, every later leader must have it. ' +
+    'A candidate needs the votes of a majority of the 3 to 5 servers, and a server votes only for a log that is at least as up to date as its own. ' +
+    'Your rule decides whether the leader commits an entry, and with it all earlier ones, while messages are late or lost and one server may crash for good.',
+  system: (isCommitted) => raft({ grantVote, isCommitted }),
+  rule: { name: 'isCommitted', parameters: ['entry', 'leader'], returns: [true, false] },
+  starter: `// Return true to commit this entry and all before it,
+// or false to wait.
+export function isCommitted(entry, leader) {
+  let copies = 1; // the leader's own
+  for (const index of leader.matchIndex) {
+    if (index >= entry.index) copies++;
+  }
+  return copies > leader.servers / 2;
+}
+`,
+  fields: {
+    'entry.index': "the entry's position in the log, from 1",
+    'entry.term': 'the term in which a leader added the entry',
+    'leader.term': "the leader's current term",
+    'leader.log': "the term of each of the leader's entries; entry 1 is log[0]",
+    'leader.servers': 'the number of servers, including the leader: 3, 4 or 5',
+    'leader.matchIndex':
+      'for each follower, the index up to which it has acknowledged the log; the leader is not in this list',
+  },
+  properties: {
+    'election-safety': 'At most one leader in a term',
+    'leader-completeness': 'Every new leader has all committed entries',
+    'leader-elected': 'A leader is elected after the faults end',
+    'leader-commits': 'Writes are committed after the faults end',
+  },
+  hints: [
+    'A majority had the entry, and a server without it still won an election. Compare the last entries of the winner and its voter.',
+    'A voter prefers the log whose last entry has the higher term. So copies of an old entry do not stop a candidate with a newer one. Which entries are newer than everything that a rival can have?',
+    "Count the copies only for an entry of the leader's current term. Older entries are committed together with it.",
+  ],
+  explanation:
+    'Voters compare the terms of the last entries, so an old entry on a majority can still lose to a server with an entry of a later term, as in figure 8 of the Raft paper. ' +
+    "Once a majority has an entry of the leader's current term, every election includes a voter that refuses all logs without that entry. " +
+    'A log with that entry also has all entries before it, so they are committed too. ' +
+    'This is why a new leader in a real system adds an empty entry at once.',
+  sources: ['protocols/raft.ts'],
+  runs: 5000,
+});
