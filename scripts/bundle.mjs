@@ -41,6 +41,7 @@ const AWAITING = { format: 'esm', postBanner: '(async () => {"use strict";', pos
 /** The scripts that pages carry inline. The program reads them with `readBuilt`. */
 const BROWSER_SCRIPTS = {
   'playground-engine': { input: 'src/playground/engine/worker.ts' },
+  'playground-search': { input: 'src/playground/rule-lab/worker.ts' },
   'playground-page': { input: 'src/playground/page/main.ts', format: AWAITING },
   'playground-editor': { input: 'src/playground/page/editor/main.ts' },
   'run-page': { input: 'src/report/browser/run-page.ts' },

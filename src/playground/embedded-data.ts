@@ -4,6 +4,7 @@ import type { Micros } from '../core/time.ts';
 import type { PlayedScenario } from './engine/worker.ts';
 import type { LabSpec } from './lab/lab-spec.ts';
 import type { PlannedStep } from './lesson/planned-step.ts';
+import type { CarriedLab } from './rule-lab/carried-lab.ts';
 
 /** The id of its element. */
 export const EMBEDDED_DATA_ID = 'carried';
@@ -21,11 +22,13 @@ export interface Scene extends PlayedScenario {
 
 export interface EmbeddedData {
   readonly version: string;
-  /** The code of the worker, a classic script, gzipped and then encoded in base64. */
-  readonly engine: string;
+  /** The code of the worker, a classic script, gzipped and then encoded in base64. Absent without scenes. */
+  readonly engine?: string;
+  /** The protocol labs, and the code of their worker, packed in the same way. */
+  readonly ruleLabs?: { readonly engine: string; readonly labs: readonly CarriedLab[] };
   /** The code of the labs' editor, packed in the same way. The playgrounds of reports have none. */
   readonly editor?: string;
-  /** More than one: a menu comes first. */
+  /** With more than one scene or protocol lab, a menu comes first. */
   readonly scenes: readonly Scene[];
   /** The start position, if there is only one scene. */
   readonly start: { readonly seed?: number; readonly time?: Micros };

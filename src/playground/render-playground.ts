@@ -6,17 +6,20 @@
 import { renderDocument } from '../report/html/document.ts';
 import { html } from '../report/html/html.ts';
 import { PAGE_STYLE } from '../report/html/page-style.ts';
+import { WALKTHROUGH_STYLE } from '../report/walkthrough/walkthrough-style.ts';
 import { EMBEDDED_DATA_ID, type EmbeddedData } from './embedded-data.ts';
 import { LAB_STYLE } from './lab/lab-style.ts';
 import { PLAYGROUND_STYLE } from './playground-style.ts';
+import { RULE_LAB_STYLE } from './rule-lab/rule-lab-style.ts';
 
 /** `script`: the page's own code, a classic script. `editor`: the unpacked code of `data.editor`. */
 export function renderPlayground(data: EmbeddedData, script: string, editor?: string): Promise<string> {
-  const { scenes, version } = data;
+  const { scenes, ruleLabs, version } = data;
+  const [only, ...others] = [...scenes, ...(ruleLabs?.labs ?? [])];
   return renderDocument({
-    title: scenes.length === 1 ? scenes[0].title : 'A cluster to play with',
-    style: PAGE_STYLE + PLAYGROUND_STYLE + LAB_STYLE,
-    content: html`<div id="play"><h1>${scenes.length === 1 ? scenes[0].title : 'fivenines'}</h1>
+    title: others.length === 0 ? only.title : 'A cluster to play with',
+    style: PAGE_STYLE + PLAYGROUND_STYLE + LAB_STYLE + (ruleLabs ? WALKTHROUGH_STYLE + RULE_LAB_STYLE : ''),
+    content: html`<div id="play"><h1>${others.length === 0 ? only.title : 'fivenines'}</h1>
 <p>This page simulates a cluster, and needs scripts for that.</p></div>`,
     footer: `Written by fivenines ${version}. The simulation runs in this page and makes no network requests.`,
     scripts: [script],

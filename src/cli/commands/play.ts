@@ -10,6 +10,7 @@ import { parseSignedDuration } from '../../core/units/parse-duration.ts';
 import { BundleError } from '../../host/files/bundle-engine.ts';
 import { readSource } from '../../host/files/load-scenario.ts';
 import { type ReadScene, readScene, readScenes, writePlayground } from '../../host/files/write-playground.ts';
+import { loadLab, namesLab, SHIPPED_LABS } from '../../host/plugins/load-lab.ts';
 import { packagePlace, packageVersion } from '../../host/process/package-version.ts';
 import type { Scene } from '../../playground/embedded-data.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
@@ -38,11 +39,13 @@ export const playCommand: CommandModule<object, PlayArguments> = {
     yargs
       .positional('file', {
         type: 'string',
-        describe: 'Scenario file, such as one that `fivenines hunt` has written for a bug [a menu of examples]',
+        describe:
+          'Scenario file, such as one that `fivenines hunt` has written for a bug, or a protocol lab as for `grade` [a menu of examples]',
       })
       .options(OPTIONS)
       .example('$0 play', 'Guided lessons on Raft, Paxos and autoscaling, labs, and example scenes')
       .example('$0 play scenarios/labs/8-retry-storm.yaml', 'One lab as an offline file')
+      .example('$0 play raft-vote', "A lab in which the search attacks a student's rule")
       .example('$0 play scenarios/leader-crash.yaml --at 2min', 'Open at the first leader crash') as never,
   handler: play,
 };
@@ -52,12 +55,13 @@ async function play(args: PlayArguments): Promise<void> {
   const time = quantityOption('at', args.at, parseSignedDuration);
   const { file } = args;
   const plugins = await loadNamedPlugins(args);
-  if (file === undefined && (seed !== undefined || time !== undefined))
+  const isLab = file !== undefined && namesLab(file);
+  if ((file === undefined || isLab) && (seed !== undefined || time !== undefined))
     throw new UsageError(`--${seed === undefined ? 'at' : 'seed'} requires a scenario file`);
-  const scenes =
-    file === undefined
-      ? scenesOf(SCENES.flatMap((folder) => readScenes(fileURLToPath(packagePlace(folder)))))
-      : await readOne(file, args);
+  if (isLab && plugins.length > 0)
+    throw new UsageError('a protocol lab takes no --plugin: its file imports what it needs');
+  const protocolLabs = await Promise.all((file === undefined ? SHIPPED_LABS : isLab ? [file] : []).map(loadLab));
+  const scenes = isLab ? [] : await (file === undefined ? readShipped() : readOne(file, args));
   if (scenes === undefined) {
     process.exitCode = EXIT.usage;
     return;
@@ -73,6 +77,7 @@ async function play(args: PlayArguments): Promise<void> {
       scenes,
       start: { seed, time },
       plugins,
+      protocolLabs,
       isEditable: true,
     });
     process.stdout.write(`Written   ${page}\nOpen      ${pathToFileURL(resolve(page)).href}\n`);
@@ -82,6 +87,9 @@ async function play(args: PlayArguments): Promise<void> {
     release();
   }
 }
+
+const readShipped = (): Scene[] | undefined =>
+  scenesOf(SCENES.flatMap((folder) => readScenes(fileURLToPath(packagePlace(folder)))));
 
 /** undefined after problems were reported. */
 async function readOne(file: string, args: PlayArguments): Promise<Scene[] | undefined> {

@@ -45,7 +45,6 @@ function loadingCode(file: string, index: number): string {
 
 async function bundle(plugins: readonly string[]): Promise<string> {
   if (programs.size > 0) throw new BundleError('programs need Node.js, and cannot run in the playground');
-  const rolldown = await import('rolldown');
   const entry = [
     `import { REGISTRIES } from ${JSON.stringify(builtModule('host/plugins/plugin.js'))};`,
     `import { seedMathRandom } from ${JSON.stringify(builtModule('host/plugins/seed-math-random.js'))};`,
@@ -55,6 +54,20 @@ async function bundle(plugins: readonly string[]): Promise<string> {
     'seedMathRandom();',
     ...plugins.map(loadingCode),
   ].join('\n');
+  const alias = { 'fivenines/algorithms': builtModule('algorithms/index.js'), fivenines: builtModule('index.js') };
+  return bundleForPage(entry, { alias });
+}
+
+/** What stands for the imports of a name: a file, or the code of a module. */
+interface Replacements {
+  readonly alias?: Readonly<Record<string, string>>;
+  readonly modules?: Readonly<Record<string, string>>;
+}
+
+/** `entry`: the code of a module. Returns a classic script. Rejects with `BundleError`. */
+export async function bundleForPage(entry: string, { alias, modules }: Replacements): Promise<string> {
+  const rolldown = await import('rolldown');
+  const virtual = new Map(Object.entries({ ...modules, [ENTRY]: entry }));
   const importers = new Map<string, string | undefined>();
   const { output } = await rolldown
     .build({
@@ -62,21 +75,16 @@ async function bundle(plugins: readonly string[]): Promise<string> {
       platform: 'browser',
       write: false,
       logLevel: 'silent',
-      resolve: {
-        alias: {
-          'fivenines/algorithms': builtModule('algorithms/index.js'),
-          fivenines: builtModule('index.js'),
-        },
-      },
+      resolve: { alias },
       plugins: [
         {
           name: 'entry',
           resolveId(id, importer) {
-            if (!NEEDS_NODE.test(id)) return id === ENTRY ? id : undefined;
+            if (!NEEDS_NODE.test(id)) return virtual.has(id) ? id : undefined;
             importers.set(id, importer);
             return { id, external: true };
           },
-          load: (id) => (id === ENTRY ? { code: entry, moduleType: 'ts' } : undefined),
+          load: (id) => (virtual.has(id) ? { code: virtual.get(id) as string, moduleType: 'ts' } : undefined),
         },
       ],
       output: { format: 'iife', minify: true, codeSplitting: false },

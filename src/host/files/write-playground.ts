@@ -20,11 +20,14 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Problem } from '../../scenario/problems/problem.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { engineWith } from './bundle-engine.ts';
+import { bundleLab, type LoadedLab } from './bundle-lab.ts';
 import { readSource } from './load-scenario.ts';
 import { readBuilt } from './read-built.ts';
 import { writeFileWhole } from './write-file.ts';
 
-export interface Playground extends Omit<EmbeddedData, 'engine' | 'editor' | 'start'> {
+export interface Playground extends Omit<EmbeddedData, 'engine' | 'editor' | 'ruleLabs' | 'start'> {
+  /** They need `isEditable`. */
+  readonly protocolLabs?: readonly LoadedLab[];
   /** Carry the editor, if a scene has a lab. */
   readonly isEditable?: boolean;
   readonly start?: EmbeddedData['start'];
@@ -36,10 +39,18 @@ const packed = (script: string): string => gzipSync(script, { level: 4 }).toStri
 
 /** As a whole or not at all. */
 export async function writePlayground(file: string, playground: Playground): Promise<void> {
-  const { start = {}, plugins = [], isEditable = false, ...rest } = playground;
+  const { start = {}, plugins = [], isEditable = false, protocolLabs = [], ...rest } = playground;
   const code = plugins.length === 0 ? readBuilt('playground-engine.js') : await engineWith(plugins);
-  const editor = isEditable && rest.scenes.some(({ lab }) => lab) ? readBuilt('playground-editor.js') : undefined;
-  const data = { ...rest, start, engine: packed(code), editor: editor && packed(editor) };
+  const labs = await Promise.all(protocolLabs.map(bundleLab));
+  const hasLab = labs.length > 0 || rest.scenes.some(({ lab }) => lab);
+  const editor = isEditable && hasLab ? readBuilt('playground-editor.js') : undefined;
+  const data: EmbeddedData = {
+    ...rest,
+    start,
+    engine: rest.scenes.length === 0 ? undefined : packed(code),
+    editor: editor && packed(editor),
+    ruleLabs: labs.length === 0 ? undefined : { engine: packed(readBuilt('playground-search.js')), labs },
+  };
   writeFileWhole(file, await renderPlayground(data, readBuilt('playground-page.js'), editor));
 }
 

@@ -41,9 +41,14 @@ export async function loadPlugins(files: readonly string[]): Promise<void> {
   }
 }
 
-async function loadModule(file: string): Promise<Registration[]> {
+/** The file and those that it imports may be TypeScript. */
+export function importModule(file: string): Promise<{ readonly default?: unknown }> {
   if ([...moduleFiles(file).keys()].some((each) => /\.m?ts$/.test(each))) admitTypeScript();
-  const module = (await import(pathToFileURL(file).href)) as { readonly default?: unknown };
+  return import(pathToFileURL(file).href);
+}
+
+async function loadModule(file: string): Promise<Registration[]> {
+  const module = await importModule(file);
   if (typeof module.default !== 'function') {
     throw new TypeError(
       'its default export must be a function, such as ({ registerBalancing }) => registerBalancing(mine), ' +

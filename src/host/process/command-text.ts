@@ -1,9 +1,8 @@
+export const shellWord = (word: string): string =>
+  /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+
 /** A call of fivenines as one would type it, in a shell of POSIX. `words`: behind the name of the program. */
-export const commandText = (words: readonly string[]): string =>
-  [
-    'npx fivenines',
-    ...words.map((word) => (/^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)),
-  ].join(' ');
+export const commandText = (words: readonly string[]): string => ['npx fivenines', ...words.map(shellWord)].join(' ');
 
 /** What replays a scenario. `plugins`: the modules that bring what it names. */
 export const replayCommand = (file: string, plugins: readonly string[]): string =>

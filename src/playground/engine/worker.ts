@@ -3,6 +3,7 @@
  * writes user actions into its text.
  */
 
+import { ONE_FUNCTION_KINDS } from '../../algorithms/one-function/kinds.ts';
 import type { FunctionName } from '../../algorithms/one-function/one-function.ts';
 import { openEmbedded } from '../../scenario/files/extract.ts';
 import type { ComparedRun } from '../../simulation/compare/assemble-comparison.ts';
@@ -11,7 +12,8 @@ import { completeScenario, type Suggestions } from '../lab/complete-scenario.ts'
 import { LabComparison, type LabPlan } from '../lab/lab-comparison.ts';
 import type { LabSpec } from '../lab/lab-spec.ts';
 import type { LabState } from '../lab/lab-state.ts';
-import { type OwnScript, ownAlgorithm, ownScript } from '../lab/own-algorithm.ts';
+import { ownAlgorithm } from '../lab/own-algorithm.ts';
+import { type OwnScript, ownScript } from '../lab/own-script.ts';
 import { type ReadLab, readLab } from '../lab/read-lab.ts';
 import { ringOf } from './shown-ring.ts';
 import '../../service-kinds/registry.ts';
@@ -26,6 +28,7 @@ import { createReplicaInspector, type ReplicaInspector } from './inspect-replica
 import { openRecorder, type Recorder } from './recorder.ts';
 import { layoutOf } from './run-layout.ts';
 import { createOverviewBuilder, type OverviewBuilder, type RunOverview } from './run-overview.ts';
+import { print, reportProgress, serve } from './serve.ts';
 import type { RunLayout, TraceSegment } from './trace-segment.ts';
 import { addAction, type Edited, type UserAction } from './user-action.ts';
 
@@ -76,35 +79,9 @@ export interface Questions {
   labText: LabComparison['text'];
 }
 
-export interface Question {
-  readonly id: number;
-  readonly ask: keyof Questions;
-  readonly with: readonly unknown[];
-}
-
-export type EngineReply =
-  | { readonly id: number; readonly answer: unknown }
-  /** `kind` and `frames`: the name and the stack of the error. */
-  | { readonly id: number; readonly error: string; readonly kind: string; readonly frames: string }
-  /** A simulation is advancing, or the reader's algorithm has printed a line. */
-  | { readonly id?: undefined; readonly line?: string };
-
-const PROGRESS_EVERY_MS = 200;
-const PRINTED = { lines: 30, characters: 500 };
-
-let progressAt = 0;
-let printedLines = 0;
-
-function reportProgress(): true {
-  if (performance.now() - progressAt < PROGRESS_EVERY_MS) return true;
-  progressAt = performance.now();
-  port.postMessage({});
+function isAdvancing(): true {
+  reportProgress();
   return true;
-}
-
-function print(line: () => string): void {
-  if (printedLines++ < PRINTED.lines) port.postMessage({ line: line().slice(0, PRINTED.characters) });
-  else if (printedLines === PRINTED.lines + 1) port.postMessage({ line: '… and more' });
 }
 
 let recorder: () => Recorder = notOpen;
@@ -164,31 +141,17 @@ const answers: Questions = {
   inspect: (event, place) => inspector().inspect(event, place),
   readLab: (script) => readLab(sourceOf(script)),
   completeScenario: (script, before) => completeScenario(before, () => readLab(sourceOf(script)).lab?.metrics ?? []),
-  ownScript,
+  ownScript: (text, name) => ownScript(text, ONE_FUNCTION_KINDS[name]),
   openLab(script, spec, state, hasOwn) {
     const own = hasOwn && spec.own ? ownAlgorithm(spec.own.functionName, print) : undefined;
     lab = once(() => new LabComparison(sourceOf(script), spec, state, own));
     return lab().plan();
   },
-  runLab: (variant, seed) => lab().run(variant, seed, reportProgress),
-  labClip: (variant) => lab().clip(variant, reportProgress),
+  runLab: (variant, seed) => lab().run(variant, seed, isAdvancing),
+  labClip: (variant) => lab().clip(variant, isAdvancing),
   labResults: (runs, failure) => lab().results(runs, failure),
   labMeans: (runs) => lab().means(runs),
   labText: (variant, label) => lab().text(variant, label),
 };
 
-/** What a worker has of its page. */
-interface Port {
-  onmessage: (event: { readonly data: Question }) => void;
-  postMessage(reply: EngineReply): void;
-}
-
-const port = globalThis as unknown as Port;
-port.onmessage = ({ data: { id, ask, with: parts } }) => {
-  try {
-    port.postMessage({ id, answer: (answers[ask] as (...parts: readonly unknown[]) => unknown)(...parts) });
-  } catch (error) {
-    const { message, name, stack = '' } = error instanceof Error ? error : new Error(String(error));
-    port.postMessage({ id, error: message, kind: name, frames: stack });
-  }
-};
+serve(answers);

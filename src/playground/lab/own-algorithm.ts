@@ -2,27 +2,9 @@
 
 import { ONE_FUNCTION_KINDS } from '../../algorithms/one-function/kinds.ts';
 import type { FunctionName } from '../../algorithms/one-function/one-function.ts';
-import {
-  type FileFactory,
-  LINES_BEFORE_FILE,
-  type OneFunctionFile,
-  registerOneFunction,
-  scriptOf,
-  whyNotOfKind,
-} from '../../algorithms/one-function/source.ts';
+import { type OneFunctionFile, registerOneFunction } from '../../algorithms/one-function/source.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
-
-/** The global variable that holds the `FileFactory`. */
-const FACTORY = 'fiveninesOwnAlgorithm';
-
-/** `code` goes before that of the engine. The file begins after `linesBefore` of its lines. */
-export type OwnScript = { readonly code: string; readonly linesBefore: number } | { readonly fault: string };
-
-export function ownScript(text: string, name: FunctionName): OwnScript {
-  const fault = whyNotOfKind(text, ONE_FUNCTION_KINDS[name]);
-  if (fault !== undefined) return { fault };
-  return { code: `globalThis.${FACTORY} = ${scriptOf(text, name)};\n`, linesBefore: LINES_BEFORE_FILE };
-}
+import { ownFactory } from './own-script.ts';
 
 const names = new Map<FunctionName, string>();
 
@@ -32,7 +14,6 @@ export const ownAlgorithm = (functionName: FunctionName, log: OneFunctionFile['l
     const kind = ONE_FUNCTION_KINDS[functionName];
     let name = 'mine';
     for (let n = 2; kind.isRegistered(name); n++) name = `mine-${n}`;
-    const factory: FileFactory = Reflect.get(globalThis, FACTORY) ?? (() => undefined);
-    registerOneFunction({ name, kind, factory, log });
+    registerOneFunction({ name, kind, factory: ownFactory(), log });
     return name;
   });

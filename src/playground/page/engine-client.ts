@@ -1,9 +1,13 @@
 /** The page's client for the engine, a web worker that answers requests one at a time. */
-import type { EngineReply, Question, Questions } from '../engine/worker.ts';
+import type { EngineReply, Question, SignOfLife } from '../engine/serve.ts';
+import type { Questions } from '../engine/worker.ts';
 
-export interface Engine {
+/** A function for each question. */
+export type Answers<Asked> = { [K in keyof Asked]: (...parts: never[]) => unknown };
+
+export interface Engine<Asked extends Answers<Asked> = Questions> {
   /** Rejects with what the engine says, or when it is closed. */
-  ask<K extends keyof Questions>(ask: K, ...parts: Parameters<Questions[K]>): Promise<ReturnType<Questions[K]>>;
+  ask<K extends keyof Asked>(ask: K, ...parts: Parameters<Asked[K]>): Promise<ReturnType<Asked[K]>>;
   close(): void;
 }
 
@@ -23,11 +27,11 @@ export class EngineError extends Error {
   line: number | undefined;
 }
 
-/**
- * `url`: a blob URL of the engine's code, since pages on `file:` can load no other workers. `onProgress`: called while a lab's run
- * advances, and with each line that it prints.
- */
-export function startEngine(url: string, onProgress?: (line?: string) => void): Engine {
+/** `url`: a blob URL of the engine's code, since pages on `file:` can load no other workers. */
+export function startEngine<Asked extends Answers<Asked> = Questions>(
+  url: string,
+  onSign?: (sign: SignOfLife) => void,
+): Engine<Asked> {
   const worker = new Worker(url);
   const waiting = new Map<
     number,
@@ -40,7 +44,7 @@ export function startEngine(url: string, onProgress?: (line?: string) => void): 
     waiting.clear();
   };
   worker.onmessage = ({ data }: MessageEvent<EngineReply>) => {
-    if (data.id === undefined) return onProgress?.(data.line);
+    if (data.id === undefined) return onSign?.(data);
     const question = waiting.get(data.id);
     waiting.delete(data.id);
     if ('error' in data)

@@ -27,15 +27,19 @@ import { kindsIn, legend } from './legend.ts';
 import { lessonLink, onLessonKey } from './lesson-card.ts';
 import { lessonView } from './lesson-view.ts';
 import { machineList } from './machine-list.ts';
+import { RuleLabSession } from './rule-lab/rule-lab-session.ts';
+import { ruleLabCards, ruleLabView } from './rule-lab/rule-lab-view.ts';
 import { branchList, scenario } from './scenario-text.ts';
 import { type Selection, Show } from './show.ts';
 import { tracePanel } from './trace-panel.ts';
 import { scriptUrl, unpackScript } from './unpack-script.ts';
 
-const { engine, editor, scenes, start, version } = JSON.parse(
+const { engine, editor, ruleLabs, scenes, start, version } = JSON.parse(
   document.getElementById(EMBEDDED_DATA_ID)!.textContent!,
 ) as EmbeddedData;
-const engineCode = await unpackScript(engine);
+const protocolLabs = ruleLabs?.labs ?? [];
+const hasMenu = scenes.length + protocolLabs.length > 1;
+const engineCode = engine === undefined ? new Blob() : await unpackScript(engine);
 const url = scriptUrl(engineCode);
 const root = document.getElementById('play')!;
 root.replaceChildren();
@@ -46,6 +50,8 @@ let scene: number | undefined;
 let guide: Guide | undefined;
 /** Present while the scene is shown as a lab. */
 let lab: OpenLab | undefined;
+/** Present while a protocol lab is shown. */
+let ruleLab: RuleLabSession | undefined;
 /** For the lab that opens next. */
 let labNotice = '';
 /** While an address is being opened, the page must not write its own. */
@@ -105,8 +111,8 @@ function header(title: string, below: unknown): TemplateResult {
   const other = lab
     ? html`· <a href="#scene=${scene}" @click=${watchEdited}>watch one run</a>`
     : html`· <a href=${lastLab.get(scene) ?? `#lab=${scene}`} @click=${carryEdit}>compare its variants</a>`;
-  return html`<header><p class="eyebrow">fivenines ${version} ${scenes.length > 1 ? html`· <a href="#" @click=${leave}>all scenes</a>` : nothing}
-    ${scenes[scene ?? 0].lab ? other : nothing}</p><h1>${title}</h1>${below}</header>`;
+  return html`<header><p class="eyebrow">fivenines ${version} ${hasMenu ? html`· <a href="#" @click=${leave}>all scenes</a>` : nothing}
+    ${scene !== undefined && scenes[scene].lab ? other : nothing}</p><h1>${title}</h1>${below}</header>`;
 }
 
 function watchEdited(event: Event): void {
@@ -133,6 +139,8 @@ async function playVariant(text: string): Promise<void> {
 }
 
 function page(): TemplateResult {
+  if (ruleLab !== undefined)
+    return html`${header(ruleLab.lab.title, html`<p class="about">${ruleLab.lab.description}</p>`)}${notice()}${ruleLabView(ruleLab)}`;
   if (lab !== undefined)
     return html`${header(lab.session.scene.title, html`<p class="about">${lab.session.scene.description}</p>`)}${notice()}${labView(lab, root.clientWidth, playVariant)}`;
   const { current } = show;
@@ -213,7 +221,7 @@ function menu(): TemplateResult {
   };
   return html`<header><p class="eyebrow">fivenines ${version}</p><h1>A cluster to play with</h1>
   <p class="about">Real algorithms run on a virtual clock in this page. Watch a run, step back, inject a fault, and compare the outcomes.</p></header>
-  ${notice()}${group('Start here: guided lessons', (one) => one.lesson !== undefined)}${group('Labs: predict, then compare', opensAsLab)}${group('Scenes to explore', (one) => !one.lesson && !opensAsLab(one))}`;
+  ${notice()}${group('Start here: guided lessons', (one) => one.lesson !== undefined)}${group('Labs: predict, then compare', opensAsLab)}${ruleLabCards(protocolLabs)}${group('Scenes to explore', (one) => !one.lesson && !opensAsLab(one))}`;
 }
 
 function leave(event: Event): void {
@@ -274,9 +282,26 @@ function openLab(parts: URLSearchParams): boolean {
   return true;
 }
 
-/** Where the page opens without a usable address: its only scene, or the menu. */
+/** False if the page has no such lab. */
+function openRuleLab(name: string | null): boolean {
+  const wanted = protocolLabs.find((each) => each.name === name);
+  if (wanted === undefined || ruleLabs === undefined) {
+    show.notice = 'This link was made for a lab that this page does not have.';
+    return false;
+  }
+  scene = undefined;
+  guide = undefined;
+  show.close();
+  document.title = wanted.title;
+  scrollTo(0, 0);
+  ruleLab = new RuleLabSession(wanted, { engine: ruleLabs.engine, editor }, redraw);
+  return true;
+}
+
+/** Where the page opens without a usable address: its only scene or lab, or the menu. */
 async function openStart(): Promise<void> {
-  if (scenes.length === 1) {
+  if (!hasMenu && scenes.length === 0) return void openRuleLab(protocolLabs[0].name);
+  if (!hasMenu) {
     if (opensAsLab(scenes[0]) && (start.seed ?? start.time) === undefined) openLab(new URLSearchParams());
     else await open({ scene: 0, branches: [{ text: scenes[0].text, seed: start.seed }], branch: 0, time: start.time });
     return;
@@ -292,10 +317,14 @@ async function followAddress(): Promise<void> {
   address = location.hash;
   for (const part of Object.values(lab ?? {})) (part as OpenLab[keyof OpenLab]).close();
   lab = undefined;
+  ruleLab?.close();
+  ruleLab = undefined;
   show.notice = labNotice;
   labNotice = '';
   const parts = new URLSearchParams(address.slice(1));
-  if (!parts.has('lab')) await openRun();
+  if (parts.has('rule') || scenes.length === 0) {
+    if (!(parts.has('rule') && openRuleLab(parts.get('rule')))) await openStart();
+  } else if (!parts.has('lab')) await openRun();
   else if (!openLab(parts)) await openStart();
   isOpening = false;
   redraw();

@@ -7,14 +7,15 @@ export const EDITOR_GLOBAL = 'fiveninesEditor';
 
 export interface EditorOptions {
   readonly text: string;
-  readonly language: 'javascript' | 'yaml';
+  readonly language: 'javascript' | 'typescript' | 'yaml';
   /** For screen readers. */
   readonly label: string;
-  onChange(text: string): void;
+  /** Absent: the text is only for reading. */
+  onChange?(text: string): void;
   /** Ctrl-Enter or Cmd-Enter. */
   onRun(): void;
   /** `before`: the text up to the cursor. */
-  complete(before: string): Promise<Suggestions | undefined>;
+  complete?(before: string): Promise<Suggestions | undefined>;
 }
 
 export interface Editor {

@@ -4,18 +4,18 @@
  */
 import { autocompletion, type CompletionSource, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
-import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
+import { javascriptLanguage, localCompletionSource, typescriptLanguage } from '@codemirror/lang-javascript';
 import { yamlLanguage } from '@codemirror/lang-yaml';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
-import type { Extension, Text } from '@codemirror/state';
+import { EditorState, type Extension, type Text } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { TextProblem } from '../../lab/read-lab.ts';
 import { type CreateEditor, EDITOR_GLOBAL, type EditorOptions } from './editor-contract.ts';
 
 const THEME = EditorView.theme({
-  '&': { background: 'var(--wash)', borderRadius: '8px', fontSize: '13px', maxHeight: '27rem' },
+  '&': { background: 'var(--wash)', borderRadius: '8px', fontSize: '13px', maxHeight: 'var(--editor-height, 27rem)' },
   '&.cm-focused': { outline: '2px solid var(--accent)' },
   '.cm-scroller': { fontFamily: 'ui-monospace, "SF Mono", Menlo, Consolas, monospace', lineHeight: '1.55' },
   '.cm-content': { padding: '10px 0', caretColor: 'var(--ink)' },
@@ -32,6 +32,8 @@ const HIGHLIGHTS = HighlightStyle.define([
   { tag: tags.propertyName, color: 'var(--accent)' },
 ]);
 
+const LANGUAGES = { javascript: javascriptLanguage, typescript: typescriptLanguage, yaml: yamlLanguage };
+
 /** Without a column, the whole line. */
 function rangeOf(text: Text, { line = 1, column, length }: TextProblem): { from: number; to: number } {
   const { from: start, to: end, text: content } = text.line(Math.min(Math.max(line, 1), text.lines));
@@ -43,7 +45,7 @@ const completionOf =
   ({ complete }: EditorOptions): CompletionSource =>
   async (context) => {
     if (!context.explicit && context.matchBefore(/[a-z][\w.-]*$|[\])]\.\w*$/i) === null) return null;
-    const found = await complete(context.state.sliceDoc(0, context.pos));
+    const found = await complete?.(context.state.sliceDoc(0, context.pos));
     if (found === undefined) return null;
     return { from: context.pos - found.replaces, options: found.options, validFor: /^[\w-]*$/ };
   };
@@ -55,7 +57,8 @@ function extensionsOf(options: EditorOptions): Extension {
     return true;
   };
   return [
-    isCode ? javascriptLanguage : yamlLanguage,
+    LANGUAGES[options.language],
+    EditorState.readOnly.of(options.onChange === undefined),
     THEME,
     syntaxHighlighting(HIGHLIGHTS),
     lineNumbers(),
@@ -67,7 +70,7 @@ function extensionsOf(options: EditorOptions): Extension {
     keymap.of([{ key: 'Mod-Enter', run }, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': options.label }),
-    EditorView.updateListener.of(({ docChanged, state }) => docChanged && options.onChange(state.doc.toString())),
+    EditorView.updateListener.of(({ docChanged, state }) => docChanged && options.onChange?.(state.doc.toString())),
   ];
 }
 

@@ -1,10 +1,11 @@
 /**
  * The only worker that runs the reader's code. Its script is that code followed by the engine, so it needs no `eval`, and it inherits the
- * page's policy, which allows no network access. It is ended if it stops reporting progress.
+ * page's policy, which allows no network access. Once it has started, it is ended if it stops reporting progress.
  */
-import type { OwnScript } from '../../lab/own-algorithm.ts';
+import type { Questions } from '../../engine/worker.ts';
+import type { OwnScript } from '../../lab/own-script.ts';
 import type { TextProblem } from '../../lab/read-lab.ts';
-import { Closed, type Engine, EngineError, startEngine } from '../engine-client.ts';
+import { type Answers, Closed, type Engine, EngineError, startEngine } from '../engine-client.ts';
 import { scriptUrl } from '../unpack-script.ts';
 
 const SILENCE_SECONDS_MAX = 5;
@@ -26,10 +27,14 @@ export interface GuardedOptions {
   readonly script: Extract<OwnScript, { code: string }>;
   readonly engineCode: Blob;
   onLog(line: string): void;
+  onProgress?(progress: unknown): void;
 }
 
 /** The innermost frame in the reader's code gives the place. */
-function problemOf({ message, kind, frames, line }: EngineError, { text, script }: GuardedOptions): TextProblem {
+export function problemOf(
+  { message, kind, frames, line }: Pick<EngineError, 'message' | 'kind' | 'frames'> & { readonly line?: number },
+  { text, script }: Pick<GuardedOptions, 'text' | 'script'>,
+): TextProblem {
   const lines = text.trimEnd().split('\n').length;
   // A bracket that is never closed shows only after the end of the file.
   if (line !== undefined) return { line: Math.min(line - script.linesBefore, lines), message };
@@ -40,14 +45,17 @@ function problemOf({ message, kind, frames, line }: EngineError, { text, script 
 }
 
 /** Its questions reject with `OwnFailure`, or with `Closed`. */
-export function startGuardedEngine(options: GuardedOptions): Engine {
+export function startGuardedEngine<Asked extends Answers<Asked> = Questions>(options: GuardedOptions): Engine<Asked> {
   const url = scriptUrl(options.script.code, options.engineCode);
   let waiting = 0;
   /** Counted in checks and not by the clock, so that a computer that has slept does not look like a loop. */
   let silentChecks = 0;
   let hasHung = false;
-  const engine = startEngine(url, (line) => {
+  let hasStarted = false;
+  const engine = startEngine<Asked>(url, ({ line, progress }) => {
+    hasStarted = true;
     silentChecks = 0;
+    if (progress !== undefined) options.onProgress?.(progress);
     if (line !== undefined) options.onLog(line);
   });
   const close = (): void => {
@@ -56,7 +64,7 @@ export function startGuardedEngine(options: GuardedOptions): Engine {
     URL.revokeObjectURL(url);
   };
   const watchdog = setInterval(() => {
-    silentChecks = waiting > 0 ? silentChecks + 1 : 0;
+    silentChecks = hasStarted && waiting > 0 ? silentChecks + 1 : 0;
     hasHung = silentChecks * CHECK_MS > SILENCE_SECONDS_MAX * 1000;
     if (hasHung) close();
   }, CHECK_MS);

@@ -5,17 +5,19 @@ import { hashOf } from '../../text-hash.ts';
 
 const FORMAT = 1;
 
-export type SavedWork = { readonly [Part in FunctionName | 'scenario']?: string };
+export type SavedWork = { readonly [Part in FunctionName | 'rule' | 'scenario']?: string };
 
-const PARTS = ['pick', 'scale', 'evict', 'scenario'] as const;
+const PARTS = ['pick', 'scale', 'evict', 'rule', 'scenario'] as const;
+
+type LabOfWork = Pick<Scene, 'name' | 'title' | 'text'>;
 
 /** For browsers that deny storage: the work then lasts as long as the page. */
 const inMemory = new Map<string, string>();
 
 /** Code outlives a new version of the lab's file. An edit of the scenario belongs to one version. */
-const keyOf = ({ name, title }: Scene): string => `fivenines/lab/${name}/${title}`;
+const keyOf = ({ name, title }: LabOfWork): string => `fivenines/lab/${name}/${title}`;
 
-export function readWork(scene: Scene): SavedWork {
+export function readWork(scene: LabOfWork): SavedWork {
   try {
     const saved = JSON.parse(inMemory.get(keyOf(scene)) ?? localStorage.getItem(keyOf(scene)) ?? '{}');
     const isUsable = (part: string): boolean =>
@@ -27,7 +29,7 @@ export function readWork(scene: Scene): SavedWork {
 }
 
 /** False if the work will not survive a reload. */
-export function saveWork(scene: Scene, change: SavedWork): boolean {
+export function saveWork(scene: LabOfWork, change: SavedWork): boolean {
   const json = JSON.stringify({ ...readWork(scene), ...change, format: FORMAT, of: hashOf(scene.text) });
   try {
     localStorage.setItem(keyOf(scene), json);

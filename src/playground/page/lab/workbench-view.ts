@@ -15,12 +15,20 @@ const PROBLEMS_MAX = 5;
 export const ownFileName = ({ plan }: LabSession): string =>
   `${(plan?.kind === 'runs' && plan.own?.name) || 'mine'}.js`;
 
-function problemLine(bench: Workbench, problem: TextProblem): TemplateResult {
+export function problemLine(bench: Pick<Workbench, 'editor'>, problem: TextProblem): TemplateResult {
   const { line, message, isWarning } = problem;
   const place = html`<button @click=${() => bench.editor()?.goTo(problem)}>Line ${line}</button>: `;
   const text = line === undefined ? message.replace(/^./, (letter) => letter.toUpperCase()) : message;
   return html`<p class="problem ${isWarning ? 'open' : 'bad'}">${line === undefined ? nothing : place}${text}</p>`;
 }
+
+export const NOT_STORED = html`<p class="warning">This browser does not store your work. Download it before you leave.</p>`;
+
+export const printedLines = (lines: readonly string[]): TemplateResult | typeof nothing =>
+  lines.length === 0 ? nothing : html`<pre class="output" tabindex="0" aria-label="Output">${lines.join('\n')}</pre>`;
+
+export const fieldList = (fields: Readonly<Record<string, string>>): TemplateResult =>
+  html`<dl>${Object.entries(fields).map(([field, meaning]) => html`<dt><code>${field}</code></dt><dd>${meaning}</dd>`)}</dl>`;
 
 const restoreButton = (bench: Workbench, tab: Tab, label: string): TemplateResult =>
   html`<button ?disabled=${!bench.isEdited(tab)} @click=${() => bench.restore(tab)}>${label}</button>`;
@@ -42,9 +50,9 @@ function algorithmPanel(lab: LabSession, bench: Workbench, name: FunctionName): 
   return html`<div class="tools"><button class="forward" title="Ctrl-Enter" @click=${() => bench.run(name).catch(ignoreClosed)}>Run</button>
       ${download(`Download ${ownFileName(lab)}`, ownFileName(lab), () => bench.text(name))}${restoreButton(bench, name, 'Back to the starter')}</div>
     <div class="said" role="status">${verdict(lab, bench, name)}</div>
-    ${bench.output.length === 0 ? nothing : html`<pre class="output" tabindex="0" aria-label="Output">${bench.output.join('\n')}</pre>`}
+    ${printedLines(bench.output)}
     <details class="fields" open><summary>${subject} has</summary>
-      <dl>${Object.entries(fields).map(([field, meaning]) => html`<dt><code>${field}</code></dt><dd>${meaning}</dd>`)}</dl>
+      ${fieldList(fields)}
       <p>${notes} ${COMMON_NOTES}</p></details>`;
 }
 
@@ -65,5 +73,5 @@ export function workbenchView(lab: LabSession, bench: Workbench): TemplateResult
   return html`<div class="workbench"><div class="tabs" role="tablist">${tabs.map(button)}</div>
     <div id="workbench" role="tabpanel" aria-labelledby="edit-${tab}">${editor?.element ?? html`<pre class="waiting">${bench.text(tab)}</pre>`}
       ${tab === 'scenario' ? scenarioPanel(lab, bench) : algorithmPanel(lab, bench, tab)}
-      ${bench.isStored ? nothing : html`<p class="warning">This browser does not store your work. Download it before you leave.</p>`}</div></div>`;
+      ${bench.isStored ? nothing : NOT_STORED}</div></div>`;
 }

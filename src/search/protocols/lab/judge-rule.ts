@@ -1,11 +1,16 @@
 /** The verdict on a student's rule. A page and the command line both call this, so they agree. It reads no clock. */
 import type { StudentFile } from '../../../algorithms/one-function/source.ts';
+import type { Walkthrough } from '../../../report/walkthrough/walkthrough.ts';
+import { demand } from '../define-system.ts';
+import { watchingGlobals } from '../host/user-code.ts';
+import { MISUSE } from '../messages.ts';
 import { show } from '../plain-data.ts';
+import { explainSchedule } from '../schedule/explain-schedule.ts';
+import { readSchedule } from '../schedule/schedule.ts';
 import type { SystemReport } from '../search/search-system.ts';
 import { SerialSearch } from '../search/serial-search.ts';
-import type { SystemDefinition } from '../system.ts';
 import { DEFAULT_LAB_RUNS, type ProtocolLab } from './protocol-lab.ts';
-import { withRule } from './with-rule.ts';
+import { type RuleCall, withRule } from './with-rule.ts';
 
 export interface RuleSearch {
   /** Default: 1. */
@@ -16,40 +21,59 @@ export interface RuleSearch {
   onProgress?(runs: number, isShrinking: boolean): void;
 }
 
-/** The rule has thrown, or has returned something that it must not. `cause` is that error. */
-export class RuleError extends Error {
+/** The rule has thrown, or has returned something that it must not. */
+export interface RuleError {
+  /** The class of the error, and its stack. */
+  readonly kind: string;
+  readonly frames: string;
+  readonly message: string;
   /** The arguments of that call: `me = {term: 1}`. */
-  readonly given: string;
-
-  constructor(cause: unknown, given: string) {
-    super(cause instanceof Error ? cause.message : `it throws ${show(cause)}`, { cause });
-    this.given = given;
-  }
+  readonly given: readonly string[];
 }
 
-export interface JudgedRule {
-  /** The lab's definition with the rule in it. */
-  readonly system: SystemDefinition;
-  readonly report: SystemReport;
+/** It can cross threads. */
+export type RuleVerdict =
+  | { readonly verdict: 'failed'; readonly error: RuleError }
+  | { readonly verdict: 'passed'; readonly report: SystemReport }
+  | { readonly verdict: 'inconclusive'; readonly report: SystemReport; readonly reason: string }
+  | { readonly verdict: 'broken'; readonly report: SystemReport; readonly walkthrough: Walkthrough };
+
+function ruleError(thrown: unknown, given: RuleCall['given']): RuleError {
+  const { name, message, stack = '' } = thrown instanceof Error ? thrown : new Error(`it throws ${show(thrown)}`);
+  return {
+    kind: String(name),
+    frames: String(stack),
+    message: String(message),
+    given: Object.entries(given).map(([parameter, value]) => `${parameter} = ${show(value)}`),
+  };
 }
 
-/** Throws RuleError, or BadSystem. */
-export function judgeRule(lab: ProtocolLab, file: StudentFile, options: RuleSearch = {}): JudgedRule {
+/** Throws BadSystem. */
+export function judgeRule(lab: ProtocolLab, file: StudentFile, options: RuleSearch = {}): RuleVerdict {
   const { seed, runs = lab.runs ?? DEFAULT_LAB_RUNS, onProgress } = options;
-  let failure: RuleError | undefined;
-  const system = withRule(lab, file, (error, given) => {
-    const named = Object.entries(given).map(([name, value]) => `${name} = ${show(value)}`);
-    failure ??= new RuleError(error, named.join(', '));
+  let error: RuleError | undefined;
+  const system = withRule(lab, file, (thrown, given) => {
+    error ??= ruleError(thrown, given);
   });
   const search = new SerialSearch(system, { seed });
   while (search.runs < runs && !search.hasFailed) {
-    search.advance();
-    if (failure !== undefined) throw failure;
+    try {
+      search.advance();
+    } catch (thrown) {
+      // The search passes on what the rule has thrown if that is a BadSystem, as for a timer of the real world.
+      if (error === undefined) throw thrown;
+    }
+    if (error !== undefined) return { verdict: 'failed', error };
     onProgress?.(search.runs, false);
   }
   const report = search.conclude(() => {
     onProgress?.(search.runs, true);
     return false;
   });
-  return { system, report };
+  if (report.verdict === 'passed') return { verdict: 'passed', report };
+  if (report.verdict === 'inconclusive') return { verdict: 'inconclusive', report, reason: report.reason };
+  const { property, schedule } = report.counterexample;
+  const { found } = watchingGlobals(() => explainSchedule(system, readSchedule(schedule)));
+  demand(found, MISUSE.notDeterministic(property));
+  return { verdict: 'broken', report, walkthrough: found.walkthrough };
 }

@@ -1,0 +1,44 @@
+/** A protocol lab for a page. Its file is joined with the modules that it imports, apart from fivenines, which the lab's worker has. */
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { type CarriedLab, LAB_HOST, LAB_IMPORTS } from '../../playground/rule-lab/carried-lab.ts';
+import { describeConditions } from '../../search/protocols/lab/messages.ts';
+import { DEFAULT_LAB_RUNS, outlineOf, type ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
+import { propertiesOf } from '../../search/protocols/properties.ts';
+import { BundleError, bundleForPage } from './bundle-engine.ts';
+import { explain } from './input.ts';
+
+export interface LoadedLab {
+  readonly lab: ProtocolLab;
+  /** The absolute path of its file. */
+  readonly file: string;
+  /** What a command takes for it, in the folder of that file. */
+  readonly argument: string;
+}
+
+const LIBRARY = `export const { ${LAB_IMPORTS.join(', ')} } = globalThis.${LAB_HOST};`;
+
+function sourceOf(file: string, name: string): CarriedLab['sources'][number] {
+  try {
+    return { name, text: readFileSync(resolve(dirname(file), name), 'utf8') };
+  } catch (error) {
+    throw new BundleError(`the lab's source ${name} cannot be read: ${explain(error)}`);
+  }
+}
+
+/** Rejects with `BundleError` if it cannot run in a browser. */
+export async function bundleLab({ lab, file, argument }: LoadedLab): Promise<CarriedLab> {
+  const { system: _, sources = [file.slice(dirname(file).length + 1)], properties = {}, ...texts } = lab;
+  const outline = outlineOf(lab);
+  const entry = `import lab from ${JSON.stringify(file)};\nglobalThis.${LAB_HOST}.serve(lab);`;
+  return {
+    ...texts,
+    name: outline.name,
+    argument,
+    runs: lab.runs ?? DEFAULT_LAB_RUNS,
+    properties: { ...Object.fromEntries(propertiesOf(outline).map((name) => [name, name])), ...properties },
+    conditions: describeConditions(outline),
+    sources: sources.map((name) => sourceOf(file, name)),
+    script: await bundleForPage(entry, { modules: { fivenines: LIBRARY } }),
+  };
+}

@@ -1,0 +1,166 @@
+/** An open protocol lab: the student's text, the search that tests it, and its outcome. The code runs only on request. */
+import { WalkthroughView } from '../../../report/browser/walkthrough/walkthrough-view.ts';
+import type { RuleVerdict } from '../../../search/protocols/lab/judge-rule.ts';
+import type { Suggestions } from '../../lab/complete-scenario.ts';
+import { ownScript } from '../../lab/own-script.ts';
+import type { TextProblem } from '../../lab/read-lab.ts';
+import type { CarriedLab } from '../../rule-lab/carried-lab.ts';
+import type { RuleQuestions, SearchProgress } from '../../rule-lab/worker.ts';
+import type { Editor } from '../editor/editor-contract.ts';
+import { loadEditor } from '../editor/load-editor.ts';
+import { type Engine, ignoreClosed } from '../engine-client.ts';
+import { OwnFailure, problemOf, startGuardedEngine } from '../lab/guarded-engine.ts';
+import { readWork, saveWork } from '../lab/saved-work.ts';
+import { unpackScript } from '../unpack-script.ts';
+
+export type SearchState =
+  | { readonly state: 'idle' }
+  | ({ readonly state: 'searching' | 'stopped' } & SearchProgress)
+  /** `given`: the arguments of the call that has failed. */
+  | { readonly state: 'failed'; readonly problem: TextProblem; readonly given: readonly string[] }
+  | {
+      readonly state: 'judged';
+      readonly judged: Exclude<RuleVerdict, { verdict: 'failed' }>;
+      readonly view?: WalkthroughView;
+    };
+
+/** Packed, as in `EmbeddedData`. */
+export interface RuleLabScripts {
+  readonly engine: string;
+  readonly editor: string | undefined;
+}
+
+export class RuleLabSession {
+  readonly lab: CarriedLab;
+  text: string;
+  /** The text that `search` is about. */
+  ranText: string | undefined;
+  search: SearchState = { state: 'idle' };
+  /** What the rule has printed. */
+  output: string[] = [];
+  hintsShown = 0;
+  showsProtocol = false;
+  isStored = true;
+  /** Undefined until their script has loaded. */
+  editors: { readonly rule: Editor; readonly sources: readonly Editor[] } | undefined;
+  private engine: Engine<RuleQuestions> | undefined;
+  private isClosed = false;
+  private readonly engineCode: Promise<Blob>;
+  private readonly changed: () => void;
+
+  constructor(lab: CarriedLab, scripts: RuleLabScripts, changed: () => void) {
+    this.lab = lab;
+    this.changed = changed;
+    this.text = readWork({ ...lab, text: '' }).rule ?? lab.starter;
+    this.engineCode = unpackScript(scripts.engine).then((search) => new Blob([search, '\n', lab.script]));
+    if (scripts.editor !== undefined) this.addEditors(scripts.editor);
+  }
+
+  editor(): Editor | undefined {
+    return this.editors?.rule;
+  }
+
+  update(change: Partial<Pick<RuleLabSession, 'hintsShown' | 'showsProtocol'>>): void {
+    Object.assign(this, change);
+    this.changed();
+  }
+
+  /** Each search gets a new worker, so nothing is left of the rule before. */
+  async run(): Promise<void> {
+    const engineCode = await this.engineCode;
+    if (this.isClosed) return;
+    const { text } = this;
+    this.ranText = text;
+    this.output = [];
+    this.engine?.close();
+    const script = ownScript(text, { functionName: this.lab.rule.name, noun: 'file' });
+    if ('fault' in script) return this.fail({ message: script.fault });
+    this.enter({ state: 'searching', runs: 0, isShrinking: false });
+    const engine = startGuardedEngine<RuleQuestions>({
+      text,
+      script,
+      engineCode,
+      onLog: (line) => {
+        this.output.push(line);
+        this.changed();
+      },
+      onProgress: (progress) => this.enter({ state: 'searching', ...(progress as SearchProgress) }),
+    });
+    this.engine = engine;
+    try {
+      const judged = await engine.ask('judge');
+      if (judged.verdict === 'failed') this.fail(problemOf(judged.error, { text, script }), judged.error.given);
+      else this.enter({ state: 'judged', judged, view: this.viewOf(judged) });
+    } catch (error) {
+      if (error instanceof OwnFailure) this.fail(error.problem);
+      else ignoreClosed(error);
+    } finally {
+      engine.close();
+    }
+  }
+
+  stop(): void {
+    this.engine?.close();
+    if (this.search.state === 'searching') this.enter({ ...this.search, state: 'stopped' });
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.engine?.close();
+    this.enter({ state: 'idle' });
+    for (const editor of this.editors ? [this.editors.rule, ...this.editors.sources] : []) editor.close();
+  }
+
+  private viewOf(judged: RuleVerdict): WalkthroughView | undefined {
+    return judged.verdict === 'broken'
+      ? new WalkthroughView(judged.walkthrough, { rule: this.lab.rule.name })
+      : undefined;
+  }
+
+  private fail(problem: TextProblem, given: readonly string[] = []): void {
+    this.enter({ state: 'failed', problem, given });
+  }
+
+  private enter(next: SearchState): void {
+    const { search } = this;
+    if (search.state === 'judged') search.view?.close();
+    if (search.state === 'failed' || next.state === 'failed')
+      this.editor()?.setProblems(next.state === 'failed' ? [next.problem] : []);
+    this.search = next;
+    this.changed();
+  }
+
+  private edit(text: string): void {
+    this.text = text;
+    this.isStored = saveWork({ ...this.lab, text: '' }, { rule: text });
+    this.changed();
+  }
+
+  private async addEditors(script: string): Promise<void> {
+    const createEditor = await loadEditor(script);
+    const onRun = (): void => void this.run();
+    this.editors = {
+      rule: createEditor({
+        text: this.text,
+        language: 'javascript',
+        label: 'Your rule',
+        onRun,
+        onChange: (text) => this.edit(text),
+        complete: async (before) => completeField(this.lab, before),
+      }),
+      sources: this.lab.sources.map(({ name, text }) =>
+        createEditor({ text, language: 'typescript', label: name, onRun }),
+      ),
+    };
+    this.changed();
+  }
+}
+
+/** After `me.`: the fields that the lab documents as `me.…`. */
+function completeField({ fields = {} }: CarriedLab, before: string): Suggestions | undefined {
+  const [, owner, typed] = /(\w+\.)(\w*)$/.exec(before.slice(-100)) ?? [];
+  const options = Object.entries(fields).flatMap(([path, info]) =>
+    path.startsWith(owner) && /^\w+$/.test(path.slice(owner.length)) ? { label: path.slice(owner.length), info } : [],
+  );
+  return options.length === 0 ? undefined : { replaces: typed.length, options };
+}

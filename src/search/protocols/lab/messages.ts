@@ -1,0 +1,56 @@
+/** What the page of a protocol lab and `fivenines grade` both say. */
+import { formatCount } from '../../../core/units/format-quantity.ts';
+import { describeLength } from '../../../report/walkthrough/messages.ts';
+import { counted } from '../../explore/messages.ts';
+import { faultsOf } from '../define-system.ts';
+import { rangesOf } from '../layout.ts';
+import type { SystemReport } from '../search/search-system.ts';
+import type { SystemDefinition, SystemFault } from '../system.ts';
+import type { RuleVerdict } from './judge-rule.ts';
+
+const FAULT_WORDS: Readonly<Record<SystemFault, readonly [one: string, many: string]>> = {
+  crash: ['crash', 'crashes'],
+  partition: ['partition', 'partitions'],
+  loss: ['lost message', 'lost messages'],
+  duplicate: ['duplicated message', 'duplicated messages'],
+  'clock-skew': ['clock jump', 'clock jumps'],
+  'clock-drift': ['drifting clock', 'drifting clocks'],
+  pause: ['pause', 'pauses'],
+  'failed-write': ['failed write', 'failed writes'],
+  'permanent-crash': ['permanent crash', 'permanent crashes'],
+};
+
+const listed = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
+
+/** `on 3 to 5 nodes, with late messages and crashes`. */
+export function describeConditions(system: SystemDefinition): string {
+  const [min, max] = (['min', 'max'] as const).map((end) => rangesOf(system).reduce((sum, role) => sum + role[end], 0));
+  const faults = ['late messages', ...faultsOf(system).map((fault) => FAULT_WORDS[fault][1])];
+  return `on ${min === max ? '' : `${min} to `}${counted(max, 'node')}, with ${listed(faults)}`;
+}
+
+/** How much a search has tried. */
+export function describeEffort({ tried }: SystemReport): string {
+  const { ok = 0 } = tried.operations;
+  const faults = Object.entries(tried.faults).map(([fault, count]) =>
+    counted(count, ...FAULT_WORDS[fault as SystemFault]),
+  );
+  const successes = ok > 0 ? [counted(ok, 'successful operation')] : [];
+  return `The runs had ${listed([counted(tried.steps, 'step'), ...successes, ...faults])}.`;
+}
+
+/** One sentence. `labels`: what each property requires, by its name. */
+export function describeVerdict(judged: RuleVerdict, labels: Readonly<Record<string, string>> = {}): string {
+  if (judged.verdict === 'failed') return judged.error.message;
+  if (judged.verdict === 'passed') return `The search found no violation in ${counted(judged.report.runs, 'run')}.`;
+  if (judged.verdict === 'inconclusive')
+    return `The search is inconclusive after ${counted(judged.report.runs, 'run')}: ${judged.reason}.`;
+  const { walkthrough } = judged;
+  const { property } = walkthrough;
+  return `“${Object.hasOwn(labels, property) ? labels[property] : property}” is violated ${describeLength(walkthrough)}.`;
+}
+
+export const describeFinding = ({ runs }: SystemReport): string =>
+  `The search found it in run ${formatCount(runs)}, and removed the steps that it does not need.`;
+
+export const NO_PROOF = 'That is evidence, and no proof.';
