@@ -43,5 +43,5 @@ export function chooseValue(promises, ownValue) {
     'If no promise has a vote, no lower ballot can choose anything any more, and the proposer is free. ' +
     'This is the invariant P2c in Paxos Made Simple.',
   sources: ['protocols/paxos.ts'],
-  runs: 5000,
+  runs: 15_000,
 });

@@ -5,12 +5,12 @@ import { type NextStep, register } from './protocols/register.ts';
 export default defineLab<NextStep>({
   title: 'How many replies are enough?',
   description:
-    'A register has 3 to 5 replicas, and any of them coordinates an operation: it queries all replicas, and may then store a value on all of them. ' +
+    'A register has 3 to 5 replicas, and any of them coordinates an operation: it queries one replica after the other, and may then store a value on them in the same way. ' +
     'A write stores its value with a version above those in the replies, and a read returns the newest value in the replies, which it may first store too. ' +
-    'Your rule decides after each reply what the coordinator does next, while messages may be very late and one replica may crash for good.',
+    'Your rule decides after each reply what the coordinator does next, while messages may be very late, a write may stop halfway, and one replica may crash for good.',
   system: register,
   rule: { name: 'nextStep', parameters: ['operation', 'replies'], returns: ['wait', 'store', 'answer'] },
-  starter: `// Return 'wait' for another reply,
+  starter: `// Return 'wait' to get the reply of one more replica,
 // 'store' to go from the query to the store phase,
 // or 'answer' to end the operation.
 export function nextStep(operation, replies) {
@@ -42,5 +42,5 @@ export function nextStep(operation, replies) {
     'If a whole majority has replied with the same version, the write-back has nothing to add. ' +
     'Other sizes work too, if the replies of a query and of a store phase add up to more than the number of replicas, and neither phase needs the crashed replica.',
   sources: ['protocols/register.ts'],
-  runs: 5000,
+  runs: 15_000,
 });

@@ -1,11 +1,41 @@
 /** A lab on Raft's commit rule (§5.4.2 of the paper). It supplies the vote rule, so it has the answer to `raft-vote.ts`. */
 import { defineLab } from 'fivenines';
-import { type RaftRules, raft, type VoteRequest, type Voter } from './protocols/raft.ts';
+import {
+  type Cluster,
+  endOf,
+  type LogEnd,
+  type RaftRules,
+  raft,
+  type VoteRequest,
+  type Voter,
+} from './protocols/raft.ts';
+
+function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
+  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
+  return candidate.lastLogIndex >= voter.lastLogIndex;
+}
 
 function grantVote(me: Voter, request: VoteRequest): boolean {
-  if (request.term < me.term || me.votedFor !== null) return false;
-  if (request.lastLogTerm !== me.lastLogTerm) return request.lastLogTerm > me.lastLogTerm;
-  return request.lastLogIndex >= me.lastLogIndex;
+  return request.term === me.term && me.votedFor === null && isUpToDate(request, me);
+}
+
+/**
+ * If four of five servers have a committed entry, the fifth seldom wins an election before the leader replaces its log. So this property
+ * reports that it could win. In all other cases the search finds the election itself, which shows a student more.
+ */
+function noRival({ nodes }: Cluster): true | string {
+  if (nodes.length < 5) return true;
+  for (const { state } of nodes) {
+    if (state.commitIndex === 0) continue;
+    const term = state.log[state.commitIndex - 1];
+    const lacking = nodes.filter((node) => node.state.log[state.commitIndex - 1] !== term);
+    if (lacking.length !== 1 || !lacking[0].up) continue;
+    const [rival] = lacking;
+    const voters = nodes.filter((node) => node.up && isUpToDate(endOf(rival.state.log), endOf(node.state.log)));
+    if (voters.length <= nodes.length / 2) continue;
+    return `server${rival.id} lacks the committed entry ${state.commitIndex} of term ${term}, and ${voters.length} of 5 servers would vote for it`;
+  }
+  return true;
 }
 
 export default defineLab<RaftRules['isCommitted']>({
@@ -14,7 +44,10 @@ export default defineLab<RaftRules['isCommitted']>({
     'A Raft leader copies its log to the other servers, and answers a client once the entry is committed: from then on, every later leader must have it. ' +
     'A candidate needs the votes of a majority of the 3 to 5 servers, and a server votes only for a log that is at least as up to date as its own. ' +
     'Your rule decides whether the leader commits an entry, and with it all earlier ones, while messages are late or lost and one server may crash for good.',
-  system: (isCommitted) => raft({ grantVote, isCommitted }),
+  system(isCommitted) {
+    const system = raft({ grantVote, isCommitted });
+    return { ...system, always: { ...system.always, 'no-rival': noRival } };
+  },
   rule: { name: 'isCommitted', parameters: ['entry', 'leader'], returns: [true, false] },
   starter: `// Return true to commit this entry and all before it,
 // or false to wait.
@@ -37,6 +70,8 @@ export function isCommitted(entry, leader) {
   },
   properties: {
     'election-safety': 'At most one leader in a term',
+    'final-votes': 'No second vote in a past term',
+    'no-rival': 'No server can win without a committed entry',
     'leader-completeness': 'Every new leader has all committed entries',
     'leader-elected': 'A leader is elected after the faults end',
     'leader-commits': 'Writes are committed after the faults end',

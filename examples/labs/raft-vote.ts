@@ -33,6 +33,7 @@ export function grantVote(me, request) {
   },
   properties: {
     'election-safety': 'At most one leader in a term',
+    'final-votes': 'No second vote in a past term',
     'leader-completeness': 'Every new leader has all committed entries',
     'leader-elected': 'A leader is elected after the faults end',
     'leader-commits': 'Writes are committed after the faults end',

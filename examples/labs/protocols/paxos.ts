@@ -60,10 +60,6 @@ function peer(
     else env.send(to, message);
   }
 
-  function broadcast(message: Message): void {
-    for (const to of [env.self, ...peers]) send(to, message);
-  }
-
   /** No two proposers share a ballot: peer0 has 1, 11, 21, …, and peer1 has 2, 12, 22, … */
   function nextBallot(): number {
     let ballot = env.self + 1;
@@ -75,7 +71,7 @@ function peer(
   function prepare(ownValue: string, call: number): void {
     const ballot = nextBallot();
     attempts[ballot] = { call, ownValue, promises: [], proposed: null, votes: 0 };
-    broadcast({ kind: 'prepare', ballot });
+    for (const acceptor of [env.self, ...peers]) send(acceptor, { kind: 'prepare', ballot });
   }
 
   /** Phase 1b. */
@@ -85,14 +81,15 @@ function peer(
     send(proposer, { kind: 'promise', ballot, vote: state.vote });
   }
 
-  /** Phase 2a. */
+  /** Phase 2a. The proposal goes to the acceptors that have promised. */
   function onPromise(ballot: number, promise: PromiseReply): void {
     const attempt = attempts[ballot];
     if (attempt.proposed !== null) return;
     attempt.promises.push(promise);
     if (attempt.promises.length < majority) return;
     attempt.proposed = chooseValue(attempt.promises, attempt.ownValue);
-    if (attempt.proposed !== null) broadcast({ kind: 'accept', ballot, value: attempt.proposed });
+    if (attempt.proposed === null) return;
+    for (const { from } of attempt.promises) send(from, { kind: 'accept', ballot, value: attempt.proposed });
   }
 
   /** Phase 2b. */
@@ -143,13 +140,17 @@ function validity({ nodes, history }: Cluster): true | string {
   return true;
 }
 
+/** Each call asks for the next value. */
+const COLORS = ['red', 'blue', 'green', 'pink', 'gold', 'teal'];
+
 export const paxos = (chooseValue: ChooseValue) =>
   defineSystem<State, string, Message>({
     name: 'lab-paxos',
     nodes: { peer: { min: 3, max: 5 } },
     create: (env, { peers }) => peer(env, peers, chooseValue),
-    operations: ['red', 'blue', 'green', 'pink'],
+    operations: ['propose'],
+    stamp: (_propose, call) => COLORS[call % COLORS.length],
     faults: ['partition', 'loss', 'permanent-crash'],
     always: { validity, agreement },
-    succeedsAfterHealing: ['red'],
+    succeedsAfterHealing: true,
   });

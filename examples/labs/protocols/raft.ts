@@ -8,18 +8,19 @@
  */
 import { defineSystem, type SystemEnvironment, type SystemProcess, type SystemView } from 'fivenines';
 
-export interface Voter {
-  term: number;
-  votedFor: number | null;
+export interface LogEnd {
   lastLogIndex: number;
   lastLogTerm: number;
 }
 
-export interface VoteRequest {
+export interface Voter extends LogEnd {
+  term: number;
+  votedFor: number | null;
+}
+
+export interface VoteRequest extends LogEnd {
   term: number;
   candidateId: number;
-  lastLogIndex: number;
-  lastLogTerm: number;
 }
 
 export interface Entry {
@@ -60,6 +61,8 @@ const HEARTBEAT_INTERVAL = 100_000;
 const ELECTION_TIMEOUT_MIN = 150_000;
 const RECOVERY_TIME = 5_000_000;
 
+export const endOf = (log: readonly number[]): LogEnd => ({ lastLogIndex: log.length, lastLogTerm: log.at(-1) ?? 0 });
+
 function server(
   env: SystemEnvironment<Message>,
   peers: readonly number[],
@@ -73,10 +76,8 @@ function server(
   const matchIndex = new Map<number, number>();
   /** The calls that wait for a leader's entries, by index. */
   const calls = new Map<number, number>();
-
-  function lastLog(): { lastLogIndex: number; lastLogTerm: number } {
-    return { lastLogIndex: state.log.length, lastLogTerm: state.log.at(-1) ?? 0 };
-  }
+  /** The vote of each earlier term. Raft does not need them: they only let a property see a second vote. */
+  const pastVotes: (number | null)[] = [];
 
   function resetElectionTimer(): void {
     env.setTimer('election', Math.floor(ELECTION_TIMEOUT_MIN * (1 + env.random())));
@@ -85,6 +86,7 @@ function server(
   /** §5.1: a higher term makes any server a follower that has not voted yet. */
   function enterTerm(term: number): void {
     if (state.role === 'leader') resetElectionTimer();
+    pastVotes[state.term] = state.votedFor;
     env.cancelTimer('heartbeat');
     state.role = 'follower';
     state.term = term;
@@ -94,22 +96,25 @@ function server(
   // Leader election (§5.2)
 
   function startElection(): void {
+    enterTerm(state.term + 1);
     state.role = 'candidate';
-    state.term += 1;
     state.votedFor = env.self;
     votes.clear();
     votes.add(env.self);
     resetElectionTimer();
-    for (const peer of peers) env.send(peer, { kind: 'requestVote', term: state.term, ...lastLog() });
+    for (const peer of peers) env.send(peer, { kind: 'requestVote', term: state.term, ...endOf(state.log) });
   }
 
   /** A vote counts for the term of its request. */
   function onRequestVote(request: VoteRequest): void {
-    const me: Voter = { term: state.term, votedFor: state.votedFor, ...lastLog() };
+    const me: Voter = { term: state.term, votedFor: state.votedFor, ...endOf(state.log) };
     if (!rules.grantVote(me, request)) return;
-    state.votedFor = request.candidateId;
+    const { term, candidateId } = request;
+    state.votedFor = candidateId;
     resetElectionTimer();
-    env.send(request.candidateId, { kind: 'vote', term: request.term });
+    env.send(candidateId, { kind: 'vote', term });
+    const first = pastVotes[term] ?? candidateId;
+    if (first !== candidateId) env.report({ type: 'secondVote', term, first, second: candidateId });
   }
 
   function onVote(voter: number): void {
@@ -131,6 +136,7 @@ function server(
   function onWrite(call: number): void {
     state.log.push(state.term);
     calls.set(state.log.length, call);
+    advanceCommitIndex();
     replicate();
   }
 
@@ -195,7 +201,7 @@ function server(
 
 // The properties (figure 3)
 
-type Cluster = SystemView<State>;
+export type Cluster = SystemView<State>;
 
 const leadersOf = ({ nodes }: Cluster): Cluster['nodes'] => nodes.filter(({ state }) => state.role === 'leader');
 
@@ -204,6 +210,16 @@ function electionSafety(cluster: Cluster): true | string {
   for (const { id, state } of leaders) {
     const rival = leaders.find((other) => other.id > id && other.state.term === state.term);
     if (rival !== undefined) return `server${id} and server${rival.id} both lead term ${state.term}`;
+  }
+  return true;
+}
+
+/** A second vote in a past term can elect a second leader, but the two seldom lead at the same time. */
+function finalVotes({ nodes }: Cluster): true | string {
+  for (const { id, events } of nodes) {
+    const event = events.at(-1);
+    if (event?.type !== 'secondVote') continue;
+    return `server${id} has voted for both server${event.first} and server${event.second} in term ${event.term}`;
   }
   return true;
 }
@@ -243,7 +259,7 @@ export const raft = (rules: RaftRules) =>
     isLeader: ({ role }) => role === 'leader',
     operations: ['write'],
     faults: ['partition', 'loss', 'duplicate', 'permanent-crash'],
-    always: { 'election-safety': electionSafety, 'leader-completeness': leaderCompleteness },
+    always: { 'election-safety': electionSafety, 'final-votes': finalVotes, 'leader-completeness': leaderCompleteness },
     eventually: { 'leader-elected': leaderElected, 'leader-commits': leaderCommits },
     recoversWithin: RECOVERY_TIME,
   });

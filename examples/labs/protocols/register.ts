@@ -2,10 +2,14 @@
  * A quorum register with several writers (after Attiya, Bar-Noy and Dolev, 1995). Every replica keeps one value with its version, and
  * coordinates the operations that it gets. An operation has up to two phases, and one rule, left open, ends each of them:
  *
- * 1. Query: the coordinator asks all replicas for their values. A read takes the newest one, and a write picks a higher version.
- * 2. Store: the coordinator sends that value to all replicas. For a read, this is called a write-back.
+ * 1. Query: the coordinator asks replicas for their values. A read takes the newest one, and a write picks a higher version.
+ * 2. Store: the coordinator stores that value on replicas. For a read, this is called a write-back.
  *
- * There are no disks and no restarts. One replica may crash for good. Messages may be late for any time, but are not lost.
+ * The paper sends each request to all replicas at once. Here the coordinator asks one after the other, beginning with itself, so a phase
+ * reaches no more replicas than the rule wants. It goes on to the next one if a reply is late.
+ *
+ * There are no disks and no restarts. One replica may crash for good, and a client may abandon a write halfway. Messages may be late
+ * for any time, but are not lost.
  */
 import { defineSystem, type SystemEnvironment, type SystemProcess, type SystemView } from 'fivenines';
 
@@ -18,7 +22,12 @@ export interface Progress {
 /** `replies` has the version in each reply of this phase. The first one is the coordinator's own. */
 export type NextStep = (operation: Progress, replies: number[]) => 'wait' | 'store' | 'answer';
 
-type Operation = { f: 'read' } | { f: 'write'; value?: string };
+interface Operation {
+  f: 'read' | 'write';
+  value?: string;
+  /** The client abandons this write once its value has been sent to so many replicas. */
+  stopsAfter?: number;
+}
 
 /** The state of a replica, and the result of an operation. */
 interface Cell {
@@ -27,35 +36,35 @@ interface Cell {
 }
 
 /** `call` is the number of the operation. */
-type Message =
-  | { kind: 'query'; call: number }
-  | { kind: 'value'; call: number; cell: Cell }
-  | { kind: 'store'; call: number; cell: Cell }
-  | { kind: 'ack'; call: number; cell: Cell };
+type Request = { kind: 'query'; call: number } | { kind: 'store'; call: number; cell: Cell };
+type Message = Request | { kind: 'value' | 'ack'; call: number; cell: Cell };
 
 /** The current phase of an operation at its coordinator. */
-type Round =
-  | { phase: 'query'; operation: Operation; replies: Cell[] }
-  | { phase: 'store'; operation: Operation; replies: Cell[]; cell: Cell };
+interface Round {
+  operation: Operation;
+  request: Request;
+  /** How many replicas the request has been sent to. */
+  asked: number;
+  replies: Cell[];
+}
+
+/** In microseconds. */
+const REPLY_TIMEOUT = 100_000;
 
 function replica(
   env: SystemEnvironment<Message>,
-  peers: readonly number[],
+  replicas: number,
   nextStep: NextStep,
 ): SystemProcess<Cell, Operation, Message> {
   const state: Cell = { version: 0, value: null };
-  /** By the number of the operation. */
-  const rounds = new Map<number, Round>();
+  /** By the number of the operation, which also names its timer. */
+  const rounds: Record<number, Round> = {};
   /** The version of this coordinator's latest write. */
   let lastVersion = 0;
 
   function send(to: number, message: Message): void {
     if (to === env.self) receive(to, message);
     else env.send(to, message);
-  }
-
-  function broadcast(message: Message): void {
-    for (const to of [...peers, env.self]) send(to, message);
   }
 
   // The replica
@@ -71,27 +80,40 @@ function replica(
 
   // The coordinator
 
-  function startQuery(operation: Operation, call: number): void {
-    rounds.set(call, { phase: 'query', operation, replies: [] });
-    broadcast({ kind: 'query', call });
+  function startPhase(operation: Operation, request: Request): void {
+    rounds[request.call] = { operation, request, asked: 0, replies: [] };
+    askNext(request.call);
   }
 
-  function onReply(call: number, phase: Round['phase'], reply: Cell): void {
-    const round = rounds.get(call);
-    if (round?.phase !== phase) return;
+  function askNext(call: number): void {
+    const round = rounds[call];
+    const isAbandoned = round.request.kind === 'store' && round.asked === round.operation.stopsAfter;
+    if (isAbandoned || round.asked === replicas) return;
+    const next = (env.self + round.asked) % replicas;
+    round.asked += 1;
+    env.setTimer(call, REPLY_TIMEOUT);
+    send(next, round.request);
+  }
+
+  function onReply(call: number, phase: Progress['phase'], reply: Cell): void {
+    const round = rounds[call];
+    if (round?.request.kind !== phase) return;
+    env.cancelTimer(call);
     round.replies.push(reply);
     const versions = round.replies.map(({ version }) => version);
-    const step = nextStep({ kind: round.operation.f, phase, replicas: peers.length + 1 }, versions);
-    if (step === 'store' && phase === 'query') startStore(round.operation, call, cellOf(round));
+    const step = nextStep({ kind: round.operation.f, phase, replicas }, versions);
     if (step === 'answer') answer(call, cellOf(round));
+    else if (step === 'store' && phase === 'query')
+      startPhase(round.operation, { kind: 'store', call, cell: cellOf(round) });
+    else askNext(call);
   }
 
   /** The cell that an operation stores and returns. */
-  function cellOf(round: Round): Cell {
-    if (round.phase === 'store') return round.cell;
-    const newest = round.replies.reduce((best, each) => (each.version > best.version ? each : best));
-    if (round.operation.f === 'read') return newest;
-    return { version: versionAbove(newest.version), value: round.operation.value ?? null };
+  function cellOf({ operation, request, replies }: Round): Cell {
+    if (request.kind === 'store') return request.cell;
+    const newest = replies.reduce((best, each) => (each.version > best.version ? each : best));
+    if (operation.f === 'read') return newest;
+    return { version: versionAbove(newest.version), value: operation.value ?? null };
   }
 
   /** No two writes share a version: replica0 has 1, 11, 21, …, and replica1 has 2, 12, 22, … */
@@ -102,13 +124,8 @@ function replica(
     return version;
   }
 
-  function startStore(operation: Operation, call: number, cell: Cell): void {
-    rounds.set(call, { phase: 'store', operation, replies: [], cell });
-    broadcast({ kind: 'store', call, cell });
-  }
-
   function answer(call: number, cell: Cell): void {
-    rounds.delete(call);
+    delete rounds[call];
     env.reply(call, cell);
   }
 
@@ -119,7 +136,12 @@ function replica(
     if (message.kind === 'ack') onReply(message.call, 'store', message.cell);
   }
 
-  return { state, request: startQuery, receive };
+  return {
+    state,
+    request: (operation, call) => startPhase(operation, { kind: 'query', call }),
+    timeout: askNext,
+    receive,
+  };
 }
 
 // The properties. The first two make the register linearizable, in the order of the versions.
@@ -145,17 +167,21 @@ function keepsOrder(f: Operation['f'], { history }: Cluster): true | string {
 }
 
 function operationsEnd({ history }: Cluster): true | string {
-  const call = history.find(({ status }) => status === 'pending');
+  const call = history.find(({ status, operation }) => status === 'pending' && operation.stopsAfter === undefined);
   return call === undefined || `a ${call.operation.f} at replica${call.node} waits for ever`;
 }
+
+/** Half of the operations are reads, since it takes two of them to show a missing write-back. */
+const READS: Operation[] = [{ f: 'read' }, { f: 'read' }, { f: 'read' }];
+const WRITES: Operation[] = [{ f: 'write' }, { f: 'write', stopsAfter: 1 }, { f: 'write', stopsAfter: 2 }];
 
 export const register = (nextStep: NextStep) =>
   defineSystem<Cell, Operation, Message>({
     name: 'lab-register',
     nodes: { replica: { min: 3, max: 5 } },
-    create: (env, { peers }) => replica(env, peers, nextStep),
-    operations: [{ f: 'read' }, { f: 'write' }],
-    stamp: ({ f }, call) => (f === 'write' ? { f, value: 'abcdefghijklmnopqrstuvwxyz'[call % 26] } : { f }),
+    create: (env, { peers }) => replica(env, peers.length + 1, nextStep),
+    operations: [...READS, ...WRITES],
+    stamp: (operation, call) => (operation.f === 'write' ? { ...operation, value: `v${call}` } : operation),
     faults: ['permanent-crash'],
     always: {
       'fresh-reads': (cluster) => keepsOrder('read', cluster),

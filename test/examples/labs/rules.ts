@@ -31,7 +31,9 @@ const voteIf = (...conditions: string[]): string => `export function grantVote(m
 const voteIfLog = (condition: string): string => voteIf(CURRENT, FREE, `(${condition})`);
 
 const TWO_LEADERS = 'election-safety';
+const SECOND_VOTE = 'final-votes';
 const LOST_ENTRY = 'leader-completeness';
+const RIVAL = 'no-rival';
 const NO_LEADER = 'leader-elected';
 const NO_COMMIT = 'leader-commits';
 const NO_SUCCESS = 'succeeds-after-healing';
@@ -44,15 +46,11 @@ const raftVote: LabRules = {
   },
   wrong: {
     passive: wrong(voteIf('false'), NO_LEADER),
-    'always votes': wrong(voteIf('true'), TWO_LEADERS, LOST_ENTRY),
+    'always votes': wrong(voteIf('true'), TWO_LEADERS, SECOND_VOTE, LOST_ENTRY),
     'ignores votedFor': wrong(voteIf(CURRENT, UP_TO_DATE), TWO_LEADERS),
     'takes a vote for server 0 as no vote': wrong(voteIf(CURRENT, '!me.votedFor', UP_TO_DATE), TWO_LEADERS),
-    'ignores a stale term': wrong(voteIf(FREE, UP_TO_DATE), TWO_LEADERS, LOST_ENTRY),
-    'ignores a stale term and never repeats a vote': wrong(
-      voteIf('me.votedFor === null', UP_TO_DATE),
-      TWO_LEADERS,
-      LOST_ENTRY,
-    ),
+    'ignores a stale term': wrong(voteIf(FREE, UP_TO_DATE), SECOND_VOTE),
+    'ignores a stale term and never repeats a vote': wrong(voteIf('me.votedFor === null', UP_TO_DATE), SECOND_VOTE),
     'wants a higher term': wrong(voteIf('request.term > me.term', FREE, UP_TO_DATE), NO_LEADER),
     'ignores the log': wrong(voteIf(CURRENT, FREE), LOST_ENTRY),
     'ignores votedFor for a newer log': wrong(
@@ -107,7 +105,7 @@ const raftCommit: LabRules = {
   wrong: {
     passive: wrong(commitIf('false'), NO_COMMIT),
     'always commits': wrong(commitIf('true'), LOST_ENTRY),
-    'takes any majority': wrong(commitIf(MAJORITY), LOST_ENTRY),
+    'takes any majority': wrong(commitIf(MAJORITY), LOST_ENTRY, RIVAL),
     'checks only the term': wrong(commitIf(OWN_TERM), LOST_ENTRY),
     'joins both conditions with or': wrong(commitIf(`${OWN_TERM} || ${MAJORITY}`), LOST_ENTRY),
     'rounds half of the servers down': wrong(commitOwnIf('copies >= Math.floor(leader.servers / 2)'), LOST_ENTRY),
@@ -119,14 +117,16 @@ const raftCommit: LabRules = {
     'checks the term of the last entry': wrong(
       commitIf(`leader.log.at(-1) === leader.term && ${MAJORITY}`),
       LOST_ENTRY,
+      RIVAL,
     ),
     'compares with the term of the last entry': wrong(
       commitIf(`entry.term === leader.log.at(-1) && ${MAJORITY}`),
       LOST_ENTRY,
+      RIVAL,
     ),
     'wants one more copy of an old entry': wrong(
       commitIf(`copies > leader.servers / 2 + (${OWN_TERM} ? 0 : 1)`),
-      LOST_ENTRY,
+      RIVAL,
     ),
     'wants followers beyond the entry': wrong(commitOwnIf(MAJORITY, 'index > entry.index'), NO_COMMIT),
     'counts followers just before the entry': wrong(commitOwnIf(MAJORITY, 'index >= entry.index - 1'), LOST_ENTRY),
@@ -258,11 +258,16 @@ const quorums: LabRules = {
     ),
     'reads two replicas': wrong(quorumRule({ readQuery: '2' }), STALE_READ),
     'writes without a query': wrong(quorumRule({ writeQuery: '1' }), LOST_WRITE),
-    'never writes back': wrong(quorumRule({ writesBack: 'false' }), STALE_READ),
-    'never writes back, with all but one': wrong(quorumRule({ all: 'n - 1', writesBack: 'false' }), STALE_READ),
+    'never writes back': wrong(quorumRule({ writesBack: 'false' }), STALE_READ, LOST_WRITE),
+    'never writes back, with all but one': wrong(
+      quorumRule({ all: 'n - 1', writesBack: 'false' }),
+      STALE_READ,
+      LOST_WRITE,
+    ),
     'writes back if the coordinator is behind': wrong(
       quorumRule({ writesBack: 'replies[0] < Math.max(...replies)' }),
       STALE_READ,
+      LOST_WRITE,
     ),
     'writes back if the first two replies differ': wrong(
       quorumRule({ writesBack: 'replies[0] !== replies[1]' }),
