@@ -4,6 +4,7 @@ import {
   type Cluster,
   endOf,
   type LogEnd,
+  leaderCompleteness,
   type RaftRules,
   raft,
   type VoteRequest,
@@ -44,10 +45,11 @@ export default defineLab<RaftRules['isCommitted']>({
     'A Raft leader copies its log to the other servers, and answers a client once the entry is committed: from then on, every later leader must have it. ' +
     'A candidate needs the votes of a majority of the 3 to 5 servers, and a server votes only for a log that is at least as up to date as its own. ' +
     'Your rule decides whether the leader commits an entry, and with it all earlier ones, while messages are late or lost and one server may crash for good.',
-  system(isCommitted) {
-    const system = raft({ grantVote, isCommitted });
-    return { ...system, always: { ...system.always, 'no-rival': noRival } };
-  },
+  // No commit rule can break the properties of votes, so this lab leaves them out.
+  system: (isCommitted) => ({
+    ...raft({ grantVote, isCommitted }),
+    always: { 'leader-completeness': leaderCompleteness, 'no-rival': noRival },
+  }),
   rule: { name: 'isCommitted', parameters: ['entry', 'leader'], returns: [true, false] },
   starter: `// Return true to commit this entry and all before it,
 // or false to wait.
@@ -69,10 +71,8 @@ export function isCommitted(entry, leader) {
       'for each follower, the index up to which it has acknowledged the log; the leader is not in this list',
   },
   properties: {
-    'election-safety': 'At most one leader in a term',
-    'final-votes': 'No second vote in a past term',
-    'no-rival': 'No server can win without a committed entry',
     'leader-completeness': 'Every new leader has all committed entries',
+    'no-rival': 'No server can win without a committed entry',
     'leader-elected': 'A leader is elected after the faults end',
     'leader-commits': 'Writes are committed after the faults end',
   },

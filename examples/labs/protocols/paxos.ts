@@ -140,17 +140,13 @@ function validity({ nodes, history }: Cluster): true | string {
   return true;
 }
 
-/** Each call asks for the next value. */
-const COLORS = ['red', 'blue', 'green', 'pink', 'gold', 'teal'];
-
 export const paxos = (chooseValue: ChooseValue) =>
   defineSystem<State, string, Message>({
     name: 'lab-paxos',
     nodes: { peer: { min: 3, max: 5 } },
     create: (env, { peers }) => peer(env, peers, chooseValue),
-    operations: ['propose'],
-    stamp: (_propose, call) => COLORS[call % COLORS.length],
+    operations: ['red', 'blue', 'green', 'pink', 'gold', 'teal', 'gray', 'lime'],
     faults: ['partition', 'loss', 'permanent-crash'],
     always: { validity, agreement },
-    succeedsAfterHealing: true,
+    succeedsAfterHealing: ['red'],
   });

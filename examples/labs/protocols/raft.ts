@@ -224,14 +224,17 @@ function finalVotes({ nodes }: Cluster): true | string {
   return true;
 }
 
-/** A leader of an old term may lack what later terms have committed. */
-function leaderCompleteness(cluster: Cluster): true | string {
+/**
+ * A leader of an old term may lack what later terms have committed. Logs with the same entry are equal up to it (§5.3), so it is enough
+ * to compare the last committed entry.
+ */
+export function leaderCompleteness(cluster: Cluster): true | string {
   for (const { id, state: leader } of leadersOf(cluster))
     for (const { state: other } of cluster.nodes) {
-      if (other.term > leader.term) continue;
-      const lost = other.log.findIndex((term, i) => i < other.commitIndex && leader.log[i] !== term);
-      if (lost < 0) continue;
-      return `server${id} leads term ${leader.term} without the committed entry ${lost + 1} of term ${other.log[lost]}`;
+      const index = other.commitIndex;
+      const term = other.log[index - 1];
+      if (index === 0 || other.term > leader.term || leader.log[index - 1] === term) continue;
+      return `server${id} leads term ${leader.term} without the committed entry ${index} of term ${term}`;
     }
   return true;
 }

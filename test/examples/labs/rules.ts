@@ -257,6 +257,11 @@ const quorums: LabRules = {
       STALE_READ,
     ),
     'reads two replicas': wrong(quorumRule({ readQuery: '2' }), STALE_READ),
+    'stores a write on two replicas': wrong(
+      quorumRule({ writeStore: '2', writesBack: DIFFER }),
+      STALE_READ,
+      LOST_WRITE,
+    ),
     'writes without a query': wrong(quorumRule({ writeQuery: '1' }), LOST_WRITE),
     'never writes back': wrong(quorumRule({ writesBack: 'false' }), STALE_READ, LOST_WRITE),
     'never writes back, with all but one': wrong(
