@@ -87,5 +87,5 @@ export function isCommitted(entry, leader) {
     'A log with that entry also has all entries before it, so they are committed too. ' +
     'This is why a new leader in a real system adds an empty entry at once.',
   sources: ['protocols/raft.ts'],
-  runs: 5000,
+  runs: 6000,
 });

@@ -49,5 +49,5 @@ export function grantVote(me, request) {
     'Comparing the last terms first and the lengths second puts all logs in one order, so one of the running servers can always get the votes of the others. ' +
     'This is the election restriction in §5.4.1 of the Raft paper.',
   sources: ['protocols/raft.ts'],
-  runs: 4000,
+  runs: 5000,
 });
