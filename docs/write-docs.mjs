@@ -69,6 +69,11 @@ const PICTURES = {
     'hunt scenarios/hunt/raft.yaml --plugin examples/your-own-protocol/view-log.js --protocol view-log --stop-after 1',
     'reports/hunts/raft/leader-completeness-1.html',
   ],
+  counterexample: [
+    'hunt examples/systems/two-phase-commit.yaml --plugin examples/systems/plugin.ts --protocol broken-two-phase-commit',
+    'reports/hunts/two-phase-commit/atomic.html',
+  ],
+  lab: ['play raft-vote', 'reports/play/raft-vote/index.html', ['Tab', 'Tab', 'Tab', 'Tab', 'Enter']],
   compare: ['compare scenarios/labs/8-retry-storm.yaml', 'reports/compare/8-retry-storm/index.html'],
   play: [
     'play scenarios/scenes/03-log-repair.yaml',

@@ -18,6 +18,7 @@ const THREADS = [
   'src/host/campaigns/compare/compare-worker.ts',
   'src/host/campaigns/compare/tipping-worker.ts',
   'src/host/campaigns/determinism/lockstep-worker.ts',
+  'src/host/campaigns/grade/grade-worker.ts',
   'src/host/campaigns/hunt/hunt-worker.ts',
   'src/host/campaigns/hunt-system/system-hunt-worker.ts',
   'src/runners/maelstrom/maelstrom-worker.ts',

@@ -420,6 +420,10 @@ export function cases(quick) {
     ...playRow(file),
     ...(existsSync(CHROMIUM) && { case: 'lab', parameters: { file } }),
   }));
+  const protocolLabRows = ['raft-vote', 'raft-commit', 'paxos-value', 'quorums'].map((name) => ({
+    ...playRow(name),
+    ...(existsSync(CHROMIUM) && { case: 'protocol-lab', parameters: { name } }),
+  }));
   const typingRow = {
     ...playRow('typing during a run'),
     ...(existsSync(CHROMIUM) && { case: 'lab', parameters: { file: '10-beat-the-autoscalers.yaml', typing: true } }),
@@ -669,6 +673,14 @@ export function cases(quick) {
       rows: playRows,
       rate: ({ seconds, messages }) =>
         `${(1000 * seconds).toFixed(1)} ms${messages === undefined ? '' : `, ${messages} messages on the way`}`,
+      speed: ({ seconds }) => 1 / seconds,
+      alone: true,
+    },
+    {
+      title: 'Protocol labs',
+      rows: protocolLabRows,
+      rate: ({ ratio, seconds, longest }) =>
+        `refuted in ${seconds.toFixed(2)} s, ${ratio.toFixed(1)} × the first chart of lab 1; longest frame ${(1000 * longest).toFixed(0)} ms`,
       speed: ({ seconds }) => 1 / seconds,
       alone: true,
     },

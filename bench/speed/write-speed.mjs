@@ -35,6 +35,7 @@ const TASKS = [
   ['Finding a planted bug', /^CPU time to find a bug/],
   ['`checkSystem` on the example Raft', /^Protocol definitions.*raft$/],
   ['`checkSystem` on the example Paxos', /^Protocol definitions.*paxos$/],
+  ["The starter of the lab on Raft's commits, in a browser", /^Protocol labs.*raft-commit/],
   ['A cluster of 100,000 nodes', /^Large clusters.*100,000 nodes/],
   ['Linearizability of 100,000 operations', /^Linearizability: register: 100,000/],
   ['Isolation of 100,000 transactions', /^Isolation: list-append, JSON: 100,000/],

@@ -70,6 +70,7 @@ export function explainUsage(message: string, parser: unknown, commands: readonl
     if (command === 'maelstrom') return 'maelstrom needs an action: fivenines maelstrom test -w echo --bin echo.js';
     if (command === 'go') return 'go needs an action: fivenines go test ./raft --seeds 100';
     if (command === 'load') return 'load needs a recorded file: fivenines load access.log';
+    if (command === 'grade') return 'grade needs a lab and a file or a folder: fivenines grade raft-vote mine.js';
     if (command === 'eject') return 'eject needs an algorithm and a new folder: fivenines eject raft my-raft';
     return `${command} needs a scenario file: fivenines ${command} scenarios/five-nines.yaml`;
   }

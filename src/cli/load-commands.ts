@@ -15,6 +15,7 @@ const COMMANDS = {
   maelstrom: async () => (await import('./commands/maelstrom.ts')).maelstromCommand,
   go: async () => (await import('./commands/go.ts')).goCommand,
   play: async () => (await import('./commands/play.ts')).playCommand,
+  grade: async () => (await import('./commands/grade.ts')).gradeCommand,
   merge: async () => (await import('./commands/merge.ts')).mergeCommand,
   worker: async () => (await import('./commands/worker.ts')).workerCommand,
   linearizable: async () => (await import('./commands/linearizable.ts')).linearizableCommand,
@@ -29,7 +30,7 @@ const COMMANDS = {
 export const COMMAND_NAMES: readonly string[] = Object.keys(COMMANDS);
 
 /** These commands read no scenario. */
-const WITHOUT_SERVICES: readonly string[] = ['linearizable', 'isolation', 'maelstrom'];
+const WITHOUT_SERVICES: readonly string[] = ['linearizable', 'isolation', 'maelstrom', 'grade'];
 
 export async function loadCommands(words: readonly string[]): Promise<CommandModule[]> {
   const all = Object.entries(COMMANDS);

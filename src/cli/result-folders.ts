@@ -32,6 +32,7 @@ const OUTPUTS = {
   },
   hunt: { usualFolder: (label) => join('reports', 'hunts', label), results: [['hunt.json'], ['system-hunt.json']] },
   explore: { usualFolder: (label) => join('reports', 'explorations', label), results: [['explore.json']] },
+  grade: { usualFolder: (label) => join('reports', 'grades', label), results: [['verdicts.csv']] },
   maelstrom: {
     usualFolder: (workload) => join('reports', `maelstrom-${workload}`),
     results: [['results.json', 'index.html']],
@@ -88,6 +89,7 @@ const sayRenamed = (folder: string, [result]: ResultFiles): void =>
 export interface OutputArguments {
   readonly out?: string | string[];
   readonly file?: string;
+  readonly lab?: string;
   readonly files?: readonly string[];
   readonly workload?: string | string[];
   readonly shard?: unknown;
@@ -98,7 +100,7 @@ export interface OutputArguments {
 
 /** The folders of the results that a command would have written. */
 function intendedFolders(command: JudgingCommand, args: OutputArguments): string[] {
-  const { file, files = file === undefined ? [] : [file] } = args;
+  const { file = args.lab, files = file === undefined ? [] : [file] } = args;
   const out = last(args.out);
   if (args.report === false || args.replay !== undefined || args.shard !== undefined) return [];
   const labels = command === 'maelstrom' ? [last(args.workload) ?? ''] : labelFiles(files);

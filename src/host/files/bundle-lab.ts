@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type CarriedLab, LAB_HOST, LAB_IMPORTS } from '../../playground/rule-lab/carried-lab.ts';
+import { faultsOf } from '../../search/protocols/define-system.ts';
 import { describeConditions } from '../../search/protocols/lab/messages.ts';
 import { DEFAULT_LAB_RUNS, outlineOf, type ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
 import { propertiesOf } from '../../search/protocols/properties.ts';
@@ -37,7 +38,7 @@ export async function bundleLab({ lab, file, argument }: LoadedLab): Promise<Car
     argument,
     runs: lab.runs ?? DEFAULT_LAB_RUNS,
     properties: { ...Object.fromEntries(propertiesOf(outline).map((name) => [name, name])), ...properties },
-    conditions: describeConditions(outline),
+    conditions: describeConditions(outline, faultsOf(outline)),
     sources: sources.map((name) => sourceOf(file, name)),
     script: await bundleForPage(entry, { modules: { fivenines: LIBRARY } }),
   };

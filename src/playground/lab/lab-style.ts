@@ -88,9 +88,14 @@ export const LAB_STYLE = `
 .animation .told { min-height: 2lh; }
 .animation .counts { margin: 0.1rem 0 0; font-size: 0.8125rem; font-variant-numeric: tabular-nums; }
 .animation .key { max-width: none; margin: 0.4rem 0 0; font-size: 0.8125rem; line-height: 1.5; color: var(--quiet); }
+/* In one column the controls follow the picture that they change, and the editor follows the animation. */
+@media (max-width: 59.99rem) {
+  .lab-side { display: contents; }
+  .lab-motion, .lab-side > .workbench, .lab-text { order: 1; }
+}
 @media (min-width: 60rem) {
-  .lab { grid-template-columns: minmax(0, 1fr) ${SIDE_WIDTH.plain}px; grid-template-rows: auto 1fr; }
+  .lab { grid-template-columns: minmax(0, 1fr) ${SIDE_WIDTH.plain}px; grid-template-rows: auto auto 1fr; }
   .lab.with-editor { grid-template-columns: minmax(0, 1fr) ${SIDE_WIDTH.withEditor}px; }
-  .lab-side { grid-area: 1 / 2 / 3; }
+  .lab-side { grid-area: 1 / 2 / 4; }
 }
 `;

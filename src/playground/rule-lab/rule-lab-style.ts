@@ -7,7 +7,7 @@ export const RULE_LAB_STYLE = `
 .lab.rule-lab .answer { min-height: 0; margin-bottom: 0.1rem; font-size: 1.125rem; }
 .rule-lab progress { width: 100%; accent-color: var(--accent); }
 .rule-lab h2 { margin-top: 1.2rem; }
-.rule-lab .lab-side { margin-top: 0; }
+.rule-lab .workbench { margin-top: 0; }
 .rule-lab .properties { margin: 0.5rem 0 0; padding: 0; list-style: none; line-height: 1.5; }
 .rule-lab .properties li { display: flex; }
 .rule-lab .properties span { flex: none; width: 1.4em; }

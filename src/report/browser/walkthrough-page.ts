@@ -3,9 +3,7 @@ import { WALKTHROUGH_IDS, type Walkthrough } from '../walkthrough/walkthrough.ts
 import { element, embeddedData, markReady } from './parts/dom.ts';
 import { WalkthroughView } from './walkthrough/walkthrough-view.ts';
 
-const view = new WalkthroughView(embeddedData<Walkthrough>(WALKTHROUGH_IDS.data), {
-  onStep: (step) => history.replaceState(null, '', `#step=${step}`),
-});
+const view = new WalkthroughView(embeddedData<Walkthrough>(WALKTHROUGH_IDS.data), (step) => history.replaceState(null, '', `#step=${step}`));
 
 function followAddress(): void {
   const [, step] = /^#step=(\d+)$/.exec(location.hash) ?? [];

@@ -10,6 +10,8 @@ export interface WalkthroughPage {
   readonly version: string;
   /** What the page is: `a counterexample of paxos`. */
   readonly origin: string;
+  /** Default: the property, and the number of steps. */
+  readonly title?: string;
   /** The bundle of `report/browser/walkthrough-page.ts`. */
   readonly script: string;
   /** What a reader types to see the run again. */
@@ -27,7 +29,7 @@ footer { margin-top: 2.5rem; }
 
 export function renderWalkthrough(walk: Walkthrough, page: WalkthroughPage): Promise<string> {
   const { version, origin, script, command, test } = page;
-  const title = `${walk.property} is violated ${describeLength(walk)}`;
+  const { title = `${walk.property} is violated ${describeLength(walk)}` } = page;
   const lines = walk.steps.slice(1).map(({ text }, i) => `${stepNumber(walk, i + 1)}  ${text}`);
   return renderDocument({
     title,

@@ -3,7 +3,6 @@
  * through it without the protocol's code. Steps, nodes and values refer to each other by their indices.
  */
 export interface Walkthrough {
-  readonly system: string;
   readonly property: string;
   /** What is wrong. Empty if the property does not say. */
   readonly detail: string;
@@ -20,6 +19,8 @@ export interface Walkthrough {
   readonly calls: readonly WalkthroughCall[];
   /** Present for a failure of liveness: the first step after the faults have ended. It may lie after the last step. */
   readonly healedFrom?: number;
+  /** In a lab: the name of the student's function. A node reports each call under it, with the fields `given` and `returns`. */
+  readonly rule?: string;
   /** The steps from `from` to the last one recur. `text` says how. */
   readonly cycle?: { readonly from: number; readonly text: string };
 }

@@ -1,4 +1,4 @@
-/** A lab on the page: the prediction, then the answer with its picture, the controls and the editor, the animation, the explanation and the values. */
+/** A lab on the page: the prediction, then the answer with its picture, the animation, the controls and the editor, the explanation and the values. */
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -138,12 +138,13 @@ function outcome(whole: OpenLab, width: number, play: Play): TemplateResult {
     if (lab.shownRuns > 0 && !lab.isOwn(variant)) lab.text(variant).then(play, ignoreClosed);
   };
   if (results) animation.follow();
-  return html`<div class="lab ${lab.shownRuns === 0 ? 'stale' : ''} ${bench.hasEditor ? 'with-editor' : ''}" data-busy=${isBusy}>
+  return html`<div class="lab ${lab.shownRuns === 0 ? 'stale' : ''} ${bench.isOpen ? 'with-editor' : ''}" data-busy=${isBusy}>
     <div class="lab-picture">${editNotice(whole)}<p class="answer" role="status">${status(lab)}</p>
       ${results && !isBusy ? findings(results) : html`<p class="details"></p>`}
       ${results ? figure(lab, results.first, width, open) : nothing}${plan?.kind === 'command' ? command(lab, bench) : nothing}</div>
+    <div class="lab-motion">${results ? animation.element : nothing}</div>
     <div class="lab-side">${labControls(lab)}${workbenchView(lab, bench)}</div>
-    <div class="lab-text">${results ? animation.element : nothing}${explanation(whole)}
+    <div class="lab-text">${explanation(whole)}
       ${results ? furtherPictures(lab, results, width, open) : nothing}
       ${warnings.map((text) => html`<p class="warning">${text}</p>`)}${results ? html`${values(lab, results, open)}<div class="tools">${download('All metrics (CSV)', 'means.csv', () => lab.means(), lab.isBusy)}</div>` : nothing}
       ${results ? html`<details><summary>The statistics</summary><p>The table gives each mean with its 95 % interval.</p>${results.statistics.map((text) => html`<p>${text}</p>`)}</details><h2>On the command line</h2>${command(lab, bench)}` : nothing}</div></div>`;
@@ -157,7 +158,7 @@ export function labView(whole: OpenLab, pageWidth: number, play: Play): Template
     lab.spec.prediction?.question === bench.original.lab?.prediction?.question;
   const asked = isOutdated ? undefined : lab.spec.prediction;
   // As in `LAB_STYLE`: on a wide screen, the controls stand beside the picture.
-  const side = bench.hasEditor ? SIDE_WIDTH.withEditor : SIDE_WIDTH.plain;
+  const side = bench.isOpen ? SIDE_WIDTH.withEditor : SIDE_WIDTH.plain;
   const width = matchMedia('(min-width: 60rem)').matches ? pageWidth - side - SIDE_GAP : pageWidth;
   return html`${asked ? prediction(lab, asked) : nothing}${asked && lab.state.guess === undefined ? nothing : outcome(whole, width, play)}`;
 }

@@ -65,6 +65,8 @@ const scenarioPanel = (lab: LabSession, bench: Workbench): TemplateResult =>
 /** The editor loads after the first results, so that it does not delay them. Until then its text stands in its place. */
 export function workbenchView(lab: LabSession, bench: Workbench): TemplateResult | typeof nothing {
   if (!bench.hasEditor) return nothing;
+  if (!bench.isOpen)
+    return html`<div class="workbench"><button id="edit-scenario" @click=${() => bench.turnTo('scenario')}>Edit the scenario</button></div>`;
   const { tab } = bench;
   const tabs: readonly Tab[] = lab.spec.own ? [lab.spec.own.functionName, 'scenario'] : ['scenario'];
   const editor = lab.results !== undefined || !lab.isBusy ? bench.editor() : undefined;

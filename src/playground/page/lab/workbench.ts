@@ -54,12 +54,17 @@ export class Workbench {
     this.scripts = scripts;
     this.changed = changed;
     this.work = readWork(lab.scene);
-    this.wantsScenario = lab.spec.prediction === undefined && lab.spec.text === '';
+    this.wantsScenario = lab.spec.own === undefined && this.isEdited('scenario');
     if (this.isEdited('scenario')) this.readScenario();
   }
 
   get hasEditor(): boolean {
     return this.scripts.editor !== undefined;
+  }
+
+  /** A lab that has no algorithm to write shows its scenario only on request. */
+  get isOpen(): boolean {
+    return this.hasEditor && (this.wantsScenario || this.lab.spec.own !== undefined);
   }
 
   get tab(): Tab {

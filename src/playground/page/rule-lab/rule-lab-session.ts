@@ -1,6 +1,7 @@
 /** An open protocol lab: the student's text, the search that tests it, and its outcome. The code runs only on request. */
 import { WalkthroughView } from '../../../report/browser/walkthrough/walkthrough-view.ts';
 import type { RuleVerdict } from '../../../search/protocols/lab/judge-rule.ts';
+import { wantedRule } from '../../../search/protocols/lab/messages.ts';
 import type { Suggestions } from '../../lab/complete-scenario.ts';
 import { ownScript } from '../../lab/own-script.ts';
 import type { TextProblem } from '../../lab/read-lab.ts';
@@ -73,7 +74,7 @@ export class RuleLabSession {
     this.ranText = text;
     this.output = [];
     this.engine?.close();
-    const script = ownScript(text, { functionName: this.lab.rule.name, noun: 'file' });
+    const script = ownScript(text, wantedRule(this.lab));
     if ('fault' in script) return this.fail({ message: script.fault });
     this.enter({ state: 'searching', runs: 0, isShrinking: false });
     const engine = startGuardedEngine<RuleQuestions>({
@@ -90,7 +91,8 @@ export class RuleLabSession {
     try {
       const judged = await engine.ask('judge');
       if (judged.verdict === 'failed') this.fail(problemOf(judged.error, { text, script }), judged.error.given);
-      else this.enter({ state: 'judged', judged, view: this.viewOf(judged) });
+      else if (judged.verdict !== 'broken') this.enter({ state: 'judged', judged });
+      else this.enter({ state: 'judged', judged, view: new WalkthroughView(judged.walkthrough) });
     } catch (error) {
       if (error instanceof OwnFailure) this.fail(error.problem);
       else ignoreClosed(error);
@@ -109,12 +111,6 @@ export class RuleLabSession {
     this.engine?.close();
     this.enter({ state: 'idle' });
     for (const editor of this.editors ? [this.editors.rule, ...this.editors.sources] : []) editor.close();
-  }
-
-  private viewOf(judged: RuleVerdict): WalkthroughView | undefined {
-    return judged.verdict === 'broken'
-      ? new WalkthroughView(judged.walkthrough, { rule: this.lab.rule.name })
-      : undefined;
   }
 
   private fail(problem: TextProblem, given: readonly string[] = []): void {

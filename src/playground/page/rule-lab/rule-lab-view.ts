@@ -63,7 +63,7 @@ function propertyList({ lab, search }: RuleLabSession): TemplateResult {
     return html`<li class=${tone} title=${name}><span>${mark}</span>${label}</li>`;
   };
   return html`<ul class="properties" aria-label="Properties">${Object.entries(lab.properties).map(item)}</ul>
-    ${judged?.verdict === 'broken' ? html`<p class="hint">○ The search ends at the first violation, so it has not decided these.</p>` : nothing}`;
+    ${judged?.verdict === 'broken' ? html`<p class="hint">○ Undecided: the search ends at the first violation.</p>` : nothing}`;
 }
 
 function hints(session: RuleLabSession): TemplateResult {
@@ -106,6 +106,6 @@ export function ruleLabView(session: RuleLabSession): TemplateResult {
   return html`<div class="lab rule-lab ${showsProtocol ? 'is-reading' : ''}" data-search=${search.state}>
     <div class="lab-picture"><div class="rule-verdict"><div role="status">${verdict(session)}</div>
       ${search.state === 'searching' ? html`<button class="action" @click=${() => session.stop()}>Stop</button>` : nothing}</div>${evidence(session)}</div>
-    <div class="lab-side workbench"><div class="tabs" role="tablist">${tab(false, 'Your rule')}${tab(true, 'The whole protocol')}</div>
-      <div id="workbench" role="tabpanel">${showsProtocol ? protocolPanel(session) : rulePanel(session)}</div></div></div>`;
+    <div class="lab-side"><div class="workbench"><div class="tabs" role="tablist">${tab(false, 'Your rule')}${tab(true, 'The whole protocol')}</div>
+      <div id="workbench" role="tabpanel">${showsProtocol ? protocolPanel(session) : rulePanel(session)}</div></div></div></div>`;
 }

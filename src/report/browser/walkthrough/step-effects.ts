@@ -9,14 +9,12 @@ export interface ShownStep {
   readonly walk: Walkthrough;
   readonly step: number;
   readonly values: ValuePrinter;
-  /** See `ViewOptions`. */
-  readonly rule: string | undefined;
   goTo(step: number): void;
 }
 
 /** Empty if the step has not called the rule. */
-export function ruleResults(walk: Walkthrough, step: number, values: ValuePrinter, rule: string | undefined): string {
-  const calls = walk.steps[step].reports.filter(({ type }) => type === rule);
+export function ruleResults(walk: Walkthrough, step: number, values: ValuePrinter): string {
+  const calls = walk.steps[step].reports.filter(({ type }) => type === walk.rule);
   const results = calls.map(({ fields }) => values.text(values.fields(fields)?.get('returns') as number));
   return results.length === 0 ? '' : `Your rule returns ${results.join(', then ')}.`;
 }
@@ -68,7 +66,8 @@ function verdict({ walk: { steps, cycle, property, healedFrom }, step }: ShownSt
 }
 
 export function stepEffects(shown: ShownStep): TemplateResult {
-  const { walk, step, values, rule } = shown;
+  const { walk, step, values } = shown;
+  const { rule } = walk;
   const { reports } = walk.steps[step];
   const { sent } = walk.messages.find(({ arrivals }) => arrivals.some((each) => each.step === step)) ?? {};
   const events = reports

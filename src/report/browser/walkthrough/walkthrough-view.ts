@@ -9,16 +9,10 @@ import { stateTables } from './state-tables.ts';
 import { ruleResults, stepEffects } from './step-effects.ts';
 import { ValuePrinter } from './value-printer.ts';
 
-export interface ViewOptions {
-  /** In a lab: the name of the student's function. Nodes report its calls under that name. */
-  readonly rule?: string;
-  onStep?(step: number): void;
-}
-
 export class WalkthroughView {
   readonly element = Object.assign(document.createElement('div'), { className: 'walk' });
   private readonly walk: Walkthrough;
-  private readonly options: ViewOptions;
+  private readonly onStep: ((step: number) => void) | undefined;
   private readonly values: ValuePrinter;
   private readonly resizes = new ResizeObserver(() => this.resize());
   private step: number;
@@ -26,9 +20,9 @@ export class WalkthroughView {
   private width = 0;
 
   /** It opens where the property is violated, and listens to the page's keys until it is closed. */
-  constructor(walk: Walkthrough, options: ViewOptions = {}) {
+  constructor(walk: Walkthrough, onStep?: (step: number) => void) {
     this.walk = walk;
-    this.options = options;
+    this.onStep = onStep;
     this.values = new ValuePrinter(walk.values, () => this.draw());
     this.step = walk.cycle?.from ?? walk.steps.length - 1;
     this.resizes.observe(this.element);
@@ -42,7 +36,7 @@ export class WalkthroughView {
 
   readonly goTo = (wanted: number): void => {
     this.step = Math.min(Math.max(wanted, 0), this.walk.steps.length - 1);
-    this.options.onStep?.(this.step);
+    this.onStep?.(this.step);
     this.draw();
   };
 
@@ -97,7 +91,6 @@ export class WalkthroughView {
 
   private content(layout: DiagramLayout): TemplateResult {
     const { walk, step, values, goTo } = this;
-    const { rule } = this.options;
     const choose = ({ clientX, currentTarget }: MouseEvent): void => {
       const { left } = ((currentTarget as Element).firstElementChild as Element).getBoundingClientRect();
       goTo(Math.floor((clientX - left) / layout.column));
@@ -105,9 +98,9 @@ export class WalkthroughView {
     return html`<p class="walk-detail bad">${[walk.detail, ...walk.stack.map((frame) => `in ${frame}`)].join('\n')}</p>
       <div class="walk-diagram">${drawNames(walk, layout, step)}<div class="walk-track" @click=${choose}>${drawTrack(walk, layout, step)}</div></div>
       ${drawKey(walk)}${this.controls()}
-      <p class="walk-step" role="status"><b>${stepTitle(walk, step)}:</b> ${stepCause(walk, step)} <b>${ruleResults(walk, step, values, rule)}</b></p>
+      <p class="walk-step" role="status"><b>${stepTitle(walk, step)}:</b> ${stepCause(walk, step)} <b>${ruleResults(walk, step, values)}</b></p>
       <div class="walk-body"><div class="walk-states">${stateTables(walk, step, values)}</div>
-        <div class="walk-effects">${stepEffects({ walk, step, values, rule, goTo })}</div></div>
+        <div class="walk-effects">${stepEffects({ walk, step, values, goTo })}</div></div>
       <details><summary>All steps as text</summary><ol class="walk-lines">${this.lines()}</ol></details>`;
   }
 

@@ -75,5 +75,5 @@ export function judgeRule(lab: ProtocolLab, file: StudentFile, options: RuleSear
   const { property, schedule } = report.counterexample;
   const { found } = watchingGlobals(() => explainSchedule(system, readSchedule(schedule)));
   demand(found, MISUSE.notDeterministic(property));
-  return { verdict: 'broken', report, walkthrough: found.walkthrough };
+  return { verdict: 'broken', report, walkthrough: { ...found.walkthrough, rule: lab.rule.name } };
 }

@@ -1,12 +1,13 @@
 /** What the page of a protocol lab and `fivenines grade` both say. */
+import type { WantedExport } from '../../../algorithms/one-function/source.ts';
 import { formatCount } from '../../../core/units/format-quantity.ts';
 import { describeLength } from '../../../report/walkthrough/messages.ts';
 import { counted } from '../../explore/messages.ts';
-import { faultsOf } from '../define-system.ts';
 import { rangesOf } from '../layout.ts';
 import type { SystemReport } from '../search/search-system.ts';
 import type { SystemDefinition, SystemFault } from '../system.ts';
 import type { RuleVerdict } from './judge-rule.ts';
+import type { ProtocolLab } from './protocol-lab.ts';
 
 const FAULT_WORDS: Readonly<Record<SystemFault, readonly [one: string, many: string]>> = {
   crash: ['crash', 'crashes'],
@@ -23,9 +24,9 @@ const FAULT_WORDS: Readonly<Record<SystemFault, readonly [one: string, many: str
 const listed = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
 /** `on 3 to 5 nodes, with late messages and crashes`. */
-export function describeConditions(system: SystemDefinition): string {
+export function describeConditions(system: SystemDefinition, injected: readonly SystemFault[]): string {
   const [min, max] = (['min', 'max'] as const).map((end) => rangesOf(system).reduce((sum, role) => sum + role[end], 0));
-  const faults = ['late messages', ...faultsOf(system).map((fault) => FAULT_WORDS[fault][1])];
+  const faults = ['late messages', ...injected.map((fault) => FAULT_WORDS[fault][1])];
   return `on ${min === max ? '' : `${min} to `}${counted(max, 'node')}, with ${listed(faults)}`;
 }
 
@@ -40,8 +41,7 @@ export function describeEffort({ tried }: SystemReport): string {
 }
 
 /** One sentence. `labels`: what each property requires, by its name. */
-export function describeVerdict(judged: RuleVerdict, labels: Readonly<Record<string, string>> = {}): string {
-  if (judged.verdict === 'failed') return judged.error.message;
+export function describeVerdict(judged: Exclude<RuleVerdict, { verdict: 'failed' }>, labels: Readonly<Record<string, string>> = {}): string {
   if (judged.verdict === 'passed') return `The search found no violation in ${counted(judged.report.runs, 'run')}.`;
   if (judged.verdict === 'inconclusive')
     return `The search is inconclusive after ${counted(judged.report.runs, 'run')}: ${judged.reason}.`;
@@ -52,5 +52,7 @@ export function describeVerdict(judged: RuleVerdict, labels: Readonly<Record<str
 
 export const describeFinding = ({ runs }: SystemReport): string =>
   `The search found it in run ${formatCount(runs)}, and removed the steps that it does not need.`;
+
+export const wantedRule = ({ rule }: Pick<ProtocolLab, 'rule'>): WantedExport => ({ functionName: rule.name, noun: 'file' });
 
 export const NO_PROOF = 'That is evidence, and no proof.';

@@ -98,7 +98,7 @@ function callsOf(rows: readonly TraceRow[]): WalkthroughCall[] {
 
 /** `healedFrom`: see `Walkthrough`. */
 export function walkthroughOf(
-  { system, nodes }: SteppedRun,
+  { nodes }: SteppedRun,
   rows: readonly TraceRow[],
   found: SystemCounterexample,
   healedFrom: number | undefined,
@@ -106,7 +106,6 @@ export function walkthroughOf(
   const { property, detail, stack = [], stepCount, cycle } = found;
   const table = new ValueTable();
   return {
-    system: system.name,
     property,
     detail: detail === IS_FALSE ? '' : detail,
     stack,

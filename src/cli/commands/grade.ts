@@ -1,0 +1,110 @@
+/** `fivenines grade LAB FILES`: the verdict of a protocol lab on students' rules, as its page gives it. */
+import { statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import type { CommandModule } from 'yargs';
+import { exportsName } from '../../algorithms/one-function/source.ts';
+import { replaceHidden } from '../../core/sanitize-text.ts';
+import { formatCount } from '../../core/units/format-quantity.ts';
+import { type Grade, gradeSolutions } from '../../host/campaigns/grade/grade-solutions.ts';
+import { findSolutions, type Solution } from '../../host/files/find-solutions.ts';
+import { explain } from '../../host/files/input.ts';
+import { loopLimitSeconds } from '../../host/plugins/endless-loop.ts';
+import { loadLab, SHIPPED_LABS } from '../../host/plugins/load-lab.ts';
+import { DEFAULT_LAB_RUNS, type ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
+import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
+import { describeClass, describeOne, withPages, writeGrades } from '../grade/report-grades.ts';
+import { type ArgumentsOf, jobsOption, last, oneWord, severalWords, wholeNumber } from '../options.ts';
+import { labelFiles } from '../output-folders.ts';
+import { holdResultFolders, usualFolder } from '../result-folders.ts';
+import { createStatusLine } from '../terminal.ts';
+
+const RUNS_MAX = 1e9;
+
+const OPTIONS = {
+  runs: { string: true, describe: 'Number of runs that a rule must survive [from the lab]' },
+  seed: { string: true, describe: "Seed from which all runs are generated [1, as in the lab's page]" },
+  jobs: { string: true, describe: 'Number of files that are judged at once; does not affect the verdicts [all cores]' },
+  out: { string: true, describe: 'Output folder [reports/grades/<lab>]' },
+} as const;
+
+type GradeArguments = ArgumentsOf<typeof OPTIONS> & { lab: string; solutions: string[] };
+
+export const gradeCommand: CommandModule<object, GradeArguments> = {
+  command: 'grade <lab> <solutions..>',
+  describe: "Test students' rules for a protocol lab, and write a table of verdicts",
+  builder: (yargs) =>
+    yargs
+      .positional('lab', oneWord(`${SHIPPED_LABS.join(', ')}, or the .js or .ts file of your own lab`))
+      .positional('solutions', severalWords('Files that export the rule, or folders of them. They run as code, with your rights'))
+      .options(OPTIONS)
+      .example('$0 grade raft-vote mine.js', 'The verdict on one rule, with its counterexample')
+      .example('$0 grade raft-vote hand-ins --seed 1000', 'A table for a class, on other runs than the page makes') as never,
+  handler: grade,
+};
+
+function solutionsAt(path: string, { rule }: ProtocolLab): Solution[] {
+  try {
+    if (!statSync(path).isDirectory()) return [{ name: replaceHidden(basename(path)), path }];
+    const warn = (text: string): void => void process.stderr.write(`fivenines: warning: grade ${text}\n`);
+    return findSolutions(path, (text) => exportsName(text, rule.name), warn);
+  } catch (error) {
+    throw new UsageError(`cannot read ${replaceHidden(path)}: ${explain(error)}`);
+  }
+}
+
+/** Files of one name, such as `ada/mine.js` and `bob/mine.js`, are told apart by their paths. */
+function readSolutions(paths: readonly string[], lab: ProtocolLab): Solution[] {
+  const all = [...new Map(paths.flatMap((path) => solutionsAt(path, lab)).map((each) => [resolve(each.path), each])).values()];
+  if (all.length === 0) throw new UsageError(`${replaceHidden(paths.join(', '))} has no .js or .ts file`);
+  const isShared = (name: string): boolean => all.filter((each) => each.name === name).length > 1;
+  return all.map((each) => (isShared(each.name) ? { ...each, name: replaceHidden(each.path) } : each));
+}
+
+function exitCodeOf(grades: readonly (Grade | undefined)[]): ExitCode {
+  const verdicts = new Set(grades.map((each) => each?.verdict));
+  if (verdicts.has(undefined)) return EXIT.interrupted;
+  if (verdicts.has('broken') || verdicts.has('failed')) return EXIT.found;
+  return verdicts.has('inconclusive') ? EXIT.undecided : EXIT.ok;
+}
+
+function readOptions(args: GradeArguments) {
+  const out = last(args.out);
+  if (out === '') throw new UsageError('--out takes a folder name');
+  try {
+    loopLimitSeconds();
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+  return {
+    runs: wholeNumber('runs', last(args.runs), 1, RUNS_MAX),
+    seed: wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER) ?? 1,
+    jobs: jobsOption(args.jobs),
+    folder: out ?? usualFolder('grade', labelFiles([args.lab])[0]),
+  };
+}
+
+async function grade(args: GradeArguments): Promise<void> {
+  const { runs: given, seed, jobs, folder } = readOptions(args);
+  const { lab } = await loadLab(args.lab);
+  const runs = given ?? lab.runs ?? DEFAULT_LAB_RUNS;
+  const solutions = readSolutions(args.solutions, lab);
+  const signal = interruptSignal();
+  const release = await holdResultFolders('grade', [folder], signal);
+  const line = createStatusLine();
+  const onProgress = (finished: number, made: number): void =>
+    line.update(`${finished} of ${solutions.length} judged · ${formatCount(made)} runs in progress`);
+  try {
+    const grading = { lab: args.lab, loaded: lab, seed, runs, jobs, signal, onProgress };
+    const grades = await gradeSolutions(solutions, grading).finally(() => line.end());
+    const all = withPages(solutions, grades, folder);
+    await writeGrades(all, lab, folder);
+    const isOneFile = all.length === 1 && all[0].path === args.solutions[0];
+    const lines = isOneFile ? describeOne(all[0], lab) : describeClass(all, lab, folder);
+    process.stdout.write(`${lines.map((text) => replaceHidden(text)).join('\n')}\n`);
+    process.exitCode = exitCodeOf(grades);
+  } catch (error) {
+    throw explainFailure(error, folder);
+  } finally {
+    release();
+  }
+}

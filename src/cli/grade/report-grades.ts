@@ -1,0 +1,95 @@
+/** What `fivenines grade` writes and prints: a page for each counterexample, and the table of verdicts. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { nameOfAlgorithm } from '../../algorithms/one-function/source.ts';
+import { replaceHidden } from '../../core/sanitize-text.ts';
+import type { Grade } from '../../host/campaigns/grade/grade-solutions.ts';
+import type { Solution } from '../../host/files/find-solutions.ts';
+import { readBuilt } from '../../host/files/read-built.ts';
+import { writeFileWhole } from '../../host/files/write-file.ts';
+import { packageVersion } from '../../host/process/package-version.ts';
+import { chartToCsv } from '../../report/chart.ts';
+import { align, plain } from '../../report/text/typeset.ts';
+import { renderWalkthrough } from '../../report/walkthrough/render-walkthrough.ts';
+import { describeTrace } from '../../search/explore/messages.ts';
+import { describeEffort, describeFinding, describeVerdict, NO_PROOF } from '../../search/protocols/lab/messages.ts';
+import type { ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
+
+export const VERDICTS_FILE = 'verdicts.csv';
+const COLUMNS = ['name', 'file', 'verdict', 'property', 'runs', 'seed', 'reason', 'page'];
+/** The table has room for this much of a reason. The CSV file has all of it. */
+const REASON_WIDTH = 110;
+
+export interface GradedSolution extends Solution {
+  /** Undefined after an interrupt. */
+  readonly grade: Grade | undefined;
+  /** Where its counterexample goes. */
+  readonly page: string;
+}
+
+export function withPages(solutions: readonly Solution[], grades: readonly (Grade | undefined)[], folder: string): GradedSolution[] {
+  const used = new Set<string>();
+  return solutions.map((solution, i) => {
+    const own = nameOfAlgorithm(solution.name.replace(/\.m?[jt]s$/, ''));
+    let stem = own;
+    for (let n = 2; used.has(stem); n++) stem = `${own}-${n}`;
+    used.add(stem);
+    return { ...solution, grade: grades[i], page: join(folder, `${stem}.html`) };
+  });
+}
+
+const verdictOf = (grade: Grade | undefined): string => grade?.verdict ?? 'not judged';
+
+const reasonOf = (grade: Grade | undefined, lab: ProtocolLab): string =>
+  grade === undefined ? '' : grade.verdict === 'failed' ? grade.reason : describeVerdict(grade, lab.properties);
+
+/** The page of an earlier version of a rule is removed, so that it cannot contradict the verdict. */
+export async function writeGrades(all: readonly GradedSolution[], lab: ProtocolLab, folder: string): Promise<void> {
+  const script = readBuilt('walkthrough-page.js');
+  for (const { name, grade, page } of all) {
+    if (grade?.verdict === 'broken') {
+      const origin = `a counterexample of ${name}`;
+      const title = describeVerdict(grade, lab.properties);
+      writeFileWhole(page, await renderWalkthrough(grade.walkthrough, { version: packageVersion(), origin, title, script }));
+    } else if (grade !== undefined) rmSync(page, { force: true });
+  }
+  const rows = all.map(({ name, path, grade, page }) => {
+    const { runs = null, seed = null } = grade === undefined || grade.verdict === 'failed' ? {} : grade.report;
+    const isBroken = grade?.verdict === 'broken';
+    return {
+      name,
+      file: replaceHidden(path),
+      verdict: verdictOf(grade),
+      property: isBroken ? grade.walkthrough.property : null,
+      runs,
+      seed,
+      reason: plain(reasonOf(grade, lab), Number.POSITIVE_INFINITY),
+      page: isBroken ? page : null,
+    };
+  });
+  writeFileWhole(join(folder, VERDICTS_FILE), chartToCsv({ columns: COLUMNS, rows }));
+}
+
+/** For a student: the verdict with its whole counterexample. */
+export function describeOne({ name, grade, page }: GradedSolution, lab: ProtocolLab): string[] {
+  const head = `${name}: ${verdictOf(grade)}${grade === undefined ? '' : `: ${reasonOf(grade, lab)}`}`;
+  if (grade === undefined || grade.verdict === 'failed') return [head];
+  const { report } = grade;
+  if (report.verdict === 'passed') return [head, `${describeEffort(report)} ${NO_PROOF}`];
+  if (report.verdict === 'inconclusive') return [head, describeEffort(report)];
+  return [head, '', ...describeTrace(report.counterexample), '', describeFinding(report), `Diagram: ${page}`];
+}
+
+/** For a teacher. */
+export function describeClass(all: readonly GradedSolution[], lab: ProtocolLab, folder: string): string[] {
+  const rows = all.map(({ name, grade }) => [plain(name), verdictOf(grade), plain(reasonOf(grade, lab), REASON_WIDTH)]);
+  const passed = all.filter(({ grade }) => grade?.verdict === 'passed').length;
+  const hasPages = all.some(({ grade }) => grade?.verdict === 'broken');
+  return [
+    `${lab.title} ${passed} of ${all.length} passed.`,
+    '',
+    ...align([['Name', 'Verdict', 'Why'], ...rows], ['left', 'left', 'left']),
+    '',
+    `Written   ${join(folder, VERDICTS_FILE)}${hasPages ? ', and beside it the page of each counterexample' : ''}`,
+  ];
+}

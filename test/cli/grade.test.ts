@@ -1,0 +1,111 @@
+/** `fivenines grade`, on a teacher's lab from the manual and on a shipped one. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import Papa from 'papaparse';
+import { describe, expect, it } from 'vitest';
+import { fivenines, folderWith, MAIN, PROJECT } from './fivenines.ts';
+
+const [, LOCK_LAB] = /```js\n(\/\/ lock-lab\.js\n.*?)```/s.exec(
+  readFileSync(join(PROJECT, 'docs/protocol-labs.md'), 'utf8'),
+) as string[];
+const rule = (body: string): string => `export function mayGrant(server) {\n  ${body}\n}\n`;
+const RIGHT = rule('return !server.taken;');
+const WRONG = rule('return true;');
+
+function project(files: Record<string, string>): string {
+  const cwd = folderWith({ 'lock-lab.js': LOCK_LAB, 'package.json': '{"type": "module"}', ...files });
+  mkdirSync(join(cwd, 'node_modules'));
+  symlinkSync(PROJECT, join(cwd, 'node_modules/fivenines'));
+  return cwd;
+}
+
+const grade = (cwd: string, ...words: string[]) =>
+  spawnSync(process.execPath, [MAIN, 'grade', 'lock-lab.js', '--runs', '50', ...words], {
+    cwd,
+    encoding: 'utf8',
+    env: { ...process.env, FIVENINES_PLUGIN_SECONDS: '1' },
+  });
+
+const verdicts = (cwd: string): Record<string, string>[] =>
+  Papa.parse<Record<string, string>>(readFileSync(join(cwd, 'reports/grades/lock-lab/verdicts.csv'), 'utf8').trim(), {
+    header: true,
+  }).data;
+
+describe('fivenines grade', () => {
+  it('prints the counterexample of one file, and removes its page once the file passes', () => {
+    const cwd = project({ 'mine.js': WRONG });
+    const page = join('reports', 'grades', 'lock-lab', 'mine.html');
+    const broken = grade(cwd, 'mine.js');
+    expect(broken.stdout).toMatch(/^mine\.js: broken: “one-holder” is violated in 2 steps\.\n\n {3}1 {2}server gets call/);
+    expect(broken.stdout).toContain(`Diagram: ${page}`);
+    expect([broken.status, existsSync(join(cwd, page))]).toEqual([1, true]);
+    writeFileSync(join(cwd, 'mine.js'), RIGHT);
+    const passed = grade(cwd, 'mine.js');
+    expect(passed.stdout).toContain('passed: The search found no violation in 50 runs.');
+    expect([passed.status, existsSync(join(cwd, page))]).toEqual([0, false]);
+  });
+
+  it('gives every student a row, whatever the others do', () => {
+    const cwd = project({
+      'class/=ada \u001b[31m.js': RIGHT,
+      'class/bob/src/mine.ts': RIGHT.replace('(server)', '(server: { taken: boolean })'),
+      'class/cat.js': rule('return false;'),
+      'class/dan.js': rule('for (;;);'),
+      'class/eve.js': `Array.prototype.filter = () => [];\n${WRONG}`,
+      'class/fay.js': rule('return !server.Taken;'),
+      'class/gus (1).js': rule('return (;'),
+      'class/hal.js': RIGHT.replace('export ', 'export async '),
+      'class/ivy/notes.txt': '',
+      'class/jon.js': rule('throw new Error("\\x1b[2J\\nred");'),
+    });
+    const { status, stdout, stderr } = grade(cwd, 'class');
+    expect(verdicts(cwd).map(({ name, verdict, reason }) => [name, verdict, reason])).toEqual([
+      ["'=ada [31m.js", 'passed', expect.any(String)],
+      ['bob', 'passed', expect.any(String)],
+      ['cat.js', 'broken', expect.stringContaining('granted')],
+      ['dan.js', 'failed', expect.stringContaining('did not return within 1 s')],
+      ['eve.js', 'failed', expect.stringMatching(/eve\.js:1:\d+: TypeError/)],
+      ['fay.js', 'failed', expect.stringMatching(/fay\.js:2:\d+: .*did you mean taken\?.*server = \{taken: false\}/)],
+      ['gus (1).js', 'failed', expect.stringContaining('gus (1).js:2: SyntaxError')],
+      ['hal.js', 'failed', expect.stringContaining('returned a promise')],
+      ['ivy', 'failed', expect.stringContaining('no solution')],
+      ['jon.js', 'failed', expect.stringContaining('red')],
+    ]);
+    expect(stdout).toContain('2 of 10 passed');
+    expect(stdout + stderr).not.toContain('\u001b');
+    expect(status).toBe(1);
+  });
+
+  it('keeps the finished verdicts after Ctrl-C', async () => {
+    const cwd = project({ 'class/a.js': WRONG, 'class/b.js': `console.log('begun');\n${RIGHT}` });
+    const words = ['grade', 'lock-lab.js', 'class', '--runs', '1000000000', '--jobs', '1'];
+    const child = spawn(process.execPath, [MAIN, ...words], { cwd });
+    await once(child.stderr, 'data');
+    child.kill('SIGINT');
+    expect(await once(child, 'exit')).toEqual([130, null]);
+    expect(verdicts(cwd).map(({ verdict }) => verdict)).toEqual(['broken', 'not judged']);
+  });
+
+  it.each([
+    [['raft-vot', 'mine.js'], 'did you mean raft-vote?'],
+    [['absent.js', 'mine.js'], 'absent.js'],
+    [['mine.js', 'mine.js'], 'mine.js: this is no protocol lab'],
+    [['lock-lab.js', 'absent.js'], 'cannot read absent.js'],
+    [['lock-lab.js', 'empty'], 'empty has no .js or .ts file'],
+    [['lock-lab.js'], 'grade needs a lab and a file or a folder'],
+    [['lock-lab.js', 'mine.js', '--runs', '0'], '--runs'],
+  ])('refuses %j', (words, message) => {
+    const cwd = project({ 'mine.js': RIGHT, 'empty/.keep': '' });
+    const { status, stderr } = fivenines(['grade', ...words], { cwd, fresh: true });
+    expect(stderr).toContain(message);
+    expect(status).toBe(2);
+  });
+
+  it("writes the page of a teacher's lab", () => {
+    const cwd = project({});
+    expect(fivenines(['play', 'lock-lab.js'], { cwd, fresh: true })).toMatchObject({ status: 0, stderr: '' });
+    expect(readFileSync(join(cwd, 'reports/play/lock-lab/index.html'), 'utf8')).toContain('When may the server grant');
+  });
+});

@@ -1,0 +1,120 @@
+/** The protocol labs in a browser. */
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { loadLab, SHIPPED_LABS } from '../../src/host/plugins/load-lab.ts';
+import { hasBrowser, launchBrowser } from '../browser.ts';
+import { fivenines, folderWith, temporaryFolder } from '../cli/fivenines.ts';
+import { RULES } from '../examples/labs/rules.ts';
+
+const [RIGHT_VOTE] = Object.values(RULES['raft-vote'].right);
+
+describe.skipIf(!hasBrowser)('a protocol lab', () => {
+  let browser: Browser;
+  let page: Page;
+  let address: string;
+  const errors: string[] = [];
+  beforeAll(async () => {
+    const cwd = temporaryFolder();
+    expect(fivenines(['play', '--out', 'page'], { cwd, fresh: true }).stderr).toBe('');
+    address = pathToFileURL(join(cwd, 'page/index.html')).href;
+    browser = await launchBrowser();
+  });
+  afterAll(() => browser?.close());
+  afterEach(async () => {
+    await page?.close();
+    // As in `lab-editor-page.test.ts`.
+    expect(errors.splice(0).filter((error) => !error.startsWith('Applying inline style'))).toEqual([]);
+  });
+
+  async function visit(name: string, width = 1280): Promise<void> {
+    page = await browser.newPage({ viewport: { width, height: 800 } });
+    page.setDefaultTimeout(120_000);
+    page.on('console', (message) => errors.push(message.text()));
+    page.on('pageerror', (error) => errors.push(error.message));
+    await page.goto(address);
+    await page.click(`a[href="#rule=${name}"]`);
+    await page.waitForSelector('.cm-content');
+  }
+
+  const click = (name: string | RegExp): Promise<void> => page.getByRole('button', { name }).click();
+
+  async function write(code: string): Promise<void> {
+    await page.getByRole('textbox', { name: 'Your rule' }).press('ControlOrMeta+a');
+    await page.keyboard.insertText(code);
+  }
+
+  /** Returns the verdict. */
+  async function search(): Promise<string> {
+    await click('Try to break it');
+    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    await page.waitForSelector('[data-search=judged], [data-search=failed]');
+    return page.innerText('.answer');
+  }
+
+  it.each(SHIPPED_LABS)('refutes the starter of %s with the steps of the command', async (name) => {
+    await visit(name);
+    const verdict = await search();
+    const [file] = await Promise.all([page.waitForEvent('download'), click('Download mine.js')]);
+    const cwd = folderWith({});
+    await file.saveAs(join(cwd, 'mine.js'));
+    const { stdout, status } = fivenines(['grade', name, 'mine.js'], { cwd, fresh: true });
+    expect(stdout).toContain(`broken: ${verdict.replace('✗ ', '')}\n`);
+    const steps = await page.locator('.walk-lines span').allTextContents();
+    expect(steps).toEqual([...stdout.matchAll(/^ +\d+ {2}(.*)$/gm)].map(([, text]) => text));
+    expect(status).toBe(1);
+    expect(await page.locator('.properties .bad').count()).toBe(1);
+  });
+
+  it.each([390, 1280])("shows the rule's decisions at %i px, and leaves the arrow keys to the editor", async (width) => {
+    await visit('raft-vote', width);
+    await search();
+    await page.keyboard.press('ArrowLeft');
+    const step = await page.innerText('.walk-step');
+    expect(step).toMatch(/receives requestVote .* Your rule returns true\.$/);
+    expect(await page.innerText('.walk-effects')).toMatch(/me = \{term: \d/);
+    await page.getByRole('textbox', { name: 'Your rule' }).press('ArrowLeft');
+    expect(await page.innerText('.walk-step')).toBe(step);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
+  });
+
+  it('can be stopped, passes the right rule, and keeps it without running it', async () => {
+    await visit('raft-vote');
+    await write(RIGHT_VOTE);
+    await click('Try to break it');
+    await click('Stop');
+    await page.waitForSelector('[data-search=stopped]');
+    expect(await page.innerText('.answer')).toContain('no verdict');
+    expect(await search()).toMatch(/^✓ The search found no violation in [\d,]+ runs\.$/);
+    expect(await page.innerText('.lab-picture')).toMatch(/The runs had [\d,]+ steps.*no proof.*Why/s);
+    await page.reload();
+    await page.waitForSelector('[data-search=idle] .cm-content');
+    expect(await page.innerText('.cm-content')).toContain('request.lastLogTerm');
+  });
+
+  it('shows the line of an error, stops an endless loop, and goes on', async () => {
+    await visit('raft-vote');
+    for (const [body, problem] of [
+      ['return me.voted_for === null;', /^Line 2: TypeError: me has no field "voted_for": did you mean votedFor\?/],
+      ['return (;', /^Line 2: SyntaxError/],
+      ['console.log("<b>"); for (;;);', /did not return within 5 s/],
+    ] as const) {
+      await write(`export function grantVote(me) {\n  ${body}\n}`);
+      expect(await search()).toContain('has an error');
+      expect(await page.innerText('.problem')).toMatch(problem);
+    }
+    expect(await page.innerText('.output')).toBe('<b>');
+    await write(RULES['raft-vote'].wrong.passive.text);
+    expect(await search()).toContain('is violated by a cycle');
+  });
+
+  it('gives hints one at a time, and the whole protocol to read', async () => {
+    const { lab } = await loadLab('quorums');
+    await visit('quorums');
+    await click(/^A hint/);
+    await expect.poll(() => page.locator('.hints li').allInnerTexts()).toEqual(lab.hints?.slice(0, 1));
+    await page.getByRole('tab', { name: 'The whole protocol' }).click();
+    await expect.poll(() => page.innerText('.cm-content')).toContain("from 'fivenines'");
+  });
+});
