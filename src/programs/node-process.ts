@@ -2,11 +2,13 @@
  * A Node.js program in a fresh `node:vm` context. The context has its own microtask queue, which is drained after every event, so the
  * simulation stays synchronous. Dropping the object frees the context. `vm` is not a security boundary.
  */
+
 import { inspect } from 'node:util';
 import { type Context, constants, createContext, Script } from 'node:vm';
 import type { TimerId } from '../algorithms/environment.ts';
 import { MILLISECOND, type Micros } from '../core/time.ts';
 import type { ProgramCode, ProgramFactory } from './bundle/program-code.ts';
+import { callerFrames } from './caller-frames.ts';
 import { DEFAULT_LIMITS, failureOf, type GuestOptions, GuestProcess, wallClockOf } from './guest-process.ts';
 import { guestScript } from './guest-script.ts';
 import { advice, programMessages } from './messages.ts';
@@ -170,12 +172,7 @@ export class NodeProcess extends GuestProcess {
   }
 
   protected frames(): string {
-    const { stackTraceLimit, prepareStackTrace } = Error;
-    Error.stackTraceLimit = 30;
-    Error.prepareStackTrace = (_, frames) => this.code.mapFrames(frames.map(String));
-    const { stack = '' } = new Error();
-    Object.assign(Error, { stackTraceLimit, prepareStackTrace });
-    return stack;
+    return this.code.mapFrames(callerFrames());
   }
 
   private systemCalls(): SystemCalls {

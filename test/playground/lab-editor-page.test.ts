@@ -116,6 +116,8 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
     await visit(BLANK);
     for (const [code, message] of [
       ['export function pick(servers) {\n  return 1 +;\n}', /^Line 2: SyntaxError/],
+      ['Array.prototype.at = () => 0;\nexport const pick = () => 0;', /^Line 1.*read only property 'at'/],
+      ['export const pick = (all) => all[0].inflight;', /^Line 1.*did you mean inFlight/],
       ['export function pick(servers) {\n\n  return servers[9].index;\n}', /^Line 3: TypeError/],
       ['export function pick() {}', /returned nothing, but must return a server/],
       ['function pick() {}', /exports no function named pick/],
@@ -138,12 +140,11 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
     await visit(BLANK);
-    await run(`const request = new XMLHttpRequest();
-      try { request.open('GET', '${url}', false); request.send(); } catch { console.log('no request'); }
-      try { importScripts('${url}'); } catch { console.log('no script'); }
-      fetch('${url}', { mode: 'no-cors' }).catch(() => console.log('no fetch'));
+    // An import is syntax, so only the page's policy can stop it.
+    await run(`console.log(typeof XMLHttpRequest, typeof importScripts, typeof fetch, typeof self);
+      import('${url}').catch(() => console.log('no import'));
       export const pick = () => 0;`);
-    await expect.poll(() => text('.output'), SOON).toMatch(/no request\nno script.*no fetch/s);
+    await expect.poll(() => text('.output'), SOON).toMatch(/(undefined ){3}undefined.*no import/s);
     await page.close();
     server.close();
     expect(connections).toBe(0);

@@ -19,6 +19,8 @@ export interface Evictor {
 
 export interface CacheEnvironment {
   readonly capacity: number;
+  /** Depends on the seed, and is the same for all instances. Absent: 0. */
+  readonly hashSalt?: number;
   /** Uniform in [0, 1). */
   random(): number;
 }

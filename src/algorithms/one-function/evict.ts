@@ -1,12 +1,15 @@
 /** An eviction policy from `export function evict(entries, random)`. An eviction takes time in proportion to the entries. */
+import { mix32 } from '../../core/hash.ts';
 import type { CacheEnvironment, Evictor } from '../caching/cache-policy.ts';
 import { cachePolicies, registerCachePolicy } from '../caching/registry.ts';
-import { chosenIndex, type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+import { chooseFrom, type ListChoice } from './choose-from.ts';
+import { type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+import { strictPrototype } from './strict-fields.ts';
 
 /** An entry of a full cache. Ages count the cache's insertions and hits, since a policy has no clock. */
 export interface EvictedEntry {
   readonly index: number;
-  /** The hash of its key, an integer in [0, 2³²). */
+  /** The hash of its key, an integer in [0, 2³²). It depends on the seed, so that a file cannot list the popular keys. */
   readonly key: number;
   readonly size: number;
   /** Since it was inserted. */
@@ -25,17 +28,20 @@ interface EntryRecord {
   hits: number;
 }
 
+const ENTRY = strictPrototype('an entry');
+
 function createEvictor(name: string, instantiate: Instantiate, environment: CacheEnvironment): Evictor {
   const random = seededRandom(() => environment.random());
   const evict = instantiate(random);
-  const subject = `the cache policy ${name}`;
+  const choice: ListChoice = { name, noun: 'cache policy', item: 'an entry', prototype: ENTRY };
   /** In the order of insertion. */
   const records = new Map<number, EntryRecord>();
+  const { hashSalt = 0 } = environment;
   let now = 0;
   return {
     insert(entry, key, size) {
       now++;
-      records.set(entry, { entry, key, size, insertedAt: now, usedAt: now, hits: 0 });
+      records.set(entry, { entry, key: mix32(key ^ hashSalt), size, insertedAt: now, usedAt: now, hits: 0 });
     },
     hit(entry) {
       const record = records.get(entry) as EntryRecord;
@@ -48,8 +54,7 @@ function createEvictor(name: string, instantiate: Instantiate, environment: Cach
     evict() {
       const held = [...records.values()];
       const entries = held.map(
-        ({ key, size, hits, insertedAt, usedAt }, index): EvictedEntry => ({
-          index,
+        ({ key, size, hits, insertedAt, usedAt }): Omit<EvictedEntry, 'index'> => ({
           key,
           size,
           hits,
@@ -57,7 +62,7 @@ function createEvictor(name: string, instantiate: Instantiate, environment: Cach
           idle: now - usedAt,
         }),
       );
-      const { entry } = held[chosenIndex(evict(entries, random), held.length, subject, 'an entry')];
+      const { entry } = held[chooseFrom(entries, (list) => evict(list, random), choice)];
       records.delete(entry);
       return entry;
     },

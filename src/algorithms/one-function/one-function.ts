@@ -47,15 +47,3 @@ export function describeValue(value: unknown): string {
   if (typeof value === 'function') return 'a function';
   return typeof value === 'object' && value !== null ? 'another object' : String(value);
 }
-
-/**
- * The index of the item that a function has chosen, by returning the item or its `index`. The function may have sorted its list, so
- * the position in it means nothing. `subject` begins the message of the RangeError.
- */
-export function chosenIndex(returned: unknown, count: number, subject: string, item: string): number {
-  const index = typeof returned === 'object' && returned !== null ? Reflect.get(returned, 'index') : returned;
-  if (Number.isInteger(index) && index >= 0 && index < count) return index;
-  throw new RangeError(
-    `${subject} returned ${describeValue(returned)}, but must return ${item} or its index, from 0 to ${count - 1}`,
-  );
-}

@@ -2,7 +2,9 @@
 import { toSeconds } from '../../core/time.ts';
 import type { Backend, Balancer, BalancerEnvironment } from '../balancing/balancer.ts';
 import { balancingAlgorithms, registerBalancing } from '../balancing/registry.ts';
-import { chosenIndex, type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+import { chooseFrom, type ListChoice } from './choose-from.ts';
+import { type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+import { strictPrototype } from './strict-fields.ts';
 
 /** An available server, as far as this balancer knows it. */
 export interface PickedServer extends Backend {
@@ -26,10 +28,13 @@ export interface PickedRequest {
 
 type ServerRecord = { -readonly [Field in Exclude<keyof PickedServer, keyof Backend | 'index'>]: number };
 
+const SERVER = strictPrototype('a server');
+const REQUEST = strictPrototype('the request');
+
 function createBalancer(name: string, instantiate: Instantiate, environment: BalancerEnvironment): Balancer {
   const random = seededRandom(() => environment.random());
   const pick = instantiate(random);
-  const subject = `the balancer ${name}`;
+  const choice: ListChoice = { name, noun: 'balancer', item: 'a server', prototype: SERVER };
   let backends: readonly Backend[] = [];
   let records: ServerRecord[] = [];
   return {
@@ -41,13 +46,14 @@ function createBalancer(name: string, instantiate: Instantiate, environment: Bal
     pick({ key }) {
       const positions = [...backends.keys()].filter((position) => environment.available(position));
       if (positions.length === 0) return -1;
-      const servers = positions.map((position, index): PickedServer => {
+      const servers = positions.map((position): Omit<PickedServer, 'index'> => {
         const { name, weight, zone } = backends[position];
         const { inFlight, latency, failures, ended } = records[position];
-        return { index, name, weight, zone, inFlight, latency, failures, ended };
+        return { name, weight, zone, inFlight, latency, failures, ended };
       });
       const request: PickedRequest = { key, time: toSeconds(environment.now()) };
-      return positions[chosenIndex(pick(servers, random, request), positions.length, subject, 'a server')];
+      Object.setPrototypeOf(request, REQUEST);
+      return positions[chooseFrom(servers, (list) => pick(list, random, request), choice)];
     },
     sent(backend) {
       records[backend].inFlight++;

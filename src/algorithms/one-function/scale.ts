@@ -6,6 +6,7 @@ import type { Autoscaler, ReplicaBounds, ScalingObservation } from '../autoscali
 import { decide } from '../autoscaling/parts/decide.ts';
 import { autoscalingAlgorithms, registerAutoscaling } from '../autoscaling/registry.ts';
 import { describeValue, type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+import { strictPrototype } from './strict-fields.ts';
 
 /** The pool as the metric pipeline shows it: averaged, and late. */
 export interface ScaledPool extends ReplicaBounds {
@@ -23,6 +24,8 @@ export interface ScaledPool extends ReplicaBounds {
   /** Seconds at a server, 99th percentile; 0 without requests. */
   readonly latency: number;
 }
+
+const POOL = strictPrototype('the pool');
 
 function poolOf(observation: ScalingObservation, { min, max }: ReplicaBounds): ScaledPool {
   const { now, replicas, instances, requestsPerSecond = 0, queueLength = 0, latency = 0 } = observation;
@@ -49,7 +52,7 @@ function createAutoscaler(name: string, instantiate: Instantiate, bounds: Replic
     decide(observation) {
       if (observation.queueLength === undefined)
         return decide(observation, bounds, observation.replicas, 'no metrics yet');
-      const wanted = scale(poolOf(observation, bounds), random);
+      const wanted = scale(Object.setPrototypeOf(poolOf(observation, bounds), POOL), random);
       if (typeof wanted !== 'number' || Number.isNaN(wanted))
         throw blame(
           name,

@@ -3,11 +3,13 @@
  * same numbers. The scope keeps honest code repeatable; it is no sandbox.
  */
 import { blame } from '../../core/blame.ts';
+import { type FileLog, type FileScope, fileScope, scopedGlobals } from './file-scope.ts';
+import { freezeBuiltIns, SHARED_GLOBALS } from './freeze-built-ins.ts';
 import { ONE_FUNCTION_KINDS } from './kinds.ts';
 import type { OneFunctionKind, SeededRandom, UserFunction } from './one-function.ts';
 
 /** The value of the script. It evaluates the file, and returns what the file calls by the name of the function. */
-export type FileFactory = (scope: Readonly<Record<string, unknown>>) => unknown;
+export type FileFactory = (scope: FileScope) => unknown;
 
 /** The lines of the script that precede the file. Columns are those of the file. */
 export const LINES_BEFORE_FILE = 1;
@@ -18,6 +20,8 @@ const STATEMENT = String.raw`(?<=(?:^|[;}]|\*/)[ \t]*)`;
 const DECLARATION = new RegExp(String.raw`${STATEMENT}export(?=\s+(?:async|function|const|let|var|class)\b)`, 'gm');
 const LIST = new RegExp(String.raw`${STATEMENT}export\s*\{[\w\s,]*\}`, 'gm');
 const DEFAULT_EXPORT = new RegExp(String.raw`${STATEMENT}export\s*(?:default\b|\{[^}]*\bdefault\b)`, 'm');
+/** Such a comment would rename the file in stack traces. */
+const SOURCE_URL = /(?<=\/\/[#@]\s*)sourceURL/g;
 const BYTE_ORDER_MARK = /^\uFEFF/;
 
 const exportOf = (name: string): RegExp =>
@@ -65,27 +69,40 @@ export function nameOfAlgorithm(stem: string): string {
   return /^[a-z]/.test(name) && !/^(true|false|null|none)$/.test(name) ? name : `file-${name}`;
 }
 
-/** An expression whose value is a `FileFactory`. */
-export function scriptOf(text: string, name: string): string {
+/** The text without its exports, with every other character in its place. */
+function bodyOf(text: string): string {
   const blank = (found: string): string => found.replace(/\S/g, ' ');
-  const body = text.replace(BYTE_ORDER_MARK, '').replace(DECLARATION, blank).replace(LIST, blank);
-  const scope = '{ Math, console, Date, performance, process }';
-  return `(function (${scope}) { return (() => { "use strict";\n${body}\n;return ${name}; })(); })`;
+  return text.replace(BYTE_ORDER_MARK, '').replace(DECLARATION, blank).replace(LIST, blank).replace(SOURCE_URL, blank);
 }
 
-function refuseClock(): never {
-  throw new Error('the real clock would give other results in every run: use the time that the function is given');
+/** A private name that is longer than any that the text can spell, also with escapes. */
+function unspelledName(text: string): string {
+  const longest = (text.match(/#[\w\\{}]*/g) ?? []).reduce((most, { length }) => Math.max(most, length), 1);
+  return `#${'_'.repeat(longest)}`;
 }
 
-const NO_CLOCK = Object.assign(refuseClock, { now: refuseClock });
+/**
+ * An expression whose value is a `FileFactory`. The shared globals are constants in it, so that a file cannot replace them. Stray
+ * brackets cannot lead a file out of its scope: after the end of the class, the private name is a syntax error.
+ */
+export function scriptOf(text: string, name: string): string {
+  const fence = unspelledName(text);
+  const call = `(function () {\n${bodyOf(text)}\n;return ${name}; })()`;
+  const file = `new class { ${fence}; value = ${call}; isClosed = ${fence} in this }().value`;
+  return `(() => { const { ${SHARED_GLOBALS} } = globalThis; return ({ ${scopedGlobals()} }) => ${file}; })()`;
+}
 
-const printed = (value: unknown): string =>
-  typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value);
+/** A factory that freezes the built-ins of its thread before it evaluates the file. */
+export const isolated =
+  (factory: FileFactory): FileFactory =>
+  (scope) => {
+    freezeBuiltIns();
+    return factory(scope);
+  };
 
 export interface StudentFile {
   readonly factory: FileFactory;
-  /** Gets what the file passes to `console.log`. It calls `line` only if it has room for it. */
-  readonly log: (line: () => string) => void;
+  readonly log: FileLog;
 }
 
 export interface OneFunctionFile extends StudentFile {
@@ -95,12 +112,8 @@ export interface OneFunctionFile extends StudentFile {
 }
 
 /** Runs the top level of the file, and returns what it exports under the name of the function. */
-export function evaluateFile({ factory, log }: StudentFile, random: SeededRandom): unknown {
-  const write = (...values: readonly unknown[]): void => log(() => values.map(printed).join(' '));
-  const console = { log: write, info: write, warn: write, error: write, debug: write, table: write };
-  const seededMath = Object.create(Math, { random: { value: random } });
-  return factory({ Math: seededMath, console, Date: NO_CLOCK, performance: NO_CLOCK });
-}
+export const evaluateFile = ({ factory, log }: StudentFile, random: SeededRandom): unknown =>
+  factory(fileScope(random, log));
 
 /** Registers the algorithm without evaluating the file. Throws if its name is taken. */
 export function registerOneFunction(file: OneFunctionFile): void {

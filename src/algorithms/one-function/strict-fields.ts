@@ -16,3 +16,16 @@ export const strictPrototype = (noun: string): object =>
       throw new TypeError(`${noun} has no field "${key}": ${nameHint(key, Object.keys(object), 'it has')}`);
     },
   });
+
+/** What a position that is out of range, or was never set, becomes as a key. */
+const POSITION = /^(-?\d|-?Infinity$|NaN$|undefined$|null$)/;
+
+/** The same for a list, such as one that is asked for its `lenght`. It has the methods of arrays, and `own` before those. */
+export const strictListPrototype = (own: PropertyDescriptorMap): object =>
+  new Proxy(Object.freeze(Object.create(Array.prototype, own)), {
+    get(target, key, list) {
+      if (typeof key === 'symbol' || key in target || PROBED.has(key) || POSITION.test(key))
+        return Reflect.get(target, key, list);
+      throw new TypeError(`the list has no field "${key}": ${nameHint(key, ['length'], 'it has')}`);
+    },
+  });

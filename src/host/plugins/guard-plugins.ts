@@ -2,6 +2,7 @@
 import { Worker } from 'node:worker_threads';
 import { loopLimitSeconds, offerSamples, SAMPLE_INTERVAL_MS } from './endless-loop.ts';
 import type { WatchdogData } from './main-thread-watchdog.ts';
+import { isolateOneFunctions } from './one-function-files.ts';
 import { seedMathRandom } from './seed-math-random.ts';
 import { watchWallClock } from './watch-wall-clock.ts';
 
@@ -11,6 +12,7 @@ export function guardPlugins(plugins: readonly string[]): void {
   seedMathRandom();
   watchWallClock(plugins);
   offerSamples();
+  isolateOneFunctions();
 }
 
 /** A plug-in that loops for ever on this thread ends the process with `exitCode`. Throws a RangeError for a bad limit. */

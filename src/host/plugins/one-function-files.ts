@@ -5,7 +5,9 @@ import { Script } from 'node:vm';
 import type { OneFunctionKind } from '../../algorithms/one-function/one-function.ts';
 import {
   exportedKinds,
+  type FileFactory,
   hasDefaultExport,
+  isolated,
   LINES_BEFORE_FILE,
   nameOfAlgorithm,
   registerOneFunction,
@@ -29,6 +31,13 @@ const names = new Map<string, string>();
 
 /** What scenarios call the algorithm of a loaded file, by its absolute path. */
 export const oneFunctionNames: ReadonlyMap<string, string> = names;
+
+let isIsolating = false;
+
+/** The files that this thread loads from now on freeze its built-ins when they first run. */
+export function isolateOneFunctions(): void {
+  isIsolating = true;
+}
 
 const textOf = (file: string): string => decodeText(readFileSync(file)) ?? readFileSync(file, 'utf8');
 
@@ -72,8 +81,10 @@ export function loadOneFunction(file: string, kinds: readonly OneFunctionKind[])
   const log = (line: () => string): void => {
     if (logged++ < LOGGED_LINES_MAX) writeSync(2, lineAside(replaceHidden(`${shortPath(file)}: ${line()}`)));
   };
-  for (const kind of kinds)
-    registerOneFunction({ name, kind, factory: compileOneFunction(file, kind).runInThisContext(), log });
+  for (const kind of kinds) {
+    const factory: FileFactory = compileOneFunction(file, kind).runInThisContext();
+    registerOneFunction({ name, kind, factory: isIsolating ? isolated(factory) : factory, log });
+  }
   names.set(file, name);
 }
 

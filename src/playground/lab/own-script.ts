@@ -1,6 +1,7 @@
 /** The reader's file as the first part of a worker's script. */
 import {
   type FileFactory,
+  isolated,
   LINES_BEFORE_FILE,
   scriptOf,
   type WantedExport,
@@ -19,5 +20,13 @@ export function ownScript(text: string, wanted: WantedExport): OwnScript {
   return { code: `globalThis.${FACTORY} = ${scriptOf(text, wanted.functionName)};\n`, linesBefore: LINES_BEFORE_FILE };
 }
 
-/** In a worker without the reader's file, it exports nothing. */
-export const ownFactory = (): FileFactory => Reflect.get(globalThis, FACTORY) ?? (() => undefined);
+let own: FileFactory | undefined;
+
+/** It freezes the built-ins of the worker. In a worker without the reader's file, it exports nothing. */
+export function ownFactory(): FileFactory {
+  const found: FileFactory | undefined = Reflect.get(globalThis, FACTORY);
+  // The file could keep state on it from one run to the next.
+  Reflect.deleteProperty(globalThis, FACTORY);
+  own ??= found && isolated(found);
+  return own ?? (() => undefined);
+}

@@ -63,6 +63,18 @@ describe('a balancer', () => {
     expect(own.picks(1)).toEqual([0]);
   });
 
+  it.each([
+    'all.sort((a, b) => b.index - a.index)[0]',
+    'all.sort((a, b) => b.index - a.index)[0].index',
+    'all.reverse().map(({ index }) => index)[0]',
+    'all.reverse().map((server) => ({ ...server, cost: 1 }))[0]',
+    'all.splice(2, 1)[0].index',
+    '[...all].reverse() && 2',
+    'all[-1] ?? all[undefined] ?? (all.push(all.shift()) && all[1])',
+  ])('may reorder its list if the choice stays clear: %s', (choice) => {
+    expect(balancer(register(`export const pick = (all) => ${choice};`)).picks(1)).toEqual([3]);
+  });
+
   it('draws Math.random from its own stream', () => {
     const [a, b] = ['Math.floor(Math.random() * 3)', 'random.pick(servers)'].map((choice) =>
       balancer(register(`export const pick = (servers, random) => ${choice};`)).picks(20),
@@ -77,6 +89,13 @@ describe('a balancer', () => {
     ['export async function pick() { return 0; }', /returned a promise/],
     ['export const pick = () => Date.now() % 2;', /real clock/],
     ['export const pick = () => new Date() % 2;', /real clock/],
+    ['export const pick = (all) => all[0].inflight;', /a server has no field "inflight": did you mean inFlight/],
+    ['export const pick = (all, random, request) => request.tme;', /request has no field "tme": did you mean time/],
+    ['export const pick = (all) => all.lenght;', /list has no field "lenght": did you mean length/],
+    ['export const pick = (all) => all.reverse() && 0;', /reordered its list and returned 0/],
+    ['export const pick = (all) => all.sort((a, b) => b.index - a.index) && 0;', /reordered its list/],
+    ['export const pick = (all) => all.splice(0, 1) && 1;', /reordered its list/],
+    ['export function pick(all) { [all[0], all[1]] = [all[1], all[0]]; return 0; }', /reordered its list/],
     ['export const pick = 1;', /no function/],
   ])('fails with a reason: %s', (text, reason) => {
     expect(() => balancer(register(text)).picks(1)).toThrow(reason);
@@ -95,6 +114,17 @@ it('an eviction policy can be exactly LRU', () => {
     });
   });
   expect(mine).toEqual(lru);
+});
+
+it('an eviction policy and an autoscaler are told of a misspelt field', () => {
+  const policy = cachePolicies.get(register('export const evict = (all) => all[0].hit;'))!;
+  const cache = new BoundedCache(policy, {}, { capacity: 1, random: () => 0 });
+  cache.insert(1, 1);
+  expect(() => cache.insert(2, 1)).toThrow(/an entry has no field "hit": did you mean hits/);
+  const autoscaler = autoscalingAlgorithms
+    .get(register('export const scale = (pool) => pool.CPU;'))!
+    .create({}, { min: 1, max: 2 });
+  expect(() => autoscaler.decide({ now: 0, replicas: 1, instances: [], queueLength: 0 })).toThrow(/did you mean cpu/);
 });
 
 it('an autoscaler is rounded up, kept within its bounds, and asked only once there are metrics', () => {

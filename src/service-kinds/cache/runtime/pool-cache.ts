@@ -1,10 +1,12 @@
 /** The cache of a pool while it runs: the contents of each server, and what all its servers and callers share. */
+
 import { BoundedCache } from '../../../algorithms/caching/bounded-cache.ts';
 import { CacheNode, type Lookup } from '../../../algorithms/caching/cache-node.ts';
 import { cachePolicies } from '../../../algorithms/caching/registry.ts';
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../../core/distributions/distribution.ts';
 import { mix32, murmur3 } from '../../../core/hash.ts';
+import { hashSaltOf } from '../../../core/random/hash-salt.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
@@ -114,12 +116,13 @@ export class PoolCache {
     const { spec, world, random } = this;
     const policy = cachePolicies.get(spec.policy.name);
     if (policy === undefined) throw new RangeError(`no cache policy named ${spec.policy.name}`);
+    const hashSalt = hashSaltOf(this.context.seed);
     const node: CacheNode = new CacheNode(spec, {
       now: world.now,
       random,
       newLease: world.newLease,
       sizeOf: spec.unit === 'bytes' ? this.sizeOf : () => 1,
-      createKeys: () => new BoundedCache(policy, spec.policy.options, { capacity: spec.capacity, random }),
+      createKeys: () => new BoundedCache(policy, spec.policy.options, { capacity: spec.capacity, hashSalt, random }),
       wasStoredEarlier: (key) => this.steadiness.isComplete(node) && !this.log.has(key),
     });
     this.servers[server] = { node, isEstablished, coldStart: new ColdStart() };
