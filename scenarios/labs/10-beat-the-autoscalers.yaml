@@ -1,10 +1,11 @@
 name: Can you beat the autoscalers?
 description: >-
-  The load rises and falls twice. A request needs one second of CPU time, and a new server needs 30 seconds to start.
+  A crowd is there at first, and two smaller groups come and go. When they do so differs from seed to seed.
+  A request needs one second of CPU time, and a new server needs 30 seconds to start.
   Write an autoscaler that costs less than the others. It must answer 99 % of the requests within their ten seconds.
-duration: 12min
+duration: 15min
 warmup: 30s
-runs: 5
+runs: 16
 seed: 1
 
 topology: {nodes: 16, node: {cores: 1}}
@@ -15,7 +16,7 @@ services:
     serviceTime: {gamma: {shape: 4, scale: 250ms}}
     balancer: least-connections
     dropExpired: true
-    initial: 4
+    initial: 16
     autoscaler: {horizontal: {cpu: 40%, downWindow: 1min}}
     scaling:
       min: 1
@@ -25,20 +26,20 @@ services:
       pools: [{name: machines, nodes: n1..n16, provisioning: 30s, price: 1}]
 
 clients:
-  users:
+  users: {target: web, arrivals: {poisson: 2/s}, timeout: 10s, retry: none}
+  crowd:
     target: web
-    arrivals:
-      schedule:
-        - {rate: 2/s}
-        - {at: 1min, rate: 3/s}
-        - {at: 100s, rate: 4.5/s}
-        - {at: 140s, rate: 6/s}
-        - {at: 4min, rate: 2/s}
-        - {at: 7min, rate: 3/s}
-        - {at: 460s, rate: 4.5/s}
-        - {at: 500s, rate: 6/s}
-        - {at: 540s, rate: 8/s}
-        - {at: 10min, rate: 2/s}
+    arrivals: {on-off: {rate: 9/s, on: {exponential: 4min}, off: 1d}}
+    timeout: 10s
+    retry: none
+  east:
+    target: web
+    arrivals: {on-off: {rate: 1.5/s, on: {exponential: 2min}, off: {exponential: 4min}}}
+    timeout: 10s
+    retry: none
+  west:
+    target: web
+    arrivals: {on-off: {rate: 1.5/s, on: {exponential: 2min}, off: {exponential: 4min}}}
     timeout: 10s
     retry: none
 
@@ -61,4 +62,4 @@ compare:
     although a large pool needs a smaller share than a small one.
 
     The rate of requests says how many servers are needed even while the CPU is saturated. Add a margin to it, add more
-    while it rises, and give servers back as soon as it falls.
+    while requests are queued, and give servers back as soon as it falls.

@@ -29,4 +29,5 @@ compare:
     the popular ones.
 
     SIEVE soon evicts an entry that has had no hit. You can do the same with the hits of an entry, and you can go further:
-    a variable outside the function can remember the keys that were evicted and came back.
+    a variable outside the function can remember the keys that were evicted and came back. The popular keys differ from seed
+    to seed.

@@ -1,10 +1,10 @@
 name: Can you beat the balancers?
 description: >-
-  Of eight servers, n1 and n2 are always slow. From second 15 on, n3 is slow too, for 15 seconds.
+  Of eight servers, two are always slow. One more slowdown hits any of them for a while. The servers and the times differ from seed to seed.
   Write a balancer with a lower mean latency than the others. It must answer 99.5 % of the requests.
 duration: 40s
 warmup: 2s
-runs: 8
+runs: 16
 seed: 1
 
 topology: {nodes: 8, node: {cores: 1}}
@@ -16,8 +16,8 @@ clients:
   users: {target: web, arrivals: {poisson: 30/s}, timeout: 30s, retry: none}
 
 faults:
-  - {slow-cpu: n1 and n2, factor: 5, at: 0s, for: 1h}
-  - {slow-cpu: n3, factor: 8, at: 15s, for: 15s}
+  - {slow-cpu: 2 random nodes, factor: 5, at: 0s, for: 1h}
+  - {slow-cpu: a random node, factor: 8, every: {uniform: 5s..25s}, limit: 1, for: {uniform: 10s..20s}}
 
 expect: [availability.requests >= 99.5%]
 
@@ -32,5 +32,5 @@ compare:
     An idle server is not always the best choice: a request is done sooner behind two others at a fast server than alone
     at a slow one. Estimate how long each server needs for a request, and multiply that by the requests that it would have.
 
-    A server that you avoid gives you no new measurements. Try it again now and then, or you will never learn that n3 has
+    A server that you avoid gives you no new measurements. Try it again now and then, or you will never learn that it has
     recovered.

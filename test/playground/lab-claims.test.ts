@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
+import type { FileLog } from '../../src/algorithms/one-function/file-scope.ts';
 import { ONE_FUNCTION_KINDS } from '../../src/algorithms/one-function/kinds.ts';
 import { registerOneFunction, scriptOf } from '../../src/algorithms/one-function/source.ts';
 import { changeAt, clipFrames, tellingTime } from '../../src/playground/lab/clip/clip-frame.ts';
@@ -16,7 +17,7 @@ const LABS = new URL('../../scenarios/labs/', import.meta.url);
 let registered = 0;
 
 /** `code`: the reader's algorithm, which becomes the last variant. `set`: the indices of the controls. */
-function open(file: string, code?: string, set?: number[]) {
+function open(file: string, code?: string, set?: number[], log: FileLog = () => {}) {
   const source = { name: file, sha256: '', text: readFileSync(new URL(file, LABS), 'utf8') };
   const { problems, lab: read } = readLab(source);
   expect(problems).toEqual([]);
@@ -24,7 +25,7 @@ function open(file: string, code?: string, set?: number[]) {
   const name = code && `mine-${++registered}`;
   if (code && name) {
     const kind = ONE_FUNCTION_KINDS[spec.own!.functionName];
-    registerOneFunction({ name, kind, factory: runInThisContext(scriptOf(code, kind.functionName)), log() {} });
+    registerOneFunction({ name, kind, factory: runInThisContext(scriptOf(code, kind.functionName)), log });
   }
   const lab = new LabComparison(source, spec, { ...initialState(spec), ...(set && { set }) }, name);
   const { keys, seeds } = lab.plan() as LabRuns;
@@ -128,6 +129,34 @@ it.each(Object.keys(SOLUTIONS))('%s is not won by its starter, but by following 
   expect(code.trimEnd().split('\n').length).toBeLessThan(10);
   expect(starter).toMatch(/^Yours (is in place|has .* but does not meet)/);
   expect(solution).toMatch(/^Yours beats them all/);
+});
+
+/** Functions that measure nothing, but know the file and its first run. */
+const TIMETABLES: readonly (readonly [file: string, code: string])[] = [
+  [
+    '9-beat-the-balancers.yaml',
+    'export const pick = (all) => all.slice(3).reduce((a, b) => (b.inFlight < a.inFlight ? b : a));',
+  ],
+  ['10-beat-the-autoscalers.yaml', 'export const scale = ({ time }) => (time < 480 ? 14 : 5);'],
+  ['10-beat-the-autoscalers.yaml', 'export const scale = ({ time }) => (time < 300 ? 14 : time < 780 ? 12 : 6);'],
+];
+
+it.each(TIMETABLES)('%s is not won by %s', (file, code) => {
+  const { lab, keys, runsOf } = open(file, code);
+  const { standing } = lab.results(keys.flatMap((_, variant) => runsOf(variant)));
+  expect(standing?.text).toMatch(/^Yours (is in place|has .* but does not meet)/);
+});
+
+it('the popular keys of 11-beat-lru.yaml differ from seed to seed', () => {
+  const popular = new Set<string>();
+  const code = `let calls = 0;
+    export function evict(entries) {
+      if (++calls === 1000) console.log(entries.reduce((a, b) => (b.hits > a.hits ? b : a)).key);
+      return entries.reduce((a, b) => (b.hits < a.hits ? b : a));
+    }`;
+  const { keys, seeds, runsOf } = open('11-beat-lru.yaml', code, undefined, (line) => popular.add(line()));
+  runsOf(keys.length - 1);
+  expect(popular.size).toBe(seeds.length);
 });
 
 describe('a clip', () => {

@@ -21,11 +21,9 @@ export const STARTERS: Readonly<Record<FunctionName, Starter>> = {
     tab: 'Your balancer',
     code: `// Return the server for the next request.
 export function pick(servers, random) {
-  const idle = servers.filter(
-    (server) => server.inFlight === 0,
-  );
-  if (idle.length > 0) return idle[0];
-  return random.pick(servers);
+  const a = random.pick(servers);
+  const b = random.pick(servers);
+  return a.inFlight < b.inFlight ? a : b;
 }
 `,
     subject: 'Each server',
