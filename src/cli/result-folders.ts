@@ -88,6 +88,7 @@ const sayRenamed = (folder: string, [result]: ResultFiles): void =>
 export interface OutputArguments {
   readonly out?: string | string[];
   readonly file?: string;
+  readonly more?: readonly string[];
   readonly files?: readonly string[];
   readonly workload?: string | string[];
   readonly shard?: unknown;
@@ -98,7 +99,7 @@ export interface OutputArguments {
 
 /** The folders of the results that a command would have written. */
 function intendedFolders(command: JudgingCommand, args: OutputArguments): string[] {
-  const { file, files = file === undefined ? [] : [file] } = args;
+  const { file, more = [], files = file === undefined ? [] : [file, ...more] } = args;
   const out = last(args.out);
   if (args.report === false || args.replay !== undefined || args.shard !== undefined) return [];
   const labels = command === 'maelstrom' ? [last(args.workload) ?? ''] : labelFiles(files);

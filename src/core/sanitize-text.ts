@@ -2,12 +2,12 @@
 
 /**
  * Matches invisible characters that move the cursor, reverse the text direction or hide words: control and format
- * characters, line separators and lone surrogates. Joiners are kept, because Persian, Indic scripts and emoji sequences
+ * characters, line separators, lone surrogates, and the two code points that XML forbids besides. Joiners are kept, because Persian, Indic scripts and emoji sequences
  * need them, and so are the tag characters of flags such as Scotland's.
  */
 
 const HIDDEN =
-  /(?![\u200c\u200d])(?!(?<=\u{1f3f4}[\u{e0020}-\u{e007f}]*)[\u{e0020}-\u{e007f}])[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+  /(?![\u200c\u200d])(?!(?<=\u{1f3f4}[\u{e0020}-\u{e007f}]*)[\u{e0020}-\u{e007f}])[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\ufffe\uffff]/gu;
 
 /** Replaces each hidden character separately. By default it is removed. */
 export const replaceHidden = (text: string, instead: (character: string) => string = () => ''): string =>

@@ -1,18 +1,17 @@
 /** `fivenines compare FILE`: variants of one scenario over the same seeds, and which of their differences are real. */
 
 import type { CommandModule } from 'yargs';
-import type { RanComparison } from '../../host/campaigns/compare/run-comparison.ts';
-import { writeComparison } from '../../host/campaigns/compare/write-comparison.ts';
 import type { QueueConnection } from '../../host/campaigns/queue/connection.ts';
 import { comparisonToJson, valuesToCsv } from '../../report/comparison/comparison-files.ts';
 import { renderComparison } from '../../report/text/comparison.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { afterObstacle } from '../../simulation/shortcuts/choose-method.ts';
-import { commandLine } from '../command-line.ts';
 import { COMPARE_OPTIONS, type CompareArguments } from '../compare/compare-arguments.ts';
+import { conclude, writeFiles } from '../compare/conclude-comparison.ts';
 import { estimateVariants } from '../compare/estimate-variants.ts';
 import { findRemedies } from '../compare/find-remedies.ts';
-import { planComparison } from '../compare/plan-comparison.ts';
+import { loadCode, planComparison } from '../compare/plan-comparison.ts';
+import { rankOverScenarios } from '../compare/rank-over-scenarios.ts';
 import { runTipping } from '../compare/run-tipping.ts';
 import { type CompareCall, type RanVariants, runShard, runVariants } from '../compare/run-variants.ts';
 import { EarlyReports } from '../early-reports.ts';
@@ -27,11 +26,16 @@ import { colorWanted, createProgress, printParts, widthOf } from '../terminal.ts
 import { warnOfUnusedInput } from '../unused-input.ts';
 
 export const compareCommand: CommandModule<object, CompareArguments> = {
-  command: 'compare <file>',
+  command: 'compare <file> [more..]',
   describe: 'Compare variants of a scenario over the same seeds; without any, find remedies for its losses',
   builder: (yargs) =>
     yargs
       .positional('file', oneWord('Scenario file (- for standard input)'))
+      .positional('more', {
+        type: 'string',
+        array: true,
+        describe: 'With --algorithms: further scenarios, for one ranking over all',
+      })
       .options(COMPARE_OPTIONS)
       .example('$0 compare a.yaml', 'Find remedies, if the file has no `compare:`')
       .example(
@@ -48,6 +52,7 @@ export const compareCommand: CommandModule<object, CompareArguments> = {
         'Vary over evenly spaced values',
       )
       .example('$0 compare lab.yaml --algorithms hand-ins', 'Rank the algorithms that a class has written')
+      .example('$0 compare a.yaml b.yaml --algorithms hand-ins', 'Rank them over several scenarios')
       .epilogue(
         '--until stops adding seeds when the spread happens to look small, so its 95 % intervals contain the true mean slightly less often (93.6 % in the worst measured case). It checks the intervals after 10 seeds, and again each time the number of seeds has grown by 50 %.',
       ) as never,
@@ -55,8 +60,12 @@ export const compareCommand: CommandModule<object, CompareArguments> = {
 };
 
 async function compare(args: CompareArguments): Promise<void> {
+  if (args.more?.length) {
+    process.exitCode = await rankOverScenarios(args, [args.file, ...args.more]);
+    return;
+  }
   const afterReading = interruptSignalAfterReading([args.file]);
-  const plan = await planComparison(args);
+  const plan = await planComparison(args, await loadCode(args));
   const signal = afterReading();
   if (plan === undefined) {
     process.exitCode = EXIT.usage;
@@ -126,25 +135,15 @@ async function reportRemedies(call: CompareCall, comparison: Comparison | undefi
 }
 
 async function report(call: CompareCall, ran: RanVariants): Promise<ExitCode> {
-  const { comparison } = ran;
-  if (comparison === undefined) {
-    process.stderr.write(`${call.label}: interrupted before the first of ${ran.needed} runs was finished\n`);
-    return EXIT.interrupted;
-  }
-  await present(call, comparison);
-  return ran.workersDiffer ? EXIT.internal : conclude(comparison, ran);
+  if (ran.comparison === undefined) return conclude(call, ran);
+  await present(call, ran.comparison);
+  return ran.workersDiffer ? EXIT.internal : conclude(call, ran);
 }
 
 /** Writes the files and prints the result. */
-async function present({ args, plan, folder, early }: CompareCall, comparison: Comparison): Promise<void> {
-  await early.end();
-  const command = args.merging?.command ?? commandLine();
-  const page = await writeComparison(folder, comparison, {
-    command,
-    page: args.page,
-    formats: plan.chartFormats,
-    plots: plan.plots,
-  });
+async function present(call: CompareCall, comparison: Comparison): Promise<void> {
+  const { args } = call;
+  const page = await writeFiles(call, comparison);
   if (args.json) await printParts(comparisonToJson(comparison));
   else if (args.csv) await printParts(valuesToCsv(comparison));
   else {
@@ -152,26 +151,4 @@ async function present({ args, plan, folder, early }: CompareCall, comparison: C
     process.stdout.write(`${renderComparison(comparison, style)}\nReport    ${page}\n`);
   }
   warnOfUnusedInput(comparison.unusedInput ?? []);
-}
-
-/** Reports anomalies of the outcome on standard error, and returns the exit code. */
-function conclude(comparison: Comparison, { finished, needed }: RanComparison): ExitCode {
-  const { metrics, variants, until, interrupted } = comparison;
-  const say = (text: string) => process.stderr.write(`${text}\n`);
-  const failed = variants.filter(({ failure }) => failure !== undefined);
-  for (const { name, failure } of failed) say(`${name} failed, and is not ranked: ${failure}`);
-  if (interrupted) {
-    say(`interrupted: kept ${finished} of ${needed} runs; repeat the command with --resume to continue`);
-    return EXIT.interrupted;
-  }
-  const missing = metrics.filter(({ asked }, metric) => asked && variants.every(({ means }) => means[metric] === null));
-  for (const { name } of missing) say(`fivenines: ${name} was measured in no run of any variant`);
-  if (missing.length > 0) return EXIT.usage;
-  const violations = metrics.findIndex(({ name }) => name === 'violations');
-  const broken = variants.filter(({ means }) => (means[violations]?.mean ?? 0) > 0);
-  for (const { name } of broken) say(`${name}: violates an invariant; \`fivenines run\` with these values shows which`);
-  if (broken.length + failed.length > 0) return EXIT.found;
-  if (until !== undefined && !until.reached) return EXIT.undecided;
-  if (comparison.expectations.some(({ undecidedBy }) => undecidedBy !== undefined)) return EXIT.undecided;
-  return EXIT.ok;
 }

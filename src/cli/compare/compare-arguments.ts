@@ -11,6 +11,8 @@ import { SHARD_OPTION, type ShardArguments } from '../sharding.ts';
 
 export interface CompareArguments extends ArgumentsOf<typeof COMPARE_OPTIONS>, ShardArguments {
   file: string;
+  /** Further scenarios. */
+  more?: string[];
 }
 
 /** Where `--until` gives up by default. */
@@ -36,7 +38,7 @@ export const COMPARE_OPTIONS = {
   algorithms: {
     string: true,
     describe:
-      'A folder of files that each export one function: pick, scale or evict. Each becomes a variant, and those that miss an expectation rank last (executes their code)',
+      'A folder with a file or a subfolder for each student, whose code exports one function: pick, scale or evict. Each becomes a variant, and those that miss an expectation rank last (executes their code)',
   },
   budget: {
     string: true,

@@ -1,10 +1,10 @@
-/** `compare --algorithms FOLDER`: each one-function file of a folder becomes a variant, which is named after the file. */
-import { readdirSync, statSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
-import { kindAtPath } from '../../algorithms/one-function/kinds.ts';
+/** `compare --algorithms FOLDER`: each one-function file that a class has handed in becomes a variant, with the student's name. */
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { kindAtPath, ONE_FUNCTION_KINDS } from '../../algorithms/one-function/kinds.ts';
 import type { OneFunctionKind } from '../../algorithms/one-function/one-function.ts';
-import { registerPlaceholder } from '../../algorithms/one-function/source.ts';
-import { replaceHidden } from '../../core/sanitize-text.ts';
+import { exportedKinds, registerPlaceholder } from '../../algorithms/one-function/source.ts';
+import { findSolutions, type Solution } from '../../host/files/find-solutions.ts';
 import { explain } from '../../host/files/input.ts';
 import {
   compileOneFunction,
@@ -17,66 +17,73 @@ import { PluginFailure } from '../../host/plugins/plugin-failure.ts';
 import type { CompareAxis } from '../../scenario/compare-spec.ts';
 import type { Override } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { withValues } from '../../simulation/compare/axes.ts';
+import { describeAxes, withValues } from '../../simulation/compare/axes.ts';
 import { UsageError } from '../exit.ts';
-
-const CODE = /\.m?[jt]s$/;
 
 const messages = {
   unreadable: (folder: string, error: unknown) => `--algorithms: ${folder}: ${explain(error)}`,
   noFolder: (folder: string) => `--algorithms takes a folder, and ${folder} is a file: load one file with --plugin`,
   empty: (folder: string) => `--algorithms: ${folder} has no .js or .ts file that exports pick, scale or evict`,
-  leftOut: (names: readonly string[]) =>
-    `--algorithms leaves out what is no .js or .ts file: ${replaceHidden(names.join(', '))}`,
   noPlace: ({ noun, key }: OneFunctionKind, services: number) =>
     services === 0
       ? `--algorithms: the files are of the kind ${noun}, and no service of the scenario has one`
       : `--algorithms: several services take a ${key}: choose one, as in --vary services.NAME.${key}=A_BUILT_IN_ONE`,
 };
 
-export interface HandIns {
-  /** What most of the files are. */
+/** The folder, read for one kind of algorithm. */
+interface HandInsOfKind {
   readonly kind: OneFunctionKind;
-  /** `fault`: why the file cannot be loaded, or is of another kind. */
-  readonly files: readonly { readonly path: string; readonly fault?: string }[];
+  /** `fault` also says why a file cannot be loaded, or is of another kind. */
+  readonly files: readonly Solution[];
+  /** How many of them export the function. */
+  readonly count: number;
+  readonly warnings: readonly string[];
 }
 
-/** Warns of the other entries, since each may be the work of a student. */
-function filesIn(folder: string): string[] {
+/** The most frequent kind comes first. */
+export type HandIns = readonly HandInsOfKind[];
+
+function checked(file: Solution, kind: OneFunctionKind): Solution & { readonly isOfKind?: boolean } {
+  if (file.fault !== undefined) return file;
+  let kinds: OneFunctionKind[] = [];
+  try {
+    kinds = kindsOfFile(file.path);
+    for (const each of [kind, ...kinds]) compileOneFunction(resolve(file.path), each);
+    return { ...file, isOfKind: true };
+  } catch (error) {
+    const fault = error instanceof OneFunctionError ? error.message : `${file.path}: ${explain(error)}`;
+    return { ...file, fault, isOfKind: kinds.includes(kind) };
+  }
+}
+
+function readKind(folder: string, kind: OneFunctionKind): HandInsOfKind {
+  const warnings: string[] = [];
+  const isSolution = (text: string): boolean => exportedKinds(text).includes(kind);
+  const files = findSolutions(folder, isSolution, (text) => warnings.push(text)).map((file) => checked(file, kind));
+  return { kind, files, count: files.filter(({ isOfKind }) => isOfKind).length, warnings };
+}
+
+/** Runs none of the files. Keeps the kinds that are at least half as frequent as the most frequent one. Throws a UsageError. */
+export function readHandIns(folder: string): HandIns {
   try {
     if (!statSync(folder).isDirectory()) throw new UsageError(messages.noFolder(folder));
-    const names = readdirSync(folder)
-      .filter((name) => !name.startsWith('.'))
-      .sort();
-    const isCode = (name: string): boolean =>
-      CODE.test(name) && statSync(join(folder, name), { throwIfNoEntry: false })?.isFile() === true;
-    const others = names.filter((name) => !isCode(name));
-    if (others.length > 0) process.stderr.write(`fivenines: warning: ${messages.leftOut(others)}\n`);
-    return names.filter(isCode).map((name) => join(folder, name));
+    const all = Object.values(ONE_FUNCTION_KINDS)
+      .map((kind) => readKind(folder, kind))
+      .sort((a, b) => b.count - a.count);
+    if (all[0].count === 0) throw new UsageError([messages.empty(folder), ...all[0].warnings].join('; it '));
+    const kept = all.filter(({ count }) => 2 * count >= all[0].count);
+    for (const text of new Set(kept.flatMap(({ warnings }) => warnings)))
+      process.stderr.write(`fivenines: warning: --algorithms ${text}\n`);
+    return kept;
   } catch (error) {
     throw error instanceof UsageError ? error : new UsageError(messages.unreadable(folder, error));
   }
 }
 
-function faultOf(path: string, kind: OneFunctionKind): string | undefined {
-  try {
-    compileOneFunction(resolve(path), kind);
-    return undefined;
-  } catch (error) {
-    if (error instanceof OneFunctionError) return error.message;
-    throw error;
-  }
-}
-
-/** Runs none of the files. Throws a UsageError. */
-export function readHandIns(folder: string): HandIns {
-  const paths = filesIn(folder);
-  const kinds = paths.flatMap(kindsOfFile);
-  const count = (kind: OneFunctionKind): number => kinds.filter((each) => each === kind).length;
-  const [kind] = kinds.toSorted((a, b) => count(b) - count(a));
-  if (kind === undefined) throw new UsageError(messages.empty(folder));
-  return { kind, files: paths.map((path) => ({ path, fault: faultOf(path, kind) })) };
-}
+/** The files that can be loaded. */
+export const soundFiles = (handIns: HandIns = []): string[] => [
+  ...new Set(handIns.flatMap(({ files }) => files.flatMap(({ path, fault }) => (fault === undefined ? path : [])))),
+];
 
 /** The scenario that the files are ranked on. */
 export interface HandInSubject {
@@ -98,45 +105,58 @@ function pathFor(kind: OneFunctionKind, value: string, axes: readonly CompareAxi
 
 export interface HandInAxes {
   readonly axes: readonly CompareAxis[];
-  /** By the name of its algorithm: why a file cannot run, or undefined if it can. */
-  readonly faults: ReadonlyMap<string, PluginFailure | undefined>;
+  /** The index of the axis that the files have joined. */
+  readonly axis: number;
+  /** By the name of its algorithm. */
+  readonly files: ReadonlyMap<string, Solution>;
 }
 
-/** Adds the files to the values of their axis. Those without a fault must have been loaded. */
-export function withHandIns(
-  axes: readonly CompareAxis[],
-  { kind, files }: HandIns,
-  subject: HandInSubject,
-): HandInAxes {
-  const faults = new Map<string, PluginFailure | undefined>();
-  const added = files.map(({ path: file, fault }) => {
-    const value = fault === undefined ? (oneFunctionNames.get(resolve(file)) as string) : freeName(file, [kind]);
-    if (fault !== undefined) registerPlaceholder(value, kind);
-    faults.set(value, fault === undefined ? undefined : new PluginFailure(fault));
-    return { value, name: basename(file) };
-  });
-  const path = pathFor(kind, added[0].value, axes, subject);
+/** Adds the files to the values of their axis. Their kind is one that is varied, or else the most frequent. `soundFiles` must have been loaded. */
+export function withHandIns(axes: readonly CompareAxis[], handIns: HandIns, subject: HandInSubject): HandInAxes {
+  const isVaried = ({ kind }: HandInsOfKind): boolean => axes.some(({ path }) => kindAtPath(path) === kind);
+  const { kind, files: solutions } = handIns.find(isVaried) ?? handIns[0];
+  const files = new Map<string, Solution>();
+  for (const file of solutions) {
+    const loaded = file.fault === undefined ? oneFunctionNames.get(resolve(file.path)) : undefined;
+    const value = loaded ?? freeName(file.path, [kind]);
+    if (loaded === undefined) registerPlaceholder(value, kind);
+    files.set(value, file);
+  }
+  const path = pathFor(kind, [...files.keys()][0], axes, subject);
   const own = axes.find((axis) => axis.path === path) ?? { path, values: [] };
-  const whole = withValues(own, added);
-  return { axes: axes.includes(own) ? axes.with(axes.indexOf(own), whole) : [...axes, whole], faults };
+  const taken = describeAxes([own])[0].values.map(({ text }) => text);
+  const added = [...files].map(([value, { name }]) => ({
+    value,
+    name: taken.includes(name) ? `${name} (handed in)` : name,
+  }));
+  const axis = axes.includes(own) ? axes.indexOf(own) : axes.length;
+  return { axes: axes.toSpliced(axis, 1, withValues(own, added)), axis, files };
 }
 
 export interface HandInVariants {
-  /** The variants that are files of `--algorithms`, and why some of those cannot run. */
-  readonly handedIn?: ReadonlySet<number>;
-  readonly failures?: ReadonlyMap<number, PluginFailure>;
+  readonly axis: number;
+  /** By variant: the student of each file of `--algorithms`, and why some of those files cannot run. */
+  readonly students: ReadonlyMap<number, string>;
+  readonly failures: ReadonlyMap<number, PluginFailure>;
 }
 
 /** `overrides`: by variant. */
-export function handInVariants({ faults }: HandInAxes, overrides: readonly (readonly Override[])[]): HandInVariants {
-  const handedIn = new Set<number>();
+export function handInVariants(handed: HandInAxes, overrides: readonly (readonly Override[])[]): HandInVariants {
+  const { axes, axis, files } = handed;
+  const students = new Map<number, string>();
   const failures = new Map<number, PluginFailure>();
   for (const [variant, settings] of overrides.entries()) {
-    const own = settings.find(([path, value]) => kindAtPath(path) !== undefined && faults.has(value));
-    if (own === undefined) continue;
-    handedIn.add(variant);
-    const fault = faults.get(own[1]);
-    if (fault !== undefined) failures.set(variant, fault);
+    const file = files.get(settings.find(([path]) => path === axes[axis].path)?.[1] ?? '');
+    if (file === undefined) continue;
+    students.set(variant, file.name);
+    if (file.fault !== undefined) failures.set(variant, new PluginFailure(file.fault));
   }
-  return { handedIn, failures };
+  return { axis, students, failures };
+}
+
+/** The variants that choose a loaded one-function file, which may also have come from `--plugin`. `overrides`: by variant. */
+export function oneFunctionVariants(overrides: readonly (readonly Override[])[]): number[] {
+  const names = new Set(oneFunctionNames.values());
+  const isChosen = ([path, value]: Override): boolean => kindAtPath(path) !== undefined && names.has(value);
+  return overrides.flatMap((settings, variant) => (settings.some(isChosen) ? variant : []));
 }

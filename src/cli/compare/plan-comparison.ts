@@ -48,6 +48,7 @@ import {
   type HandInVariants,
   handInVariants,
   readHandIns,
+  soundFiles,
   withHandIns,
 } from './hand-ins.ts';
 import { tippingAxes } from './run-tipping.ts';
@@ -83,13 +84,26 @@ export interface ComparisonPlan {
 
 const ONE_PROCESS = '--algorithms, which reports the files that fail';
 
-/** Undefined after it has reported problems of the scenario. Throws a UsageError for a wrong command line. */
-export async function planComparison(args: CompareArguments): Promise<ComparisonPlan | undefined> {
-  const { runs, maxRuns, common, ...flags } = readFlags(args);
+/** The user's code, which all scenarios of a command share. */
+export interface LoadedCode {
+  readonly handIns: HandIns | undefined;
+  /** Absolute paths. */
+  readonly plugins: readonly string[];
+}
+
+/** Throws a UsageError. */
+export async function loadCode(args: CompareArguments): Promise<LoadedCode> {
   const folder = last(args.algorithms);
   const handIns = folder === undefined ? undefined : readHandIns(folder);
-  const sound = handIns?.files.flatMap(({ path, fault }) => (fault === undefined ? path : [])) ?? [];
-  const plugins = await loadNamedPlugins(args, sound);
+  return { handIns, plugins: await loadNamedPlugins(args, soundFiles(handIns)) };
+}
+
+/** Undefined after it has reported problems of the scenario. Throws a UsageError for a wrong command line. */
+export async function planComparison(
+  args: CompareArguments,
+  { handIns, plugins }: LoadedCode,
+): Promise<ComparisonPlan | undefined> {
+  const { runs, maxRuns, common, ...flags } = readFlags(args);
   const read = readSource(args.file);
   if (!read.ok) return void reportProblems(read);
   const options = { overrides: common, force: args.force };
@@ -163,7 +177,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     sha256,
     text: read.source.text,
     overrides: common.map(([path, value]) => `${path}=${value}`),
-    plugins: usedPlugins([...args.plugin, ...sound]),
+    plugins: usedPlugins([...args.plugin, ...soundFiles(handIns)]),
     assumptions: assumptionsOf(parsed.scenario),
     ...(aboutResults.length > 0 && { warnings: aboutResults }),
   };

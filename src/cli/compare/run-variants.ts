@@ -24,6 +24,7 @@ import { createProgress, PORTIONS, type ProgressBar, type ProgressLine } from '.
 import { tuneForRuns } from '../tune-for-runs.ts';
 import type { CompareArguments } from './compare-arguments.ts';
 import { earlyComparison } from './early-comparisons.ts';
+import { oneFunctionVariants } from './hand-ins.ts';
 import type { ComparisonPlan } from './plan-comparison.ts';
 
 /** One call of `compare`, once it holds its output folder. */
@@ -148,7 +149,7 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
     scenarios,
     context,
     failures: new Map(plan.handIns?.failures),
-    handedIn: plan.handIns?.handedIn,
+    handedIn: new Set([...(plan.handIns?.students.keys() ?? []), ...oneFunctionVariants(plan.overrides)]),
     keys,
     journal,
     jobs,

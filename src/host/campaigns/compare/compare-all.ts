@@ -7,8 +7,7 @@ import { estimateCost } from '../../../scenario/cost-estimate.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { ComparedRun } from '../../../simulation/compare/assemble-comparison.ts';
 import { createRunScheduler, type RunAssignment } from '../../../simulation/compare/run-order.ts';
-import { failureOfPlugin, type PluginFailure, pluginFailure } from '../../plugins/plugin-failure.ts';
-import { OutOfMemory } from '../../process/memory.ts';
+import { blameOnPlugin, failureOfPlugin, type PluginFailure } from '../../plugins/plugin-failure.ts';
 import type { SimulateOptions } from '../run/simulate-all.ts';
 import { isOwn, pieceOf, type Shard } from '../shards/shard.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
@@ -35,7 +34,7 @@ export interface CompareAllOptions extends Pick<SimulateOptions, 'jobs' | 'plugi
   readonly onRun?: (run: TimedComparedRun) => void;
   /** By variant: those whose plug-in has failed, which are not run any further. It is added to. Absent: a failure ends everything. */
   readonly failures?: Map<number, PluginFailure>;
-  /** The variants whose plug-in is also to blame if a run lacks memory. */
+  /** The variants whose plug-in is to blame for any error in their runs. */
   readonly handedIn?: ReadonlySet<number>;
 }
 
@@ -78,8 +77,7 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
       return deal;
     },
     onError({ variant }, error) {
-      const isTooLarge = error instanceof OutOfMemory && options.handedIn?.has(variant);
-      const failure = isTooLarge ? pluginFailure([], undefined, 'ran out of memory') : failureOfPlugin(plugins, error);
+      const failure = (options.handedIn?.has(variant) ? blameOnPlugin : failureOfPlugin)(plugins, error);
       if (failures === undefined || failure === undefined) throw error;
       if (!failures.has(variant)) failures.set(variant, failure);
     },

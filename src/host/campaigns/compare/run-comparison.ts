@@ -40,6 +40,8 @@ export interface RanComparison {
   /** Finished, and needed for the last look. */
   readonly finished: number;
   readonly needed: number;
+  /** By variant. Present if there is no comparison because all have failed, and some of them were handed in. */
+  readonly failures?: ReadonlyMap<number, PluginFailure>;
 }
 
 /** What `compareAll` needs of the journal: what it has is not run again, and what is run is kept there. */
@@ -98,8 +100,8 @@ export async function runComparison(options: RunComparisonOptions): Promise<RanC
       },
     });
     const finished = runs.length;
-    if (finished === 0 && failures.size > 0) throw [...failures.values()][0];
-    if (finished === 0) return { comparison: undefined, finished, needed };
+    if (finished === 0 && failures.size > 0 && !how.handedIn?.size) throw [...failures.values()][0];
+    if (finished === 0) return { comparison: undefined, finished, needed, ...(!interrupted && { failures }) };
     const comparison = comparisonOf(runs, interrupted);
     const enough = until === undefined || comparison.until?.reached === true || seeds >= until.most;
     if (enough || interrupted || !isMeasured(comparison, until.metric)) return { comparison, finished, needed };

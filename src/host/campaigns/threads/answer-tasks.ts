@@ -1,4 +1,5 @@
 /** The threads' side of a pool (`worker-pool.ts`): one task after the other. `serve-tasks.ts` adds the kinds of services and plug-ins. */
+import { inspect } from 'node:util';
 import { parentPort } from 'node:worker_threads';
 
 /** The communication between a running task and its caller. */
@@ -47,7 +48,7 @@ export function answerTasks<Task, Answer>(
     } catch (error) {
       // What cannot be copied to another thread, such as an error with a function in it.
       const thrown = 'error' in reply ? reply.error : error;
-      port.postMessage({ error: new Error(thrown instanceof Error ? thrown.stack : String(thrown)) });
+      port.postMessage({ error: new Error(thrown instanceof Error ? thrown.stack : inspect(thrown)) });
     }
   });
 }

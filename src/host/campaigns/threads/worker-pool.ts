@@ -4,6 +4,7 @@
  * functions, so only time is lost. If that thread dies too, the error names the task and says how the threads ended.
  */
 import type { Worker } from 'node:worker_threads';
+import { replaceHidden } from '../../../core/sanitize-text.ts';
 import { thrownIn } from '../../plugins/plugin-failure.ts';
 import { printPluginWarnings } from '../../plugins/plugin-warnings.ts';
 import { isOutOfMemory, OutOfMemory } from '../../process/memory.ts';
@@ -68,7 +69,9 @@ export function openWorkerPool<Task, Answer>(
     worker.on('message', (reply: Reply<Answer>) => {
       const job = jobs.get(worker);
       if (job === undefined) return;
-      jobs.set(worker, undefined);
+      // A plug-in that has failed may have left promises behind, which would disturb the thread's next task.
+      if ('error' in reply && plugins.length > 0) dismiss(worker);
+      else jobs.set(worker, undefined);
       job.unwatch?.();
       if ('answer' in reply) printPluginWarnings(reply.warnings ?? []);
       if ('answer' in reply) job.resolve(reply.answer);
@@ -87,11 +90,16 @@ export function openWorkerPool<Task, Answer>(
     });
     return worker;
   };
+  const dismiss = (worker: Worker): void => {
+    jobs.delete(worker);
+    void worker.terminate();
+  };
   const mourn = (job: Job<Task, Answer>, code: number, cause: unknown): void => {
     const death = cause === undefined ? `with exit code ${code}` : `by ${(cause as Error)?.stack ?? cause}`;
     if (isOutOfMemory(cause)) job.reject(new OutOfMemory(job.name));
     else if (job.death === undefined) {
-      process.emitWarning(`the thread for ${job.name} ended ${death}; retrying on a new thread`);
+      const shown = replaceHidden(death, (character) => (character === '\n' ? character : ''));
+      process.emitWarning(`the thread for ${job.name} ended ${shown}; retrying on a new thread`);
       job.death = death;
       job.shared[PROGRESS] = 0;
       waiting.unshift(job);
@@ -114,11 +122,7 @@ export function openWorkerPool<Task, Answer>(
   };
   const abort = (job: Job<Task, Answer>, reason: unknown): void => {
     if (waiting.includes(job)) waiting.splice(waiting.indexOf(job), 1);
-    for (const [worker, its] of jobs) {
-      if (its !== job) continue;
-      jobs.delete(worker);
-      void worker.terminate();
-    }
+    for (const [worker, its] of jobs) if (its === job) dismiss(worker);
     job.unwatch?.();
     job.reject(reason);
     deal();

@@ -1,0 +1,54 @@
+/** The end of a comparison: its files, and its exit code. */
+import type { RanComparison } from '../../host/campaigns/compare/run-comparison.ts';
+import { writeComparison } from '../../host/campaigns/compare/write-comparison.ts';
+import type { Comparison } from '../../simulation/compare/comparison.ts';
+import { commandLine } from '../command-line.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
+import type { CompareCall } from './run-variants.ts';
+
+/** Returns the path of what to look at. */
+export async function writeFiles({ args, plan, folder, early }: CompareCall, comparison: Comparison): Promise<string> {
+  await early.end();
+  return writeComparison(folder, comparison, {
+    command: args.merging?.command ?? commandLine(),
+    page: args.page,
+    formats: plan.chartFormats,
+    plots: plan.plots,
+  });
+}
+
+function concludeWithoutRuns({ label, plan }: CompareCall, { needed, failures }: RanComparison): ExitCode {
+  const say = (text: string) => process.stderr.write(`${label}: ${text}\n`);
+  if (failures === undefined) {
+    say(`interrupted before the first of ${needed} runs was finished`);
+    return EXIT.interrupted;
+  }
+  for (const variant of plan.scenarios.keys())
+    say(`${plan.handIns?.students.get(variant) ?? `variant ${variant + 1}`} failed: ${failures.get(variant)?.message}`);
+  say('every variant failed, so there is no ranking');
+  return EXIT.found;
+}
+
+/** Reports anomalies of the outcome on standard error, each line after `prefix`, and returns the exit code. */
+export function conclude(call: CompareCall, ran: RanComparison, prefix = ''): ExitCode {
+  const { comparison, finished, needed } = ran;
+  if (comparison === undefined) return concludeWithoutRuns(call, ran);
+  const { metrics, variants, until, interrupted } = comparison;
+  const say = (text: string) => process.stderr.write(`${prefix}${text}\n`);
+  const failed = variants.filter(({ failure }) => failure !== undefined);
+  for (const { name, failure } of failed) say(`${name} failed, and is not ranked: ${failure}`);
+  if (interrupted) {
+    say(`interrupted: kept ${finished} of ${needed} runs; repeat the command with --resume to continue`);
+    return EXIT.interrupted;
+  }
+  const missing = metrics.filter(({ asked }, metric) => asked && variants.every(({ means }) => means[metric] === null));
+  for (const { name } of missing) say(`fivenines: ${name} was measured in no run of any variant`);
+  if (missing.length > 0) return EXIT.usage;
+  const violations = metrics.findIndex(({ name }) => name === 'violations');
+  const broken = variants.filter(({ means }) => (means[violations]?.mean ?? 0) > 0);
+  for (const { name } of broken) say(`${name}: violates an invariant; \`fivenines run\` with these values shows which`);
+  if (broken.length + failed.length > 0) return EXIT.found;
+  if (until !== undefined && !until.reached) return EXIT.undecided;
+  if (comparison.expectations.some(({ undecidedBy }) => undecidedBy !== undefined)) return EXIT.undecided;
+  return EXIT.ok;
+}
