@@ -23,6 +23,7 @@ export const LONG_TESTS: readonly string[] = [
   'bench/zoo/correct',
   'bench/zoo/proofs',
   'host/campaigns/hunt/hunt-all',
+  'examples/labs/labs',
   'examples/systems',
   'host/campaigns/hunt/resume',
   'host/campaigns/threads/worker-pool',

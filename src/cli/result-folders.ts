@@ -90,6 +90,7 @@ export interface OutputArguments {
   readonly out?: string | string[];
   readonly file?: string;
   readonly lab?: string;
+  readonly more?: readonly string[];
   readonly files?: readonly string[];
   readonly workload?: string | string[];
   readonly shard?: unknown;
@@ -100,7 +101,7 @@ export interface OutputArguments {
 
 /** The folders of the results that a command would have written. */
 function intendedFolders(command: JudgingCommand, args: OutputArguments): string[] {
-  const { file = args.lab, files = file === undefined ? [] : [file] } = args;
+  const { file = args.lab, more = [], files = file === undefined ? [] : [file, ...more] } = args;
   const out = last(args.out);
   if (args.report === false || args.replay !== undefined || args.shard !== undefined) return [];
   const labels = command === 'maelstrom' ? [last(args.workload) ?? ''] : labelFiles(files);

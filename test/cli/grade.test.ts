@@ -38,7 +38,9 @@ describe('fivenines grade', () => {
     const cwd = project({ 'mine.js': WRONG });
     const page = join('reports', 'grades', 'lock-lab', 'mine.html');
     const broken = grade(cwd, 'mine.js');
-    expect(broken.stdout).toMatch(/^mine\.js: broken: “one-holder” is violated in 2 steps\.\n\n {3}1 {2}server gets call/);
+    expect(broken.stdout).toMatch(
+      /^mine\.js: broken: “one-holder” is violated in 2 steps\.\n\n {3}1 {2}server gets call/,
+    );
     expect(broken.stdout).toContain(`Diagram: ${page}`);
     expect([broken.status, existsSync(join(cwd, page))]).toEqual([1, true]);
     writeFileSync(join(cwd, 'mine.js'), RIGHT);

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { loadLab, SHIPPED_LABS } from '../../src/host/plugins/load-lab.ts';
+import quorums from '../../examples/labs/quorums.ts';
+import { SHIPPED_LABS } from '../../src/host/plugins/load-lab.ts';
 import { hasBrowser, launchBrowser } from '../browser.ts';
 import { fivenines, folderWith, temporaryFolder } from '../cli/fivenines.ts';
 import { RULES } from '../examples/labs/rules.ts';
@@ -67,17 +68,20 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     expect(await page.locator('.properties .bad').count()).toBe(1);
   });
 
-  it.each([390, 1280])("shows the rule's decisions at %i px, and leaves the arrow keys to the editor", async (width) => {
-    await visit('raft-vote', width);
-    await search();
-    await page.keyboard.press('ArrowLeft');
-    const step = await page.innerText('.walk-step');
-    expect(step).toMatch(/receives requestVote .* Your rule returns true\.$/);
-    expect(await page.innerText('.walk-effects')).toMatch(/me = \{term: \d/);
-    await page.getByRole('textbox', { name: 'Your rule' }).press('ArrowLeft');
-    expect(await page.innerText('.walk-step')).toBe(step);
-    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
-  });
+  it.each([390, 1280])(
+    "shows the rule's decisions at %i px, and leaves the arrow keys to the editor",
+    async (width) => {
+      await visit('raft-vote', width);
+      await search();
+      await page.keyboard.press('ArrowLeft');
+      const step = await page.innerText('.walk-step');
+      expect(step).toMatch(/receives requestVote .* Your rule returns true\.$/);
+      expect(await page.innerText('.walk-effects')).toMatch(/me = \{term: \d/);
+      await page.getByRole('textbox', { name: 'Your rule' }).press('ArrowLeft');
+      expect(await page.innerText('.walk-step')).toBe(step);
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
+    },
+  );
 
   it('can be stopped, passes the right rule, and keeps it without running it', async () => {
     await visit('raft-vote');
@@ -110,10 +114,9 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
   });
 
   it('gives hints one at a time, and the whole protocol to read', async () => {
-    const { lab } = await loadLab('quorums');
     await visit('quorums');
     await click(/^A hint/);
-    await expect.poll(() => page.locator('.hints li').allInnerTexts()).toEqual(lab.hints?.slice(0, 1));
+    await expect.poll(() => page.locator('.hints li').allInnerTexts()).toEqual(quorums.hints?.slice(0, 1));
     await page.getByRole('tab', { name: 'The whole protocol' }).click();
     await expect.poll(() => page.innerText('.cm-content')).toContain("from 'fivenines'");
   });

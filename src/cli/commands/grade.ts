@@ -35,10 +35,16 @@ export const gradeCommand: CommandModule<object, GradeArguments> = {
   builder: (yargs) =>
     yargs
       .positional('lab', oneWord(`${SHIPPED_LABS.join(', ')}, or the .js or .ts file of your own lab`))
-      .positional('solutions', severalWords('Files that export the rule, or folders of them. They run as code, with your rights'))
+      .positional(
+        'solutions',
+        severalWords('Files that export the rule, or folders of them. They run as code, with your rights'),
+      )
       .options(OPTIONS)
       .example('$0 grade raft-vote mine.js', 'The verdict on one rule, with its counterexample')
-      .example('$0 grade raft-vote hand-ins --seed 1000', 'A table for a class, on other runs than the page makes') as never,
+      .example(
+        '$0 grade raft-vote hand-ins --seed 1000',
+        'A table for a class, on other runs than the page makes',
+      ) as never,
   handler: grade,
 };
 
@@ -54,7 +60,9 @@ function solutionsAt(path: string, { rule }: ProtocolLab): Solution[] {
 
 /** Files of one name, such as `ada/mine.js` and `bob/mine.js`, are told apart by their paths. */
 function readSolutions(paths: readonly string[], lab: ProtocolLab): Solution[] {
-  const all = [...new Map(paths.flatMap((path) => solutionsAt(path, lab)).map((each) => [resolve(each.path), each])).values()];
+  const all = [
+    ...new Map(paths.flatMap((path) => solutionsAt(path, lab)).map((each) => [resolve(each.path), each])).values(),
+  ];
   if (all.length === 0) throw new UsageError(`${replaceHidden(paths.join(', '))} has no .js or .ts file`);
   const isShared = (name: string): boolean => all.filter((each) => each.name === name).length > 1;
   return all.map((each) => (isShared(each.name) ? { ...each, name: replaceHidden(each.path) } : each));

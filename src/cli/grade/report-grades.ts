@@ -27,7 +27,11 @@ export interface GradedSolution extends Solution {
   readonly page: string;
 }
 
-export function withPages(solutions: readonly Solution[], grades: readonly (Grade | undefined)[], folder: string): GradedSolution[] {
+export function withPages(
+  solutions: readonly Solution[],
+  grades: readonly (Grade | undefined)[],
+  folder: string,
+): GradedSolution[] {
   const used = new Set<string>();
   return solutions.map((solution, i) => {
     const own = nameOfAlgorithm(solution.name.replace(/\.m?[jt]s$/, ''));
@@ -50,7 +54,10 @@ export async function writeGrades(all: readonly GradedSolution[], lab: ProtocolL
     if (grade?.verdict === 'broken') {
       const origin = `a counterexample of ${name}`;
       const title = describeVerdict(grade, lab.properties);
-      writeFileWhole(page, await renderWalkthrough(grade.walkthrough, { version: packageVersion(), origin, title, script }));
+      writeFileWhole(
+        page,
+        await renderWalkthrough(grade.walkthrough, { version: packageVersion(), origin, title, script }),
+      );
     } else if (grade !== undefined) rmSync(page, { force: true });
   }
   const rows = all.map(({ name, path, grade, page }) => {

@@ -1,6 +1,6 @@
 /** A protocol lab for a page. Its file is joined with the modules that it imports, apart from fivenines, which the lab's worker has. */
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, parse, resolve } from 'node:path';
 import { type CarriedLab, LAB_HOST, LAB_IMPORTS } from '../../playground/rule-lab/carried-lab.ts';
 import { faultsOf } from '../../search/protocols/define-system.ts';
 import { describeConditions } from '../../search/protocols/lab/messages.ts';
@@ -29,12 +29,12 @@ function sourceOf(file: string, name: string): CarriedLab['sources'][number] {
 
 /** Rejects with `BundleError` if it cannot run in a browser. */
 export async function bundleLab({ lab, file, argument }: LoadedLab): Promise<CarriedLab> {
-  const { system: _, sources = [file.slice(dirname(file).length + 1)], properties = {}, ...texts } = lab;
+  const { system: _, sources = [basename(file)], properties = {}, ...texts } = lab;
   const outline = outlineOf(lab);
   const entry = `import lab from ${JSON.stringify(file)};\nglobalThis.${LAB_HOST}.serve(lab);`;
   return {
     ...texts,
-    name: outline.name,
+    name: parse(file).name,
     argument,
     runs: lab.runs ?? DEFAULT_LAB_RUNS,
     properties: { ...Object.fromEntries(propertiesOf(outline).map((name) => [name, name])), ...properties },

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import { sceneLink } from '../../playground/embedded-data.ts';
+import { ruleLabLink } from '../../playground/rule-lab/carried-lab.ts';
 import { type GalleryEntry, type GalleryScene, renderGallery } from '../../report/gallery/render-gallery.ts';
 import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
@@ -11,6 +12,7 @@ import { parseJson } from '../files/json.ts';
 import { readSource } from '../files/load-scenario.ts';
 import { writeFileWhole } from '../files/write-file.ts';
 import { readScenes, writePlayground } from '../files/write-playground.ts';
+import { loadLab, SHIPPED_LABS } from '../plugins/load-lab.ts';
 import { type CommandEnd, failureOf, runCommand, WITH_RESULT } from './run-command.ts';
 
 export interface GalleryOptions {
@@ -58,20 +60,34 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
   }
   const page = join(out, 'index.html');
   const scenes =
-    options.scenes === undefined ? [] : await writeScenes([options.scenes, options.labs ?? []].flat(), out, version);
+    options.scenes === undefined
+      ? []
+      : await writeScenes([options.scenes, options.labs ?? []].flat(), options.labs ? SHIPPED_LABS : [], out, version);
   writeFileWhole(page, await renderGallery(entries, version, scenes));
   return { entries, page };
 }
 
-async function writeScenes(folders: readonly string[], out: string, version: string): Promise<GalleryScene[]> {
+async function writeScenes(
+  folders: readonly string[],
+  labNames: readonly string[],
+  out: string,
+  version: string,
+): Promise<GalleryScene[]> {
   const scenes = folders.flatMap(readScenes).flatMap((read) => (read.ok ? [read.scene] : []));
-  await writePlayground(join(out, 'play', 'index.html'), { version, scenes, isEditable: true });
-  return scenes.map(({ title, description, preview }, i) => ({
+  const protocolLabs = await Promise.all(labNames.map(loadLab));
+  await writePlayground(join(out, 'play', 'index.html'), { version, scenes, protocolLabs, isEditable: true });
+  const ofProtocols = protocolLabs.map(({ lab: { title, description } }, i) => ({
+    title: `Lab: ${title}`,
+    description,
+    href: `play/index.html${ruleLabLink({ name: labNames[i] })}`,
+  }));
+  const ofScenarios = scenes.map(({ title, description, preview }, i) => ({
     title: scenes[i].lab ? `Lab: ${title}` : title,
     description,
     preview,
     href: `play/index.html${sceneLink(scenes[i], i)}`,
   }));
+  return [...ofScenarios, ...ofProtocols];
 }
 
 function entryOf(label: string, folder: string, { code, said }: CommandEnd): GalleryEntry {

@@ -2,10 +2,13 @@
 import { readFileSync, writeSync } from 'node:fs';
 import { parse } from 'node:path';
 import { Script } from 'node:vm';
+import type { FileLog } from '../../algorithms/one-function/file-scope.ts';
 import type { OneFunctionKind } from '../../algorithms/one-function/one-function.ts';
 import {
   exportedKinds,
+  type FileFactory,
   hasDefaultExport,
+  isolated,
   LINES_BEFORE_FILE,
   nameOfAlgorithm,
   registerOneFunction,
@@ -29,6 +32,13 @@ const names = new Map<string, string>();
 
 /** What scenarios call the algorithm of a loaded file, by its absolute path. */
 export const oneFunctionNames: ReadonlyMap<string, string> = names;
+
+let isIsolating = false;
+
+/** The files that this thread loads from now on freeze its built-ins when they first run. */
+export function isolateOneFunctions(): void {
+  isIsolating = true;
+}
 
 const textOf = (file: string): string => decodeText(readFileSync(file)) ?? readFileSync(file, 'utf8');
 
@@ -65,15 +75,22 @@ export function compileOneFunction(file: string, kind: WantedExport): Script {
   }
 }
 
+/** Writes the first lines that a file prints to standard error. */
+export function logOfFile(file: string): FileLog {
+  let logged = 0;
+  return (line) => {
+    if (logged++ < LOGGED_LINES_MAX) writeSync(2, lineAside(replaceHidden(`${shortPath(file)}: ${line()}`)));
+  };
+}
+
 /** `kinds`: see `kindsOfFile`. The top level of the file runs only within simulations, where an endless loop in it is noticed. */
 export function loadOneFunction(file: string, kinds: readonly OneFunctionKind[]): void {
   const name = freeName(file, kinds);
-  let logged = 0;
-  const log = (line: () => string): void => {
-    if (logged++ < LOGGED_LINES_MAX) writeSync(2, lineAside(replaceHidden(`${shortPath(file)}: ${line()}`)));
-  };
-  for (const kind of kinds)
-    registerOneFunction({ name, kind, factory: compileOneFunction(file, kind).runInThisContext(), log });
+  const log = logOfFile(file);
+  for (const kind of kinds) {
+    const factory: FileFactory = compileOneFunction(file, kind).runInThisContext();
+    registerOneFunction({ name, kind, factory: isIsolating ? isolated(factory) : factory, log });
+  }
   names.set(file, name);
 }
 

@@ -2,7 +2,7 @@
 import type { ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
 
 export interface CarriedLab extends Omit<ProtocolLab, 'system' | 'sources' | 'properties' | 'runs'> {
-  /** That of its definition. Links and stored work use it. */
+  /** That of its file, without the extension. Links and stored work use it. */
   readonly name: string;
   /** What `fivenines grade` takes for it. */
   readonly argument: string;
@@ -24,4 +24,4 @@ export const LAB_IMPORTS = ['defineLab', 'defineSystem'] as const;
 
 export type LabHost = Readonly<Record<(typeof LAB_IMPORTS)[number], unknown>> & { serve(lab: ProtocolLab): void };
 
-export const ruleLabLink = ({ name }: CarriedLab): string => `#rule=${name}`;
+export const ruleLabLink = ({ name }: Pick<CarriedLab, 'name'>): string => `#rule=${encodeURIComponent(name)}`;

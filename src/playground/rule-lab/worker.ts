@@ -1,12 +1,14 @@
-/** The worker of a protocol lab. Its script has three parts: the student's file, this search, and the lab. */
+/** The worker of a protocol lab. Its script has three parts: the student's file if it is to run, this search, and the lab. */
 import { defineSystem } from '../../search/protocols/define-system.ts';
 import { judgeRule, type RuleVerdict } from '../../search/protocols/lab/judge-rule.ts';
+import { wantedRule } from '../../search/protocols/lab/messages.ts';
 import { defineLab } from '../../search/protocols/lab/protocol-lab.ts';
 import { print, reportProgress, serve } from '../engine/serve.ts';
-import { ownFactory } from '../lab/own-script.ts';
+import { type OwnScript, ownFactory, ownScript } from '../lab/own-script.ts';
 import { LAB_HOST, type LabHost } from './carried-lab.ts';
 
 export interface RuleQuestions {
+  ownScript(text: string): OwnScript;
   judge(): RuleVerdict;
 }
 
@@ -23,6 +25,7 @@ const host: LabHost = {
   defineSystem,
   serve: (lab) =>
     serve({
+      ownScript: (text) => ownScript(text, wantedRule(lab)),
       judge: () => judgeRule(lab, { factory: ownFactory(), log: print }, { onProgress }),
     } satisfies RuleQuestions),
 };

@@ -6,7 +6,7 @@ import quorums from '../../../examples/labs/quorums.ts';
 import raftCommit from '../../../examples/labs/raft-commit.ts';
 import raftVote from '../../../examples/labs/raft-vote.ts';
 import { type FileFactory, type StudentFile, scriptOf } from '../../../src/algorithms/one-function/source.ts';
-import { judgeRule } from '../../../src/search/protocols/lab/judge-rule.ts';
+import { judgeRule, type RuleSearch } from '../../../src/search/protocols/lab/judge-rule.ts';
 import {
   DEFAULT_LAB_RUNS,
   outlineOf,
@@ -58,6 +58,11 @@ function fileOf(lab: ProtocolLab, text: string): StudentFile {
   return { factory, log: () => {} };
 }
 
+function reportOn(lab: ProtocolLab, text: string, search?: RuleSearch) {
+  const judged = judgeRule(lab, fileOf(lab, text), search);
+  return judged.verdict === 'failed' ? expect.fail(judged.error.message) : judged.report;
+}
+
 /** Searches half of the lab's runs, to keep a margin, and does not shrink. */
 function violatedBy(lab: ProtocolLab, text: string): string | undefined {
   const search = new SerialSearch(
@@ -103,19 +108,19 @@ describe.each(LABS)('the lab $name', ({ name, definition, property, detail, step
   });
 
   it('refutes its starter in a few steps', () => {
-    const { report } = judgeRule(lab, fileOf(lab, lab.starter));
+    const report = reportOn(lab, lab.starter);
     if (report.verdict !== 'broken') expect.fail(`the verdict is ${report.verdict}`);
     expect(report.counterexample).toMatchObject({ property, detail: expect.stringMatching(detail) });
     expect(report.counterexample.steps.length).toBeLessThanOrEqual(stepsMax);
   });
 
   it('refutes a rule that never acts with a counterexample of liveness', () => {
-    const { report } = judgeRule(lab, fileOf(lab, wrong.passive.text));
+    const report = reportOn(lab, wrong.passive.text);
     expect(report).toMatchObject({ verdict: 'broken', counterexample: { property: wrong.passive.violates[0] } });
   });
 
   it.each(Object.entries(right))('passes the rule: %s', (_title, text) => {
-    const { report } = judgeRule(lab, fileOf(lab, text), { runs: RUNS_OF_RIGHT_RULES });
+    const report = reportOn(lab, text, { runs: RUNS_OF_RIGHT_RULES });
     expect(report).toMatchObject({ verdict: 'passed', neverOccurred: [] });
   });
 

@@ -22,7 +22,9 @@ const messages = {
 };
 
 /** The reason of a failure begins with the place in the file. */
-export type Grade = Exclude<RuleVerdict, { verdict: 'failed' }> | { readonly verdict: 'failed'; readonly reason: string };
+export type Grade =
+  | Exclude<RuleVerdict, { verdict: 'failed' }>
+  | { readonly verdict: 'failed'; readonly reason: string };
 
 export interface Grading extends Omit<GradeTask, 'file'> {
   /** What `lab` names. */
@@ -83,7 +85,12 @@ async function grade(solution: Solution, grading: Grading, searches: Set<Watched
   const pool = openWorkerPool<GradeTask, RuleVerdict>(WORKER, { threads: 1, plugins: [] });
   const hung = new AbortController();
   const interrupt = (): void => hung.abort();
-  const search = { task: pool.run({ lab, file, seed, runs }, solution.name, hung.signal), hung, progress: 0, silence: 0 };
+  const search = {
+    task: pool.run({ lab, file, seed, runs }, solution.name, hung.signal),
+    hung,
+    progress: 0,
+    silence: 0,
+  };
   signal.addEventListener('abort', interrupt);
   searches.add(search);
   try {

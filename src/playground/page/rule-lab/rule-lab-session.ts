@@ -1,18 +1,16 @@
 /** An open protocol lab: the student's text, the search that tests it, and its outcome. The code runs only on request. */
 import { WalkthroughView } from '../../../report/browser/walkthrough/walkthrough-view.ts';
 import type { RuleVerdict } from '../../../search/protocols/lab/judge-rule.ts';
-import { wantedRule } from '../../../search/protocols/lab/messages.ts';
 import type { Suggestions } from '../../lab/complete-scenario.ts';
-import { ownScript } from '../../lab/own-script.ts';
 import type { TextProblem } from '../../lab/read-lab.ts';
 import type { CarriedLab } from '../../rule-lab/carried-lab.ts';
 import type { RuleQuestions, SearchProgress } from '../../rule-lab/worker.ts';
 import type { Editor } from '../editor/editor-contract.ts';
 import { loadEditor } from '../editor/load-editor.ts';
-import { type Engine, ignoreClosed } from '../engine-client.ts';
+import { type Engine, ignoreClosed, startEngine } from '../engine-client.ts';
 import { OwnFailure, problemOf, startGuardedEngine } from '../lab/guarded-engine.ts';
 import { readWork, saveWork } from '../lab/saved-work.ts';
-import { unpackScript } from '../unpack-script.ts';
+import { scriptUrl, unpackScript } from '../unpack-script.ts';
 
 export type SearchState =
   | { readonly state: 'idle' }
@@ -47,6 +45,8 @@ export class RuleLabSession {
   private engine: Engine<RuleQuestions> | undefined;
   private isClosed = false;
   private readonly engineCode: Promise<Blob>;
+  /** It turns a text into a script, for which it must know the globals of a worker. It runs no rule. */
+  private readonly assistant: Promise<Engine<RuleQuestions>>;
   private readonly changed: () => void;
 
   constructor(lab: CarriedLab, scripts: RuleLabScripts, changed: () => void) {
@@ -54,6 +54,7 @@ export class RuleLabSession {
     this.changed = changed;
     this.text = readWork({ ...lab, text: '' }).rule ?? lab.starter;
     this.engineCode = unpackScript(scripts.engine).then((search) => new Blob([search, '\n', lab.script]));
+    this.assistant = this.engineCode.then((code) => startEngine<RuleQuestions>(scriptUrl(code)));
     if (scripts.editor !== undefined) this.addEditors(scripts.editor);
   }
 
@@ -68,13 +69,13 @@ export class RuleLabSession {
 
   /** Each search gets a new worker, so nothing is left of the rule before. */
   async run(): Promise<void> {
-    const engineCode = await this.engineCode;
-    if (this.isClosed) return;
     const { text } = this;
+    const engineCode = await this.engineCode;
+    const script = await (await this.assistant).ask('ownScript', text).catch((error) => ({ fault: error.message }));
+    if (this.isClosed) return;
     this.ranText = text;
     this.output = [];
     this.engine?.close();
-    const script = ownScript(text, wantedRule(this.lab));
     if ('fault' in script) return this.fail({ message: script.fault });
     this.enter({ state: 'searching', runs: 0, isShrinking: false });
     const engine = startGuardedEngine<RuleQuestions>({
@@ -109,6 +110,7 @@ export class RuleLabSession {
   close(): void {
     this.isClosed = true;
     this.engine?.close();
+    this.assistant.then((engine) => engine.close());
     this.enter({ state: 'idle' });
     for (const editor of this.editors ? [this.editors.rule, ...this.editors.sources] : []) editor.close();
   }

@@ -41,7 +41,10 @@ export function describeEffort({ tried }: SystemReport): string {
 }
 
 /** One sentence. `labels`: what each property requires, by its name. */
-export function describeVerdict(judged: Exclude<RuleVerdict, { verdict: 'failed' }>, labels: Readonly<Record<string, string>> = {}): string {
+export function describeVerdict(
+  judged: Exclude<RuleVerdict, { verdict: 'failed' }>,
+  labels: Readonly<Record<string, string>> = {},
+): string {
   if (judged.verdict === 'passed') return `The search found no violation in ${counted(judged.report.runs, 'run')}.`;
   if (judged.verdict === 'inconclusive')
     return `The search is inconclusive after ${counted(judged.report.runs, 'run')}: ${judged.reason}.`;
@@ -53,6 +56,9 @@ export function describeVerdict(judged: Exclude<RuleVerdict, { verdict: 'failed'
 export const describeFinding = ({ runs }: SystemReport): string =>
   `The search found it in run ${formatCount(runs)}, and removed the steps that it does not need.`;
 
-export const wantedRule = ({ rule }: Pick<ProtocolLab, 'rule'>): WantedExport => ({ functionName: rule.name, noun: 'file' });
+export const wantedRule = ({ rule }: Pick<ProtocolLab, 'rule'>): WantedExport => ({
+  functionName: rule.name,
+  noun: 'file',
+});
 
 export const NO_PROOF = 'That is evidence, and no proof.';

@@ -64,7 +64,10 @@ describe('a rule', () => {
 
   it.each([
     ['return server.holder === null', 'server has no field "holder": did you mean holders?'],
-    ['return !server.holders.some((each) => each.cal >= 0)', 'server.holders[…] has no field "cal": did you mean call?'],
+    [
+      'return !server.holders.some((each) => each.cal >= 0)',
+      'server.holders[…] has no field "cal": did you mean call?',
+    ],
     ['', 'mayGrant returned nothing, but must return true or false'],
     ['return Promise.reject(1)', 'mayGrant returned a promise, but must return true or false'],
     ['throw 7', 'it throws 7'],
