@@ -29,6 +29,8 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     expect(errors.splice(0).filter((error) => !error.startsWith('Applying inline style'))).toEqual([]);
   });
 
+  const textOf = async (selector: string): Promise<string> => (await page.locator(selector).allInnerTexts()).join('\n');
+
   async function visit(name: string, width = 1280): Promise<void> {
     page = await browser.newPage({ viewport: { width, height: 800 } });
     page.setDefaultTimeout(120_000);
@@ -51,7 +53,7 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     await click('Try to break it');
     await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
     await page.waitForSelector('[data-search=judged], [data-search=failed]');
-    return page.innerText('.answer');
+    return textOf('.answer');
   }
 
   it.each(SHIPPED_LABS)('refutes the starter of %s with the steps of the command', async (name) => {
@@ -74,11 +76,11 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
       await visit('raft-vote', width);
       await search();
       await page.keyboard.press('ArrowLeft');
-      const step = await page.innerText('.walk-step');
+      const step = await textOf('.walk-step');
       expect(step).toMatch(/receives requestVote .* Your rule returns true\.$/);
-      expect(await page.innerText('.walk-effects')).toMatch(/me = \{term: \d/);
+      expect(await textOf('.walk-effects')).toMatch(/me = \{term: \d/);
       await page.getByRole('textbox', { name: 'Your rule' }).press('ArrowLeft');
-      expect(await page.innerText('.walk-step')).toBe(step);
+      expect(await textOf('.walk-step')).toBe(step);
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
     },
   );
@@ -89,12 +91,12 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     await click('Try to break it');
     await click('Stop');
     await page.waitForSelector('[data-search=stopped]');
-    expect(await page.innerText('.answer')).toContain('no verdict');
+    expect(await textOf('.answer')).toContain('no verdict');
     expect(await search()).toMatch(/^✓ The search found no violation in [\d,]+ runs\.$/);
-    expect(await page.innerText('.lab-picture')).toMatch(/The runs had [\d,]+ steps.*no proof.*Why/s);
+    expect(await textOf('.lab-picture')).toMatch(/The runs had [\d,]+ steps.*no proof.*Why/s);
     await page.reload();
     await page.waitForSelector('[data-search=idle] .cm-content');
-    expect(await page.innerText('.cm-content')).toContain('request.lastLogTerm');
+    expect(await textOf('.cm-content')).toContain('request.lastLogTerm');
   });
 
   it('shows the line of an error, stops an endless loop, and goes on', async () => {
@@ -106,9 +108,9 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     ] as const) {
       await write(`export function grantVote(me) {\n  ${body}\n}`);
       expect(await search()).toContain('has an error');
-      expect(await page.innerText('.problem')).toMatch(problem);
+      expect(await textOf('.problem')).toMatch(problem);
     }
-    expect(await page.innerText('.output')).toBe('<b>');
+    expect(await textOf('.output')).toBe('<b>');
     await write(RULES['raft-vote'].wrong.passive.text);
     expect(await search()).toContain('is violated by a cycle');
   });
@@ -118,6 +120,6 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     await click(/^A hint/);
     await expect.poll(() => page.locator('.hints li').allInnerTexts()).toEqual(quorums.hints?.slice(0, 1));
     await page.getByRole('tab', { name: 'The whole protocol' }).click();
-    await expect.poll(() => page.innerText('.cm-content')).toContain("from 'fivenines'");
+    await expect.poll(() => textOf('.cm-content')).toContain("from 'fivenines'");
   });
 });

@@ -23,8 +23,10 @@ function concludeWithoutRuns({ label, plan }: CompareCall, { needed, failures }:
     say(`interrupted before the first of ${needed} runs was finished`);
     return EXIT.interrupted;
   }
+  // Without a class to rank, a plug-in that fails is bad input.
+  if (plan.handIns === undefined) throw [...failures.values()][0];
   for (const variant of plan.scenarios.keys())
-    say(`${plan.handIns?.students.get(variant) ?? `variant ${variant + 1}`} failed: ${failures.get(variant)?.message}`);
+    say(`${plan.handIns.students.get(variant) ?? `variant ${variant + 1}`} failed: ${failures.get(variant)?.message}`);
   say('every variant failed, so there is no ranking');
   return EXIT.found;
 }

@@ -1,4 +1,5 @@
 /** The worker of a protocol lab. Its script has three parts: the student's file if it is to run, this search, and the lab. */
+import { freezeBuiltIns } from '../../algorithms/one-function/freeze-built-ins.ts';
 import { defineSystem } from '../../search/protocols/define-system.ts';
 import { judgeRule, type RuleVerdict } from '../../search/protocols/lab/judge-rule.ts';
 import { wantedRule } from '../../search/protocols/lab/messages.ts';
@@ -26,7 +27,11 @@ const host: LabHost = {
   serve: (lab) =>
     serve({
       ownScript: (text) => ownScript(text, wantedRule(lab)),
-      judge: () => judgeRule(lab, { factory: ownFactory(), log: print }, { onProgress }),
+      judge() {
+        // Not at the rule's first call, since a run has replaced `Math.random` by then.
+        freezeBuiltIns();
+        return judgeRule(lab, { factory: ownFactory(), log: print }, { onProgress });
+      },
     } satisfies RuleQuestions),
 };
 Reflect.set(globalThis, LAB_HOST, host);

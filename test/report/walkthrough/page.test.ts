@@ -63,13 +63,15 @@ describe.skipIf(!hasBrowser)('the page of a counterexample', () => {
     expect(errors.splice(0)).toEqual([]);
   });
 
+  const textOf = async (selector: string): Promise<string> => (await page.locator(selector).allInnerTexts()).join('\n');
+
   async function visit(file: string, { width = 1280, hash = '', javaScriptEnabled = true } = {}): Promise<void> {
     page = await browser.newPage({ viewport: { width, height: 800 }, javaScriptEnabled });
     page.on('console', (message) => errors.push(message.text()));
     page.on('pageerror', (error) => errors.push(error.message));
     await page.goto(pathToFileURL(file).href + hash);
   }
-  const step = (): Promise<string> => page.innerText('.walk-step');
+  const step = (): Promise<string> => textOf('.walk-step');
   const after = (key: string): Promise<string> => page.keyboard.press(key).then(step);
   const isInSight = async (selector: string, width: number): Promise<boolean> => {
     const { x, width: own } = (await page.locator(selector).boundingBox()) ?? { x: -1, width: 0 };
@@ -79,7 +81,7 @@ describe.skipIf(!hasBrowser)('the page of a counterexample', () => {
   it('opens at the violation, and moves with the arrow keys', async () => {
     await visit(long);
     expect(await step()).toBe('Step 200 of 200: replica5 receives appendEntriesResponse {hop: 200} from replica2.');
-    expect(await page.innerText('.is-violation')).toBe('✗ This step violates short.');
+    expect(await textOf('.is-violation')).toBe('✗ This step violates short.');
     expect(await after('ArrowLeft')).toMatch(/^Step 199 of 200: replica2 /);
     expect(await page.locator('.is-violation').count()).toBe(0);
     expect(await page.locator('mark').allInnerTexts()).toEqual(['{hop: 199}']);
@@ -94,28 +96,28 @@ describe.skipIf(!hasBrowser)('the page of a counterexample', () => {
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
     expect(await page.evaluate(OVERLAPS)).toEqual([]);
     for (let hop = 100; hop < 107; hop++, await page.keyboard.press('ArrowRight')) {
-      expect(await page.innerText('mark')).toBe(`{hop: ${hop}}`);
+      expect(await textOf('mark')).toBe(`{hop: ${hop}}`);
       expect([await isInSight('.walk-dot.is-now', width), await isInSight('mark', width)]).toEqual([true, true]);
     }
   });
 
   it('unfolds a long list', async () => {
     await visit(long);
-    expect(await page.innerText('.walk-states')).not.toContain('{hop: 1}');
+    expect(await textOf('.walk-states')).not.toContain('{hop: 1}');
     await page.getByRole('button', { name: '… more' }).first().click();
-    expect((await page.innerText('.walk-states')).match(/\{hop: \d+\}/g)).toHaveLength(200);
+    expect((await textOf('.walk-states')).match(/\{hop: \d+\}/g)).toHaveLength(200);
   });
 
   it("holds none of the protocol's code, and keeps its texts as text", async () => {
     expect(readFileSync(long, 'utf8')).not.toContain('secretOfTheCode');
     await visit(long);
-    expect(await page.innerText('.walk-detail')).toBe(MARKUP);
+    expect(await textOf('.walk-detail')).toBe(MARKUP);
     expect(await page.locator('img').count()).toBe(0);
   });
 
   it('shows the steps without scripts', async () => {
     await visit(long, { javaScriptEnabled: false });
-    expect(await page.innerText('#walkthrough')).toContain('200  replica5 receives');
+    expect(await textOf('#walkthrough')).toContain('200  replica5 receives');
   });
 
   it('opens at the cycle of a failure of liveness, and goes round it', async () => {
@@ -135,7 +137,7 @@ describe.skipIf(!hasBrowser)('the page of a counterexample', () => {
       }),
     };
     await visit(await pageOf((writeTo) => checkSystem(retries, { writeTo }), 'quiet'));
-    expect(await page.innerText('h1')).toBe('quiet is violated by a cycle from the start');
+    expect(await textOf('h1')).toBe('quiet is violated by a cycle from the start');
     expect(await step()).toBe('Step 1 of 2 in the cycle: replica0 times out (timer retry).');
     expect(await after('ArrowRight')).toMatch(/^Step 2 of 2 in the cycle/);
     expect(await after('ArrowRight')).toMatch(/^Step 1 of 2 in the cycle/);
@@ -144,7 +146,7 @@ describe.skipIf(!hasBrowser)('the page of a counterexample', () => {
 
   it('is also that of an exploration', async () => {
     await visit(await pageOf((writeTo) => exploreSystem(ring(3), { timeouts: 0, writeTo }), 'short'));
-    expect(await page.innerText('.eyebrow')).toContain('a shortest counterexample of ring');
+    expect(await textOf('.eyebrow')).toContain('a shortest counterexample of ring');
     expect(await step()).toMatch(/^Step 3 of 3/);
   });
 });

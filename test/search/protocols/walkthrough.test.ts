@@ -41,11 +41,11 @@ function walk(system: SystemDefinition, steps: object[]): Walkthrough {
   return JSON.parse(JSON.stringify(found?.walkthrough));
 }
 
-function valueOf(of: Walkthrough, index: number): unknown {
+function decoded(of: Walkthrough, index: number): unknown {
   const value = of.values[index];
   if (typeof value === 'string') return JSON.parse(value);
-  if ('items' in value) return value.items.map((item) => valueOf(of, item));
-  return Object.fromEntries(value.fields.map(([name, part]) => [name, valueOf(of, part)]));
+  if ('items' in value) return value.items.map((item) => decoded(of, item));
+  return Object.fromEntries(value.fields.map(([name, part]) => [name, decoded(of, part)]));
 }
 
 describe('the walkthrough of a violation of safety', () => {
@@ -59,7 +59,7 @@ describe('the walkthrough of a violation of safety', () => {
   ]);
 
   it('has the state and the unsynced writes of every node after every step', () => {
-    const of = (node: number) => found.steps.map(({ after }) => valueOf(found, after[node].state) as State);
+    const of = (node: number) => found.steps.map(({ after }) => decoded(found, after[node].state) as State);
     expect(of(0).map(({ log }) => log)).toEqual([[], [0], [0], [0], [0], [], []]);
     expect(of(1).map(({ got }) => got)).toEqual([0, 0, 0, 0, 1, 1, 2]);
     expect(found.steps.map(({ after }) => after[0].unsynced)).toEqual([0, 1, 0, 0, 0, 0, 0]);
@@ -87,7 +87,7 @@ describe('the walkthrough of a violation of safety', () => {
   });
 
   it('has each event at the step that reports it', () => {
-    const reported = found.steps.map(({ reports }) => reports.map(({ fields }) => valueOf(found, fields)));
+    const reported = found.steps.map(({ reports }) => reports.map(({ fields }) => decoded(found, fields)));
     expect(reported).toEqual([[], [], [], [], [{ times: 1 }], [], [{ times: 2 }]]);
   });
 });
@@ -108,7 +108,7 @@ describe('the walkthrough of a failure of liveness', () => {
     },
   };
   const found = walk(clock, [{ type: 'timeout', node: 0, timer: 'tick' }]);
-  const countAfter = (step: number) => valueOf(found, found.steps[step].after[0].state);
+  const countAfter = (step: number) => decoded(found, found.steps[step].after[0].state);
 
   it('marks the end of the faults, the steps that are left out, and the cycle', () => {
     expect(found).toMatchObject({ healedFrom: 2, stepCount: 50, cycle: { from: 33 } });

@@ -4,7 +4,7 @@ import type { WalkthroughValue } from '../../walkthrough/walkthrough.ts';
 
 /** A value of at most this many characters stays on one line. */
 const INLINE_MAX = 36;
-/** Of a longer list, only the changed items and this many at its end show at first. */
+/** A longer list shows at first only its changed items, and this many at its end. */
 const ITEMS_MAX = 8;
 
 /** A part of a list or a record. An index is undefined where the part is absent. */
