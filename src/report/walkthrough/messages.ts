@@ -37,6 +37,10 @@ export const FATES: Readonly<Record<WalkthroughMessage['arrivals'][number]['fate
   lost: 'is lost in',
 };
 
+/** For a message that none of the steps takes. */
+export const describeAbsence = ({ unseenFate }: WalkthroughMessage): string =>
+  unseenFate === undefined ? 'does not arrive in this run' : `${FATES[unseenFate]} a step that is not shown`;
+
 /** What the client of a call knows after this step. */
 export function callStatus({ outcomes }: WalkthroughCall, step: number): string {
   const outcome = outcomes.findLast((each) => each.step <= step);

@@ -43,6 +43,7 @@ export const WALKTHROUGH_STYLE = `
 .walk .walk-slider :is(.is-leader, .is-down, .is-paused) { stroke-width: 3; }
 .walk-slider .is-fault { stroke: var(--bad); stroke-width: 2; }
 .walk .walk-step { min-height: 2.9em; }
+.walk-step code { font-weight: inherit; }
 .walk-body { display: flex; flex-wrap: wrap; gap: 0.6rem 2rem; align-items: start; }
 .walk-states { min-width: 0; max-width: 100%; }
 .walk-states .scroll { position: relative; margin: 0 0 0.4rem; }

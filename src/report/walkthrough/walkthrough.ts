@@ -71,6 +71,8 @@ export interface WalkthroughMessage {
   /** Absent if that step is left out. */
   readonly sent?: number;
   readonly arrivals: readonly { readonly step: number; readonly fate: 'delivered' | 'copy' | 'lost' }[];
+  /** Present if a step that is left out takes it. */
+  readonly unseenFate?: 'delivered' | 'lost';
 }
 
 export interface WalkthroughCall {

@@ -119,6 +119,22 @@ describe('the walkthrough of a failure of liveness', () => {
     ]);
   });
 
+  it('tells a message that never arrives from one that arrives in the next round of the cycle', () => {
+    const echo: SystemDefinition = {
+      ...clock,
+      create: (env) => ({
+        state: {},
+        start: () => env.send(0, { kind: 'echo' }),
+        receive: () => env.send(0, { kind: 'echo' }),
+      }),
+    };
+    const { messages } = walk({ ...echo, recoversWithin: 1 }, []);
+    expect(messages.map(({ arrivals, unseenFate }) => [arrivals.length, unseenFate])).toEqual([
+      [1, undefined],
+      [0, 'delivered'],
+    ]);
+  });
+
   it('has the true states on both sides of the gap', () => {
     expect([31, 32, 33].map(countAfter)).toEqual([{ count: 31 }, { count: 50 }, { count: 51 }]);
   });

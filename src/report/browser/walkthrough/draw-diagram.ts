@@ -127,7 +127,7 @@ export function drawKey(walk: Walkthrough): TemplateResult {
     [
       fates.has('copy') || messages.some(({ arrivals }) => arrivals.length === 0),
       svg`<g class="walk-arrow">${line('is-dashed')}</g>`,
-      fates.has('copy') ? 'duplicate, or not delivered' : 'not delivered',
+      fates.has('copy') ? 'duplicate, or no arrival shown' : 'no arrival shown',
     ],
     [
       calls.some(({ outcomes }) => outcomes.every(({ status }) => status === 'unknown')),

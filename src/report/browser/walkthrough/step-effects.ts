@@ -1,7 +1,7 @@
 /** What a step does besides changing states: its messages with their fates, its reports, and the calls so far. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isNotable } from '../../walkthrough/layout.ts';
-import { callStatus, FATES, stepNumber } from '../../walkthrough/messages.ts';
+import { callStatus, describeAbsence, FATES, stepNumber } from '../../walkthrough/messages.ts';
 import type { Walkthrough, WalkthroughMessage, WalkthroughReport } from '../../walkthrough/walkthrough.ts';
 import type { ValuePrinter } from './value-printer.ts';
 
@@ -13,10 +13,11 @@ export interface ShownStep {
 }
 
 /** Empty if the step has not called the rule. */
-export function ruleResults(walk: Walkthrough, step: number, values: ValuePrinter): string {
+export function ruleResults(walk: Walkthrough, step: number, values: ValuePrinter): TemplateResult {
   const calls = walk.steps[step].reports.filter(({ type }) => type === walk.rule);
   const results = calls.map(({ fields }) => values.text(values.fields(fields)?.get('returns') as number));
-  return results.length === 0 ? '' : `Your rule returns ${results.join(', then ')}.`;
+  const listed = results.map((text, i) => html`${i > 0 ? ', then ' : ''}<code>${text}</code>`);
+  return results.length === 0 ? html`` : html`Your rule returns ${listed}.`;
 }
 
 const section = (title: string, items: readonly unknown[]): TemplateResult | typeof nothing =>
@@ -38,9 +39,10 @@ function ruleCall({ values }: ShownStep, { type, fields }: WalkthroughReport): T
 function sentMessages(shown: ShownStep): TemplateResult[] {
   const { walk, step } = shown;
   const sent = walk.messages.filter((message) => message.sent === step);
-  const fate = ({ to, arrivals }: WalkthroughMessage): TemplateResult => {
+  const fate = (message: WalkthroughMessage): TemplateResult => {
+    const { to, arrivals } = message;
     const each = arrivals.map((one, i) => html`${i > 0 ? ', and ' : ''}${FATES[one.fate]} ${link(shown, one.step)}`);
-    return html`<li>→ ${walk.nodes[to].name}: ${arrivals.length === 0 ? 'not delivered in these steps' : each}</li>`;
+    return html`<li>→ ${walk.nodes[to].name}: ${arrivals.length === 0 ? describeAbsence(message) : each}</li>`;
   };
   const lineOf = ({ from, text }: WalkthroughMessage): string =>
     from === walk.steps[step].node ? text : `${text} from ${walk.nodes[from].name}`;

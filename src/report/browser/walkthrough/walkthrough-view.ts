@@ -79,7 +79,7 @@ export class WalkthroughView {
     const track = this.element.querySelector('.walk-track') as HTMLElement;
     const offset = x(this.step) - track.scrollLeft;
     if (offset < 1.5 * column || offset > track.clientWidth - 1.5 * column)
-      track.scrollLeft = x(this.step) - track.clientWidth / 2;
+      track.scrollLeft = Math.min(x(this.step) + track.clientWidth / 2, x(this.walk.steps.length)) - track.clientWidth;
     const head = this.element.querySelector<HTMLElement>('th.is-acting');
     const table = head?.closest('.scroll');
     if (!head || !table) return;

@@ -10,7 +10,7 @@ import { withoutLiveness } from '../properties.ts';
 import type { SystemDefinition } from '../system.ts';
 import { findCycle } from './find-cycle.ts';
 import { heal, isLiveness } from './heal.ts';
-import { RunNarrator, type TraceRow } from './narrator.ts';
+import { RunNarrator } from './narrator.ts';
 import { FAULTS_OF_STEPS, type StepSchedule, type StoredSchedule, storeSchedule } from './schedule.ts';
 import { abridged, printedValue } from './state-changes.ts';
 import { SteppedRun } from './stepped-run.ts';
@@ -55,7 +55,8 @@ export function explainSchedule(
   const ofCycle = recurring?.positions.map((position) => healedAt + position + 1) ?? [];
   const stepCount = recurring ? healedAt + recurring.start : run.length;
   const shownUntil = Math.min(stepCount, healedAt + HEALED_STEPS_SHOWN);
-  const rows = narrate(checked, schedule, { shownUntil, stepCount, ofCycle });
+  const narrator = narrate(checked, schedule, { shownUntil, stepCount, ofCycle });
+  const { rows } = narrator;
   const cycle = recurring && { from: rows.length - 1 - ofCycle.length, isPeriodic: recurring.isPeriodic };
   if (isOfLiveness && healedAt < shownUntil)
     rows[healedAt + 1] = { ...rows[healedAt + 1], text: `No faults from here on. ${rows[healedAt + 1].text}` };
@@ -72,7 +73,7 @@ export function explainSchedule(
     }),
     schedule: storeSchedule(schedule, violation.property, system),
   };
-  const walkthrough = walkthroughOf(run, rows, counterexample, isOfLiveness ? healedAt + 1 : undefined);
+  const walkthrough = walkthroughOf(run, narrator, counterexample, isOfLiveness ? healedAt + 1 : undefined);
   return { found: { counterexample, walkthrough }, skipped, sentKinds };
 }
 
@@ -97,16 +98,17 @@ interface ShownSteps {
 }
 
 /** Which steps are worth showing is known only at the end of a run, so it is made again. */
-function narrate(system: SystemDefinition, schedule: StepSchedule, shown: ShownSteps): TraceRow[] {
+function narrate(system: SystemDefinition, schedule: StepSchedule, shown: ShownSteps): RunNarrator {
   const { shownUntil, stepCount, ofCycle } = shown;
   const narrator = new RunNarrator();
   replay(system, schedule, (run) => {
     const step = run.length;
-    if (step <= shownUntil || ofCycle.includes(step)) narrator.observe(run);
-    else if (step === stepCount) narrator.leaveOut(run, stepCount - shownUntil);
+    if (step <= shownUntil || ofCycle.includes(step)) return narrator.observe(run);
+    narrator.pass(run);
+    if (step === stepCount) narrator.leaveOut(run, stepCount - shownUntil);
     else if (step + 1 === ofCycle[0]) narrator.skip(run);
   });
-  return narrator.rows;
+  return narrator;
 }
 
 function conditionsOf(run: SteppedRun, steps: StepSchedule['steps']): RunConditions {

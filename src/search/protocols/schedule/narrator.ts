@@ -45,11 +45,21 @@ const statesOf = (run: SteppedRun): ObservedNode[] =>
     unsynced: node.disk.unsynced,
   }));
 
+const losesMessage = ({ last: { step, taken }, nodes }: SteppedRun): boolean =>
+  taken !== undefined && (step?.type === 'lose' || !nodes[taken.to].up);
+
 export class RunNarrator {
   /** The first row is the start of the nodes, and has no text. */
   readonly rows: TraceRow[] = [];
+  /** The messages that steps without a row have taken, and whether each was lost. */
+  readonly takenUnseen = new Map<NodeMessage, boolean>();
   private before: readonly ObservedNode[] = [];
   private calls: readonly SystemCall[] = [];
+
+  /** For every step that gets no row. */
+  pass(run: SteppedRun): void {
+    if (run.last.taken !== undefined) this.takenUnseen.set(run.last.taken, losesMessage(run));
+  }
 
   /** For a step that gets no row, before one that does. */
   skip(run: SteppedRun): void {
@@ -66,10 +76,9 @@ export class RunNarrator {
   }
 
   observe(run: SteppedRun): void {
-    const { step, taken } = run.last;
+    const { step } = run.last;
     const { before } = this;
     const after = statesOf(run);
-    const isLost = taken !== undefined && (step?.type === 'lose' || !run.nodes[taken.to].up);
     const cause = step && causeOf(run, step, before[step.node]);
     const clauses = run.nodes.flatMap(({ place: { id, name } }) => {
       if (step === undefined) return [];
@@ -81,7 +90,7 @@ export class RunNarrator {
       ...run.last,
       text: clauses.map(({ text }) => text).join('. '),
       cause: step ? `${run.nodes[step.node].place.name} ${cause}` : '',
-      isLost,
+      isLost: losesMessage(run),
       before,
       after,
       reports: run.nodes.flatMap(({ events }, node) =>

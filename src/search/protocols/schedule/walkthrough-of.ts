@@ -13,7 +13,7 @@ import { describeCycle } from '../../explore/messages.ts';
 import { IS_FALSE, WAIT_TIMER } from '../messages.ts';
 import { show, showMessage } from '../plain-data.ts';
 import type { SystemCounterexample } from './explain-schedule.ts';
-import type { ObservedNode, TraceRow } from './narrator.ts';
+import type { ObservedNode, RunNarrator, TraceRow } from './narrator.ts';
 import { FAULTS_OF_STEPS, type ScheduleStep } from './schedule.ts';
 import type { PrintedValue } from './state-changes.ts';
 import type { NodeMessage, SteppedRun } from './stepped-run.ts';
@@ -72,7 +72,7 @@ function stepsOf(rows: readonly TraceRow[], table: ValueTable): WalkthroughStep[
   }));
 }
 
-function messagesOf(rows: readonly TraceRow[]): WalkthroughMessage[] {
+function messagesOf({ rows, takenUnseen }: RunNarrator): WalkthroughMessage[] {
   const messages = new Map<NodeMessage, WalkthroughMessage & { arrivals: WalkthroughMessage['arrivals'][number][] }>();
   const entryOf = (of: NodeMessage, sent?: number) =>
     getOrCreate(messages, of, () => ({ from: of.from, to: of.to, text: showMessage(of.message), sent, arrivals: [] }));
@@ -81,7 +81,9 @@ function messagesOf(rows: readonly TraceRow[]): WalkthroughMessage[] {
     if (taken !== undefined) entryOf(taken).arrivals.push({ step: index, fate });
     for (const message of sent) entryOf(message, index);
   }
-  return [...messages.values()];
+  return [...messages].map(([message, entry]) =>
+    takenUnseen.has(message) ? { ...entry, unseenFate: takenUnseen.get(message) ? 'lost' : 'delivered' } : entry,
+  );
 }
 
 function callsOf(rows: readonly TraceRow[]): WalkthroughCall[] {
@@ -99,7 +101,7 @@ function callsOf(rows: readonly TraceRow[]): WalkthroughCall[] {
 /** `healedFrom`: see `Walkthrough`. */
 export function walkthroughOf(
   { nodes }: SteppedRun,
-  rows: readonly TraceRow[],
+  narrator: RunNarrator,
   found: SystemCounterexample,
   healedFrom: number | undefined,
 ): Walkthrough {
@@ -111,10 +113,10 @@ export function walkthroughOf(
     stack,
     stepCount,
     nodes: nodes.map(({ place: { name, role } }) => ({ name, role })),
-    steps: stepsOf(rows, table),
+    steps: stepsOf(narrator.rows, table),
     values: table.values,
-    messages: messagesOf(rows),
-    calls: callsOf(rows),
+    messages: messagesOf(narrator),
+    calls: callsOf(narrator.rows),
     healedFrom,
     cycle: cycle && { from: cycle.from + 1, text: describeCycle(found) },
   };
