@@ -70,8 +70,8 @@ const PICTURES = {
     'reports/hunts/raft/leader-completeness-1.html',
   ],
   counterexample: [
-    'hunt examples/systems/two-phase-commit.yaml --plugin examples/systems/plugin.ts --protocol broken-two-phase-commit',
-    'reports/hunts/two-phase-commit/atomic.html',
+    'hunt examples/systems/raft.yaml --plugin examples/systems/plugin.ts --protocol broken-abd',
+    'reports/hunts/raft/linearizability.html',
   ],
   lab: ['play raft-vote', 'reports/play/raft-vote/index.html', ['Tab', 'Tab', 'Tab', 'Tab', 'Enter']],
   compare: ['compare scenarios/labs/8-retry-storm.yaml', 'reports/compare/8-retry-storm/index.html'],
@@ -98,12 +98,12 @@ async function takePictures() {
       const cwd = readersFolder('');
       run(command, cwd);
       const page = await browser.newPage({
-        viewport: { width: 1080, height: { run: 660, compare: 800 }[name] ?? 640 },
+        viewport: { width: 1080, height: { run: 660, compare: 800, lab: 860, counterexample: 720 }[name] ?? 640 },
       });
       await page.goto(pathToFileURL(join(cwd, file)).href);
       if (keys.length > 0) await page.waitForTimeout(5000);
       for (const key of keys) await page.keyboard.press(key);
-      if (keys.length > 0) await page.waitForTimeout(500);
+      if (keys.length > 0) await page.waitForTimeout(name === 'lab' ? 5000 : 500);
       await page.screenshot({ path: join(folder, `${name}.png`) });
       rmSync(cwd, { recursive: true });
     }

@@ -66,7 +66,9 @@ const WITHOUT_SHRINKING = ['--shrink-time', '0s'];
 
 /** The command with fewer and shorter runs. `isShipped`: its file is not shown on the page, and so was not shortened there. */
 const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] => {
-  const short = command.replace(/--runs (100|20|20000)\b/, '--runs 4').replace('2min --trace-to 3min', '2s --trace-to 3s');
+  const short = command
+    .replace(/--runs (100|20|20000)\b/, '--runs 4')
+    .replace('2min --trace-to 3min', '2s --trace-to 3s');
   const quotedOrPlain = short.matchAll(/'([^']*)'|(\S+)/g);
   const words = [...quotedOrPlain].map(([, quoted, plain]) => quoted ?? plain);
   if (words[0] === 'run' && !hasPage && !/--(charts|shard)/.test(command)) words.push('--no-report');

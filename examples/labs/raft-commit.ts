@@ -43,7 +43,7 @@ export default defineLab<RaftRules['isCommitted']>({
   title: 'When is an entry committed?',
   description:
     'A Raft leader copies its log to the other servers, and answers a client once the entry is committed: from then on, every later leader must have it. ' +
-    'A candidate needs the votes of a majority of the 3 to 5 servers, and a server votes only for a log that is at least as up to date as its own. ' +
+    'A candidate needs the votes of a majority of the 3 to 5 servers, and a server refuses a log whose last entry is from an older term than its own, or from the same term and shorter. A log is shown as the terms of its entries. ' +
     'Your rule decides whether the leader commits an entry, and with it all earlier ones, while messages are late or lost and one server may crash for good.',
   // No commit rule can break the properties of votes, so this lab leaves them out.
   system: (isCommitted) => ({
@@ -85,7 +85,8 @@ export function isCommitted(entry, leader) {
     'Voters compare the terms of the last entries, so an old entry on a majority can still lose to a server with an entry of a later term, as in figure 8 of the Raft paper. ' +
     "Once a majority has an entry of the leader's current term, every election includes a voter that refuses all logs without that entry. " +
     'A log with that entry also has all entries before it, so they are committed too. ' +
-    'This is why a new leader in a real system adds an empty entry at once.',
+    'This is why a new leader in a real system adds an empty entry at once. ' +
+    'Other rules are right too: 2 of 4 servers are enough, because they overlap any 3 voters.',
   sources: ['protocols/raft.ts'],
   runs: 6000,
 });

@@ -11,7 +11,7 @@ export default defineLab<RaftRules['grantVote']>({
   title: 'Who may get your vote?',
   description:
     'In Raft, a candidate leads its term once a majority of the 3 to 5 servers has voted for it, and then replaces their logs with its own. ' +
-    'An entry is committed once a majority has it, and must never be lost afterwards. ' +
+    'A leader commits an entry of its term once a majority has it, and no later leader may lack that entry. A log is shown as the terms of its entries. ' +
     'Your rule decides whether a server grants its vote, while messages are late or lost and one server may crash for good.',
   system: (grantVote) => raft({ grantVote, isCommitted }),
   rule: { name: 'grantVote', parameters: ['me', 'request'], returns: [true, false] },

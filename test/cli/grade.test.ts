@@ -39,7 +39,7 @@ describe('fivenines grade', () => {
     const page = join('reports', 'grades', 'lock-lab', 'mine.html');
     const broken = grade(cwd, 'mine.js');
     expect(broken.stdout).toMatch(
-      /^mine\.js: broken: “one-holder” is violated in 2 steps\.\n\n {3}1 {2}server gets call/,
+      /^mine\.js: broken: one-holder is violated in 2 steps\.\n\n {3}1 {2}server gets call/,
     );
     expect(broken.stdout).toContain(`Diagram: ${page}`);
     expect([broken.status, existsSync(join(cwd, page))]).toEqual([1, true]);
@@ -57,7 +57,7 @@ describe('fivenines grade', () => {
       'class/dan.js': rule('for (;;);'),
       'class/eve.js': `Array.prototype.filter = () => [];\n${WRONG}`,
       'class/fay.js': rule('return !server.Taken;'),
-      'class/gus (1).js': rule('return (;'),
+      'class/gus (1).js': rule('if (true) { return true;'),
       'class/hal.js': RIGHT.replace('export ', 'export async '),
       'class/ivy/notes.txt': '',
       'class/jon.js': rule('throw new Error("\\x1b[2J\\nred");'),
@@ -70,7 +70,7 @@ describe('fivenines grade', () => {
       ['dan.js', 'failed', expect.stringContaining('did not return within 1 s')],
       ['eve.js', 'failed', expect.stringMatching(/eve\.js:1:\d+: TypeError/)],
       ['fay.js', 'failed', expect.stringMatching(/fay\.js:2:\d+: .*did you mean taken\?.*server = \{taken: false\}/)],
-      ['gus (1).js', 'failed', expect.stringContaining('gus (1).js:2: SyntaxError')],
+      ['gus (1).js', 'failed', expect.stringContaining('gus (1).js:3: SyntaxError: the file ends too early')],
       ['hal.js', 'failed', expect.stringContaining('returned a promise')],
       ['ivy', 'failed', expect.stringContaining('no solution')],
       ['jon.js', 'failed', expect.stringContaining('red')],

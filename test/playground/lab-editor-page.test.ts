@@ -134,6 +134,28 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
     await expect.poll(said, SOON).toMatch(/^Yours/);
   });
 
+  it('shows the answer and the animation before the editor on a phone', async () => {
+    await visit(BLANK, { viewport: { width: 390, height: 800 } });
+    await finished();
+    const tops = ['.answer', '.lab-controls', '.animation', '.workbench'].map((part) =>
+      page.locator(part).boundingBox(),
+    );
+    const order = (await Promise.all(tops)).map((box) => box?.y as number);
+    expect(order).toEqual(order.toSorted((a, b) => a - b));
+    expect(await text('[role=tab][aria-selected=true]')).toBe('Your balancer');
+  });
+
+  it('shows the scenario of a lab without an algorithm only on request', async () => {
+    await visit(BLANK);
+    const cwd = folderWith({ 'lab.yaml': BLANK.replace(/ {2}vary:.*/s, '  vary: {services.web.queue: [fifo, lifo]}') });
+    fivenines(['play', 'lab.yaml', '--out', 'page'], { cwd });
+    await page.goto(pathToFileURL(join(cwd, 'page/index.html')).href);
+    await finished();
+    expect(await text('main')).not.toContain('serviceTime');
+    await button('Edit the scenario').click();
+    await expect.poll(() => text('.cm-content'), SOON).toContain('serviceTime');
+  });
+
   it('gives the code no network', async () => {
     let connections = 0;
     const server = createServer((_, response) => response.end()).on('connection', () => connections++);

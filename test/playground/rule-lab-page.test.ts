@@ -93,7 +93,7 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     await page.waitForSelector('[data-search=stopped]');
     expect(await textOf('.answer')).toContain('no verdict');
     expect(await search()).toMatch(/^✓ The search found no violation in [\d,]+ runs\.$/);
-    expect(await textOf('.lab-picture')).toMatch(/The runs had [\d,]+ steps.*no proof.*Why/s);
+    expect(await textOf('.lab-picture')).toMatch(/The runs had [\d,]+ steps.*no proof.*The standard answer/s);
     await page.reload();
     await page.waitForSelector('[data-search=idle] .cm-content');
     expect(await textOf('.cm-content')).toContain('request.lastLogTerm');

@@ -1,21 +1,25 @@
 /**
  * Lets a function choose from a list, by returning an item or the item's `index`. If the function has reordered the list, a number could
- * also mean a position in the new order. It is then accepted only if the function has read it from an `index`.
+ * also mean a position in the new order. It is then accepted only if the function has read it from an `index`. The first index is -0, which
+ * computes and prints as 0, so that it differs from the position 0 even if the function has read all indices.
  */
 import { blame } from '../../core/blame.ts';
 import { describeValue } from './one-function.ts';
+import { CALL, LIST_SEARCHES } from './stale-items.ts';
 import { strictListPrototype } from './strict-fields.ts';
 
 const INDEX = Symbol('index');
 
 interface Indexed {
   [INDEX]: number;
+  [CALL]: number;
 }
 
 /** The indices that the function has read in its current call. */
 const read = new Set<number>();
 /** What a comparator reads to break a tie does not count. */
 let isSorting = false;
+let calls = 0;
 
 const watched = {
   get(this: Indexed): number {
@@ -38,7 +42,7 @@ const watched = {
 for (const method of Object.values(watched)) Object.freeze(method);
 
 const WATCHED_INDEX: PropertyDescriptor = { get: watched.get, set: watched.set, enumerable: true, configurable: true };
-const LIST = strictListPrototype({ sort: { value: watched.sort } });
+const LIST = strictListPrototype({ ...LIST_SEARCHES, sort: { value: watched.sort } });
 
 export interface ListChoice {
   /** For messages: such as `mine`, `balancer` and `a server`. */
@@ -55,8 +59,10 @@ const breach = ({ name, noun }: ListChoice, what: string): Error =>
 /** Adds `index` to each of `items`, passes them to `choose`, and returns the index of its choice. Throws a RangeError for a bad one. */
 export function chooseFrom(items: readonly object[], choose: (list: object[]) => unknown, choice: ListChoice): number {
   const { item, prototype } = choice;
+  calls++;
   const list = items.map((each, index): object => {
-    (each as Indexed)[INDEX] = index;
+    (each as Indexed)[INDEX] = index || -0;
+    (each as Indexed)[CALL] = calls;
     return Object.setPrototypeOf(Object.defineProperty(each, 'index', WATCHED_INDEX), prototype);
   });
   read.clear();
@@ -67,12 +73,13 @@ export function chooseFrom(items: readonly object[], choose: (list: object[]) =>
       choice,
       `returned ${describeValue(returned)}, but must return ${item} or its index, from 0 to ${items.length - 1}`,
     );
-  const mayBePosition = typeof returned === 'number' && index < list.length && !read.has(index);
+  const isFromIndex = index === 0 ? Object.is(index, -0) : read.has(index);
+  const mayBePosition = typeof returned === 'number' && index < list.length && !isFromIndex;
   if (mayBePosition && list[index] !== items[index])
     throw breach(
       choice,
       `reordered its list and returned ${index}, which could refer to the old order or the new one: ` +
         `return the item itself, as in list[${index}]`,
     );
-  return index;
+  return Math.abs(index);
 }

@@ -3,6 +3,7 @@
  * finds all others undefined. After `freezeBuiltIns`, no evaluation can therefore leave anything to another.
  */
 import { inertConstructor, SHARED_GLOBALS } from './freeze-built-ins.ts';
+import { COLLECTIONS } from './stale-items.ts';
 
 export type FileScope = Readonly<Record<string, unknown>>;
 
@@ -12,7 +13,7 @@ export type FileLog = (line: () => string) => void;
 const CLOCKS = ['Date', 'performance'];
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'];
 /** A script that is made in Node may run in a browser. */
-const OWN_GLOBALS = ['Math', 'console', 'globalThis', 'self', ...CLOCKS, ...TIMERS];
+const OWN_GLOBALS = ['Math', 'console', 'globalThis', 'self', ...Object.keys(COLLECTIONS), ...CLOCKS, ...TIMERS];
 /** They cannot be redeclared, or need not be. */
 const CONSTANTS = ['undefined', 'NaN', 'Infinity', 'eval'];
 
@@ -41,6 +42,7 @@ export function fileScope(random: () => number, log: FileLog): FileScope {
   const scope: Record<string, unknown> = {
     Math: Object.assign(copyOfMath(), { random }),
     Function: inertConstructor(Function.prototype),
+    ...COLLECTIONS,
     console: { log: write, info: write, warn: write, error: write, debug: write, table: write },
   };
   for (const name of SHARED_GLOBALS) scope[name] = Reflect.get(globalThis, name);

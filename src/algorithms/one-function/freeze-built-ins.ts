@@ -2,6 +2,7 @@
  * Keeps a one-function file from changing what the simulator and other files compute with. The file can name only the shared globals,
  * and those are frozen with all that they lead to, as in Hardened JavaScript. It is no sandbox.
  */
+import { COLLECTIONS } from './stale-items.ts';
 
 const TYPED_ARRAYS = 'Int8 Uint8 Uint8Clamped Int16 Uint16 Int32 Uint32 Float32 Float64 BigInt64 BigUint64';
 const ERRORS = 'Error AggregateError EvalError RangeError ReferenceError SyntaxError TypeError URIError'.split(' ');
@@ -9,7 +10,7 @@ const ERRORS = 'Error AggregateError EvalError RangeError ReferenceError SyntaxE
 /** The globals that a file shares with the simulator, if this JavaScript engine has them. None does I/O or runs text as code. */
 export const SHARED_GLOBALS: readonly string[] = [
   ...'Object Boolean Number BigInt String Symbol RegExp JSON Intl Promise Proxy Reflect'.split(' '),
-  ...'Array Map Set WeakMap WeakSet Iterator ArrayBuffer DataView TextEncoder TextDecoder'.split(' '),
+  ...'Array Iterator ArrayBuffer DataView TextEncoder TextDecoder'.split(' '),
   ...'isFinite isNaN parseFloat parseInt structuredClone atob btoa escape unescape'.split(' '),
   ...'encodeURI encodeURIComponent decodeURI decodeURIComponent'.split(' '),
   ...TYPED_ARRAYS.split(' ').map((type) => `${type}Array`),
@@ -91,6 +92,7 @@ export function freezeBuiltIns(): void {
   freezeDeeply([
     ...SHARED_GLOBALS.map(named),
     Math,
+    ...Object.values(COLLECTIONS),
     refuseCode,
     ...overridden,
     ...FUNCTION_SAMPLES,

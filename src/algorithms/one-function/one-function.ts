@@ -38,6 +38,9 @@ export function seededRandom(stream: RandomStream): SeededRandom {
   return Object.assign(() => stream(), { pick });
 }
 
+/** For a syntax error in the script after the end of the file, whose own message is about that script. */
+export const ENDS_EARLY = 'SyntaxError: the file ends too early, or its brackets do not match';
+
 /** A returned value, for a message. */
 export function describeValue(value: unknown): string {
   if (value === undefined) return 'nothing';

@@ -58,7 +58,7 @@ function solutionsAt(path: string, { rule }: ProtocolLab): Solution[] {
   }
 }
 
-/** Files of one name, such as `ada/mine.js` and `bob/mine.js`, are told apart by their paths. */
+/** Files of one name, such as `ada/mine.js` and `bob/mine.js`, are named by their paths. */
 function readSolutions(paths: readonly string[], lab: ProtocolLab): Solution[] {
   const all = [
     ...new Map(paths.flatMap((path) => solutionsAt(path, lab)).map((each) => [resolve(each.path), each])).values(),
@@ -105,9 +105,9 @@ async function grade(args: GradeArguments): Promise<void> {
     const grading = { lab: args.lab, loaded: lab, seed, runs, jobs, signal, onProgress };
     const grades = await gradeSolutions(solutions, grading).finally(() => line.end());
     const all = withPages(solutions, grades, folder);
-    await writeGrades(all, lab, folder);
+    await writeGrades(all, folder);
     const isOneFile = all.length === 1 && all[0].path === args.solutions[0];
-    const lines = isOneFile ? describeOne(all[0], lab) : describeClass(all, lab, folder);
+    const lines = isOneFile ? describeOne(all[0]) : describeClass(all, lab, folder);
     process.stdout.write(`${lines.map((text) => replaceHidden(text)).join('\n')}\n`);
     process.exitCode = exitCodeOf(grades);
   } catch (error) {

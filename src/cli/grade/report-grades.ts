@@ -44,20 +44,16 @@ export function withPages(
 
 const verdictOf = (grade: Grade | undefined): string => grade?.verdict ?? 'not judged';
 
-const reasonOf = (grade: Grade | undefined, lab: ProtocolLab): string =>
-  grade === undefined ? '' : grade.verdict === 'failed' ? grade.reason : describeVerdict(grade, lab.properties);
+const reasonOf = (grade: Grade | undefined): string =>
+  grade === undefined ? '' : grade.verdict === 'failed' ? grade.reason : describeVerdict(grade);
 
 /** The page of an earlier version of a rule is removed, so that it cannot contradict the verdict. */
-export async function writeGrades(all: readonly GradedSolution[], lab: ProtocolLab, folder: string): Promise<void> {
+export async function writeGrades(all: readonly GradedSolution[], folder: string): Promise<void> {
   const script = readBuilt('walkthrough-page.js');
   for (const { name, grade, page } of all) {
     if (grade?.verdict === 'broken') {
       const origin = `a counterexample of ${name}`;
-      const title = describeVerdict(grade, lab.properties);
-      writeFileWhole(
-        page,
-        await renderWalkthrough(grade.walkthrough, { version: packageVersion(), origin, title, script }),
-      );
+      writeFileWhole(page, await renderWalkthrough(grade.walkthrough, { version: packageVersion(), origin, script }));
     } else if (grade !== undefined) rmSync(page, { force: true });
   }
   const rows = all.map(({ name, path, grade, page }) => {
@@ -70,7 +66,7 @@ export async function writeGrades(all: readonly GradedSolution[], lab: ProtocolL
       property: isBroken ? grade.walkthrough.property : null,
       runs,
       seed,
-      reason: plain(reasonOf(grade, lab), Number.POSITIVE_INFINITY),
+      reason: plain(reasonOf(grade), Number.POSITIVE_INFINITY),
       page: isBroken ? page : null,
     };
   });
@@ -78,8 +74,8 @@ export async function writeGrades(all: readonly GradedSolution[], lab: ProtocolL
 }
 
 /** For a student: the verdict with its whole counterexample. */
-export function describeOne({ name, grade, page }: GradedSolution, lab: ProtocolLab): string[] {
-  const head = `${name}: ${verdictOf(grade)}${grade === undefined ? '' : `: ${reasonOf(grade, lab)}`}`;
+export function describeOne({ name, grade, page }: GradedSolution): string[] {
+  const head = `${name}: ${verdictOf(grade)}${grade === undefined ? '' : `: ${reasonOf(grade)}`}`;
   if (grade === undefined || grade.verdict === 'failed') return [head];
   const { report } = grade;
   if (report.verdict === 'passed') return [head, `${describeEffort(report)} ${NO_PROOF}`];
@@ -89,7 +85,7 @@ export function describeOne({ name, grade, page }: GradedSolution, lab: Protocol
 
 /** For a teacher. */
 export function describeClass(all: readonly GradedSolution[], lab: ProtocolLab, folder: string): string[] {
-  const rows = all.map(({ name, grade }) => [plain(name), verdictOf(grade), plain(reasonOf(grade, lab), REASON_WIDTH)]);
+  const rows = all.map(({ name, grade }) => [plain(name), verdictOf(grade), plain(reasonOf(grade), REASON_WIDTH)]);
   const passed = all.filter(({ grade }) => grade?.verdict === 'passed').length;
   const hasPages = all.some(({ grade }) => grade?.verdict === 'broken');
   return [

@@ -38,7 +38,7 @@ function loadingCode(file: string, index: number): string {
   const name = JSON.stringify(nameOfAlgorithm(parse(file).name));
   const registrations = kinds.map(
     ({ functionName }) =>
-      `registerOneFunction({ name: ${name}, kind: ONE_FUNCTION_KINDS.${functionName}, log() {}, factory: ${scriptOf(text, functionName)} });`,
+      `registerOneFunction({ name: ${name}, kind: ONE_FUNCTION_KINDS.${functionName}, log() {}, factory: isolated(${scriptOf(text, functionName)}) });`,
   );
   return registrations.join('\n');
 }
@@ -50,7 +50,7 @@ async function bundle(plugins: readonly string[]): Promise<string> {
     `import { seedMathRandom } from ${JSON.stringify(builtModule('host/plugins/seed-math-random.js'))};`,
     `import ${JSON.stringify(builtModule('playground/engine/worker.js'))};`,
     `import { ONE_FUNCTION_KINDS } from ${JSON.stringify(builtModule('algorithms/one-function/kinds.js'))};`,
-    `import { registerOneFunction } from ${JSON.stringify(builtModule('algorithms/one-function/source.js'))};`,
+    `import { isolated, registerOneFunction } from ${JSON.stringify(builtModule('algorithms/one-function/source.js'))};`,
     'seedMathRandom();',
     ...plugins.map(loadingCode),
   ].join('\n');

@@ -4,6 +4,7 @@ import { parse } from 'node:path';
 import { Script } from 'node:vm';
 import type { FileLog } from '../../algorithms/one-function/file-scope.ts';
 import type { OneFunctionKind } from '../../algorithms/one-function/one-function.ts';
+import { ENDS_EARLY } from '../../algorithms/one-function/one-function.ts';
 import {
   exportedKinds,
   type FileFactory,
@@ -70,8 +71,10 @@ export function compileOneFunction(file: string, kind: WantedExport): Script {
     const { stack = '', name, message } = error as Error;
     if (!stack.startsWith(`${file}:`)) throw new OneFunctionError(message.replace(file, shortPath(file)));
     // A bracket that is never closed shows only after the end of the file.
-    const line = Math.min(Number.parseInt(stack.slice(file.length + 1), 10), written.trimEnd().split('\n').length);
-    throw new OneFunctionError(`${shortPath(file)}:${line}: ${name}: ${message}`);
+    const line = Number.parseInt(stack.slice(file.length + 1), 10);
+    const lines = written.trimEnd().split('\n').length;
+    const problem = line > lines ? ENDS_EARLY : `${name}: ${message}`;
+    throw new OneFunctionError(`${shortPath(file)}:${Math.min(line, lines)}: ${problem}`);
   }
 }
 

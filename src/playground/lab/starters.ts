@@ -14,7 +14,7 @@ export interface Starter {
 }
 
 export const COMMON_NOTES =
-  'Variables outside the function keep their values during a run. random() is a number from 0 to 1, and random.pick(list) one item. console.log prints below.';
+  'Variables outside the function keep their values during a run. The arguments are new objects in each call, so remember names or keys, and not the objects. random() is a number from 0 to 1, and random.pick(list) one item. console.log prints below.';
 
 export const STARTERS: Readonly<Record<FunctionName, Starter>> = {
   pick: {

@@ -28,6 +28,8 @@ export interface StepLabel {
 export interface CallBar {
   readonly call: WalkthroughCall;
   readonly text: string;
+  /** Where the text begins: at the call, unless it would then reach beyond the diagram. */
+  readonly textX: number;
   /** The step of its answer. */
   readonly ended: number | undefined;
   readonly y: number;
@@ -88,10 +90,11 @@ function placeCalls({ calls, steps }: Walkthrough, x: DiagramLayout['x'], top: n
     const answer = call.outcomes.find(({ status }) => status !== 'unknown');
     const outcome = answer === undefined ? '' : ` → ${answer.result ?? answer.status}`;
     const text = `#${call.number} ${cut(call.operation, CALL_LABEL_MAX)}${cut(outcome, CALL_LABEL_MAX)}`;
-    const free = freeFrom.findIndex((edge) => edge <= x(call.began));
+    const textX = Math.max(0, Math.min(x(call.began), x(steps.length) - text.length * CHARACTER));
+    const free = freeFrom.findIndex((edge) => edge <= textX);
     const row = free < 0 ? freeFrom.length : free;
-    freeFrom[row] = Math.max(x(answer?.step ?? steps.length), x(call.began) + text.length * CHARACTER) + 12;
-    return { call, text, ended: answer?.step, y: top + (row + 1) * CALL_HEIGHT - 4 };
+    freeFrom[row] = Math.max(x(answer?.step ?? steps.length), textX + text.length * CHARACTER) + 12;
+    return { call, text, textX, ended: answer?.step, y: top + (row + 1) * CALL_HEIGHT - 4 };
   });
 }
 
@@ -108,7 +111,7 @@ export function layOut(walk: Walkthrough, room: number): DiagramLayout {
   const bars = placeCalls(walk, x, lanesEnd);
   return {
     column,
-    width: Math.max(columns * column, ...bars.map(({ call, text }) => x(call.began) + text.length * CHARACTER)),
+    width: Math.max(columns * column, ...bars.map(({ text, textX }) => textX + text.length * CHARACTER)),
     height: Math.max(lanesEnd, ...bars.map((bar) => bar.y + 8)),
     lanesEnd,
     x,

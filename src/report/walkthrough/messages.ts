@@ -4,16 +4,37 @@ import type { Walkthrough, WalkthroughCall, WalkthroughMessage } from './walkthr
 
 const steps = (count: number): string => `${formatCount(count)} ${count === 1 ? 'step' : 'steps'}`;
 
-export function describeLength({ stepCount, cycle }: Walkthrough): string {
+function describeLength({ stepCount, cycle }: Walkthrough): string {
   if (cycle === undefined) return stepCount === 0 ? 'from the start' : `in ${steps(stepCount)}`;
   return stepCount === 0 ? 'by a cycle from the start' : `by a cycle after ${steps(stepCount)}`;
 }
+
+/** The properties that every protocol has. */
+const FAILURES = new Map([
+  ['exception', 'The code throws an exception'],
+  ['halted', 'A node halts'],
+]);
+
+const propertyName = ({ property, label }: Walkthrough): string => (label === undefined ? property : `“${label}”`);
+
+export const describeViolation = (walk: Walkthrough): string =>
+  `${FAILURES.get(walk.property) ?? `${propertyName(walk)} is violated`} ${describeLength(walk)}`;
+
+/** For the last step of a run without a cycle. */
+export function describeLastStep(walk: Walkthrough): string {
+  const { property, healedFrom } = walk;
+  if (FAILURES.has(property)) return `${FAILURES.get(property)} in this step.`;
+  return `${healedFrom === undefined ? 'This step' : 'The run ends here, and'} violates ${propertyName(walk)}.`;
+}
+
+/** Whether steps before this one are left out, although no step stands for them. */
+export const followsJump = ({ steps: all }: Walkthrough, step: number): boolean => all[step].before !== undefined;
 
 const isInCycle = ({ cycle }: Walkthrough, step: number): boolean => cycle !== undefined && step >= cycle.from;
 
 /** On the diagram's axis. The annotated trace has the same numbers. */
 export function stepNumber(walk: Walkthrough, step: number): string {
-  if (isInCycle(walk, step)) return `↻${step - (walk.cycle?.from ?? 0) + 1}`;
+  if (isInCycle(walk, step)) return `${followsJump(walk, step) ? '… ' : ''}↻${step - (walk.cycle?.from ?? 0) + 1}`;
   return walk.steps[step].type === 'gap' ? '…' : step === 0 ? 'start' : String(step);
 }
 
@@ -24,7 +45,9 @@ export function stepTitle(walk: Walkthrough, step: number): string {
   return step === 0 ? 'Start' : `Step ${step} of ${formatCount(walk.stepCount)}`;
 }
 
-export function stepCause({ steps: all }: Walkthrough, step: number): string {
+export function stepCause(walk: Walkthrough, step: number): string {
+  const { steps: all } = walk;
+  if (followsJump(walk, step)) return `Much later, ${all[step].cause}.`;
   if (step === 0) return 'The nodes start.';
   return all[step].type === 'gap'
     ? 'They are left out. The table shows what they have changed.'

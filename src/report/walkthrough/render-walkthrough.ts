@@ -2,7 +2,7 @@
 import { renderDocument } from '../html/document.ts';
 import { folded, html } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
-import { describeLength, stepNumber } from './messages.ts';
+import { describeViolation, stepNumber } from './messages.ts';
 import { WALKTHROUGH_IDS, type Walkthrough } from './walkthrough.ts';
 import { WALKTHROUGH_STYLE } from './walkthrough-style.ts';
 
@@ -10,8 +10,6 @@ export interface WalkthroughPage {
   readonly version: string;
   /** What the page is: `a counterexample of paxos`. */
   readonly origin: string;
-  /** Default: the property, and the number of steps. */
-  readonly title?: string;
   /** The bundle of `report/browser/walkthrough-page.ts`. */
   readonly script: string;
   /** What a reader types to see the run again. */
@@ -29,7 +27,7 @@ footer { margin-top: 2.5rem; }
 
 export function renderWalkthrough(walk: Walkthrough, page: WalkthroughPage): Promise<string> {
   const { version, origin, script, command, test } = page;
-  const { title = `${walk.property} is violated ${describeLength(walk)}` } = page;
+  const title = describeViolation(walk);
   const lines = walk.steps.slice(1).map(({ text }, i) => `${stepNumber(walk, i + 1)}  ${text}`);
   return renderDocument({
     title,

@@ -19,6 +19,7 @@ export const WALKTHROUGH_STYLE = `
 .walk-dot.is-now { fill: var(--accent); stroke: var(--paper); stroke-width: 1.5; }
 .walk-dot.is-timeout { fill: var(--paper); stroke: var(--ink); stroke-width: 1.5; }
 .walk-dot.is-timeout.is-now { stroke: var(--accent); stroke-width: 3; }
+.walk-rule { fill: var(--paper); stroke: var(--accent); stroke-width: 1.5; }
 .walk .is-up { stroke: var(--good); stroke-width: 4; opacity: 0.3; }
 .walk .is-leader { stroke: var(--good); stroke-width: 10; }
 .walk .is-down { stroke: var(--quiet); stroke-width: 8; stroke-dasharray: 2 3; }
@@ -32,7 +33,7 @@ export const WALKTHROUGH_STYLE = `
 .walk-healed { stroke: var(--good); stroke-width: 1.5; stroke-dasharray: 5 3; }
 .walk-broken { fill: none; stroke: var(--bad); stroke-width: 2; }
 .walk-key { display: flex; flex-wrap: wrap; gap: 0 1rem; margin: 0.1rem 0 0; padding: 0; list-style: none; font-size: 0.75rem; color: var(--quiet); }
-.walk-key svg { margin-right: 0.35em; vertical-align: -1px; }
+.walk-key svg { overflow: visible; margin-right: 0.35em; vertical-align: -1px; }
 .walk-controls { display: flex; align-items: center; gap: 0.5rem; margin: 0.5rem 0; }
 .walk-controls button { flex: none; justify-content: center; width: 2.5rem; border: 1px solid var(--line); border-radius: 7px; background: var(--card); text-decoration: none; }
 .walk-controls button[aria-disabled=true] { color: var(--line); cursor: default; }

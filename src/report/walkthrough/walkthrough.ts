@@ -4,6 +4,8 @@
  */
 export interface Walkthrough {
   readonly property: string;
+  /** In a lab: what the property requires. */
+  readonly label?: string;
   /** What is wrong. Empty if the property does not say. */
   readonly detail: string;
   /** The frames of the user's code, if it has thrown. */
@@ -34,8 +36,9 @@ export interface NodeSnapshot {
   /** While the node is down: its last state. */
   readonly state: number;
   readonly status: 'up' | 'leader' | 'paused' | 'down';
-  /** The writes that a crash may lose. */
-  readonly unsynced: number;
+  /** Two lists: the durable records of its disk, and the writes that a crash may lose. */
+  readonly records: number;
+  readonly writes: number;
 }
 
 export interface WalkthroughStep {

@@ -248,10 +248,12 @@ export function describeTrace(found: TracedViolation): string[] {
 export const describeWidened = ({ protocol, bounds, system, states }: Exploration): string =>
   `${protocol} passed; until its time was up, it checked ${counted(states, 'state')} within ${describeBounds(bounds, system)}.`;
 
-export function describeCycle({ steps, cycle }: TracedViolation): string {
-  if (!cycle?.isPeriodic) return 'Steps like these, from late in the run, then recur in a varying order:';
+const describeCycle = (found: TracedViolation): string => `${describeRecurrence(found)}:`;
+
+export function describeRecurrence({ steps, cycle }: TracedViolation): string {
+  if (!cycle?.isPeriodic) return 'Steps like these, from late in the run, then recur in a varying order';
   const length = steps.length - cycle.from;
-  return `${length === 1 ? 'This step then repeats' : `These ${length} steps then repeat`} to the end of the run:`;
+  return `${length === 1 ? 'This step then repeats' : `These ${length} steps then repeat`} to the end of the run`;
 }
 
 export function describeBroken({ property, steps, stepCount = steps.length, cycle }: TracedViolation): string {

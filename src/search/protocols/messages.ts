@@ -67,7 +67,7 @@ export const MISUSE = {
     `the bound ${bound} is for consensus protocols, and ${name} is none: bound its timeouts`,
   ruleOutsideNode: 'only the handlers of a node may call the rule of a lab, and no property',
   badResult: (rule: string, returned: string, allowed: readonly unknown[] | undefined): string =>
-    `${rule} returned ${returned}, but must return ${allowed?.map((each) => JSON.stringify(each)).join(' or ') ?? 'a value'}`,
+    `the rule ${rule} returned ${returned}, but must return ${allowed?.map((each) => JSON.stringify(each)).join(' or ') ?? 'a value'}`,
   nodeCount: (system: SystemDefinition, total: number): string =>
     `${system.name} cannot run on ${counted(total, 'node')}: it needs ${rangesOf(system)
       .map(({ role, min, max }) => `${min === max ? min : `${min} to ${max}`} × ${role}`)
@@ -235,7 +235,8 @@ export function describeSystemReplay(name: string, { found, skipped, nearbyRuns 
 
 /** Why a liveness property is violated. */
 export const UNRECOVERED = {
-  despiteHealing: (detail: string, when: string): string => `${detail} although all faults have healed, ${when}`,
+  despiteHealing: (detail: string, when: string, stopped: readonly string[]): string =>
+    `${detail} although ${stopped.length === 0 ? 'all faults have healed' : `the only fault left is the crash of ${stopped.join(' and ')}`}, ${when}`,
   stuck: 'and no message, sync or timer is left',
   late: (rounds: number): string => `after ${counted(rounds, 'round')} of messages and timeouts`,
   unstable: (detail: string): string => `it does not stay true: ${detail}`,

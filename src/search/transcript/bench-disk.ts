@@ -29,6 +29,11 @@ export class BenchDisk {
     return this.operations.length;
   }
 
+  /** Those operations: the record of an append, or `{ rewrite: records }`. */
+  get unsyncedWrites(): unknown[] {
+    return this.operations.map(({ type, records }) => (type === 'append' ? records[0] : { rewrite: records }));
+  }
+
   /** Plain data that is equal for two disks if they will behave alike. */
   get content(): unknown {
     return [this.records, this.operations, this.syncs.map(({ token, upTo }) => [token, upTo - this.settled])];

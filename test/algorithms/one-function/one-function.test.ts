@@ -75,6 +75,26 @@ describe('a balancer', () => {
     expect(balancer(register(`export const pick = (all) => ${choice};`)).picks(1)).toEqual([3]);
   });
 
+  it('may return the first index from a reordered list', () => {
+    expect(balancer(register('export const pick = (all) => all.reverse().at(-1).index;')).picks(1)).toEqual([0]);
+  });
+
+  it.each([
+    'let last; export const pick = (all) => (last = all[(all.indexOf(last) + 1) % all.length]);',
+    'const sent = new Map(); export const pick = ([s]) => sent.set(s, (sent.get(s) ?? 0) + 1) && s;',
+    'const seen = new WeakSet(); export const pick = ([s]) => (seen.has(s) || seen.add(s)) && s;',
+  ])('cannot look for a server among those of another call: %s', (text) => {
+    expect(() => balancer(register(text)).picks(2)).toThrow('new objects in each call');
+  });
+
+  it.each([
+    'const memo = new Map(); export function pick(all) { memo.clear(); memo.has(all[0]); memo.set(all[0], 0); return memo.get(all[0]); }',
+    'export const pick = (all) => new Map(all.map((s) => [s, all.indexOf(s)])).get(all[0]);',
+    'const old = new Map(); export const pick = ([s]) => (old.get(s.name)?.ended ?? 0) + (old.set(s.name, s) instanceof Map ? 0 : 1);',
+  ])('may have servers as keys within a call, and keep them as snapshots: %s', (text) => {
+    expect(balancer(register(text)).picks(2)).toEqual([0, 0]);
+  });
+
   it('draws Math.random from its own stream', () => {
     const [a, b] = ['Math.floor(Math.random() * 3)', 'random.pick(servers)'].map((choice) =>
       balancer(register(`export const pick = (servers, random) => ${choice};`)).picks(20),
@@ -96,6 +116,7 @@ describe('a balancer', () => {
     ['export const pick = (all) => all.sort((a, b) => b.index - a.index) && 0;', /reordered its list/],
     ['export const pick = (all) => all.splice(0, 1) && 1;', /reordered its list/],
     ['export function pick(all) { [all[0], all[1]] = [all[1], all[0]]; return 0; }', /reordered its list/],
+    ['export const pick = (all) => all.reverse().map(({ index }) => index) && 0;', /reordered its list/],
     ['export const pick = 1;', /no function/],
   ])('fails with a reason: %s', (text, reason) => {
     expect(() => balancer(register(text)).picks(1)).toThrow(reason);

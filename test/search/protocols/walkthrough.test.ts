@@ -62,7 +62,7 @@ describe('the walkthrough of a violation of safety', () => {
     const of = (node: number) => found.steps.map(({ after }) => decoded(found, after[node].state) as State);
     expect(of(0).map(({ log }) => log)).toEqual([[], [0], [0], [0], [0], [], []]);
     expect(of(1).map(({ got }) => got)).toEqual([0, 0, 0, 0, 1, 1, 2]);
-    expect(found.steps.map(({ after }) => after[0].unsynced)).toEqual([0, 1, 0, 0, 0, 0, 0]);
+    expect(found.steps.map(({ after }) => decoded(found, after[0].writes))).toEqual([[], [0], [], [], [], [], []]);
   });
 
   it('marks faults, leaders and downtime', () => {

@@ -18,7 +18,7 @@ const messages = {
   endless: (seconds: number) =>
     `the rule did not return within ${seconds} s of CPU time: look for a loop that never ends`,
   outOfMemory: 'the rule ran out of memory',
-  calledWith: (given: readonly string[]) => (given.length === 0 ? '' : `. It was called with ${given.join(', ')}`),
+  calledWith: (given: readonly string[]) => (given.length === 0 ? '' : ` (called with ${given.join(', ')})`),
 };
 
 /** The reason of a failure begins with the place in the file. */

@@ -2,6 +2,7 @@
  * The only worker that runs the reader's code. Its script is that code followed by the engine, so it needs no `eval`, and it inherits the
  * page's policy, which allows no network access. Once it has started, it is ended if it stops reporting progress.
  */
+import { ENDS_EARLY } from '../../../algorithms/one-function/one-function.ts';
 import type { Questions } from '../../engine/worker.ts';
 import type { OwnScript } from '../../lab/own-script.ts';
 import type { TextProblem } from '../../lab/read-lab.ts';
@@ -37,7 +38,11 @@ export function problemOf(
 ): TextProblem {
   const lines = text.trimEnd().split('\n').length;
   // A bracket that is never closed shows only after the end of the file.
-  if (line !== undefined) return { line: Math.min(line - script.linesBefore, lines), message };
+  if (line !== undefined)
+    return {
+      line: Math.min(line - script.linesBefore, lines),
+      message: line - script.linesBefore > lines ? ENDS_EARLY : message,
+    };
   const [place] = [...frames.matchAll(/:(\d+):(\d+)\)?$/gm)]
     .map(([, row, column]) => ({ line: Number(row) - script.linesBefore, column: Number(column) }))
     .filter((each) => each.line >= 1 && each.line <= lines);

@@ -36,7 +36,7 @@ function verdict({ lab, search }: RuleLabSession): TemplateResult {
       const { judged } = search;
       const [tone, mark] = MARKS[judged.verdict];
       const effort = `${describeEffort(judged.report)} ${judged.verdict === 'passed' ? NO_PROOF : ''}`;
-      return html`${headline(tone, `${mark} ${describeVerdict(judged, lab.properties)}`)}
+      return html`${headline(tone, `${mark} ${describeVerdict(judged)}`)}
         ${note(judged.verdict === 'broken' ? describeFinding(judged.report) : effort)}`;
     }
   }
@@ -52,7 +52,7 @@ function evidence(session: RuleLabSession): TemplateResult | typeof nothing {
       ${search.given.length === 0 ? nothing : html`<p class="quiet">${lab.rule.name} was called with:</p><pre>${search.given.join('\n')}</pre>`}</div>`;
   if (search.state !== 'judged') return nothing;
   if (search.judged.verdict !== 'passed' || !lab.explanation) return html`${search.view?.element}`;
-  return html`<h2>Why</h2>${lab.explanation.split(/\n\s*\n/).map((text) => html`<p>${text}</p>`)}`;
+  return html`<h2>The standard answer, and why it works</h2>${lab.explanation.split(/\n\s*\n/).map((text) => html`<p>${text}</p>`)}`;
 }
 
 function propertyList({ lab, search }: RuleLabSession): TemplateResult {
@@ -69,7 +69,7 @@ function propertyList({ lab, search }: RuleLabSession): TemplateResult {
 function hints(session: RuleLabSession): TemplateResult {
   const { hints: all = [] } = session.lab;
   const { hintsShown } = session;
-  const more = html`<button @click=${() => session.update({ hintsShown: hintsShown + 1 })}>${hintsShown === 0 ? 'A hint' : 'Another hint'} (${hintsShown + 1} of ${all.length})</button>`;
+  const more = html`<button @click=${() => session.update({ hintsShown: session.hintsShown + 1 })}>${hintsShown === 0 ? 'A hint' : 'Another hint'} (${hintsShown + 1} of ${all.length})</button>`;
   return html`<ol class="hints" aria-live="polite">${all.slice(0, hintsShown).map((text) => html`<li>${text}</li>`)}</ol>${hintsShown < all.length ? more : nothing}`;
 }
 

@@ -43,6 +43,11 @@ const cross = ([x, y]: Point): string => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`;
 const dot = ([x, y]: Point, isTimeout: boolean, isNow = false): TemplateResult =>
   svg`<circle class="walk-dot ${isTimeout ? 'is-timeout' : ''} ${isNow ? 'is-now' : ''}" cx=${x} cy=${y} r=${isNow ? 6 : isTimeout ? 4 : 2.5} />`;
 
+const callsRule = ({ steps, rule }: Walkthrough, step: number): boolean =>
+  steps[step].reports.some(({ type }) => type === rule);
+
+const ruleMark = ([x, y]: Point): TemplateResult => svg`<path class="walk-rule" d="M${x - 7} ${y}l7 -7l7 7l-7 7z" />`;
+
 /** A message that is not delivered shows only in the step that sends it, because a long run has hundreds. */
 function drawMessage(message: WalkthroughMessage, { x, y, column }: DiagramLayout, now: number): TemplateResult[] {
   const { from, to, sent, text, arrivals } = message;
@@ -62,10 +67,14 @@ function drawMessage(message: WalkthroughMessage, { x, y, column }: DiagramLayou
   return arrivals.map(({ step, fate }) => draw(step, fate, fate === 'lost' ? SHARE.lost : 1));
 }
 
-function drawCall({ call, text, ended, y }: CallBar, { x, column }: DiagramLayout, steps: number): TemplateResult {
+function drawCall(
+  { call, text, textX, ended, y }: CallBar,
+  { x, column }: DiagramLayout,
+  steps: number,
+): TemplateResult {
   const end = ended === undefined ? steps * column : x(ended);
   return svg`<path class="walk-call ${ended === undefined ? 'is-open' : ''}" d="M${x(call.began)} ${y + 2}H${end + 0.1}" />
-    <text class="walk-label is-start" x=${x(call.began)} y=${y - 4}>${text}</text>`;
+    <text class="walk-label is-start" x=${textX} y=${y - 4}>${text}</text>`;
 }
 
 /** The end of the faults, and the cycle or the step that violates the property. */
@@ -89,7 +98,7 @@ export function drawTrack(walk: Walkthrough, layout: DiagramLayout, now: number)
     const isBroken = cycle === undefined && step === steps.length - 1;
     const number = svg`<text class=${isBroken ? 'is-broken' : ''} x=${x(step)} y="15">${isBroken ? '✗ ' : ''}${stepNumber(walk, step)}</text>`;
     if (node === undefined) return number;
-    return svg`${number}${dot([x(step), y(node)], type === 'timeout', step === now)}`;
+    return svg`${number}${callsRule(walk, step) ? ruleMark([x(step), y(node)]) : nothing}${dot([x(step), y(node)], type === 'timeout', step === now)}`;
   });
   return html`<svg width=${width} height=${height} role="img" aria-label="Space–time diagram. The list of all steps has the same in words.">
     <rect class="walk-now" x=${now * column} width=${column} height=${height} rx="5" />${drawVerdict(walk, layout)}
@@ -108,7 +117,7 @@ export function drawOverview(walk: Walkthrough): TemplateResult {
     type === 'fault' ? svg`<path class="is-fault" d="M${step} ${node}v1" />` : [],
   );
   if (spans.length + faults.length === 0) return html``;
-  return html`<svg viewBox="0 0 ${steps.length - 1} ${nodes.length}" preserveAspectRatio="none" aria-hidden="true">${spans}${faults}</svg>`;
+  return html`<svg viewBox="0 0 ${steps.length - 1} ${nodes.length}" preserveAspectRatio="none" aria-hidden="true"><title>Leaders, downtime and faults of the whole run</title>${spans}${faults}</svg>`;
 }
 
 /** It has only the marks that the diagram uses. */
@@ -123,6 +132,7 @@ export function drawKey(walk: Walkthrough): TemplateResult {
     [statuses.has('down'), line('is-down'), 'down'],
     [statuses.has('paused'), line('is-paused'), 'paused'],
     [steps.some(({ type }) => type === 'timeout'), dot([10, 6], true), 'timeout'],
+    [steps.some((_, step) => callsRule(walk, step)), ruleMark([10, 6]), 'your rule decides'],
     [fates.has('lost'), svg`<path class="is-lost" d=${cross([10, 6])} />`, 'lost message'],
     [
       fates.has('copy') || messages.some(({ arrivals }) => arrivals.length === 0),
@@ -134,7 +144,7 @@ export function drawKey(walk: Walkthrough): TemplateResult {
       line('walk-call is-open'),
       'call without an answer',
     ],
-    [healedFrom < steps.length, svg`<path class="walk-healed" d="M10 0v12" />`, 'no faults from here on'],
+    [healedFrom < steps.length, svg`<path class="walk-healed" d="M10 0v12" />`, 'no new faults from here on'],
     [true, box, cycle ? 'the cycle' : 'the violation'],
   ];
   return html`<ul class="walk-key">${entries.map(([isUsed, mark, meaning]) => (isUsed ? html`<li><svg width="20" height="12" aria-hidden="true">${mark}</svg>${meaning}</li>` : nothing))}</ul>`;

@@ -26,8 +26,10 @@ function table(walk: Walkthrough, step: number, values: ValuePrinter, nodes: rea
     html`<tr><th scope="row">${name}</th>${nodes.map((node) => html`<td class=${after[node].status === 'down' ? 'is-stale' : ''}>${cell(before[node], after[node])}</td>`)}</tr>`;
   const fieldRow = (name: string): TemplateResult =>
     row(name, (was, is) => values.change(fieldsOf(was.state).get(name), fieldsOf(is.state).get(name)));
-  const unsynced = (was: NodeSnapshot, is: NodeSnapshot): unknown =>
-    was.unsynced === is.unsynced ? is.unsynced : html`<mark>${was.unsynced} → ${is.unsynced}</mark>`;
+  const diskRow = (name: string, part: 'records' | 'writes'): TemplateResult | typeof nothing =>
+    all.some((each) => values.text(each[part]) !== '[]')
+      ? row(name, (was, is) => values.change(was[part], is[part]))
+      : nothing;
   return html`<div class="scroll"><table><thead><tr><th></th>${nodes.map(head)}</tr></thead>
-    <tbody>${[...names].map(fieldRow)}${all.some((each) => each.unsynced > 0) ? row('unsynced writes', unsynced) : nothing}</tbody></table></div>`;
+    <tbody>${[...names].map(fieldRow)}${diskRow('on its disk', 'records')}${diskRow('unsynced writes', 'writes')}</tbody></table></div>`;
 }

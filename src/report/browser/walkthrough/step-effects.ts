@@ -1,7 +1,7 @@
 /** What a step does besides changing states: its messages with their fates, its reports, and the calls so far. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isNotable } from '../../walkthrough/layout.ts';
-import { callStatus, describeAbsence, FATES, stepNumber } from '../../walkthrough/messages.ts';
+import { callStatus, describeAbsence, describeLastStep, FATES, stepNumber } from '../../walkthrough/messages.ts';
 import type { Walkthrough, WalkthroughMessage, WalkthroughReport } from '../../walkthrough/walkthrough.ts';
 import type { ValuePrinter } from './value-printer.ts';
 
@@ -61,10 +61,11 @@ function callsSoFar({ walk, step }: ShownStep): TemplateResult[] {
     });
 }
 
-function verdict({ walk: { steps, cycle, property, healedFrom }, step }: ShownStep): TemplateResult | typeof nothing {
+function verdict({ walk, step }: ShownStep): TemplateResult | typeof nothing {
+  const { steps, cycle } = walk;
   if (step < (cycle?.from ?? steps.length - 1)) return nothing;
-  const ofLast = healedFrom === undefined ? `This step violates ${property}.` : `The run ends without ${property}.`;
-  return html`<p class="is-violation bad">${cycle ? `↻ ${cycle.text.replace(/:$/, '.')}` : `✗ ${ofLast}`}</p>`;
+  const text = cycle ? `↻ ${cycle.text} The table has the states of one round.` : `✗ ${describeLastStep(walk)}`;
+  return html`<p class="is-violation bad">${text}</p>`;
 }
 
 export function stepEffects(shown: ShownStep): TemplateResult {

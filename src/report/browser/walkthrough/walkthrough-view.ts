@@ -78,7 +78,10 @@ export class WalkthroughView {
   private revealStep({ x, column }: DiagramLayout): void {
     const track = this.element.querySelector('.walk-track') as HTMLElement;
     const offset = x(this.step) - track.scrollLeft;
-    if (offset < 1.5 * column || offset > track.clientWidth - 1.5 * column)
+    const isHidden = offset < 1.5 * column || offset > track.clientWidth - 1.5 * column;
+    // As much of a cycle as fits.
+    if (this.step === this.walk.cycle?.from) track.scrollLeft = x(this.step) - 2 * column;
+    else if (isHidden)
       track.scrollLeft = Math.min(x(this.step) + track.clientWidth / 2, x(this.walk.steps.length)) - track.clientWidth;
     const head = this.element.querySelector<HTMLElement>('th.is-acting');
     const table = head?.closest('.scroll');

@@ -75,5 +75,6 @@ export function judgeRule(lab: ProtocolLab, file: StudentFile, options: RuleSear
   const { property, schedule } = report.counterexample;
   const { found } = watchingGlobals(() => explainSchedule(system, readSchedule(schedule)));
   demand(found, MISUSE.notDeterministic(property));
-  return { verdict: 'broken', report, walkthrough: { ...found.walkthrough, rule: lab.rule.name } };
+  const label = new Map(Object.entries(lab.properties ?? {})).get(property);
+  return { verdict: 'broken', report, walkthrough: { ...found.walkthrough, rule: lab.rule.name, label } };
 }

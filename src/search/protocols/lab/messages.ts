@@ -1,7 +1,7 @@
 /** What the page of a protocol lab and `fivenines grade` both say. */
 import type { WantedExport } from '../../../algorithms/one-function/source.ts';
 import { formatCount } from '../../../core/units/format-quantity.ts';
-import { describeLength } from '../../../report/walkthrough/messages.ts';
+import { describeViolation } from '../../../report/walkthrough/messages.ts';
 import { counted } from '../../explore/messages.ts';
 import { rangesOf } from '../layout.ts';
 import type { SystemReport } from '../search/search-system.ts';
@@ -40,17 +40,12 @@ export function describeEffort({ tried }: SystemReport): string {
   return `The runs had ${listed([counted(tried.steps, 'step'), ...successes, ...faults])}.`;
 }
 
-/** One sentence. `labels`: what each property requires, by its name. */
-export function describeVerdict(
-  judged: Exclude<RuleVerdict, { verdict: 'failed' }>,
-  labels: Readonly<Record<string, string>> = {},
-): string {
+/** One sentence. */
+export function describeVerdict(judged: Exclude<RuleVerdict, { verdict: 'failed' }>): string {
   if (judged.verdict === 'passed') return `The search found no violation in ${counted(judged.report.runs, 'run')}.`;
   if (judged.verdict === 'inconclusive')
     return `The search is inconclusive after ${counted(judged.report.runs, 'run')}: ${judged.reason}.`;
-  const { walkthrough } = judged;
-  const { property } = walkthrough;
-  return `“${Object.hasOwn(labels, property) ? labels[property] : property}” is violated ${describeLength(walkthrough)}.`;
+  return `${describeViolation(judged.walkthrough)}.`;
 }
 
 export const describeFinding = ({ runs }: SystemReport): string =>

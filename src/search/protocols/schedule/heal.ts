@@ -60,7 +60,10 @@ class Healing {
       const isLate = isPastDeadline && (round >= ROUNDS || (this.isIdle && hasLimit));
       if (isStuck || isLate || run.length > STEPS_MAX) {
         const when = isStuck ? UNRECOVERED.stuck : UNRECOVERED.late(round);
-        run.history.violation = { ...found, detail: UNRECOVERED.despiteHealing(found.detail, when) };
+        run.history.violation = {
+          ...found,
+          detail: UNRECOVERED.despiteHealing(found.detail, when, this.stoppedNames()),
+        };
       } else if (isPastDeadline && hasLimit) this.drain();
       else this.round();
     }
@@ -89,7 +92,11 @@ class Healing {
       // A lapse that the last messages have repaired is final only if something can still happen.
       const isOver = this.isIdle && run.timers().length === 0;
       if (!isOver && (isLate || run.length > STEPS_MAX)) {
-        const detail = UNRECOVERED.despiteHealing(UNRECOVERED.unstable(relapse.detail), UNRECOVERED.late(rounds));
+        const detail = UNRECOVERED.despiteHealing(
+          UNRECOVERED.unstable(relapse.detail),
+          UNRECOVERED.late(rounds),
+          this.stoppedNames(),
+        );
         run.history.violation ??= { ...relapse, detail };
       }
     }
@@ -125,6 +132,10 @@ class Healing {
         ? undefined
         : { property: SUCCEEDS_AFTER_HEALING, detail: UNRECOVERED.noSuccess(operation) };
     });
+  }
+
+  private stoppedNames(): string[] {
+    return [...this.run.stopped].map((node) => this.run.nodes[node].place.name);
   }
 
   private deadlineFromNow(): Micros {

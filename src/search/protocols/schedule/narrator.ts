@@ -1,4 +1,5 @@
 /** Observes a run, and describes each step in the words of the user's system: its messages, events and changes of state. */
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import type { NodeSnapshot } from '../../../report/walkthrough/walkthrough.ts';
 import { counted } from '../../explore/messages.ts';
@@ -22,8 +23,9 @@ export interface TraceRow extends StepEffects {
   readonly calls: readonly (SystemCall & { readonly number: number })[];
 }
 
-export interface ObservedNode extends Omit<NodeSnapshot, 'state'> {
-  readonly state: PrintedValue;
+export interface ObservedNode extends Readonly<Record<'state' | 'records' | 'writes', PrintedValue>> {
+  readonly status: NodeSnapshot['status'];
+  readonly unsynced: number;
   readonly events: number;
 }
 
@@ -37,9 +39,14 @@ function statusOf({ system, paused }: SteppedRun, { id, up, state }: SystemNodeV
   }
 }
 
+/** A disk replaces its list of records when that changes. */
+const printedRecords = new WeakMap<object, PrintedValue>();
+
 const statesOf = (run: SteppedRun): ObservedNode[] =>
   run.nodes.map((node) => ({
     state: printedValue(node.view().state),
+    records: getOrCreate(printedRecords, node.disk.records, () => printedValue(node.disk.records)),
+    writes: printedValue(node.disk.unsyncedWrites),
     status: statusOf(run, node.view()),
     events: node.events.length,
     unsynced: node.disk.unsynced,

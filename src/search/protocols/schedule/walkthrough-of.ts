@@ -9,7 +9,7 @@ import type {
   WalkthroughStep,
   WalkthroughValue,
 } from '../../../report/walkthrough/walkthrough.ts';
-import { describeCycle } from '../../explore/messages.ts';
+import { describeRecurrence } from '../../explore/messages.ts';
 import { IS_FALSE, WAIT_TIMER } from '../messages.ts';
 import { show, showMessage } from '../plain-data.ts';
 import type { SystemCounterexample } from './explain-schedule.ts';
@@ -22,8 +22,13 @@ import type { NodeMessage, SteppedRun } from './stepped-run.ts';
 class ValueTable {
   readonly values: WalkthroughValue[] = [];
   private readonly indices = new Map<string, number>();
+  private readonly known = new Map<PrintedValue, number>();
 
-  indexOf({ text, items, fields }: PrintedValue): number {
+  indexOf(value: PrintedValue): number {
+    return getOrCreate(this.known, value, () => this.intern(value));
+  }
+
+  private intern({ text, items, fields }: PrintedValue): number {
     // As in the text of a value, a field that is undefined counts as absent.
     const defined = fields && [...fields].filter(([, part]) => part.text !== 'undefined');
     const value = items
@@ -59,7 +64,12 @@ function typeOf({ step, isLost }: TraceRow, index: number): WalkthroughStep['typ
 
 function stepsOf(rows: readonly TraceRow[], table: ValueTable): WalkthroughStep[] {
   const snapshots = (nodes: readonly ObservedNode[]): NodeSnapshot[] =>
-    nodes.map(({ state, status, unsynced }) => ({ state: table.indexOf(state), status, unsynced }));
+    nodes.map(({ state, status, records, writes }) => ({
+      state: table.indexOf(state),
+      status,
+      records: table.indexOf(records),
+      writes: table.indexOf(writes),
+    }));
   return rows.map((row, index) => ({
     type: typeOf(row, index),
     node: row.step?.node,
@@ -118,6 +128,6 @@ export function walkthroughOf(
     messages: messagesOf(narrator),
     calls: callsOf(narrator.rows),
     healedFrom,
-    cycle: cycle && { from: cycle.from + 1, text: describeCycle(found) },
+    cycle: cycle && { from: cycle.from + 1, text: `${describeRecurrence(found)}.` },
   };
 }

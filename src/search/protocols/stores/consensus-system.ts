@@ -1,5 +1,5 @@
 /** A consensus protocol as a system: its log drives one register. The members stay fixed. */
-import type { ConsensusProtocol, StateMachine } from '../../../algorithms/consensus/consensus.ts';
+import type { ConsensusProtocol, ConsensusStatus, StateMachine } from '../../../algorithms/consensus/consensus.ts';
 import { defaultValues, type ParameterValues } from '../../../core/parameters.ts';
 import { whyClocksMatter } from '../../explore/explored-system.ts';
 import { REFUSALS } from '../../explore/messages.ts';
@@ -28,6 +28,7 @@ export function consensusSystem(
     operations: [{ f: 'read' }, { f: 'write' }],
     stamp: withUniqueValue,
     stateIsComplete: true,
+    isLeader: (state) => (state as { status: ConsensusStatus }).status.role === 'leader',
     model: 'register',
     always: {
       'election-safety': agreeOn('led'),
