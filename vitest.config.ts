@@ -17,7 +17,7 @@ const ALONE = [
   'test/programs/{hunt,known-crashes,service}.test.ts',
   'test/engine/service-runtime/{broken-algorithms,service-kind}.test.ts',
   'test/service-kinds/custom/simulated-system.test.ts',
-  'test/service-kinds/pool/caller/{laws,in-a-pool}.test.ts',
+  'test/service-kinds/pool/caller/{conformance,in-a-pool}.test.ts',
   'test/testing/conformance.test.ts',
   // Its draws depend on what is registered.
   'test/bench/combinations/{combinations,tolerance}.test.ts',
@@ -33,7 +33,7 @@ const LONGEST = [
   'cli/queue',
   'determinism/determinism',
   'cli/hunt',
-  'bench/truth/truth',
+  'bench/validation/references',
   'programs/hunt',
   'scenarios-compare',
   'simulation/shortcuts/skipping/time-skipper',

@@ -26,7 +26,7 @@ export const CATALOGUE = {
       summary: 'CPU time of real ciphers and signatures, beside the defaults',
     },
     hunt: {
-      file: 'bench/zoo/main.ts',
+      file: 'bench/mutants/main.ts',
       summary: 'how soon hunts find planted bugs',
     },
     mutation: {
@@ -46,21 +46,21 @@ export const CATALOGUE = {
       summary: 'availability of the example Raft, beside the built-in one',
     },
     strategies: {
-      file: 'bench/zoo/strategies.ts',
+      file: 'bench/mutants/strategies.ts',
       summary: 'failing runs of fault patterns, coverage feedback and random priorities',
     },
     patterns: {
       summary: 'the fault patterns that each planted bug depends on',
-      file: 'bench/zoo/patterns.ts',
+      file: 'bench/mutants/patterns.ts',
     },
     correct: {
-      file: 'bench/zoo/correct.ts',
+      file: 'bench/mutants/correct.ts',
       summary: 'false alarms of hunts on the unchanged algorithms',
     },
   },
   validate: {
     references: {
-      file: 'bench/truth/truth.ts',
+      file: 'bench/validation/main.ts',
       summary: 'results against closed forms and published measurements',
     },
     intervals: {
@@ -88,7 +88,7 @@ export const CATALOGUE = {
       summary: 'predictions against real proxies and stores on loopback',
     },
     etcd: {
-      file: 'bench/truth/etcd/measure.ts',
+      file: 'bench/validation/etcd/measure.ts',
       summary: 'simulated failovers against a real etcd',
     },
     programs: {

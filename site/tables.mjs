@@ -7,13 +7,13 @@ const TABLES = [
   {
     path: 'docs/validation/values.tsv',
     title: 'Validation: all values',
-    intro: '[Validation](../truth.md) has the summary, the method and the reasons for the misses.',
+    intro: '[Validation](../validation.md) has the summary, the method and the reasons for the misses.',
     sectionColumns: 6,
   },
   {
     path: 'docs/validation/mutants.tsv',
     title: 'Mutation benchmark: all bugs',
-    intro: '[Mutation benchmark](../zoo.md) has the summary, the method and the meaning of the columns.',
+    intro: '[Mutation benchmark](../mutants.md) has the summary, the method and the meaning of the columns.',
     sectionColumns: 0,
   },
   {

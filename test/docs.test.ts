@@ -180,9 +180,9 @@ describe('the docs', () => {
   it('have the same headline numbers in the README as where they were measured', () => {
     const readme = textOf('README.md').replace(/\s+/g, ' ');
     for (const [page, pattern] of [
-      ['docs/truth.md', /(\d+ of \d+) values are within/],
-      ['docs/zoo.md', /(\d+ of \d+) found and named/],
-      ['docs/zoo.md', /finds and names (\d+ of the \d+) within/],
+      ['docs/validation.md', /(\d+ of \d+) values are within/],
+      ['docs/mutants.md', /(\d+ of \d+) found and named/],
+      ['docs/mutants.md', /finds and names (\d+ of the \d+) within/],
     ] as const) {
       expect(readme).toContain(` ${pattern.exec(textOf(page).replace(/\s+/g, ' '))?.[1]}`);
     }

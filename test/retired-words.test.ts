@@ -101,7 +101,7 @@ const found = (files: readonly string[], textsOf: (file: string) => string[]): s
 describe('retired words', () => {
   it('are recognised, but not in names', () => {
     expect(retiredIn('The others are credited while the cluster is at\nrest.')).toHaveLength(2);
-    expect(retiredIn('See [validation](truth.md), `laws.test.ts`, Figure 2 and Little’s law.')).toEqual([]);
+    expect(retiredIn('See [validation](validation.md), `conformance.test.ts`, Figure 2 and Little’s law.')).toEqual([]);
   });
 
   it('are not in the manual, the examples or the shipped scenarios', () => {

@@ -39,7 +39,7 @@ describe('the site', () => {
     const folder = temporaryFolder();
     stagePages(PROJECT, pages, folder);
     const staged = (path: string) => readFileSync(join(folder, path), 'utf8');
-    expect(staged('docs/zoo.md')).toContain('(./validation/mutants.md)');
+    expect(staged('docs/mutants.md')).toContain('(./validation/mutants.md)');
     expect(staged('docs/validation/mutants.md')).toContain('| E1 | counts vote messages');
     expect(staged('docs/validation/values.md')).toContain('\n| Metric | Expected |');
   });

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { scenarioOf } from '../bench/truth/fast-forward/agreement.ts';
+import { scenarioOf } from '../bench/validation/fast-forward/agreement.ts';
 import type { RunResult } from '../src/engine/measure/result.ts';
 import type { Scenario } from '../src/scenario/scenario.ts';
 import { type RunOptions, runScenario } from '../src/simulation/run-scenario.ts';

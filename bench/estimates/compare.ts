@@ -1,6 +1,6 @@
 /** Compares the claims of one estimate with its reference, allowing for the sampling error of the reference. */
 import { studentTQuantile } from '../../src/core/maths/student-t-quantile.ts';
-import { ratioOfSums } from '../truth/statistics.ts';
+import { ratioOfSums } from '../validation/statistics.ts';
 import type { ClaimedLoss, Claims } from './claims.ts';
 import type { Reference } from './reference.ts';
 

@@ -1,6 +1,6 @@
 /** The criteria of the campaign, over all scenarios. */
 import type { RoughBasis } from '../../src/engine/measure/estimate-result.ts';
-import { estimate, mean } from '../truth/statistics.ts';
+import { estimate, mean } from '../validation/statistics.ts';
 import type { ComparedScenario, Comparison } from './compare.ts';
 
 export type RoughComparison = Comparison & { readonly basis: RoughBasis; readonly isBound: boolean };

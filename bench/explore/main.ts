@@ -12,9 +12,9 @@ import { runExploration } from '../../src/host/campaigns/explore/run-exploration
 import { storeSubject } from '../../src/host/campaigns/explore/subject.ts';
 import type { ExplorationBounds } from '../../src/search/explore/bounds.ts';
 import { describeBounds } from '../../src/search/explore/messages.ts';
-import { projectRoot } from '../truth/project-root.ts';
-import { BUNDLES, bundleMutant } from '../zoo/bundle.ts';
-import { MUTANTS } from '../zoo/mutants.ts';
+import { BUNDLES, bundleMutant } from '../mutants/bundle.ts';
+import { MUTANTS } from '../mutants/mutants.ts';
+import { projectRoot } from '../validation/project-root.ts';
 import { searchTwoPhase } from './two-phase.ts';
 import { unordered } from './unordered.ts';
 
@@ -27,7 +27,7 @@ const COUNTS: readonly (readonly [ConsensusProtocol, Transport, Bounds, states: 
   [raft, 'stream', { terms: 2, timeouts: 2 }, 470_131, 31],
 ];
 
-/** Mutants of bench/zoo, and the tutorial's protocol. */
+/** Mutants of bench/mutants, and the tutorial's protocol. */
 const BUGS: readonly (readonly [id: string, Transport, Bounds, steps: number])[] = [
   ['E8', 'datagram', { terms: 2 }, 2],
   ['E2', 'datagram', { terms: 2, timeouts: 3 }, 7],

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- mutation [--sites 320] [--seed 1] [--runs 1000] [--tries 300] [--only replication] [--retry]`: mutation
- * testing of the algorithms, with a short hunt as the only test. See docs/zoo.md.
+ * testing of the algorithms, with a short hunt as the only test. See docs/mutants.md.
  *
  * Each drawn plan runs on the original code first. It is repeated only for the living mutants that it reaches, since it cannot
  * kill any other. Progress is saved in reports/, and the next call continues from there. `--retry` starts again, but only for
@@ -15,7 +15,7 @@ import { writeFileWhole } from '../../src/host/files/write-file.ts';
 import { tuneEngine } from '../../src/host/process/tune-engine.ts';
 import type { HuntSpace } from '../../src/search/hunt/hunt-space.ts';
 import type { Plan } from '../../src/search/hunt/plan.ts';
-import { projectRoot } from '../truth/project-root.ts';
+import { projectRoot } from '../validation/project-root.ts';
 import { MutantSwitch } from './mutant-switch.ts';
 import { FAMILIES, type Family, familyOf, loadHunter, sampleSites } from './sample.ts';
 import { describeSurvivor, type Labels, type MutantResult, scoreTable } from './score.ts';

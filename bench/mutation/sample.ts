@@ -4,7 +4,7 @@ import { join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
 import { murmur3 } from '../../src/core/hash.ts';
-import { projectRoot } from '../truth/project-root.ts';
+import { projectRoot } from '../validation/project-root.ts';
 import { findSites, guardLoops, instrument, type Site } from './sites.ts';
 
 export type Hunter = typeof import('./hunter.ts');

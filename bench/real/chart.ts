@@ -2,7 +2,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { type Chart, ROWS } from '../../src/report/chart.ts';
 import { CATEGORY_COLOURS, CATEGORY_SHAPES, INK } from '../../src/report/theme.ts';
-import { mean } from '../truth/statistics.ts';
+import { mean } from '../validation/statistics.ts';
 import { type Comparison, isHit, TOLERANCE } from './score.ts';
 
 const SIZE = 250;

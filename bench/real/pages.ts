@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chartToSvg } from '../../src/report/chart-formats.ts';
-import { projectRoot } from '../truth/project-root.ts';
-import { replaceBlock } from '../truth/replace-block.ts';
-import { mean } from '../truth/statistics.ts';
+import { projectRoot } from '../validation/project-root.ts';
+import { replaceBlock } from '../validation/replace-block.ts';
+import { mean } from '../validation/statistics.ts';
 import { comparisonChart } from './chart.ts';
 import { type Comparison, isHit } from './score.ts';
 

@@ -6,8 +6,8 @@ import type { RunResult } from '../../src/engine/measure/result.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runMetrics } from '../../src/simulation/compare/run-metrics.ts';
 import { runScenario } from '../../src/simulation/run-scenario.ts';
-import { projectRoot } from '../truth/project-root.ts';
-import { mean } from '../truth/statistics.ts';
+import { projectRoot } from '../validation/project-root.ts';
+import { mean } from '../validation/statistics.ts';
 import type { RealMeasurement } from './experiment.ts';
 import type { Prediction } from './stored.ts';
 

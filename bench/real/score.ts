@@ -1,5 +1,5 @@
 /** Real measurements beside their predictions. */
-import { mean } from '../truth/statistics.ts';
+import { mean } from '../validation/statistics.ts';
 import type { RealMeasurement } from './experiment.ts';
 import { GROUPS } from './groups.ts';
 import { type Prediction, readStored } from './stored.ts';

@@ -1,7 +1,7 @@
 /** The committed files of a group of experiments. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../truth/project-root.ts';
+import { projectRoot } from '../validation/project-root.ts';
 import type { ExperimentGroup, RealMeasurement } from './experiment.ts';
 
 /** The mean and the standard deviation of a metric over simulated runs. */

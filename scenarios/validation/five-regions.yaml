@@ -1,4 +1,4 @@
-# The checks of `npm run validate -- references` in bench/truth/checks/five-regions.ts. Disks and CPUs take no time.
+# The checks of `npm run validate -- references` in bench/validation/checks/five-regions.ts. Disks and CPUs take no time.
 name: Writes from five regions
 description: >-
   One replica and one client in each of five regions, with writes that do not conflict. The latency of each site follows

@@ -1,4 +1,4 @@
-# For `npm run validate`, which counts the machines that are up: bench/truth/checks/quorum-of-machines.ts.
+# For `npm run validate`, which counts the machines that are up: bench/validation/checks/quorum-of-machines.ts.
 # `fivenines run` reports no availability for this file: it has no clients, and the store never elects a leader.
 name: A quorum of three
 description: >-

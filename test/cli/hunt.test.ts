@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { bundleMutant } from '../../bench/zoo/bundle.ts';
-import { MUTANTS } from '../../bench/zoo/mutants.ts';
+import { bundleMutant } from '../../bench/mutants/bundle.ts';
+import { MUTANTS } from '../../bench/mutants/mutants.ts';
 import type { HuntResult } from '../../src/host/campaigns/hunt/hunt-files.ts';
 import { fivenines, folderWith, MAIN, PROJECT, temporaryFolder } from './fivenines.ts';
 
@@ -17,7 +17,7 @@ services:
 
 const plugins = new Map<string, string>();
 
-/** A Raft with a bug of the zoo, as somebody might load it. */
+/** A Raft with a planted bug, as a user might load it. */
 async function plugIn(id: string): Promise<void> {
   const folder = temporaryFolder();
   const mutant = MUTANTS.find((each) => each.id === id && each.protocol === 'raft');

@@ -1,2 +1,2 @@
 /** The tests that the examples bring are run as they are. */
-import '../../examples/plugins/laws.test.ts';
+import '../../examples/plugins/conformance.test.ts';

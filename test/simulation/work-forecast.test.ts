@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioOf } from '../../bench/truth/fast-forward/agreement.ts';
-import { drawSystem } from '../../bench/truth/fast-forward/draw-system.ts';
+import { scenarioOf } from '../../bench/validation/fast-forward/agreement.ts';
+import { drawSystem } from '../../bench/validation/fast-forward/draw-system.ts';
 import type { RunResult } from '../../src/engine/measure/result.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { type RunOptions, runScenario } from '../../src/simulation/run-scenario.ts';

@@ -1,4 +1,4 @@
-/** The laws of each kind tell what is wrong with slips that are easily made. */
+/** The conformance tests of each kind tell what is wrong with slips that are easily made. */
 import { describe, expect, it } from 'vitest';
 import { alignment } from '../../examples/plugins/alignment.ts';
 import { raidRebuild } from '../../examples/plugins/raid-rebuild.ts';

@@ -2,7 +2,7 @@
  * The CPU time that a hunt takes to find a bug of the mutation benchmark: from the start of its one worker thread to the
  * first finding. `seconds` is the geometric mean over the bugs that are found within `runs` runs.
  */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildStep, ROOT, TSC } from '../baseline.mjs';
@@ -24,9 +24,11 @@ function cpuSeconds() {
 export async function run({ bugs, runs, seed = 1 }) {
   buildStep(ROOT, TSC, '-p', 'bench', '--noCheck');
   const built = join(ROOT, 'bench/dist');
-  const { MUTANTS } = await load(built, 'bench/zoo/mutants.js');
-  const { bundleMutant } = await load(built, 'bench/zoo/bundle.js');
-  const { spaceOf } = await load(built, 'bench/zoo/hunt-mutant.js');
+  // A baseline before 0.6.0 has another name for the folder.
+  const mutants = join(built, existsSync(join(ROOT, 'bench/mutants')) ? 'bench/mutants' : 'bench/zoo');
+  const { MUTANTS } = await load(mutants, 'mutants.js');
+  const { bundleMutant } = await load(mutants, 'bundle.js');
+  const { spaceOf } = await load(mutants, 'hunt-mutant.js');
   (await load(built, 'src/host/process/tune-engine.js')).tuneEngine('hunt');
   const modules = ['hunt-all.ts', 'hunt-worker.ts'].map((name) => join(ROOT, 'src/host/campaigns/hunt', name));
   // Within node_modules, so that what is not bundled is found.

@@ -27,6 +27,8 @@ export class PluginFailure extends Error {
 }
 
 const FRAMES_MAX = 10;
+/** The script of a one-function file evaluates it in the field of a class. */
+const WRAPPER_FRAME = '<instance_members_initializer>';
 
 /** What messages call the task in which an error was thrown. */
 const tasks = new WeakMap<Error, string>();
@@ -34,7 +36,9 @@ const tasks = new WeakMap<Error, string>();
 /** `what`: a predicate, such as `threw TypeError: …`. `task`: such as `the run with seed 7`. */
 export function pluginFailure(frames: readonly PluginFrame[], task: string | undefined, what: string): PluginFailure {
   const place = frames.length === 0 ? '' : `${frames[0].place}: `;
-  const lines = [...new Set(frames.map(({ text }) => text))].slice(0, FRAMES_MAX);
+  const lines = [...new Set(frames.map(({ text }) => text))]
+    .filter((text) => !text.startsWith(WRAPPER_FRAME))
+    .slice(0, FRAMES_MAX);
   return new PluginFailure(`${place}${task === undefined ? '' : `in ${task}, `}a plug-in ${what}`, { frames: lines });
 }
 

@@ -20,7 +20,7 @@ import { childPath, entryOf, isNothing, type MapNode, type ScalarNode, type Tree
 import { quantity, quantityKinds, quantityRange } from './quantity.ts';
 import { randomDuration, randomQuantity } from './random-quantity.ts';
 import { type Field, record } from './record.ts';
-import { choice, text, truth } from './scalars.ts';
+import { choice, text, trueOrFalse } from './scalars.ts';
 import { titled } from './setting.ts';
 import { type JsonSchema, type JsonValue, printWith, reportWrongType, type Shape } from './shape.ts';
 
@@ -35,7 +35,7 @@ const parameterShape = (parameter: Parameter): Shape<ParameterValue> => {
   if (typeof type === 'object') return choice('value', type.oneOf);
   switch (type) {
     case 'boolean':
-      return truth;
+      return trueOrFalse;
     case 'text':
       return text('a text');
     case 'target':

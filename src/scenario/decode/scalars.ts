@@ -17,7 +17,7 @@ export const text = (what: string): Shape<string> => ({
 });
 
 /** `true` or `false`, and their other spellings in YAML 1.2 (§10.3.2). */
-export const truth: Shape<boolean> = {
+export const trueOrFalse: Shape<boolean> = {
   what: 'true or false',
   schema: () => ({ type: 'boolean' }),
   print: String,

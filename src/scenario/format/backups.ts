@@ -13,7 +13,7 @@ import { optionalPart, orNone } from '../decode/alternatives.ts';
 import { mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, printRecord, Resolved, record, required, withDefault } from '../decode/record.ts';
-import { text, truth } from '../decode/scalars.ts';
+import { text, trueOrFalse } from '../decode/scalars.ts';
 import { type Decoded, type Located, located } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
@@ -84,7 +84,7 @@ const restoreShape = record('a restore such as {decide: 30min, bandwidth: 200MB/
   ),
   replay: withDefault(bandwidth, DEFAULT.replay, 'the rate at which incremental backups are applied'),
   online: withDefault(
-    truth,
+    trueOrFalse,
     DEFAULT.online,
     'whether the store keeps serving during a restore. With true, only requests for the damaged data fail; with false, all do',
   ),

@@ -9,7 +9,7 @@ import { either, optionalPart, orNone } from '../decode/alternatives.ts';
 import { listOf } from '../decode/collections.ts';
 import { positive, quantity, quantityRange, type ShareOr, share, shareOr, unlimitedOr } from '../decode/quantity.ts';
 import { inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
-import { choice, truth } from '../decode/scalars.ts';
+import { choice, trueOrFalse } from '../decode/scalars.ts';
 import { asChoice, titled } from '../decode/setting.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -48,7 +48,10 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
     DEFAULTS.backoff,
     'the initial and the maximum backoff; it doubles with each retry, with full jitter',
   ),
-  jitter: optional(truth, 'whether backoffs are randomised; with false, each has its full length (default: true)'),
+  jitter: optional(
+    trueOrFalse,
+    'whether backoffs are randomised; with false, each has its full length (default: true)',
+  ),
   budget: inherited(budget, DEFAULTS.budget, 'limits the retries of each client machine to a share of its requests'),
   policy: optionalPart(
     algorithmShape('retry policy', retryPolicies),
@@ -67,7 +70,7 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
     'for calls to a pool: which server gets a retry. other: any but the one that just failed, if there is another; same: the one that just failed; untried: one that this call has not tried yet (default: other)',
   ),
   limitLast: optional(
-    truth,
+    trueOrFalse,
     "for calls to a pool, or to a store with `dns` or `proxy`: whether the timeout of one attempt (attemptTimeout) also applies to the last attempt. With false, the last attempt may use the rest of the call's overall timeout (default: false)",
   ),
   backoffAfter: optional(

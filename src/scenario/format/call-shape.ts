@@ -5,7 +5,7 @@ import { either, optionalPart } from '../decode/alternatives.ts';
 import { listOf, listOfParts } from '../decode/collections.ts';
 import { quantity, share } from '../decode/quantity.ts';
 import { decodeDefault, inherited, optional, record, required, withDefault } from '../decode/record.ts';
-import { choice, references, truth } from '../decode/scalars.ts';
+import { choice, references, trueOrFalse } from '../decode/scalars.ts';
 import { titled } from '../decode/setting.ts';
 import { attempted, type Decoded, type Located, located, refine } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -45,7 +45,7 @@ const serviceName = references('the name of a pool, a store or an external servi
 const settings = {
   endpoint: endpointField,
   write: withDefault(
-    located(truth),
+    located(trueOrFalse),
     DEFAULTS.no,
     'makes the call a write instead of a read; for a target that is a store, its load balancer, a cache or the origin of a cache',
   ),
@@ -74,7 +74,7 @@ const settings = {
   ),
   ...callerLimitFields,
   holdConnection: optional(
-    located(truth),
+    located(trueOrFalse),
     'with maxConnections: the request keeps the connection until its last call has ended, as a transaction does. A later call that shares the connection pool needs a second connection, so the pool can deadlock (default: false)',
   ),
   ...storeRouteFields,
@@ -122,17 +122,21 @@ const entry = record('a call such as {target: store, timeout: 200ms}', {
   ),
   share: withDefault(share, DEFAULTS.share, 'the share of requests that make this call'),
   correlated: optional(
-    truth,
+    trueOrFalse,
     'ties this call to the previous call that has a `share`: with shares of 10% and 30%, the requests that make the first are among those that make the second. If no previous call has a share, this call is made by the requests that drew the longest waitTime (their time of waiting for I/O) (default: each call is drawn independently)',
   ),
-  parallel: withDefault(truth, DEFAULTS.no, 'make this call in parallel with the previous one, instead of after it'),
+  parallel: withDefault(
+    trueOrFalse,
+    DEFAULTS.no,
+    'make this call in parallel with the previous one, instead of after it',
+  ),
   required: withDefault(
-    truth,
+    trueOrFalse,
     DEFAULTS.required,
     'whether a failure of this call fails the request. With false, the request still succeeds, and its response is counted as degraded; give such a call a short timeout',
   ),
   async: optional(
-    located(truth),
+    located(trueOrFalse),
     'documents that the call is asynchronous, and checks that its target is a message queue. The setting has no other effect, because every call to a queue returns once its message is stored',
   ),
   ...settings,

@@ -4,7 +4,7 @@ import { parseLinearRange } from '../../core/units/parse-linear-range.ts';
 import { AXIS_ROLES, type AxisRole, PICTURE_KINDS } from '../compare-spec.ts';
 import { listOf } from '../decode/collections.ts';
 import { optional, record, required } from '../decode/record.ts';
-import { choice, text, truth } from '../decode/scalars.ts';
+import { choice, text, trueOrFalse } from '../decode/scalars.ts';
 import {
   type Decoded,
   expectMap,
@@ -218,7 +218,7 @@ export const compareShape = record('a comparison such as {vary: {services.web.ba
     'the metrics by which variants are ranked, most important first; all other metrics are measured too',
   ),
   disqualify: optional(
-    truth,
+    trueOrFalse,
     'whether the expectations are requirements, which the best variant of compare.vary must meet. Use false if they describe only the file without its variants. With true, as with `compare --algorithms`, a variant also ranks last if an expectation is undecided or missed on its good side (default: an expectation is a requirement where it is missed on its bad side)',
   ),
   answer: optional(

@@ -4,7 +4,7 @@ import type { Micros } from '../../core/time.ts';
 import type { HealthCheckSpec } from '../../engine/service-runtime/health-checks/health-checks.ts';
 import { positive, quantity } from '../decode/quantity.ts';
 import { decodeDefault, inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
-import { choice, truth } from '../decode/scalars.ts';
+import { choice, trueOrFalse } from '../decode/scalars.ts';
 import { titled } from '../decode/setting.ts';
 import { refine } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -42,12 +42,12 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
     'whether the interval to the next check counts from the start of the previous check (start) or, as in HAProxy, from its end (end) (default: start)',
   ),
   failWhenRefused: withDefault(
-    truth,
+    trueOrFalse,
     DEFAULTS.no,
     'a check fails at once if its connection is refused, and not at its timeout',
   ),
   connectOnly: withDefault(
-    titled('TCP-only checks', truth),
+    titled('TCP-only checks', trueOrFalse),
     DEFAULTS.no,
     'a check only opens a TCP connection, so a paused server passes it',
   ),
@@ -61,12 +61,12 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
   ),
   everyWhileUnhealthy: optional(positive, 'the interval between the checks of an unhealthy server (default: `every`)'),
   queued: withDefault(
-    titled('queued health checks', truth),
+    titled('queued health checks', trueOrFalse),
     DEFAULTS.no,
     "a check waits in the server's queue as a request does, so an overloaded server fails it",
   ),
   closeConnections: withDefault(
-    truth,
+    trueOrFalse,
     DEFAULTS.no,
     "when a server becomes unhealthy, the balancer closes its connections to it, which fails their requests in flight (HAProxy's `on-marked-down shutdown-sessions`)",
   ),

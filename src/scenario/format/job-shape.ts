@@ -4,7 +4,7 @@ import type { Range } from '../../core/parameters.ts';
 import { quantity, quantityRange, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
-import { references, text, truth } from '../decode/scalars.ts';
+import { references, text, trueOrFalse } from '../decode/scalars.ts';
 import { titled } from '../decode/setting.ts';
 import { type Decoded, expectScalar, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -65,7 +65,7 @@ const fields = {
       'replayed file of jobs gives it',
   ),
   straggler: optional(straggler, 'attempts of tasks that take unusually long; none by default'),
-  gang: withDefault(truth, DEFAULTS.no, 'all tasks of a job start together or none'),
+  gang: withDefault(trueOrFalse, DEFAULTS.no, 'all tasks of a job start together or none'),
   maxFailures: withDefault(
     quantity('integer', { min: 1, max: 1e6 }),
     DEFAULTS.maxFailures,

@@ -5,7 +5,7 @@ import { byKind, optionalPart } from '../decode/alternatives.ts';
 import { listOf, listOfParts, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, partialRecord, required, withDefault } from '../decode/record.ts';
-import { choice, text, truth } from '../decode/scalars.ts';
+import { choice, text, trueOrFalse } from '../decode/scalars.ts';
 import { asCondition, titled } from '../decode/setting.ts';
 import type { Shape } from '../decode/shape.ts';
 import { type Decoded, located } from '../decode/shape.ts';
@@ -79,11 +79,11 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       'whether the steady periods of busy services are extrapolated from short simulated samples: always, never or auto. auto does so only in runs of more than 10⁸ events',
     ),
     countMessages: optional(
-      truth,
+      trueOrFalse,
       'whether to measure the messages and bytes per operation of each service, as the metrics `traffic.*`. No time is then skipped or extrapolated (default: false)',
     ),
     skipIdle: withDefault(
-      truth,
+      trueOrFalse,
       DEFAULTS.skipIdle,
       'whether time in which the cluster is idle is skipped; the fuzzer `fivenines hunt` turns this off in the scenario files that it writes, so that they repeat a failing run exactly',
     ),

@@ -5,7 +5,7 @@ import { mapOf, mapOrNames } from '../decode/collections.ts';
 import { quantity, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration, randomOffset } from '../decode/random-quantity.ts';
 import { inherited, optional, record, withDefault } from '../decode/record.ts';
-import { truth } from '../decode/scalars.ts';
+import { trueOrFalse } from '../decode/scalars.ts';
 import { asCondition, titled } from '../decode/setting.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS, LATENCY_DEFAULTS } from '../defaults.ts';
@@ -24,7 +24,7 @@ const disk = record('a disk: write, fsync, bandwidth, capacity, groupCommit', {
     'the capacity of the disk; appends beyond it fail',
   ),
   groupCommit: inherited(
-    truth,
+    trueOrFalse,
     DEFAULTS.groupCommit,
     'whether all syncs that wait for a running fsync are then done together, by one further fsync',
   ),

@@ -2,7 +2,7 @@
 
 import { quantity } from '../decode/quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
-import { truth } from '../decode/scalars.ts';
+import { trueOrFalse } from '../decode/scalars.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 
@@ -19,12 +19,12 @@ const liveness = record('{after: 5s, within: 3s}', {
 
 export const verifyShape = record('checks such as {logs: true, linearizability: true}', {
   logs: withDefault(
-    truth,
+    trueOrFalse,
     DEFAULTS.verifyLogs,
     'also check the expensive invariants, which inspect every entry of a replicated log or every lookup in a cache',
   ),
   linearizability: withDefault(
-    truth,
+    trueOrFalse,
     DEFAULTS.verifyLinearizability,
     'check that the history of all clients is linearizable for a key-value store',
   ),
@@ -33,11 +33,11 @@ export const verifyShape = record('checks such as {logs: true, linearizability: 
     'check that after the faults have healed a leader is elected, each kind of request succeeds again, every admin operation completes, and all replicas catch up',
   ),
   steadyLeader: optional(
-    truth,
+    trueOrFalse,
     'check that the cluster is stable until the first fault: no replica suspects that the leader has failed, and none is removed from its group. Use it only if network latencies are well below the failure timeouts',
   ),
   oneLeader: optional(
-    truth,
+    trueOrFalse,
     'for worker groups: check that no write of a former leader takes effect after a write of its successor, in a group that uses no fencing tokens (`fence: false`); with fencing tokens this is always checked. If verify.liveness is set too, also check that exactly one worker leads in the end',
   ),
   maxEvents: optional(

@@ -10,7 +10,7 @@ import { listOf } from '../../scenario/decode/collections.ts';
 import { quantity } from '../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../scenario/decode/record.ts';
-import { text, truth } from '../../scenario/decode/scalars.ts';
+import { text, trueOrFalse } from '../../scenario/decode/scalars.ts';
 import type { Decoded, Shape } from '../../scenario/decode/shape.ts';
 import { printWith, refine } from '../../scenario/decode/shape.ts';
 import { placementFields } from '../../scenario/format/placement-fields.ts';
@@ -60,7 +60,7 @@ const programShape = () =>
       'the CPU time for each TCP segment or datagram; the code of a program itself takes no simulated time',
     ),
     publishPorts: withDefault(
-      truth,
+      trueOrFalse,
       { text: 'false', source: 'every node has its own localhost, as a container does' },
       'for a program that dials its peers at ports of localhost: a TCP or UDP port that only one of its nodes has listened on leads to that node from the localhost of all other nodes and clients. This traffic crosses the simulated network',
     ),

@@ -61,7 +61,7 @@ export function checkAutoscaler(algorithm: AutoscalingAlgorithm, options: Confor
   const values = optionValues(algorithm.options, options.options).filter(
     (chosen) => algorithm.check?.(chosen) === undefined,
   );
-  const laws = {
+  const tests = {
     bounds: fc.property(values, bounds, looks, (chosen, limits, script) => {
       for (const decision of play(algorithm, chosen, limits, script)) demandSound(decision, limits);
     }),
@@ -83,7 +83,7 @@ export function checkAutoscaler(algorithm: AutoscalingAlgorithm, options: Confor
       }
     },
   };
-  runConformanceTests(algorithm.name, laws, options);
+  runConformanceTests(algorithm.name, tests, options);
 }
 
 /** A running instance whose metrics have not arrived. */

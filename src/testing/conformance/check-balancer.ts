@@ -62,7 +62,7 @@ export function checkBalancer(algorithm: BalancingAlgorithm, options: Conformanc
     optionValues(algorithm.options, options.options),
     fc.constantFrom('a', 'elsewhere'),
   ] as const;
-  const laws = {
+  const tests = {
     availability: fc.property(...cases, (list, script, values, zone) => {
       play(fakeProxy(algorithm, values, { zone }), list, script);
     }),
@@ -77,7 +77,7 @@ export function checkBalancer(algorithm: BalancingAlgorithm, options: Conformanc
       leaveNobodyOut(fakeProxy(algorithm, values, { zone: 'elsewhere' }));
     },
   };
-  runConformanceTests(algorithm.name, laws, options);
+  runConformanceTests(algorithm.name, tests, options);
 }
 
 /** Runs `script` and returns the picks. */

@@ -79,7 +79,7 @@ interface Told {
  */
 export function checkClientLibrary(library: ClientLibrary, options: ConformanceOptions = {}): void {
   const values = optionValues(library.options, options.options);
-  const laws = {
+  const tests = {
     calls: fc.property(values, calls, fates, (chosen, script, callFates) => {
       const { told, pending } = play(library, chosen, script, callFates);
       demand(told.length === script.length, `${script.length} calls were made, and ${told.length} begun`);
@@ -116,7 +116,7 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
       demand(deepEqual(one, other), 'other requests were sent the second time');
     }),
   };
-  runConformanceTests(library.name, laws, options);
+  runConformanceTests(library.name, tests, options);
 }
 
 const nameOf = ({ f, key, id }: StoreOperation): string => `${f} of ${key}, operation ${id},`;

@@ -27,7 +27,7 @@ export function checkInvariant(invariant: Invariant, options: Omit<ConformanceOp
   const runs = fc.tuple(fc.constantFrom(raft.name, multiPaxos.name), fc.nat(0xffff_ffff));
   const planned = ([protocol, seed]: readonly [string, number]) =>
     drawPlan({ protocol, options: {}, messageKinds: [], beyond: false }, seed);
-  const laws = {
+  const tests = {
     truth: fc.property(runs, (run) => {
       const [violation] = withInvariant(invariant, () => runPlan(planned(run), { counts }).violations);
       demand(violation === undefined, `${run[0]} breaks it after ${violation?.atSeconds} s: ${violation?.detail}`);
@@ -39,5 +39,5 @@ export function checkInvariant(invariant: Invariant, options: Omit<ConformanceOp
       demand(watched === runPlan(planned(run), ignored).fingerprint, 'observing a run changed it');
     }),
   };
-  runConformanceTests(name, laws, { numRuns: RUNS, ...options });
+  runConformanceTests(name, tests, { numRuns: RUNS, ...options });
 }

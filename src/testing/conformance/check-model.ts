@@ -55,7 +55,7 @@ export function checkModel<State extends HistoryValue>(
     ),
     { minLength: 1, maxLength: 8 },
   );
-  const laws = {
+  const tests = {
     repeatability: fc.property(calls, (script) => {
       const [once, again] = [1, 2].map(() => perform(specification, script));
       const at = once.findIndex(({ result }, i) => JSON.stringify(result) !== JSON.stringify(again[i].result));
@@ -68,7 +68,7 @@ export function checkModel<State extends HistoryValue>(
       demand(verdict === 'linearizable', `a history that follows the model is judged ${verdict}`);
     }),
   };
-  runConformanceTests(name, laws, options);
+  runConformanceTests(name, tests, options);
 }
 
 /** Applies the operations sequentially, and places each call and return around its effect. */

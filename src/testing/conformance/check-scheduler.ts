@@ -57,7 +57,7 @@ const steps = fc.array(
  */
 export function checkScheduler(algorithm: SchedulingAlgorithm, options: ConformanceOptions = {}): void {
   const values = optionValues(algorithm.options, options.options);
-  const laws = {
+  const tests = {
     capacity: fc.property(values, steps, (chosen, script) => {
       play(algorithm, chosen, script);
     }),
@@ -71,7 +71,7 @@ export function checkScheduler(algorithm: SchedulingAlgorithm, options: Conforma
       demand(at < 0, `start ${at} was ${once[at]} (task@machine), and ${again[at]} when the same input was repeated`);
     }),
   };
-  runConformanceTests(algorithm.name, laws, options);
+  runConformanceTests(algorithm.name, tests, options);
 }
 
 /** `after` is called whenever nothing more can start. */

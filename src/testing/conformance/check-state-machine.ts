@@ -49,7 +49,7 @@ export function checkStateMachine<State extends MachineState, Snapshot>(
   options: ConformanceOptions = {},
 ): void {
   const values = optionValues(machine.options, options.options);
-  const laws = {
+  const tests = {
     sessions: fc.property(values, calls, (chosen, script) => {
       const state = machine.create(chosen);
       const answered = new Map<KeyValueCommand, KeyValueResponse>();
@@ -113,7 +113,7 @@ export function checkStateMachine<State extends MachineState, Snapshot>(
       }
     }),
   };
-  runConformanceTests(machine.name, laws, options);
+  runConformanceTests(machine.name, tests, options);
 }
 
 /** Numbers the commands with one session per client. A retry is the same object as its original. */

@@ -11,12 +11,12 @@ const RUNS = 100;
 /** Throws an Error that names the failed test, what happened, and the smallest failing case found. */
 export function runConformanceTests(
   name: string,
-  laws: ConformanceTests,
+  tests: ConformanceTests,
   { numRuns = RUNS, seed = 0, ignore = [] }: ConformanceOptions,
 ): void {
-  for (const [law, held] of Object.entries(laws)) {
-    if (ignore.includes(law)) continue;
-    const property = typeof held === 'function' ? fc.property(fc.constant(law), held) : held;
+  for (const [test, held] of Object.entries(tests)) {
+    if (ignore.includes(test)) continue;
+    const property = typeof held === 'function' ? fc.property(fc.constant(test), held) : held;
     const { failed, errorInstance, counterexample } = fc.check(property, {
       numRuns: typeof held === 'function' ? 1 : numRuns,
       seed,
@@ -25,7 +25,7 @@ export function runConformanceTests(
     const what = errorInstance instanceof Error ? errorInstance.message : 'no case for it was found';
     const annotatedTrace =
       typeof held === 'function' || counterexample === null ? [] : ['', ...linesOf(counterexample)];
-    throw new Error([`${name} fails the conformance test of ${law}: ${what}`, ...annotatedTrace].join('\n'), {
+    throw new Error([`${name} fails the conformance test of ${test}: ${what}`, ...annotatedTrace].join('\n'), {
       cause: errorInstance,
     });
   }

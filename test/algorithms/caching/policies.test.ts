@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { missesOf, REFERENCE_MISSES, scanTrace } from '../../../bench/truth/cache-trace.ts';
+import { missesOf, REFERENCE_MISSES, scanTrace } from '../../../bench/validation/cache-trace.ts';
 import { BoundedCache } from '../../../src/algorithms/caching/bounded-cache.ts';
 import type { CachePolicy } from '../../../src/algorithms/caching/cache-policy.ts';
 import { lru } from '../../../src/algorithms/caching/lru.ts';

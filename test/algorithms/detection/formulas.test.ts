@@ -1,4 +1,4 @@
-/** The formulas by themselves. What others publish of them is in bench/truth/checks. */
+/** The formulas by themselves. What others publish of them is in bench/validation/checks. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ArrivalWindow } from '../../../src/algorithms/detection/phi-accrual/arrival-window.ts';

@@ -6,7 +6,7 @@ import { KINDS, longScenario, sourceOf } from '../../../bench/estimates/generate
 import { parseOptions } from '../../../bench/estimates/options.ts';
 import { PLANTED_ERRORS } from '../../../bench/estimates/planted-errors.ts';
 import { compile, makeReference } from '../../../bench/estimates/reference.ts';
-import { applyPatches } from '../../../bench/zoo/apply-patches.ts';
+import { applyPatches } from '../../../bench/mutants/apply-patches.ts';
 import { breadth } from '../../full.ts';
 
 describe('the campaign of estimates', () => {

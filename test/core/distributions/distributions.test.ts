@@ -1,9 +1,9 @@
-/** Every distribution obeys the laws; expected moments are closed forms or were integrated with 40 digits (mpmath). */
+/** Every distribution passes the conformance tests; expected moments are closed forms or were integrated with 40 digits (mpmath). */
 import { describe, expect, it } from 'vitest';
 import { createDistribution } from '../../../src/core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../../src/core/distributions/distribution.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
-import { distributionLaws, type Expected } from './laws.ts';
+import { type Expected, testConformance } from './conformance.ts';
 
 const cases: readonly (readonly [name: string, DistributionSpec, Expected])[] = [
   ['constant', { kind: 'constant', value: 150 }, { support: [150, 150], mean: 150, standardDeviation: 0, atoms: true }],
@@ -113,7 +113,7 @@ const cases: readonly (readonly [name: string, DistributionSpec, Expected])[] = 
 ];
 
 for (const [name, spec, expected] of cases) {
-  describe(name, () => distributionLaws(createDistribution(spec), expected));
+  describe(name, () => testConformance(createDistribution(spec), expected));
 }
 
 describe('lognormal', () => {

@@ -1,6 +1,6 @@
 /** The contents with which a cache starts: drawn in the samples of an estimate where that is exact, and otherwise replayed. */
 import { describe, expect, it } from 'vitest';
-import { scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
+import { scenarioOf } from '../../../bench/validation/fast-forward/agreement.ts';
 import { NO_ENTRY } from '../../../src/algorithms/caching/parts/entry-queue.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
 import type { Service } from '../../../src/engine/service-runtime/service.ts';

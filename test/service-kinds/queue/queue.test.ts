@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { meanBacklog } from '../../../bench/truth/checks/message-queues.ts';
+import { meanBacklog } from '../../../bench/validation/checks/message-queues.ts';
 import { primaryBackup } from '../../../src/algorithms/replication/primary-backup/primary-backup.ts';
 import { withReplication } from '../../../src/algorithms/replication/registry.ts';
 import { lookUpMetric } from '../../../src/engine/measure/metrics.ts';

@@ -5,7 +5,7 @@ import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { duration, quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomQuantity } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
-import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
+import { choice, references, trueOrFalse } from '../../../scenario/decode/scalars.ts';
 import { asCondition, titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, expectScalar, printWith, type Shape } from '../../../scenario/decode/shape.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
@@ -68,7 +68,7 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
     'for this long after its expiry an entry is served if the call to the origin fails or times out',
   ),
   coalesce: withDefault(
-    titled('request coalescing', truth),
+    titled('request coalescing', trueOrFalse),
     { text: 'false', source: 'as proxy_cache_lock of nginx' },
     'concurrent misses of one key share one call to the origin. Only the misses at one cache server are combined, or in look-aside mode those of one caller',
   ),
@@ -78,7 +78,7 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
     'what happens to the cached entry after the origin has accepted a write. invalidate: it is deleted. through: it gets the new value. around: it stays unchanged',
   ),
   leases: withDefault(
-    truth,
+    trueOrFalse,
     { text: 'true', source: 'Nishtala et al., NSDI 2013' },
     'the cache refuses to store a value that was requested from the origin before its key was invalidated. Without leases, a slow response can put an old value into the cache',
   ),

@@ -4,7 +4,7 @@ import { algorithmName, algorithmShape } from '../../../scenario/decode/algorith
 import { listOf } from '../../../scenario/decode/collections.ts';
 import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
-import { truth } from '../../../scenario/decode/scalars.ts';
+import { trueOrFalse } from '../../../scenario/decode/scalars.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
@@ -129,7 +129,11 @@ export const fileSystemShape = (vocabulary: Vocabulary) =>
       of('[]', 'none'),
       'data servers that are added during the run',
     ),
-    rebalance: withDefault(truth, of('true', 'GFS'), 'whether blocks are moved to servers that join or return empty'),
+    rebalance: withDefault(
+      trueOrFalse,
+      of('true', 'GFS'),
+      'whether blocks are moved to servers that join or return empty',
+    ),
     metadata: withDefault(
       metadata(vocabulary),
       SEE_KEYS,

@@ -8,7 +8,7 @@ import { forNodes, listOfParts, mapOf } from '../../../scenario/decode/collectio
 import { duration, quantity, share, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
-import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
+import { choice, references, trueOrFalse } from '../../../scenario/decode/scalars.ts';
 import { asCondition, titled } from '../../../scenario/decode/setting.ts';
 import { attempted, type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
@@ -123,12 +123,12 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     'admission control: each server decides whether to accept a request as it arrives, after `shedding`; none by default',
   ),
   dropExpired: withDefault(
-    titled('dropping of expired requests', truth),
+    titled('dropping of expired requests', trueOrFalse),
     DEFAULTS.dropExpired,
     'drops queued requests whose caller has already timed out',
   ),
   propagateDeadline: optional(
-    truth,
+    trueOrFalse,
     "whether its calls end when its own caller gives up, as with gRPC. With false, it goes on working for a caller that has left, as most HTTP services do, and only each call's timeout ends that call (default: true, but false behind the products haproxy and nginx)",
   ),
   startUp: withDefault(

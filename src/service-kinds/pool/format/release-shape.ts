@@ -14,7 +14,7 @@ import {
   type WrittenDefault,
   withDefault,
 } from '../../../scenario/decode/record.ts';
-import { choice, truth } from '../../../scenario/decode/scalars.ts';
+import { choice, trueOrFalse } from '../../../scenario/decode/scalars.ts';
 import { asCondition, titled } from '../../../scenario/decode/setting.ts';
 import { located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
@@ -78,7 +78,7 @@ const strategies: Readonly<Record<ReleaseStrategy['kind'], Shape<ReleaseStrategy
         'the steps of the canary: the share of the new version, and how long each step lasts',
       ),
       trafficRouting: withDefault(
-        truth,
+        trueOrFalse,
         DEFAULTS.no,
         "in each step, a router sends exactly that step's share of the requests to the new servers, and all old servers keep running (Argo Rollouts: trafficRouting). In this model a new share applies at once, and if one version has no available server, the other gets its requests",
       ),

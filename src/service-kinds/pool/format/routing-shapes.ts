@@ -11,7 +11,7 @@ import {
   required,
   withDefault,
 } from '../../../scenario/decode/record.ts';
-import { choice, truth } from '../../../scenario/decode/scalars.ts';
+import { choice, trueOrFalse } from '../../../scenario/decode/scalars.ts';
 import { expectScalar, printWith, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { mapping, unlessSame } from '../../../scenario/print/yaml-layout.ts';
@@ -110,17 +110,17 @@ const maxFailsShape: Shape<MaxFailsSpec> = refine(
         'seconds, so it waits up to 1s longer',
     ),
     http500: withDefault(
-      truth,
+      trueOrFalse,
       DEFAULTS.no,
       "error replies count as failures (proxy_next_upstream http_500). In nginx that directive also retries such requests; here only the caller's retry policy decides on retries",
     ),
     http503: withDefault(
-      truth,
+      trueOrFalse,
       DEFAULTS.no,
       'refusals by an overloaded server count as failures (proxy_next_upstream http_503)',
     ),
     ignoreAborts: withDefault(
-      truth,
+      trueOrFalse,
       DEFAULTS.no,
       "a request does not count as a failure of the server if the client gave up before the load balancer's timeout had passed (status 499 in nginx)",
     ),

@@ -7,7 +7,7 @@ import { listOf } from '../../../scenario/decode/collections.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
-import { choice, references, text, truth } from '../../../scenario/decode/scalars.ts';
+import { choice, references, text, trueOrFalse } from '../../../scenario/decode/scalars.ts';
 import { asCondition, titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, type Definitions, type JsonSchema, later, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
@@ -150,7 +150,7 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       'models a supervisor such as systemd: a replica that the fault `kill` has stopped is restarted after this time, even if the fault was to last longer. A primary that is back before the others detect its failure stays primary (default: a killed replica stays down until the fault ends)',
     ),
     strictReconfiguration: optional(
-      truth,
+      trueOrFalse,
       "refuses membership changes that endanger the quorum, as etcd's strict-reconfig-check does: a new member while a voter is unreachable, the promotion of a learner that has not caught up, and the removal of a voter that the quorum needs. The operator keeps retrying (default: false, but true with the product etcd)",
     ),
     operations: withDefault(

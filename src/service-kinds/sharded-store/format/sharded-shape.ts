@@ -6,7 +6,7 @@ import { listOf } from '../../../scenario/decode/collections.ts';
 import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
-import { choice, references, text, truth } from '../../../scenario/decode/scalars.ts';
+import { choice, references, text, trueOrFalse } from '../../../scenario/decode/scalars.ts';
 import { titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, later, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
@@ -159,7 +159,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
       'options of the protocol; unlike in other stores, a snapshot is taken every 256 log entries (snapshotEvery) and 64 entries are kept behind it (snapshotKeep) by default',
     ),
     hibernate: withDefault(
-      truth,
+      trueOrFalse,
       { text: 'true', source: 'as in TiKV' },
       'idle ranges send no heartbeats, and notice a failed leader a little later',
     ),

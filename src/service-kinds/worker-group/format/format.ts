@@ -11,7 +11,7 @@ import {
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { randomInterval } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
-import { references, truth } from '../../../scenario/decode/scalars.ts';
+import { references, trueOrFalse } from '../../../scenario/decode/scalars.ts';
 import type { Decoded } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
@@ -43,7 +43,7 @@ const workerGroupShape = (vocabulary: Vocabulary) =>
       "the interval at which a worker that believes itself the leader writes to the storage; it does not ask the lock's store first",
     ),
     fence: withDefault(
-      truth,
+      trueOrFalse,
       DEFAULTS.fence,
       'the storage checks fencing tokens, and rejects writes of a leader that has been succeeded',
     ),

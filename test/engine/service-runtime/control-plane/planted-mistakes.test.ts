@@ -3,9 +3,9 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { projectRoot } from '../../../../bench/truth/project-root.ts';
-import { bundleMutant } from '../../../../bench/zoo/bundle.ts';
-import type { Patch } from '../../../../bench/zoo/mutant.ts';
+import { bundleMutant } from '../../../../bench/mutants/bundle.ts';
+import type { Patch } from '../../../../bench/mutants/mutant.ts';
+import { projectRoot } from '../../../../bench/validation/project-root.ts';
 import * as correct from './clusters.ts';
 
 type World = typeof correct;

@@ -3,10 +3,10 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { projectRoot } from '../../../../bench/truth/project-root.ts';
-import { bundleMutant } from '../../../../bench/zoo/bundle.ts';
-import type { Mutant } from '../../../../bench/zoo/mutant.ts';
-import { MUTANTS } from '../../../../bench/zoo/mutants.ts';
+import { bundleMutant } from '../../../../bench/mutants/bundle.ts';
+import type { Mutant } from '../../../../bench/mutants/mutant.ts';
+import { MUTANTS } from '../../../../bench/mutants/mutants.ts';
+import { projectRoot } from '../../../../bench/validation/project-root.ts';
 import type { huntAll } from '../../../../src/host/campaigns/hunt/hunt-all.ts';
 import { RAFT } from '../../../search/hunt/raft-space.ts';
 

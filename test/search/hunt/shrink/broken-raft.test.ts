@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bundleMutant } from '../../../../bench/zoo/bundle.ts';
-import { MUTANTS } from '../../../../bench/zoo/mutants.ts';
+import { bundleMutant } from '../../../../bench/mutants/bundle.ts';
+import { MUTANTS } from '../../../../bench/mutants/mutants.ts';
 import type { Shrunk } from '../../../../src/search/hunt/shrink/shrink-plan.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'fivenines-shrink-'));

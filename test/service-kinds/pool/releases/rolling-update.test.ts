@@ -1,6 +1,6 @@
 /** The arithmetic of rolling updates against the cases of Kubernetes' own tests. */
 import { describe, expect, it } from 'vitest';
-import { newPodCases, scalingCases } from '../../../../bench/truth/deployment-cases.ts';
+import { newPodCases, scalingCases } from '../../../../bench/validation/deployment-cases.ts';
 import {
   fencepostsOf,
   newServers,

@@ -5,8 +5,8 @@ import {
   extrapolatedShare,
   runPairs,
   scenarioOf,
-} from '../../../../bench/truth/fast-forward/agreement.ts';
-import { drawSystem } from '../../../../bench/truth/fast-forward/draw-system.ts';
+} from '../../../../bench/validation/fast-forward/agreement.ts';
+import { drawSystem } from '../../../../bench/validation/fast-forward/draw-system.ts';
 import { breadth } from '../../../full.ts';
 
 const SYSTEMS = breadth({ ci: [5], full: [1, 5] });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioOf } from '../../../../bench/truth/fast-forward/agreement.ts';
-import { SOLVED_SYSTEMS } from '../../../../bench/truth/incidents/closed-forms.ts';
+import { scenarioOf } from '../../../../bench/validation/fast-forward/agreement.ts';
+import { SOLVED_SYSTEMS } from '../../../../bench/validation/incidents/closed-forms.ts';
 import { YEAR } from '../../../../src/core/time.ts';
 import { lookUpMetric } from '../../../../src/engine/measure/metrics.ts';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';

@@ -1,5 +1,5 @@
 /** Small long scenarios, and their estimates. */
-import { scenarioOf } from '../../../../bench/truth/fast-forward/agreement.ts';
+import { scenarioOf } from '../../../../bench/validation/fast-forward/agreement.ts';
 import type { Scenario } from '../../../../src/scenario/scenario.ts';
 import { assembleEstimate } from '../../../../src/simulation/assemble-result.ts';
 import {

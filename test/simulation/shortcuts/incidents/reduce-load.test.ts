@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioOf } from '../../../../bench/truth/fast-forward/agreement.ts';
+import { scenarioOf } from '../../../../bench/validation/fast-forward/agreement.ts';
 import { randomStream } from '../../../../src/core/random/random-stream.ts';
 import { createKeyChooser } from '../../../../src/engine/workload/keys/create-key-chooser.ts';
 import type { PoolSpec } from '../../../../src/service-kinds/pool/pool.ts';
