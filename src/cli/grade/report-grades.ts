@@ -34,7 +34,7 @@ export function withPages(
 ): GradedSolution[] {
   const used = new Set<string>();
   return solutions.map((solution, i) => {
-    const own = nameOfAlgorithm(solution.name.replace(/\.m?[jt]s$/, ''));
+    const own = nameOfAlgorithm(solution.name.replace(/\.m?[jt]s$/i, ''));
     let stem = own;
     for (let n = 2; used.has(stem); n++) stem = `${own}-${n}`;
     used.add(stem);

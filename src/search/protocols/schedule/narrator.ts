@@ -1,5 +1,4 @@
 /** Observes a run, and describes each step in the words of the user's system: its messages, events and changes of state. */
-import { getOrCreate } from '../../../core/get-or-create.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import type { NodeSnapshot } from '../../../report/walkthrough/walkthrough.ts';
 import { counted } from '../../explore/messages.ts';
@@ -39,14 +38,11 @@ function statusOf({ system, paused }: SteppedRun, { id, up, state }: SystemNodeV
   }
 }
 
-/** A disk replaces its list of records when that changes. */
-const printedRecords = new WeakMap<object, PrintedValue>();
-
-const statesOf = (run: SteppedRun): ObservedNode[] =>
-  run.nodes.map((node) => ({
-    state: printedValue(node.view().state),
-    records: getOrCreate(printedRecords, node.disk.records, () => printedValue(node.disk.records)),
-    writes: printedValue(node.disk.unsyncedWrites),
+const statesOf = (run: SteppedRun, earlier: readonly ObservedNode[]): ObservedNode[] =>
+  run.nodes.map((node, id) => ({
+    state: printedValue(node.view().state, earlier[id]?.state),
+    records: printedValue(node.disk.records, earlier[id]?.records),
+    writes: printedValue(node.disk.unsyncedWrites, earlier[id]?.writes),
     status: statusOf(run, node.view()),
     events: node.events.length,
     unsynced: node.disk.unsynced,
@@ -70,7 +66,7 @@ export class RunNarrator {
 
   /** For a step that gets no row, before one that does. */
   skip(run: SteppedRun): void {
-    this.before = statesOf(run);
+    this.before = statesOf(run, this.before);
   }
 
   /** Adds a row that stands for `count` steps, of which the run has made the last. */
@@ -85,7 +81,7 @@ export class RunNarrator {
   observe(run: SteppedRun): void {
     const { step } = run.last;
     const { before } = this;
-    const after = statesOf(run);
+    const after = statesOf(run, before);
     const cause = step && causeOf(run, step, before[step.node]);
     const clauses = run.nodes.flatMap(({ place: { id, name } }) => {
       if (step === undefined) return [];

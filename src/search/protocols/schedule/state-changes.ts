@@ -15,14 +15,16 @@ const SHORT = 40;
 /** It also ends the descent into a cycle. */
 const DEPTH_MAX = 6;
 
-export function printedValue(value: unknown, depth = 0): PrintedValue {
+/** The result shares its unchanged parts with `earlier`, so the states of a long run take little memory. */
+export function printedValue(value: unknown, earlier?: PrintedValue, depth = 0): PrintedValue {
   const text = show(value);
-  const part = (each: unknown): PrintedValue => printedValue(each, depth + 1);
+  if (text === earlier?.text) return earlier;
+  const part = (each: unknown, was: PrintedValue | undefined): PrintedValue => printedValue(each, was, depth + 1);
   if (depth === DEPTH_MAX || value instanceof Set) return { text };
-  if (Array.isArray(value)) return { text, items: Array.from(value, part) };
+  if (Array.isArray(value)) return { text, items: Array.from(value, (each, i) => part(each, earlier?.items?.[i])) };
   if (!isMapping(value)) return { text };
   const entries = value instanceof Map ? [...value].map(([key, each]) => [show(key), each]) : Object.entries(value);
-  return { text, fields: new Map(entries.map(([key, each]) => [key, part(each)])) };
+  return { text, fields: new Map(entries.map(([key, each]) => [key, part(each, earlier?.fields?.get(key))])) };
 }
 
 /** The last entries of a list that are shown. */
