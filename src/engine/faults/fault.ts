@@ -12,6 +12,7 @@ import type { Micros } from '../../core/time.ts';
  */
 export const TIMING_KEYS = [
   ...(['name', 'at', 'every', 'mtbf', 'repair', 'for', 'until', 'from', 'to', 'limit', 'burst'] as const),
+  'repairConcurrency' as const,
 ];
 
 /** When a fault is injected, in simulated time. */
@@ -21,9 +22,15 @@ export type FaultSchedule =
   | { readonly type: 'every'; readonly gap: DistributionSpec }
   /**
    * Each target (`each node`, `each zone`, …) independently alternates between up for `mtbf` and down for `repair`.
-   * Without `repair`, it stays down until a repair rule fixes it.
+   * Without `repair`, it stays down until a repair rule fixes it. With `repairConcurrency`, the targets are not
+   * independent: a repair begins only when fewer than that many are in progress.
    */
-  | { readonly type: 'mtbf'; readonly mtbf: DistributionSpec; readonly repair?: DistributionSpec };
+  | {
+      readonly type: 'mtbf';
+      readonly mtbf: DistributionSpec;
+      readonly repair?: DistributionSpec;
+      readonly repairConcurrency?: number;
+    };
 
 export interface FaultSpec {
   /** The name used by `heal` and in reports; unique in a scenario. Default `kind#position`. */

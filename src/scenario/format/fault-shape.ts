@@ -65,6 +65,10 @@ const COMMON = {
     titled('repair time', located(randomDuration)),
     'with mtbf: how long each failure lasts (default until a repair rule repairs it, if the scenario has such rules)',
   ),
+  repairConcurrency: optional(
+    located(quantity('integer', { min: 1, max: 1e9 })),
+    'with mtbf and repair: how many failures of this fault are repaired at once (the repairers of the machine repairman model). Further failures last until a repair ends and then get theirs, oldest first (default: no limit)',
+  ),
   for: optional(
     located(randomDuration),
     'how long the fault lasts (default: until a `heal` entry ends it, or until a repair rule repairs it)',

@@ -112,6 +112,8 @@ export interface QueueSpec {
    * of the lowest priority).
    */
   readonly limit: number;
+  /** A request whose service has not begun leaves the queue after this long. Absent: it waits without a limit. */
+  readonly timeout?: DistributionSpec;
   readonly target: Micros;
   readonly interval: Micros;
 }

@@ -59,6 +59,7 @@ const whyDisciplineRemembers = (
 
 const queueSettings = declareSettings<QueueSpec>({
   limit: NO_MEMORY,
+  timeout: NO_MEMORY,
   target: NO_MEMORY,
   interval: NO_MEMORY,
   options: NO_MEMORY,

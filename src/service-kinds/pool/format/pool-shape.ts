@@ -115,7 +115,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   queue: withDefault(
     queueShape,
     { text: DEFAULTS.queue.text, source: DEFAULTS.queue.source },
-    'the queueing discipline and the maximum queue length',
+    'the queueing discipline, the maximum queue length and the maximum waiting time',
   ),
   shedding: optionalPart(shedding, 'load shedding: rejects requests on arrival if they would wait too long'),
   admission: optionalPart(

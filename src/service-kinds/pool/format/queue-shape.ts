@@ -5,7 +5,8 @@ import type { AlgorithmChoice } from '../../../core/parameters.ts';
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { either } from '../../../scenario/decode/alternatives.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
-import { decodeDefault, printRecord, record, withDefault } from '../../../scenario/decode/record.ts';
+import { randomGap } from '../../../scenario/decode/random-quantity.ts';
+import { decodeDefault, optional, printRecord, record, withDefault } from '../../../scenario/decode/record.ts';
 import { expectScalar, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import type { QueueSpec } from '../pool.ts';
@@ -19,6 +20,10 @@ const written = record('a queue such as {discipline: codel, limit: 100}', {
     limit,
     DEFAULTS.poolQueueLimit,
     'the maximum number of queued requests; when the queue is full, a new request is rejected. With lifo the oldest request is dropped instead, and with priority the one of the lowest priority',
+  ),
+  timeout: optional(
+    randomGap,
+    'the longest time that a request waits in the queue (reneging): if its service has not begun by then, it leaves, and its caller gets an overload error. A distribution is drawn for each attempt (default: no limit)',
   ),
   target: withDefault(
     quantity('duration', { min: 1 }),
