@@ -342,6 +342,19 @@ export const messages = {
       expected: 'controlPlane: kubernetes, or repair: none',
     }),
   repairWithoutMtbf: () => say('conflict', 'repair belongs to mtbf', { expected: 'for: how long it lasts' }),
+  repairConcurrencyWithoutRepair: () =>
+    say('conflict', 'repairConcurrency needs mtbf and repair', {
+      expected: 'a fault such as {crash: each node, mtbf: {exponential: 10h}, repair: 2h, repairConcurrency: 1}',
+    }),
+  oneFailureAtATime: () =>
+    say('no-effect', 'repairConcurrency has no effect, because the target fails and is repaired as a whole', {
+      expected: 'a target such as each node or each rack',
+    }),
+  repairerStaysBusy: () =>
+    say(
+      'questionable',
+      'a failure that a heal or a repair rule ends early still occupies its repairer for the whole repair time',
+    ),
   lengthWithMtbf: (key: string) =>
     say('conflict', `${key} does not go with mtbf`, { expected: 'repair: how long it is down' }),
   lengthOfMoment: (kind: string) => say('conflict', `${kind} is instantaneous, so it cannot have a duration`),

@@ -15,7 +15,14 @@ type Influence = 'direct' | 'indirect' | false;
 const FIRST = 3;
 const CAPACITY_KEYS =
   /^(serviceTime|waitTime|concurrency|latency|capacity|node|autoscaler|scaling|arrivals|endpoints)$/;
-const LOAD_CAUSES = new Set(['overload', 'all slots busy', 'busy partition', 'queue full', 'slow response']);
+const LOAD_CAUSES = new Set([
+  'overload',
+  'all slots busy',
+  'busy partition',
+  'queue full',
+  'queue timeout',
+  'slow response',
+]);
 /** The kinds of faults whose harm depends on the placement in zones. */
 const ZONE_FAULTS = new Set(['outage', 'partition', 'one-way-partition']);
 const WITHOUT_EFFECT = /^(name|description|duration|runs|seed|objective|expect|compare)(\.|$)|\.price$/;

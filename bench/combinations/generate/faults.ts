@@ -76,7 +76,13 @@ export function drawAnyFaults(draw: Draw, system: System): Mapping[] {
     if (kind.lasting && kind.targets === 'nodes') {
       const burst = draw.maybe(0.3, () => ({ share: '50%', within: 'zone', spread: '10s' }));
       const service = draw.pick(system.services).name;
-      timings.push({ [kind.name]: `each node of ${service}`, mtbf: { exponential: '2min' }, repair: length, burst });
+      const recurring = {
+        [kind.name]: `each node of ${service}`,
+        mtbf: { exponential: '2min' },
+        repair: length,
+        burst,
+      };
+      timings.push(recurring, { ...recurring, repair: { exponential: '30s' }, repairConcurrency: draw.integer(1, 2) });
     }
     return { ...drawInjection(draw, system, kind), ...draw.pick(timings) };
   });

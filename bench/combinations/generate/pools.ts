@@ -104,7 +104,11 @@ function drawCapacity(draw: Draw, nodes: readonly string[], fewest: number, hasO
 const drawOverload = (draw: Draw): Mapping => ({
   serviceTime: draw.pick(['300ms', { pareto: { min: '100ms', shape: 1.2 } }]),
   concurrency: draw.integer(1, 2),
-  queue: { discipline: drawAlgorithm(draw, queueingDisciplines), limit: draw.integer(0, 5) },
+  queue: {
+    discipline: drawAlgorithm(draw, queueingDisciplines),
+    limit: draw.integer(0, 5),
+    timeout: draw.maybe(0.5, () => draw.pick(['1ms', '400ms', { exponential: '1s' }])),
+  },
   shedding: draw.maybe(0.5, () => ({ expectedWait: '200ms' })),
   drain: draw.pick(['0s', '1s']),
 });

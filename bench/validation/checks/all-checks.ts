@@ -23,6 +23,7 @@ import { leaderLeases } from './leader-leases.ts';
 import { lifeguardFalsePositives } from './lifeguard.ts';
 import { littlesLaw } from './littles-law.ts';
 import { lostWrites } from './lost-writes.ts';
+import { machineRepairman } from './machine-repairman.ts';
 import { meaningfulAvailability } from './meaningful-availability.ts';
 import { memberlistSuspicion } from './memberlist-suspicion.ts';
 import { messageQueues } from './message-queues.ts';
@@ -39,6 +40,7 @@ import { raftWanElections } from './raft-wan-elections.ts';
 import { rareQuorumLoss } from './rare-quorum-loss.ts';
 import { rebalancing } from './rebalancing.ts';
 import { redundancy } from './redundancy.ts';
+import { reneging } from './reneging.ts';
 import { rollingUpdates } from './rolling-update.ts';
 import { silentMachines } from './silent-machines.ts';
 import { sizeBasedScheduling } from './size-based-scheduling.ts';
@@ -59,6 +61,7 @@ export const allChecks: readonly Check[] = [
   ...mmc,
   ...poolQueues,
   ...sizeBasedScheduling,
+  ...reneging,
   ...redundancy,
   ...messageQueues,
   ...powerOfD,
@@ -71,6 +74,7 @@ export const allChecks: readonly Check[] = [
   horizontalAutoscaler,
   dominantResources,
   ...quorumOfMachines,
+  ...machineRepairman,
   ...boundedStaleness,
   ...chainReplication,
   craqReads,

@@ -1,4 +1,4 @@
-/** Schedules one fault of a scenario: the schedules of its members, its limit and its bursts. */
+/** Schedules one fault of a scenario: the schedules of its members, its limit, its bursts and its repairers. */
 
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
@@ -10,6 +10,7 @@ import { neighbours } from './neighbours.ts';
 import { installOccurrences } from './occurrence-times.ts';
 import type { Occurrences } from './occurrences.ts';
 import type { FaultMember, PreparedFault } from './prepare-fault.ts';
+import { createRepairQueue } from './repair-queue.ts';
 
 export interface FaultParts {
   readonly kernel: Kernel;
@@ -33,6 +34,8 @@ export function installFault(
   const latest = Math.min(spec.to ?? Number.POSITIVE_INFINITY, end - 1);
   const lasts = schedule.type === 'mtbf' ? schedule.repair : length;
   const lengths = lasts === undefined ? undefined : createDistribution(lasts);
+  const repairers = createRepairQueue(schedule);
+  const repairWait = (time: Micros): Micros => repairers?.wait(time) ?? 0;
   let left = spec.limit ?? Number.POSITIVE_INFINITY;
 
   const at = (time: Micros, action: () => void): void => parts.at(time, index, action);
@@ -45,16 +48,19 @@ export function installFault(
   ): readonly NodeId[] | undefined => {
     const choices = stream(`${path}/choices`);
     const effects = stream(`${path}/effects`);
-    return parts.inject({
+    const injected = parts.inject({
       name: spec.partOf ?? name,
       kind,
       targets,
       parameters,
       length: lasting,
+      repairWait: repairWait(kernel.now),
       over,
       choices,
       effects,
-    })?.servers;
+    });
+    if (injected !== undefined && lasting !== undefined) repairers?.assign(kernel.now, lasting);
+    return injected?.servers;
   };
 
   const takeAlong = (path: string, affected: readonly NodeId[]): void => {
@@ -66,13 +72,14 @@ export function installFault(
       const time = kernel.now + Math.round(random() * burst.spread);
       const lasting = lengths === undefined ? undefined : Math.max(0, Math.round(lengths.sample(random)));
       const member: FaultMember = { name: neighbour.name, targets: [{ type: 'node', name: neighbour.name }] };
-      if (taken && time <= latest) at(time, () => inject(member, below, lasting));
+      if (taken && time <= latest)
+        at(time, () => inject(member, below, lasting === undefined ? undefined : repairWait(time) + lasting));
     }
   };
 
   for (const member of members) {
     const path = member.name === '' ? `faults/${name}` : `faults/${name}/${member.name}`;
-    const scheduled = { schedule, length, start, earliest: spec.from ?? 0, latest, random: stream(path) };
+    const scheduled = { schedule, length, start, earliest: spec.from ?? 0, latest, random: stream(path), repairWait };
     installOccurrences(scheduled, at, (lasting, over) => {
       if (left <= 0) return false;
       const affected = inject(member, path, lasting, over && (() => left > 0 && over(kernel.now)));

@@ -19,6 +19,8 @@ export interface ScheduledFault {
   readonly earliest: Micros;
   readonly latest: Micros;
   readonly random: RandomStream;
+  /** How long a failure at that time waits before its repair begins. Absent: it does not wait. */
+  readonly repairWait?: (time: Micros) => Micros;
 }
 
 /** A sampler of whole microseconds, at least `min`. */
@@ -32,7 +34,7 @@ const sampler = (spec: DistributionSpec, min: Micros): ((random: RandomStream) =
  * end is not known in advance, it also gets a callback to call at that end.
  */
 export function installOccurrences(
-  { schedule, length, start, earliest, latest, random }: ScheduledFault,
+  { schedule, length, start, earliest, latest, random, repairWait }: ScheduledFault,
   at: (time: Micros, action: () => void) => void,
   inject: (length: Micros | undefined, over?: (time: Micros) => void) => boolean,
 ): void {
@@ -58,7 +60,7 @@ export function installOccurrences(
         inject(undefined, next);
         return;
       }
-      const lasts = (drawRepair ?? drawLength)?.(random);
+      const lasts = drawRepair === undefined ? drawLength?.(random) : (repairWait?.(time) ?? 0) + drawRepair(random);
       if (inject(lasts)) next(drawRepair === undefined ? time : time + (lasts ?? 0));
     });
   };

@@ -55,6 +55,8 @@ export interface PlannedInjection {
   readonly parameters: ParameterValues;
   /** Until healed, or until its natural end, if absent. */
   readonly length?: Micros;
+  /** The part of `length` for which it waits for a repairer. */
+  readonly repairWait?: Micros;
   /** Called when it is over. */
   readonly over?: () => void;
   /** Draws for random targets, and for the kind's own choices. */
@@ -105,6 +107,9 @@ interface Entry extends ActiveFault {
 
 const isCrashedClient = ({ kind, targets }: PlannedInjection, { name, canCrash }: NodePlan): boolean =>
   kind.crashesClients === true && canCrash === true && namesNode(targets[0], name);
+
+const describeWait = ({ repairWait = 0 }: PlannedInjection): string =>
+  repairWait > 0 ? ' (waits for a repairer)' : '';
 
 const RUNS_AGAIN: ReadonlySet<NodeObservation['change']> = new Set(['start', 'restart', 'resume'] as const);
 
@@ -272,7 +277,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         id: next++,
         name,
         kind: kind.name,
-        description: kind.describe(texts, parameters, isPlural(targets[0])),
+        description: kind.describe(texts, parameters, isPlural(targets[0])) + describeWait(attempt),
         category: kind.describe(targets.map(describeGroupInGeneral), parameters, isPlural(targets[0])),
         nodes: kind.targets === 'nodes' ? affected : named,
         since: kernel.now,

@@ -10,6 +10,7 @@
  *   and still affects the same machines. Misses are counted, but not towards `limit`, and the schedule continues.
  * - A burst is drawn once per neighbour at each injection (share, delay, length). Neighbours do not start bursts and do
  *   not count towards `limit`.
+ * - With `repairConcurrency`, every injection of the fault takes one repairer, also that of a rack or of a neighbour in a burst.
  * - With `mtbf`, healing by name ends the downtime but does not move the next failure.
  */
 import type { Micros } from '../../core/time.ts';

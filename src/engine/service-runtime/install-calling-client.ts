@@ -40,6 +40,7 @@ const REFUSALS: ReadonlySet<Symptom | undefined> = new Set<Symptom>([
   'slots',
   'cpu',
   'queue',
+  'queue-timeout',
   'rate-limit',
 ]);
 

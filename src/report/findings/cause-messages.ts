@@ -20,6 +20,7 @@ const SHORTAGES: Readonly<Record<string, string | undefined>> = {
   overload: 'is overloaded',
   'all slots busy': 'has too few request slots',
   'queue full': 'has too short a queue',
+  'queue timeout': 'makes requests wait for longer than its queue timeout',
   'rate limit': 'has too low a rate limit',
   'too many connections': 'allows too few connections',
   'connection pool exhausted': 'is called through too few connections',
@@ -36,6 +37,7 @@ const OF_ONE_SERVER: readonly string[] = [
   'overload',
   'all slots busy',
   'queue full',
+  'queue timeout',
   'slow response',
 ] satisfies Cause[];
 /** From this use on, the other servers are saturated too, and only the queues differ. */

@@ -127,7 +127,25 @@ const scheduleOf = (draft: FaultDraft, reporter: Reporter): FaultSchedule | unde
   if (length !== undefined) {
     reporter.report(length.node.key ?? key, messages.lengthWithMtbf(draft.for === undefined ? 'until' : 'for'));
   }
-  return { type: 'mtbf', mtbf: mtbf.value, ...(repair === undefined ? {} : { repair: repair.value }) };
+  return {
+    type: 'mtbf',
+    mtbf: mtbf.value,
+    ...(repair && { repair: repair.value }),
+    ...(draft.repairConcurrency && { repairConcurrency: draft.repairConcurrency.value }),
+  };
+};
+
+/** `mayEndEarly`: a `heal` or a repair rule can end a failure before its repair does. */
+const checkRepairConcurrency = (draft: FaultDraft, mayEndEarly: boolean, reporter: Reporter): void => {
+  const { repairConcurrency, keys, targets, kind } = draft;
+  if (repairConcurrency === undefined) return;
+  const at = repairConcurrency.node.key ?? draft.key;
+  const failsSeparately = keys.includes('burst') || targets.some(({ text }) => /\beach\b/.test(text));
+  if (!keys.includes('mtbf') || !keys.includes('repair'))
+    reporter.report(at, messages.repairConcurrencyWithoutRepair());
+  else if (!kind.lasting) reporter.report(at, messages.lengthOfMoment(kind.name));
+  else if (!failsSeparately) reporter.warn(at, messages.oneFailureAtATime());
+  else if (mayEndEarly) reporter.warn(at, messages.repairerStaysBusy());
 };
 
 /** A key that is there but wrong has been reported and is not missing. */
@@ -183,6 +201,7 @@ const compileFault = (
   checkTimes(draft, runPeriod, reporter);
   const endedByName = context.healed.has(ALL) || context.healed.has(nameOfFault(placed));
   warnOfInjections(draft, endedByName || context.repaired, reporter);
+  checkRepairConcurrency(draft, endedByName || context.repaired, reporter);
   reportMissingTimes(draft, context.repaired, reporter);
   const schedule = scheduleOf(draft, reporter);
   if (schedule === undefined) return undefined;

@@ -98,10 +98,12 @@ function processFactory(
   const { cache, paths } = services;
   const steps = callSteps(spec.calls, seed);
   const readinessTime = createDistribution(spec.startUp.readiness);
+  const queueTime = spec.queue.timeout && createDistribution(spec.queue.timeout);
   const waits = hasWaitTime(spec) ? waitTimes(spec, steps, jobs, seed) : undefined;
   return (server, node, name) => {
     const readiness = createDraw(readinessTime, seed, `readiness/${name}`);
     const waitTime = waits?.(name);
+    const queueTimeout = queueTime && createDraw(queueTime, seed, `queue-timeout/${name}`);
     const hiccup = createHiccups(spec, seed, name);
     const errs = createErrors(spec, jobs, seed, name);
     const defectRandom = randomStream(seed, `defect/${name}`);
@@ -138,7 +140,7 @@ function processFactory(
         const processor = disciplineNamed(spec.queue.discipline).sharesCores
           ? new SharedProcessor(cluster, environment.self, cores)
           : undefined;
-        const plan = { server, processor, readiness, hiccup, waitTime, errs, calls, established };
+        const plan = { server, processor, readiness, hiccup, waitTime, queueTimeout, errs, calls, established };
         const { version: release } = slot;
         const defect = lifecycle.releases?.defectOf(release);
         const publishDefect = (session: number): ServerFailure => {

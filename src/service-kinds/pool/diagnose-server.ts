@@ -77,6 +77,8 @@ export class ServerDiagnosis implements PoolDiagnosis {
       return failure({ symptom: 'slow', suspect: downstream ?? (isTaken ? slotHolder(living) : undefined) });
     };
 
+    if (attempt.reply?.isQueueTimeout)
+      return failure({ symptom: 'queue-timeout', suspect: living && slotHolder(living) });
     if (attempt.reply !== undefined) return explain(attempt.reply);
     if (attempt.outcome === 'not-ready') return failure({ symptom: 'not-ready' });
     if (attempt.outcome === 'overload') return failure(this.saturation(server, false) ?? this.overflow(living));

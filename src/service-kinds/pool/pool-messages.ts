@@ -47,6 +47,8 @@ export interface ServerFailure {
   readonly isError?: true;
   /** The pool's rate limit refused it. */
   readonly isRateLimited?: true;
+  /** It left the queue after `queue.timeout`. */
+  readonly isQueueTimeout?: true;
   /** The call to another service that failed, or that the request is waiting for. For a request that a gate has failed, the call to this server. */
   readonly downstream?: CallFailure;
   /** The request ran out of time, and spent more of it in the server's queue or in its own work than on that call. */

@@ -64,7 +64,7 @@ function countsRequests(
   { isDisturbed }: Involvement,
 ): boolean {
   if (routing.circuitBreaker !== undefined || routing.outlierEjection !== undefined) return true;
-  if (admission !== undefined) return true;
+  if (admission !== undefined || queue.timeout !== undefined) return true;
   if (disciplineNamed(queue.discipline).sharesCores || balancerDeclares(routing, 'sendsProbes')) return true;
   const isBlind = BLIND_BALANCERS.has(routing.balancer === 'nearest' ? routing.options.over : routing.balancer);
   const isJudged = releases.some(

@@ -107,7 +107,8 @@ function slotCandidates({ name, concurrency, calls, waitTime }: PoolSpec, contex
   return [
     {
       ...more,
-      against: bottleneck === 'cpu' ? ['all slots busy'] : ['all slots busy', 'queue full', 'slow response'],
+      against:
+        bottleneck === 'cpu' ? ['all slots busy'] : ['all slots busy', 'queue full', 'queue timeout', 'slow response'],
       promise: bottleneck === 'slots' || calls.length > 0 || waitTime ? 0.95 : 0.15,
     },
     {

@@ -13,7 +13,7 @@ import type { PoolSpec, QueueSpec } from './pool.ts';
 import type { ServerJob, ServerJobs } from './server-job.ts';
 
 /** Below a utilization of 99 %, a server practically never has this many requests. */
-const SHARED_SLOTS = 1000;
+export const SHARED_SLOTS = 1000;
 
 export const defaultConcurrency = (discipline: string, cores: number): number =>
   disciplineNamed(discipline).sharesCores ? Math.max(SHARED_SLOTS, cores) : cores;

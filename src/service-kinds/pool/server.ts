@@ -29,6 +29,7 @@ import {
   type ServerFailure,
 } from './pool-messages.ts';
 import { type CpuControl, Preemption, workLeft } from './preemption.ts';
+import { FIRST_QUEUE_TIMER, QueueTimeouts } from './queue-timeouts.ts';
 import { QueuedChecks } from './queued-checks.ts';
 import { RecentLatencies } from './recent-latencies.ts';
 import type { CallsOver, ServerCalls } from './server-calls.ts';
@@ -69,6 +70,8 @@ export interface ServerPlan {
   readonly hiccup: () => Micros;
   /** Draws the `waitTime` of a request. Absent: there is none. */
   readonly waitTime?: ((job: ServerJob) => Micros) | undefined;
+  /** Draws the `queue.timeout` of a request. Absent: there is none. */
+  readonly queueTimeout?: (() => Micros) | undefined;
   /** Draws whether a request whose calls have succeeded fails all the same. Absent: none does. */
   readonly errs?: ((job: ServerJob) => boolean) | undefined;
   /** It exists when the run starts, so it is ready and warm from the beginning. */
@@ -107,6 +110,7 @@ const START_UP = SLICE - 1;
 const START_UP_SLICE: Micros = 10 * MILLISECOND;
 const DRAINING: PoolMessage = { kind: 'pool/healthy', isDraining: true };
 const RATE_LIMITED: ServerFailure = { isRateLimited: true };
+const QUEUE_TIMED_OUT: ServerFailure = { isQueueTimeout: true };
 
 export class PoolServer implements Process {
   // In this order, so that what every request needs shares a cache line or two.
@@ -122,6 +126,7 @@ export class PoolServer implements Process {
   private present: CancelIndex | undefined = undefined;
   /** There are none before the first health check that has to queue. */
   private checks: QueuedChecks | undefined = undefined;
+  private readonly timeouts: QueueTimeouts | undefined;
   private readonly admission: AdmissionController | undefined;
   private readonly preemption: Preemption | undefined;
   readonly calls: ServerCalls | undefined;
@@ -152,6 +157,7 @@ export class PoolServer implements Process {
     this.rateLimit = limits?.rate?.perInstance ? new TokenBucket(limits.rate) : parts.rateLimit;
     this.processor = plan.processor;
     this.waits = plan.waitTime && new WaitingJobs(environment, READY_TIMER + 1, plan.waitTime);
+    this.timeouts = plan.queueTimeout && new QueueTimeouts(environment, plan.queueTimeout);
     const site = { now: () => environment.now(), random: () => environment.random(), recorder: parts.recorder };
     this.queue = createQueue(queue, site, parts.jobs, (job) => this.turnAway(job, 'dropped'));
     this.admission = createAdmission(parts.spec, site, {
@@ -209,8 +215,15 @@ export class PoolServer implements Process {
   }
 
   timeout(timer: number = READY_TIMER): void {
-    if (timer === READY_TIMER || this.waits === undefined) this.becomeReady();
+    if (timer >= FIRST_QUEUE_TIMER) this.renege((timer - FIRST_QUEUE_TIMER) | 0);
+    else if (timer === READY_TIMER || this.waits === undefined) this.becomeReady();
     else this.callOrFinish(this.waits.take(timer));
+  }
+
+  /** The job has waited for its `queue.timeout`. */
+  private renege(job: ServerJob): void {
+    this.queue.remove(job);
+    this.turnAway(job, 'dropped', QUEUE_TIMED_OUT);
   }
 
   private becomeReady(): void {
@@ -333,7 +346,10 @@ export class PoolServer implements Process {
     this.latencies?.arrived(job, this.inProgress + this.queue.length, now);
     this.present?.add(job);
     if (this.inProgress < spec.concurrency) this.serve(job, now);
-    else if (!this.preempts(job, now)) this.enqueue(job, 'refused');
+    else if (!this.preempts(job, now)) {
+      this.timeouts?.start(job, now);
+      this.enqueue(job, 'refused');
+    }
   }
 
   /** Gives the job the slot of another, if the discipline wants that. */
@@ -357,8 +373,9 @@ export class PoolServer implements Process {
   }
 
   /** It has left the queue and is not served. */
-  private turnAway(job: ServerJob, outcome: 'refused' | 'dropped'): void {
-    this.answerJob(job, 'overload');
+  private turnAway(job: ServerJob, outcome: 'refused' | 'dropped', failure?: ServerFailure): void {
+    this.timeouts?.stop(job);
+    this.answerJob(job, 'overload', failure);
     this.leave(job, outcome, false);
   }
 
@@ -391,6 +408,11 @@ export class PoolServer implements Process {
       this.checks?.startBefore(job);
       if (job === NO_JOB) return;
       this.cancels?.remove(job);
+      if (this.timeouts?.isOverdue(job, now)) {
+        this.turnAway(job, 'dropped', QUEUE_TIMED_OUT);
+        continue;
+      }
+      this.timeouts?.stop(job);
       if (dropExpired && this.parts.jobs.timeLeft(job, now) <= 0) this.leave(job, 'expired', false);
       else this.serve(job, now);
     }
@@ -448,6 +470,7 @@ export class PoolServer implements Process {
     if (job === NO_JOB) return;
     if (jobs.waits(job)) {
       this.queue.remove(job);
+      this.timeouts?.stop(job);
       this.leave(job, 'cancelled', false);
     } else if (this.interrupt(job)) {
       this.inProgress--;

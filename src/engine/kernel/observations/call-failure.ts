@@ -38,6 +38,8 @@ export type Symptom =
   | 'cpu'
   /** A burst of requests overflowed the short queue of an instance that was not saturated. */
   | 'queue'
+  /** The request left the queue of an instance because it had waited for its `queue.timeout`. */
+  | 'queue-timeout'
   /** The instance ran and was not saturated, but no answer came in time. */
   | 'slow';
 

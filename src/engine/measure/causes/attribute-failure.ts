@@ -33,7 +33,12 @@ const LOOK_BACK: Micros = 30 * SECOND;
 /** A failure can keep a server ejected for this long: Envoy's default `max_ejection_time`. */
 const LONGEST_EJECTION: Micros = 5 * MINUTE;
 
-const SATURATION_CAUSES = { slots: 'all slots busy', cpu: 'overload', queue: 'queue full' } as const;
+const SATURATION_CAUSES = {
+  slots: 'all slots busy',
+  cpu: 'overload',
+  queue: 'queue full',
+  'queue-timeout': 'queue timeout',
+} as const;
 
 const LIMIT_CAUSES: Readonly<Partial<Record<Symptom, Cause>>> = {
   'rate-limit': 'rate limit',
@@ -165,7 +170,8 @@ export class FailureAttribution {
         return this.confirm(suspect) ?? inquiry.byHealth(0, true);
       case 'slots':
       case 'cpu':
-      case 'queue': {
+      case 'queue':
+      case 'queue-timeout': {
         const source = inquiry.onInstance(slowsCpu) ?? inquiry.onService(takesCapacity, true) ?? inquiry.onCaches();
         return this.saturation.attribute(
           until,

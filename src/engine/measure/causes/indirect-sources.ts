@@ -35,6 +35,7 @@ export const LOAD_CAUSES: ReadonlySet<Cause> = new Set<Cause>([
   'overload',
   'all slots busy',
   'queue full',
+  'queue timeout',
   'slow response',
 ]);
 

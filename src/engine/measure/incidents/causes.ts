@@ -45,6 +45,7 @@ export const CAUSES = {
     'a server had as many requests in progress as its `concurrency` allows, while its CPU had time to spare',
   'queue full':
     'a burst of requests overflowed the short queue of a server that was not saturated, or a message queue was at its `capacity`',
+  'queue timeout': 'a request left the queue of a server because it had waited for its `queue.timeout`',
   'rate limit': "the service's `rateLimit` refused requests",
   'too many connections': 'the service had as many connections as its `maxConnections` allows, and refused another',
   'connection pool exhausted':

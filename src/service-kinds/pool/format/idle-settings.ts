@@ -8,12 +8,17 @@ import type { Scenario } from '../../../scenario/scenario.ts';
 import { idleInCache } from '../../cache/format/compile-cache.ts';
 import type { PoolSpec } from '../pool.ts';
 import { isPool } from '../pool.ts';
-import { admissionChoices } from '../server-policies.ts';
+import { admissionChoices, SHARED_SLOTS } from '../server-policies.ts';
 import { serviceTimeOf } from '../service-time.ts';
 
 /** Why a setting has no effect, and what would give it one. */
 const REASONS = {
   codelOnly: ['only the codel discipline uses it', 'discipline: codel'],
+  noQueue: ['the queue has a limit of 0, so no request waits', 'a limit above 0'],
+  allShare: [
+    'with processor sharing, only the requests beyond concurrency wait in the queue',
+    'a concurrency such as 10, or a timeout at the caller',
+  ],
   onePriority: ['all requests have the same priority', 'priorities: {0: 90%, 1: 10%} at a client'],
   oneSize: [
     'all requests need the same CPU time, and the discipline does not see waitTime',
@@ -44,7 +49,7 @@ const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffec
   const { queue, startUp, routing, scaling, releases, calls } = pool;
   const at = (...path: readonly (string | number)[]) => ['services', pool.name, ...path];
   const idle: Ineffective[] = [];
-  const { byWait, byPriority, bySize } = disciplineNamed(queue.discipline);
+  const { byWait, byPriority, bySize, sharesCores } = disciplineNamed(queue.discipline);
   if (bySize && pool.endpoints === undefined && serviceTimeOf(pool).standardDeviation === 0)
     idle.push({ path: at('queue'), why: REASONS.oneSize });
   if (!byWait) {
@@ -53,6 +58,9 @@ const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffec
       { path: at('queue', 'interval'), why: REASONS.codelOnly },
     );
   }
+  if (queue.limit === 0) idle.push({ path: at('queue', 'timeout'), why: REASONS.noQueue });
+  else if (sharesCores && pool.concurrency >= SHARED_SLOTS)
+    idle.push({ path: at('queue', 'timeout'), why: REASONS.allShare });
   if (byPriority && clients.every(({ priorities }) => priorities === undefined)) {
     idle.push({ path: at('queue'), why: REASONS.onePriority });
   }

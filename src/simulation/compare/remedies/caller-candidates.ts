@@ -63,7 +63,7 @@ function retryCandidates({ name }: BaseSpec, calls: readonly WrittenCall[], cont
             ...(timeForRetries(call) || []),
           ],
       ),
-      against: [...UNREACHABLE, ...FAILOVER, ...ERROR_REPLIES, 'queue full', ...SLOWNESS],
+      against: [...UNREACHABLE, ...FAILOVER, ...ERROR_REPLIES, 'queue full', 'queue timeout', ...SLOWNESS],
       promise: 0.7,
     },
     {

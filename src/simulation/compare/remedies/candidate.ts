@@ -47,7 +47,7 @@ export interface RemediedKind {
   remedies?(spec: BaseSpec, context: RemedyContext): readonly (RemedyCandidate | false | undefined)[];
 }
 
-export const SATURATION = ['overload', 'all slots busy', 'queue full', 'slow response'];
+export const SATURATION = ['overload', 'all slots busy', 'queue full', 'queue timeout', 'slow response'];
 /** Callers reach a server that cannot answer. */
 export const UNREACHABLE = ['replica down', 'partition', 'network degradation', 'maintenance', 'unknown'];
 export const SHORTAGE = ['loss of quorum', 'too few replicas'];

@@ -12,6 +12,7 @@ import type { Micros } from '../../../core/time.ts';
 import { formatTarget } from '../../../engine/faults/format-target.ts';
 import { neighbours } from '../../../engine/faults/neighbours.ts';
 import type { PreparedFault } from '../../../engine/faults/prepare-fault.ts';
+import { createRepairQueue, type RepairQueue } from '../../../engine/faults/repair-queue.ts';
 import { resolveGroups } from '../../../engine/faults/resolve-groups.ts';
 import { chooseTarget, type Surroundings } from '../../../engine/faults/resolve-target.ts';
 import { dependsOnRoles, isRandom, type Target } from '../../../engine/faults/target.ts';
@@ -75,6 +76,33 @@ const byStart = (a: DrawnOccurrence, b: DrawnOccurrence): number => a.start - b.
 const sample = (distribution: Distribution, random: RandomStream, min: Micros): Micros =>
   Math.max(min, Math.round(distribution.sample(random)));
 
+interface BurstFailure {
+  readonly source: OccurrenceSource;
+  readonly start: Micros;
+  readonly length: Micros;
+}
+
+interface DueFailure {
+  readonly source: OccurrenceSource;
+  readonly time: Micros;
+  /** For a neighbour in a burst: its repair time, which the burst has drawn. */
+  readonly burstRepair?: Micros;
+}
+
+/** Failures of the same time are taken in the order in which they were added, as the kernel takes its events. */
+class DueFailures {
+  /** Latest first. */
+  private readonly failures: DueFailure[] = [];
+
+  add(failure: DueFailure): void {
+    this.failures.splice(this.failures.findLastIndex(({ time }) => time > failure.time) + 1, 0, failure);
+  }
+
+  take(): DueFailure | undefined {
+    return this.failures.pop();
+  }
+}
+
 type FaultDrawer = (streams: NamedStreams, into: DrawnOccurrence[]) => void;
 
 function createFaultDrawer(fault: PreparedFault, index: number, settings: OccurrenceSettings): FaultDrawer {
@@ -117,7 +145,50 @@ function createFaultDrawer(fault: PreparedFault, index: number, settings: Occurr
     return getOrCreate(chosen, `${source.path} ${targets.map(formatTarget)}`, () => ({ ...source, targets }));
   };
 
+  const drawBurst = (source: OccurrenceSource, start: Micros, streams: NamedStreams): BurstFailure[] => {
+    const failures: BurstFailure[] = [];
+    if (burst === undefined) return failures;
+    for (const neighbour of neighboursOf(source, burst.within)) {
+      const random = streams(neighbour.path);
+      const taken = random() < burst.share;
+      const time = start + Math.round(random() * burst.spread);
+      const length = drawLength(random);
+      if (taken && time <= latest) failures.push({ source: neighbour, start: time, length });
+    }
+    return failures;
+  };
+
+  /** The end of a failure depends on the earlier failures of all members, so these are drawn in the order of time. */
+  const drawInTurn = (
+    repairers: RepairQueue,
+    upTimes: Distribution,
+    streams: NamedStreams,
+    into: DrawnOccurrence[],
+  ): void => {
+    const due = new DueFailures();
+    const nextOf = (source: OccurrenceSource, since: Micros): void => {
+      const time = since + sample(upTimes, streams(source.path), 1);
+      if (time <= latest) due.add({ source, time });
+    };
+    for (const source of sources) nextOf(source, earliest);
+    let left = limit;
+    for (let failure = due.take(); failure !== undefined; failure = due.take()) {
+      const { source, time, burstRepair } = failure;
+      if (burstRepair === undefined && left-- <= 0) continue;
+      const length = repairers.wait(time) + (burstRepair ?? drawLength(streams(source.path)));
+      repairers.assign(time, length);
+      const chosenSource = burstRepair === undefined ? choose(source, streams) : source;
+      into.push(occurrence(chosenSource, time, length));
+      if (burstRepair !== undefined) continue;
+      for (const taken of drawBurst(chosenSource, time, streams))
+        due.add({ source: taken.source, time: taken.start, burstRepair: taken.length });
+      nextOf(source, time + length);
+    }
+  };
+
   return (streams, into) => {
+    const repairers = createRepairQueue(schedule);
+    if (repairers !== undefined && gaps !== undefined) return drawInTurn(repairers, gaps, streams, into);
     const first = into.length;
     for (const source of sources) {
       const random = streams(source.path);
@@ -133,14 +204,8 @@ function createFaultDrawer(fault: PreparedFault, index: number, settings: Occurr
       for (const kept of into.splice(first).sort(byStart).slice(0, limit)) into.push(kept);
     }
     if (burst === undefined) return;
-    for (const { source, start } of into.slice(first)) {
-      for (const neighbour of neighboursOf(source, burst.within)) {
-        const random = streams(neighbour.path);
-        const taken = random() < burst.share;
-        const time = start + Math.round(random() * burst.spread);
-        const length = drawLength(random);
-        if (taken && time <= latest) into.push(occurrence(neighbour, time, length));
-      }
-    }
+    for (const { source, start } of into.slice(first))
+      for (const taken of drawBurst(source, start, streams))
+        into.push(occurrence(taken.source, taken.start, taken.length));
   };
 }

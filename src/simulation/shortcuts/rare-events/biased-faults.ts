@@ -13,6 +13,7 @@ import type { FaultSpec } from '../../../engine/faults/fault.ts';
 import { createFaultTimers } from '../../../engine/faults/fault-timers.ts';
 import { createOccurrences } from '../../../engine/faults/occurrences.ts';
 import { type FaultMember, type PreparedFault, prepareFault } from '../../../engine/faults/prepare-fault.ts';
+import { createRepairQueue, type RepairQueue } from '../../../engine/faults/repair-queue.ts';
 import type { FaultEngine } from '../../../engine/faults/schedule-faults.ts';
 import { createStreams } from '../../../engine/faults/streams.ts';
 import type { FaultWorld } from '../../../engine/faults/world.ts';
@@ -69,6 +70,8 @@ interface Source {
   readonly rate: number;
   readonly length: Distribution | undefined;
   readonly meanLength: Micros;
+  /** Shared by the sources of a fault. All repairers are free when nothing is broken, so cycles stay independent. */
+  readonly repairers: RepairQueue | undefined;
   /** With `mtbf`, while it is down; in the past otherwise. */
   downUntil: Micros;
 }
@@ -171,19 +174,22 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
   };
 
   const inject = (source: Source): void => {
-    const { fault, member, path, length, meanLength } = source;
+    const { fault, member, path, length, meanLength, repairers } = source;
     const { spec, kind, parameters } = fault;
-    const lasts = length === undefined ? undefined : Math.max(0, Math.round(length.sample(stream(path))));
+    const repairWait = repairers?.wait(kernel.now) ?? 0;
+    const lasts = length === undefined ? undefined : repairWait + Math.max(0, Math.round(length.sample(stream(path))));
     const affected = occurrences.inject({
       name: spec.name,
       kind,
       targets: member.targets,
       parameters,
       length: lasts,
+      repairWait,
       choices: stream(`${path}/choices`),
       effects: stream(`${path}/effects`),
     });
     if (affected === undefined) missed++;
+    else repairers?.assign(kernel.now, lasts ?? 0);
     if (spec.schedule.type === 'mtbf') source.downUntil = kernel.now + (lasts ?? 0);
     const until = spec.schedule.type === 'mtbf' ? source.downUntil : endOfLast(affected !== undefined, kind.lasting);
     if (until > kernel.now) broken.push({ until, meanLength: Math.max(1, meanLength) });
@@ -230,6 +236,7 @@ function sourcesOf(fault: PreparedFault): Source[] {
   const lasts = schedule.type === 'mtbf' ? schedule.repair : spec.length;
   const length = lasts === undefined ? undefined : createDistribution(lasts);
   const meanLength = lasts === undefined ? (kind.naturalLength?.(parameters, 1) ?? 0) : typicalLength(lasts);
+  const repairers = createRepairQueue(schedule);
   return members.map((member) => ({
     fault,
     member,
@@ -237,6 +244,7 @@ function sourcesOf(fault: PreparedFault): Source[] {
     rate: 1 / gap.mean,
     length,
     meanLength,
+    repairers,
     downUntil: Number.NEGATIVE_INFINITY,
   }));
 }

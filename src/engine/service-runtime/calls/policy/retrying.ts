@@ -18,6 +18,7 @@ export const CONDITION_OF_SYMPTOM: Readonly<Partial<Record<Symptom, RetryConditi
   slots: 'overload',
   cpu: 'overload',
   queue: 'overload',
+  'queue-timeout': 'overload',
 };
 
 function conditionOf(failure: CallFailure | undefined, target: string, timedOut: boolean): RetryCondition {

@@ -7,6 +7,7 @@ import { type FaultSpec, hasFixedTimes, isNamed } from '../../../../engine/fault
 import { traitsOf } from '../../../../engine/faults/fault-traits.ts';
 import { formatTarget } from '../../../../engine/faults/format-target.ts';
 import { describeFault, type PreparedFault } from '../../../../engine/faults/prepare-fault.ts';
+import { repairConcurrencyOf } from '../../../../engine/faults/repair-queue.ts';
 import { resolveGroups } from '../../../../engine/faults/resolve-groups.ts';
 import { expandEach, type Surroundings } from '../../../../engine/faults/resolve-target.ts';
 import { dependsOnRoles, type Target } from '../../../../engine/faults/target.ts';
@@ -186,7 +187,8 @@ class FaultSetting {
   get perRun(): number | undefined {
     const { spec, members } = this.fault;
     const { schedule, limit, from, to, burst } = spec;
-    if (schedule.type === 'at' || (limit ?? from ?? to ?? burst) !== undefined) return undefined;
+    if (schedule.type === 'at' || (limit ?? from ?? to ?? burst ?? repairConcurrencyOf(schedule)) !== undefined)
+      return undefined;
     const [gap, repair] = schedule.type === 'mtbf' ? [schedule.mtbf, this.meanLength] : [schedule.gap, 0];
     if (gap.kind !== 'exponential') return undefined;
     return (members.length * this.scenario.duration) / (createDistribution(gap).mean + repair);
