@@ -59,6 +59,7 @@ import { recordingLine } from '../scenario/print/print-arrivals.ts';
 import type { Product } from '../scenario/products/product.ts';
 import { products } from '../scenario/products/registry.ts';
 import { serviceFormats, writtenKinds } from '../scenario/service-formats.ts';
+import { algorithmExample } from './algorithm-example.ts';
 import { foldKeys } from './fold-keys.ts';
 import { docWithChoices, type ListEntry } from './format-list.ts';
 import { defineMetric } from './metric-definitions.ts';
@@ -77,13 +78,21 @@ export interface Topic {
   readonly section?: FileSection;
 }
 
-const describeAlgorithms = (algorithms: ReadonlyMap<string, Algorithm>): ListEntry[] =>
-  [...algorithms.values()].map((algorithm) => ({ ...algorithm, parameters: parametersOf(algorithm.options) }));
+/** `place`: where a scenario chooses one of them; see `algorithmExample`. */
+const describeAlgorithms = (algorithms: ReadonlyMap<string, Algorithm>, place: string): ListEntry[] =>
+  [...algorithms.values()].map((algorithm) => ({
+    ...algorithm,
+    example: algorithmExample(place, algorithm.name, algorithm.options),
+    parameters: parametersOf(algorithm.options),
+  }));
 
-const listAlgorithms = (algorithms: ReadonlyMap<string, Algorithm>, summary: string): Topic => ({
+const listAlgorithms = (algorithms: ReadonlyMap<string, Algorithm>, place: string, summary: string): Topic => ({
   summary,
-  entries: () => describeAlgorithms(algorithms),
+  entries: () => describeAlgorithms(algorithms, place),
 });
+
+/** These have their options under a key of their own, so the example is a whole service. */
+const storeWith = (key: string): string => `{kind: replicated-store, ${key}: NAME, options: OPTIONS}`;
 
 /** Versions of a protocol that have the same options: they stand with the first. */
 function withoutOptionsOfBefore(entry: ListEntry): ListEntry {
@@ -132,44 +141,77 @@ export const allTopics = (): Readonly<Record<string, Topic>> => ({
   timing: describeKeys('timing', 'the keys that set when a fault is injected and how long it lasts'),
   consensus: {
     summary: 'consensus protocols and their options',
-    entries: () => describeAlgorithms(consensusProtocols).map(withoutOptionsOfBefore),
+    entries: () => describeAlgorithms(consensusProtocols, storeWith('consensus')).map(withoutOptionsOfBefore),
   },
   replication: listAlgorithms(
     replicationSchemes,
+    storeWith('replication'),
     'ways to replicate a store other than Raft and Multi-Paxos, and their options',
   ),
-  'state-machines': listAlgorithms(stateMachines, 'state machines of replicated stores, with client sessions'),
+  'state-machines': listAlgorithms(
+    stateMachines,
+    'stateMachine: CHOICE',
+    'state machines of replicated stores, with client sessions',
+  ),
   'client-libraries': listAlgorithms(
     clientLibraries,
+    'clientLibrary: CHOICE',
     'client libraries of replicated stores: request routing and retries',
   ),
   'range-placements': listAlgorithms(
     rangePlacements,
+    'placement: CHOICE',
     'placement policies of sharded stores: where replicas and leaders go',
   ),
-  balancers: listAlgorithms(balancingAlgorithms, 'load-balancing algorithms of pools'),
-  autoscalers: listAlgorithms(autoscalingAlgorithms, 'autoscaling algorithms of pools'),
-  'control-planes': listAlgorithms(platforms, 'platforms that detect failed nodes and reschedule their instances'),
+  balancers: listAlgorithms(balancingAlgorithms, 'balancer: CHOICE', 'load-balancing algorithms of pools'),
+  autoscalers: listAlgorithms(autoscalingAlgorithms, 'autoscaler: CHOICE', 'autoscaling algorithms of pools'),
+  'control-planes': listAlgorithms(
+    platforms,
+    'controlPlane: CHOICE',
+    'platforms that detect failed nodes and reschedule their instances',
+  ),
   'repair-actions': {
     summary: 'repair presets (repair: people) and the actions of custom repair rules',
-    entries: () => [...repairPresets.values(), ...describeAlgorithms(repairActions)],
+    entries: () => [...repairPresets.values(), ...describeAlgorithms(repairActions, 'do: [CHOICE]')],
   },
-  schedulers: listAlgorithms(schedulingAlgorithms, 'task schedulers of batch clusters'),
+  schedulers: listAlgorithms(schedulingAlgorithms, 'scheduler: CHOICE', 'task schedulers of batch clusters'),
   'election-recipes': listAlgorithms(
     electionRecipes,
+    'election: CHOICE',
     'leader election for worker groups, using a lock in a replicated store',
   ),
-  detection: listAlgorithms(detectionAlgorithms, 'failure detectors of membership groups'),
+  detection: listAlgorithms(detectionAlgorithms, 'detector: CHOICE', 'failure detectors of membership groups'),
   'block-placements': listAlgorithms(
     blockPlacements,
+    'placement: CHOICE',
     'policies that choose the data servers of each block in a file system',
   ),
-  'block-repairs': listAlgorithms(blockRepairs, 'policies that order the repair of blocks in a file system'),
-  disciplines: listAlgorithms(queueingDisciplines, 'queueing disciplines of the servers of a pool'),
-  'admission-policies': listAlgorithms(admissionPolicies, 'admission control at the servers of a pool'),
-  'retry-policies': listAlgorithms(retryPolicies, 'policies that allow or delay the retries of a caller'),
-  'hedging-policies': listAlgorithms(hedgePolicies, 'policies that time and allow the hedges of a caller'),
-  'cache-policies': listAlgorithms(cachePolicies, 'eviction policies of caches'),
+  'block-repairs': listAlgorithms(
+    blockRepairs,
+    'repair: {order: CHOICE}',
+    'policies that order the repair of blocks in a file system',
+  ),
+  disciplines: listAlgorithms(
+    queueingDisciplines,
+    'queue: {discipline: CHOICE}',
+    'queueing disciplines of the servers of a pool',
+  ),
+  'admission-policies': listAlgorithms(
+    admissionPolicies,
+    'admission: CHOICE',
+    'admission control at the servers of a pool',
+  ),
+  'retry-policies': listAlgorithms(
+    retryPolicies,
+    'retry: {policy: CHOICE}',
+    'policies that allow or delay the retries of a caller',
+  ),
+  'hedging-policies': listAlgorithms(
+    hedgePolicies,
+    'hedge: {policy: CHOICE}',
+    'policies that time and allow the hedges of a caller',
+  ),
+  'cache-policies': listAlgorithms(cachePolicies, 'policy: CHOICE', 'eviction policies of caches'),
   alerts: {
     summary: 'alert presets (alerts: sre-workbook) and the rule kinds of custom alerts',
     entries: () => [

@@ -45,6 +45,8 @@ export interface Parameter {
   /** Absent: the parameter is required, unless `optional`. */
   readonly default?: ParameterValue;
   readonly optional?: boolean;
+  /** For an option that a scenario has to set: a value in YAML, which the algorithm's example in `fivenines list` shows. */
+  readonly example?: string;
   /** Where the default comes from ("etcd 3.4", "dissertation §9.6"). */
   readonly source?: string;
   /** Inclusive bounds for numbers (in base units). */

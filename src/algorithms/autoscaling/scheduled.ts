@@ -16,6 +16,7 @@ export const scheduled: BuiltIn<AutoscalingAlgorithm> = {
   memory: { forEver: 'depends on the clock', followsTime: true },
   options: {
     plan: {
+      example: '"08:00 5; 20:00 2"',
       type: 'text',
       doc: 'the number of instances from each time on, up to the next time. "mon-fri 08:00 10; sat,sun 09:30 4; 20:00 2" means 10 instances from 08:00 on weekdays, 4 from 09:30 at weekends, and 2 from 20:00 on every day',
       swarm: ['08:00 6; 20:00 4'],

@@ -6,7 +6,7 @@ import { printText } from './print-text.ts';
 import { mapping, same, unlessEmpty, type Written, type WrittenField } from './yaml-layout.ts';
 
 /** Options and parameters of faults, by their descriptors: those that differ from their defaults. */
-const printValue = ({ type }: Parameter, value: ParameterValue): Written => {
+export const printValue = ({ type }: Parameter, value: ParameterValue): Written => {
   if (typeof value === 'object') {
     if ('kind' in value) return printDistribution(value);
     return `${printQuantity('duration', value.min)}..${printQuantity('duration', value.max)}`;

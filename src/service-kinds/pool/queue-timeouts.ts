@@ -18,7 +18,7 @@ export class QueueTimeouts {
 
   /** The job enters the queue for the first time. */
   start(job: ServerJob, now: Micros): void {
-    const timeout = this.draw();
+    const timeout = Math.round(this.draw());
     this.deadlines.set(job, now + timeout);
     this.environment.setTimer(FIRST_QUEUE_TIMER + job, timeout);
   }

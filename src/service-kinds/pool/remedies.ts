@@ -156,6 +156,12 @@ function queueCandidates({ name, queue, dropExpired }: PoolSpec, context: Remedy
       against: SATURATION,
       promise: context.observed.bottleneck === 'queue' ? 1 : 0.3,
     },
+    queue.timeout?.kind === 'constant' && {
+      name: `a longer queue timeout at ${name}`,
+      settings: [[`${path}.queue.timeout`, roundTime(3 * queue.timeout.value)]],
+      against: ['queue timeout'],
+      promise: 0.9,
+    },
     !dropExpired && {
       name: `dropping expired requests at ${name}`,
       settings: [[`${path}.dropExpired`, 'true']],

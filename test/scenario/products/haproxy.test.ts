@@ -107,6 +107,14 @@ describe('haproxy', () => {
     expect(warnings('balancers: {discovery: 1h}')).toBe('');
   });
 
+  it('gives timeout queue to the target if its servers have a maxconn, without which HAProxy queues nothing', () => {
+    const text = (server: string): string => `backend app\n timeout queue 300\n server a a:80 ${server}\n`;
+    const parsed = valid(LB, { files: { 'h.cfg': text('maxconn 10') }, web: 'queue: {limit: 5}' });
+    expect(parsed.scenario.services[1]).toMatchObject({ queue: { limit: 5, timeout: { value: 300_000 } } });
+    expect(read(text(''))).not.toHaveProperty(['queue.timeout']);
+    expect(shown(valid(LB, { files: { 'h.cfg': text('maxconn 10') }, web: 'queue: 5' }))).toContain('timeout queue');
+  });
+
   it('lists what is not modelled, each at its line', () => {
     const listed = messages(`${CONFIG}\tserver c c:80 weight 5 maxconn 10\n\tserver d d:80 backup\n`);
     for (const line of ['22:1: weight', '22:1: server maxconn', '22:1: differing servers', '23:1: backup'])

@@ -1,5 +1,7 @@
 /** HAProxy as a load balancer. Each request counts as the first of a new connection to its server. */
+
 import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND } from '../../../core/time.ts';
+import { printQuantity } from '../../print/print-quantity.ts';
 import type { ExpandedKey, Product, ProductSettings, WrittenService } from '../product.ts';
 import {
   deadlineKeys,
@@ -196,6 +198,18 @@ function retries(settings: ProductSettings, scenario: WrittenService): ProxyRetr
   };
 }
 
+/** HAProxy queues requests only for servers that have a `maxconn`. In the model, they queue at those servers. */
+function queueKeys(settings: ProductSettings, scenario: WrittenService): ExpandedKey[] {
+  const timeout = settings.has('server maxconn') ? time(settings, 'timeout queue') : undefined;
+  if (timeout === undefined) return [];
+  const service = scenario.written('target') ?? '';
+  if (scenario.written('kind', service) !== 'pool' || scenario.written('queue', service)) {
+    settings.notModelled('timeout queue', 'it applies only to a pool whose queue is absent or written as a mapping');
+    return [];
+  }
+  return [{ key: 'queue.timeout', value: printQuantity('duration', timeout), from: ['timeout queue'], service }];
+}
+
 export const haproxy: Product = {
   name: 'haproxy',
   summary: 'HAProxy: the balancing, health checks, timeouts and retries of one backend',
@@ -216,6 +230,7 @@ export const haproxy: Product = {
       ({ key }) => key !== 'retry.server' || !isBeforeStore(scenario),
     ),
     ...deadlineKeys(scenario),
+    ...queueKeys(settings, scenario),
     ...(settings.has('maxconn')
       ? [
           {

@@ -53,6 +53,9 @@ export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
   },
   'timeout connect': { doc: 'how long the proxy waits for a connection to a server' },
   'timeout server': { doc: 'how long the proxy waits for the response of a server' },
+  'timeout queue': {
+    doc: 'with the maxconn of a server: how long a request waits for a free slot. It becomes `queue.timeout` of the target, whose `concurrency` stands for that maxconn',
+  },
   check: {
     doc: 'switches health checks on. If the settings are written in the scenario and not read from a file, any other health check option, such as inter, switches them on too',
   },
@@ -87,7 +90,6 @@ const ONLY_CHECKS = 'only health checks take a server out';
 export const HAPROXY_NOT_MODELLED: Readonly<Record<string, string>> = {
   'server maxconn': NO_QUEUE,
   maxqueue: NO_QUEUE,
-  'timeout queue': NO_QUEUE,
   disabled: 'all servers of the target get requests',
   'init-state': 'the servers of the target are up when the run starts',
   backup: 'all servers of the target get requests',

@@ -83,19 +83,26 @@ export interface RepairCandidate {
   readonly keys: readonly string[];
 }
 
-/** One for each fault that recurs and is repaired. How long a scripted fault lasts is part of the question, and stays. */
+function doubledRepairers(path: string, concurrency: TreeNode | undefined): ChangeSettings | undefined {
+  const repairers = Number(scalarsIn(concurrency)[0]?.text);
+  return repairers > 0 ? [[path, String(2 * repairers)]] : undefined;
+}
+
+/** For each fault that recurs and is repaired. How long a scripted fault lasts is part of the question, and stays. */
 export function repairCandidates({ written }: Pick<RemedyContext, 'written'>): RepairCandidate[] {
   const faults = written('faults');
   return (faults === undefined ? [] : childrenOf(faults)).flatMap(([segment, node]) => {
-    const settings = fasterRepair(`faults.${segment}.repair`, nodeAt(node, ['repair']));
-    if (node.type !== 'map' || settings === undefined) return [];
+    if (node.type !== 'map') return [];
     const keys = node.entries.map(({ key }) => key.text);
     const fault = scalarsIn(nodeAt(node, ['name']))[0]?.text;
-    return {
-      name: `a repair in a third of the time after ${fault ?? `${keys[0]} (fault ${Number(segment) + 1})`}`,
-      settings,
-      fault,
-      keys,
-    };
+    const after = `after ${fault ?? `${keys[0]} (fault ${Number(segment) + 1})`}`;
+    const candidate = (change: string, settings: ChangeSettings | undefined): RepairCandidate[] =>
+      settings === undefined ? [] : [{ name: `${change} ${after}`, settings, fault, keys }];
+    const faster = fasterRepair(`faults.${segment}.repair`, nodeAt(node, ['repair']));
+    const doubled = doubledRepairers(`faults.${segment}.repairConcurrency`, nodeAt(node, ['repairConcurrency']));
+    return [
+      ...candidate('a repair in a third of the time', faster),
+      ...candidate('twice as many repairs at once', doubled),
+    ];
   });
 }
