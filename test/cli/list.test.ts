@@ -30,13 +30,16 @@ describe('fivenines list', () => {
 
   it.each(ALGORITHMS)('shows all %s with their sources', (topic, algorithms) => {
     const { stdout } = fivenines(['list', topic]);
+    const marked = stdout.replace(/example: .+/g, 'example');
     for (const { summary, source } of algorithms.values())
-      expect(stdout).toContain(`${summary}\n    source: ${source}\n`);
+      expect(marked).toContain(`${summary}\n    example\n    source: ${source}\n`);
   });
 
   it('shows the cost and the options of each, also as JSON', () => {
     const { stdout } = fivenines(['list', 'balancers']);
-    expect(stdout).toMatch(/power-of-d-choices .*\n {4}source: .*\n {4}cost: .*\n {4}d \(integer, default 2/);
+    expect(stdout).toMatch(
+      /power-of-d-choices .*\n {4}example: .*\n {4}source: .*\n {4}cost: .*\n {4}d \(integer, default 2/,
+    );
     const json = JSON.parse(fivenines(['list', 'balancers', '--json']).stdout) as {
       name: string;
       complexity: string;

@@ -10,7 +10,7 @@ import { neighbours } from './neighbours.ts';
 import { installOccurrences } from './occurrence-times.ts';
 import type { Occurrences } from './occurrences.ts';
 import type { FaultMember, PreparedFault } from './prepare-fault.ts';
-import { createRepairQueue } from './repair-queue.ts';
+import { createRepairers } from './repairers.ts';
 
 export interface FaultParts {
   readonly kernel: Kernel;
@@ -34,7 +34,7 @@ export function installFault(
   const latest = Math.min(spec.to ?? Number.POSITIVE_INFINITY, end - 1);
   const lasts = schedule.type === 'mtbf' ? schedule.repair : length;
   const lengths = lasts === undefined ? undefined : createDistribution(lasts);
-  const repairers = createRepairQueue(schedule);
+  const repairers = createRepairers(schedule);
   const repairWait = (time: Micros): Micros => repairers?.wait(time) ?? 0;
   let left = spec.limit ?? Number.POSITIVE_INFINITY;
 

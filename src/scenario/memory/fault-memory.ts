@@ -1,6 +1,6 @@
 import { traitsOf } from '../../engine/faults/fault-traits.ts';
 import type { PreparedFault } from '../../engine/faults/prepare-fault.ts';
-import { repairConcurrencyOf } from '../../engine/faults/repair-queue.ts';
+import { repairConcurrencyOf } from '../../engine/faults/repairers.ts';
 import { dependsOnRoles } from '../../engine/faults/target.ts';
 import { isOpenEnded, preparedFaults } from '../prepared-faults.ts';
 import type { Scenario } from '../scenario.ts';

@@ -12,7 +12,7 @@ import type { Micros } from '../../../core/time.ts';
 import { formatTarget } from '../../../engine/faults/format-target.ts';
 import { neighbours } from '../../../engine/faults/neighbours.ts';
 import type { PreparedFault } from '../../../engine/faults/prepare-fault.ts';
-import { createRepairQueue, type RepairQueue } from '../../../engine/faults/repair-queue.ts';
+import { createRepairers, type Repairers } from '../../../engine/faults/repairers.ts';
 import { resolveGroups } from '../../../engine/faults/resolve-groups.ts';
 import { chooseTarget, type Surroundings } from '../../../engine/faults/resolve-target.ts';
 import { dependsOnRoles, isRandom, type Target } from '../../../engine/faults/target.ts';
@@ -160,7 +160,7 @@ function createFaultDrawer(fault: PreparedFault, index: number, settings: Occurr
 
   /** The end of a failure depends on the earlier failures of all members, so these are drawn in the order of time. */
   const drawInTurn = (
-    repairers: RepairQueue,
+    repairers: Repairers,
     upTimes: Distribution,
     streams: NamedStreams,
     into: DrawnOccurrence[],
@@ -187,7 +187,7 @@ function createFaultDrawer(fault: PreparedFault, index: number, settings: Occurr
   };
 
   return (streams, into) => {
-    const repairers = createRepairQueue(schedule);
+    const repairers = createRepairers(schedule);
     if (repairers !== undefined && gaps !== undefined) return drawInTurn(repairers, gaps, streams, into);
     const first = into.length;
     for (const source of sources) {

@@ -13,7 +13,7 @@ import type { FaultSpec } from '../../../engine/faults/fault.ts';
 import { createFaultTimers } from '../../../engine/faults/fault-timers.ts';
 import { createOccurrences } from '../../../engine/faults/occurrences.ts';
 import { type FaultMember, type PreparedFault, prepareFault } from '../../../engine/faults/prepare-fault.ts';
-import { createRepairQueue, type RepairQueue } from '../../../engine/faults/repair-queue.ts';
+import { createRepairers, type Repairers } from '../../../engine/faults/repairers.ts';
 import type { FaultEngine } from '../../../engine/faults/schedule-faults.ts';
 import { createStreams } from '../../../engine/faults/streams.ts';
 import type { FaultWorld } from '../../../engine/faults/world.ts';
@@ -71,7 +71,7 @@ interface Source {
   readonly length: Distribution | undefined;
   readonly meanLength: Micros;
   /** Shared by the sources of a fault. All repairers are free when nothing is broken, so cycles stay independent. */
-  readonly repairers: RepairQueue | undefined;
+  readonly repairers: Repairers | undefined;
   /** With `mtbf`, while it is down; in the past otherwise. */
   downUntil: Micros;
 }
@@ -236,7 +236,7 @@ function sourcesOf(fault: PreparedFault): Source[] {
   const lasts = schedule.type === 'mtbf' ? schedule.repair : spec.length;
   const length = lasts === undefined ? undefined : createDistribution(lasts);
   const meanLength = lasts === undefined ? (kind.naturalLength?.(parameters, 1) ?? 0) : typicalLength(lasts);
-  const repairers = createRepairQueue(schedule);
+  const repairers = createRepairers(schedule);
   return members.map((member) => ({
     fault,
     member,

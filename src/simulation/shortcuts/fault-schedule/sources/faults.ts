@@ -7,7 +7,7 @@ import { type FaultSpec, hasFixedTimes, isNamed } from '../../../../engine/fault
 import { traitsOf } from '../../../../engine/faults/fault-traits.ts';
 import { formatTarget } from '../../../../engine/faults/format-target.ts';
 import { describeFault, type PreparedFault } from '../../../../engine/faults/prepare-fault.ts';
-import { repairConcurrencyOf } from '../../../../engine/faults/repair-queue.ts';
+import { repairConcurrencyOf } from '../../../../engine/faults/repairers.ts';
 import { resolveGroups } from '../../../../engine/faults/resolve-groups.ts';
 import { expandEach, type Surroundings } from '../../../../engine/faults/resolve-target.ts';
 import { dependsOnRoles, type Target } from '../../../../engine/faults/target.ts';

@@ -5,7 +5,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { FaultSchedule } from './fault.ts';
 
-export class RepairQueue {
+export class Repairers {
   private readonly concurrency: number;
   /** When each busy repairer has done all that is assigned to it, earliest first. */
   private readonly freeAt: Micros[] = [];
@@ -31,7 +31,7 @@ export const repairConcurrencyOf = (schedule: FaultSchedule): number | undefined
   schedule.type === 'mtbf' ? schedule.repairConcurrency : undefined;
 
 /** Undefined if every repair begins at once. */
-export function createRepairQueue(schedule: FaultSchedule): RepairQueue | undefined {
+export function createRepairers(schedule: FaultSchedule): Repairers | undefined {
   const concurrency = repairConcurrencyOf(schedule);
-  return concurrency === undefined ? undefined : new RepairQueue(concurrency);
+  return concurrency === undefined ? undefined : new Repairers(concurrency);
 }
