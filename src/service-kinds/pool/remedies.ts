@@ -107,7 +107,8 @@ function slotCandidates({ name, concurrency, calls, waitTime }: PoolSpec, contex
   return [
     {
       ...more,
-      against: bottleneck === 'cpu' ? ['all slots busy'] : ['all slots busy', 'queue full', 'slow response'],
+      against:
+        bottleneck === 'cpu' ? ['all slots busy'] : ['all slots busy', 'queue full', 'queue timeout', 'slow response'],
       promise: bottleneck === 'slots' || calls.length > 0 || waitTime ? 0.95 : 0.15,
     },
     {
@@ -154,6 +155,12 @@ function queueCandidates({ name, queue, dropExpired }: PoolSpec, context: Remedy
       settings: withQueue({ limit: Math.max(50, 10 * queue.limit) }),
       against: SATURATION,
       promise: context.observed.bottleneck === 'queue' ? 1 : 0.3,
+    },
+    queue.timeout?.kind === 'constant' && {
+      name: `a longer queue timeout at ${name}`,
+      settings: [[`${path}.queue.timeout`, roundTime(3 * queue.timeout.value)]],
+      against: ['queue timeout'],
+      promise: 0.9,
     },
     !dropExpired && {
       name: `dropping expired requests at ${name}`,
