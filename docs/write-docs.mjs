@@ -1,7 +1,7 @@
 /**
  * `npm run docs` writes the parts of the docs that come from the program: docs/reference/, the pictures of its pages, and the
  * output of each command that a page follows with a `text` block. `--reference` writes only docs/reference/ and runs no
- * scenario. `--no-pictures` needs no browser.
+ * scenario. `--no-pictures` needs no browser. `--pictures NAME…` takes only those pictures.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -82,19 +82,35 @@ const PICTURES = {
   ],
 };
 
+/** Pages whose picture is the main chart in the report of their first scenario. */
+const CHART_PAGES = ['faults', 'load-balancing', 'autoscaling'];
+
+async function takeChart(browser, name, path) {
+  const text = readFileSync(join(ROOT, `docs/${name}.md`), 'utf8');
+  const [, scenario] = /^# (\S+)\.yaml$/m.exec(text);
+  const cwd = readersFolder(text);
+  outputOf(`run ${scenario}.yaml --jobs 1`, cwd);
+  const page = await browser.newPage({ viewport: { width: 1080, height: 800 } });
+  await page.goto(pathToFileURL(join(cwd, `reports/${scenario}/index.html`)).href);
+  await page.locator('#chart-overview svg.marks').screenshot({ path });
+  rmSync(cwd, { recursive: true });
+}
+
 const onPath = (name) =>
   (env.PATH ?? '')
     .split(delimiter)
     .flatMap((folder) => [join(folder, name), join(folder, `${name}.exe`)])
     .find(existsSync);
 
-async function takePictures() {
+async function takePictures(isWanted = () => true) {
   const folder = join(ROOT, 'docs/pictures');
   mkdirSync(folder, { recursive: true });
   const { chromium } = await import('playwright-core');
   const browser = await chromium.launch({ executablePath: onPath('chromium') || onPath('chromium-headless-shell') });
   try {
+    for (const name of CHART_PAGES.filter(isWanted)) await takeChart(browser, name, join(folder, `${name}.png`));
     for (const [name, [command, file, keys = []]] of Object.entries(PICTURES)) {
+      if (!isWanted(name)) continue;
       const cwd = readersFolder('');
       run(command, cwd);
       const page = await browser.newPage({
@@ -129,10 +145,13 @@ function writeOutputs() {
   }
 }
 
-if (argv[1] === fileURLToPath(import.meta.url)) {
+async function main() {
+  if (argv.includes('--pictures')) return takePictures((name) => argv.includes(name));
   await writeReference();
   if (!argv.includes('--reference')) {
     writeOutputs();
     if (!argv.includes('--no-pictures')) await takePictures();
   }
 }
+
+if (argv[1] === fileURLToPath(import.meta.url)) await main();
