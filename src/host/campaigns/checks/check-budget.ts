@@ -25,7 +25,8 @@ export class CheckBudget {
 
   /** `name`: that of the subject. Throws a RangeError for a bad limit. */
   constructor(name: string, { seconds = Infinity, signal, isFixed }: SearchLength) {
-    if (typeof seconds !== 'number' || !(seconds >= 0)) throw new RangeError(badValue('seconds', 'a number from 0 on', seconds));
+    if (typeof seconds !== 'number' || !(seconds >= 0))
+      throw new RangeError(badValue('seconds', 'a number from 0 on', seconds));
     if (signal !== undefined && typeof signal?.aborted !== 'boolean')
       throw new RangeError(badValue('signal', 'an AbortSignal', signal));
     const ofTest = (isFixed ? 1 : SHARE_OF_TEST) * (this.test?.secondsLeft ?? Infinity);
