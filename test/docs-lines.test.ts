@@ -15,7 +15,11 @@ const linesOf = (page: string, form: RegExp): string[] =>
     .filter((code) => form.test(code));
 
 function problemsOf(scenario: object): string[] {
-  const parsed = parseScenario({ name: 'a.yaml', text: stringify({ duration: '1h', ...scenario }), sha256: '' });
+  const parsed = parseScenario({
+    name: 'a.yaml',
+    text: stringify({ name: 'a', duration: '1h', ...scenario }),
+    sha256: '',
+  });
   return parsed.ok ? [] : parsed.problems.map(({ message }) => message);
 }
 

@@ -12,7 +12,7 @@ export const TARGET_FORMS: readonly { readonly name: string; readonly summary: s
       'the machine in zone a from which the client named web sends its requests. Only network faults can target it. As an exception, the machine of a scripted client that calls a replicated store can also crash',
   },
   { name: 'all nodes', summary: 'every node, except the machines of clients and the control plane' },
-  { name: 'zone a', summary: 'all nodes of the zone, including client machines; likewise `rack r1` and `region eu`' },
+  { name: 'zone a', summary: 'all nodes of the zone, including client machines; likewise `rack a/r1` and `region eu`' },
   { name: 'nodes of store', summary: 'the nodes that run this service' },
   { name: 'leader of store', summary: 'the node that is leader when the fault is injected' },
   {
