@@ -45,6 +45,10 @@ export interface Parameter {
   /** Absent: the parameter is required, unless `optional`. */
   readonly default?: ParameterValue;
   readonly optional?: boolean;
+  /** With `optional`: the parameter is off if it is absent, so a scenario may write `none`. */
+  readonly offIfAbsent?: boolean;
+  /** What other tools call it, separated by spaces. An error message leads from these words to the parameter. */
+  readonly knownAs?: string;
   /** Where the default comes from ("etcd 3.4", "dissertation §9.6"). */
   readonly source?: string;
   /** Inclusive bounds for numbers (in base units). */
@@ -117,6 +121,8 @@ export type Memory = number | { readonly forEver: string; readonly followsTime?:
 export interface AlgorithmEntry {
   /** Kebab-case, as scenarios write it. */
   readonly name: string;
+  /** What other tools call it, separated by spaces. An error message leads from these words to `name`. */
+  readonly knownAs?: string;
   /** One line for `fivenines list`. */
   readonly summary: string;
   /** The paper that describes the algorithm, or the system that implements it. */

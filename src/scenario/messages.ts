@@ -3,6 +3,7 @@
 import type { FaultKind } from '../engine/faults/fault-kind.ts';
 import { trafficHint } from '../engine/measure/traffic-metrics.ts';
 import { anyOf, count, list, oneOf, quote, say } from './problems/phrases.ts';
+import type { Problem } from './problems/problem.ts';
 
 /** `in services.store`, or nothing for the file as a whole. */
 const inside = (path: string): string => (path === '' ? '' : ` in ${path}`);
@@ -26,6 +27,38 @@ const SYNTAX: Readonly<Record<string, string>> = {
 };
 
 const METRIC_EXAMPLE = 'an expectation such as availability.time >= 99.99% or failover.p99 < 4s';
+
+/** The key that an unknown one stands for. */
+export interface KeyHint {
+  readonly path: string;
+  /** The path of the mapping in which `path` starts. Absent: the mapping that has the unknown key. */
+  readonly holder?: string;
+  /** An entry of that mapping, as YAML text. */
+  readonly example?: string;
+  /** Keys that are about as likely. */
+  readonly others?: readonly string[];
+}
+
+function printHint({ path, holder, example, others = [] }: KeyHint): string {
+  const place = holder === undefined ? '' : inside(holder) || ' at the top level';
+  const alternatives = others.length === 0 ? '' : ` (or ${others.map(quote).join(' or ')})`;
+  return `${quote(path)}${place}${alternatives}${example === undefined ? '' : `, as in \`${example}\``}`;
+}
+
+/** The names of the language are few enough to be listed in full. */
+const allOf = (names: readonly string[], topic?: string): string => {
+  if (names.length <= 1) return names.length === 0 ? 'no keys here' : quote(names[0]);
+  return `one of ${names.join(', ')}${topic === undefined ? '' : `; \`fivenines list ${topic}\` describes them`}`;
+};
+
+const hintOrAll = (
+  hint: KeyHint | string | undefined,
+  known: readonly string[],
+  topic?: string,
+): Pick<Problem, 'expected' | 'suggestion'> => {
+  if (hint === undefined) return { expected: allOf(known, topic) };
+  return { suggestion: typeof hint === 'string' ? quote(hint) : printHint(hint) };
+};
 
 export const messages = {
   // The YAML underneath.
@@ -66,16 +99,21 @@ export const messages = {
       found === '' ? `${path} has no value` : path === '' ? `the file holds ${found}` : `${path} is ${found}`,
       { expected },
     ),
-  unknownKey: (key: string, path: string, nearest: string | undefined, known: readonly string[], topic?: string) =>
+  unknownKey: (key: string, path: string, hint: KeyHint | undefined, known: readonly string[], topic?: string) =>
     key === '<<'
       ? say('unknown-key', 'YAML 1.2 has no merge key <<', {
           expected: 'an alias for a whole value, or the keys written out',
         })
-      : say('unknown-key', `unknown key ${quote(key)}${inside(path)}`, oneOf(known, nearest, topic)),
+      : say('unknown-key', `unknown key ${quote(key)}${inside(path)}`, hintOrAll(hint, known, topic)),
   missingKey: (key: string, path: string, what: string) =>
     say('missing-key', `${path === '' ? 'the scenario' : path} needs the key "${key}"`, { expected: what }),
   unknownName: (what: string, name: string, nearest: string | undefined, known: readonly string[], topic?: string) =>
-    say('unknown-name', `unknown ${what} ${quote(name)}`, oneOf(known, nearest, topic)),
+    say('unknown-name', `unknown ${what} ${quote(name)}`, hintOrAll(nearest, known, topic)),
+  /** For a key that says what its mapping is: a distribution, an algorithm, a kind of fault. */
+  unknownVariant: (what: string, key: string, hint: KeyHint | undefined, known: readonly string[], topic?: string) =>
+    say('unknown-name', `unknown ${what} ${quote(key)}`, hintOrAll(hint, known, topic)),
+  offIsNone: (written: string, path: string) =>
+    say('wrong-type', `${path} is ${quote(written)}`, { suggestion: quote('none') }),
   /** `replay`: the call that the file says it was made with, if that loads plug-ins. */
   unknownAlgorithm: (
     what: string,
@@ -89,10 +127,12 @@ export const messages = {
     }: { readonly topic?: string; readonly replay?: string; readonly pluggable?: boolean } = {},
   ) => {
     const message = `unknown ${what} ${quote(name)}`;
-    if (!pluggable) return say('unknown-name', message, oneOf(known, nearest, topic));
+    if (!pluggable) return say('unknown-name', message, hintOrAll(nearest, known, topic));
     if (replay !== undefined) return say('unknown-name', message, { expected: `its plug-in, as in: ${replay}` });
     if (nearest !== undefined) return say('unknown-name', message, { suggestion: quote(nearest) });
-    return say('unknown-name', message, { expected: `${anyOf(known, topic)}, or a name that a --plugin registers` });
+    return say('unknown-name', message, {
+      expected: `${allOf(known)}, or a name that a --plugin registers${topic === undefined ? '' : `; \`fivenines list ${topic}\` describes them`}`,
+    });
   },
   badName: (name: string) =>
     say('bad-name', `${quote(name)} cannot be a name`, {
@@ -189,6 +229,10 @@ export const messages = {
       `there is no ${what} ${quote(name)}`,
       known.length === 0 ? { expected: `a ${what} that the scenario defines; it defines none` } : oneOf(known, nearest),
     ),
+  numberOfNodes: (written: string) =>
+    say('unknown-reference', `there is no node ${quote(written)}`, {
+      expected: `names of nodes such as n1..n3; a service gets a number of nodes with \`instances: ${written}\``,
+    }),
   ambiguousZone: (name: string, candidates: readonly string[]) =>
     say('unknown-reference', `more than one region has a zone ${quote(name)}`, {
       expected: `one of ${list(candidates)}`,

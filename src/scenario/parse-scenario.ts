@@ -78,7 +78,10 @@ const TRUSTED_BEFORE_SYNTAX_ERROR: readonly Problem['code'][] = [
   'wrong-type',
 ];
 
-/** Sorts problems by file and line, and drops those that only follow from a syntax error. */
+/**
+ * Sorts problems by file and line, and drops those that only follow from a syntax error. Unknown keys come first, because other problems
+ * often follow from them.
+ */
 const settle = (found: readonly Problem[], main: string): Problem[] => {
   const syntax = found.filter(({ code }) => code === 'syntax');
   const firstLine = Math.min(...syntax.map(({ line }) => line));
@@ -89,9 +92,14 @@ const settle = (found: readonly Problem[], main: string): Problem[] => {
       (problem.line < firstLine && TRUSTED_BEFORE_SYNTAX_ERROR.includes(problem.code)),
   );
   const rank = ({ file }: Problem) => (file === main ? 0 : 1);
+  const stage = ({ code }: Problem) => (code === 'unknown-key' ? 0 : 1);
   return kept.sort(
     (a, b) =>
-      rank(a) - rank(b) || (a.file < b.file ? -1 : a.file > b.file ? 1 : 0) || a.line - b.line || a.column - b.column,
+      stage(a) - stage(b) ||
+      rank(a) - rank(b) ||
+      (a.file < b.file ? -1 : a.file > b.file ? 1 : 0) ||
+      a.line - b.line ||
+      a.column - b.column,
   );
 };
 

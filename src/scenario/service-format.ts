@@ -54,6 +54,8 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
 interface Reading<Spec, Draft extends ServiceDraft> {
   /** Keys that identify the kind where a file omits `kind`, so that the other keys can still be checked. */
   readonly distinctiveKeys?: readonly string[];
+  /** By the name of the kind or of a preset: its usual words, separated by spaces. See `decode/usual-words.ts`. */
+  readonly knownAs?: Readonly<Record<string, string>>;
   /** Further values of `kind`, with keys of their own, that are decoded to a draft of this kind. */
   readonly presets?: Readonly<Record<string, (vocabulary: Vocabulary) => Shape<Draft>>>;
   /** Lets the services of this kind change each other's drafts before they are compiled. */

@@ -1,5 +1,6 @@
 /** Finds the definitions of the keys in a path such as `services.web.healthChecks.every`. */
 import { getOrCreate } from '../core/get-or-create.ts';
+import { formsOf } from './decode/key-paths.ts';
 import { declarationOf, type SettingDeclaration } from './decode/setting.ts';
 import type { JsonSchema } from './decode/shape.ts';
 import { schemaWithDeclarations } from './json-schema.ts';
@@ -15,13 +16,6 @@ type Schemas = Readonly<Record<string, JsonSchema>>;
 let fileSchema: JsonSchema | undefined;
 const known = new Map<string, readonly SettingStep[]>();
 
-/** The schema itself, and all that it refers to or offers as alternatives. */
-function formsOf(schema: JsonSchema, definitions: Schemas): JsonSchema[] {
-  const referred = typeof schema.$ref === 'string' ? [definitions[schema.$ref.replace('#/definitions/', '')]] : [];
-  const alternatives = [schema.allOf, schema.anyOf, schema.oneOf].flatMap((list) => (list ?? []) as JsonSchema[]);
-  return [schema, ...[...referred, ...alternatives].flatMap((each) => formsOf(each, definitions))];
-}
-
 const propertyOf = ({ properties = {} }: JsonSchema, key: string): JsonSchema[] =>
   Object.hasOwn(properties as Schemas, key) ? [(properties as Schemas)[key]] : [];
 
@@ -36,7 +30,7 @@ function agreed<K extends keyof SettingDeclaration>(forms: readonly JsonSchema[]
 
 function findSteps(path: string): SettingStep[] {
   fileSchema ??= schemaWithDeclarations();
-  const definitions = fileSchema.definitions as Schemas;
+  const definitions = new Map(Object.entries(fileSchema.definitions as Schemas));
   let forms = [fileSchema];
   return keysOf(path).map((key) => {
     const properties = forms.flatMap((form) => propertyOf(form, key));

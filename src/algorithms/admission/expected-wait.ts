@@ -24,6 +24,7 @@ export const expectedWait: BuiltIn<AdmissionPolicy> = {
       type: 'integer',
       doc: 'requests of this priority or higher are never refused (default: none)',
       optional: true,
+      offIfAbsent: true,
       min: -1000,
       max: 1000,
       swarm: [1],

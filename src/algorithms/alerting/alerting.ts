@@ -60,6 +60,7 @@ export const ALERT_OPTIONS: Parameters = {
   },
   for: {
     type: 'duration',
+    knownAs: 'duration',
     doc: 'the alert fires once its condition has been true at every evaluation for this long',
     default: 0,
     source: 'Prometheus 3: for',

@@ -81,6 +81,7 @@ export const threshold: BuiltIn<AlertingRule> = {
   options: {
     expr: {
       type: 'text',
+      knownAs: 'condition query rule when',
       doc: `the condition of the alert: a metric, a comparison and a value, such as errors > 5%. The metrics are ${[...MONITORED_METRICS].map(([name, { summary }]) => `${name} (${summary})`).join(', ')}`,
     },
     window: {

@@ -7,6 +7,7 @@ import { decide } from './parts/decide.ts';
 
 export const fixed: BuiltIn<AutoscalingAlgorithm> = {
   name: 'fixed',
+  knownAs: 'static manual',
   summary: 'keeps the initial number of instances',
   source: 'a choice: the baseline',
   memory: 0,

@@ -17,6 +17,7 @@ import { decide, say } from './parts/decide.ts';
 
 export const queueLength: BuiltIn<AutoscalingAlgorithm> = {
   name: 'queue-length',
+  knownAs: 'keda backlog lag',
   summary: 'scales instances in proportion to the backlog, down to zero if there is none and the bounds allow it',
   source: 'KEDA 2, queue scalers over the HorizontalPodAutoscaler of Kubernetes 1.37',
   memory: (options) => behaviourMemory(options, Number(options.cooldown)),

@@ -10,6 +10,7 @@ import { entryAt, parseWeekPlan, parseWeekTime } from './parts/week-plan.ts';
 
 export const scheduled: BuiltIn<AutoscalingAlgorithm> = {
   name: 'scheduled',
+  knownAs: 'cron',
   summary: 'a number of instances for each time of the day or week',
   source: 'AWS EC2 Auto Scaling, scheduled scaling',
   followsClock: true,

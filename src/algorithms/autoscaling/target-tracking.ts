@@ -40,6 +40,7 @@ function policiesOf(options: ParameterValues): Policy[] {
 
 export const targetTracking: BuiltIn<AutoscalingAlgorithm> = {
   name: 'target-tracking',
+  knownAs: 'asg aws',
   summary:
     'keeps a metric at its target; by default scales out after 3 min above it, and scales in after 15 min below it',
   source: 'AWS Application Auto Scaling, target tracking',

@@ -72,6 +72,7 @@ export function createRecommender(options: ParameterValues): {
 
 export const vertical: BuiltIn<AutoscalingAlgorithm> = {
   name: 'vertical',
+  knownAs: 'vpa vertical-pod-autoscaler',
   summary:
     'sets the cores of each instance from a percentile of its recent use; the number of instances stays the same',
   source: 'Kubernetes, VerticalPodAutoscaler 1.5',

@@ -13,6 +13,7 @@ import { randomAvailable } from './parts/choose-available.ts';
 const options = {
   choices: {
     type: 'integer',
+    knownAs: 'choiceCount',
     doc: 'the number of backends sampled, with replacement',
     default: 2,
     source: 'Envoy API v3: choice_count',
@@ -22,6 +23,7 @@ const options = {
   },
   bias: {
     type: 'number',
+    knownAs: 'activeRequestBias',
     doc: "if the backends have different weights: how strongly active requests lower a backend's weight; 0 for not at all",
     default: 1,
     source: 'Envoy API v3: active_request_bias',
@@ -33,6 +35,7 @@ const options = {
 
 export const envoyLeastRequest: BuiltIn<BalancingAlgorithm> = {
   name: 'envoy-least-request',
+  knownAs: 'least-request',
   summary: 'picks, of two random backends, the one with fewer in-flight requests, if all backends have the same weight',
   source: 'Envoy LEAST_REQUEST',
   complexity: 'pick O(choices), O(n) with unequal weights; update O(n)',

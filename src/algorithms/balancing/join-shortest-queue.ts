@@ -11,6 +11,7 @@ import { leastLoaded } from './parts/choose-available.ts';
 
 export const joinShortestQueue: BuiltIn<BalancingAlgorithm> = {
   name: 'join-shortest-queue',
+  knownAs: 'jsq shortest-queue',
   summary: 'picks the backend with the shortest queue',
   source: 'Winston, J. Appl. Prob. 14 (1977)',
   complexity: 'pick O(n), update O(n)',

@@ -10,6 +10,7 @@ import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 
 export const leastConnections: BuiltIn<BalancingAlgorithm> = {
   name: 'least-connections',
+  knownAs: 'leastconn least-conn least-loaded least-outstanding-requests',
   summary: 'picks the backend with the fewest in-flight requests from this balancer, relative to its weight',
   source: 'nginx least_conn, HAProxy leastconn',
   complexity: 'pick O(n), update O(n)',

@@ -12,6 +12,7 @@ import { leastLoaded } from './parts/choose-available.ts';
 
 export const leastResponseTime: BuiltIn<BalancingAlgorithm> = {
   name: 'least-response-time',
+  knownAs: 'least-time least-latency fastest',
   summary: 'picks the backend with the lowest product of mean latency and in-flight requests',
   source: 'NGINX Plus least_time, NetScaler least response time',
   complexity: 'pick O(n), update O(n)',

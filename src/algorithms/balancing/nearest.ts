@@ -37,6 +37,7 @@ function spillOver(
 /** `inner`: the algorithms that may choose within a site, by name. */
 export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn<BalancingAlgorithm> => ({
   name: 'nearest',
+  knownAs: 'geo closest',
   summary: 'picks a backend in the nearest region or zone that has a healthy one, as with GeoDNS or anycast',
   source: 'Amazon Route 53, latency-based routing; Kubernetes, trafficDistribution',
   complexity: 'pick O(n), update O(n log n), each plus the cost of the algorithm that the parameter `over` names',

@@ -17,6 +17,7 @@ import { leastOfSample, randomAvailable, sampleOf } from './parts/choose-availab
 
 export const peakEwma: BuiltIn<BalancingAlgorithm> = {
   name: 'peak-ewma',
+  knownAs: 'ewma',
   summary: 'picks, of two random backends, the one with the lower product of average latency and in-flight requests',
   source: 'Finagle, PeakEwma.scala; Linkerd',
   complexity: 'pick O(d), update O(n)',

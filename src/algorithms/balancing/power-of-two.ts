@@ -5,6 +5,7 @@ import { powerOfDChoices } from './power-of-d-choices.ts';
 
 export const powerOfTwo: BuiltIn<BalancingAlgorithm> = {
   name: 'power-of-two',
+  knownAs: 'p2c two-choices power-of-two-choices',
   summary: 'picks the less loaded of two random backends',
   source: powerOfDChoices.source,
   complexity: 'pick O(1), update O(n)',

@@ -18,6 +18,7 @@ const TWO_TO_MINUS_32 = 2.3283064365386963e-10;
 
 export const rendezvous: BuiltIn<BalancingAlgorithm> = {
   name: 'rendezvous',
+  knownAs: 'hrw',
   summary: 'highest random weight hashing: picks the backend with the highest weighted hash of backend and key',
   source: 'Thaler & Ravishankar, IEEE/ACM ToN 6 (1998); Schindelhauer & Schomaker, SPAA 2005',
   complexity: 'pick O(n), update O(n)',

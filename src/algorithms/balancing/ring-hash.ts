@@ -10,6 +10,7 @@ import { buildRing, type HashRing, ringIndex, virtualNodesOption } from './parts
 
 export const ringHash: BuiltIn<BalancingAlgorithm> = {
   name: 'ring-hash',
+  knownAs: 'consistent-hash consistent-hashing hash ketama uri',
   summary: 'consistent hashing on a ring with virtual nodes',
   source: 'Karger et al., STOC 1997; ketama; Envoy RING_HASH',
   complexity: 'pick O(log vn), update O(vn log vn) for v virtual nodes',

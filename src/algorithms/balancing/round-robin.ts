@@ -16,6 +16,7 @@ const ignore = (): void => {};
 
 export const roundRobin: BuiltIn<BalancingAlgorithm> = {
   name: 'round-robin',
+  knownAs: 'rr roundrobin',
   summary: 'picks the backends in turn, in proportion to their weights',
   source: 'nginx, Envoy ROUND_ROBIN, gRPC round_robin',
   complexity: 'pick O(1), O(n) with unequal weights or when it must skip unavailable backends; update O(n)',

@@ -13,6 +13,7 @@ import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 
 export const smoothWeightedRoundRobin: BuiltIn<BalancingAlgorithm> = {
   name: 'smooth-weighted-round-robin',
+  knownAs: 'weighted-round-robin wrr weighted static-rr',
   summary: "weighted round robin that spreads each backend's turns as evenly as possible",
   source: 'nginx, ngx_http_upstream_round_robin.c',
   complexity: 'pick O(n), update O(n)',

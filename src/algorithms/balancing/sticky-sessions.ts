@@ -15,6 +15,7 @@ import { createSessionTable } from './parts/session-table.ts';
 /** `inner`: the algorithms that may choose for new sessions, by name. It includes `round-robin`, and may grow later. */
 export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn<BalancingAlgorithm> => ({
   name: 'sticky-sessions',
+  knownAs: 'sticky ip-hash client-ip source cookie session-affinity',
   summary: 'sends each session to the backend that served it before',
   source: 'NGINX Plus sticky learn, HAProxy stick-table',
   complexity:

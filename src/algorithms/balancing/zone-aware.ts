@@ -16,6 +16,7 @@ import { chooseZone, createZoneView, type ZoneView } from './parts/zones.ts';
 /** `inner`: the algorithms that may choose within a zone, by name. It includes `round-robin`, and may grow later. */
 export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn<BalancingAlgorithm> => ({
   name: 'zone-aware',
+  knownAs: 'locality locality-weighted topology-aware prefer-close',
   summary: "keeps requests in the caller's zone, as far as that does not load its backends more than the others",
   source: 'Envoy, zone aware routing',
   panicThreshold: 0.5,

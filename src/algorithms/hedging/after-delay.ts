@@ -23,6 +23,7 @@ export const afterDelay: BuiltIn<HedgePolicy> = {
       type: 'duration',
       doc: 'a fixed delay, which replaces `quantile` (default: none)',
       optional: true,
+      offIfAbsent: true,
       swarm: [20_000],
     },
     budget: { type: 'share', doc: 'the maximum share of calls that are hedged', default: 0.05, source: SOURCE },

@@ -28,6 +28,7 @@ class Fifo extends RequestList implements RequestQueue {
 
 export const fifo: BuiltIn<QueueingDiscipline> = {
   name: 'fifo',
+  knownAs: 'fcfs first-come-first-served',
   summary: 'serves requests in the order of their arrival, and refuses a new one when the queue is full',
   source: 'the accept queue of TCP, and most thread pools',
   memory: 0,

@@ -26,6 +26,7 @@ function createLifo({ requests, limit }: QueueEnvironment): RequestQueue {
 
 export const lifo: BuiltIn<QueueingDiscipline> = {
   name: 'lifo',
+  knownAs: 'stack lcfs',
   summary: 'serves the newest request first, and drops the oldest when the queue is full',
   source: 'B. Maurer, "Fail at scale", ACM Queue 13, 2015',
   memory: 0,

@@ -5,6 +5,7 @@ import { fifo } from './fifo.ts';
 
 export const processorSharing: BuiltIn<QueueingDiscipline> = {
   name: 'processor-sharing',
+  knownAs: 'ps round-robin time-sharing',
   summary: 'gives each request in progress an equal share of the cores, as time slices without overhead would',
   source: 'L. Kleinrock, "Time-shared systems: a theoretical treatment", 1967',
   sharesCores: true,

@@ -42,6 +42,7 @@ function createSrpt({ requests, limit, record }: QueueEnvironment, isPreemptive:
 
 export const srpt: BuiltIn<QueueingDiscipline> = {
   name: 'srpt',
+  knownAs: 'sjf shortest-job-first',
   summary: 'serves the request with the shortest remaining CPU time, and interrupts a longer one for it',
   source: 'L. Schrage, L. Miller, Operations Research 14, 1966',
   bySize: true,

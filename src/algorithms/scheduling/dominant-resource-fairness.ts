@@ -14,6 +14,7 @@ const options = { placement: PLACEMENT, backfill: BACKFILL } satisfies Parameter
 
 export const dominantResourceFairness: BuiltIn<SchedulingAlgorithm> = {
   name: 'dominant-resource-fairness',
+  knownAs: 'drf fair fair-share',
   summary: 'serves the user with the smallest dominant resource share first',
   source: 'Ghodsi et al., "Dominant resource fairness", NSDI 2011',
   memory: 0,

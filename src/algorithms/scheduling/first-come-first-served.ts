@@ -10,6 +10,7 @@ const options = { placement: PLACEMENT, backfill: BACKFILL } satisfies Parameter
 
 export const firstComeFirstServed: BuiltIn<SchedulingAlgorithm> = {
   name: 'first-come-first-served',
+  knownAs: 'fifo fcfs',
   summary: 'starts tasks in the order of submission, ignoring priorities',
   source: 'Feitelson & Weil, IPPS 1998 (FCFS and backfilling)',
   memory: 0,

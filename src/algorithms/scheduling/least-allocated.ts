@@ -4,6 +4,7 @@ import { byScore, leastAllocatedScore } from './placement-scores.ts';
 export const leastAllocated = byScore(
   {
     name: 'least-allocated',
+    knownAs: 'spread kubernetes',
     summary: 'places a task on the emptiest node, which spreads the tasks',
     source: 'Kubernetes 1.37 NodeResourcesFit, LeastAllocated',
   },

@@ -4,6 +4,7 @@ import { byScore, mostAllocatedScore } from './placement-scores.ts';
 export const mostAllocated = byScore(
   {
     name: 'most-allocated',
+    knownAs: 'bin-packing',
     summary: 'places a task on the fullest node that fits, which packs the tasks',
     source: 'Kubernetes 1.37 NodeResourcesFit, MostAllocated',
   },

@@ -51,6 +51,8 @@ export type Strike = FaultInjection;
 export interface FaultKind {
   /** The key in scenario files, such as `slow-disk`. */
   readonly name: string;
+  /** What other tools call it, separated by spaces. An error message leads from these words to `name`. */
+  readonly knownAs?: string;
   /** A one-line description. */
   readonly summary: string;
   /** An example, as one line of a scenario file. */

@@ -8,6 +8,7 @@ import type { ArrivalSpec, ClientSpec } from '../../engine/workload/client.ts';
 import type { Named } from '../decode/collections.ts';
 import { duration, quantity } from '../decode/quantity.ts';
 import { decodeDefault } from '../decode/record.ts';
+import { keysMeantIn } from '../decode/scope.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../files/messages.ts';
 import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
@@ -63,6 +64,7 @@ const inferKind = (draft: ClientDraft, node: TreeNode, reporter: Reporter): Kind
   if (has(node, 'concurrency')) return 'closed';
   if (has(node, 'operations')) return 'scripted';
   if (has(node, 'every')) return 'probe';
+  if (keysMeantIn(node).some((key) => key === 'kind' || key in KIND_KEYS)) return undefined;
   return reporter.report(node.key ?? node, commonMessages.clientKindUnclear());
 };
 

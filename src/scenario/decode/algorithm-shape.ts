@@ -1,7 +1,6 @@
 /** An algorithm by its name, or as a mapping from its name to its options: `power-of-two`, `{power-of-d-choices: {d: 3}}`. */
 
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
-import { nearestName } from '../../core/nearest-name.ts';
 import type {
   AlgorithmChoice,
   OptionConflict,
@@ -17,12 +16,16 @@ import { same } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 import { childPath, entryOf, isNothing, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
+import { orNone } from './alternatives.ts';
+import { noneAs } from './none.ts';
 import { quantity, quantityKinds, quantityRange } from './quantity.ts';
 import { randomDuration, randomQuantity } from './random-quantity.ts';
 import { type Field, record } from './record.ts';
 import { choice, text, trueOrFalse } from './scalars.ts';
-import { titled } from './setting.ts';
+import { titled, withDeclaration } from './setting.ts';
 import { type JsonSchema, type JsonValue, printWith, reportWrongType, type Shape } from './shape.ts';
+import { suggestKey } from './suggest-key.ts';
+import { type KnownName, nameKnownAs, nameMeant } from './usual-words.ts';
 
 /** The shape of one option's value, from the descriptor with which an algorithm or a fault declares it (`core/parameters.ts`). */
 const parameterShape = (parameter: Parameter): Shape<ParameterValue> => {
@@ -71,10 +74,17 @@ const describe = (parameter: Parameter): string => {
   return `${parameter.doc} (default ${value}${parameter.source === undefined ? '' : `; source: ${parameter.source}`})`;
 };
 
+function orNoneIfOff(parameter: Parameter): Shape<ParameterValue> {
+  const shape = parameterShape(parameter);
+  if (parameter.offIfAbsent) return orNone(shape);
+  return parameter.default === 0 ? noneAs(formatParameterValue(parameter, 0), shape) : shape;
+}
+
 /** A parameter as a key of a record: required unless it is optional or has a default. */
 const parameterField = (parameter: Parameter): Field<ParameterValue | undefined> => {
   const { title } = parameter;
-  const shape = title === undefined ? parameterShape(parameter) : titled(title, parameterShape(parameter));
+  const valued = orNoneIfOff(parameter);
+  const shape = title === undefined ? valued : titled(title, valued);
   const required = parameter.default === undefined && !parameter.optional;
   return {
     what: shape.what,
@@ -83,12 +93,12 @@ const parameterField = (parameter: Parameter): Field<ParameterValue | undefined>
     schema: (definitions): { readonly [keyword: string]: JsonValue } => {
       const schema = shape.schema(definitions);
       const described = '$ref' in schema ? { allOf: [schema] } : schema;
-      return { ...described, description: describe(parameter) };
+      return withDeclaration({ ...described, description: describe(parameter) }, { knownAs: parameter.knownAs });
     },
     decode: (node: TreeNode | undefined, reporter: Reporter) => {
       const value = node === undefined ? undefined : shape.decode(node, reporter);
       if (value === undefined && required) return undefined;
-      return { value: value ?? parameter.default };
+      return { value: parameter.offIfAbsent && value === 'none' ? undefined : (value ?? parameter.default) };
     },
   };
 };
@@ -102,8 +112,7 @@ export const definedValues = (values: Readonly<Record<string, ParameterValue | u
     Object.entries(values).filter((entry): entry is [string, ParameterValue] => entry[1] !== undefined),
   );
 
-interface Described {
-  readonly name: string;
+interface Described extends KnownName {
   readonly summary: string;
   readonly options: Parameters;
   /** Finds a conflict between options that are valid on their own. */
@@ -116,13 +125,14 @@ const REPLAY = /^(?:#.*\n)*# Replay: (.* --plugin .*)/;
 const replayWithPlugins = (file: string): string | undefined => REPLAY.exec(file)?.[1];
 
 /** The shape of an algorithm's name, where its options are under another key. */
-export const algorithmName = (what: string, names: readonly string[]): Shape<string> => {
-  const known = choice(what, names);
+export const algorithmName = (what: string, algorithms: readonly KnownName[]): Shape<string> => {
+  const names = algorithms.map(({ name }) => name);
+  const known = choice(what, names, Object.fromEntries(algorithms.map(({ name, knownAs }) => [name, knownAs])));
   return {
     ...known,
     decode: (node, reporter) => {
       if (node.type !== 'scalar' || isNothing(node) || names.includes(node.text)) return known.decode(node, reporter);
-      const near = nearestName(node.text, names);
+      const near = nameMeant(node.text, algorithms);
       const replay = replayWithPlugins(node.source.text);
       return reporter.report(node, messages.unknownAlgorithm(what, node.text, near, names, { replay }));
     },
@@ -162,7 +172,7 @@ export const algorithmShape = (
       const names = [...algorithms.keys()];
       return reporter.report(
         written,
-        messages.unknownAlgorithm(what, written.text, nearestName(written.text, names), names, {
+        messages.unknownAlgorithm(what, written.text, nameMeant(written.text, [...algorithms.values()]), names, {
           topic: what.endsWith('y') ? `${what.replaceAll(' ', '-').slice(0, -1)}ies` : `${what.replaceAll(' ', '-')}s`,
           replay: replayWithPlugins(written.source.text),
           pluggable,
@@ -186,7 +196,7 @@ export const algorithmShape = (
     print: ({ name, options }: AlgorithmChoice) => printAlgorithm(what, name, options, algorithms),
     schema: (definitions) => ({
       oneOf: [...algorithms.values()].flatMap((algorithm): JsonSchema[] => [
-        { const: algorithm.name, description: algorithm.summary },
+        withDeclaration({ const: algorithm.name, description: algorithm.summary }, { knownAs: algorithm.knownAs }),
         {
           type: 'object',
           additionalProperties: false,
@@ -202,7 +212,14 @@ export const algorithmShape = (
       if (node.type === 'scalar') return decode(node, undefined, reporter);
       const [entry, second] = node.entries;
       if (entry === undefined) return reportWrongType(node, expected, reporter);
-      if (second !== undefined) return reporter.report(second.key, messages.onlyOneOf(what, entry.key.text));
+      // The mapping may hold options without their algorithm, or keys that belong beside it.
+      const isNamed =
+        algorithms.has(entry.key.text) || nameKnownAs(entry.key.text, [...algorithms.values()]) !== undefined;
+      const hint = isNamed || entry.value.type === 'map' ? undefined : suggestKey(entry, reporter);
+      if (hint !== undefined)
+        return reporter.report(entry.key, messages.unknownVariant(what, entry.key.text, hint, [...algorithms.keys()]));
+      if (second !== undefined && algorithms.has(entry.key.text))
+        return reporter.report(second.key, messages.onlyOneOf(what, entry.key.text));
       return decode(entry.key, isNothing(entry.value) ? undefined : entry.value, reporter);
     },
   };

@@ -1,10 +1,15 @@
 /** Parts of a file that can be written in several forms: short or long, of one kind or another, or `none`. */
-import { nearestName } from '../../core/nearest-name.ts';
 import { messages } from '../messages.ts';
-import { entryOf, isNothing } from '../yaml/tree.ts';
+import { entryOf, isNothing, keyIn } from '../yaml/tree.ts';
+import { isNone, NONE, NONE_SCHEMA } from './none.ts';
 import { type Field, optional } from './record.ts';
 import { choice } from './scalars.ts';
+import { scopesOf, tryDecoding } from './scope.ts';
+import { withDeclaration } from './setting.ts';
 import { expectMap, type JsonSchema, printWith, reportWrongType, type Shape } from './shape.ts';
+import { suggestKey } from './suggest-key.ts';
+
+const OTHER_WORDS_FOR_NONE = NONE.knownAs.split(' ');
 
 /** A short form (a scalar) or a long one (a mapping or list): `short` decodes scalars, `long` everything else. */
 export const either = <A, B>(short: Shape<A>, long: Shape<B>): Shape<A | B> => {
@@ -43,9 +48,13 @@ export const oneKey = <T>(what: string, variants: Readonly<Record<string, Shape<
       const map = expectMap(node, expected, reporter);
       if (map === undefined) return undefined;
       let failed = false;
-      for (const { key } of map.entries) {
-        if (names.includes(key.text)) continue;
-        reporter.report(key, messages.unknownName(what, key.text, nearestName(key.text, names), names));
+      for (const written of map.entries) {
+        if (names.includes(written.key.text)) continue;
+        const fields = Object.fromEntries(names.map((name) => [name, optional(variants[name], '')]));
+        scopesOf(reporter).push({ map, fields });
+        const hint = suggestKey(written, reporter);
+        scopesOf(reporter).pop();
+        reporter.report(written.key, messages.unknownVariant(what, written.key.text, hint, names));
         failed = true;
       }
       const [entry, second] = map.entries;
@@ -61,7 +70,7 @@ export const oneKey = <T>(what: string, variants: Readonly<Record<string, Shape<
 export const kindField = <const K extends string>(kind: K, kinds: readonly string[], doc: string): Field<K> => ({
   what: `one of ${kinds.join(', ')}`,
   required: true,
-  schema: () => ({ const: kind, description: doc }),
+  schema: () => withDeclaration({ const: kind, description: doc }, { knownAs: 'type' }),
   print: () => kind,
   decode: (node) => (node === undefined ? undefined : { value: kind }),
 });
@@ -75,9 +84,10 @@ export const byKind = <T, K extends string>(
   example: string,
   variants: Readonly<Record<K, Shape<T>>>,
   guess: (keys: readonly string[]) => K,
+  kindsKnownAs: Readonly<Record<string, string | undefined>>,
 ): Shape<T> => {
   const kinds = Object.keys(variants) as K[];
-  const kindShape = choice(what, kinds);
+  const kindShape = choice(what, kinds, kindsKnownAs);
   return {
     what: example,
     schema: (definitions) => ({
@@ -105,10 +115,15 @@ export const byKind = <T, K extends string>(
  */
 export const orNone = <T>(shape: Shape<T>): Shape<T | 'none'> => ({
   what: `${shape.what}, or none`,
-  schema: (definitions) => ({ anyOf: [{ const: 'none' }, shape.schema(definitions)] }),
+  schema: (definitions) => ({ anyOf: [NONE_SCHEMA, shape.schema(definitions)] }),
   print: (value) => (value === 'none' ? value : printWith(shape, value)),
-  decode: (node, reporter) =>
-    node.type === 'scalar' && node.text === 'none' ? node.text : shape.decode(node, reporter),
+  decode: (node, reporter) => {
+    if (isNone(node)) return 'none';
+    const meansNone = node.type === 'scalar' && OTHER_WORDS_FOR_NONE.includes(node.text.toLowerCase());
+    if (!meansNone || tryDecoding((trial) => shape.decode(node, trial)).length === 0)
+      return shape.decode(node, reporter);
+    return reporter.report(node, messages.offIsNone(node.text, node.path));
+  },
 });
 
 /** Undefined where the key is absent or says `none`. */
@@ -119,6 +134,20 @@ export const optionalPart = <T>(shape: Shape<T>, doc: string): Field<T | undefin
     decode: (node, reporter) => {
       const value = field.decode(node, reporter)?.value;
       return { value: value === 'none' ? undefined : value };
+    },
+  };
+};
+
+/** Like `optionalPart`, for a key that names services. `none` is a name if the file has such a service. */
+export const optionalServices = <T>(shape: Shape<T>, doc: string): Field<T | undefined> => {
+  const [asPart, asName] = [optionalPart(shape, doc), optional(shape, doc)];
+  return {
+    ...asPart,
+    decode: (node, reporter) => {
+      if (node === undefined || !isNone(node)) return asName.decode(node, reporter);
+      const [file] = scopesOf(reporter);
+      const services = file && entryOf(file.map, 'services')?.value;
+      return (services && keyIn(services, NONE.name) ? asName : asPart).decode(node, reporter);
     },
   };
 };

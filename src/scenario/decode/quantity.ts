@@ -10,6 +10,7 @@ import { messages } from '../messages.ts';
 import { printLimit, printQuantity } from '../print/print-quantity.ts';
 import type { Sentence } from '../problems/problem.ts';
 import { spanWithin } from '../yaml/tree.ts';
+import { noneAs } from './none.ts';
 import { expectScalar, type JsonSchema, type Shape } from './shape.ts';
 
 /** What the decoder needs to know about each kind of quantity: its words, its parser, its natural bounds, its schema. */
@@ -229,7 +230,7 @@ export const shareOr = (shareBounds: Bounds, kind: FileQuantityKind, bounds: Bou
 };
 
 /** A quantity, or the word `unlimited`. Infinity for `unlimited`. */
-export const unlimitedOr = (kind: FileQuantityKind, bounds: Bounds): Shape<number> => {
+export const orUnlimited = (kind: FileQuantityKind, bounds: Bounds): Shape<number> => {
   const limited = quantity(kind, bounds);
   return {
     what: `${limited.what} or "unlimited"`,
@@ -239,3 +240,7 @@ export const unlimitedOr = (kind: FileQuantityKind, bounds: Bounds): Shape<numbe
       node.type === 'scalar' && node.text === 'unlimited' ? Number.POSITIVE_INFINITY : limited.decode(node, reporter),
   };
 };
+
+/** A limit, which `unlimited` and `none` turn off. */
+export const unlimitedOr = (kind: FileQuantityKind, bounds: Bounds): Shape<number> =>
+  noneAs('unlimited', orUnlimited(kind, bounds));

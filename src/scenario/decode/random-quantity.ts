@@ -17,7 +17,7 @@ import { either, oneKey } from './alternatives.ts';
 import { listOf } from './collections.ts';
 import { type Bounds, type FileQuantityKind, quantity, quantityRange } from './quantity.ts';
 import { record, required } from './record.ts';
-import { titled } from './setting.ts';
+import { knownAs, titled } from './setting.ts';
 import { definition, expectMap, refine, type Shape } from './shape.ts';
 
 const SHAPE_PARAMETER = quantity('number', { above: 0, max: 1_000 });
@@ -92,28 +92,40 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
   const value = quantity(kind, bounds);
   const positive = quantity(kind, { ...bounds, above: 0 });
   const shapes: { readonly [K in DistributionSpec['kind']]: Shape<DistributionSpec> } = {
-    constant: refine(value, (written): Of<'constant'> => ({ kind: 'constant', value: written })),
-    uniform: refine(quantityRange(kind, bounds), ({ min, max }): Of<'uniform'> => ({ kind: 'uniform', min, max })),
-    exponential: refine(positive, (mean): Of<'exponential'> => ({ kind: 'exponential', mean })),
-    normal: refine(
-      record('{mean: …, sd: …}', {
-        mean: required(value, 'mean before truncation at zero'),
-        sd: required(quantity(kind, { min: 0 }), 'standard deviation before truncation at zero'),
-      }),
-      ({ mean, sd }, node, reporter): Of<'normal'> | undefined => {
-        if (mean >= -TRUNCATED_MAX * sd) return { kind: 'normal', mean, standardDeviation: sd };
-        return reporter.report(node.key ?? node, messages.normalBelowZero(TRUNCATED_MAX));
-      },
+    constant: knownAs(
+      'fixed deterministic value',
+      refine(value, (written): Of<'constant'> => ({ kind: 'constant', value: written })),
     ),
-    lognormal: refine(
-      record('{median: …, p99: …}', {
-        median: required(positive, 'half of the values are below it'),
-        p99: required(positive, '99 % of the values are below it'),
-      }),
-      ({ median, p99 }, node, reporter): Of<'lognormal'> | undefined => {
-        if (p99 >= median) return { kind: 'lognormal', median, p99 };
-        return reporter.report(node.key ?? node, messages.p99BelowMedian());
-      },
+    uniform: refine(quantityRange(kind, bounds), ({ min, max }): Of<'uniform'> => ({ kind: 'uniform', min, max })),
+    exponential: knownAs(
+      'exp mean average avg expovariate poisson',
+      refine(positive, (mean): Of<'exponential'> => ({ kind: 'exponential', mean })),
+    ),
+    normal: knownAs(
+      'gaussian gauss',
+      refine(
+        record('{mean: …, sd: …}', {
+          mean: required(value, 'mean before truncation at zero'),
+          sd: required(quantity(kind, { min: 0 }), 'standard deviation before truncation at zero'),
+        }),
+        ({ mean, sd }, node, reporter): Of<'normal'> | undefined => {
+          if (mean >= -TRUNCATED_MAX * sd) return { kind: 'normal', mean, standardDeviation: sd };
+          return reporter.report(node.key ?? node, messages.normalBelowZero(TRUNCATED_MAX));
+        },
+      ),
+    ),
+    lognormal: knownAs(
+      'median p50 p99',
+      refine(
+        record('{median: …, p99: …}', {
+          median: required(positive, 'half of the values are below it'),
+          p99: required(positive, '99 % of the values are below it'),
+        }),
+        ({ median, p99 }, node, reporter): Of<'lognormal'> | undefined => {
+          if (p99 >= median) return { kind: 'lognormal', median, p99 };
+          return reporter.report(node.key ?? node, messages.p99BelowMedian());
+        },
+      ),
     ),
     pareto: refine(
       record('{min: …, shape: …}', {
@@ -136,7 +148,9 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
       }),
       ({ shape, scale }): Of<'gamma'> => ({ kind: 'gamma', shape, scale }),
     ),
-    empirical: empirical(value.what, value),
+    empirical: knownAs('percentiles quantiles histogram', empirical(value.what, value), {
+      example: '{p0: 1ms, p50: 5ms, p100: 50ms}',
+    }),
     mixture: mixture(self),
   };
   return shapes;

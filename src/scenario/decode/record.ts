@@ -1,5 +1,4 @@
-/** A mapping with known keys. Unknown and missing keys are reported with the nearest known name. */
-import { nearestName } from '../../core/nearest-name.ts';
+/** A mapping with known keys. An unknown key is reported with the key that it stands for. */
 import { messages } from '../messages.ts';
 import type { Mapping, Written } from '../print/yaml-layout.ts';
 import { mapping, same, unlessEmpty } from '../print/yaml-layout.ts';
@@ -7,21 +6,13 @@ import { createReporter, type Reporter } from '../problems/reporter.ts';
 import { sourceText } from '../problems/source-text.ts';
 import { readYaml } from '../yaml/read-yaml.ts';
 import { entryOf, type MapNode, type TreeNode } from '../yaml/tree.ts';
+import { isOff, noneAs } from './none.ts';
+import { keysMeantIn, scopesOf } from './scope.ts';
 import { type Definitions, expectMap, type JsonSchema, type JsonValue, printWith, type Shape } from './shape.ts';
+import { suggestKey } from './suggest-key.ts';
 
 export type Fields = Readonly<Record<string, Field<unknown>>>;
 export type RecordOf<F extends Fields> = { readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never };
-
-/** Reports keys of `node` that are not among `known`. */
-const reportUnknownKeys = (
-  node: MapNode,
-  known: readonly string[],
-  report: (entry: MapNode['entries'][number], nearest: string | undefined) => void,
-) => {
-  for (const entry of node.entries) {
-    if (!known.includes(entry.key.text)) report(entry, nearestName(entry.key.text, known));
-  }
-};
 
 const schemaOf = (fields: Fields, definitions: Definitions): JsonSchema => {
   const names = Object.keys(fields);
@@ -35,23 +26,28 @@ const schemaOf = (fields: Fields, definitions: Definitions): JsonSchema => {
 /** Returns the decoded values by key. `complete` is false if a required key is missing or invalid. */
 const decodeFields = (map: MapNode, fields: Fields, reporter: Reporter, topic: string | undefined) => {
   const names = Object.keys(fields);
-  const meant = new Set<string>();
-  reportUnknownKeys(map, names, ({ key }, nearest) => {
-    if (nearest !== undefined) meant.add(nearest);
-    reporter.report(key, messages.unknownKey(key.text, map.path, nearest, names, topic));
-  });
+  const scopes = scopesOf(reporter);
+  scopes.push({ map, fields });
+  for (const entry of map.entries) {
+    if (names.includes(entry.key.text)) continue;
+    reporter.report(
+      entry.key,
+      messages.unknownKey(entry.key.text, map.path, suggestKey(entry, reporter), names, topic),
+    );
+  }
   let complete = true;
   const values: Record<string, unknown> = {};
   for (const name of names) {
     const field = fields[name];
     const entry = entryOf(map, name);
-    if (entry === undefined && field.required && !meant.has(name)) {
+    if (entry === undefined && field.required && !keysMeantIn(map).includes(name)) {
       reporter.report(map.key ?? { ...map, end: map.start + 1 }, messages.missingKey(name, map.path, field.what));
     }
     const outcome = field.decode(entry?.value, reporter);
     if (outcome === undefined) complete = false;
     else values[name] = outcome.value;
   }
+  scopes.pop();
   return { values, complete };
 };
 
@@ -91,7 +87,7 @@ export const printRecord = (shape: Shape<unknown>, values: KeyValues): Mapping =
 export const record = <F extends Fields>(what: string, fields: F): Shape<RecordOf<F>> =>
   longRecord(undefined, what, fields);
 
-/** Like `record`, for too many keys to list in a message. Messages refer to `fivenines list <topic>` instead. */
+/** Like `record`, for many keys. Messages also refer to `fivenines list <topic>`. */
 export const longRecord = <F extends Fields>(
   topic: string | undefined,
   what: string,
@@ -161,6 +157,8 @@ export interface Field<T> {
   decode(node: TreeNode | undefined, reporter: Reporter): { readonly value: T } | undefined;
   /** Undefined for the default. */
   print(value: unknown): Written | undefined;
+  /** For hints about a key that is decoded later: the key as it is beside the other entries of `map`. */
+  within?(map: MapNode): Field<unknown> | undefined;
 }
 
 const describe = (schema: JsonSchema, doc: string): JsonSchema =>
@@ -201,8 +199,12 @@ function withoutPlaces(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, withoutPlaces(each)]));
 }
 
-/** A key whose value defaults to `fallback`. */
-export const withDefault = <T>(shape: Shape<T>, fallback: WrittenDefault, doc: string): Field<T> => {
+const orNoneIfOff = <T>(shape: Shape<T>, { text }: WrittenDefault): Shape<T> =>
+  isOff(text) ? noneAs(text, shape) : shape;
+
+/** A key whose value defaults to `fallback`. If that is zero or an empty list, `none` means the same. */
+export const withDefault = <T>(declared: Shape<T>, fallback: WrittenDefault, doc: string): Field<T> => {
+  const shape = orNoneIfOff(declared, fallback);
   const decoded = decodeDefault(shape, fallback.text);
   return {
     what: shape.what,
@@ -227,4 +229,4 @@ export const withDefault = <T>(shape: Shape<T>, fallback: WrittenDefault, doc: s
  * the key is absent; `fallback` is only documented.
  */
 export const inherited = <T>(shape: Shape<T>, fallback: WrittenDefault, doc: string): Field<T | undefined> =>
-  optional(shape, `${doc} (default ${fallback.text}; source: ${fallback.source})`);
+  optional(orNoneIfOff(shape, fallback), `${doc} (default ${fallback.text}; source: ${fallback.source})`);

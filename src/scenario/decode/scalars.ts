@@ -1,12 +1,14 @@
 /** Shapes of scalars: keywords, strings, names and booleans. */
 import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts';
-import { nearestName } from '../../core/nearest-name.ts';
 import { parseNumber } from '../../core/units/parse-quantity.ts';
 import { messages } from '../messages.ts';
 import { printText } from '../print/print-text.ts';
 import { oneOrMore } from '../print/yaml-layout.ts';
 import { isNothing, type ScalarNode } from '../yaml/tree.ts';
+import { noneAs } from './none.ts';
+import { withDeclaration } from './setting.ts';
 import { expectScalar, reportWrongType, type Shape } from './shape.ts';
+import { nameMeant } from './usual-words.ts';
 
 export const text = (what: string): Shape<string> => ({
   what,
@@ -16,8 +18,8 @@ export const text = (what: string): Shape<string> => ({
   decode: (node, reporter) => expectScalar(node, what, reporter)?.text,
 });
 
-/** `true` or `false`, and their other spellings in YAML 1.2 (§10.3.2). */
-export const trueOrFalse: Shape<boolean> = {
+/** `true` or `false`, and their other spellings in YAML 1.2 (§10.3.2). `none` is false. */
+export const trueOrFalse: Shape<boolean> = noneAs('false', {
   what: 'true or false',
   schema: () => ({ type: 'boolean' }),
   print: String,
@@ -28,19 +30,24 @@ export const trueOrFalse: Shape<boolean> = {
     if (/^(?:false|False|FALSE)$/.test(scalar.text)) return false;
     return reporter.report(scalar, messages.notTrueOrFalse(scalar.text));
   },
-};
+});
 
-/** One word out of a closed list. `what` names the list in messages: `kind of service`. */
-export const choice = <const T extends string>(what: string, names: readonly T[]): Shape<T> => ({
+/** One word out of a closed list. `what` names the list in messages: `kind of service`. `valuesKnownAs`: the usual words of each. */
+export const choice = <const T extends string>(
+  what: string,
+  names: readonly T[],
+  valuesKnownAs: Readonly<Record<string, string | undefined>> = {},
+): Shape<T> => ({
   what: names.length === 1 ? names[0] : `one of ${names.join(', ')}`,
-  schema: () => ({ enum: names }),
+  schema: () => withDeclaration({ enum: names }, { valuesKnownAs }),
   print: printText,
   decode: (node, reporter) => {
     const scalar = expectScalar(node, names.length === 1 ? names[0] : `one of ${names.join(', ')}`, reporter);
     if (scalar === undefined) return undefined;
     const found = names.find((name) => name === scalar.text);
     if (found === undefined) {
-      reporter.report(scalar, messages.unknownName(what, scalar.text, nearestName(scalar.text, names), names));
+      const known = names.map((name) => ({ name, knownAs: valuesKnownAs[name] }));
+      reporter.report(scalar, messages.unknownName(what, scalar.text, nameMeant(scalar.text, known), names));
     }
     return found;
   },

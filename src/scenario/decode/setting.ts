@@ -1,4 +1,4 @@
-/** What a setting declares about itself for comparisons: its name in words, and its role as an axis. */
+/** What a setting declares about itself: for comparisons its name in words and its role as an axis, and for hints its usual words. */
 import type { AxisRole } from '../compare-spec.ts';
 import type { JsonSchema, Shape } from './shape.ts';
 
@@ -7,6 +7,14 @@ export interface SettingDeclaration {
   readonly title?: string;
   /** It holds for the keys inside the setting too, unless they declare their own. */
   readonly role?: AxisRole;
+  /** Its usual words, separated by spaces. See `usual-words.ts`. */
+  readonly knownAs?: string;
+  /** The usual words of the values of a choice. */
+  readonly valuesKnownAs?: Readonly<Record<string, string | undefined>>;
+  /** A value for hints, as YAML text. Absent: it follows from the schema. */
+  readonly example?: string;
+  /** The value of the setting, if the key that the user wrote counts in another way. */
+  readonly convert?: (key: string, value: string) => string | undefined;
 }
 
 /** A symbol is not copied or serialized, so the published JSON Schema has no keyword that a strict validator would refuse. */
@@ -19,12 +27,14 @@ export const declarationOf = (schema: DeclaringSchema): SettingDeclaration => sc
 /** A shape, or a key of a record. */
 type Part = Pick<Shape<unknown>, 'schema'>;
 
+export const withDeclaration = (schema: JsonSchema, declaration: SettingDeclaration): DeclaringSchema => ({
+  ...schema,
+  [DECLARATION]: { ...declarationOf(schema), ...declaration },
+});
+
 const declaring = <P extends Part>(declaration: SettingDeclaration, part: P): P => ({
   ...part,
-  schema: (definitions): DeclaringSchema => {
-    const schema = part.schema(definitions);
-    return { ...schema, [DECLARATION]: { ...declarationOf(schema), ...declaration } };
-  },
+  schema: (definitions) => withDeclaration(part.schema(definitions), declaration),
 });
 
 /** For a setting whose key is no good name in a chart. */
@@ -35,3 +45,10 @@ export const asCondition = <P extends Part>(part: P): P => declaring({ role: 'co
 
 /** For a part of the design inside a condition. Outside of conditions, every setting is a choice. */
 export const asChoice = <P extends Part>(part: P): P => declaring({ role: 'choice' }, part);
+
+/** For a key that other kinds of services or other tools call by one of `words`, which are separated by spaces. */
+export const knownAs = <P extends Part>(
+  words: string,
+  part: P,
+  hints?: Pick<SettingDeclaration, 'example' | 'convert'>,
+): P => declaring({ knownAs: words, ...hints }, part);

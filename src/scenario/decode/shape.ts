@@ -7,6 +7,7 @@ import { messages } from '../messages.ts';
 import type { Written } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { isNothing, type ListNode, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
+import { keysMeantIn } from './scope.ts';
 
 export type JsonValue = string | number | boolean | null | readonly JsonValue[] | { readonly [key: string]: JsonValue };
 export type JsonSchema = { readonly [keyword: string]: JsonValue };
@@ -115,14 +116,15 @@ export const definition = <T>(name: string, what: string, shape: () => Shape<T>)
 };
 
 /**
- * Whether a mapping has one of `keys`, perhaps misspelt, so that the key is not also reported as missing. `others` are
+ * Whether a mapping has one of `keys`, perhaps misspelt or by another name, so that the key is not also reported as missing. `others` are
  * the mapping's other valid keys, which never count as misspellings.
  */
 export const attempted = (node: TreeNode, keys: readonly string[], others: readonly string[] = []): boolean =>
   node.type === 'map' &&
-  node.entries.some(
+  (node.entries.some(
     ({ key: { text } }) => keys.includes(text) || (!others.includes(text) && nearestName(text, keys) !== undefined),
-  );
+  ) ||
+    keysMeantIn(node).some((key) => keys.includes(key)));
 
 /** Any value: decoded once the algorithm is known. */
 export const later: Shape<TreeNode> = { what: 'options', schema: () => ({ type: 'object' }), decode: (node) => node };

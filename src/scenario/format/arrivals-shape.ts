@@ -6,7 +6,7 @@ import { oneKey } from '../decode/alternatives.ts';
 import { quantity } from '../decode/quantity.ts';
 import { randomGap } from '../decode/random-quantity.ts';
 import { record, required, withDefault } from '../decode/record.ts';
-import { titled } from '../decode/setting.ts';
+import { knownAs, titled } from '../decode/setting.ts';
 import { refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
@@ -34,15 +34,29 @@ const diurnal = record('{low: 50/s, high: 400/s}', {
 });
 
 const kinds: Readonly<Record<ArrivalName, Shape<ArrivalDraft>>> = {
-  poisson: refine(titled('offered load', rate), (perSecond): ArrivalDraft => ({ kind: 'poisson', rate: perSecond })),
-  constant: refine(titled('offered load', rate), (perSecond): ArrivalDraft => ({ kind: 'constant', rate: perSecond })),
-  'on-off': refine(onOffShape, (value): ArrivalDraft => ({ kind: 'on-off', ...value })),
-  diurnal: refine(diurnal, (value, node, reporter): ArrivalDraft | undefined => {
-    if (value.low <= value.high) return { kind: 'diurnal', ...value };
-    return reporter.report(node.key ?? node, messages.lowAboveHigh());
+  poisson: knownAs(
+    'rate rps qps tps arrivalRate requestRate requestsPerSecond throughput lambda exponential random',
+    refine(titled('offered load', rate), (perSecond): ArrivalDraft => ({ kind: 'poisson', rate: perSecond })),
+  ),
+  constant: knownAs(
+    'constantArrivalRate fixed steady uniform deterministic',
+    refine(titled('offered load', rate), (perSecond): ArrivalDraft => ({ kind: 'constant', rate: perSecond })),
+  ),
+  'on-off': knownAs(
+    'bursty burst',
+    refine(onOffShape, (value): ArrivalDraft => ({ kind: 'on-off', ...value })),
+  ),
+  diurnal: knownAs(
+    'daily sine',
+    refine(diurnal, (value, node, reporter): ArrivalDraft | undefined => {
+      if (value.low <= value.high) return { kind: 'diurnal', ...value };
+      return reporter.report(node.key ?? node, messages.lowAboveHigh());
+    }),
+  ),
+  schedule: knownAs('stages ramp rampUp rampingArrivalRate steps spike phases', scheduleShape, {
+    example: '[{rate: 10/s}, {at: 30s, rate: 50/s, over: 10s}]',
   }),
-  schedule: scheduleShape,
-  timestamps: recordingShape('timestamps'),
+  timestamps: knownAs('trace replay', recordingShape('timestamps')),
   rates: recordingShape('rates'),
 };
 

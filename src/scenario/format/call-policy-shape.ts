@@ -10,7 +10,7 @@ import { listOf } from '../decode/collections.ts';
 import { positive, quantity, quantityRange, type ShareOr, share, shareOr, unlimitedOr } from '../decode/quantity.ts';
 import { inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
 import { choice, trueOrFalse } from '../decode/scalars.ts';
-import { asChoice, titled } from '../decode/setting.ts';
+import { asChoice, knownAs, titled } from '../decode/setting.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { printQuantity } from '../print/print-quantity.ts';
@@ -22,10 +22,13 @@ const budgetInFull = record('a budget such as {share: 20%, minimum: 10/s, ttl: 1
     DEFAULTS.budget,
     'retries are limited to this share of the requests that were made within the last `ttl`',
   ),
-  minimum: withDefault(
-    quantity('rate', { min: 0, max: 1e9 }),
-    DEFAULTS.budgetMinimum,
-    'a rate of retries that is allowed on top of that share, so that a caller that has just started or calls rarely can still retry',
+  minimum: knownAs(
+    'minimumNumberOfCalls requestVolumeThreshold minRequests',
+    withDefault(
+      quantity('rate', { min: 0, max: 1e9 }),
+      DEFAULTS.budgetMinimum,
+      'a rate of retries that is allowed on top of that share, so that a caller that has just started or calls rarely can still retry',
+    ),
   ),
   ttl: withDefault(
     quantity('duration', { min: SECOND }),
@@ -37,33 +40,58 @@ const budgetInFull = record('a budget such as {share: 20%, minimum: 10/s, ttl: 1
 /** Only a share: with the usual minimum, but none at all for 0 %. */
 const budget: Shape<RetrySpec['budget']> = either(unlimitedOr('share', { min: 0, max: 1 }), budgetInFull);
 
+/** A number of retries does not count the first attempt. */
+const attemptsForRetries = (key: string, value: string): string | undefined =>
+  /retries$/i.test(key) && /^\d+$/.test(value) ? String(Number(value) + 1) : undefined;
+
 const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, budget: 10%}', {
-  attempts: inherited(
-    titled('attempts', quantity('integer', { min: 1, max: 100_000 })),
-    DEFAULTS.attempts,
-    'the total number of attempts; 1 means no retries. The default is for clients; calls between services make 1 attempt',
+  attempts: knownAs(
+    'maxAttempts tries maxTries retries numRetries maxRetries count max limit',
+    inherited(
+      titled('attempts', quantity('integer', { min: 1, max: 100_000 })),
+      DEFAULTS.attempts,
+      'the total number of attempts; 1 means no retries. The default is for clients; calls between services make 1 attempt',
+    ),
+    { convert: attemptsForRetries },
   ),
-  backoff: inherited(
-    quantityRange('duration'),
-    DEFAULTS.backoff,
-    'the initial and the maximum backoff; it doubles with each retry, with full jitter',
+  backoff: knownAs(
+    'retryBackOff backOff baseInterval initialBackoff delay interval wait',
+    inherited(
+      quantityRange('duration'),
+      DEFAULTS.backoff,
+      'the initial and the maximum backoff; it doubles with each retry, with full jitter',
+    ),
   ),
   jitter: optional(
     trueOrFalse,
     'whether backoffs are randomised; with false, each has its full length (default: true)',
   ),
-  budget: inherited(budget, DEFAULTS.budget, 'limits the retries of each client machine to a share of its requests'),
+  budget: knownAs(
+    'retryBudget',
+    inherited(budget, DEFAULTS.budget, 'limits the retries of each client machine to a share of its requests'),
+  ),
   policy: optionalPart(
     algorithmShape('retry policy', retryPolicies),
     'the algorithm that allows or delays each retry, in place of `budget` (default: that budget)',
   ),
-  on: optional(
-    titled(
-      'retried failures',
-      listOf('a list of conditions such as [refused, reset]', choice('condition', RETRY_CONDITIONS)),
+  on: knownAs(
+    'retryOn conditions',
+    optional(
+      titled(
+        'retried failures',
+        listOf(
+          'a list of conditions such as [refused, reset]',
+          choice('condition', RETRY_CONDITIONS, {
+            refused: 'connect-failure conn-failure refused-stream',
+            error: '5xx 500 502 gateway-error',
+            timeout: '504 deadline-exceeded response-timeout',
+            overload: '429 503 resource-exhausted',
+          }),
+        ),
+      ),
+      'the kinds of failure that are retried. refused: no connection could be made, or a replica of a store is not its leader; reset: the connection broke, or the leader was deposed during a write; timeout: no reply came in time; error: any ' +
+        'error reply; overload: only the reply of a server that sheds load or limits the rate (default: all)',
     ),
-    'the kinds of failure that are retried. refused: no connection could be made, or a replica of a store is not its leader; reset: the connection broke, or the leader was deposed during a write; timeout: no reply came in time; error: any ' +
-      'error reply; overload: only the reply of a server that sheds load or limits the rate (default: all)',
   ),
   server: optional(
     choice('choice of a server', ['other', 'same', 'untried']),
@@ -77,7 +105,7 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
     choice('kind of failure', ['any', 'refusal']),
     'which failures are followed by a backoff. any: all of them; refusal: only a refused connection, and other failures are retried at once (default: any)',
   ),
-  within: optional(
+  within: optionalPart(
     positive,
     "a retry starts only within this time of the start of the call, as with nginx's proxy_next_upstream_timeout. An attempt that has started is not cut short (default: until the call's timeout)",
   ),
@@ -85,21 +113,31 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
 
 export type RetryDraft = Partial<Decoded<typeof policy>>;
 
-/** `none`: one attempt. */
-export const retryShape: Shape<RetryDraft> = refine(
-  orNone(policy),
-  (written): RetryDraft => (written === 'none' ? { attempts: 1 } : written),
-);
+const policyOrNone = refine(orNone(policy), (written): RetryDraft => (written === 'none' ? { attempts: 1 } : written));
+
+/** `none` or `off`: one attempt. */
+export const retryShape: Shape<RetryDraft> = {
+  ...policyOrNone,
+  schema: (definitions) => ({ anyOf: [policyOrNone.schema(definitions), { const: 'off' }] }),
+  decode: (node, reporter) =>
+    node.type === 'scalar' && node.text === 'off' ? { attempts: 1 } : policyOrNone.decode(node, reporter),
+};
 
 /** The last attempt is not cut short: nothing would come after it. */
-export const attemptTimeoutField = optional(
-  asChoice(located(quantity('duration', { above: 0 }))),
-  'the timeout of each attempt (a first try or a retry) except the last, which may use the rest of `timeout`. Without this setting, any attempt may use the rest of `timeout`, except that a client of a store moves on to the next replica after a third of it',
+export const attemptTimeoutField = knownAs(
+  'perTryTimeout tryTimeout perAttemptTimeout',
+  optionalPart(
+    asChoice(located(quantity('duration', { above: 0 }))),
+    'the timeout of each attempt (a first try or a retry) except the last, which may use the rest of `timeout`. Without this setting, any attempt may use the rest of `timeout`, except that a client of a store moves on to the next replica after a third of it',
+  ),
 );
 
-export const connectTimeoutField = optional(
-  asChoice(quantity('duration', { above: 0 })),
-  'for calls to a pool, or to a store with `dns` or `proxy`: how long an attempt waits to connect to a machine that does not respond, as after a crash. The attempt then counts as refused. If this is set, attemptTimeout starts only once the connection is made (default: only the other timeouts apply)',
+export const connectTimeoutField = knownAs(
+  'timeoutConnect dialTimeout',
+  optionalPart(
+    asChoice(quantity('duration', { above: 0 })),
+    'for calls to a pool, or to a store with `dns` or `proxy`: how long an attempt waits to connect to a machine that does not respond, as after a crash. The attempt then counts as refused. If this is set, attemptTimeout starts only once the connection is made (default: only the other timeouts apply)',
+  ),
 );
 
 const after = refine(
@@ -116,10 +154,13 @@ function printAfter(value: HedgeSpec['after']): string {
 }
 
 const hedgeRecord = record('hedging such as {after: 95%, budget: 5%}', {
-  after: withDefault(
-    { ...after, print: printAfter },
-    DEFAULTS.hedgeAfter,
-    'a second attempt is sent after this time, or after this quantile of the observed latencies',
+  after: knownAs(
+    'delay hedgingDelay',
+    withDefault(
+      { ...after, print: printAfter },
+      DEFAULTS.hedgeAfter,
+      'a second attempt is sent after this time, or after this quantile of the observed latencies',
+    ),
   ),
   budget: withDefault(
     quantity('share', { min: 0, max: 1 }),
@@ -149,46 +190,70 @@ export const hedgeShape: Shape<HedgeSpec> = {
 const inARow = quantity('integer', { min: 1, max: 1e6 });
 
 export const circuitBreakerShape = record('a circuit breaker such as {window: 10s, failures: 50%}', {
-  window: withDefault(positive, DEFAULTS.breakerWindow, 'the sliding window over which responses are counted'),
-  minimum: withDefault(
-    inARow,
-    DEFAULTS.breakerMinimum,
-    'the minimum number of responses in the window before the breaker may open',
+  window: knownAs(
+    'slidingWindow interval',
+    withDefault(positive, DEFAULTS.breakerWindow, 'the sliding window over which responses are counted'),
   ),
-  failures: withDefault(
-    titled('circuit-breaker threshold', quantity('share', { above: 0, max: 1 })),
-    DEFAULTS.breakerFailures,
-    'the share of failures in the window at which the breaker opens',
+  minimum: knownAs(
+    'minimumNumberOfCalls requestVolumeThreshold minRequests',
+    withDefault(
+      inARow,
+      DEFAULTS.breakerMinimum,
+      'the minimum number of responses in the window before the breaker may open',
+    ),
   ),
-  open: withDefault(
-    titled('circuit-breaker open time', positive),
-    DEFAULTS.breakerOpen,
-    'how long the breaker stays open and rejects all requests',
+  failures: knownAs(
+    'failureRateThreshold failureThreshold failureRate errorRate errorThreshold threshold',
+    withDefault(
+      titled('circuit-breaker threshold', quantity('share', { above: 0, max: 1 })),
+      DEFAULTS.breakerFailures,
+      'the share of failures in the window at which the breaker opens',
+    ),
   ),
-  probes: withDefault(
-    inARow,
-    DEFAULTS.breakerProbes,
-    'the number of trial requests after the breaker has been open; all must succeed to close the breaker',
+  open: knownAs(
+    'waitDurationInOpenState sleepWindow resetTimeout openFor cooldown timeout',
+    withDefault(
+      titled('circuit-breaker open time', positive),
+      DEFAULTS.breakerOpen,
+      'how long the breaker stays open and rejects all requests',
+    ),
   ),
-  maxInFlight: withDefault(
-    unlimitedOr('integer', { min: 1, max: 1e9 }),
-    DEFAULTS.unlimited,
-    'the maximum number of requests that one caller may have in flight; the breaker rejects further ones',
+  probes: knownAs(
+    'halfOpen halfOpenRequests',
+    withDefault(
+      inARow,
+      DEFAULTS.breakerProbes,
+      'the number of trial requests after the breaker has been open; all must succeed to close the breaker',
+    ),
+  ),
+  maxInFlight: knownAs(
+    'maxRequests maxConcurrentRequests',
+    withDefault(
+      unlimitedOr('integer', { min: 1, max: 1e9 }),
+      DEFAULTS.unlimited,
+      'the maximum number of requests that one caller may have in flight; the breaker rejects further ones',
+    ),
   ),
 });
 
 /** The keys of `CallPolicy.circuitBreaker`, `connections` and `persistentConnections`. */
 export const callerLimitFields = {
-  circuitBreaker: optionalPart(
-    asChoice(located(circuitBreakerShape)),
-    'the caller stops sending while too many of its calls fail; off by default',
+  circuitBreaker: knownAs(
+    'breaker',
+    optionalPart(
+      asChoice(located(circuitBreakerShape)),
+      'the caller stops sending while too many of its calls fail; off by default',
+    ),
   ),
-  maxConnections: optional(
-    asChoice(located(unlimitedOr('integer', { min: 1, max: 1e6 }))),
-    "the size of the caller's connection pool; further calls wait for a connection. The calls of a server that have the same target " +
-      'and the same settings share one connection pool (default: unlimited)',
+  maxConnections: knownAs(
+    'connectionPool poolSize connections maxPoolSize',
+    optional(
+      asChoice(located(unlimitedOr('integer', { min: 1, max: 1e6 }))),
+      "the size of the caller's connection pool; further calls wait for a connection. The calls of a server that have the same target " +
+        'and the same settings share one connection pool (default: unlimited)',
+    ),
   ),
-  connectionTimeout: optional(
+  connectionTimeout: optionalPart(
     asChoice(located(quantity('duration'))),
     "the longest time that a call waits for a free connection when maxConnections are in use (default: until the call's timeout)",
   ),

@@ -6,7 +6,7 @@ import { listOf, listOfParts } from '../decode/collections.ts';
 import { quantity, share } from '../decode/quantity.ts';
 import { decodeDefault, inherited, optional, record, required, withDefault } from '../decode/record.ts';
 import { choice, references, trueOrFalse } from '../decode/scalars.ts';
-import { titled } from '../decode/setting.ts';
+import { knownAs, titled } from '../decode/setting.ts';
 import { attempted, type Decoded, type Located, located, refine } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages as commonMessages } from '../messages.ts';
@@ -49,28 +49,37 @@ const settings = {
     DEFAULTS.no,
     'makes the call a write instead of a read; for a target that is a store, its load balancer, a cache or the origin of a cache',
   ),
-  count: optional(
-    titled('fan-out', count),
-    'the fan-out: this many calls are made at once, each with its own data key and its own choice of a server (default: 1)',
+  count: knownAs(
+    'fanOut',
+    optional(
+      titled('fan-out', count),
+      'the fan-out: this many calls are made at once, each with its own data key and its own choice of a server (default: 1)',
+    ),
   ),
   waitFor: optional(
     titled('awaited replies', located(count)),
     'with count: how many of the calls must succeed; the others are not waited for (default: all)',
   ),
-  timeout: inherited(
-    quantity('duration', { above: 0 }),
-    DEFAULTS.clientTimeout,
-    'the timeout over all attempts; the call ends earlier if the request that the server is handling reaches its own deadline',
+  timeout: knownAs(
+    'deadline requestTimeout',
+    inherited(
+      quantity('duration', { above: 0 }),
+      DEFAULTS.clientTimeout,
+      'the timeout over all attempts; the call ends earlier if the request that the server is handling reaches its own deadline',
+    ),
   ),
   attemptTimeout: attemptTimeoutField,
   connectTimeout: connectTimeoutField,
-  retry: optional(
-    retryShape,
-    `the retry policy (default ${DEFAULTS.callRetry.text}; source: ${DEFAULTS.callRetry.source})`,
+  retry: knownAs(
+    'retryPolicy',
+    optional(retryShape, `the retry policy (default ${DEFAULTS.callRetry.text}; source: ${DEFAULTS.callRetry.source})`),
   ),
-  hedge: optionalPart(
-    located(hedgeShape),
-    'hedging: a second attempt is sent while a slow first one is still in flight. A write to a store cannot be hedged',
+  hedge: knownAs(
+    'hedging hedgePolicy',
+    optionalPart(
+      located(hedgeShape),
+      'hedging: a second attempt is sent while a slow first one is still in flight. A write to a store cannot be hedged',
+    ),
   ),
   ...callerLimitFields,
   holdConnection: optional(
@@ -80,7 +89,7 @@ const settings = {
   ...storeRouteFields,
 };
 
-const target = required(serviceName, 'the service to call');
+const target = knownAs('service to url host name upstream backend', required(serviceName, 'the service to call'));
 
 const plainCall = record('a call such as {target: replica, timeout: 200ms}', { target, ...settings });
 
@@ -98,16 +107,22 @@ const fallback = optionalPart(
 
 const alternative = record('an alternative such as {target: cell1, share: 10%}', {
   target,
-  share: optional(
-    share,
-    'the share of the requests that go to this alternative; with `by: key`, the share of the data keys (default: the entries without a share divide what the others leave, in equal parts)',
+  share: knownAs(
+    'probability weight ratio fraction',
+    optional(
+      share,
+      'the share of the requests that go to this alternative; with `by: key`, the share of the data keys (default: the entries without a share divide what the others leave, in equal parts)',
+    ),
   ),
   ...settings,
   fallback,
 });
 
 const entry = record('a call such as {target: store, timeout: 200ms}', {
-  target: optional(serviceName, 'the service to call; required unless oneOf lists alternative targets'),
+  target: knownAs(
+    'service to url host name upstream backend',
+    optional(serviceName, 'the service to call; required unless oneOf lists alternative targets'),
+  ),
   oneOf: optional(
     titled(
       'alternatives',
@@ -120,7 +135,10 @@ const entry = record('a call such as {target: store, timeout: 200ms}', {
     { text: 'share', source: 'as in a traffic split' },
     'how one of the alternatives in oneOf is chosen. share: at random for each request. key: all requests with the same data key go to the same target',
   ),
-  share: withDefault(share, DEFAULTS.share, 'the share of requests that make this call'),
+  share: knownAs(
+    'probability weight ratio fraction',
+    withDefault(share, DEFAULTS.share, 'the share of requests that make this call'),
+  ),
   correlated: optional(
     trueOrFalse,
     'ties this call to the previous call that has a `share`: with shares of 10% and 30%, the requests that make the first are among those that make the second. If no previous call has a share, this call is made by the requests that drew the longest waitTime (their time of waiting for I/O) (default: each call is drawn independently)',
@@ -130,10 +148,13 @@ const entry = record('a call such as {target: store, timeout: 200ms}', {
     DEFAULTS.no,
     'make this call in parallel with the previous one, instead of after it',
   ),
-  required: withDefault(
-    trueOrFalse,
-    DEFAULTS.required,
-    'whether a failure of this call fails the request. With false, the request still succeeds, and its response is counted as degraded; give such a call a short timeout',
+  required: knownAs(
+    'critical mandatory',
+    withDefault(
+      trueOrFalse,
+      DEFAULTS.required,
+      'whether a failure of this call fails the request. With false, the request still succeeds, and its response is counted as degraded; give such a call a short timeout',
+    ),
   ),
   async: optional(
     located(trueOrFalse),
@@ -207,8 +228,11 @@ function flatten(draft: EntryDraft, node: TreeNode, reporter: Reporter): CallDra
 export const callShape = refine(entry, flatten);
 
 /** `compileCalls` compiles it, and `printCalls` prints it. */
-export const callsField = withDefault(
-  refine(listOfParts('a list of calls such as {target: store, timeout: 200ms}', callShape), (all) => all.flat()),
-  { text: '[]', source: 'none' },
-  'the services that a server calls for each request, in this order, after its own service time',
+export const callsField = knownAs(
+  'dependsOn dependencies upstream downstream backend uses',
+  withDefault(
+    refine(listOfParts('a list of calls such as {target: store, timeout: 200ms}', callShape), (all) => all.flat()),
+    { text: '[]', source: 'none' },
+    'the services that a server calls for each request, in this order, after its own service time',
+  ),
 );

@@ -10,7 +10,7 @@ import { positive, quantity, share } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
 import { inherited, longRecord, optional, record, required } from '../decode/record.ts';
 import { choice, references, scalarOrNothing, scalarValue, text } from '../decode/scalars.ts';
-import { asChoice, titled } from '../decode/setting.ts';
+import { asChoice, knownAs, titled } from '../decode/setting.ts';
 import { type Decoded, expectMap, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
@@ -106,63 +106,104 @@ export const mixShape: Shape<Mix> = refine(
 
 export const clientShape = longRecord('clients', 'a client such as {target: store, arrivals: {poisson: 200/s}}', {
   kind: optional(
-    choice('kind of client', ['probe', 'open', 'closed', 'scripted']),
+    choice('kind of client', ['probe', 'open', 'closed', 'scripted'], {
+      probe: 'synthetic monitor',
+      open: 'constant-arrival-rate ramping-arrival-rate poisson',
+      closed: 'constant-vus ramping-vus',
+    }),
     'probe: sends a request from each zone at a fixed interval. open: requests arrive independently of ' +
       'responses. closed: each caller waits for its response. scripted: makes calls at set times',
   ),
-  target: required(asChoice(references('the name of a service')), 'the service to call'),
-  endpoint: endpointField,
-  from: optional(
-    titled('location of the clients', references('each zone, zone a, region eu or a list of zones')),
-    'the zones in which the client has machines, one in each; by default all zones. A scripted client has only one machine, by default in the first zone',
+  target: knownAs(
+    'service url host to backend upstream calls destination',
+    required(asChoice(references('the name of a service')), 'the service to call'),
   ),
-  every: inherited(
-    titled('probe interval', located(positive)),
-    DEFAULTS.probeEvery,
-    'for a probe: the time between two requests from a zone',
+  endpoint: endpointField,
+  from: knownAs(
+    'zone region location source',
+    optional(
+      titled('location of the clients', references('each zone, zone a, region eu or a list of zones')),
+      'the zones in which the client has machines, one in each; by default all zones. A scripted client has only one machine, by default in the first zone',
+    ),
+  ),
+  every: knownAs(
+    'interval period frequency',
+    inherited(
+      titled('probe interval', located(positive)),
+      DEFAULTS.probeEvery,
+      'for a probe: the time between two requests from a zone',
+    ),
   ),
   path: optional(
     located(references('write, read, all, a service, write to db, read from db, or a list of them')),
     'for a probe of a pool: the calls to further services that every probe request causes, even if only some ordinary requests do. With `write`, these are all writes to stores; other values are `read`, `all`, the name of a service, `write to db`, `read from db`, or a list. The probe also causes the calls that lead to those and the calls that every request makes, but no others (default: a probe request causes the same random calls as any other request)',
   ),
-  arrivals: optional(
-    titled('offered load', located(arrivalsShape)),
-    'for an open-loop client: the arrival process of its requests, summed over all zones',
+  arrivals: knownAs(
+    'load workload traffic executor arrivalProcess',
+    optional(
+      titled('offered load', located(arrivalsShape)),
+      'for an open-loop client: the arrival process of its requests, summed over all zones',
+    ),
   ),
-  concurrency: optional(
-    titled('concurrent callers', located(quantity('integer', { min: 1, max: 1e6 }))),
-    'for a closed-loop client: the number of concurrent callers, summed over all zones',
+  concurrency: knownAs(
+    'vus virtualUsers preAllocatedVUs maxVUs threads workers callers clients',
+    optional(
+      titled('concurrent callers', located(quantity('integer', { min: 1, max: 1e6 }))),
+      'for a closed-loop client: the number of concurrent callers, summed over all zones',
+    ),
   ),
-  think: inherited(
-    titled('think time', located(randomDuration)),
-    DEFAULTS.think,
-    "for a closed-loop client: the think time between a response and the caller's next request",
+  think: knownAs(
+    'thinkTime sleep pacing waitTime pause',
+    inherited(
+      titled('think time', located(randomDuration)),
+      DEFAULTS.think,
+      "for a closed-loop client: the think time between a response and the caller's next request",
+    ),
   ),
-  operations: optional(located(scriptShape), 'for a scripted client: the calls and their times; calls may overlap'),
-  timeout: inherited(
-    asChoice(titled('client timeout', positive)),
-    DEFAULTS.clientTimeout,
-    'the timeout of a request over all attempts; a probe has a default of its own, 1 s',
+  operations: knownAs(
+    'script steps',
+    optional(located(scriptShape), 'for a scripted client: the calls and their times; calls may overlap'),
+  ),
+  timeout: knownAs(
+    'deadline requestTimeout',
+    inherited(
+      asChoice(titled('client timeout', positive)),
+      DEFAULTS.clientTimeout,
+      'the timeout of a request over all attempts; a probe has a default of its own, 1 s',
+    ),
   ),
   attemptTimeout: attemptTimeoutField,
   connectTimeout: connectTimeoutField,
-  retry: optional(
-    asChoice(retryShape),
-    `the retry policy (default ${DEFAULTS.attempts.text} attempts; a probe retries until its timeout)`,
+  retry: knownAs(
+    'retryPolicy',
+    optional(
+      asChoice(retryShape),
+      `the retry policy (default ${DEFAULTS.attempts.text} attempts; a probe retries until its timeout)`,
+    ),
   ),
-  hedge: optionalPart(
-    asChoice(located(hedgeShape)),
-    'hedging: a second attempt is sent while a slow first one is still in flight. Requests to a store cannot be hedged. Both attempts need the same service time, so hedging helps against slow servers, but not against expensive requests',
+  hedge: knownAs(
+    'hedging hedgePolicy',
+    optionalPart(
+      asChoice(located(hedgeShape)),
+      'hedging: a second attempt is sent while a slow first one is still in flight. Requests to a store cannot be hedged. Both attempts need the same service time, so hedging helps against slow servers, but not against expensive requests',
+    ),
   ),
   ...callerLimitFields,
-  mix: inherited(
-    mixShape,
-    DEFAULTS.mix,
-    'the shares of reads, writes and other operations among the requests. Without this setting, a probe only writes, and a client of a cache only reads',
+  mix: knownAs(
+    'readWriteRatio readRatio',
+    inherited(
+      mixShape,
+      DEFAULTS.mix,
+      'the shares of reads, writes and other operations among the requests. Without this setting, a probe only writes, and a client of a cache only reads',
+    ),
+    { example: '{read: 90%, write: 10%}' },
   ),
-  keys: inherited(keysShape, DEFAULTS.keys, 'the distribution of the data keys'),
-  valueSize: inherited(quantity('size', { min: 0, max: 1e9 }), DEFAULTS.valueSize, 'the size of a written value'),
-  priorities: optional(
+  keys: knownAs('keyDistribution', inherited(keysShape, DEFAULTS.keys, 'the distribution of the data keys')),
+  valueSize: knownAs(
+    'payloadSize payload bodySize requestSize',
+    inherited(quantity('size', { min: 0, max: 1e9 }), DEFAULTS.valueSize, 'the size of a written value'),
+  ),
+  priorities: optionalPart(
     located(prioritiesShape),
     'for a client of a pool: a mapping from priorities to the shares of the requests that have them; a higher number is more important (default: all 0)',
   ),

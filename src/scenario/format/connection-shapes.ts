@@ -7,7 +7,7 @@ import { listOf } from '../decode/collections.ts';
 import { duration, quantity, unlimitedOr } from '../decode/quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
 import { choice } from '../decode/scalars.ts';
-import { asChoice, titled } from '../decode/setting.ts';
+import { asChoice, knownAs, titled } from '../decode/setting.ts';
 import { located } from '../decode/shape.ts';
 import { healthChecksShape } from './health-checks-shape.ts';
 
@@ -34,9 +34,12 @@ export const persistentConnectionsShape = record('persistent connections such as
   ),
 });
 
-export const persistentConnectionsField = optionalPart(
-  asChoice(located(persistentConnectionsShape)),
-  'connections stay with the server to which they were opened, so a new server or a new primary gets requests only when they are replaced. For a pool, or a store with `dns` or `proxy` (default: each attempt chooses its server)',
+export const persistentConnectionsField = knownAs(
+  'keepAlive connectionReuse',
+  optionalPart(
+    asChoice(located(persistentConnectionsShape)),
+    'connections stay with the server to which they were opened, so a new server or a new primary gets requests only when they are replaced. For a pool, or a store with `dns` or `proxy` (default: each attempt chooses its server)',
+  ),
 );
 
 export const primaryNameShape = record('a name such as {ttl: 30s}', {

@@ -1,11 +1,12 @@
 /**
  * `controlPlane`: a platform by its name, or with some of its delays changed; with a failure detector in place of its heartbeats; or
- * `off`.
+ * `none`, which is also written `off`.
  */
 
 import type { ControlPlaneSpec } from '../../engine/service-runtime/control-plane/platform.ts';
 import { platforms } from '../../engine/service-runtime/control-plane/platforms.ts';
 import { algorithmShape } from '../decode/algorithm-shape.ts';
+import { isNone, NONE_SCHEMA } from '../decode/none.ts';
 import { record, withDefault } from '../decode/record.ts';
 import type { Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -28,12 +29,12 @@ export const detectedControlPlane = (vocabulary: Vocabulary) =>
 export const controlPlaneShape = (vocabulary: Vocabulary): Shape<ControlPlaneSpec | 'off'> => {
   const detected = detectedControlPlane(vocabulary);
   return {
-    what: `${platform.what}; or {detector: …}, or off`,
+    what: `${platform.what}; or {detector: …}, or none`,
     schema: (definitions) => ({
-      anyOf: [{ const: 'off' }, platform.schema(definitions), detected.schema(definitions)],
+      anyOf: [NONE_SCHEMA, { const: 'off' }, platform.schema(definitions), detected.schema(definitions)],
     }),
     decode(node, reporter) {
-      if (node.type === 'scalar' && node.text === 'off') return node.text;
+      if (isNone(node) || (node.type === 'scalar' && node.text === 'off')) return 'off';
       const isDetected =
         node.type === 'map' && ['detector', 'platform'].some((key) => entryOf(node, key) !== undefined);
       if (!isDetected) return platform.decode(node, reporter);

@@ -3,23 +3,24 @@
  * how. Which keys those are depends on the kind, so each kind has its own record.
  */
 
-import { nearestName } from '../../core/nearest-name.ts';
 import type { ParameterValue } from '../../core/parameters.ts';
 import type { TIMING_KEYS } from '../../engine/faults/fault.ts';
 import type { FaultKind } from '../../engine/faults/fault-kind.ts';
 import { parameterFields } from '../decode/algorithm-shape.ts';
+import { optionalPart } from '../decode/alternatives.ts';
 import { quantity } from '../decode/quantity.ts';
 import { randomDuration, randomGap } from '../decode/random-quantity.ts';
 import { type Field, optional, record, required, withDefault } from '../decode/record.ts';
 import { choice, references, text } from '../decode/scalars.ts';
-import { titled } from '../decode/setting.ts';
+import { knownAs, titled } from '../decode/setting.ts';
 import { type Decoded, expectMap, located, type Shape } from '../decode/shape.ts';
+import { nameKnownAs, nameMeant } from '../decode/usual-words.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { oneOrMore } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
+import { entryOf, type MapEntry, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
 const time = quantity('duration');
 
@@ -52,35 +53,59 @@ const COMMON = {
     text('a name'),
     'a name for `heal` and for reports (default: the kind of the fault and its position under `faults`)',
   ),
-  at: optional(located(times), 'inject the fault at this time or these times, counted from the end of the warm-up'),
-  every: optional(
-    located(randomGap),
-    'inject the fault repeatedly, with this time before the first start and from one start to the next',
+  at: knownAs(
+    'start startAt startTime time when after',
+    optional(located(times), 'inject the fault at this time or these times, counted from the end of the warm-up'),
   ),
-  mtbf: optional(
-    titled('mean time between failures', located(randomGap)),
-    'mean time between failures: how long each node or failure domain of the target is up between a repair and its next failure',
+  every: knownAs(
+    'interval period repeat schedule cron',
+    optional(
+      located(randomGap),
+      'inject the fault repeatedly, with this time before the first start and from one start to the next',
+    ),
   ),
-  repair: optional(
-    titled('repair time', located(randomDuration)),
-    'with mtbf: how long each failure lasts (default until a repair rule repairs it, if the scenario has such rules)',
+  mtbf: knownAs(
+    'mttf meanTimeBetweenFailures meanTimeToFailure',
+    optional(
+      titled('mean time between failures', located(randomGap)),
+      'mean time between failures: how long each node or failure domain of the target is up between a repair and its next failure',
+    ),
   ),
-  repairConcurrency: optional(
-    located(quantity('integer', { min: 1, max: 1e9 })),
-    'with mtbf and repair: how many failures of this fault are repaired at once (the repairers of the machine repairman model). Further failures last until a repair ends and then get theirs, oldest first (default: no limit)',
+  repair: knownAs(
+    'mttr repairTime meanTimeToRepair recovery recoveryTime downtime',
+    optional(
+      titled('repair time', located(randomDuration)),
+      'with mtbf: how long each failure lasts (default until a repair rule repairs it, if the scenario has such rules)',
+    ),
   ),
-  for: optional(
-    located(randomDuration),
-    'how long the fault lasts (default: until a `heal` entry ends it, or until a repair rule repairs it)',
+  repairConcurrency: knownAs(
+    'crews repairCrews repairers repairmen technicians mechanics',
+    optionalPart(
+      located(quantity('integer', { min: 1, max: 1e9 })),
+      'with mtbf and repair: how many failures of this fault are repaired at once (the repairers of the machine repairman model). Further failures last until a repair ends and then get theirs, oldest first (default: no limit)',
+    ),
   ),
-  until: optional(located(time), 'with a single `at`: the time at which the fault ends, instead of `for`'),
+  for: knownAs(
+    'duration length lasts',
+    optional(
+      located(randomDuration),
+      'how long the fault lasts (default: until a `heal` entry ends it, or until a repair rule repairs it)',
+    ),
+  ),
+  until: knownAs(
+    'end endAt endTime',
+    optional(located(time), 'with a single `at`: the time at which the fault ends, instead of `for`'),
+  ),
   from: optional(located(time), 'no occurrence starts before this time'),
   to: optional(located(time), 'no occurrence starts after this time'),
-  limit: optional(
-    quantity('integer', { min: 1, max: 1e9 }),
-    'the maximum number of occurrences, over all nodes of the target together',
+  limit: knownAs(
+    'count times maxOccurrences',
+    optionalPart(
+      quantity('integer', { min: 1, max: 1e9 }),
+      'the maximum number of occurrences, over all nodes of the target together',
+    ),
   ),
-  burst: optional(located(burst), 'correlated failures: how the fault spreads to neighbouring nodes'),
+  burst: optionalPart(located(burst), 'correlated failures: how the fault spreads to neighbouring nodes'),
 } as const satisfies Readonly<Record<(typeof TIMING_KEYS)[number], unknown>>;
 
 const common = record('', COMMON);
@@ -110,7 +135,7 @@ const subjectField = (kind: FaultKind): Field<readonly ScalarNode[]> =>
 const kindRecord = (kind: FaultKind) => {
   const parameters = Object.entries(kind.parameters).filter(([name]) => name !== kind.subject);
   return record(`a fault such as ${kind.example}`, {
-    [kind.name]: subjectField(kind),
+    [kind.name]: knownAs('target selector', subjectField(kind)),
     ...parameterFields(Object.fromEntries(parameters)),
     ...COMMON,
   } as Readonly<Record<string, Field<unknown>>>);
@@ -134,13 +159,19 @@ const findKind = (
     return reporter.report(second.key, messages.onlyOneOf('kind of fault', first.key.text));
   }
   const strangers = map.entries.filter(({ key }) => !(key.text in COMMON));
-  const similar = strangers.find(({ key }) => nearestName(key.text, names) !== undefined) ?? strangers[0];
-  if (similar === undefined) reporter.report(map, messages.faultWithoutKind(names));
-  else {
-    const near = nearestName(similar.key.text, names);
-    reporter.report(similar.key, messages.unknownName('kind of fault', similar.key.text, near, names, 'faults'));
-  }
-  return undefined;
+  if (strangers.length === 0) return reporter.report(map, messages.faultWithoutKind(names));
+  const known = [...kinds.values()];
+  // Other tools name the kind in a value, as in {type: crash}.
+  const byValue = ({ value }: MapEntry) => (value.type === 'scalar' ? nameKnownAs(value.text, known) : undefined);
+  const meant = [
+    ...strangers.map((each) => ({ each, name: nameKnownAs(each.key.text, known) })),
+    ...strangers.map((each) => ({ each, name: byValue(each) })),
+    ...strangers.map((each) => ({ each, name: nameMeant(each.key.text, known) })),
+  ].find(({ name }) => name !== undefined);
+  const { key } = meant?.each ?? strangers[0];
+  const path = meant?.name;
+  const hint = path === undefined ? undefined : { path, example: kinds.get(path)?.example };
+  return reporter.report(key, messages.unknownVariant('kind of fault', key.text, hint, names, 'faults'));
 };
 
 /** One entry of `faults`. */

@@ -2,10 +2,11 @@
 
 import type { Micros } from '../../core/time.ts';
 import type { HealthCheckSpec } from '../../engine/service-runtime/health-checks/health-checks.ts';
+import { optionalPart } from '../decode/alternatives.ts';
 import { positive, quantity } from '../decode/quantity.ts';
 import { decodeDefault, inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
 import { choice, trueOrFalse } from '../decode/scalars.ts';
-import { titled } from '../decode/setting.ts';
+import { knownAs, titled } from '../decode/setting.ts';
 import { refine } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { unlessSame } from '../print/yaml-layout.ts';
@@ -17,25 +18,34 @@ const standardCheckTimeout = decodeDefault(positive, DEFAULTS.healthCheckTimeout
 const checkTimeoutFor = (every: Micros): Micros => Math.min(every, standardCheckTimeout().value);
 
 const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
-  every: withDefault(
-    titled('health-check interval', positive),
-    DEFAULTS.healthCheckEvery,
-    'the interval at which each balancer checks each server',
+  every: knownAs(
+    'interval period inter frequency',
+    withDefault(
+      titled('health-check interval', positive),
+      DEFAULTS.healthCheckEvery,
+      'the interval at which each balancer checks each server',
+    ),
   ),
   timeout: inherited(
     titled('health-check timeout', positive),
     DEFAULTS.healthCheckTimeout,
     'a check without a response within this time fails. A value above `every` is reduced to `every`',
   ),
-  unhealthyAfter: withDefault(
-    titled('unhealthy threshold', inARow),
-    DEFAULTS.unhealthyAfter,
-    'the number of consecutive failed checks after which a server is unhealthy',
+  unhealthyAfter: knownAs(
+    'failureThreshold unhealthyThreshold unhealthyThresholdCount fall failures retries threshold',
+    withDefault(
+      titled('unhealthy threshold', inARow),
+      DEFAULTS.unhealthyAfter,
+      'the number of consecutive failed checks after which a server is unhealthy',
+    ),
   ),
-  healthyAfter: withDefault(
-    titled('healthy threshold', inARow),
-    DEFAULTS.healthyAfter,
-    'the number of consecutive successful checks after which an unhealthy server is healthy again',
+  healthyAfter: knownAs(
+    'successThreshold healthyThreshold healthyThresholdCount rise successes',
+    withDefault(
+      titled('healthy threshold', inARow),
+      DEFAULTS.healthyAfter,
+      'the number of consecutive successful checks after which an unhealthy server is healthy again',
+    ),
   ),
   countFrom: optional(
     choice('moment', ['start', 'end']),
@@ -46,20 +56,29 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
     DEFAULTS.no,
     'a check fails at once if its connection is refused, and not at its timeout',
   ),
-  connectOnly: withDefault(
-    titled('TCP-only checks', trueOrFalse),
-    DEFAULTS.no,
-    'a check only opens a TCP connection, so a paused server passes it',
+  connectOnly: knownAs(
+    'tcpSocket tcpHealthCheck tcp',
+    withDefault(
+      titled('TCP-only checks', trueOrFalse),
+      DEFAULTS.no,
+      'a check only opens a TCP connection, so a paused server passes it',
+    ),
   ),
-  connectTimeout: optional(
+  connectTimeout: optionalPart(
     positive,
     'how long a check waits for a machine that does not answer its connection, if that is less than `timeout`',
   ),
-  everyInTransition: optional(
-    positive,
-    'the interval between checks while a healthy server is failing them, or an unhealthy one is passing them (default: `every`)',
+  everyInTransition: knownAs(
+    'fastinter',
+    optional(
+      positive,
+      'the interval between checks while a healthy server is failing them, or an unhealthy one is passing them (default: `every`)',
+    ),
   ),
-  everyWhileUnhealthy: optional(positive, 'the interval between the checks of an unhealthy server (default: `every`)'),
+  everyWhileUnhealthy: knownAs(
+    'unhealthyInterval downinter',
+    optional(positive, 'the interval between the checks of an unhealthy server (default: `every`)'),
+  ),
   queued: withDefault(
     titled('queued health checks', trueOrFalse),
     DEFAULTS.no,

@@ -1,11 +1,12 @@
 /** `jobs.<name>`: the workload of batch clusters. */
 
 import type { Range } from '../../core/parameters.ts';
+import { optionalPart } from '../decode/alternatives.ts';
 import { quantity, quantityRange, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
 import { references, text, trueOrFalse } from '../decode/scalars.ts';
-import { titled } from '../decode/setting.ts';
+import { knownAs, titled } from '../decode/setting.ts';
 import { type Decoded, expectScalar, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
@@ -48,33 +49,48 @@ const fields = {
     'the priority of the jobs; a higher number is more important',
   ),
   arrivals: required(titled('offered load', located(arrivalsShape)), 'the arrival process of the jobs'),
-  tasks: withDefault(tasksShape, DEFAULTS.tasks, 'the number of tasks of a job, or a range from which it is drawn'),
-  cores: withDefault(
-    located(quantity('integer', { min: 1, max: 1024 })),
-    DEFAULTS.taskCores,
-    'whole cores that a task holds while it runs',
+  tasks: knownAs(
+    'parallelism completions',
+    withDefault(tasksShape, DEFAULTS.tasks, 'the number of tasks of a job, or a range from which it is drawn'),
+  ),
+  cores: knownAs(
+    'cpu',
+    withDefault(
+      located(quantity('integer', { min: 1, max: 1024 })),
+      DEFAULTS.taskCores,
+      'whole cores that a task holds while it runs',
+    ),
   ),
   memory: withDefault(
     located(quantity('size', { min: 0, max: 1e15 })),
     DEFAULTS.taskMemory,
     'the memory that a task holds while it runs',
   ),
-  runtime: optional(
-    randomDuration,
-    'the runtime of a task on a node of nominal speed, the same for each of its attempts. Required unless a ' +
-      'replayed file of jobs gives it',
+  runtime: knownAs(
+    'duration serviceTime',
+    optional(
+      randomDuration,
+      'the runtime of a task on a node of nominal speed, the same for each of its attempts. Required unless a ' +
+        'replayed file of jobs gives it',
+    ),
   ),
-  straggler: optional(straggler, 'attempts of tasks that take unusually long; none by default'),
+  straggler: optionalPart(straggler, 'attempts of tasks that take unusually long; none by default'),
   gang: withDefault(trueOrFalse, DEFAULTS.no, 'all tasks of a job start together or none'),
-  maxFailures: withDefault(
-    quantity('integer', { min: 1, max: 1e6 }),
-    DEFAULTS.maxFailures,
-    'the number of failures of one task after which its job fails',
+  maxFailures: knownAs(
+    'backoffLimit',
+    withDefault(
+      quantity('integer', { min: 1, max: 1e6 }),
+      DEFAULTS.maxFailures,
+      'the number of failures of one task after which its job fails',
+    ),
   ),
-  deadline: withDefault(
-    unlimitedOr('duration', { above: 0 }),
-    DEFAULTS.unlimited,
-    'the deadline, counted from submission; jobs that finish later are counted as late',
+  deadline: knownAs(
+    'activeDeadline timeout',
+    withDefault(
+      unlimitedOr('duration', { above: 0 }),
+      DEFAULTS.unlimited,
+      'the deadline, counted from submission; jobs that finish later are counted as late',
+    ),
   ),
 };
 

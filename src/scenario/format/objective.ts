@@ -4,10 +4,11 @@ import { nearestName } from '../../core/nearest-name.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { ObjectiveSpec } from '../../engine/measure/objective/objective.ts';
 import { type ClientSpec, endpointsOfClient } from '../../engine/workload/client.ts';
-import { either } from '../decode/alternatives.ts';
+import { either, optionalPart } from '../decode/alternatives.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { references } from '../decode/scalars.ts';
+import { knownAs } from '../decode/setting.ts';
 import { type Decoded, expectScalar, type Located, type Shape } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
@@ -38,11 +39,14 @@ const share = quantity('share', { above: 0, max: 1 });
 const limit = quantity('duration', { above: 0 });
 
 const long = record('a mapping such as {share: 99.9%, within: 300ms}', {
-  share: required(
-    share,
-    'the share of the requests that must succeed; if `within` is set, they must also be that fast',
+  share: knownAs(
+    'target availability',
+    required(share, 'the share of the requests that must succeed; if `within` is set, they must also be that fast'),
   ),
-  within: optional(limit, 'the latency limit, over all attempts of a request (default: none)'),
+  within: knownAs(
+    'latency threshold',
+    optionalPart(limit, 'the latency limit, over all attempts of a request (default: none)'),
+  ),
   clients: optional(
     references('a client or a list of clients'),
     'the clients whose requests count (default: all but the probes, or the probes if there are no others)',

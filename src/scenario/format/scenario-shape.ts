@@ -6,7 +6,7 @@ import { listOf, listOfParts, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, partialRecord, required, withDefault } from '../decode/record.ts';
 import { choice, text, trueOrFalse } from '../decode/scalars.ts';
-import { asCondition, titled } from '../decode/setting.ts';
+import { asCondition, knownAs, titled } from '../decode/setting.ts';
 import type { Shape } from '../decode/shape.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -51,27 +51,40 @@ const serviceShape = (vocabulary: Vocabulary): Shape<ServiceDraft> =>
     'a service such as {kind: replicated-store, consensus: raft} or {kind: pool, serviceTime: {exponential: 10ms}}',
     Object.fromEntries([...writtenKinds()].map(([name, shape]) => [name, withProductKeys(name, shape(vocabulary))])),
     guess,
+    Object.assign({}, ...[...serviceFormats().values()].map((format) => format.knownAs)),
   );
 
 export const scenarioShape = (vocabulary: Vocabulary) =>
   partialRecord('file', 'a mapping with name, duration, topology, services and clients', {
-    name: required(text('a title'), 'title of the scenario'),
+    name: knownAs('title metadata', required(text('a title'), 'title of the scenario')),
     description: optional(text('a text'), 'a description for reports'),
     ...extendsFields,
-    duration: required(
-      asCondition(located(quantity('duration', { above: 0 }))),
-      'the simulated time that is measured, after the warm-up',
+    duration: knownAs(
+      'time runTime length simulationTime until horizon maxDuration',
+      required(
+        asCondition(located(quantity('duration', { above: 0 }))),
+        'the simulated time that is measured, after the warm-up',
+      ),
     ),
-    warmup: withDefault(
-      asCondition(quantity('duration')),
-      DEFAULTS.warmup,
-      'the simulated time before measuring starts, under the same load',
+    warmup: knownAs(
+      'rampUp',
+      withDefault(
+        asCondition(quantity('duration')),
+        DEFAULTS.warmup,
+        'the simulated time before measuring starts, under the same load',
+      ),
     ),
-    runs: withDefault(located(quantity('integer', { min: 1, max: RUNS_MAX })), DEFAULTS.runs, 'independent seeds'),
-    seed: withDefault(
-      quantity('integer', { min: 0 }),
-      DEFAULTS.seed,
-      'the seed of the first run; further runs count up from it',
+    runs: knownAs(
+      'iterations repetitions replications repeat trials',
+      withDefault(located(quantity('integer', { min: 1, max: RUNS_MAX })), DEFAULTS.runs, 'independent seeds'),
+    ),
+    seed: knownAs(
+      'randomSeed',
+      withDefault(
+        quantity('integer', { min: 0 }),
+        DEFAULTS.seed,
+        'the seed of the first run; further runs count up from it',
+      ),
     ),
     fastForward: withDefault(
       located(choice('a fast-forward mode', ['auto', 'always', 'never'])),
@@ -87,29 +100,44 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       DEFAULTS.skipIdle,
       'whether time in which the cluster is idle is skipped; the fuzzer `fivenines hunt` turns this off in the scenario files that it writes, so that they repeat a failing run exactly',
     ),
-    topology: optional(
-      titled('', located(topologyShape)),
-      'the nodes, their failure domains, hardware and links; not needed if each service creates its own nodes with `instances`',
-    ),
-    services: required(
-      titled(
-        '',
-        mapOf('services such as {store: {kind: replicated-store, consensus: raft}}', serviceShape(vocabulary)),
+    topology: knownAs(
+      'cluster infrastructure',
+      optional(
+        titled('', located(topologyShape)),
+        'the nodes, their failure domains, hardware and links; not needed if each service creates its own nodes with `instances`',
       ),
-      'the services that run on the nodes, by name',
+      { example: '{nodes: 3}' },
     ),
-    clients: optional(
-      asCondition(titled('', mapOf('clients such as {web: {target: store, arrivals: {poisson: 200/s}}}', clientShape))),
-      'the clients that call the services, by name',
+    services: knownAs(
+      'deployments components apps backends upstreams clusters',
+      required(
+        titled(
+          '',
+          mapOf('services such as {store: {kind: replicated-store, consensus: raft}}', serviceShape(vocabulary)),
+        ),
+        'the services that run on the nodes, by name',
+      ),
     ),
-    jobs: optional(
+    clients: knownAs(
+      'load workload traffic scenarios users loadGenerators',
+      optionalPart(
+        asCondition(
+          titled('', mapOf('clients such as {web: {target: store, arrivals: {poisson: 200/s}}}', clientShape)),
+        ),
+        'the clients that call the services, by name',
+      ),
+    ),
+    jobs: optionalPart(
       asCondition(mapOf('jobs such as {reports: {target: batch, arrivals: {poisson: 2/min}, runtime: 30s}}', jobShape)),
       'kinds of jobs that are submitted to batch clusters, by name',
     ),
-    controlPlane: withDefault(
-      controlPlaneShape(vocabulary),
-      DEFAULTS.controlPlane,
-      'the orchestrator that detects failed nodes of pools and batch clusters and reschedules their work; with the value off, failures are known at once and nothing is rescheduled',
+    controlPlane: knownAs(
+      'orchestrator platform',
+      withDefault(
+        controlPlaneShape(vocabulary),
+        DEFAULTS.controlPlane,
+        'the orchestrator that detects failed nodes of pools and batch clusters and reschedules their work; with none (or off), failures are known at once and nothing is rescheduled',
+      ),
     ),
     repair: optionalPart(
       repairShape,
@@ -132,37 +160,60 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       titled('', securityShape),
       'TLS and message authentication, certificates, and access control',
     ),
-    faults: optional(
-      asCondition(listOfParts('a list of faults such as {crash: n1, at: 10s}', located(faultShape(vocabulary.faults)))),
-      'the faults to inject, each with its target and timing; see fivenines list faults',
+    faults: knownAs(
+      'failures chaos events incidents faultInjection experiments',
+      optionalPart(
+        asCondition(
+          listOfParts('a list of faults such as {crash: n1, at: 10s}', located(faultShape(vocabulary.faults))),
+        ),
+        'the faults to inject, each with its target and timing; see fivenines list faults',
+      ),
+      { example: '[{crash: n1, at: 10s}]' },
     ),
-    alerts: optionalPart(alertsShape, 'alert rules by name, or the name of a preset; see fivenines list alerts'),
+    alerts: knownAs(
+      'alarms alerting',
+      optionalPart(alertsShape, 'alert rules by name, or the name of a preset; see fivenines list alerts'),
+    ),
     monitoring: optional(
       monitoringShape,
       'how metrics are collected for alerts, and the availability objective that alerts refer to',
     ),
-    objective: optionalPart(
-      located(objectiveShape),
-      'the service level objective, such as 99.9% within 300ms. Results show its error budget, and alerts on the burn rate use its percentage too, unless monitoring.objective sets another',
-    ),
-    expect: optional(
-      listOf(
-        'a list of expectations such as availability.time >= 99.99%',
-        located(text('an expectation such as availability.time >= 99.99%')),
+    objective: knownAs(
+      'slo sla',
+      optionalPart(
+        located(objectiveShape),
+        'the service level objective, such as 99.9% within 300ms. Results show its error budget, and alerts on the burn rate use its percentage too, unless monitoring.objective sets another',
       ),
-      'conditions on the resulting metrics, such as availability.time >= 99.9%; one that does not hold gives exit code 1',
+      { example: '99.9%' },
+    ),
+    expect: knownAs(
+      'thresholds assertions assert checks expectations',
+      optionalPart(
+        listOf(
+          'a list of expectations such as availability.time >= 99.99%',
+          located(text('an expectation such as availability.time >= 99.99%')),
+        ),
+        'conditions on the resulting metrics, such as availability.time >= 99.9%; one that does not hold gives exit code 1',
+      ),
+      { example: '[availability.time >= 99.9%]' },
     ),
     rareEvents: optionalPart(
       rareEventsShape,
       'also estimate outages that are too rare to occur in the runs, by importance sampling',
     ),
-    compare: optional(
-      located(compareShape),
-      'the variants or changes that fivenines compare tries, and the metrics that it ranks them by',
+    compare: knownAs(
+      'sweep variants matrix',
+      optionalPart(
+        located(compareShape),
+        'the variants or changes that fivenines compare tries, and the metrics that it ranks them by',
+      ),
     ),
-    verify: optional(verifyShape, 'further checks of every run, in addition to the invariants that are always checked'),
+    verify: optionalPart(
+      verifyShape,
+      'further checks of every run, in addition to the invariants that are always checked',
+    ),
     ...assumptionFields,
-    lesson: optional(
+    lesson: optionalPart(
       lessonShape,
       'the steps of a guided lesson, which fivenines play shows; the other commands ignore them',
     ),

@@ -5,7 +5,7 @@ import type { ArrivalSpec } from '../../engine/workload/client.ts';
 import { listOf } from '../decode/collections.ts';
 import { duration, quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
-import { titled } from '../decode/setting.ts';
+import { knownAs, titled } from '../decode/setting.ts';
 import { located, refine, type Shape } from '../decode/shape.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { say } from '../problems/phrases.ts';
@@ -28,9 +28,15 @@ export const scheduleMessages = {
 };
 
 export const rateChangeShape = record('a change such as {at: 30s, rate: 500/s}', {
-  at: optional(duration, 'when the change begins; the first entry needs none'),
-  rate: required(titled('offered load', quantity('rate', { min: 0, max: 1e9 })), 'the new rate of Poisson arrivals'),
-  over: optional(duration, 'the length of a linear ramp to the new rate (default: a step)'),
+  at: knownAs('start time startTime', optional(duration, 'when the change begins; the first entry needs none')),
+  rate: knownAs(
+    'target rps',
+    required(titled('offered load', quantity('rate', { min: 0, max: 1e9 })), 'the new rate of Poisson arrivals'),
+  ),
+  over: knownAs(
+    'duration ramp rampUp',
+    optional(duration, 'the length of a linear ramp to the new rate (default: a step)'),
+  ),
   for: optional(
     quantity('duration', { min: 1 }),
     'how long the new rate holds before the load returns to the previous one, by the same ramp (default: until the next change)',

@@ -15,7 +15,7 @@ export const serviceKindField = <const K extends string>(kind: K, doc: string): 
   kindField(kind, [...serviceKinds.keys()], doc);
 
 export const transportField = withDefault(
-  choice('transport', ['stream', 'datagram']),
+  choice('transport', ['stream', 'datagram'], { stream: 'tcp http grpc', datagram: 'udp' }),
   DEFAULTS.transport,
   'how messages travel. stream: in order, like TCP. datagram: they may be lost, duplicated or reordered',
 );

@@ -7,6 +7,7 @@ import { either, optionalPart } from '../decode/alternatives.ts';
 import { quantity, unlimitedOr } from '../decode/quantity.ts';
 import { optional, type RecordOf, record, required } from '../decode/record.ts';
 import { choice } from '../decode/scalars.ts';
+import { knownAs } from '../decode/setting.ts';
 import { printWith, refine, type Shape } from '../decode/shape.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { mapping, type Written } from '../print/yaml-layout.ts';
@@ -17,10 +18,16 @@ const rate = quantity('rate', { above: 0, max: 1e9 });
 const standardBurst = (perSecond: number): number => Math.ceil(perSecond);
 
 const bucketFields = {
-  rate: required(rate, 'the sustained rate of requests that the rate limit admits'),
-  burst: optional(
-    quantity('integer', { min: 1, max: 1e9 }),
-    'the size of the token bucket: how many requests are admitted at once after a quiet time (default: as many as the rate admits in one second)',
+  rate: knownAs(
+    'rps qps requestsPerSecond limit tokensPerFill',
+    required(rate, 'the sustained rate of requests that the rate limit admits'),
+  ),
+  burst: knownAs(
+    'maxTokens bucketSize',
+    optional(
+      quantity('integer', { min: 1, max: 1e9 }),
+      'the size of the token bucket: how many requests are admitted at once after a quiet time (default: as many as the rate admits in one second)',
+    ),
   ),
 };
 
@@ -49,27 +56,39 @@ const rateLimitShape = (long: Shape<WrittenRateLimit>): Shape<RateLimitSpec> =>
   );
 
 /** For a kind whose servers enforce the limit themselves. */
-export const serverRateLimitField = optionalPart(
-  rateLimitShape(record('a rate limit such as {rate: 100/s, per: instance}', { ...bucketFields, per })),
-  'a rate limit: a token bucket for all callers. Requests beyond it are refused at once (default: none)',
+export const serverRateLimitField = knownAs(
+  'localRateLimit throttle maxRps maxRate limitReq quota',
+  optionalPart(
+    rateLimitShape(record('a rate limit such as {rate: 100/s, per: instance}', { ...bucketFields, per })),
+    'a rate limit: a token bucket for all callers. Requests beyond it are refused at once (default: none)',
+  ),
 );
 
 export const limitFields = {
-  rateLimit: optionalPart(
-    rateLimitShape(record('a rate limit such as {rate: 100/s, burst: 20}', bucketFields)),
-    'a rate limit: one token bucket for the whole service and all its callers. Requests beyond it are refused at once (default: none)',
+  rateLimit: knownAs(
+    'localRateLimit throttle maxRps maxRate limitReq quota',
+    optionalPart(
+      rateLimitShape(record('a rate limit such as {rate: 100/s, burst: 20}', bucketFields)),
+      'a rate limit: one token bucket for the whole service and all its callers. Requests beyond it are refused at once (default: none)',
+    ),
   ),
-  maxConnections: optional(
-    unlimitedOr('integer', { min: 1, max: 1e9 }),
-    'the limit on the connections of all callers together; a call that needs a further one is refused. Idle connections that a caller keeps in its connection pool count too (default: unlimited)',
+  maxConnections: knownAs(
+    'connectionLimit connections',
+    optional(
+      unlimitedOr('integer', { min: 1, max: 1e9 }),
+      'the limit on the connections of all callers together; a call that needs a further one is refused. Idle connections that a caller keeps in its connection pool count too (default: unlimited)',
+    ),
   ),
 };
 
 /** For a kind whose client library has no breaker. */
 export const breakerField = {
-  circuitBreaker: optionalPart(
-    circuitBreakerShape,
-    'the circuit breaker that the callers of this service use, unless they configure their own; off by default',
+  circuitBreaker: knownAs(
+    'breaker',
+    optionalPart(
+      circuitBreakerShape,
+      'the circuit breaker that the callers of this service use, unless they configure their own; off by default',
+    ),
   ),
 };
 

@@ -6,17 +6,20 @@ import { quantity, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration, randomOffset } from '../decode/random-quantity.ts';
 import { inherited, optional, record, withDefault } from '../decode/record.ts';
 import { trueOrFalse } from '../decode/scalars.ts';
-import { asCondition, titled } from '../decode/setting.ts';
+import { asCondition, knownAs, titled } from '../decode/setting.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS, LATENCY_DEFAULTS } from '../defaults.ts';
 
 const disk = record('a disk: write, fsync, bandwidth, capacity, groupCommit', {
   write: inherited(randomDuration, DEFAULTS.write, 'the time that a write to the page cache takes, without a sync'),
   fsync: inherited(randomDuration, DEFAULTS.fsync, 'time of an fsync'),
-  bandwidth: inherited(
-    unlimitedOr('bandwidth', { above: 0 }),
-    DEFAULTS.unlimited,
-    'the bandwidth of the disk in bytes a second',
+  bandwidth: knownAs(
+    'throughput',
+    inherited(
+      unlimitedOr('bandwidth', { above: 0 }),
+      DEFAULTS.unlimited,
+      'the bandwidth of the disk in bytes a second',
+    ),
   ),
   capacity: inherited(
     unlimitedOr('size', { above: 0 }),
@@ -46,18 +49,24 @@ const clock = record('a clock: offset, drift', {
 export const SPEED_BOUNDS = { min: 0.001, max: 1000 };
 
 export const machineShape = record('a machine: cores, speed, disk, clock', {
-  cores: inherited(titled('cores', quantity('integer', { min: 1, max: 1024 })), DEFAULTS.cores, 'CPU cores'),
+  cores: knownAs(
+    'cpu vcpu cpuCores processors',
+    inherited(titled('cores', quantity('integer', { min: 1, max: 1024 })), DEFAULTS.cores, 'CPU cores'),
+  ),
   speed: inherited(
     titled('CPU speed', quantity('number', SPEED_BOUNDS)),
     DEFAULTS.speed,
     'the relative speed of the cores; at 0.5, work takes twice as long',
   ),
-  price: inherited(
-    quantity('number', { min: 0, max: 1e9 }),
-    DEFAULTS.price,
-    'the price of the node in US dollars an hour, from which the metric cost.perYear is computed; a `price` on the service overrides it',
+  price: knownAs(
+    'cost',
+    inherited(
+      quantity('number', { min: 0, max: 1e9 }),
+      DEFAULTS.price,
+      'the price of the node in US dollars an hour, from which the metric cost.perYear is computed; a `price` on the service overrides it',
+    ),
   ),
-  disk: optional(disk, 'the speed and size of the node’s disk'),
+  disk: knownAs('storage', optional(disk, 'the speed and size of the node’s disk')),
   clock: optional(asCondition(clock), 'the accuracy of the node’s clock'),
 });
 
@@ -67,14 +76,17 @@ const chance = quantity('share', { min: 0, max: 1 });
 
 export const linkShape = (name: keyof typeof LATENCY_DEFAULTS) =>
   record('a link: latency, loss, duplicate, reorder, bandwidth', {
-    latency: inherited(randomDuration, LATENCY_DEFAULTS[name], 'the one-way latency'),
-    loss: inherited(chance, DEFAULTS.none, 'share of the packets lost'),
+    latency: knownAs('delay rtt ping', inherited(randomDuration, LATENCY_DEFAULTS[name], 'the one-way latency')),
+    loss: knownAs('packetLoss lossRate drop dropRate', inherited(chance, DEFAULTS.none, 'share of the packets lost')),
     duplicate: inherited(chance, DEFAULTS.none, 'share of the datagrams delivered twice'),
     reorder: inherited(chance, DEFAULTS.none, 'share of the datagrams that later ones overtake'),
-    bandwidth: inherited(
-      unlimitedOr('bandwidth', { above: 0 }),
-      DEFAULTS.unlimited,
-      'bytes per second in each direction, for each pair of machines',
+    bandwidth: knownAs(
+      'throughput',
+      inherited(
+        unlimitedOr('bandwidth', { above: 0 }),
+        DEFAULTS.unlimited,
+        'bytes per second in each direction, for each pair of machines',
+      ),
     ),
   });
 
@@ -89,15 +101,21 @@ const linksShape = record('links: same-zone, cross-zone, …', {
     linkShape('same-rack'),
     'links within a rack; if the scenario sets links.same-zone but not this, the values of same-zone apply within racks too',
   ),
-  'same-zone': optional(linkShape('same-zone'), 'links between the racks of a zone'),
-  'cross-zone': optional(linkShape('cross-zone'), 'links between the zones of a region'),
-  'cross-region': optional(linkShape('cross-region'), 'links between regions'),
-  'round-trips': optional(
-    mapOf(
-      'a table of round trips such as {eu: {us: 68ms}}',
-      mapOf('round trips from this region such as {us: 68ms}', roundTrip),
+  'same-zone': knownAs('intraZone sameAz', optional(linkShape('same-zone'), 'links between the racks of a zone')),
+  'cross-zone': knownAs(
+    'interZone crossAz interAz',
+    optional(linkShape('cross-zone'), 'links between the zones of a region'),
+  ),
+  'cross-region': knownAs('interRegion wan', optional(linkShape('cross-region'), 'links between regions')),
+  'round-trips': knownAs(
+    'rtt',
+    optional(
+      mapOf(
+        'a table of round trips such as {eu: {us: 68ms}}',
+        mapOf('round trips from this region such as {us: 68ms}', roundTrip),
+      ),
+      'round-trip times between regions; each direction takes half. Give each pair only once',
     ),
-    'round-trip times between regions; each direction takes half. Give each pair only once',
   ),
   'round-trip-jitter': withDefault(
     quantity('share', { min: 0, max: 100 }),
@@ -111,10 +129,18 @@ export type LinksDraft = Decoded<typeof linksShape>;
 /** The number of nodes in a location. `compile-topology.ts` checks the total before expanding it. */
 const count = located(quantity('integer', { min: 1 }));
 
-const rack = record('a rack such as {nodes: 2}', { nodes: optional(count, 'the number of nodes in the rack') });
+const rack = record('a rack such as {nodes: 2}', {
+  nodes: knownAs(
+    'machines hosts servers instances nodeCount count size replicas',
+    optional(count, 'the number of nodes in the rack'),
+  ),
+});
 
 const zone = record('a zone such as {nodes: 2}', {
-  nodes: optional(count, 'the number of nodes in the zone'),
+  nodes: knownAs(
+    'machines hosts servers instances nodeCount count size replicas',
+    optional(count, 'the number of nodes in the zone'),
+  ),
   racks: optional(
     mapOrNames('racks such as {r1: {nodes: 2}}', rack),
     'the racks of the zone by name, instead of a number of nodes',
@@ -124,30 +150,46 @@ const zone = record('a zone such as {nodes: 2}', {
 const zones = mapOrNames('zones such as [a, b] or {a: {nodes: 2}, b: {nodes: 1}}', zone);
 
 const region = record('a region such as {zones: {a: {nodes: 2}}}', {
-  zones: optional(zones, 'zones by name'),
-  nodes: optional(count, 'shorthand for a region with a single zone, named `a`, that has this many nodes'),
+  zones: knownAs('availabilityZones az datacenters', optional(zones, 'zones by name'), { example: '[a, b, c]' }),
+  nodes: knownAs(
+    'machines hosts servers instances nodeCount count size replicas',
+    optional(count, 'shorthand for a region with a single zone, named `a`, that has this many nodes'),
+  ),
 });
 
 /** `topology`: regions, zones, racks and nodes, the links between them and the machines. */
 export const topologyShape = record('a topology: nodes, zones or regions, and links and node', {
-  nodes: optional(
-    either(count, mapOf('overrides by node such as {n3: {cores: 1}}', machineShape)),
-    'either the number of nodes, all in one zone, or a mapping that overrides the hardware of single nodes by name (n1, n2, …)',
+  nodes: knownAs(
+    'machines hosts servers instances nodeCount count size replicas',
+    optional(
+      either(count, mapOf('overrides by node such as {n3: {cores: 1}}', machineShape)),
+      'either the number of nodes, all in one zone, or a mapping that overrides the hardware of single nodes by name (n1, n2, …)',
+    ),
   ),
-  zones: optional(
-    zones,
-    'the zones, by name, of a topology with only one region. A plain list of names is enough if the services create their own nodes with `instances`',
+  zones: knownAs(
+    'availabilityZones az datacenters',
+    optional(
+      zones,
+      'the zones, by name, of a topology with only one region. A plain list of names is enough if the services create their own nodes with `instances`',
+    ),
+    { example: '[a, b, c]' },
   ),
   regions: optional(mapOrNames('regions such as {eu: {zones: {a: {nodes: 2}}}}', region), 'regions by name'),
-  links: optional(
-    asCondition(titled('', linksShape)),
-    'the latency, loss and bandwidth of links, by the distance between their ends',
+  links: knownAs(
+    'network',
+    optional(
+      asCondition(titled('', linksShape)),
+      'the latency, loss and bandwidth of links, by the distance between their ends',
+    ),
   ),
   streamTimeout: optional(
     quantity('duration', { min: 1000 }),
     'a connection on which nothing gets through breaks after this time, and loses the messages that wait in it. Linux takes about 15min. With this key, no time is skipped or extrapolated (default: 5s, as between the members of etcd)',
   ),
-  node: optional(machineShape, 'the hardware of every node that has no settings of its own'),
+  node: knownAs(
+    'hardware machine resources',
+    optional(machineShape, 'the hardware of every node that has no settings of its own'),
+  ),
 });
 
 export type TopologyDraft = Decoded<typeof topologyShape>;

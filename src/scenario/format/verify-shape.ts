@@ -1,5 +1,6 @@
 /** `verify`: what runs are checked for, beyond the invariants that are always on. */
 
+import { optionalPart } from '../decode/alternatives.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
 import { trueOrFalse } from '../decode/scalars.ts';
@@ -28,15 +29,15 @@ export const verifyShape = record('checks such as {logs: true, linearizability: 
     DEFAULTS.verifyLinearizability,
     'check that the history of all clients is linearizable for a key-value store',
   ),
-  liveness: optional(
+  liveness: optionalPart(
     located(liveness),
     'check that after the faults have healed a leader is elected, each kind of request succeeds again, every admin operation completes, and all replicas catch up',
   ),
-  steadyLeader: optional(
+  steadyLeader: optionalPart(
     trueOrFalse,
     'check that the cluster is stable until the first fault: no replica suspects that the leader has failed, and none is removed from its group. Use it only if network latencies are well below the failure timeouts',
   ),
-  oneLeader: optional(
+  oneLeader: optionalPart(
     trueOrFalse,
     'for worker groups: check that no write of a former leader takes effect after a write of its successor, in a group that uses no fencing tokens (`fence: false`); with fencing tokens this is always checked. If verify.liveness is set too, also check that exactly one worker leads in the end',
   ),

@@ -62,7 +62,7 @@ function productOf(service: MapNode, { reporter, hidden }: SettingsContext): Pro
   const [named, settings, kind] = ['product', 'settings', 'kind'].map((key) => entryOf(service, key));
   if (named === undefined) reporter.report(settings!.key, productMessages.withoutProduct());
   const product =
-    named && products.get(algorithmName('product', [...products.keys()]).decode(named.value, reporter) ?? '');
+    named && products.get(algorithmName('product', [...products.values()]).decode(named.value, reporter) ?? '');
   if (product !== undefined && kind?.value.type === 'scalar' && product.kinds.includes(kind.value.text)) return product;
   if (product !== undefined) reporter.report(named!.value, productMessages.wrongKind(product.name, product.kinds));
   if (settings?.value.type === 'map') hidden.push(...settings.value.entries.map(({ value }) => value));

@@ -67,7 +67,7 @@ export function retryKeys(rules: ProxyRetries, scenario: WrittenService): Expand
   });
   const connecting = key('connectTimeout', connectTimeout, durationText);
   const response = key('attemptTimeout', rules.responseTimeout, durationText);
-  if (scenario.written('retry') === 'none') return [connecting, { ...response, key: 'timeout' }];
+  if (['none', 'off'].includes(scenario.written('retry') ?? '')) return [connecting, { ...response, key: 'timeout' }];
   const attempts = Number(scenario.written('retry.attempts')) || rules.attempts.value;
   const responding = written('attemptTimeout') ?? rules.responseTimeout.value;
   const longest = (written('connectTimeout') ?? connectTimeout.value) + responding + pause.value;

@@ -9,7 +9,7 @@ import { quantity, share } from '../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../scenario/decode/random-quantity.ts';
 import { type KeyValues, longRecord, record, required, withDefault } from '../../scenario/decode/record.ts';
 import { choice } from '../../scenario/decode/scalars.ts';
-import { asCondition, titled } from '../../scenario/decode/setting.ts';
+import { asCondition, knownAs, titled } from '../../scenario/decode/setting.ts';
 import { type Decoded, located, printWith, reportWrongType, type Shape } from '../../scenario/decode/shape.ts';
 import { type IncidentReading, incidentTableShape } from '../../scenario/files/incidents/incident-table.ts';
 import { serviceKindField } from '../../scenario/format/service-fields.ts';
@@ -43,15 +43,21 @@ const listOrTable: Shape<Decoded<typeof outageList> | Decoded<typeof table>> = {
 const externalShape = () =>
   longRecord('external', 'an external service such as {kind: external, availability: 99.9%, latency: 80ms}', {
     kind: serviceKindField('external', 'a dependency outside the system. It has no nodes, so faults do not affect it'),
-    availability: withDefault(
-      asCondition(located(share)),
-      { text: '100%', source: 'no random outages' },
-      'the share of the time in which it is up; the rest is outages at random times',
+    availability: knownAs(
+      'uptime sla slo',
+      withDefault(
+        asCondition(located(share)),
+        { text: '100%', source: 'no random outages' },
+        'the share of the time in which it is up; the rest is outages at random times',
+      ),
     ),
-    meanOutage: withDefault(
-      asCondition(quantity('duration', { min: SECOND })),
-      { text: '30min', source: 'an assumption; take it from the status history of the provider' },
-      'the mean length of a random outage',
+    meanOutage: knownAs(
+      'mttr outageDuration downtime',
+      withDefault(
+        asCondition(quantity('duration', { min: SECOND })),
+        { text: '30min', source: 'an assumption; take it from the status history of the provider' },
+        'the mean length of a random outage',
+      ),
     ),
     outages: withDefault(
       asCondition(listOrTable),
@@ -59,19 +65,33 @@ const externalShape = () =>
       'outages at fixed times, in addition to the random ones: a list, or a table of incidents that `fivenines load` can read',
     ),
     duringOutage: withDefault(
-      asCondition(titled('kind of outage', choice('behaviour during an outage', ['error', 'timeout']))),
+      asCondition(
+        titled(
+          'kind of outage',
+          choice('behaviour during an outage', ['error', 'timeout'], {
+            error: 'fail 500 503',
+            timeout: 'hang blackhole',
+          }),
+        ),
+      ),
       { text: 'error', source: 'as with HTTP 503' },
       'what happens to requests during an outage. error: they get an error reply. timeout: they get no reply, so callers wait until their own timeout',
     ),
-    errors: withDefault(
-      asCondition(titled('error rate', share)),
-      { text: '0%', source: 'none' },
-      'the share of the attempts that fail while it is up, independently of each other; retries help against these',
+    errors: knownAs(
+      'errorRate failureRate failures errorRatio',
+      withDefault(
+        asCondition(titled('error rate', share)),
+        { text: '0%', source: 'none' },
+        'the share of the attempts that fail while it is up, independently of each other; retries help against these',
+      ),
     ),
-    latency: withDefault(
-      asCondition(randomDuration),
-      { text: '50ms', source: 'an assumption for an HTTPS API on the same continent' },
-      'the time from a request to its reply, including the network',
+    latency: knownAs(
+      'serviceTime responseTime requestTime processingTime waitTime delay duration time',
+      withDefault(
+        asCondition(randomDuration),
+        { text: '50ms', source: 'an assumption for an HTTPS API on the same continent' },
+        'the time from a request to its reply, including the network',
+      ),
     ),
     ...limitFields,
     ...breakerField,
@@ -127,6 +147,7 @@ function compileExternal(service: DraftOf<ExternalDraft>, context: ServiceContex
 
 export const externalFormat: ServiceFormat<ExternalSpec, ExternalDraft> = {
   kind: externalKind,
+  knownAs: { external: 'third-party dependency saas vendor external-name remote mock stub' },
   placeholder: '<external>',
   distinctiveKeys: ['availability', 'meanOutage'],
   shape: externalShape,

@@ -25,6 +25,7 @@ const membershipShape = (vocabulary: Vocabulary) =>
 
 export const membershipFormat: ServiceFormat<MembershipSpec, Decoded<ReturnType<typeof membershipShape>>> = {
   kind: membershipKind,
+  knownAs: { membership: 'gossip swim memberlist serf' },
   placeholder: '<members>',
   distinctiveKeys: ['detector'],
   minimal: 'members: {kind: membership, detector: swim}',

@@ -44,6 +44,7 @@ const filledIn = (value: string): string =>
 export const behaviourOptions: Parameters = {
   upWindow: {
     type: 'duration',
+    knownAs: 'scaleUp scaleUpStabilizationWindow',
     doc: 'scale-up goes no higher than the lowest recommendation of this much recent time',
     optional: true,
     source: filledIn('0 s'),
@@ -69,6 +70,7 @@ export const behaviourOptions: Parameters = {
   },
   downWindow: {
     type: 'duration',
+    knownAs: 'scaleDown stabilizationWindow scaleDownStabilizationWindow cooldown',
     doc: 'scale-down goes no lower than the highest recommendation of this much recent time. It is also 5 min if none of the options from upWindow to downSelect is set',
     optional: true,
     source: filledIn('5 min'),

@@ -99,6 +99,7 @@ function targetsOf(options: ParameterValues): MetricTarget[] {
 
 export const horizontal: BuiltIn<AutoscalingAlgorithm> = {
   name: 'horizontal',
+  knownAs: 'hpa horizontal-pod-autoscaler kubernetes k8s cpu',
   summary:
     'scales the number of instances by the ratio of a metric to its target, with a tolerance, stabilisation ' +
     'windows and scaling policies',
@@ -108,6 +109,7 @@ export const horizontal: BuiltIn<AutoscalingAlgorithm> = {
   options: {
     cpu: {
       type: 'share',
+      knownAs: 'targetCPUUtilization targetCPU averageUtilization cpuUtilization targetUtilization utilization target',
       title: 'CPU target',
       doc: 'the target CPU utilisation: the cores in use, as a share of those that the instances have reserved; 80 % if no target is given',
       optional: true,

@@ -60,6 +60,7 @@ import { abortTransfer, continueTransfer, onPreferenceTimer, startTransfer } fro
 
 export const multiPaxos: BuiltIn<ConsensusProtocol> = {
   name: 'multi-paxos',
+  knownAs: 'paxos',
   summary: 'Multi-Paxos: a stable leader runs Paxos for each slot of a replicated log',
   source: 'Lamport, Paxos Made Simple, 2001; van Renesse & Altinbuken, ACM Computing Surveys 47:3, 2015',
   memory: 0,

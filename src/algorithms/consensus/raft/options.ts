@@ -37,6 +37,7 @@ export const raftOptions = {
   },
   heartbeatInterval: {
     type: 'duration',
+    knownAs: 'heartbeat',
     doc: 'time between the heartbeats of a leader',
     default: 100 * MILLISECOND,
     source: 'etcd 3.6: --heartbeat-interval',
@@ -62,6 +63,7 @@ export const raftOptions = {
   },
   readMode: {
     type: { oneOf: READ_MODES },
+    knownAs: 'reads consistency readConsistency',
     doc: 'how reads are served. read-index: the leader first confirms its leadership with a majority. lease: the leader answers alone while its lease lasts, which relies on clocks. log: each read is appended to the log. stale: any replica answers, which is NOT linearizable and is meant for teaching',
     default: 'read-index',
     source: 'dissertation §6.4; etcd 3.6, ReadOnlySafe',
@@ -110,6 +112,7 @@ export const raftOptions = {
   },
   snapshotEvery: {
     type: 'integer',
+    knownAs: 'snapshotCount snapshotThreshold',
     doc: 'a replica takes a snapshot after applying this many entries',
     default: 10_000,
     source: 'etcd 3.6: --snapshot-count (100,000 until 3.5)',

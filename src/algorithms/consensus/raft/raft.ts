@@ -57,6 +57,7 @@ import { abortTransfer, continueTransfer, handOverBeforeStop, onPreferenceTimer,
 
 export const raft: BuiltIn<ConsensusProtocol> = {
   name: 'raft',
+  knownAs: 'etcd',
   summary: 'Raft: a leader, elected for a term, replicates its log to the followers',
   source: 'Ongaro & Ousterhout, USENIX ATC 2014 (extended version); Ongaro, dissertation, Stanford 2014',
   memory: 0,

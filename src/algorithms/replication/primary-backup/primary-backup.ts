@@ -33,6 +33,7 @@ const TIMER = { group: 1, acknowledgement: 2 } as const;
 
 export const primaryBackup: BuiltIn<ReplicationScheme> = {
   name: 'primary-backup',
+  knownAs: 'primary-replica leader-follower master-slave primary-secondary active-passive async',
   summary:
     'a primary orders all updates and ships its log to the others. Failover is built in, and a former primary discards its unreplicated writes when it returns; MySQL needs external tools for both',
   source: 'Lin et al., PacificA, Microsoft Research 2008; acknowledgements as in MySQL, PostgreSQL and Kafka',

@@ -5,6 +5,7 @@ import { DAY, MILLISECOND, MINUTE, SECOND } from '../../../core/time.ts';
 export const quorumOptions = {
   copies: {
     type: 'integer',
+    knownAs: 'replicationFactor n',
     doc: 'N: replicas that keep a key. They are spread over regions, then zones, then racks',
     default: 3,
     source: 'Dynamo §6: (N, R, W) = (3, 2, 2)',
@@ -14,6 +15,7 @@ export const quorumOptions = {
   },
   readQuorum: {
     type: 'integer',
+    knownAs: 'r',
     doc: 'R: the number of responses that a read waits for',
     default: 2,
     source: 'Dynamo §6; Cassandra 5 waits for 1 unless told otherwise',
@@ -23,6 +25,7 @@ export const quorumOptions = {
   },
   writeQuorum: {
     type: 'integer',
+    knownAs: 'w',
     doc: 'W: copies on disk that a write waits for',
     default: 2,
     source: 'Dynamo §6; Cassandra 5 waits for 1 unless told otherwise',

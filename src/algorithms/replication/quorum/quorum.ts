@@ -45,6 +45,7 @@ const TIMER = { requests: 1, handoff: 2, antiEntropy: 3, tombstones: 4 } as cons
 
 export const quorum: BuiltIn<ReplicationScheme> = {
   name: 'quorum',
+  knownAs: 'dynamo cassandra leaderless',
   summary:
     'leaderless replication: a write waits for W of N copies and a read for R responses, and any replica can ' +
     'coordinate. The ring is fixed: replicas neither join nor leave',

@@ -7,6 +7,7 @@ import { read } from '../parameter-values.ts';
 
 export const clockSkew: FaultKind = {
   name: 'clock-skew',
+  knownAs: 'time-chaos time-skew',
   summary: 'the wall clock is off by `by` until healed',
   example: '{clock-skew: n1, by: 500ms, at: 1min, for: 5min}',
   effects: { clock: 'offset' },

@@ -6,6 +6,7 @@ import { read } from '../parameter-values.ts';
 
 export const crash: FaultKind = {
   name: 'crash',
+  knownAs: 'fail failure down node-failure node-down power-off reboot pod-failure',
   summary: 'power failure: volatile state and unsynced data are lost; restarts when healed',
   example: '{crash: each node, mtbf: {exponential: 30d}, repair: {lognormal: {median: 5min, p99: 1h}}}',
   effects: { processes: 'killed' },

@@ -7,13 +7,14 @@ import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 export const delay: FaultKind = {
   ...LINK_FAULT,
   name: 'delay',
+  knownAs: 'latency network-delay network-latency lag',
   summary: 'adds a fixed or random latency to each message',
   example: '{delay: [zone a, rest], by: {normal: {mean: 50ms, sd: 10ms}}, at: 1h, for: 5min}',
   effects: { links: 'impaired' },
   huntedByDefault: true,
   byChance: true,
   parameters: {
-    by: { type: 'random-duration', doc: 'added to the latency of every message' },
+    by: { type: 'random-duration', knownAs: 'latency amount time', doc: 'added to the latency of every message' },
     oneWay: ONE_WAY,
   },
   neutral: { by: { kind: 'constant', value: 0 } },

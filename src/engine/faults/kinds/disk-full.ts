@@ -5,6 +5,7 @@ import type { FaultKind } from '../fault-kind.ts';
 
 export const diskFull: FaultKind = {
   name: 'disk-full',
+  knownAs: 'disk-fill disk-pressure',
   summary: 'writes to the disk fail; when the fault heals, a process that halted because of it is restarted',
   example: '{disk-full: n3, at: 10min, for: 5min}',
   effects: { disk: 'full' },

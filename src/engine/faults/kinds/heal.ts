@@ -6,6 +6,7 @@ import { read } from '../parameter-values.ts';
 
 export const heal: FaultKind = {
   name: 'heal',
+  knownAs: 'recover restore',
   summary: 'ends the active occurrences of a named fault, or of all faults',
   example: '{heal: split, at: 50s}',
   effects: {},

@@ -7,6 +7,7 @@ import { betweenGroups, impairRoutes, othersThan } from '../routes.ts';
 
 export const isolate: FaultKind = {
   name: 'isolate',
+  knownAs: 'blackhole disconnect',
   summary: 'each node of the target is cut off from every other machine',
   example: '{isolate: leader of store, every: {exponential: 7d}, for: 30s}',
   effects: ({ clients }) => ({ links: clients ? 'isolated' : 'isolated-from-servers' }),

@@ -5,6 +5,7 @@ import type { FaultKind } from '../fault-kind.ts';
 
 export const kill: FaultKind = {
   name: 'kill',
+  knownAs: 'pod-kill kill-pod pod-delete container-kill oom oom-kill sigkill terminate',
   summary: 'SIGKILL: connections are reset and new ones are refused; written data survives; restarts when healed',
   example: '{kill: n2, at: 1h, for: 30s}',
   effects: { processes: 'killed' },

@@ -7,6 +7,7 @@ import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
 export const linkLoss: FaultKind = {
   ...LINK_FAULT,
   name: 'link-loss',
+  knownAs: 'loss packet-loss network-loss drop',
   summary:
     'a share of the packets is lost: on all links of the group if one is given, or on the links between two groups',
   example: '{link-loss: [zone a, zone b], share: 5%, at: 1h, for: 10min}',
@@ -15,7 +16,13 @@ export const linkLoss: FaultKind = {
   byChance: true,
   simpler: 'partition',
   parameters: {
-    share: { type: 'share', doc: 'share of the packets lost, besides what the link loses anyway', min: 0, max: 1 },
+    share: {
+      type: 'share',
+      knownAs: 'loss rate probability percent percentage',
+      doc: 'share of the packets lost, besides what the link loses anyway',
+      min: 0,
+      max: 1,
+    },
     oneWay: ONE_WAY,
   },
   addedLatency: (parameters) => (read.number(parameters, 'share') <= 0.01 ? 0 : undefined),

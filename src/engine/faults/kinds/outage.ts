@@ -9,6 +9,7 @@ import { createUndoSet } from '../undo-set.ts';
 
 export const outage: FaultKind = {
   name: 'outage',
+  knownAs: 'zone-outage zone-failure zone-down az-failure az-outage region-outage',
   summary: 'the servers of a rack, zone or region crash together; with `network`, its network is cut off too',
   example: '{outage: each zone, network: true, mtbf: {exponential: 1y}, repair: {lognormal: {median: 30min, p99: 6h}}}',
   effects: ({ network }) => (network ? { processes: 'killed', links: 'partitioned' } : { processes: 'killed' }),

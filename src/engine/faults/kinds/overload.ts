@@ -9,6 +9,7 @@ import { read } from '../parameter-values.ts';
 
 export const overload: FaultKind = {
   name: 'overload',
+  knownAs: 'cpu-stress cpu-hog stress stress-chaos noisy-neighbour noisy-neighbor',
   summary: 'another program takes a share of the CPU',
   example: '{overload: each node in zone a, share: 90%, every: {exponential: 7d}, for: 10min}',
   effects: { cpu: 'slowed' },
@@ -18,7 +19,14 @@ export const overload: FaultKind = {
   audible: true,
   simpler: 'pause',
   parameters: {
-    share: { type: 'share', doc: 'share of the CPU that is taken', default: 0.8, min: 0, max: 0.999 },
+    share: {
+      type: 'share',
+      knownAs: 'load cpu percent percentage',
+      doc: 'share of the CPU that is taken',
+      default: 0.8,
+      min: 0,
+      max: 0.999,
+    },
   },
   neutral: { share: 0 },
   inject: ({ servers, cluster, parameters }) =>

@@ -5,6 +5,7 @@ import { betweenAll, impairRoutes, othersThan } from '../routes.ts';
 
 export const partition: FaultKind = {
   name: 'partition',
+  knownAs: 'network-partition netsplit split split-brain',
   summary: 'no message passes between the groups. If only one group is given, it is cut off from all other machines',
   example: '{partition: [zone a, rest], at: 40d, for: 90s}',
   effects: { links: 'partitioned' },

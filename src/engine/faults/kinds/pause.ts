@@ -5,6 +5,7 @@ import type { FaultKind } from '../fault-kind.ts';
 
 export const pause: FaultKind = {
   name: 'pause',
+  knownAs: 'freeze hang gc gc-pause sigstop',
   summary:
     'the process is frozen, as in garbage collection or a VM migration, and resumes without noticing when healed',
   example: '{pause: leader of store, every: {exponential: 10d}, for: 4s}',

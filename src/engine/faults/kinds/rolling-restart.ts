@@ -6,6 +6,7 @@ import { createUndoSet } from '../undo-set.ts';
 
 export const rollingRestart: FaultKind = {
   name: 'rolling-restart',
+  knownAs: 'restart rollout',
   summary: 'stops and restarts each node in turn, and ends after the last one',
   example: '{rolling-restart: nodes of store, down: 5s, gap: 30s, every: 7d}',
   effects: { processes: 'restarted' },

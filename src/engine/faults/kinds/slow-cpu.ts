@@ -6,6 +6,7 @@ import { read } from '../parameter-values.ts';
 
 export const slowCpu: FaultKind = {
   name: 'slow-cpu',
+  knownAs: 'slow slowdown throttle cpu-throttle degrade',
   summary: 'everything on the CPU takes `factor` times as long',
   example: '{slow-cpu: n1, factor: 10, at: 30s, for: 2min}',
   effects: { cpu: 'slowed' },
@@ -17,6 +18,7 @@ export const slowCpu: FaultKind = {
   parameters: {
     factor: {
       type: 'number',
+      knownAs: 'slowdown multiplier by',
       title: 'slowdown factor',
       doc: 'how many times as long work takes',
       default: 10,

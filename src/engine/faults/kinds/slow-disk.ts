@@ -7,6 +7,7 @@ import { read } from '../parameter-values.ts';
 
 export const slowDisk: FaultKind = {
   name: 'slow-disk',
+  knownAs: 'io-delay io-latency disk-latency',
   summary: 'every disk operation takes `factor` times as long, plus `stall`',
   example: '{slow-disk: leader of store, factor: 50, at: 1min, for: 30s}',
   effects: { disk: 'slowed' },
@@ -21,6 +22,7 @@ export const slowDisk: FaultKind = {
   parameters: {
     factor: {
       type: 'number',
+      knownAs: 'slowdown multiplier by',
       title: 'slowdown factor',
       doc: 'how many times as long an operation takes',
       default: 10,

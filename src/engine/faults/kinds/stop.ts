@@ -5,6 +5,7 @@ import type { FaultKind } from '../fault-kind.ts';
 
 export const stop: FaultKind = {
   name: 'stop',
+  knownAs: 'shutdown sigterm drain evict',
   summary: 'orderly stop, with everything synced; restarts when healed',
   example: '{stop: n2, at: 1h, for: 10min}',
   effects: { processes: 'stopped' },

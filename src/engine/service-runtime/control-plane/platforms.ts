@@ -6,6 +6,7 @@ import { platformOptions } from './platform.ts';
 
 const kubernetes: AlgorithmEntry = {
   name: 'kubernetes',
+  knownAs: 'k8s kube eks gke',
   summary:
     'a silent node leaves service discovery after 50 s, and its work is rescheduled 5 min later unless too ' +
     'many nodes look broken',

@@ -13,7 +13,7 @@ import { type RunPeriod, warnIfOutside } from '../../compile/run-period.ts';
 import { either, optionalPart, orNone } from '../../decode/alternatives.ts';
 import { listOf, mapOf, type Named } from '../../decode/collections.ts';
 import { quantity } from '../../decode/quantity.ts';
-import { decodeDefault, optional, record, required, withDefault } from '../../decode/record.ts';
+import { decodeDefault, record, required, withDefault } from '../../decode/record.ts';
 import { choice, text } from '../../decode/scalars.ts';
 import { type Decoded, located } from '../../decode/shape.ts';
 import { messages } from '../../messages.ts';
@@ -50,7 +50,7 @@ const accessRecord = record('access control such as {permissions: {web: all, rep
     mapOf('permissions by client or calling service, such as {web: all, reports: read}', actionsShape),
     'the permissions of each client or calling service: `read` and `write` if this service is a store or a cache, and `call` if it is a pool. Everything else is denied',
   ),
-  revoke: optional(
+  revoke: optionalPart(
     mapOf('times by name, such as {reports: 10min}', quantity('duration')),
     'for each named client or calling service: the time, counted from the end of the warm-up, at which it loses all its permissions',
   ),

@@ -58,7 +58,7 @@ export const certificatesShape = located(
       located(duration),
       'if certificates are not renewed (`renewAt: none`), an operator replaces a certificate this long after its expiry (default: never)',
     ),
-    rotations: optional(
+    rotations: optionalPart(
       listOfParts('rotations such as [{at: 1h}]', rotationShape),
       'replacements of the CA, in the order of time',
     ),

@@ -5,6 +5,7 @@ import { optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { forNodes } from '../../../scenario/decode/collections.ts';
 import { quantity, share } from '../../../scenario/decode/quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { knownAs } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
@@ -34,14 +35,20 @@ export const batchShape = (vocabulary: Vocabulary) =>
     kind: serviceKindField('batch', 'a cluster that runs jobs made of tasks'),
     nodes: optional(nodesShape, 'machines that run tasks; all nodes by default'),
     ...placementFields,
-    memory: withDefault(
-      located(forNodes(quantity('size', { min: 1, max: 1e15 }), '{n1: 64GiB}')),
-      DEFAULTS.memory,
-      'the memory of each node',
+    memory: knownAs(
+      'ram',
+      withDefault(
+        located(forNodes(quantity('size', { min: 1, max: 1e15 }), '{n1: 64GiB}')),
+        DEFAULTS.memory,
+        'the memory of each node',
+      ),
     ),
-    scheduler: required(
-      algorithmShape('scheduler', vocabulary.scheduling),
-      'the scheduler, which decides when and where each task runs',
+    scheduler: knownAs(
+      'policy algorithm scheduling',
+      required(
+        algorithmShape('scheduler', vocabulary.scheduling),
+        'the scheduler, which decides when and where each task runs',
+      ),
     ),
     speculation: optionalPart(
       speculation,

@@ -38,6 +38,7 @@ const compileBatch = ({ name, key, draft }: DraftOf<BatchDraft>, { places, repor
 
 export const batchFormat: ServiceFormat<BatchSpec, BatchDraft> = {
   kind: batchKind,
+  knownAs: { batch: 'job cronjob scheduler spark slurm' },
   placeholder: '<batch>',
   distinctiveKeys: ['scheduler'],
   shape: batchShape,

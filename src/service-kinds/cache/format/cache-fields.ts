@@ -6,7 +6,7 @@ import { duration, quantity, unlimitedOr } from '../../../scenario/decode/quanti
 import { randomQuantity } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, trueOrFalse } from '../../../scenario/decode/scalars.ts';
-import { asCondition, titled } from '../../../scenario/decode/setting.ts';
+import { asCondition, knownAs, titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, expectScalar, printWith, type Shape } from '../../../scenario/decode/shape.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import type { CacheSpec } from '../cache.ts';
@@ -36,21 +36,30 @@ const capacityShape: Shape<Pick<CacheSpec, 'capacity' | 'unit'>> = {
 const randomSize = randomQuantity('randomSize', 'size', { max: 1e12 });
 
 export const cacheFields = (vocabulary: Vocabulary) => ({
-  capacity: required(capacityShape, 'the capacity of the cache on one server: a number of entries, or a size in bytes'),
+  capacity: knownAs(
+    'size maxSize entries maxEntries maxItems maxmemory',
+    required(capacityShape, 'the capacity of the cache on one server: a number of entries, or a size in bytes'),
+  ),
   entrySize: withDefault(
     asCondition(randomSize),
     { text: '1kB', source: 'the size of a record in YCSB' },
     'the size of a cached value. It is drawn once for each key, unless a replayed traffic log gives the size. It uses network bandwidth, also between the cache and its origin, and counts towards a capacity that is given in bytes',
   ),
-  policy: withDefault(
-    titled('eviction policy', algorithmShape('cache policy', vocabulary.cachePolicies)),
-    { text: 'lru', source: 'the most common one' },
-    'the eviction policy; see fivenines list cache-policies',
+  policy: knownAs(
+    'eviction evictionPolicy maxmemoryPolicy algorithm',
+    withDefault(
+      titled('eviction policy', algorithmShape('cache policy', vocabulary.cachePolicies)),
+      { text: 'lru', source: 'the most common one' },
+      'the eviction policy; see fivenines list cache-policies',
+    ),
   ),
-  ttl: withDefault(
-    titled('TTL', unlimitedOr('duration', { above: 0 })),
-    { text: 'unlimited', source: 'as in memcached and Redis' },
-    'an entry expires this long after it was stored',
+  ttl: knownAs(
+    'expiry expire expiration maxAge timeToLive',
+    withDefault(
+      titled('TTL', unlimitedOr('duration', { above: 0 })),
+      { text: 'unlimited', source: 'as in memcached and Redis' },
+      'an entry expires this long after it was stored',
+    ),
   ),
   jitter: withDefault(
     titled('TTL jitter', quantity('share', { min: 0, max: 1 })),
@@ -67,10 +76,13 @@ export const cacheFields = (vocabulary: Vocabulary) => ({
     { text: '0s', source: 'off unless asked for, as in RFC 5861' },
     'for this long after its expiry an entry is served if the call to the origin fails or times out',
   ),
-  coalesce: withDefault(
-    titled('request coalescing', trueOrFalse),
-    { text: 'false', source: 'as proxy_cache_lock of nginx' },
-    'concurrent misses of one key share one call to the origin. Only the misses at one cache server are combined, or in look-aside mode those of one caller',
+  coalesce: knownAs(
+    'singleflight coalescing requestCollapsing',
+    withDefault(
+      titled('request coalescing', trueOrFalse),
+      { text: 'false', source: 'as proxy_cache_lock of nginx' },
+      'concurrent misses of one key share one call to the origin. Only the misses at one cache server are combined, or in look-aside mode those of one caller',
+    ),
   ),
   writes: withDefault(
     titled('write policy', choice('handling of writes', WRITE_MODES)),

@@ -5,7 +5,7 @@ import { positive, quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references } from '../../../scenario/decode/scalars.ts';
-import { asCondition } from '../../../scenario/decode/setting.ts';
+import { asCondition, knownAs } from '../../../scenario/decode/setting.ts';
 import { refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { attemptTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
 import { callShape } from '../../../scenario/format/call-shape.ts';
@@ -36,12 +36,15 @@ function cacheRecord(vocabulary: Vocabulary) {
       CACHE,
       'servers that hold copies of what another service answers. It is measured like a pool, and also has cache metrics',
     ),
-    origin: required(
-      references('the name of a service'),
-      'the service that has the data; it can be another cache, which gives two tiers of caches',
+    origin: knownAs(
+      'backend upstream target source store database',
+      required(
+        references('the name of a service'),
+        'the service that has the data; it can be another cache, which gives two tiers of caches',
+      ),
     ),
     mode: withDefault(
-      choice('mode', ['read-through', 'look-aside']),
+      choice('mode', ['read-through', 'look-aside'], { 'look-aside': 'cache-aside lazy' }),
       { text: 'read-through', source: 'as in HTTP caches' },
       'who calls the origin after a miss. read-through: the cache server does. look-aside: the caller of the cache does, and it also does so if the cache does not answer',
     ),
@@ -64,20 +67,26 @@ function cacheRecord(vocabulary: Vocabulary) {
       'with mode look-aside: for this long after a miss, only the caller that missed may read the key from the origin, and other callers wait until it has filled the cache',
     ),
     ...ofPools,
-    serviceTime: withDefault(
-      asCondition(randomDuration),
-      { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
-      'CPU time of a request at a cache server',
+    serviceTime: knownAs(
+      'latency responseTime',
+      withDefault(
+        asCondition(randomDuration),
+        { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
+        'CPU time of a request at a cache server',
+      ),
     ),
     concurrency: withDefault(
       quantity('integer', { min: 1, max: 1e6 }),
       { text: '100000', source: 'so many that a slow origin does not exhaust them' },
       'the maximum number of requests in progress at one server, including those that wait for the origin',
     ),
-    balancer: withDefault(
-      algorithmShape('balancer', vocabulary.balancing),
-      { text: 'ring-hash', source: 'ketama, as in memcached clients' },
-      'how callers choose a server. A balancer that hashes the cache keys gives each server its own part of them',
+    balancer: knownAs(
+      'lbPolicy balance',
+      withDefault(
+        algorithmShape('balancer', vocabulary.balancing),
+        { text: 'ring-hash', source: 'ketama, as in memcached clients' },
+        'how callers choose a server. A balancer that hashes the cache keys gives each server its own part of them',
+      ),
     ),
   });
 }

@@ -1,10 +1,13 @@
 /** A `services.<name>` of kind file-system. */
+
 import { SECOND } from '../../../core/time.ts';
 import { algorithmName, algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
+import { optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
 import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { trueOrFalse } from '../../../scenario/decode/scalars.ts';
+import { knownAs } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
@@ -83,7 +86,7 @@ const repair = ({ blockRepairs }: Vocabulary) =>
 const metadata = ({ consensus }: Vocabulary) =>
   record('metadata servers such as {consensus: raft, servers: 3}', {
     consensus: withDefault(
-      algorithmName('consensus protocol', [...consensus.keys()]),
+      algorithmName('consensus protocol', [...consensus.values()]),
       of('raft', 'the most widely used'),
       'the protocol that replicates the namespace',
     ),
@@ -110,8 +113,15 @@ export const fileSystemShape = (vocabulary: Vocabulary) =>
       'the number of stored blocks. Their replicas or fragments may number at most 30 million in total',
     ),
     blockSize: withDefault(size, of('128MB', 'HDFS'), 'the user data in one block'),
-    replicas: optional(located(count(100)), 'the copies of each block (default: 3, as in GFS and HDFS)'),
-    code: optional(located(code), 'instead of `replicas`: an erasure code such as Reed-Solomon'),
+    replicas: knownAs(
+      'replicationFactor replication rf copies',
+      optional(located(count(100)), 'the copies of each block (default: 3, as in GFS and HDFS)'),
+    ),
+    code: knownAs(
+      'erasureCoding erasureCode',
+      optionalPart(located(code), 'instead of `replicas`: an erasure code such as Reed-Solomon'),
+      { example: '{data: 6, parity: 3}' },
+    ),
     placement: withDefault(
       algorithmShape('block placement', vocabulary.blockPlacements),
       of('rack-aware', 'GFS spreads replicas over racks; the default of HDFS is two-racks'),

@@ -55,6 +55,7 @@ function checkWrittenData(
 
 export const fileSystemFormat: ServiceFormat<FileSystemSpec, FileSystemDraft> = {
   kind: fileSystemKind,
+  knownAs: { 'file-system': 'hdfs gfs ceph storage object-store s3' },
   placeholder: '<files>',
   distinctiveKeys: ['blocks', 'blockSize'],
   shape: fileSystemShape,

@@ -1,10 +1,11 @@
 /** The key `endpoints` of a pool: shape, compile step and printer. */
 
+import { optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { mapOrNames } from '../../../scenario/decode/collections.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, printRecord, Resolved, record } from '../../../scenario/decode/record.ts';
-import { asCondition, titled } from '../../../scenario/decode/setting.ts';
+import { asCondition, knownAs, titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, refine } from '../../../scenario/decode/shape.ts';
 import { type CallDraft, callsField } from '../../../scenario/format/call-shape.ts';
 import { completeShares } from '../../../scenario/format/shares.ts';
@@ -14,21 +15,27 @@ import { byName, type Mapping, unlessSame } from '../../../scenario/print/yaml-l
 import type { PoolSpec } from '../pool.ts';
 
 const endpoint = record('an endpoint such as {share: 10%, serviceTime: 20ms, calls: [{target: db}]}', {
-  share: optional(
-    quantity('share', { min: 0, max: 1 }),
-    'the share of the requests that go to this endpoint if the caller names none (default: the entries without a share divide what the others leave, in equal parts)',
+  share: knownAs(
+    'weight',
+    optional(
+      quantity('share', { min: 0, max: 1 }),
+      'the share of the requests that go to this endpoint if the caller names none (default: the entries without a share divide what the others leave, in equal parts)',
+    ),
   ),
-  serviceTime: optional(
-    asCondition(randomDuration),
-    'the CPU time of a request to this endpoint (default: that of the pool)',
+  serviceTime: knownAs(
+    'latency',
+    optional(asCondition(randomDuration), 'the CPU time of a request to this endpoint (default: that of the pool)'),
   ),
   waitTime: optional(
     asCondition(randomDuration),
     'the time after its CPU time for which a request still occupies a concurrency slot, but no core (default: that of the pool)',
   ),
-  errors: optional(
-    asCondition(titled('error rate', quantity('share', { min: 0, max: 1 }))),
-    'the probability that a request gets an error reply after it has been processed; each retry draws again (default: none)',
+  errors: knownAs(
+    'errorRate failureRate',
+    optionalPart(
+      asCondition(titled('error rate', quantity('share', { min: 0, max: 1 }))),
+      'the probability that a request gets an error reply after it has been processed; each retry draws again (default: none)',
+    ),
   ),
   calls: callsField,
 });

@@ -56,6 +56,11 @@ function checkSharedNodes({ services, drafts, places, reporter }: CompiledServic
 
 export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   kind: poolKind,
+  knownAs: {
+    pool: 'service deployment replicaset server http grpc web api app microservice stateless cluster upstream backend worker consumer resource',
+    'load-balancer': 'lb proxy reverse-proxy gateway api-gateway ingress envoy haproxy nginx alb elb frontend',
+    cache: 'redis memcached cdn varnish',
+  },
   placeholder: '<pool>',
   distinctiveKeys: ['serviceTime', 'waitTime', 'balancer'],
   minimal: 'pool: {kind: pool, serviceTime: 1s}',

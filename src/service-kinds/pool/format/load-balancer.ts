@@ -6,13 +6,13 @@
 import { SECOND } from '../../../core/time.ts';
 import type { DraftOf } from '../../../scenario/compile/service-context.ts';
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
-import { orNone } from '../../../scenario/decode/alternatives.ts';
+import { optionalPart, orNone } from '../../../scenario/decode/alternatives.ts';
 import { listOfParts } from '../../../scenario/decode/collections.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, required, withDefault } from '../../../scenario/decode/record.ts';
 import { references } from '../../../scenario/decode/scalars.ts';
-import { asCondition } from '../../../scenario/decode/setting.ts';
+import { asCondition, knownAs } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { attemptTimeoutField, connectTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
 import { FORWARD_TO, persistentConnectionsField, proxyRoleShape } from '../../../scenario/format/connection-shapes.ts';
@@ -36,14 +36,17 @@ const balancerRecord = (vocabulary: Vocabulary) =>
       LOAD_BALANCER,
       'proxies that forward requests to a pool or a replicated store. Its metrics are those of a pool',
     ),
-    target: required(
-      references('the name of a pool or a replicated store'),
-      'the pool whose servers the load balancer forwards requests to (its backends), or the store whose primary it finds by health checks',
+    target: knownAs(
+      'backend upstream cluster service pool to proxyPass',
+      required(
+        references('the name of a pool or a replicated store'),
+        'the pool whose servers the load balancer forwards requests to (its backends), or the store whose primary it finds by health checks',
+      ),
     ),
     forwardTo: optional(located(proxyRoleShape), `in front of a store: ${FORWARD_TO} (default: primary)`),
     nodes: optional(nodesShape, 'the nodes, with one load balancer on each; all nodes by default'),
     ...placementFields,
-    spares: optional(
+    spares: optionalPart(
       located(quantity('integer', { min: 0, max: 1e6 })),
       'with `instances`: the number of extra nodes that stay free for replacements',
     ),
@@ -55,36 +58,60 @@ const balancerRecord = (vocabulary: Vocabulary) =>
       },
       'the mean time for which clients keep sending to a load balancer that has failed',
     ),
-    balancer: optional(
-      located(algorithmShape('balancer', vocabulary.balancing)),
-      'how the load balancer chooses a backend; writing it here is the same as writing `balancer` on the pool in `target`',
+    balancer: knownAs(
+      'lbPolicy lb loadBalancing balance algorithm policy strategy method',
+      optional(
+        located(algorithmShape('balancer', vocabulary.balancing)),
+        'how the load balancer chooses a backend; writing it here is the same as writing `balancer` on the pool in `target`',
+      ),
     ),
-    healthChecks: optional(
-      located(orNone(healthChecksShape)),
-      'the health checks of the backends; writing them here is the same as writing `healthChecks` on the pool of backends (default: those that the pool of backends sets, or else checks with the defaults below)',
+    healthChecks: knownAs(
+      'livenessProbe readinessProbe probe check health httpchk',
+      optional(
+        located(orNone(healthChecksShape)),
+        'the health checks of the backends; writing them here is the same as writing `healthChecks` on the pool of backends (default: those that the pool of backends sets, or else checks with the defaults below)',
+      ),
     ),
-    outlierEjection: optional(
-      located(orNone(located(outlierEjectionShape))),
-      'how the load balancer ejects backends whose requests fail; writing it here is the same as writing `outlierEjection` on the pool of backends',
+    outlierEjection: knownAs(
+      'outlierDetection outlier ejection passiveHealthChecks',
+      optional(
+        located(orNone(located(outlierEjectionShape))),
+        'how the load balancer ejects backends whose requests fail; writing it here is the same as writing `outlierEjection` on the pool of backends',
+      ),
     ),
-    timeout: withDefault(
-      quantity('duration', { above: 0 }),
-      { text: '1min', source: 'an assumption; the timeout of the client is usually shorter, and ends the call first' },
-      'how long the load balancer waits for a backend, over all attempts',
+    timeout: knownAs(
+      'requestTimeout timeoutServer deadline',
+      withDefault(
+        quantity('duration', { above: 0 }),
+        {
+          text: '1min',
+          source: 'an assumption; the timeout of the client is usually shorter, and ends the call first',
+        },
+        'how long the load balancer waits for a backend, over all attempts',
+      ),
     ),
     attemptTimeout: attemptTimeoutField,
     connectTimeout: connectTimeoutField,
-    retry: optional(retryShape, 'how the load balancer retries a request that a backend has failed (default: none)'),
-    persistentConnections: persistentConnectionsField,
-    serviceTime: withDefault(
-      asCondition(randomDuration),
-      { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
-      'CPU time of a forwarded request',
+    retry: knownAs(
+      'retryPolicy',
+      optional(retryShape, 'how the load balancer retries a request that a backend has failed (default: none)'),
     ),
-    maxConnections: withDefault(
-      quantity('integer', { min: 1, max: 1e6 }),
-      { text: '100000', source: 'so many that a slow backend does not exhaust them' },
-      'the maximum number of requests in flight through one load balancer',
+    persistentConnections: persistentConnectionsField,
+    serviceTime: knownAs(
+      'latency processingTime overhead',
+      withDefault(
+        asCondition(randomDuration),
+        { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
+        'CPU time of a forwarded request',
+      ),
+    ),
+    maxConnections: knownAs(
+      'maxconn concurrency maxRequests',
+      withDefault(
+        quantity('integer', { min: 1, max: 1e6 }),
+        { text: '100000', source: 'so many that a slow backend does not exhaust them' },
+        'the maximum number of requests in flight through one load balancer',
+      ),
     ),
     rateLimit: serverRateLimitField,
     releases: withDefault(

@@ -3,13 +3,13 @@
 import { admissionPolicies } from '../../../algorithms/admission/registry.ts';
 import { DAY } from '../../../core/time.ts';
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
-import { either, optionalPart, orNone } from '../../../scenario/decode/alternatives.ts';
+import { either, optionalPart, optionalServices, orNone } from '../../../scenario/decode/alternatives.ts';
 import { forNodes, listOfParts, mapOf } from '../../../scenario/decode/collections.ts';
 import { duration, quantity, share, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, trueOrFalse } from '../../../scenario/decode/scalars.ts';
-import { asCondition, titled } from '../../../scenario/decode/setting.ts';
+import { asCondition, knownAs, titled } from '../../../scenario/decode/setting.ts';
 import { attempted, type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { circuitBreakerShape } from '../../../scenario/format/call-policy-shape.ts';
@@ -49,10 +49,9 @@ const shedding = record('shedding such as {expectedWait: 200ms}', {
 });
 
 const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2}', {
-  readiness: withDefault(
-    randomDuration,
-    DEFAULTS.readiness,
-    'the time from the start of a server until it accepts requests',
+  readiness: knownAs(
+    'initialDelay startupTime startupDelay bootTime readyAfter delay time',
+    withDefault(randomDuration, DEFAULTS.readiness, 'the time from the start of a server until it accepts requests'),
   ),
   length: withDefault(
     duration,
@@ -64,7 +63,7 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
     DEFAULTS.none,
     'how much slower a server is when it has just become ready: requests take (1 + slowdown) times as long. That factor falls linearly to 1 over startUp.length',
   ),
-  cpu: optional(
+  cpu: optionalPart(
     quantity('duration', { max: DAY }),
     'the CPU time that a start uses whatever the load, as for compiling code or filling a cache. It runs on one core from the start of the server on, beside any requests, and autoscalers see it. It does not delay readiness (default: none)',
   ),
@@ -78,73 +77,112 @@ const messageSize = withDefault(
 
 export const poolFields = (vocabulary: Vocabulary) => ({
   kind: serviceKindField('pool', 'a group of interchangeable servers that queue and serve requests'),
-  role: optional(
+  role: optionalPart(
     choice('role', ['load-balancer']),
     'a label for the pool in reports, which has no effect on the simulation. `kind: load-balancer` sets it (default: none)',
   ),
-  nodes: optional(
-    nodesShape,
-    'the nodes on which the servers may run, with at most one server on each; all nodes by default',
+  nodes: knownAs(
+    'nodeSelector nodeName affinity runOn',
+    optional(
+      nodesShape,
+      'the nodes on which the servers may run, with at most one server on each; all nodes by default',
+    ),
   ),
   ...placementFields,
-  spares: optional(
-    located(quantity('integer', { min: 0, max: 1e6 })),
-    'with `instances`: the number of extra nodes that stay free, to take over the servers of failed or drained nodes (default: none)',
+  spares: knownAs(
+    'standby reserve',
+    optionalPart(
+      located(quantity('integer', { min: 0, max: 1e6 })),
+      'with `instances`: the number of extra nodes that stay free, to take over the servers of failed or drained nodes (default: none)',
+    ),
   ),
   initial: optional(
     located(quantity('integer', { min: 0, max: 1e6 })),
     'the number of servers that run at the start. They have already started and warmed up, and are spread over regions, zones and racks (default: all, or scaling.min with an autoscaler)',
   ),
-  weights: optional(
-    located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),
-    'the weight of each server, which sets its share of the requests under a weighted balancer: one number for all, a list, or a mapping by node such as {n1: 5}; 1 by default',
+  weights: knownAs(
+    'loadBalancingWeight',
+    optional(
+      located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),
+      'the weight of each server, which sets its share of the requests under a weighted balancer: one number for all, a list, or a mapping by node such as {n1: 5}; 1 by default',
+    ),
   ),
-  serviceTime: optional(
-    asCondition(randomDuration),
-    'the CPU time of a request on one core of nominal speed. A retry of the request needs the same time. A pool needs serviceTime, waitTime or both',
+  serviceTime: knownAs(
+    'latency responseTime processingTime requestTime cpuTime duration delay time work',
+    optional(
+      asCondition(randomDuration),
+      'the CPU time of a request on one core of nominal speed. A retry of the request needs the same time. A pool needs serviceTime, waitTime or both',
+    ),
   ),
-  waitTime: optional(
-    asCondition(randomDuration),
-    'the time after its CPU time for which a request still occupies a concurrency slot, but no core, as when it waits for I/O; drawn for each attempt (default: none)',
+  waitTime: knownAs(
+    'ioTime io sleep',
+    optionalPart(
+      asCondition(randomDuration),
+      'the time after its CPU time for which a request still occupies a concurrency slot, but no core, as when it waits for I/O; drawn for each attempt (default: none)',
+    ),
   ),
-  hiccup: optionalPart(asCondition(hiccup), 'occasional extra CPU time for a request, as from pauses or cache misses'),
-  concurrency: optional(
-    count(),
-    "the request slots of a server: how many requests it has in progress at once, including those that wait for I/O or for calls. Further requests queue (default: the number of cores of the service's largest node, or 1,000 with the discipline processor-sharing)",
+  hiccup: knownAs(
+    'gc gcPause tailLatency',
+    optionalPart(asCondition(hiccup), 'occasional extra CPU time for a request, as from pauses or cache misses'),
+  ),
+  concurrency: knownAs(
+    'threads workers slots maxConcurrency containerConcurrency maxConcurrentRequests maxRequests maxInFlight maxconn parallelism capacity',
+    optional(
+      count(),
+      "the request slots of a server: how many requests it has in progress at once, including those that wait for I/O or for calls. Further requests queue (default: the number of cores of the service's largest node, or 1,000 with the discipline processor-sharing)",
+    ),
   ),
   queue: withDefault(
     queueShape,
     { text: DEFAULTS.queue.text, source: DEFAULTS.queue.source },
     'the queueing discipline, the maximum queue length and the maximum waiting time',
   ),
-  shedding: optionalPart(shedding, 'load shedding: rejects requests on arrival if they would wait too long'),
-  admission: optionalPart(
-    algorithmShape('admission policy', admissionPolicies),
-    'admission control: each server decides whether to accept a request as it arrives, after `shedding`; none by default',
+  shedding: knownAs(
+    'loadShedding shed overloadManager',
+    optionalPart(shedding, 'load shedding: rejects requests on arrival if they would wait too long'),
+  ),
+  admission: knownAs(
+    'admissionControl adaptiveConcurrency',
+    optionalPart(
+      algorithmShape('admission policy', admissionPolicies),
+      'admission control: each server decides whether to accept a request as it arrives, after `shedding`; none by default',
+    ),
   ),
   dropExpired: withDefault(
     titled('dropping of expired requests', trueOrFalse),
     DEFAULTS.dropExpired,
     'drops queued requests whose caller has already timed out',
   ),
-  propagateDeadline: optional(
-    trueOrFalse,
-    "whether its calls end when its own caller gives up, as with gRPC. With false, it goes on working for a caller that has left, as most HTTP services do, and only each call's timeout ends that call (default: true, but false behind the products haproxy and nginx)",
+  propagateDeadline: knownAs(
+    'deadlinePropagation',
+    optional(
+      trueOrFalse,
+      "whether its calls end when its own caller gives up, as with gRPC. With false, it goes on working for a caller that has left, as most HTTP services do, and only each call's timeout ends that call (default: true, but false behind the products haproxy and nginx)",
+    ),
   ),
-  startUp: withDefault(
-    titled('start-up', startUp),
-    { text: '{}', source: 'see its keys' },
-    'the start-up and warm-up of a new server',
+  startUp: knownAs(
+    'coldStart warmUp boot startupProbe',
+    withDefault(
+      titled('start-up', startUp),
+      { text: '{}', source: 'see its keys' },
+      'the start-up and warm-up of a new server',
+    ),
   ),
-  drain: withDefault(
-    titled('drain time', duration),
-    DEFAULTS.drain,
-    'how long a stopping server may take to finish its requests',
+  drain: knownAs(
+    'terminationGracePeriod gracePeriod gracefulShutdown drainTimeout deregistrationDelay',
+    withDefault(
+      titled('drain time', duration),
+      DEFAULTS.drain,
+      'how long a stopping server may take to finish its requests',
+    ),
   ),
   calls: callsField,
-  consumes: optional(
-    references('the name of a queue, or a list of them'),
-    'the message queues (services with kind: queue) whose messages this service processes, each like a request. If several services consume one queue, each message goes to only one of them',
+  consumes: knownAs(
+    'subscribes subscribe consumer topic source',
+    optionalServices(
+      references('the name of a queue, or a list of them'),
+      'the message queues (services with kind: queue) whose messages this service processes, each like a request. If several services consume one queue, each message goes to only one of them',
+    ),
   ),
   consumeOrder: optional(
     located(
@@ -155,9 +193,12 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     ),
     'from which of the queues in `consumes` a free slot takes its next message. With listed, it is the first that has one, so the later queues can starve. With weights such as {urgent: 3}, it is drawn among those that have one; the default weight is 1 (default: the queues take turns)',
   ),
-  endpoints: optional(
-    titled('', endpointsShape),
-    'named operations, each with its own service time and calls. Clients and calls choose them with `endpoint`',
+  endpoints: knownAs(
+    'routes paths methods',
+    optionalPart(
+      titled('', endpointsShape),
+      'named operations, each with its own service time and calls. Clients and calls choose them with `endpoint`',
+    ),
   ),
   ...limitFields,
   rateLimit: serverRateLimitField,
@@ -165,10 +206,9 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     located<CacheDraft>(localCacheShape(vocabulary)),
     'a local cache on each server for one of the services that it calls; see fivenines list cache for its keys',
   ),
-  balancer: withDefault(
-    algorithmShape('balancer', vocabulary.balancing),
-    DEFAULTS.balancer,
-    'the load balancing algorithm',
+  balancer: knownAs(
+    'lbPolicy lb loadBalancer loadBalancing loadBalancingPolicy balance balancing algorithm policy strategy routing sessionAffinity',
+    withDefault(algorithmShape('balancer', vocabulary.balancing), DEFAULTS.balancer, 'the load balancing algorithm'),
   ),
   edge: optionalPart(
     edgeShape,
@@ -179,37 +219,59 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     { text: '{}', source: 'see its keys' },
     'the number of balancer instances, and how up to date their knowledge of the servers is',
   ),
-  healthChecks: optionalPart(healthChecksShape, 'active health checks by the balancers; none by default'),
-  outlierEjection: optionalPart(
-    located(outlierEjectionShape),
-    'passive health checks: ejects servers whose requests keep failing; off by default',
+  healthChecks: knownAs(
+    'livenessProbe readinessProbe probe check health httpchk',
+    optionalPart(healthChecksShape, 'active health checks by the balancers; none by default'),
+  ),
+  outlierEjection: knownAs(
+    'outlierDetection outlier ejection passiveHealthChecks',
+    optionalPart(
+      located(outlierEjectionShape),
+      'passive health checks: ejects servers whose requests keep failing; off by default',
+    ),
   ),
   slowStart: optionalPart(
     slowStartShape,
     'ramps up the weight of a new server, for balancers that use weights; off by default',
   ),
-  circuitBreaker: optionalPart(
-    circuitBreakerShape,
-    'each caller stops sending requests to this service while too many of them fail; off by default',
+  circuitBreaker: knownAs(
+    'breaker',
+    optionalPart(
+      circuitBreakerShape,
+      'each caller stops sending requests to this service while too many of them fail; off by default',
+    ),
   ),
-  autoscaler: optional(
-    located(orNone(algorithmShape('autoscaler', vocabulary.autoscaling))),
-    'the autoscaling algorithm; without one, the number of servers stays at `initial`',
+  autoscaler: knownAs(
+    'hpa horizontalPodAutoscaler autoscaling autoscale scaler',
+    optional(
+      located(orNone(algorithmShape('autoscaler', vocabulary.autoscaling))),
+      'the autoscaling algorithm; without one, the number of servers stays at `initial`',
+    ),
   ),
-  scaling: optional(
-    located(scalingShape),
-    'the limits on the number of servers, how the autoscaler gets its metrics, and the kinds of machines that it can add',
+  scaling: knownAs(
+    'autoscaling hpa',
+    optionalPart(
+      located(scalingShape),
+      'the limits on the number of servers, how the autoscaler gets its metrics, and the kinds of machines that it can add',
+    ),
   ),
-  price: optional(
-    quantity('number', { min: 0, max: 1e9 }),
-    'the price of one machine in US dollars an hour, charged while it is on or being provisioned (default: the highest `price` of its nodes)',
+  price: knownAs(
+    'cost costPerHour',
+    optional(
+      quantity('number', { min: 0, max: 1e9 }),
+      'the price of one machine in US dollars an hour, charged while it is on or being provisioned (default: the highest `price` of its nodes)',
+    ),
   ),
-  releases: withDefault(
-    listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),
-    { text: '[]', source: 'none' },
-    'deployments of new versions to the servers, which may be bad',
+  releases: knownAs(
+    'deployments deploy rollout rollingUpdate updateStrategy canary',
+    withDefault(
+      listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),
+      { text: '[]', source: 'none' },
+      'deployments of new versions to the servers, which may be bad',
+    ),
+    { example: '[{at: 10s}]' },
   ),
-  operations: optional(
+  operations: optionalPart(
     operationsShape,
     'admin operations that set the number of servers at given times (default: none)',
   ),

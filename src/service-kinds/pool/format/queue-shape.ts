@@ -3,10 +3,11 @@
 import { queueingDisciplines } from '../../../algorithms/queueing/registry.ts';
 import type { AlgorithmChoice } from '../../../core/parameters.ts';
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
-import { either } from '../../../scenario/decode/alternatives.ts';
+import { either, optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomGap } from '../../../scenario/decode/random-quantity.ts';
-import { decodeDefault, optional, printRecord, record, withDefault } from '../../../scenario/decode/record.ts';
+import { decodeDefault, printRecord, record, withDefault } from '../../../scenario/decode/record.ts';
+import { knownAs } from '../../../scenario/decode/setting.ts';
 import { expectScalar, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import type { QueueSpec } from '../pool.ts';
@@ -15,15 +16,21 @@ const discipline = algorithmShape('discipline', queueingDisciplines);
 const limit = quantity('integer', { min: 0, max: 1e9 });
 
 const written = record('a queue such as {discipline: codel, limit: 100}', {
-  discipline: withDefault(discipline, DEFAULTS.queue, 'the queueing discipline'),
-  limit: withDefault(
-    limit,
-    DEFAULTS.poolQueueLimit,
-    'the maximum number of queued requests; when the queue is full, a new request is rejected. With lifo the oldest request is dropped instead, and with priority the one of the lowest priority',
+  discipline: knownAs('policy order type', withDefault(discipline, DEFAULTS.queue, 'the queueing discipline')),
+  limit: knownAs(
+    'size length capacity depth max maxSize maxLength maxQueue maxPendingRequests maxPending backlog buffer',
+    withDefault(
+      limit,
+      DEFAULTS.poolQueueLimit,
+      'the maximum number of queued requests; when the queue is full, a new request is rejected. With lifo the oldest request is dropped instead, and with priority the one of the lowest priority',
+    ),
   ),
-  timeout: optional(
-    randomGap,
-    'the longest time that a request waits in the queue (reneging): if its service has not begun by then, it leaves, and its caller gets an overload error. A distribution is drawn for each attempt (default: no limit)',
+  timeout: knownAs(
+    'reneging renege patience maxWait maxWaitTime maxQueueTime deadline ttl',
+    optionalPart(
+      randomGap,
+      'the longest time that a request waits in the queue (reneging): if its service has not begun by then, it leaves, and its caller gets an overload error. A distribution is drawn for each attempt (default: no limit)',
+    ),
   ),
   target: withDefault(
     quantity('duration', { min: 1 }),

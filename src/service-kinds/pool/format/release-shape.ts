@@ -15,7 +15,7 @@ import {
   withDefault,
 } from '../../../scenario/decode/record.ts';
 import { choice, trueOrFalse } from '../../../scenario/decode/scalars.ts';
-import { asCondition, titled } from '../../../scenario/decode/setting.ts';
+import { asCondition, knownAs, titled } from '../../../scenario/decode/setting.ts';
 import { located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { alertsShape } from '../../../scenario/format/alerts-shape.ts';
@@ -28,16 +28,22 @@ import { poolMessages } from './messages.ts';
 const amount = shareOr({ min: 0, max: 1 }, 'integer', { min: 0, max: 1e6 });
 
 const limits = {
-  surge: withDefault(
-    amount,
-    DEFAULTS.releaseSurge,
-    'how many new servers may run in addition to the usual number during the release; each shares the node of an old server. It is a number, or a share of the servers ' +
-      'that is rounded up',
+  surge: knownAs(
+    'maxSurge',
+    withDefault(
+      amount,
+      DEFAULTS.releaseSurge,
+      'how many new servers may run in addition to the usual number during the release; each shares the node of an old server. It is a number, or a share of the servers ' +
+        'that is rounded up',
+    ),
   ),
-  unavailable: withDefault(
-    amount,
-    DEFAULTS.releaseBatch,
-    'how many servers may be unavailable during the release: a number, or a share that is rounded down. If this and surge are both zero, one server may be unavailable',
+  unavailable: knownAs(
+    'maxUnavailable',
+    withDefault(
+      amount,
+      DEFAULTS.releaseBatch,
+      'how many servers may be unavailable during the release: a number, or a share that is rounded down. If this and surge are both zero, one server may be unavailable',
+    ),
   ),
 };
 
@@ -136,13 +142,19 @@ const byDefault = ({ text, source }: WrittenDefault): string => `default ${text}
 
 const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
   ...timingFields,
-  strategy: optional(
-    located({ ...either(short, long), print: printStrategy }),
-    'rolling (the default), blue-green or canary: new servers are started beside old ones, which then stop',
+  strategy: knownAs(
+    'type',
+    optional(
+      located({ ...either(short, long), print: printStrategy }),
+      'rolling (the default), blue-green or canary: new servers are started beside old ones, which then stop',
+    ),
   ),
-  batch: optional(
-    located(shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 })),
-    'instead of a strategy: how many servers are restarted in place at a time; a number, or a share that is rounded down',
+  batch: knownAs(
+    'batchSize',
+    optional(
+      located(shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 })),
+      'instead of a strategy: how many servers are restarted in place at a time; a number, or a share that is rounded down',
+    ),
   ),
   pause: optional(
     located(duration),
@@ -152,9 +164,12 @@ const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
     located(duration),
     `a new server counts as available once it has been ready for this long (${byDefault(DEFAULTS.minReady)})`,
   ),
-  progressDeadline: optional(
-    located(quantity('duration', { min: 1 })),
-    `a release in which no new server becomes available for this long counts as stalled. It is then rolled back if \`analysis\` is set (${byDefault(DEFAULTS.progressDeadline)})`,
+  progressDeadline: knownAs(
+    'timeout',
+    optional(
+      located(quantity('duration', { min: 1 })),
+      `a release in which no new server becomes available for this long counts as stalled. It is then rolled back if \`analysis\` is set (${byDefault(DEFAULTS.progressDeadline)})`,
+    ),
   ),
   preStop: optional(
     located(duration),

@@ -1,4 +1,5 @@
 /** The shapes of a pool's routing: how its balancers get their view, and which servers they avoid. */
+
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { HealthCheckSpec } from '../../../engine/service-runtime/health-checks/health-checks.ts';
 import { duration, positive, quantity, share } from '../../../scenario/decode/quantity.ts';
@@ -12,6 +13,7 @@ import {
   withDefault,
 } from '../../../scenario/decode/record.ts';
 import { choice, trueOrFalse } from '../../../scenario/decode/scalars.ts';
+import { knownAs } from '../../../scenario/decode/setting.ts';
 import { expectScalar, printWith, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { mapping, unlessSame } from '../../../scenario/print/yaml-layout.ts';
@@ -37,20 +39,26 @@ export const balancersShape = record('{instances: 10, poll: 1s, propagation: 50m
     DEFAULTS.discovery,
     'the delay of service discovery: the time until balancers learn that a server has joined or left',
   ),
-  panicThreshold: optional(
-    share,
-    `if less than this share of the servers is healthy, balancers ignore health and use all; 0%: never (default: 0%, but ${DEFAULTS.panicThreshold.text} with the balancers envoy-least-request and zone-aware; source: ${DEFAULTS.panicThreshold.source})`,
+  panicThreshold: knownAs(
+    'healthyPanicThreshold',
+    optional(
+      share,
+      `if less than this share of the servers is healthy, balancers ignore health and use all; 0%: never (default: 0%, but ${DEFAULTS.panicThreshold.text} with the balancers envoy-least-request and zone-aware; source: ${DEFAULTS.panicThreshold.source})`,
+    ),
   ),
 });
 
 export const slowStartShape = record('a slow start such as {window: 30s}', {
-  window: required(positive, 'the time until a new server has its full weight'),
+  window: knownAs('slowStartWindow duration', required(positive, 'the time until a new server has its full weight')),
   aggression: withDefault(
     quantity('number', { above: 0, max: 100 }),
     DEFAULTS.aggression,
     'the shape of the ramp: 1 is linear, and larger values rise faster at first',
   ),
-  least: withDefault(share, DEFAULTS.leastWeight, 'the share of its weight that a new server starts with'),
+  least: knownAs(
+    'minWeight',
+    withDefault(share, DEFAULTS.leastWeight, 'the share of its weight that a new server starts with'),
+  ),
 });
 
 const standardMaxTime = decodeDefault(positive, DEFAULTS.maxEjectionTime.text);
@@ -59,25 +67,37 @@ const standardMaxTime = decodeDefault(positive, DEFAULTS.maxEjectionTime.text);
 const maxEjectionTimeFor = (baseTime: Micros): Micros => Math.max(baseTime, standardMaxTime().value);
 
 const outlierEjection = record('outlier ejection such as {consecutiveFailures: 5}', {
-  consecutiveFailures: withDefault(
-    inARow,
-    DEFAULTS.consecutiveFailures,
-    'the number of consecutive failed requests after which a server is ejected',
+  consecutiveFailures: knownAs(
+    'consecutive5xx consecutive5xxErrors consecutiveErrors consecutiveGatewayFailure errorLimit failures threshold',
+    withDefault(
+      inARow,
+      DEFAULTS.consecutiveFailures,
+      'the number of consecutive failed requests after which a server is ejected',
+    ),
   ),
-  baseTime: withDefault(
-    positive,
-    DEFAULTS.baseEjectionTime,
-    "the length of a server's first ejection; its nth ejection lasts n times as long",
+  baseTime: knownAs(
+    'baseEjectionTime ejectionTime duration',
+    withDefault(
+      positive,
+      DEFAULTS.baseEjectionTime,
+      "the length of a server's first ejection; its nth ejection lasts n times as long",
+    ),
   ),
-  maxTime: inherited(
-    positive,
-    DEFAULTS.maxEjectionTime,
-    'the maximum length of an ejection; if baseTime is longer, baseTime applies',
+  maxTime: knownAs(
+    'maxEjectionTime',
+    inherited(
+      positive,
+      DEFAULTS.maxEjectionTime,
+      'the maximum length of an ejection; if baseTime is longer, baseTime applies',
+    ),
   ),
-  maxShare: withDefault(
-    share,
-    DEFAULTS.maxEjected,
-    'the maximum share of servers that are ejected at once; if that is less than one server, none is ejected',
+  maxShare: knownAs(
+    'maxEjection',
+    withDefault(
+      share,
+      DEFAULTS.maxEjected,
+      'the maximum share of servers that are ejected at once; if that is less than one server, none is ejected',
+    ),
   ),
   earlyReturn: withDefault(
     choice('kind of return', ['never', 'passed-check', 'recovery']),

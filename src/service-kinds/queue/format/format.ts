@@ -74,6 +74,7 @@ function compileQueue({ name, key, draft }: DraftOf<QueueDraft>, context: Servic
 
 export const queueFormat: ServiceFormat<QueueServiceSpec, QueueDraft> = {
   kind: queueKind,
+  knownAs: { queue: 'kafka rabbitmq sqs broker topic message-queue mq pubsub stream' },
   placeholder: '<queue>',
   distinctiveKeys: ['ackTimeout', 'maxDeliveries', 'partitions'],
   shape: queueShape,

@@ -4,10 +4,11 @@ import { MILLISECOND, SECOND } from '../../../core/time.ts';
 import { algorithmName } from '../../../scenario/decode/algorithm-shape.ts';
 import { optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
+import { noneAs } from '../../../scenario/decode/none.ts';
 import { duration, quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { longRecord, optional, record, withDefault } from '../../../scenario/decode/record.ts';
 import { choice } from '../../../scenario/decode/scalars.ts';
-import { asCondition } from '../../../scenario/decode/setting.ts';
+import { asCondition, knownAs } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { shortObjective } from '../../../scenario/format/objective.ts';
@@ -15,7 +16,7 @@ import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
 import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
-import { replicaFields } from '../../replicated-store/format/store-shape.ts';
+import { optionsField, replicaFields } from '../../replicated-store/format/store-shape.ts';
 
 const poison = record('poison messages such as {share: 0.01%} or {at: [5min]}', {
   share: withDefault(quantity('share'), { text: '0%', source: 'none' }, 'the share of all messages that are poison'),
@@ -34,61 +35,97 @@ export const queueShape = (vocabulary: Vocabulary) =>
     ),
     nodes: optional(nodesShape, 'the nodes of its brokers; all nodes by default'),
     ...placementFields,
-    replication: withDefault(
-      located(algorithmName('replication method', [...vocabulary.consensus.keys(), ...vocabulary.replication.keys()])),
-      { text: 'raft', source: 'a choice: it loses no acknowledged message' },
-      'the consensus protocol or replication scheme that replicates the messages; it must be one with a leader that handles all requests',
+    replication: knownAs(
+      'consensus protocol',
+      withDefault(
+        located(
+          algorithmName('replication method', [...vocabulary.consensus.values(), ...vocabulary.replication.values()]),
+        ),
+        { text: 'raft', source: 'a choice: it loses no acknowledged message' },
+        'the consensus protocol or replication scheme that replicates the messages; it must be one with a leader that handles all requests',
+      ),
     ),
+    options: optionsField(vocabulary),
     ...replicaFields,
     ...limitFields,
     ...breakerField,
-    capacity: withDefault(
-      quantity('integer', { min: 1, max: 1e7 }),
-      { text: '1000000', source: 'a limit of the simulator: a message takes about 500 bytes of its memory' },
-      'the maximum number of messages in the queue; see `whenFull`',
+    capacity: knownAs(
+      'maxLength maxSize length depth limit maxMessages',
+      withDefault(
+        quantity('integer', { min: 1, max: 1e7 }),
+        { text: '1000000', source: 'a limit of the simulator: a message takes about 500 bytes of its memory' },
+        'the maximum number of messages in the queue; see `whenFull`',
+      ),
     ),
-    whenFull: withDefault(
-      choice('behaviour', ['refuse', 'block']),
-      { text: 'refuse', source: 'RabbitMQ 4: overflow reject-publish' },
-      'what a call to a full queue does. With refuse it fails at once. With block it waits for room until its timeout, as under a memory alarm of RabbitMQ',
+    whenFull: knownAs(
+      'overflow',
+      withDefault(
+        choice('behaviour', ['refuse', 'block'], {
+          refuse: 'reject reject-publish drop fail',
+          block: 'wait backpressure',
+        }),
+        { text: 'refuse', source: 'RabbitMQ 4: overflow reject-publish' },
+        'what a call to a full queue does. With refuse it fails at once. With block it waits for room until its timeout, as under a memory alarm of RabbitMQ',
+      ),
     ),
-    retention: withDefault(
-      unlimitedOr('duration', { min: SECOND }),
-      { text: 'unlimited', source: 'no message is dropped' },
-      'messages that are older than this are dropped',
+    retention: knownAs(
+      'ttl messageTtl maxAge',
+      withDefault(
+        unlimitedOr('duration', { min: SECOND }),
+        { text: 'unlimited', source: 'no message is dropped' },
+        'messages that are older than this are dropped',
+      ),
     ),
     messageSize: withDefault(
       asCondition(quantity('size', { max: 1e9 })),
       DEFAULTS.messageSize,
       'the size of a message, on the wire and on disk',
     ),
-    ackTimeout: withDefault(
-      quantity('duration', { min: MILLISECOND }),
-      { text: '30s', source: 'Amazon SQS: the visibility timeout' },
-      'a message is delivered again if its consumer has not acknowledged it within this time',
+    ackTimeout: knownAs(
+      'visibilityTimeout ackWait ackDeadline timeout',
+      withDefault(
+        quantity('duration', { min: MILLISECOND }),
+        { text: '30s', source: 'Amazon SQS: the visibility timeout' },
+        'a message is delivered again if its consumer has not acknowledged it within this time',
+      ),
     ),
-    pollLimit: optionalPart(
-      quantity('duration', { min: MILLISECOND }),
-      "replaces ackTimeout, like Kafka's max.poll.interval.ms: a consumer that takes longer for a delivery is evicted from its group. Its acknowledgements are refused, and it joins again when it has finished (default: none)",
+    pollLimit: knownAs(
+      'maxPollInterval',
+      optionalPart(
+        quantity('duration', { min: MILLISECOND }),
+        "replaces ackTimeout, like Kafka's max.poll.interval.ms: a consumer that takes longer for a delivery is evicted from its group. Its acknowledgements are refused, and it joins again when it has finished (default: none)",
+      ),
     ),
-    batch: withDefault(
-      quantity('integer', { min: 1, max: 10_000 }),
-      { text: '1', source: 'Amazon SQS: MaxNumberOfMessages' },
-      'the most messages in one delivery; with `partitions` they are of one partition. They take one slot of the consumer, are processed in order and are acknowledged together. If one fails, all are delivered again',
+    batch: knownAs(
+      'batchSize maxPollRecords',
+      withDefault(
+        quantity('integer', { min: 1, max: 10_000 }),
+        { text: '1', source: 'Amazon SQS: MaxNumberOfMessages' },
+        'the most messages in one delivery; with `partitions` they are of one partition. They take one slot of the consumer, are processed in order and are acknowledged together. If one fails, all are delivered again',
+      ),
     ),
-    prefetch: optional(
-      quantity('integer', { min: 1, max: 1e6 }),
-      "the most unacknowledged deliveries that a consumer holds. Those beyond its concurrency wait at the consumer, where no other can take them (default: the consumer's concurrency)",
+    prefetch: knownAs(
+      'prefetchCount qos',
+      optional(
+        quantity('integer', { min: 1, max: 1e6 }),
+        "the most unacknowledged deliveries that a consumer holds. Those beyond its concurrency wait at the consumer, where no other can take them (default: the consumer's concurrency)",
+      ),
     ),
-    retryDelay: withDefault(
-      quantity('duration', { min: MILLISECOND }),
-      { text: '5s', source: 'an assumption' },
-      'the time from the error of a consumer to the next delivery of the message',
+    retryDelay: knownAs(
+      'backoff redeliveryDelay',
+      withDefault(
+        quantity('duration', { min: MILLISECOND }),
+        { text: '5s', source: 'an assumption' },
+        'the time from the error of a consumer to the next delivery of the message',
+      ),
     ),
-    maxDeliveries: withDefault(
-      unlimitedOr('integer', { min: 1, max: 1e9 }),
-      { text: 'unlimited', source: 'no dead-letter queue' },
-      'after this many failed deliveries a message is a dead letter, and leaves the queue',
+    maxDeliveries: knownAs(
+      'maxReceiveCount maxDeliver deliveryLimit maxAttempts deadLetter deadLetterQueue dlq',
+      withDefault(
+        unlimitedOr('integer', { min: 1, max: 1e9 }),
+        { text: 'unlimited', source: 'no dead-letter queue' },
+        'after this many failed deliveries a message is a dead letter, and leaves the queue',
+      ),
     ),
     sessionTimeout: withDefault(
       quantity('duration', { min: SECOND }),
@@ -100,10 +137,13 @@ export const queueShape = (vocabulary: Vocabulary) =>
       { text: 'redeliver', source: 'RabbitMQ 4: a closed channel requeues its messages' },
       'what happens to the messages of a consumer whose connection breaks or whose session ends. With redeliver they go to other consumers at once. With wait they stay hidden until ackTimeout has passed since their delivery, as in Amazon SQS',
     ),
-    partitions: optionalPart(
-      quantity('integer', { min: 1, max: 10_000 }),
-      'the number of partitions. Messages are assigned to partitions by a hash of their key, and each partition delivers one message at a time, so messages with the same key stay in order ' +
-        '(default: no order)',
+    partitions: knownAs(
+      'shards',
+      optionalPart(
+        quantity('integer', { min: 1, max: 10_000 }),
+        'the number of partitions. Messages are assigned to partitions by a hash of their key, and each partition delivers one message at a time, so messages with the same key stay in order ' +
+          '(default: no order)',
+      ),
     ),
     rebalance: withDefault(
       duration,
@@ -111,11 +151,11 @@ export const queueShape = (vocabulary: Vocabulary) =>
       'with `partitions`: how long all partitions stop delivering when a consumer joins or leaves',
     ),
     poison: withDefault(
-      asCondition(poison),
+      asCondition(noneAs('{}', poison)),
       { text: '{}', source: 'none' },
       'poison messages: a consumer spends its usual time on one and then fails, at every delivery',
     ),
-    objective: optional(
+    objective: optionalPart(
       located(shortObjective),
       'the share of the messages that must be processed within a time, such as 99% within 1min',
     ),

@@ -17,6 +17,7 @@ import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from
 import type { ReplicatedStoreSpec, ServiceOperation } from '../store-spec.ts';
 import { storeMessages } from './messages.ts';
 import { compileSentinels } from './sentinels.ts';
+import { countedSpares } from './spares.ts';
 import type { OperationDraft, StoreDraft } from './store-shape.ts';
 
 /** More voters than this are valid, but unusual enough for a warning. */
@@ -56,8 +57,9 @@ const FOR_ALL_STORES: ReadonlySet<string> = new Set(['transfer-leadership', 'res
 
 /** Reports the roles, shards and admin operations that a replication scheme does not support. */
 const checkScheme = (draft: StoreDraft, configured: boolean, reporter: Reporter): void => {
-  for (const role of ['learners', 'spares'] as const) {
-    const [written] = draft[role] ?? [];
+  const { named = [], count } = draft.spares ?? {};
+  const roles = { learners: draft.learners?.[0], spares: count?.value ? count.node : named[0] };
+  for (const [role, written] of Object.entries(roles)) {
     if (written !== undefined) reporter.report(written, storeMessages.onlyWithConsensus(role, draft.consensus));
   }
   if (draft.shards !== undefined) {
@@ -86,13 +88,18 @@ const entryPlace = (node: TreeNode, key: string): TreeNode =>
 const place = (draft: StoreDraft, key: ScalarNode, places: TopologyIndex, reporter: Reporter): ReplicaNodes => {
   const select = (written: readonly ScalarNode[] | undefined) => selectNodes(written ?? [], places, reporter);
   const learners = select(draft.learners);
-  const spares = select(draft.spares);
   const explicit = draft.voters && selectNodes(draft.voters.value, places, reporter);
+  const everywhere =
+    draft.nodes === undefined || explicit !== undefined ? places.scope.map(({ id }) => id) : select(draft.nodes);
+  const isFree = (id: NodeId): boolean => !learners.includes(id) && !explicit?.includes(id);
+  const spares = draft.spares?.count
+    ? countedSpares(draft.spares.count, everywhere.filter(isFree), reporter)
+    : select(draft.spares?.named);
   const nameOf = (id: NodeId) => places.nodes[id].name;
   const roles = [
     { role: 'voters', ids: explicit ?? [], written: draft.voters?.value },
     { role: 'learners', ids: learners, written: draft.learners },
-    { role: 'spares', ids: spares, written: draft.spares },
+    { role: 'spares', ids: spares, written: draft.spares?.named },
   ];
   const taken = new Map<NodeId, string>();
   for (const { role, ids, written } of roles) {
@@ -106,7 +113,6 @@ const place = (draft: StoreDraft, key: ScalarNode, places: TopologyIndex, report
     if (draft.nodes !== undefined) reporter.report(draft.voters?.node.key ?? key, storeMessages.nodesAndVoters());
     return { voters: explicit, learners, spares };
   }
-  const everywhere = draft.nodes === undefined ? places.scope.map(({ id }) => id) : select(draft.nodes);
   return { voters: everywhere.filter((id) => !taken.has(id)), learners, spares };
 };
 

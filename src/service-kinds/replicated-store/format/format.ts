@@ -34,11 +34,17 @@ const backgroundRate = ({ voters, learners, sentinels, options, consensus }: Rep
 
 export const storeFormat: ServiceFormat<ReplicatedStoreSpec, StoreDraft> = {
   kind: storeKind,
+  knownAs: {
+    'replicated-store':
+      'database db store datastore statefulset kv key-value etcd raft postgres postgresql mysql sql zookeeper',
+  },
   placeholder: '<store>',
   minimal: 'store: {kind: replicated-store, consensus: raft}',
   shape: storeShape,
   listedShape: storeRecord,
   references: ({ configuration = [] }) => configuration.slice(0, 1),
+  nodeCount: ({ instances, spares }) =>
+    instances?.value && spares?.count ? instances.value + spares.count.value : undefined,
   nodeSelections: ({ operations }) => operations.length,
   auxiliaryNodes: ownSentinelNodes,
   compile: compileStore,

@@ -48,6 +48,10 @@ export const storeMessages = {
         expected: list(known),
       },
     ),
+  tooManySpares: (spares: number, free: number) =>
+    say('out-of-range', `${spares} spares are more than the ${free} nodes without another role`, {
+      expected: 'fewer spares, or `instances`, which adds nodes for them',
+    }),
   nodesAndVoters: () =>
     say('conflict', 'both nodes and voters are given', {
       expected: 'voters (who votes), or nodes (where it runs, all but learners and spares vote)',

@@ -3,12 +3,13 @@
 import type { ConsensusProtocol } from '../../../algorithms/consensus/consensus.ts';
 import type { ReplicationScheme } from '../../../algorithms/replication/replication.ts';
 import { algorithmName, algorithmShape, parameterFields } from '../../../scenario/decode/algorithm-shape.ts';
+import { optionalPart, optionalServices } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
-import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { type Field, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, text, trueOrFalse } from '../../../scenario/decode/scalars.ts';
-import { asCondition, titled } from '../../../scenario/decode/setting.ts';
+import { asCondition, knownAs, titled } from '../../../scenario/decode/setting.ts';
 import { type Decoded, type Definitions, type JsonSchema, later, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
@@ -19,6 +20,7 @@ import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { entryOf, type TreeNode } from '../../../scenario/yaml/tree.ts';
 import { RECONFIGURATION_ORDERS, type ReconfigurationOrder } from '../reconfiguration/reconfiguration.ts';
+import { sparesShape } from './spares.ts';
 
 const oneNode = references('the name of a node');
 
@@ -37,7 +39,7 @@ export const operationShape = record('an operation such as {at: 40s, add-voter: 
   replace: optional(
     record('a membership such as {voters: [n1, n2, n3]}', {
       voters: required(nodesShape, 'the new set of voters'),
-      learners: optional(nodesShape, 'the new set of learners'),
+      learners: knownAs('observers nonVoters readReplicas', optionalPart(nodesShape, 'the new set of learners')),
     }),
     'replaces the whole membership at once, by joint consensus',
   ),
@@ -66,10 +68,13 @@ export const operationShape = record('an operation such as {at: 40s, add-voter: 
 });
 
 const cpu = record('CPU costs: request, message', {
-  request: withDefault(
-    asCondition(titled('CPU time per request', randomDuration)),
-    DEFAULTS.requestCost,
-    'CPU time for a client request, on any core',
+  request: knownAs(
+    'serviceTime latency processingTime',
+    withDefault(
+      asCondition(titled('CPU time per request', randomDuration)),
+      DEFAULTS.requestCost,
+      'CPU time for a client request, on any core',
+    ),
   ),
   message: withDefault(
     asCondition(titled('CPU time per message', randomDuration)),
@@ -78,19 +83,35 @@ const cpu = record('CPU costs: request, message', {
   ),
 });
 
-/** The keys that every service with a replicated log has. */
+/** The key `options`. It is decoded when the service is compiled, by the protocol or scheme that another key names. */
+export const optionsField = (
+  vocabulary: Vocabulary,
+  doc = 'options of the protocol or scheme',
+): Field<TreeNode | undefined> => ({
+  ...optional(titled('', later), doc),
+  within(map) {
+    const named = (entryOf(map, 'consensus') ?? entryOf(map, 'replication'))?.value;
+    const name = named?.type === 'scalar' ? named.text : 'raft';
+    const protocol = vocabulary.consensus.get(name) ?? vocabulary.replication.get(name);
+    return protocol && optional(record('options', parameterFields(protocol.options)), doc);
+  },
+});
+
+/** The keys that every service with a replicated log has, beside `options`. */
 export const replicaFields = {
-  options: optional(titled('', later), 'options of the protocol or scheme'),
   cpu: withDefault(cpu, { text: '{}', source: 'see its keys' }, 'the CPU cost of requests and messages'),
-  queueLimit: withDefault(
-    quantity('integer', { min: 1, max: 1e9 }),
-    DEFAULTS.queueLimit,
-    'the maximum number of requests that wait for the CPU; further ones are rejected',
+  queueLimit: knownAs(
+    'queue queueSize queueLength maxQueue backlog maxPendingRequests',
+    withDefault(
+      quantity('integer', { min: 1, max: 1e9 }),
+      DEFAULTS.queueLimit,
+      'the maximum number of requests that wait for the CPU; further ones are rejected',
+    ),
   ),
 };
 
 const consensusShape = (vocabulary: Vocabulary) =>
-  algorithmName('consensus protocol', [...vocabulary.consensus.keys()]);
+  algorithmName('consensus protocol', [...vocabulary.consensus.values()]);
 
 export const storeRecord = (vocabulary: Vocabulary) =>
   record('a service such as {kind: replicated-store, consensus: raft}', {
@@ -98,20 +119,23 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       'replicated-store',
       'a key-value store that is replicated by a consensus protocol or a replication scheme',
     ),
-    consensus: optional(
-      consensusShape(vocabulary),
-      'the consensus protocol that replicates it; either this or `replication` is needed',
+    consensus: knownAs(
+      'protocol algorithm',
+      optional(
+        consensusShape(vocabulary),
+        'the consensus protocol that replicates it; either this or `replication` is needed',
+      ),
     ),
     replication: optional(
-      algorithmName('replication method', [...vocabulary.replication.keys(), ...vocabulary.consensus.keys()]),
+      algorithmName('replication method', [...vocabulary.replication.values(), ...vocabulary.consensus.values()]),
       'the replication scheme or consensus protocol that replicates the store',
     ),
-    options: replicaFields.options,
-    configuration: optional(
+    options: optionsField(vocabulary),
+    configuration: optionalServices(
       references('the name of a replicated store'),
       'for primary-backup and chain replication: the name of another store that records which replicas are members and which one leads (default: an ideal record that never fails)',
     ),
-    sentinels: optional(
+    sentinels: optionalPart(
       located(references('replicas, a number, or nodes such as [n1, n2, n3]')),
       'for primary-backup: where the Sentinels run, which decide on a failover and fail with their nodes. replicas: one on the node of each replica. A number: on that many nodes of their own, named <service>-sentinel-1, …, and spread over all zones. Or any nodes, such as nodes of web. At most 100 (default: replicas with the product redis-sentinel; otherwise there are none, and the backups decide)',
     ),
@@ -127,10 +151,13 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       algorithmShape('client library', vocabulary.clientLibraries),
       'the client library, which chooses replicas, retries and keeps sessions (default: session-client)',
     ),
-    shards: optional(
-      located(quantity('integer', { min: 1, max: 1000 })),
-      'the number of replica groups on the same nodes, each with its own leader and hash partition of the keys ' +
-        '(default: 1)',
+    shards: knownAs(
+      'partitions',
+      optional(
+        located(quantity('integer', { min: 1, max: 1000 })),
+        'the number of replica groups on the same nodes, each with its own leader and hash partition of the keys ' +
+          '(default: 1)',
+      ),
     ),
     nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),
     ...placementFields,
@@ -140,14 +167,26 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       located(nodesShape),
       'replicas that vote; by default all of `nodes` that are not learners or spares',
     ),
-    learners: optional(nodesShape, 'replicas that follow without a vote'),
-    spares: optional(nodesShape, 'replicas that are not in the initial membership and wait to be added'),
+    learners: knownAs(
+      'observers nonVoters readReplicas',
+      optionalPart(nodesShape, 'replicas that follow without a vote'),
+    ),
+    spares: knownAs(
+      'standby',
+      optionalPart(
+        sparesShape,
+        'replicas that are not in the initial membership and wait to be added: their nodes, or their number. With `instances`, that many further nodes are created; otherwise they are the last nodes without another role',
+      ),
+    ),
     transport: transportField,
     cpu: replicaFields.cpu,
     queueLimit: replicaFields.queueLimit,
-    restartInPlace: optional(
-      randomDuration,
-      'models a supervisor such as systemd: a replica that the fault `kill` has stopped is restarted after this time, even if the fault was to last longer. A primary that is back before the others detect its failure stays primary (default: a killed replica stays down until the fault ends)',
+    restartInPlace: knownAs(
+      'restartPolicy restartAfter',
+      optionalPart(
+        randomDuration,
+        'models a supervisor such as systemd: a replica that the fault `kill` has stopped is restarted after this time, even if the fault was to last longer. A primary that is back before the others detect its failure stays primary (default: a killed replica stays down until the fault ends)',
+      ),
     ),
     strictReconfiguration: optional(
       trueOrFalse,

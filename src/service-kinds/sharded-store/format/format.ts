@@ -56,6 +56,7 @@ function writtenSharded(spec: ShardedStoreSpec, { servers, vocabulary }: PrintCo
 
 export const shardedStoreFormat: ServiceFormat<ShardedStoreSpec, ShardedDraft> = {
   kind: shardedStoreKind,
+  knownAs: { 'sharded-store': 'sharded cockroachdb tikv spanner' },
   placeholder: '<sharded>',
   distinctiveKeys: ['ranges', 'partitioning'],
   minimal: 'sharded: {kind: sharded-store, replicas: 1}',

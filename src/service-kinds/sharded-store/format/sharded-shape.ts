@@ -2,18 +2,20 @@
 
 import { SECOND } from '../../../core/time.ts';
 import { algorithmName, algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
+import { optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
 import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, text, trueOrFalse } from '../../../scenario/decode/scalars.ts';
-import { titled } from '../../../scenario/decode/setting.ts';
-import { type Decoded, later, located } from '../../../scenario/decode/shape.ts';
+import { knownAs } from '../../../scenario/decode/setting.ts';
+import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField, transportField } from '../../../scenario/format/service-fields.ts';
 import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import { optionsField } from '../../replicated-store/format/store-shape.ts';
 import { RANGES_MAX } from '../sharded-spec.ts';
 
 /** The default of `replicas`. */
@@ -85,10 +87,16 @@ const driver = record('settings such as {interval: 10s, lostAfter: 30min}', {
 });
 
 const scaling = record('scaling such as {min: 3, max: 12}', {
-  min: optional(located(count), 'the minimum number of nodes (default: the number of replicas of a range)'),
-  max: optional(
-    located(count),
-    'the maximum number of nodes; required if the store creates its own nodes with `instances` (default: all its nodes)',
+  min: knownAs(
+    'minReplicas',
+    optional(located(count), 'the minimum number of nodes (default: the number of replicas of a range)'),
+  ),
+  max: knownAs(
+    'maxReplicas',
+    optional(
+      located(count),
+      'the maximum number of nodes; required if the store creates its own nodes with `instances` (default: all its nodes)',
+    ),
   ),
   startup: withDefault(
     quantity('duration'),
@@ -122,10 +130,13 @@ export const shardedShape = (vocabulary: Vocabulary) =>
       'sharded-store',
       'a key-value store whose key ranges are consensus groups that split, merge and move between nodes',
     ),
-    ranges: withDefault(
-      located(quantity('integer', { min: 1, max: RANGES_MAX })),
-      { text: '1', source: 'a new table starts with one range' },
-      'the initial number of ranges, which divide the keys evenly',
+    ranges: knownAs(
+      'shards partitions tablets',
+      withDefault(
+        located(quantity('integer', { min: 1, max: RANGES_MAX })),
+        { text: '1', source: 'a new table starts with one range' },
+        'the initial number of ranges, which divide the keys evenly',
+      ),
     ),
     partitioning: withDefault(
       choice('partitioning', ['range', 'hash']),
@@ -140,22 +151,28 @@ export const shardedShape = (vocabulary: Vocabulary) =>
       located(quantity('size')),
       'the amount of data in the store at the start, not counting replication (default: 64MiB for each range)',
     ),
-    replicas: withDefault(
-      located(quantity('integer', { min: 1, max: 9 })),
-      { text: String(REPLICAS), source: 'the fewest that tolerate a failure' },
-      'the number of replicas of each range, and of the placement driver',
+    replicas: knownAs(
+      'replicationFactor rf copies',
+      withDefault(
+        located(quantity('integer', { min: 1, max: 9 })),
+        { text: String(REPLICAS), source: 'the fewest that tolerate a failure' },
+        'the number of replicas of each range, and of the placement driver',
+      ),
     ),
     spreadOver: optional(
       located(choice('failure domain', ['region', 'zone', 'rack', 'node'])),
       'the level of failure domain, such as zone, in which a range may have at most one replica (default: replicas are spread as evenly as possible over the regions if there is one for each replica, or else over the zones, or over the racks of a single zone)',
     ),
-    consensus: withDefault(
-      algorithmName('consensus protocol', [...vocabulary.consensus.keys()]),
-      { text: 'raft', source: 'as in TiKV and CockroachDB' },
-      'the protocol of every range and of the placement driver',
+    consensus: knownAs(
+      'protocol replication',
+      withDefault(
+        algorithmName('consensus protocol', [...vocabulary.consensus.values()]),
+        { text: 'raft', source: 'as in TiKV and CockroachDB' },
+        'the protocol of every range and of the placement driver',
+      ),
     ),
-    options: optional(
-      titled('', later),
+    options: optionsField(
+      vocabulary,
       'options of the protocol; unlike in other stores, a snapshot is taken every 256 log entries (snapshotEvery) and 64 entries are kept behind it (snapshotKeep) by default',
     ),
     hibernate: withDefault(
@@ -175,11 +192,14 @@ export const shardedShape = (vocabulary: Vocabulary) =>
       OF_KEYS,
       'the settings of the placement driver, which splits, merges and moves the ranges',
     ),
-    autoscaler: optional(
-      located(algorithmShape('autoscaler', vocabulary.autoscaling)),
-      'the autoscaler that adds and drains nodes; it decides whenever the placement driver does, every driver.interval',
+    autoscaler: knownAs(
+      'hpa autoscaling',
+      optionalPart(
+        located(algorithmShape('autoscaler', vocabulary.autoscaling)),
+        'the autoscaler that adds and drains nodes; it decides whenever the placement driver does, every driver.interval',
+      ),
     ),
-    scaling: optional(located(scaling), 'the bounds of the autoscaler'),
+    scaling: optionalPart(located(scaling), 'the bounds of the autoscaler'),
     nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),
     ...placementFields,
     ...limitFields,
@@ -187,7 +207,10 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     transport: transportField,
     cpu: withDefault(
       record('CPU costs: request, message', {
-        request: withDefault(randomDuration, DEFAULTS.requestCost, 'CPU time for a client request, on any core'),
+        request: knownAs(
+          'serviceTime latency processingTime',
+          withDefault(randomDuration, DEFAULTS.requestCost, 'CPU time for a client request, on any core'),
+        ),
         message: withDefault(
           randomDuration,
           DEFAULTS.messageCost,
@@ -197,10 +220,13 @@ export const shardedShape = (vocabulary: Vocabulary) =>
       OF_KEYS,
       'the CPU cost of requests and messages',
     ),
-    queueLimit: withDefault(
-      quantity('integer', { min: 1, max: 1e9 }),
-      DEFAULTS.queueLimit,
-      'the most requests that wait for the CPU at one replica; further ones are rejected',
+    queueLimit: knownAs(
+      'queue queueSize queueLength maxQueue backlog',
+      withDefault(
+        quantity('integer', { min: 1, max: 1e9 }),
+        DEFAULTS.queueLimit,
+        'the most requests that wait for the CPU at one replica; further ones are rejected',
+      ),
     ),
     operations: withDefault(
       listOf('a list of operations such as {at: 1min, drain: n2}', located(operation)),

@@ -76,6 +76,7 @@ const compileWorkerGroup = (
 
 export const workerGroupFormat: ServiceFormat<WorkerGroupSpec, WorkerGroupDraft> = {
   kind: workerGroupKind,
+  knownAs: { 'worker-group': 'leader-election controller singleton' },
   placeholder: '<group>',
   distinctiveKeys: ['election'],
   shape: workerGroupShape,

@@ -1,0 +1,201 @@
+/**
+ * Finds the key that an unknown one stands for. The first of these steps that finds a key decides:
+ *
+ * 1. A key of the mapping or inside it, by another spelling, a usual word or a joined name.
+ * 2. The same in the enclosing mapping.
+ * 3. A misspelt key of the mapping, if the value fits.
+ * 4. A key further out, or in another section of the file, if the value fits.
+ * 5. A key that a part of the name stands for, or a misspelt usual word, if the value fits.
+ */
+import { getOrCreate } from '../../core/get-or-create.ts';
+import { nearestName } from '../../core/nearest-name.ts';
+import type { KeyHint } from '../messages.ts';
+import { printTree } from '../print/print-text.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import { positionAt } from '../problems/source-text.ts';
+import { childPath, entryOf, isNothing, type MapEntry, type TreeNode } from '../yaml/tree.ts';
+import { type KeyPlace, ownExample, standardExample } from './key-example.ts';
+import { depthOf, distanceTo, isEntry, type KeyPath, keyPathsOf, printPath } from './key-paths.ts';
+import type { Field } from './record.ts';
+import { isTrial, noteKeyMeant, type Scope, scopesOf, tryDecoding } from './scope.ts';
+import type { Definitions } from './shape.ts';
+import { stemOf, wordsOf } from './usual-words.ts';
+
+/** Each example is decoded on trial, so a file with more problems than this gets hints by spelling only. */
+const SEARCHED_PROBLEMS_MAX = 20;
+/** The most keys that are tried for a name, and the most entries of a list or of a mapping of names. */
+const TRIED_MAX = 8;
+const ALTERNATIVES_MAX = 2;
+/** A key that the file has already is less likely to be meant, and one whose mapping it has is more likely. */
+const PRESENCE = 0.4;
+
+const knownPaths = new WeakMap<Field<unknown>, Map<string, KeyPath[]>>();
+
+function pathsOf({ map, fields }: Scope): KeyPath[] {
+  return Object.entries(fields).flatMap(([key, declared]) => {
+    const field = declared.within?.(map) ?? declared;
+    if (!knownPaths.has(field)) knownPaths.set(field, new Map());
+    return getOrCreate(knownPaths.get(field)!, key, () => {
+      const definitions: Definitions = new Map();
+      return keyPathsOf({ properties: { [key]: field.schema(definitions) } }, definitions);
+    });
+  });
+}
+
+const childOf = (node: TreeNode | undefined, key: string): TreeNode | undefined =>
+  node?.type === 'map' ? entryOf(node, key)?.value : undefined;
+
+function childrenOf(node: TreeNode | undefined): [string, TreeNode][] {
+  if (node?.type === 'map') return node.entries.map(({ key, value }) => [key.text, value]);
+  return node?.type === 'list' ? node.items.map((item, index) => [String(index), item]) : [];
+}
+
+/** A path through names or indexes has a place in each entry that the file has. */
+function placesOf(place: KeyPlace): KeyPlace[] {
+  const { holder, path, via } = place;
+  const at = path.findIndex(isEntry);
+  const keys = path.slice(0, Math.max(0, at)).map(({ key }) => key);
+  const entries = at < 0 ? [] : childrenOf(keys.reduce(childOf, holder as TreeNode | undefined));
+  if (entries.length === 0) return [place];
+  return entries
+    .slice(0, TRIED_MAX)
+    .flatMap(([name, entry]) =>
+      entry.type === 'map'
+        ? placesOf({ ...place, via: [...via, ...keys, name], holder: entry, path: path.slice(at + 1) })
+        : [],
+    );
+}
+
+const nameOf = ({ holder, path }: KeyPlace): string => childPath(holder.path, printPath(path));
+
+function presenceOf({ holder, path }: KeyPlace): number {
+  const parent = path.slice(0, -1).reduce((node: TreeNode | undefined, { key }) => childOf(node, key), holder);
+  if (path.some(isEntry)) return 2 * PRESENCE;
+  if (childOf(parent, path.at(-1)!.key) !== undefined) return PRESENCE;
+  return path.length > 1 && parent !== undefined ? -PRESENCE : 0;
+}
+
+interface Candidate extends KeyPlace {
+  readonly distance: number;
+}
+
+/** The keys in a scope that a name stands for, the most likely first. */
+function candidatesIn(scope: Scope, stem: string): Candidate[] {
+  const all = pathsOf(scope).flatMap((path) => {
+    const distance = distanceTo(path, stem);
+    if (distance === undefined) return [];
+    const places = placesOf({ scope, via: [], holder: scope.map, path });
+    return places.map((place) => ({ ...place, distance: distance + presenceOf(place) }));
+  });
+  const byName = new Map<string, Candidate>();
+  for (const each of all.sort((a, b) => a.distance - b.distance)) getOrCreate(byName, nameOf(each), () => each);
+  return [...byName.values()];
+}
+
+/** Outside of its own mapping, a key is looked for at most one level deep, and not in a sibling such as another service. */
+function isWithinReach({ scope, holder, path }: KeyPlace, own: Scope): boolean {
+  const collection = holder.path.replace(/(\.[^.[]+|\[\d+\])$/, '');
+  const isSibling = holder !== scope.map && own.map.path.startsWith(collection);
+  return !isSibling && !path.some(isEntry) && depthOf(path) <= 2;
+}
+
+interface Found {
+  readonly place: KeyPlace;
+  readonly example?: string;
+  readonly others: readonly KeyPlace[];
+}
+
+/** The first candidate that takes the written value. */
+function fitting(candidates: readonly Candidate[], written: MapEntry): Found | undefined {
+  const fits = candidates.slice(0, TRIED_MAX).flatMap((place) => {
+    const example = ownExample(place, written);
+    return example === undefined ? [] : { place, example };
+  });
+  const others = fits.slice(1).filter(({ place }) => place.distance - fits[0].place.distance < 2 * PRESENCE);
+  return fits[0] && { ...fits[0], others: others.slice(0, ALTERNATIVES_MAX).map(({ place }) => place) };
+}
+
+/** A much less likely candidate does not win just because it takes the value. */
+function best(candidates: readonly Candidate[], written: MapEntry): Found | undefined {
+  const [first] = candidates;
+  if (first === undefined) return undefined;
+  const near = candidates.filter(({ distance }) => distance - first.distance < 2);
+  return fitting(near, written) ?? { place: first, example: standardExample(first), others: [] };
+}
+
+/** A value fits a misspelt key if it is of the right type, whatever else is wrong with it. */
+function misspelt({ fields }: Scope, { key, value }: MapEntry): string | undefined {
+  const name = nearestName(key.text, Object.keys(fields));
+  if (name === undefined || isNothing(value)) return name;
+  const problems = tryDecoding((reporter) => fields[name].decode(value, reporter));
+  const start = positionAt(value.source, value.start);
+  const isMisfit = problems.some(({ code, line, column }) =>
+    value.type === 'scalar'
+      ? code !== 'out-of-range'
+      : code === 'wrong-type' && line === start.line && column === start.column,
+  );
+  return isMisfit ? undefined : name;
+}
+
+/** Runs of the words of a name, the longest first, and among equals the last: `timeout` is the noun in `requestTimeout`. */
+function partsOf(name: string): string[] {
+  const words = wordsOf(name).slice(-TRIED_MAX);
+  const runs = (length: number): string[] =>
+    words.slice(length - 1).map((_, start) => words.slice(start, start + length).join(''));
+  return words.slice(1).flatMap((_, shorter) => runs(words.length - 1 - shorter).reverse());
+}
+
+function byPart(own: Scope, written: MapEntry): Found | undefined {
+  const shallow = pathsOf(own).filter((path) => path.length <= 2);
+  const word = nearestName(
+    stemOf(written.key.text),
+    shallow.flatMap((path) => path.at(-1)!.stems.filter((stem) => stem.length > 5)),
+  );
+  for (const stem of [...(word === undefined ? [] : [word]), ...partsOf(written.key.text)]) {
+    const found = fitting(
+      candidatesIn(own, stem).filter(({ path }) => path.length <= 2),
+      written,
+    );
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function search([own, ...outer]: readonly Scope[], written: MapEntry, spelt: string | undefined): Found | undefined {
+  const stem = stemOf(written.key.text);
+  const outside = (scope: Scope): Candidate[] => candidatesIn(scope, stem).filter((each) => isWithinReach(each, own));
+  const enclosing = outer.slice(0, 1).flatMap(outside);
+  const near =
+    best(candidatesIn(own, stem), written) ??
+    best(
+      enclosing.filter(({ via, path }) => via.length === 0 && path.length === 1),
+      written,
+    ) ??
+    fitting(enclosing, written);
+  if (near !== undefined || spelt !== undefined) return near;
+  return fitting(outer.slice(1).flatMap(outside), written) ?? byPart(own, written);
+}
+
+/** `written` is an entry of the innermost of the reporter's scopes, or of a mapping inside it. */
+export function suggestKey(written: MapEntry, reporter: Reporter): KeyHint | undefined {
+  const scopes = scopesOf(reporter).toReversed();
+  const [own] = scopes;
+  if (own === undefined || isTrial(reporter)) return undefined;
+  const spelt = misspelt(own, written);
+  const found = reporter.problems.length < SEARCHED_PROBLEMS_MAX ? search(scopes, written, spelt) : undefined;
+  if (found === undefined) {
+    if (spelt !== undefined) noteKeyMeant(own.map, spelt);
+    return spelt === undefined ? undefined : { path: spelt };
+  }
+  const { place, example, others } = found;
+  noteKeyMeant(place.holder, place.path[0].key);
+  const pathOf = (each: KeyPlace): string => printPath(each.path);
+  const isInPlace = place.holder.entries.includes(written);
+  const isOnlyMisspelt = isInPlace && example === `${spelt}: ${printTree(written.value)}`;
+  return {
+    path: pathOf(place),
+    holder: isInPlace ? undefined : place.holder.path,
+    example: isOnlyMisspelt ? undefined : example,
+    others: others.map((each) => (each.holder === place.holder ? pathOf(each) : nameOf(each))),
+  };
+}
