@@ -70,10 +70,12 @@ const mayHaveRetiredWords = ({ source }: Module): boolean =>
   ANY_RETIRED.test(source.replace(/\\[nt]/g, ' ').replace(/\$\{[^{}'"`]*\}/g, 'X'));
 
 /** The string literals of a module that have several words. Single words are names. */
-function phrasesOf({ parsed }: Module): string[] {
+function phrasesOf({ source, parsed }: Module): string[] {
+  // The usual words of a key are what users write, and no text of the project.
+  const isUsualWords = (start: number): boolean => /knownAs[(:]\s*$/.test(source.slice(Math.max(0, start - 30), start));
   const phrases: string[] = [];
   new Visitor({
-    Literal: ({ value }) => typeof value === 'string' && phrases.push(value),
+    Literal: ({ value, start }) => typeof value === 'string' && !isUsualWords(start) && phrases.push(value),
     TemplateLiteral: ({ quasis }) => phrases.push(quasis.map(({ value }) => value.raw).join('X')),
   }).visit(parsed.program);
   return phrases.filter((text) => /\S \S/.test(text) && !NOT_PROSE.test(text));

@@ -5,6 +5,7 @@ import { describeValues } from '../../dist/cli/format-list.js';
 import { allTopics } from '../../dist/cli/list-topics.js';
 import { topicGroups } from '../../dist/cli/topic-index.js';
 import { commandsPage } from './commands-page.mjs';
+import { commonKeysPage } from './common-keys-page.mjs';
 import { EXAMPLES } from './examples.mjs';
 import { explainTerms } from './explain-terms.mjs';
 import { choicesLast, code, detailSections, fence, page, sentence, slug, table, text } from './markdown.mjs';
@@ -175,7 +176,7 @@ const INTRODUCTION = [
     'algorithm, fault and metric. [Scenarios](../scenarios.md) explains how to write and run one.',
   'In a key path, `<name>` stands for a name that you choose and `<index>` for a position in a list. `--set` takes the same ' +
     'paths. The parentheses after a default name the product or paper that it is taken from, or the reason for it.',
-  'An unknown key or name is an error, reported with its position and the closest valid name. For completion and checks in ' +
+  'An unknown key or name is an error, reported with its position and the key or name that it probably stands for. For completion and checks in ' +
     'an editor, save the JSON Schema with `fivenines schema > scenario.schema.json`.',
 ];
 
@@ -185,6 +186,10 @@ const indexPage = (groups) =>
     [
       'Library',
       '[Library](library.md) lists the keys of protocol definitions and program adapters, and the options of their tests.',
+    ],
+    [
+      'Common keys',
+      '[Common keys](common-keys.md) shows how each kind of service says its size, the time of a request, its queue limit and its errors, and what `none` turns off.',
     ],
     ...groups.map(({ title, topics }) => [
       title,
@@ -211,6 +216,7 @@ export async function referencePages() {
     'index.md': indexPage(groups),
     'commands.md': await commandsPage(),
     'library.md': libraryPage(),
+    'common-keys.md': commonKeysPage(),
     ...Object.fromEntries(
       groups.flatMap((group) => group.topics.map((topic) => [`${topic}.md`, topicPage(topic, group)])),
     ),

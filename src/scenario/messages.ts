@@ -37,6 +37,8 @@ export interface KeyHint {
   readonly example?: string;
   /** Keys that are about as likely. */
   readonly others?: readonly string[];
+  /** Only a part of the unknown key has led to it, so the message also lists the keys. */
+  readonly isUncertain?: boolean;
 }
 
 function printHint({ path, holder, example, others = [] }: KeyHint): string {
@@ -57,7 +59,8 @@ const hintOrAll = (
   topic?: string,
 ): Pick<Problem, 'expected' | 'suggestion'> => {
   if (hint === undefined) return { expected: allOf(known, topic) };
-  return { suggestion: typeof hint === 'string' ? quote(hint) : printHint(hint) };
+  if (typeof hint === 'string') return { suggestion: quote(hint) };
+  return { ...(hint.isUncertain && { expected: allOf(known, topic) }), suggestion: printHint(hint) };
 };
 
 export const messages = {
@@ -112,6 +115,8 @@ export const messages = {
   /** For a key that says what its mapping is: a distribution, an algorithm, a kind of fault. */
   unknownVariant: (what: string, key: string, hint: KeyHint | undefined, known: readonly string[], topic?: string) =>
     say('unknown-name', `unknown ${what} ${quote(key)}`, hintOrAll(hint, known, topic)),
+  withoutVariant: (written: string, path: string, variant: string) =>
+    say('wrong-type', `${path} is ${quote(written)}`, { suggestion: `\`{${variant}: ${written}}\`` }),
   offIsNone: (written: string, path: string) =>
     say('wrong-type', `${path} is ${quote(written)}`, { suggestion: quote('none') }),
   /** `replay`: the call that the file says it was made with, if that loads plug-ins. */
@@ -229,10 +234,15 @@ export const messages = {
       `there is no ${what} ${quote(name)}`,
       known.length === 0 ? { expected: `a ${what} that the scenario defines; it defines none` } : oneOf(known, nearest),
     ),
-  numberOfNodes: (written: string) =>
-    say('unknown-reference', `there is no node ${quote(written)}`, {
-      expected: `names of nodes such as n1..n3; a service gets a number of nodes with \`instances: ${written}\``,
-    }),
+  /** `hint`: the key beside it that takes the number. */
+  numberOfNodes: (written: string, hint: KeyHint | undefined) =>
+    say(
+      'unknown-reference',
+      `there is no node ${quote(written)}`,
+      hint === undefined
+        ? { expected: 'nodes by name, such as n1..n3, and not their number' }
+        : { suggestion: printHint(hint) },
+    ),
   ambiguousZone: (name: string, candidates: readonly string[]) =>
     say('unknown-reference', `more than one region has a zone ${quote(name)}`, {
       expected: `one of ${list(candidates)}`,

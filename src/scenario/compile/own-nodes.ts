@@ -9,7 +9,7 @@ import type { Named } from '../decode/collections.ts';
 import { isName } from '../decode/scalars.ts';
 import { attempted } from '../decode/shape.ts';
 import type { PlacementDraft } from '../format/placement-fields.ts';
-import type { MachineDraft } from '../format/topology-shape.ts';
+import { type MachineDraft, ZONE_LETTERS } from '../format/topology-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { ServiceDraft } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
@@ -30,7 +30,6 @@ export interface NodeRequest {
 type Services = readonly Named<ServiceDraft>[];
 
 const PLACEMENT_KEYS = ['instances', 'zones', 'node'] as const;
-const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 
 /** Whether a service decides itself which nodes it needs, so that the topology need not have any. An external one needs none. */
 export const hasPlacement = ({ node, value }: Services[number]): boolean =>
@@ -50,7 +49,7 @@ export function zonesNamedBy(services: Services): string[] {
     .filter(isName);
   if (names.length > 0) return [...new Set(names)].sort();
   const wanted = lists.reduce((most, list) => Math.max(most, zoneCount(list) ?? 0), 1);
-  return LETTERS.slice(0, wanted);
+  return ZONE_LETTERS.slice(0, wanted);
 }
 
 /** Alternates between regions, so that a few instances do not all end up in the first region. */

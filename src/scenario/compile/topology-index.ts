@@ -103,10 +103,6 @@ const selectRange = (part: Part, places: TopologyIndex, reporter: Reporter): rea
 const selectNode = (part: Part, places: TopologyIndex, reporter: Reporter): readonly NodeId[] => {
   const id = places.nodeIds.get(part.text);
   if (id !== undefined) return [id];
-  if (/^\d+$/.test(part.text)) {
-    reporter.report(spanOf(part), messages.numberOfNodes(part.text));
-    return [];
-  }
   const near = nearestName(part.text, [...places.nodeNames, ...FIRST_WORDS]);
   reporter.report(spanOf(part), messages.unknownReference('node', part.text, near, places.nodeNames));
   return [];

@@ -25,7 +25,7 @@ import { choice, text, trueOrFalse } from './scalars.ts';
 import { titled, withDeclaration } from './setting.ts';
 import { type JsonSchema, type JsonValue, printWith, reportWrongType, type Shape } from './shape.ts';
 import { suggestKey } from './suggest-key.ts';
-import { type KnownName, nameKnownAs, nameMeant } from './usual-words.ts';
+import { isKindEntry, type KnownName, nameMeant } from './usual-words.ts';
 
 /** The shape of one option's value, from the descriptor with which an algorithm or a fault declares it (`core/parameters.ts`). */
 const parameterShape = (parameter: Parameter): Shape<ParameterValue> => {
@@ -212,10 +212,15 @@ export const algorithmShape = (
       if (node.type === 'scalar') return decode(node, undefined, reporter);
       const [entry, second] = node.entries;
       if (entry === undefined) return reportWrongType(node, expected, reporter);
+      const naming = algorithms.has(entry.key.text) ? undefined : node.entries.find(isKindEntry)?.value;
+      const named = naming?.type === 'scalar' ? nameMeant(naming.text, [...algorithms.values()]) : undefined;
+      if (named !== undefined) {
+        const example = node.key && `${node.key.text}: ${named}`;
+        return reporter.report(entry.key, messages.unknownVariant(what, entry.key.text, { path: named, example }, []));
+      }
       // The mapping may hold options without their algorithm, or keys that belong beside it.
-      const isNamed =
-        algorithms.has(entry.key.text) || nameKnownAs(entry.key.text, [...algorithms.values()]) !== undefined;
-      const hint = isNamed || entry.value.type === 'map' ? undefined : suggestKey(entry, reporter);
+      const isName = algorithms.has(entry.key.text) || entry.value.type === 'map' || isNothing(entry.value);
+      const hint = isName ? undefined : suggestKey(entry, reporter);
       if (hint !== undefined)
         return reporter.report(entry.key, messages.unknownVariant(what, entry.key.text, hint, [...algorithms.keys()]));
       if (second !== undefined && algorithms.has(entry.key.text))

@@ -1,13 +1,16 @@
 /** Parts of a file that can be written in several forms: short or long, of one kind or another, or `none`. */
-import { messages } from '../messages.ts';
-import { entryOf, isNothing, keyIn } from '../yaml/tree.ts';
+
+import { type KeyHint, messages } from '../messages.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import { entryOf, isNothing, keyIn, type MapEntry, type MapNode } from '../yaml/tree.ts';
 import { isNone, NONE, NONE_SCHEMA } from './none.ts';
 import { type Field, optional } from './record.ts';
 import { choice } from './scalars.ts';
-import { scopesOf, tryDecoding } from './scope.ts';
+import { isTrial, scopesOf, tryDecoding } from './scope.ts';
 import { withDeclaration } from './setting.ts';
 import { expectMap, type JsonSchema, printWith, reportWrongType, type Shape } from './shape.ts';
 import { suggestKey } from './suggest-key.ts';
+import { isKindEntry, nameMeant } from './usual-words.ts';
 
 const OTHER_WORDS_FOR_NONE = NONE.knownAs.split(' ');
 
@@ -24,6 +27,24 @@ export const either = <A, B>(short: Shape<A>, long: Shape<B>): Shape<A | B> => {
     },
   };
 };
+
+/** Several unknown entries are taken as the settings of one variant, which a value may name: `{type: normal, mean: 5ms, sd: 1ms}`. */
+function suggestVariant(
+  map: MapNode,
+  unknown: MapEntry,
+  variants: Readonly<Record<string, Shape<unknown>>>,
+  reporter: Reporter,
+): KeyHint | undefined {
+  const fields = Object.fromEntries(Object.entries(variants).map(([name, shape]) => [name, optional(shape, '')]));
+  const entries = map.entries.filter(({ key }) => !Object.hasOwn(variants, key.text));
+  const naming = entries.find(isKindEntry);
+  const key = naming?.value.type === 'scalar' ? { ...unknown.key, text: naming.value.text } : unknown.key;
+  const value = entries.length === 1 ? unknown.value : { ...map, entries: entries.filter((each) => each !== naming) };
+  scopesOf(reporter).push({ map, fields });
+  const hint = suggestKey({ key, value }, reporter);
+  scopesOf(reporter).pop();
+  return hint;
+}
 
 /**
  * A mapping whose only key says what it is: `{poisson: 200/s}`, `{uniform: 1ms..2ms}`. `what` names the list in
@@ -45,22 +66,21 @@ export const oneKey = <T>(what: string, variants: Readonly<Record<string, Shape<
       ),
     }),
     decode: (node, reporter) => {
+      if (node.type === 'scalar' && !isNothing(node)) {
+        const fits = (name: string): boolean => tryDecoding((trial) => variants[name].decode(node, trial)).length === 0;
+        const name = /^\d/.test(node.text) ? names.slice(0, 1).find(fits) : undefined;
+        if (name !== undefined) return reporter.report(node, messages.withoutVariant(node.text, node.path, name));
+      }
       const map = expectMap(node, expected, reporter);
       if (map === undefined) return undefined;
-      let failed = false;
-      for (const written of map.entries) {
-        if (names.includes(written.key.text)) continue;
-        const fields = Object.fromEntries(names.map((name) => [name, optional(variants[name], '')]));
-        scopesOf(reporter).push({ map, fields });
-        const hint = suggestKey(written, reporter);
-        scopesOf(reporter).pop();
-        reporter.report(written.key, messages.unknownVariant(what, written.key.text, hint, names));
-        failed = true;
+      const unknown = map.entries.find(({ key }) => !names.includes(key.text));
+      if (unknown !== undefined) {
+        const hint = suggestVariant(map, unknown, variants, reporter);
+        return reporter.report(unknown.key, messages.unknownVariant(what, unknown.key.text, hint, names));
       }
       const [entry, second] = map.entries;
-      if (entry === undefined) reporter.report(map, messages.oneOfNeeded(what, names));
-      else if (second !== undefined && !failed) reporter.report(second.key, messages.onlyOneOf(what, entry.key.text));
-      if (failed || entry === undefined) return undefined;
+      if (entry === undefined) return reporter.report(map, messages.oneOfNeeded(what, names));
+      if (second !== undefined) reporter.report(second.key, messages.onlyOneOf(what, entry.key.text));
       return variants[entry.key.text].decode(entry.value, reporter);
     },
   };
@@ -72,7 +92,12 @@ export const kindField = <const K extends string>(kind: K, kinds: readonly strin
   required: true,
   schema: () => withDeclaration({ const: kind, description: doc }, { knownAs: 'type' }),
   print: () => kind,
-  decode: (node) => (node === undefined ? undefined : { value: kind }),
+  decode: (node, reporter) => {
+    // `byKind` has chosen the variant by this value, unless the value is an example for a hint.
+    if (node !== undefined && isTrial(reporter) && (node.type !== 'scalar' || node.text !== kind))
+      return reportWrongType(node, kind, reporter);
+    return node && { value: kind };
+  },
 });
 
 /**
@@ -88,6 +113,12 @@ export const byKind = <T, K extends string>(
 ): Shape<T> => {
   const kinds = Object.keys(variants) as K[];
   const kindShape = choice(what, kinds, kindsKnownAs);
+  const infer = (map: MapNode): K => {
+    const named = map.entries.find(isKindEntry)?.value;
+    const known = kinds.map((name) => ({ name, knownAs: kindsKnownAs[name] }));
+    const meant = named?.type === 'scalar' ? (nameMeant(named.text, known) as K | undefined) : undefined;
+    return meant ?? guess(map.entries.map(({ key }) => key.text));
+  };
   return {
     what: example,
     schema: (definitions) => ({
@@ -100,10 +131,7 @@ export const byKind = <T, K extends string>(
       const map = expectMap(node, example, reporter);
       if (map === undefined) return undefined;
       const written = entryOf(map, 'kind');
-      const kind =
-        written === undefined
-          ? guess(map.entries.map(({ key }) => key.text))
-          : kindShape.decode(written.value, reporter);
+      const kind = written === undefined ? infer(map) : kindShape.decode(written.value, reporter);
       return kind && variants[kind].decode(node, reporter);
     },
   };

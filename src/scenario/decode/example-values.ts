@@ -1,7 +1,7 @@
 /** Values for the example in a hint, as YAML text. They are candidates: the decoder of the key decides which is valid. */
 import { printText, printTree } from '../print/print-text.ts';
-import { isNothing, type MapEntry, type MapNode } from '../yaml/tree.ts';
-import { ANY_INDEX, ANY_NAME, isEntry, type KeyStep, stepsInto } from './key-paths.ts';
+import { isNothing, type MapEntry, type MapNode, type TreeNode } from '../yaml/tree.ts';
+import { ANY_INDEX, ANY_NAME, formsOf, isEntry, type KeyStep, stepsInto } from './key-paths.ts';
 import { declarationOf } from './setting.ts';
 import type { JsonSchema, JsonValue } from './shape.ts';
 import { type KnownName, nameKnownAs, stemOf, unitOf } from './usual-words.ts';
@@ -64,16 +64,24 @@ const namesOf = (form: JsonSchema): KnownName[] => {
 };
 
 /** A written value as it is, and in the units and words of the key. */
-function spellingsOf({ key, value }: MapEntry, { forms }: KeyStep): string[] {
+function spellingsOf({ key, value }: MapEntry, { forms, definitions }: KeyStep): string[] {
   const written = printTree(value);
   if (isNothing(value) || written.length > VALUE_LENGTH_MAX) return [];
-  if (value.type !== 'scalar') return [written, `[${written}]`];
-  const converted = forms.flatMap((form) => declarationOf(form).convert?.(key.text, value.text) ?? []);
-  const named = nameKnownAs(value.text, forms.flatMap(namesOf));
+  const items = forms.flatMap((form) =>
+    form.items === undefined ? [] : formsOf(form.items as JsonSchema, definitions),
+  );
+  const names = [...forms, ...items].flatMap(namesOf);
+  const converted = (text: string): string[] =>
+    forms.flatMap((form) => declarationOf(form).convert?.(key.text, text) ?? []);
+  const renamed = (node: TreeNode): string =>
+    (node.type === 'scalar' ? (converted(node.text)[0] ?? nameKnownAs(node.text, names)) : undefined) ??
+    printTree(node);
+  const asList = `[${(value.type === 'list' ? value.items : [value]).map(renamed).join(', ')}]`;
+  if (value.type !== 'scalar') return [written, asList];
+  if (!/^\d+(\.\d+)?$/.test(value.text)) return [...converted(value.text), written, renamed(value), asList];
   const unit = unitOf(key.text);
-  if (!/^\d+(\.\d+)?$/.test(value.text)) return [...converted, written, ...(named ? [named] : []), `[${written}]`];
   const withUnits = unit === undefined ? [written, ...UNITS.map((each) => written + each)] : [written + unit, written];
-  return [...converted, ...withUnits];
+  return [...converted(value.text), ...withUnits];
 }
 
 type Accepts = (value: string) => boolean;
@@ -100,6 +108,8 @@ export function ownValue(entry: MapEntry, step: KeyStep, accepts: Accepts): stri
   const spelt = spellingsOf(entry, step).find(accepts);
   const { value } = entry;
   if (spelt !== undefined || value.type !== 'map') return spelt;
-  const [only] = value.entries.length === 1 ? value.entries : [];
+  // A key with a declared example has a syntax of its own, which its decoder may not check.
+  const isPlain = step.forms.every((form) => declarationOf(form).example === undefined);
+  const [only] = isPlain && value.entries.length === 1 ? value.entries : [];
   return translate(value, step, accepts) ?? (only && ownValue(only, step, accepts));
 }

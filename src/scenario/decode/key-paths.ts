@@ -1,7 +1,7 @@
 /** The keys inside a part of the file, read from its JSON Schema, and which of them a written name stands for. */
 import { declarationOf } from './setting.ts';
 import type { Definitions, JsonSchema } from './shape.ts';
-import { stemOf, stemsOf } from './usual-words.ts';
+import { lettersOf, stemOf, stemsOf } from './usual-words.ts';
 
 type Schemas = Readonly<Record<string, JsonSchema>>;
 
@@ -48,8 +48,8 @@ export function stepsInto(parent: JsonSchema, definitions: Definitions): KeyStep
   });
 }
 
-/** The most keys in a path, as in `autoscaler.horizontal.cpu`. Names and indexes do not count. */
-const DEPTH_MAX = 3;
+/** The most keys in a path, as in `releases.<index>.strategy.rolling.surge`. Names and indexes do not count. */
+const DEPTH_MAX = 4;
 
 export const depthOf = (path: KeyPath): number => path.filter((step) => !isEntry(step)).length;
 
@@ -63,25 +63,21 @@ export function keyPathsOf(schema: JsonSchema, definitions: Definitions, above: 
   });
 }
 
-/**
- * How far a name with this stem is from the last key of a path; undefined if it does not stand for that key. A level counts more than a
- * usual word. A name that joins two keys, as `queueLimit` does, also names the level.
- */
-export function distanceTo(path: KeyPath, stem: string): number | undefined {
-  const { stems } = path[path.length - 1];
+/** What makes a key less likely to be meant, in levels of nesting. */
+const DISTANCES = { joinedName: -0.25, usualWord: 0.25, nestedPlural: 1.1 };
+
+/** How far `name` is from the last key of a path; undefined if it does not stand for that key. `queueLimit` joins two keys of a path. */
+export function distanceTo(path: KeyPath, name: string, stem = stemOf(name)): number | undefined {
+  const { key, stems } = path[path.length - 1];
   const levels = depthOf(path) - 1;
   const joins = (outer: string): boolean =>
     (stem.startsWith(outer) && stems.includes(stem.slice(outer.length))) ||
     (stem.endsWith(outer) && stems.includes(stem.slice(0, -outer.length)));
-  if (path.slice(0, -1).some((step) => step.stems.some(joins))) return levels - 0.25;
+  if (path.slice(0, -1).some((step) => step.stems.some(joins))) return levels + DISTANCES.joinedName;
   if (!stems.includes(stem)) return undefined;
-  return levels + (stems[0] === stem ? 0 : 0.25);
+  if (stems[0] !== stem) return levels + DISTANCES.usualWord;
+  const isPlural = lettersOf(key).endsWith('s') && !lettersOf(name).endsWith('s');
+  return levels > 0 && isPlural ? levels + DISTANCES.nestedPlural : levels;
 }
-
-/** The paths that a name stands for, the nearest first. */
-export const pathsKnownAs = (paths: readonly KeyPath[], stem: string): KeyPath[] =>
-  paths
-    .filter((path) => distanceTo(path, stem) !== undefined)
-    .sort((a, b) => distanceTo(a, stem)! - distanceTo(b, stem)!);
 
 export const printPath = (path: KeyPath): string => path.map(({ key }) => key).join('.');

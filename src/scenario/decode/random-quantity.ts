@@ -102,11 +102,14 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
       refine(positive, (mean): Of<'exponential'> => ({ kind: 'exponential', mean })),
     ),
     normal: knownAs(
-      'gaussian gauss',
+      'gaussian gauss mean',
       refine(
         record('{mean: …, sd: …}', {
           mean: required(value, 'mean before truncation at zero'),
-          sd: required(quantity(kind, { min: 0 }), 'standard deviation before truncation at zero'),
+          sd: knownAs(
+            'stddev stdev sigma standardDeviation',
+            required(quantity(kind, { min: 0 }), 'standard deviation before truncation at zero'),
+          ),
         }),
         ({ mean, sd }, node, reporter): Of<'normal'> | undefined => {
           if (mean >= -TRUNCATED_MAX * sd) return { kind: 'normal', mean, standardDeviation: sd };
@@ -118,7 +121,7 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
       'median p50 p99',
       refine(
         record('{median: …, p99: …}', {
-          median: required(positive, 'half of the values are below it'),
+          median: knownAs('p50', required(positive, 'half of the values are below it')),
           p99: required(positive, '99 % of the values are below it'),
         }),
         ({ median, p99 }, node, reporter): Of<'lognormal'> | undefined => {

@@ -15,11 +15,11 @@ import type { Reporter } from '../problems/reporter.ts';
 import { positionAt } from '../problems/source-text.ts';
 import { childPath, entryOf, isNothing, type MapEntry, type TreeNode } from '../yaml/tree.ts';
 import { type KeyPlace, ownExample, standardExample } from './key-example.ts';
-import { depthOf, distanceTo, isEntry, type KeyPath, keyPathsOf, printPath } from './key-paths.ts';
+import { ANY_INDEX, depthOf, distanceTo, isEntry, type KeyPath, keyPathsOf, printPath } from './key-paths.ts';
 import type { Field } from './record.ts';
 import { isTrial, noteKeyMeant, type Scope, scopesOf, tryDecoding } from './scope.ts';
 import type { Definitions } from './shape.ts';
-import { stemOf, wordsOf } from './usual-words.ts';
+import { partsOf, stemOf } from './usual-words.ts';
 
 /** Each example is decoded on trial, so a file with more problems than this gets hints by spelling only. */
 const SEARCHED_PROBLEMS_MAX = 20;
@@ -70,9 +70,9 @@ const nameOf = ({ holder, path }: KeyPlace): string => childPath(holder.path, pr
 
 function presenceOf({ holder, path }: KeyPlace): number {
   const parent = path.slice(0, -1).reduce((node: TreeNode | undefined, { key }) => childOf(node, key), holder);
-  if (path.some(isEntry)) return 2 * PRESENCE;
+  if (path.some(({ key }) => key === ANY_INDEX)) return 2 * PRESENCE;
   if (childOf(parent, path.at(-1)!.key) !== undefined) return PRESENCE;
-  return path.length > 1 && parent !== undefined ? -PRESENCE : 0;
+  return path.length > 1 && childOf(holder, path[0].key) !== undefined ? -PRESENCE : 0;
 }
 
 interface Candidate extends KeyPlace {
@@ -80,9 +80,10 @@ interface Candidate extends KeyPlace {
 }
 
 /** The keys in a scope that a name stands for, the most likely first. */
-function candidatesIn(scope: Scope, stem: string): Candidate[] {
+function candidatesIn(scope: Scope, name: string): Candidate[] {
+  const stem = stemOf(name);
   const all = pathsOf(scope).flatMap((path) => {
-    const distance = distanceTo(path, stem);
+    const distance = distanceTo(path, name, stem);
     if (distance === undefined) return [];
     const places = placesOf({ scope, via: [], holder: scope.map, path });
     return places.map((place) => ({ ...place, distance: distance + presenceOf(place) }));
@@ -92,17 +93,18 @@ function candidatesIn(scope: Scope, stem: string): Candidate[] {
   return [...byName.values()];
 }
 
-/** Outside of its own mapping, a key is looked for at most one level deep, and not in a sibling such as another service. */
+/** Outside of its own mapping, a key is looked for only near the surface, and not in a sibling such as another service. */
 function isWithinReach({ scope, holder, path }: KeyPlace, own: Scope): boolean {
   const collection = holder.path.replace(/(\.[^.[]+|\[\d+\])$/, '');
   const isSibling = holder !== scope.map && own.map.path.startsWith(collection);
-  return !isSibling && !path.some(isEntry) && depthOf(path) <= 2;
+  return !isSibling && !path.some(isEntry) && depthOf(path) <= (scope.map.path === '' ? 2 : 3);
 }
 
 interface Found {
   readonly place: KeyPlace;
   readonly example?: string;
   readonly others: readonly KeyPlace[];
+  readonly isUncertain?: boolean;
 }
 
 /** The first candidate that takes the written value. */
@@ -120,60 +122,93 @@ function best(candidates: readonly Candidate[], written: MapEntry): Found | unde
   const [first] = candidates;
   if (first === undefined) return undefined;
   const near = candidates.filter(({ distance }) => distance - first.distance < 2);
-  return fitting(near, written) ?? { place: first, example: standardExample(first), others: [] };
+  const equals = candidates.slice(1).filter(({ distance }) => distance === first.distance);
+  return (
+    fitting(near, written) ?? {
+      place: first,
+      example: standardExample(first),
+      others: equals.slice(0, ALTERNATIVES_MAX),
+    }
+  );
 }
 
-/** A value fits a misspelt key if it is of the right type, whatever else is wrong with it. */
-function misspelt({ fields }: Scope, { key, value }: MapEntry): string | undefined {
-  const name = nearestName(key.text, Object.keys(fields));
-  if (name === undefined || isNothing(value)) return name;
-  const problems = tryDecoding((reporter) => fields[name].decode(value, reporter));
+/** Whether the value is of the right type, whatever else is wrong with it. */
+function isOfType(field: Field<unknown>, value: TreeNode): boolean {
   const start = positionAt(value.source, value.start);
-  const isMisfit = problems.some(({ code, line, column }) =>
+  return !tryDecoding((reporter) => field.decode(value, reporter)).some(({ code, line, column }) =>
     value.type === 'scalar'
       ? code !== 'out-of-range'
       : code === 'wrong-type' && line === start.line && column === start.column,
   );
-  return isMisfit ? undefined : name;
 }
 
-/** Runs of the words of a name, the longest first, and among equals the last: `timeout` is the noun in `requestTimeout`. */
-function partsOf(name: string): string[] {
-  const words = wordsOf(name).slice(-TRIED_MAX);
-  const runs = (length: number): string[] =>
-    words.slice(length - 1).map((_, start) => words.slice(start, start + length).join(''));
-  return words.slice(1).flatMap((_, shorter) => runs(words.length - 1 - shorter).reverse());
+function misspelt({ fields }: Scope, { key, value }: MapEntry): string | undefined {
+  const near = Object.keys(fields).filter((name) => nearestName(key.text, [name]) !== undefined);
+  return nearestName(
+    key.text,
+    near.filter((name) => isNothing(value) || isOfType(fields[name], value)),
+  );
 }
+
+/** Short words are too near to each other for a match by spelling. */
+const MISSPELT_LENGTH_MIN = 6;
 
 function byPart(own: Scope, written: MapEntry): Found | undefined {
-  const shallow = pathsOf(own).filter((path) => path.length <= 2);
-  const word = nearestName(
-    stemOf(written.key.text),
-    shallow.flatMap((path) => path.at(-1)!.stems.filter((stem) => stem.length > 5)),
+  const stem = stemOf(written.key.text);
+  const isShallow = (path: KeyPath): boolean => path.length <= 2;
+  const stems = pathsOf(own)
+    .filter(isShallow)
+    .flatMap((path) => path.at(-1)!.stems);
+  const similar = nearestName(
+    stem,
+    stems.filter((each) => each.length >= MISSPELT_LENGTH_MIN && each[0] === stem[0]),
   );
-  for (const stem of [...(word === undefined ? [] : [word]), ...partsOf(written.key.text)]) {
+  const parts = partsOf(written.key.text);
+  const names = [
+    ...parts.filter((part) => part.length > 1),
+    similar ? [similar] : [],
+    ...parts.filter((part) => part.length === 1),
+  ];
+  for (const name of names) {
     const found = fitting(
-      candidatesIn(own, stem).filter(({ path }) => path.length <= 2),
+      candidatesIn(own, name.join('-')).filter(({ path }) => isShallow(path)),
       written,
     );
-    if (found !== undefined) return found;
+    if (found !== undefined) return { ...found, isUncertain: true };
   }
   return undefined;
 }
 
+const isDirect = ({ path }: KeyPlace): boolean => path.length === 1;
+
+/**
+ * The very key in another section, such as `retry` of a client, is more likely than a nested key by another name or in an entry that the
+ * file lacks. Beside a nested key of that name, it is an alternative.
+ */
+function preferred(inside: Found | undefined, elsewhere: Found | undefined, name: string): Found | undefined {
+  if (inside === undefined || elsewhere === undefined || isDirect(inside.place)) return inside;
+  const { path } = inside.place;
+  if (path.some(isEntry) || path.at(-1)!.key !== name) return { ...elsewhere, others: [] };
+  return { ...inside, others: [elsewhere.place, ...inside.others].slice(0, ALTERNATIVES_MAX) };
+}
+
 function search([own, ...outer]: readonly Scope[], written: MapEntry, spelt: string | undefined): Found | undefined {
-  const stem = stemOf(written.key.text);
-  const outside = (scope: Scope): Candidate[] => candidatesIn(scope, stem).filter((each) => isWithinReach(each, own));
-  const enclosing = outer.slice(0, 1).flatMap(outside);
+  const name = written.key.text;
+  const [enclosing = [], ...further] = outer.map((scope) =>
+    candidatesIn(scope, name).filter((each) => isWithinReach(each, own)),
+  );
+  const namesakes = [enclosing, ...further]
+    .flat()
+    .filter((each) => isDirect(each) && each.path[0].stems[0] === stemOf(name));
   const near =
-    best(candidatesIn(own, stem), written) ??
+    preferred(best(candidatesIn(own, name), written), fitting(namesakes, written), name) ??
     best(
-      enclosing.filter(({ via, path }) => via.length === 0 && path.length === 1),
+      enclosing.filter((each) => each.via.length === 0 && isDirect(each)),
       written,
     ) ??
     fitting(enclosing, written);
   if (near !== undefined || spelt !== undefined) return near;
-  return fitting(outer.slice(1).flatMap(outside), written) ?? byPart(own, written);
+  return fitting(further.flat(), written) ?? byPart(own, written);
 }
 
 /** `written` is an entry of the innermost of the reporter's scopes, or of a mapping inside it. */
@@ -187,13 +222,16 @@ export function suggestKey(written: MapEntry, reporter: Reporter): KeyHint | und
     if (spelt !== undefined) noteKeyMeant(own.map, spelt);
     return spelt === undefined ? undefined : { path: spelt };
   }
-  const { place, example, others } = found;
+  const { place, example, others, isUncertain } = found;
   noteKeyMeant(place.holder, place.path[0].key);
   const pathOf = (each: KeyPlace): string => printPath(each.path);
-  const isInPlace = place.holder.entries.includes(written);
+  const isInPlace = place.holder.entries.some(
+    ({ key }) => key.source === written.key.source && key.start === written.key.start,
+  );
   const isOnlyMisspelt = isInPlace && example === `${spelt}: ${printTree(written.value)}`;
   return {
     path: pathOf(place),
+    isUncertain,
     holder: isInPlace ? undefined : place.holder.path,
     example: isOnlyMisspelt ? undefined : example,
     others: others.map((each) => (each.holder === place.holder ? pathOf(each) : nameOf(each))),

@@ -2,7 +2,9 @@
  * Compares what a user wrote with the names of the language. A key or value declares its usual words (`knownAs`): what other kinds of
  * services, other tools and plain English call it. They lead to a hint, and are never accepted.
  */
+
 import { nearestName } from '../../core/nearest-name.ts';
+import type { MapEntry } from '../yaml/tree.ts';
 
 /** Other tools put the unit into the key, as in `periodSeconds`. */
 const UNIT_WORDS: ReadonlyMap<string, string> = new Map([
@@ -34,6 +36,9 @@ export const wordsOf = (name: string): string[] => split(name).slice(0, unitOf(n
 /** The same for all spellings of a name. */
 export const stemOf = (name: string): string => wordsOf(name).join('');
 
+/** Like `stemOf`, but a plural stays one. */
+export const lettersOf = (name: string): string => name.toLowerCase().replace(/[\s_.-]/g, '');
+
 /** `knownAs`: usual words, separated by spaces. */
 export const stemsOf = (knownAs: string | undefined): string[] => knownAs?.split(' ').map(stemOf) ?? [];
 
@@ -50,9 +55,24 @@ export function nameKnownAs(written: string, known: readonly KnownName[]): strin
   return found?.name;
 }
 
-/** Like `nameKnownAs`. It also finds a misspelt name, and the only name that one of the written words stands for. */
+/** Only the end of a longer name is searched. */
+const WORDS_MAX = 6;
+
+/** Runs of the words of a name, the longest first, and among equals the last: `timeout` is the noun in `requestTimeout`. */
+export function partsOf(name: string): string[][] {
+  const words = wordsOf(name).slice(-WORDS_MAX);
+  const runs = (length: number): string[][] =>
+    words.slice(length - 1).map((_, start) => words.slice(start, start + length));
+  return words.slice(1).flatMap((_, dropped) => runs(words.length - 1 - dropped).reverse());
+}
+
+/** Like `nameKnownAs`. It also finds a misspelt name, and one that a part of `written` stands for. */
 export function nameMeant(written: string, known: readonly KnownName[]): string | undefined {
   const names = known.map(({ name }) => name);
-  const byWord = new Set(wordsOf(written).flatMap((word) => nameKnownAs(word, known) ?? []));
-  return nameKnownAs(written, known) ?? nearestName(written, names) ?? (byWord.size === 1 ? [...byWord][0] : undefined);
+  const [byPart] = partsOf(written).flatMap((part) => nameKnownAs(part.join('-'), known) ?? []);
+  return nameKnownAs(written, known) ?? nearestName(written, names) ?? byPart;
 }
+
+/** Other tools say what a mapping is in a value, as in `{type: crash}`. */
+export const isKindEntry = ({ key }: MapEntry): boolean =>
+  ['type', 'kind', 'action', 'algorithm', 'distribution'].includes(key.text);

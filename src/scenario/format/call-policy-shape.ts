@@ -41,7 +41,7 @@ const budgetInFull = record('a budget such as {share: 20%, minimum: 10/s, ttl: 1
 const budget: Shape<RetrySpec['budget']> = either(unlimitedOr('share', { min: 0, max: 1 }), budgetInFull);
 
 /** A number of retries does not count the first attempt. */
-const attemptsForRetries = (key: string, value: string): string | undefined =>
+export const attemptsForRetries = (key: string, value: string): string | undefined =>
   /retries$/i.test(key) && /^\d+$/.test(value) ? String(Number(value) + 1) : undefined;
 
 const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, budget: 10%}', {

@@ -149,12 +149,13 @@ const entry = record('a call such as {target: store, timeout: 200ms}', {
     'make this call in parallel with the previous one, instead of after it',
   ),
   required: knownAs(
-    'critical mandatory',
+    'critical mandatory optional bestEffort',
     withDefault(
       trueOrFalse,
       DEFAULTS.required,
       'whether a failure of this call fails the request. With false, the request still succeeds, and its response is counted as degraded; give such a call a short timeout',
     ),
+    { convert: (key, value) => (/^(optional|best)/.test(key) ? String(value !== 'true') : undefined) },
   ),
   async: optional(
     located(trueOrFalse),
@@ -235,4 +236,5 @@ export const callsField = knownAs(
     { text: '[]', source: 'none' },
     'the services that a server calls for each request, in this order, after its own service time',
   ),
+  { convert: (_, service) => `{target: ${service}}` },
 );

@@ -18,15 +18,21 @@ export const persistentConnectionsShape = record('persistent connections such as
     quantity('integer', { min: 1, max: 1e6 }),
     'the number of connections of each caller; requests use them in turn (default: the size of its connection pool, or else 1)',
   ),
-  lifetime: withDefault(
-    unlimitedOr('duration', { above: 0 }),
-    UNLIMITED,
-    'a connection is replaced after this time. Those that a run begins with have a random age',
+  lifetime: knownAs(
+    'maxConnectionDuration maxAge',
+    withDefault(
+      unlimitedOr('duration', { above: 0 }),
+      UNLIMITED,
+      'a connection is replaced after this time. Those that a run begins with have a random age',
+    ),
   ),
-  requests: withDefault(
-    unlimitedOr('integer', { min: 1, max: 1e9 }),
-    UNLIMITED,
-    'a connection is replaced after this many requests',
+  requests: knownAs(
+    'maxRequestsPerConnection',
+    withDefault(
+      unlimitedOr('integer', { min: 1, max: 1e9 }),
+      UNLIMITED,
+      'a connection is replaced after this many requests',
+    ),
   ),
   closeOn: optional(
     listOf('a list of conditions such as [timeout, error]', choice('condition', RETRY_CONDITIONS)),
@@ -35,7 +41,7 @@ export const persistentConnectionsShape = record('persistent connections such as
 });
 
 export const persistentConnectionsField = knownAs(
-  'keepAlive connectionReuse',
+  'keepAlive connectionReuse idleTimeout',
   optionalPart(
     asChoice(located(persistentConnectionsShape)),
     'connections stay with the server to which they were opened, so a new server or a new primary gets requests only when they are replaced. For a pool, or a store with `dns` or `proxy` (default: each attempt chooses its server)',

@@ -12,12 +12,14 @@ import { quantity } from '../decode/quantity.ts';
 import { randomDuration, randomGap } from '../decode/random-quantity.ts';
 import { type Field, optional, record, required, withDefault } from '../decode/record.ts';
 import { choice, references, text } from '../decode/scalars.ts';
+import { keysMeantIn } from '../decode/scope.ts';
 import { knownAs, titled } from '../decode/setting.ts';
 import { type Decoded, expectMap, located, type Shape } from '../decode/shape.ts';
-import { nameKnownAs, nameMeant } from '../decode/usual-words.ts';
+import { isKindEntry, nameKnownAs, nameMeant } from '../decode/usual-words.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { messages } from '../messages.ts';
+import { type KeyHint, messages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
+import { printTree } from '../print/print-text.ts';
 import { oneOrMore } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type MapEntry, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
@@ -118,7 +120,7 @@ export interface FaultDraft extends Decoded<typeof common> {
   /** The key that names the kind. */
   readonly key: ScalarNode;
   readonly targets: readonly ScalarNode[];
-  /** Every key of the entry, whether or not its value decoded. */
+  /** Every key of the entry, whether or not its value decoded, and those that its unknown keys stand for. */
   readonly keys: readonly string[];
   /** Where its name stands, if it has one. */
   readonly nameNode: TreeNode | undefined;
@@ -135,11 +137,31 @@ const subjectField = (kind: FaultKind): Field<readonly ScalarNode[]> =>
 const kindRecord = (kind: FaultKind) => {
   const parameters = Object.entries(kind.parameters).filter(([name]) => name !== kind.subject);
   return record(`a fault such as ${kind.example}`, {
-    [kind.name]: knownAs('target selector', subjectField(kind)),
+    [kind.name]: knownAs(`${TARGET.name} ${TARGET.knownAs}`, subjectField(kind)),
     ...parameterFields(Object.fromEntries(parameters)),
     ...COMMON,
   } as Readonly<Record<string, Field<unknown>>>);
 };
+
+const TARGET = { name: 'target', knownAs: 'selector node service pod host on' };
+
+/** The kind that one of the unknown entries of a fault stands for. */
+function suggestKind(entries: readonly MapEntry[], kinds: readonly FaultKind[]): { key: ScalarNode; hint?: KeyHint } {
+  for (const { key, value } of entries.filter(isKindEntry)) {
+    const path = value.type === 'scalar' ? nameMeant(value.text, kinds) : undefined;
+    if (path === undefined) continue;
+    const target = entries.find((entry) => nameKnownAs(entry.key.text, [TARGET]) !== undefined)?.value;
+    const example = target ? `${path}: ${printTree(target)}` : kinds.find(({ name }) => name === path)?.example;
+    return { key, hint: { path, example } };
+  }
+  const hints = [nameKnownAs, nameMeant].flatMap((find) =>
+    entries.flatMap(({ key }) => {
+      const path = find(key.text, kinds);
+      return path === undefined ? [] : { key, hint: { path } };
+    }),
+  );
+  return hints[0] ?? { key: entries[0].key };
+}
 
 /** Finds the fault kind of an entry. Returns undefined after reporting why it is unclear. */
 const findKind = (
@@ -160,17 +182,7 @@ const findKind = (
   }
   const strangers = map.entries.filter(({ key }) => !(key.text in COMMON));
   if (strangers.length === 0) return reporter.report(map, messages.faultWithoutKind(names));
-  const known = [...kinds.values()];
-  // Other tools name the kind in a value, as in {type: crash}.
-  const byValue = ({ value }: MapEntry) => (value.type === 'scalar' ? nameKnownAs(value.text, known) : undefined);
-  const meant = [
-    ...strangers.map((each) => ({ each, name: nameKnownAs(each.key.text, known) })),
-    ...strangers.map((each) => ({ each, name: byValue(each) })),
-    ...strangers.map((each) => ({ each, name: nameMeant(each.key.text, known) })),
-  ].find(({ name }) => name !== undefined);
-  const { key } = meant?.each ?? strangers[0];
-  const path = meant?.name;
-  const hint = path === undefined ? undefined : { path, example: kinds.get(path)?.example };
+  const { key, hint } = suggestKind(strangers, [...kinds.values()]);
   return reporter.report(key, messages.unknownVariant('kind of fault', key.text, hint, names, 'faults'));
 };
 
@@ -194,7 +206,7 @@ export const faultShape = (kinds: ReadonlyMap<string, FaultKind>): Shape<FaultDr
         kind,
         key: entry.key,
         targets: values[kind.name] as readonly ScalarNode[],
-        keys: node.entries.map(({ key }) => key.text),
+        keys: [...node.entries.map(({ key }) => key.text), ...keysMeantIn(node)],
         nameNode: entryOf(node, 'name')?.value,
         parameters,
       };

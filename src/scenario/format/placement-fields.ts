@@ -9,7 +9,7 @@ import { machineShape } from './topology-shape.ts';
 
 export const placementFields = {
   instances: knownAs(
-    'replicas replicaCount desiredCount desiredCapacity count size clusterSize poolSize servers pods hosts machines members brokers backends',
+    'replicas replicaCount desiredCount desiredCapacity count size clusterSize poolSize servers pods hosts machines members brokers backends replicationFactor',
     optional(
       located(quantity('integer', { min: 0, max: 1e6 })),
       'instead of listing `nodes`: the number of nodes that are created for this service alone, named <service>-1, <service>-2, …',

@@ -168,7 +168,7 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
         ),
         'the faults to inject, each with its target and timing; see fivenines list faults',
       ),
-      { example: '[{crash: n1, at: 10s}]' },
+      { example: '[{crash: each node, mtbf: 1d, repair: 5min}]' },
     ),
     alerts: knownAs(
       'alarms alerting',

@@ -131,14 +131,14 @@ const count = located(quantity('integer', { min: 1 }));
 
 const rack = record('a rack such as {nodes: 2}', {
   nodes: knownAs(
-    'machines hosts servers instances nodeCount count size replicas',
+    'machines hosts servers instances nodeCount count size replicas workers',
     optional(count, 'the number of nodes in the rack'),
   ),
 });
 
 const zone = record('a zone such as {nodes: 2}', {
   nodes: knownAs(
-    'machines hosts servers instances nodeCount count size replicas',
+    'machines hosts servers instances nodeCount count size replicas workers',
     optional(count, 'the number of nodes in the zone'),
   ),
   racks: optional(
@@ -147,12 +147,27 @@ const zone = record('a zone such as {nodes: 2}', {
   ),
 });
 
-const zones = mapOrNames('zones such as [a, b] or {a: {nodes: 2}, b: {nodes: 1}}', zone);
+const namedZones = mapOrNames('zones such as 3, [a, b] or {a: {nodes: 2}, b: {nodes: 1}}', zone);
+
+/** The names of zones that are given as a number. */
+export const ZONE_LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
+
+const zoneCount = quantity('integer', { min: 1, max: ZONE_LETTERS.length });
+
+const zones: typeof namedZones = {
+  what: namedZones.what,
+  schema: (definitions) => ({ anyOf: [namedZones.schema(definitions), zoneCount.schema(definitions)] }),
+  decode(node, reporter) {
+    if (node.type !== 'scalar' || !/^\d+$/.test(node.text)) return namedZones.decode(node, reporter);
+    const items = ZONE_LETTERS.slice(0, zoneCount.decode(node, reporter) ?? 1).map((text) => ({ ...node, text }));
+    return namedZones.decode({ ...node, type: 'list', items }, reporter);
+  },
+};
 
 const region = record('a region such as {zones: {a: {nodes: 2}}}', {
   zones: knownAs('availabilityZones az datacenters', optional(zones, 'zones by name'), { example: '[a, b, c]' }),
   nodes: knownAs(
-    'machines hosts servers instances nodeCount count size replicas',
+    'machines hosts servers instances nodeCount count size replicas workers',
     optional(count, 'shorthand for a region with a single zone, named `a`, that has this many nodes'),
   ),
 });
@@ -160,7 +175,7 @@ const region = record('a region such as {zones: {a: {nodes: 2}}}', {
 /** `topology`: regions, zones, racks and nodes, the links between them and the machines. */
 export const topologyShape = record('a topology: nodes, zones or regions, and links and node', {
   nodes: knownAs(
-    'machines hosts servers instances nodeCount count size replicas',
+    'machines hosts servers instances nodeCount count size replicas workers',
     optional(
       either(count, mapOf('overrides by node such as {n3: {cores: 1}}', machineShape)),
       'either the number of nodes, all in one zone, or a mapping that overrides the hardware of single nodes by name (n1, n2, …)',
@@ -170,7 +185,7 @@ export const topologyShape = record('a topology: nodes, zones or regions, and li
     'availabilityZones az datacenters',
     optional(
       zones,
-      'the zones, by name, of a topology with only one region. A plain list of names is enough if the services create their own nodes with `instances`',
+      'the zones, by name, of a topology with only one region. A plain list of names, or a number of zones that are then named a, b, …, is enough if the services create their own nodes with `instances`',
     ),
     { example: '[a, b, c]' },
   ),

@@ -86,7 +86,7 @@ const externalShape = () =>
       ),
     ),
     latency: knownAs(
-      'serviceTime responseTime requestTime processingTime waitTime delay duration time',
+      'serviceTime responseTime requestTime processingTime waitTime delay duration time p50 p99 median',
       withDefault(
         asCondition(randomDuration),
         { text: '50ms', source: 'an assumption for an HTTPS API on the same continent' },

@@ -126,7 +126,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     optionalPart(asCondition(hiccup), 'occasional extra CPU time for a request, as from pauses or cache misses'),
   ),
   concurrency: knownAs(
-    'threads workers slots maxConcurrency containerConcurrency maxConcurrentRequests maxRequests maxInFlight maxconn parallelism capacity',
+    'threads workers slots maxConcurrency containerConcurrency maxConcurrentRequests maxRequests maxInFlight maxconn parallelism capacity threadPool threadPoolSize',
     optional(
       count(),
       "the request slots of a server: how many requests it has in progress at once, including those that wait for I/O or for calls. Further requests queue (default: the number of cores of the service's largest node, or 1,000 with the discipline processor-sharing)",
@@ -263,7 +263,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     ),
   ),
   releases: knownAs(
-    'deployments deploy rollout rollingUpdate updateStrategy canary',
+    'deployments deploy rollout rollingUpdate updateStrategy canary strategy',
     withDefault(
       listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),
       { text: '[]', source: 'none' },

@@ -11,6 +11,7 @@ import { choice } from '../../../scenario/decode/scalars.ts';
 import { asCondition, knownAs } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { attemptsForRetries } from '../../../scenario/format/call-policy-shape.ts';
 import { shortObjective } from '../../../scenario/format/objective.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
@@ -120,12 +121,13 @@ export const queueShape = (vocabulary: Vocabulary) =>
       ),
     ),
     maxDeliveries: knownAs(
-      'maxReceiveCount maxDeliver deliveryLimit maxAttempts deadLetter deadLetterQueue dlq',
+      'maxReceiveCount maxDeliver deliveryLimit maxAttempts deadLetter deadLetterQueue dlq retries maxRetries',
       withDefault(
         unlimitedOr('integer', { min: 1, max: 1e9 }),
         { text: 'unlimited', source: 'no dead-letter queue' },
         'after this many failed deliveries a message is a dead letter, and leaves the queue',
       ),
+      { convert: attemptsForRetries },
     ),
     sessionTimeout: withDefault(
       quantity('duration', { min: SECOND }),

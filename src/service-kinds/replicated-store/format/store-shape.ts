@@ -38,7 +38,7 @@ export const operationShape = record('an operation such as {at: 40s, add-voter: 
   'transfer-leadership': optional(oneNode, 'transfers leadership to this replica'),
   replace: optional(
     record('a membership such as {voters: [n1, n2, n3]}', {
-      voters: required(nodesShape, 'the new set of voters'),
+      voters: knownAs('quorum', required(nodesShape, 'the new set of voters')),
       learners: knownAs('observers nonVoters readReplicas', optionalPart(nodesShape, 'the new set of learners')),
     }),
     'replaces the whole membership at once, by joint consensus',
@@ -163,9 +163,9 @@ export const storeRecord = (vocabulary: Vocabulary) =>
     ...placementFields,
     ...limitFields,
     ...breakerField,
-    voters: optional(
-      located(nodesShape),
-      'replicas that vote; by default all of `nodes` that are not learners or spares',
+    voters: knownAs(
+      'quorum',
+      optional(located(nodesShape), 'replicas that vote; by default all of `nodes` that are not learners or spares'),
     ),
     learners: knownAs(
       'observers nonVoters readReplicas',
