@@ -37,7 +37,7 @@ export interface KeyHint {
   readonly example?: string;
   /** Keys that are about as likely. */
   readonly others?: readonly string[];
-  /** Only a part of the unknown key has led to it, so the message also lists the keys. */
+  /** It is far away, or only a part of the unknown key has led to it, so the message also lists the keys. */
   readonly isUncertain?: boolean;
 }
 

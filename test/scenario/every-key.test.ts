@@ -49,15 +49,21 @@ const last = (path: KeyPath): KeyStep => path.at(-1)!;
 function fileWith([step, ...rest]: KeyPath, entry: readonly [string, string]): string {
   if (step.key === ANY_INDEX) return `[${fileWith(rest, entry)}]`;
   const others = requiredEntries(step.parent, step).filter(([key]) => key !== step.key);
+  // Options are decoded only for a service that has nodes.
+  if (step.key === 'options') others.push(['instances', '3']);
   const own = rest.length === 0 ? entry : ([step.key === ANY_NAME ? 'main' : step.key, fileWith(rest, entry)] as const);
   return printMapping([...others.map(([key, value]) => [key, value || 'x'] as const), own]);
 }
 
 /** The problems that are reported at the last entry of the file, which has a line of its own. */
 function problemsAt(path: KeyPath, key: string, value: string): Problem[] {
-  const text = fileWith(path, ['ENTRY', '']).replace('ENTRY: ', `\n ${key}: ${value}\n `);
+  const line = ` ${key}: ${value}`;
+  // Sections at the start of a line spare the slow check whether the file is a scenario at all.
+  const text = fileWith(path, ['ENTRY', ''])
+    .replace(/\b(?=duration:|services:)/g, '\n')
+    .replace('ENTRY: ', `\n${line}\n `);
   const parsed = parseScenario(scenarioSource('key.yaml', text));
-  return parsed.ok ? [] : parsed.problems.filter(({ line }) => line === 2);
+  return parsed.ok ? [] : parsed.problems.filter(({ sourceLine }) => sourceLine === line);
 }
 
 const isRefusal = ({ code }: Problem): boolean =>

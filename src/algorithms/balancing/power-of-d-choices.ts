@@ -16,6 +16,7 @@ import { leastOfSample, sampleOf, weightedAvailable } from './parts/choose-avail
 const options = {
   d: {
     type: 'integer',
+    knownAs: 'choices choiceCount',
     title: 'sampled servers',
     doc: 'the number of backends sampled',
     default: 2,

@@ -77,7 +77,8 @@ const describe = (parameter: Parameter): string => {
 function orNoneIfOff(parameter: Parameter): Shape<ParameterValue> {
   const shape = parameterShape(parameter);
   if (parameter.offIfAbsent) return orNone(shape);
-  return parameter.default === 0 ? noneAs(formatParameterValue(parameter, 0), shape) : shape;
+  const isZero = parameter.default === 0 || same(parameter.default, { kind: 'constant', value: 0 });
+  return isZero ? noneAs(formatParameterValue(parameter, parameter.default!), shape) : shape;
 }
 
 /** A parameter as a key of a record: required unless it is optional or has a default. */

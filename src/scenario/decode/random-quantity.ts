@@ -88,14 +88,14 @@ const mixture = (self: Shape<DistributionSpec>): Shape<DistributionSpec> => {
   });
 };
 
+const constant = (value: Shape<number>): Shape<DistributionSpec> =>
+  refine(value, (written): Of<'constant'> => ({ kind: 'constant', value: written }));
+
 const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<DistributionSpec>) => {
   const value = quantity(kind, bounds);
   const positive = quantity(kind, { ...bounds, above: 0 });
   const shapes: { readonly [K in DistributionSpec['kind']]: Shape<DistributionSpec> } = {
-    constant: knownAs(
-      'fixed deterministic value',
-      refine(value, (written): Of<'constant'> => ({ kind: 'constant', value: written })),
-    ),
+    constant: knownAs('fixed deterministic value', constant(value)),
     uniform: refine(quantityRange(kind, bounds), ({ min, max }): Of<'uniform'> => ({ kind: 'uniform', min, max })),
     exponential: knownAs(
       'exp mean average avg expovariate poisson',
@@ -167,7 +167,7 @@ export const randomQuantity = (name: string, kind: FileQuantityKind, bounds: Bou
     const print = (spec: DistributionSpec): Written => printRandom(kind, spec);
     // The kind of distribution does not say what the quantity is.
     const forms = Object.fromEntries(Object.entries(shapes).map(([form, shape]) => [form, titled('', shape)]));
-    return { ...either(shapes.constant, oneKey('distribution', forms)), print };
+    return { ...either(constant(quantity(kind, bounds)), oneKey('distribution', forms)), print };
   });
   return self;
 };

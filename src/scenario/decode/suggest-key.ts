@@ -186,7 +186,7 @@ const isDirect = ({ path }: KeyPlace): boolean => path.length === 1;
  * file lacks. Beside a nested key of that name, it is an alternative.
  */
 function preferred(inside: Found | undefined, elsewhere: Found | undefined, name: string): Found | undefined {
-  if (inside === undefined || elsewhere === undefined || isDirect(inside.place)) return inside;
+  if (inside === undefined || elsewhere === undefined) return inside;
   const { path } = inside.place;
   if (path.some(isEntry) || path.at(-1)!.key !== name) return { ...elsewhere, others: [] };
   return { ...inside, others: [elsewhere.place, ...inside.others].slice(0, ALTERNATIVES_MAX) };
@@ -194,6 +194,8 @@ function preferred(inside: Found | undefined, elsewhere: Found | undefined, name
 
 function search([own, ...outer]: readonly Scope[], written: MapEntry, spelt: string | undefined): Found | undefined {
   const name = written.key.text;
+  const inside = best(candidatesIn(own, name), written);
+  if (inside !== undefined && isDirect(inside.place)) return inside;
   const [enclosing = [], ...further] = outer.map((scope) =>
     candidatesIn(scope, name).filter((each) => isWithinReach(each, own)),
   );
@@ -201,7 +203,7 @@ function search([own, ...outer]: readonly Scope[], written: MapEntry, spelt: str
     .flat()
     .filter((each) => isDirect(each) && each.path[0].stems[0] === stemOf(name));
   const near =
-    preferred(best(candidatesIn(own, name), written), fitting(namesakes, written), name) ??
+    preferred(inside, fitting(namesakes, written), name) ??
     best(
       enclosing.filter((each) => each.via.length === 0 && isDirect(each)),
       written,
@@ -231,7 +233,7 @@ export function suggestKey(written: MapEntry, reporter: Reporter): KeyHint | und
   const isOnlyMisspelt = isInPlace && example === `${spelt}: ${printTree(written.value)}`;
   return {
     path: pathOf(place),
-    isUncertain,
+    isUncertain: isUncertain || (!isInPlace && !isDirect(place)),
     holder: isInPlace ? undefined : place.holder.path,
     example: isOnlyMisspelt ? undefined : example,
     others: others.map((each) => (each.holder === place.holder ? pathOf(each) : nameOf(each))),

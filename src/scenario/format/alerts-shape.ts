@@ -1,8 +1,8 @@
 /** `alerts`: the alerting rules by name. `monitoring`: the system that evaluates them, and its objective. */
+
 import { ALERT_OPTIONS, type AlertingRule } from '../../algorithms/alerting/alerting.ts';
 import { alertPresets } from '../../algorithms/alerting/presets.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
-import { nearestName } from '../../core/nearest-name.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';
 import type { AlertSpec, MonitoringSpec } from '../../engine/service-runtime/monitoring/monitoring.ts';
@@ -13,6 +13,7 @@ import { positive, quantity } from '../decode/quantity.ts';
 import { record, withDefault } from '../decode/record.ts';
 import { choice } from '../decode/scalars.ts';
 import { expectMap, type Shape } from '../decode/shape.ts';
+import { nameMeant } from '../decode/usual-words.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
 import { printParameters } from '../print/print-algorithm.ts';
@@ -64,7 +65,12 @@ const findRule = (map: MapNode, reporter: Reporter): AlertingRule | undefined =>
   const names = [...alertingRules.keys()];
   const own = map.entries.map(({ key }) => key).filter(({ text }) => !common.includes(text));
   const known = (rule: AlertingRule): number =>
-    own.filter(({ text }) => nearestName(text, Object.keys(rule.options)) !== undefined || text in rule.options).length;
+    own.filter(({ text }) =>
+      nameMeant(
+        text,
+        Object.entries(rule.options).map(([name, { knownAs }]) => ({ name, knownAs })),
+      ),
+    ).length;
   const chosen = names.filter((name) => entryOf(map, name) !== undefined);
   if (chosen.length > 1)
     return reporter.report(entryOf(map, chosen[1])?.key ?? map, messages.onlyOneOf('rule', chosen[0]));

@@ -8,6 +8,7 @@ import type { TIMING_KEYS } from '../../engine/faults/fault.ts';
 import type { FaultKind } from '../../engine/faults/fault-kind.ts';
 import { parameterFields } from '../decode/algorithm-shape.ts';
 import { optionalPart } from '../decode/alternatives.ts';
+import { isNone } from '../decode/none.ts';
 import { quantity } from '../decode/quantity.ts';
 import { randomDuration, randomGap } from '../decode/random-quantity.ts';
 import { type Field, optional, record, required, withDefault } from '../decode/record.ts';
@@ -120,7 +121,7 @@ export interface FaultDraft extends Decoded<typeof common> {
   /** The key that names the kind. */
   readonly key: ScalarNode;
   readonly targets: readonly ScalarNode[];
-  /** Every key of the entry, whether or not its value decoded, and those that its unknown keys stand for. */
+  /** Every key of the entry that is not turned off, whether or not its value decoded, and those that its unknown keys stand for. */
   readonly keys: readonly string[];
   /** Where its name stands, if it has one. */
   readonly nameNode: TreeNode | undefined;
@@ -206,7 +207,12 @@ export const faultShape = (kinds: ReadonlyMap<string, FaultKind>): Shape<FaultDr
         kind,
         key: entry.key,
         targets: values[kind.name] as readonly ScalarNode[],
-        keys: [...node.entries.map(({ key }) => key.text), ...keysMeantIn(node)],
+        keys: [
+          ...node.entries
+            .filter(({ key, value }) => !isNone(value) || values[key.text] !== undefined)
+            .map(({ key }) => key.text),
+          ...keysMeantIn(node),
+        ],
         nameNode: entryOf(node, 'name')?.value,
         parameters,
       };

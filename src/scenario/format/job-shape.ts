@@ -37,6 +37,8 @@ const straggler = record('stragglers such as {chance: 3%, factor: 8}', {
   factor: required(quantity('number', { min: 1, max: 1e6 }), 'the factor by which a straggler takes longer'),
 });
 
+const RUNTIME_WORDS = 'duration serviceTime';
+
 const fields = {
   target: required(references('the name of a batch cluster'), 'the batch cluster that runs the jobs'),
   user: optional(
@@ -67,7 +69,7 @@ const fields = {
     'the memory that a task holds while it runs',
   ),
   runtime: knownAs(
-    'duration serviceTime',
+    RUNTIME_WORDS,
     optional(
       randomDuration,
       'the runtime of a task on a node of nominal speed, the same for each of its attempts. Required unless a ' +
@@ -96,7 +98,7 @@ const fields = {
 
 const WHAT = 'a class of jobs such as {target: batch, arrivals: {poisson: 2/min}, runtime: 30s}';
 const recorded = record(WHAT, fields);
-const drawn = record(WHAT, { ...fields, runtime: required(randomDuration, '') });
+const drawn = record(WHAT, { ...fields, runtime: knownAs(RUNTIME_WORDS, required(randomDuration, '')) });
 
 const within = (node: TreeNode | undefined, key: string): TreeNode | undefined =>
   node?.type === 'map' ? entryOf(node, key)?.value : undefined;

@@ -46,6 +46,7 @@ const MEMBERS_BYTES = 64;
 export const raft2: BuiltIn<ConsensusProtocol> = {
   ...raft,
   name: 'raft-2',
+  knownAs: undefined,
   summary: 'a second version of Raft for upgrade tests: it stores the cluster membership beside snapshots, not in them',
   source: 'as raft; etcd 3.6: members in the v3 store',
   succeeds: {

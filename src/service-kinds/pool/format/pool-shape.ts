@@ -263,7 +263,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     ),
   ),
   releases: knownAs(
-    'deployments deploy rollout rollingUpdate updateStrategy canary strategy',
+    'deployments rollout rollingUpdate updateStrategy canary strategy',
     withDefault(
       listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),
       { text: '[]', source: 'none' },

@@ -1,6 +1,7 @@
 /** How many nodes a pool with nodes of its own gets, and how many servers a pool starts with. */
 
 import type { DraftOf, ServiceContext } from '../../../scenario/compile/service-context.ts';
+import { isNone } from '../../../scenario/decode/none.ts';
 import { attempted } from '../../../scenario/decode/shape.ts';
 import { isCacheService } from '../../cache/format/compile-cache.ts';
 import { poolMessages } from './messages.ts';
@@ -31,7 +32,9 @@ export function initialServers(
     return initial;
   }
   if (initial !== undefined) reporter.report(initial.node.key ?? key, poolMessages.initialBesideInstances());
-  const isWritten = scaling === undefined ? attempted(node, ['scaling']) : attempted(scaling.node, ['max'], ['min']);
+  const isOff = node.type === 'map' && node.entries.some(({ key, value }) => key.text === 'scaling' && isNone(value));
+  const isWritten =
+    scaling === undefined ? !isOff && attempted(node, ['scaling']) : attempted(scaling.node, ['max'], ['min']);
   if (isScaled(draft) && scaling?.value.max === undefined && !isWritten) {
     reporter.report(scaling?.node.key ?? draft.autoscaler?.node.key ?? key, poolMessages.noMaximum(name));
   }

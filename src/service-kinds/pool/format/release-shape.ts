@@ -160,7 +160,7 @@ const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
     located(duration),
     'for restarts in place: the pause between two batches. If `batch` is not set, a batch is 25% of the servers',
   ),
-  minReady: optional(
+  minReady: optionalPart(
     located(duration),
     `a new server counts as available once it has been ready for this long (${byDefault(DEFAULTS.minReady)})`,
   ),
