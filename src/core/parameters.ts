@@ -49,6 +49,8 @@ export interface Parameter {
   readonly offIfAbsent?: boolean;
   /** What other tools call it, separated by spaces. An error message leads from these words to the parameter. */
   readonly knownAs?: string;
+  /** For an option that a scenario has to set: a value in YAML, which the algorithm's example in `fivenines list` shows. */
+  readonly example?: string;
   /** Where the default comes from ("etcd 3.4", "dissertation §9.6"). */
   readonly source?: string;
   /** Inclusive bounds for numbers (in base units). */
