@@ -159,6 +159,8 @@ export const messages = {
     say('out-of-range', `${quote(written)} is too large`, { expected: bound }),
   notARange: (written: string, expected: string) =>
     say('bad-quantity', `${quote(written)} is not a range`, { expected }),
+  rangeInParts: (path: string, range: string) =>
+    say('wrong-type', `${path} is not written as a range`, { suggestion: quote(range) }),
   rangeBackwards: (written: string, swapped: string) =>
     say('out-of-range', `the range ${quote(written)} runs backwards`, { suggestion: quote(swapped) }),
   p99BelowMedian: () => say('out-of-range', 'p99 is below the median', { expected: 'p99 at or above the median' }),

@@ -80,7 +80,7 @@ const TRUSTED_BEFORE_SYNTAX_ERROR: readonly Problem['code'][] = [
 
 /**
  * Sorts problems by file and line, and drops those that only follow from a syntax error. Unknown keys come first, because other problems
- * often follow from them.
+ * often follow from them. For the same reason, an unknown name comes before a missing key.
  */
 const settle = (found: readonly Problem[], main: string): Problem[] => {
   const syntax = found.filter(({ code }) => code === 'syntax');
@@ -92,7 +92,8 @@ const settle = (found: readonly Problem[], main: string): Problem[] => {
       (problem.line < firstLine && TRUSTED_BEFORE_SYNTAX_ERROR.includes(problem.code)),
   );
   const rank = ({ file }: Problem) => (file === main ? 0 : 1);
-  const stage = ({ code }: Problem) => (code === 'unknown-key' ? 0 : 1);
+  const hasUnknownName = kept.some(({ code }) => code === 'unknown-name');
+  const stage = ({ code }: Problem) => (code === 'unknown-key' ? 0 : hasUnknownName && code === 'missing-key' ? 2 : 1);
   return kept.sort(
     (a, b) =>
       stage(a) - stage(b) ||

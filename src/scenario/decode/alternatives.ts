@@ -3,14 +3,15 @@
 import { type KeyHint, messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, isNothing, keyIn, type MapEntry, type MapNode } from '../yaml/tree.ts';
+import { keyPathsOf } from './key-paths.ts';
 import { isNone, NONE, NONE_SCHEMA } from './none.ts';
-import { type Field, optional } from './record.ts';
+import { type Field, optional, record } from './record.ts';
 import { choice } from './scalars.ts';
 import { isTrial, scopesOf, tryDecoding } from './scope.ts';
 import { withDeclaration } from './setting.ts';
 import { expectMap, type JsonSchema, printWith, reportWrongType, type Shape } from './shape.ts';
 import { suggestKey } from './suggest-key.ts';
-import { isKindEntry, nameMeant } from './usual-words.ts';
+import { isKindEntry, nameMeant, stemOf } from './usual-words.ts';
 
 const OTHER_WORDS_FOR_NONE = NONE.knownAs.split(' ');
 
@@ -35,8 +36,12 @@ function suggestVariant(
   variants: Readonly<Record<string, Shape<unknown>>>,
   reporter: Reporter,
 ): KeyHint | undefined {
+  if (isTrial(reporter)) return undefined;
   const fields = Object.fromEntries(Object.entries(variants).map(([name, shape]) => [name, optional(shape, '')]));
-  const entries = map.entries.filter(({ key }) => !Object.hasOwn(variants, key.text));
+  const stems = keyPathsOf(record('', fields).schema(new Map()), new Map()).flatMap((path) => path.at(-1)!.stems);
+  const isKnown = (entry: MapEntry): boolean =>
+    entry === unknown || isKindEntry(entry) || stems.includes(stemOf(entry.key.text));
+  const entries = map.entries.filter((entry) => !Object.hasOwn(variants, entry.key.text) && isKnown(entry));
   const naming = entries.find(isKindEntry);
   const key = naming?.value.type === 'scalar' ? { ...unknown.key, text: naming.value.text } : unknown.key;
   const value = entries.length === 1 ? unknown.value : { ...map, entries: entries.filter((each) => each !== naming) };

@@ -1,7 +1,9 @@
 /** Values for the example in a hint, as YAML text. They are candidates: the decoder of the key decides which is valid. */
+
 import { printText, printTree } from '../print/print-text.ts';
 import { isNothing, type MapEntry, type MapNode, type TreeNode } from '../yaml/tree.ts';
 import { ANY_INDEX, ANY_NAME, formsOf, isEntry, type KeyStep, stepsInto } from './key-paths.ts';
+import { rangeOf } from './quantity.ts';
 import { declarationOf } from './setting.ts';
 import type { JsonSchema, JsonValue } from './shape.ts';
 import { type KnownName, nameKnownAs, stemOf, unitOf } from './usual-words.ts';
@@ -77,11 +79,17 @@ function spellingsOf({ key, value }: MapEntry, { forms, definitions }: KeyStep):
     (node.type === 'scalar' ? (converted(node.text)[0] ?? nameKnownAs(node.text, names)) : undefined) ??
     printTree(node);
   const asList = `[${(value.type === 'list' ? value.items : [value]).map(renamed).join(', ')}]`;
-  if (value.type !== 'scalar') return [written, asList];
-  if (!/^\d+(\.\d+)?$/.test(value.text)) return [...converted(value.text), written, renamed(value), asList];
+  if (value.type !== 'scalar') return [written, asList, ...[rangeOf(value) ?? []].flat()];
+  const isBare = /^\d+(\.\d+)?$/.test(value.text);
   const unit = unitOf(key.text);
-  const withUnits = unit === undefined ? [written, ...UNITS.map((each) => written + each)] : [written + unit, written];
-  return [...converted(value.text), ...withUnits];
+  const units =
+    isBare && forms.some((form) => 'pattern' in form || 'oneOf' in form) ? (unit === undefined ? UNITS : [unit]) : [];
+  const withUnits = units.map((each) => written + each);
+  const scalars = unit === undefined ? [written, ...withUnits] : [...withUnits, written];
+  // A quantity may be all that the first form needs, as in {poisson: 5/s}.
+  const [needed, further] = (forms.find((form) => 'required' in form)?.required ?? []) as readonly string[];
+  const nested = needed && !further && /^\d/.test(written) ? scalars.map((each) => printMapping([[needed, each]])) : [];
+  return [...converted(value.text), ...scalars, ...nested, ...(isBare ? [] : [renamed(value), asList])];
 }
 
 type Accepts = (value: string) => boolean;

@@ -30,6 +30,9 @@ export function formsOf(schema: JsonSchema, definitions: Definitions): JsonSchem
   return [schema, ...[...(referred ? [referred] : []), ...alternatives].flatMap((each) => formsOf(each, definitions))];
 }
 
+export const isNumber = ({ type }: JsonSchema): boolean =>
+  Array.isArray(type) && ['integer', 'number'].includes(type[0]);
+
 export const isEntry = ({ key }: KeyStep): boolean => key === ANY_NAME || key === ANY_INDEX;
 
 /** The keys, names and items directly inside one form. */

@@ -9,7 +9,7 @@ import { plainNumber } from '../../core/units/split-quantity.ts';
 import { messages } from '../messages.ts';
 import { printLimit, printQuantity } from '../print/print-quantity.ts';
 import type { Sentence } from '../problems/problem.ts';
-import { spanWithin } from '../yaml/tree.ts';
+import { spanWithin, type TreeNode } from '../yaml/tree.ts';
 import { noneAs } from './none.ts';
 import { expectScalar, type JsonSchema, type Shape } from './shape.ts';
 
@@ -173,6 +173,15 @@ export const duration = quantity('duration');
 export const positive = quantity('duration', { above: 0 });
 export const share = quantity('share', { min: 0, max: 1 });
 
+/** Two values in a mapping or list, written as a range: `1s..2s` for `{min: 1s, max: 2s}`. */
+export function rangeOf(node: TreeNode): string | undefined {
+  const ends = node.type === 'map' ? node.entries.map(({ value }) => value) : node.type === 'list' ? node.items : [];
+  const [low, high, further] = ends.map((end) =>
+    end.type === 'scalar' && /^-?\d[\w.%/]{0,20}$/.test(end.text) ? end.text : '',
+  );
+  return low && high && further === undefined ? `${low}..${high}` : undefined;
+}
+
 /** A range of quantities: `1s..2s`. Bounds hold for both ends; min ≤ max. */
 export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shape<Range> => {
   const actual = signedWhere(kind, bounds);
@@ -183,6 +192,8 @@ export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shap
     schema: () => ({ type: 'string', pattern: '\\.\\.', examples: [example] }),
     print: ({ min, max }: Range) => `${printQuantity(kind, min)}..${printQuantity(kind, max)}`,
     decode: (node, reporter) => {
+      const meant = rangeOf(node);
+      if (meant !== undefined) return reporter.report(node, messages.rangeInParts(node.path, meant));
       const scalar = expectScalar(node, what, reporter);
       if (scalar === undefined) return undefined;
       const dots = scalar.text.indexOf('..');

@@ -5,8 +5,10 @@
  * 2. The same in the enclosing mapping.
  * 3. A misspelt key of the mapping, if the value fits.
  * 4. A key further out, or in another section of the file, if the value fits.
- * 5. A key that a part of the name stands for, or a misspelt usual word, if the value fits.
+ * 5. A key that the value has, if the unknown key only groups others.
+ * 6. A key that a part of the name stands for, or a misspelt usual word, if the value fits.
  */
+import { distance as editsBetween } from 'fastest-levenshtein';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import type { KeyHint } from '../messages.ts';
@@ -15,7 +17,7 @@ import type { Reporter } from '../problems/reporter.ts';
 import { positionAt } from '../problems/source-text.ts';
 import { childPath, entryOf, isNothing, type MapEntry, type TreeNode } from '../yaml/tree.ts';
 import { type KeyPlace, ownExample, standardExample } from './key-example.ts';
-import { ANY_INDEX, depthOf, distanceTo, isEntry, type KeyPath, keyPathsOf, printPath } from './key-paths.ts';
+import { ANY_INDEX, depthOf, distanceTo, isEntry, isNumber, type KeyPath, keyPathsOf, printPath } from './key-paths.ts';
 import type { Field } from './record.ts';
 import { isTrial, noteKeyMeant, type Scope, scopesOf, tryDecoding } from './scope.ts';
 import type { Definitions } from './shape.ts';
@@ -150,30 +152,42 @@ function misspelt({ fields }: Scope, { key, value }: MapEntry): string | undefin
   );
 }
 
-/** Short words are too near to each other for a match by spelling. */
-const MISSPELT_LENGTH_MIN = 6;
+/** There are so many usual words that a match by spelling needs a long word and few edits. */
+const MISSPELT_WORD = { lengthMin: 6, editsMax: 2 };
 
+/** Each part of the name offers its most likely key. A key that takes the value as it is written comes first. */
 function byPart(own: Scope, written: MapEntry): Found | undefined {
   const stem = stemOf(written.key.text);
   const isShallow = (path: KeyPath): boolean => path.length <= 2;
-  const stems = pathsOf(own)
+  const similar = pathsOf(own)
     .filter(isShallow)
-    .flatMap((path) => path.at(-1)!.stems);
-  const similar = nearestName(
-    stem,
-    stems.filter((each) => each.length >= MISSPELT_LENGTH_MIN && each[0] === stem[0]),
-  );
-  const parts = partsOf(written.key.text);
+    .flatMap((path) => path.at(-1)!.stems)
+    .find((each) => each.length >= MISSPELT_WORD.lengthMin && editsBetween(each, stem) <= MISSPELT_WORD.editsMax);
   const names = [
-    ...parts.filter((part) => part.length > 1),
-    similar ? [similar] : [],
-    ...parts.filter((part) => part.length === 1),
+    ...(similar === undefined ? [] : [similar]),
+    ...partsOf(written.key.text).map((part) => part.join('-')),
   ];
-  for (const name of names) {
-    const found = fitting(
-      candidatesIn(own, name.join('-')).filter(({ path }) => isShallow(path)),
-      written,
-    );
+  const found = names.flatMap(
+    (name) =>
+      fitting(
+        candidatesIn(own, name).filter(({ path }) => isShallow(path)),
+        written,
+      ) ?? [],
+  );
+  const isBare = written.value.type === 'scalar' && /^[\d.]+$/.test(written.value.text);
+  const takesBare = ({ place }: Found): number => Number(isBare && place.path.at(-1)!.forms.some(isNumber));
+  const [first, ...rest] = found.toSorted((a, b) => takesBare(b) - takesBare(a));
+  const others = new Map(
+    [...rest.map(({ place }) => place), ...(first?.others ?? [])].map((each) => [nameOf(each), each]),
+  );
+  if (first !== undefined) others.delete(nameOf(first.place));
+  return first && { ...first, others: [...others.values()].slice(0, ALTERNATIVES_MAX), isUncertain: true };
+}
+
+/** Other tools have mappings that only group keys, such as `spec` and `trafficPolicy`. */
+function byContents(own: Scope, { value }: MapEntry): Found | undefined {
+  for (const inner of value.type === 'map' ? value.entries.slice(0, TRIED_MAX) : []) {
+    const found = best(candidatesIn(own, inner.key.text), inner);
     if (found !== undefined) return { ...found, isUncertain: true };
   }
   return undefined;
@@ -199,9 +213,11 @@ function search([own, ...outer]: readonly Scope[], written: MapEntry, spelt: str
   const [enclosing = [], ...further] = outer.map((scope) =>
     candidatesIn(scope, name).filter((each) => isWithinReach(each, own)),
   );
+  // A nested key that refuses the value gives way to any key further out that takes it.
+  const isWeak = inside !== undefined && ownExample(inside.place, written) === undefined;
   const namesakes = [enclosing, ...further]
     .flat()
-    .filter((each) => isDirect(each) && each.path[0].stems[0] === stemOf(name));
+    .filter((each) => isDirect(each) && (isWeak || each.path[0].stems[0] === stemOf(name)));
   const near =
     preferred(inside, fitting(namesakes, written), name) ??
     best(
@@ -210,7 +226,7 @@ function search([own, ...outer]: readonly Scope[], written: MapEntry, spelt: str
     ) ??
     fitting(enclosing, written);
   if (near !== undefined || spelt !== undefined) return near;
-  return fitting(further.flat(), written) ?? byPart(own, written);
+  return fitting(further.flat(), written) ?? byContents(own, written) ?? byPart(own, written);
 }
 
 /** `written` is an entry of the innermost of the reporter's scopes, or of a mapping inside it. */

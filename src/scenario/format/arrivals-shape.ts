@@ -35,7 +35,7 @@ const diurnal = record('{low: 50/s, high: 400/s}', {
 
 const kinds: Readonly<Record<ArrivalName, Shape<ArrivalDraft>>> = {
   poisson: knownAs(
-    'rate rps qps tps arrivalRate requestRate requestsPerSecond throughput lambda exponential random',
+    'rate rps qps tps arrivalRate requestRate requestsPerSecond throughput lambda exponential random interarrival interarrivalTime',
     refine(titled('offered load', rate), (perSecond): ArrivalDraft => ({ kind: 'poisson', rate: perSecond })),
   ),
   constant: knownAs(

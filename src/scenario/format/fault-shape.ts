@@ -68,7 +68,7 @@ const COMMON = {
     ),
   ),
   mtbf: knownAs(
-    'mttf meanTimeBetweenFailures meanTimeToFailure',
+    'mttf meanTimeBetweenFailures meanTimeToFailure failureRate probability',
     optional(
       titled('mean time between failures', located(randomGap)),
       'mean time between failures: how long each node or failure domain of the target is up between a repair and its next failure',
@@ -89,7 +89,7 @@ const COMMON = {
     ),
   ),
   for: knownAs(
-    'duration length lasts',
+    'duration length lasts recoverAfter restartAfter healAfter',
     optional(
       located(randomDuration),
       'how long the fault lasts (default: until a `heal` entry ends it, or until a repair rule repairs it)',

@@ -16,7 +16,7 @@ export const placementFields = {
     ),
   ),
   zones: knownAs(
-    'availabilityZones az topologySpreadConstraints antiAffinity podAntiAffinity spread',
+    'availabilityZones az topologySpreadConstraints antiAffinity podAntiAffinity spread region location',
     optional(
       located(references('a list of zones, region eu, or a number of zones')),
       'with `instances`: the zones over which the created nodes are spread evenly (default: all)',

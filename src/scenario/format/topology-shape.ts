@@ -50,7 +50,7 @@ export const SPEED_BOUNDS = { min: 0.001, max: 1000 };
 
 export const machineShape = record('a machine: cores, speed, disk, clock', {
   cores: knownAs(
-    'cpu vcpu cpuCores processors',
+    'cpu vcpu cpuCores processors cpuLimit',
     inherited(titled('cores', quantity('integer', { min: 1, max: 1024 })), DEFAULTS.cores, 'CPU cores'),
   ),
   speed: inherited(

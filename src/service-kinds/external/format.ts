@@ -44,7 +44,7 @@ const externalShape = () =>
   longRecord('external', 'an external service such as {kind: external, availability: 99.9%, latency: 80ms}', {
     kind: serviceKindField('external', 'a dependency outside the system. It has no nodes, so faults do not affect it'),
     availability: knownAs(
-      'uptime sla slo',
+      'uptime sla slo successRate reliability mtbf',
       withDefault(
         asCondition(located(share)),
         { text: '100%', source: 'no random outages' },

@@ -50,7 +50,7 @@ const shedding = record('shedding such as {expectedWait: 200ms}', {
 
 const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2}', {
   readiness: knownAs(
-    'initialDelay startupTime startupDelay bootTime readyAfter delay time',
+    'initialDelay startupTime startupDelay bootTime readyAfter delay time readinessDelay',
     withDefault(randomDuration, DEFAULTS.readiness, 'the time from the start of a server until it accepts requests'),
   ),
   length: withDefault(
@@ -108,7 +108,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     ),
   ),
   serviceTime: knownAs(
-    'latency responseTime processingTime requestTime cpuTime duration delay time work',
+    'latency responseTime processingTime requestTime cpuTime duration delay time work serviceRate',
     optional(
       asCondition(randomDuration),
       'the CPU time of a request on one core of nominal speed. A retry of the request needs the same time. A pool needs serviceTime, waitTime or both',
@@ -126,7 +126,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     optionalPart(asCondition(hiccup), 'occasional extra CPU time for a request, as from pauses or cache misses'),
   ),
   concurrency: knownAs(
-    'threads workers slots maxConcurrency containerConcurrency maxConcurrentRequests maxRequests maxInFlight maxconn parallelism capacity threadPool threadPoolSize',
+    'threads workers slots maxConcurrency containerConcurrency maxConcurrentRequests maxRequests maxInFlight maxconn parallelism capacity threadPool threadPoolSize maxConcurrentStreams',
     optional(
       count(),
       "the request slots of a server: how many requests it has in progress at once, including those that wait for I/O or for calls. Further requests queue (default: the number of cores of the service's largest node, or 1,000 with the discipline processor-sharing)",
