@@ -6,11 +6,11 @@ import { readYaml } from '../yaml/read-yaml.ts';
 import { entryOf, type MapEntry, type MapNode, type TreeNode } from '../yaml/tree.ts';
 import { EXAMPLE_NAME, ownValue, printMapping, requiredEntries, standardValues } from './example-values.ts';
 import { ANY_INDEX, ANY_NAME, type KeyPath } from './key-paths.ts';
-import { type Scope, tryDecoding } from './scope.ts';
+import { type RecordScope, tryDecoding } from './scope.ts';
 
 /** A key in the file, which may not be there yet. */
-export interface KeyPlace {
-  readonly scope: Scope;
+export interface ExamplePlace {
+  readonly scope: RecordScope;
   /** The keys, names and indexes from the scope to `holder`. */
   readonly via: readonly string[];
   /** The mapping into which the example is pasted. */
@@ -34,7 +34,7 @@ function nest([, next, ...rest]: KeyPath, value: string, present: TreeNode | und
   return printMapping(all.set(next.key === ANY_NAME ? EXAMPLE_NAME : next.key, inner));
 }
 
-function isValid({ scope: { map, fields }, via }: KeyPlace, example: string): boolean {
+function isValid({ scope: { map, fields }, via }: ExamplePlace, example: string): boolean {
   const problems = tryDecoding((reporter) => {
     const parsed = readYaml(sourceText(TRIAL_FILE, example), reporter);
     if (parsed?.type !== 'map') return;
@@ -48,7 +48,7 @@ function isValid({ scope: { map, fields }, via }: KeyPlace, example: string): bo
   return problems.every(({ file }) => file !== TRIAL_FILE);
 }
 
-function exampleWith(place: KeyPlace, value: string): string | undefined {
+function exampleWith(place: ExamplePlace, value: string): string | undefined {
   const { holder, path } = place;
   const present = path.length > 1 ? entryOf(holder, path[0].key)?.value : undefined;
   const bases = present !== undefined && printTree(present).length <= REPEATED_MAX ? [present, undefined] : [undefined];
@@ -56,13 +56,13 @@ function exampleWith(place: KeyPlace, value: string): string | undefined {
 }
 
 /** With the value of `written`. Undefined if that does not fit. */
-export function ownExample(place: KeyPlace, written: MapEntry): string | undefined {
+export function ownExample(place: ExamplePlace, written: MapEntry): string | undefined {
   const value = ownValue(written, place.path.at(-1)!, (each) => exampleWith(place, each) !== undefined);
   return value && exampleWith(place, value);
 }
 
 /** Undefined for a key whose value is a name from the rest of the file. */
-export function standardExample(place: KeyPlace): string | undefined {
+export function standardExample(place: ExamplePlace): string | undefined {
   const value = standardValues(place.path.at(-1)!).find((each) => exampleWith(place, each) !== undefined);
   return value && exampleWith(place, value);
 }

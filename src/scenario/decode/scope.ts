@@ -5,17 +5,17 @@ import { createReporter, type Reporter, unlessTooMany } from '../problems/report
 import type { MapNode, TreeNode } from '../yaml/tree.ts';
 import type { Fields } from './record.ts';
 
-export interface Scope {
+export interface RecordScope {
   readonly map: MapNode;
   readonly fields: Fields;
 }
 
-const stacks = new WeakMap<Reporter, Scope[]>();
+const stacks = new WeakMap<Reporter, RecordScope[]>();
 const trials = new WeakSet<Reporter>();
 const meant = new WeakMap<TreeNode, string[]>();
 
 /** The outermost first. A record adds itself while it decodes its keys. */
-export function scopesOf(reporter: Reporter): Scope[] {
+export function scopesOf(reporter: Reporter): RecordScope[] {
   let stack = stacks.get(reporter);
   if (stack === undefined) {
     stack = [];

@@ -16,10 +16,10 @@ import { printTree } from '../print/print-text.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { positionAt } from '../problems/source-text.ts';
 import { childPath, entryOf, isNothing, type MapEntry, type TreeNode } from '../yaml/tree.ts';
-import { type KeyPlace, ownExample, standardExample } from './key-example.ts';
+import { type ExamplePlace, ownExample, standardExample } from './key-example.ts';
 import { ANY_INDEX, depthOf, distanceTo, isEntry, isNumber, type KeyPath, keyPathsOf, printPath } from './key-paths.ts';
 import type { Field } from './record.ts';
-import { isTrial, noteKeyMeant, type Scope, scopesOf, tryDecoding } from './scope.ts';
+import { isTrial, noteKeyMeant, type RecordScope, scopesOf, tryDecoding } from './scope.ts';
 import type { Definitions } from './shape.ts';
 import { partsOf, stemOf } from './usual-words.ts';
 
@@ -33,7 +33,7 @@ const PRESENCE = 0.4;
 
 const knownPaths = new WeakMap<Field<unknown>, Map<string, KeyPath[]>>();
 
-function pathsOf({ map, fields }: Scope): KeyPath[] {
+function pathsOf({ map, fields }: RecordScope): KeyPath[] {
   return Object.entries(fields).flatMap(([key, declared]) => {
     const field = declared.within?.(map) ?? declared;
     if (!knownPaths.has(field)) knownPaths.set(field, new Map());
@@ -53,7 +53,7 @@ function childrenOf(node: TreeNode | undefined): [string, TreeNode][] {
 }
 
 /** A path through names or indexes has a place in each entry that the file has. */
-function placesOf(place: KeyPlace): KeyPlace[] {
+function placesOf(place: ExamplePlace): ExamplePlace[] {
   const { holder, path, via } = place;
   const at = path.findIndex(isEntry);
   const keys = path.slice(0, Math.max(0, at)).map(({ key }) => key);
@@ -68,21 +68,21 @@ function placesOf(place: KeyPlace): KeyPlace[] {
     );
 }
 
-const nameOf = ({ holder, path }: KeyPlace): string => childPath(holder.path, printPath(path));
+const nameOf = ({ holder, path }: ExamplePlace): string => childPath(holder.path, printPath(path));
 
-function presenceOf({ holder, path }: KeyPlace): number {
+function presenceOf({ holder, path }: ExamplePlace): number {
   const parent = path.slice(0, -1).reduce((node: TreeNode | undefined, { key }) => childOf(node, key), holder);
   if (path.some(({ key }) => key === ANY_INDEX)) return 2 * PRESENCE;
   if (childOf(parent, path.at(-1)!.key) !== undefined) return PRESENCE;
   return path.length > 1 && childOf(holder, path[0].key) !== undefined ? -PRESENCE : 0;
 }
 
-interface Candidate extends KeyPlace {
+interface Candidate extends ExamplePlace {
   readonly distance: number;
 }
 
 /** The keys in a scope that a name stands for, the most likely first. */
-function candidatesIn(scope: Scope, name: string): Candidate[] {
+function candidatesIn(scope: RecordScope, name: string): Candidate[] {
   const stem = stemOf(name);
   const all = pathsOf(scope).flatMap((path) => {
     const distance = distanceTo(path, name, stem);
@@ -96,16 +96,16 @@ function candidatesIn(scope: Scope, name: string): Candidate[] {
 }
 
 /** Outside of its own mapping, a key is looked for only near the surface, and not in a sibling such as another service. */
-function isWithinReach({ scope, holder, path }: KeyPlace, own: Scope): boolean {
+function isWithinReach({ scope, holder, path }: ExamplePlace, own: RecordScope): boolean {
   const collection = holder.path.replace(/(\.[^.[]+|\[\d+\])$/, '');
   const isSibling = holder !== scope.map && own.map.path.startsWith(collection);
   return !isSibling && !path.some(isEntry) && depthOf(path) <= (scope.map.path === '' ? 2 : 3);
 }
 
 interface Found {
-  readonly place: KeyPlace;
+  readonly place: ExamplePlace;
   readonly example?: string;
-  readonly others: readonly KeyPlace[];
+  readonly others: readonly ExamplePlace[];
   readonly isUncertain?: boolean;
 }
 
@@ -144,7 +144,7 @@ function isOfType(field: Field<unknown>, value: TreeNode): boolean {
   );
 }
 
-function misspelt({ fields }: Scope, { key, value }: MapEntry): string | undefined {
+function misspelt({ fields }: RecordScope, { key, value }: MapEntry): string | undefined {
   const near = Object.keys(fields).filter((name) => nearestName(key.text, [name]) !== undefined);
   return nearestName(
     key.text,
@@ -156,7 +156,7 @@ function misspelt({ fields }: Scope, { key, value }: MapEntry): string | undefin
 const MISSPELT_WORD = { lengthMin: 6, editsMax: 2 };
 
 /** Each part of the name offers its most likely key. A key that takes the value as it is written comes first. */
-function byPart(own: Scope, written: MapEntry): Found | undefined {
+function byPart(own: RecordScope, written: MapEntry): Found | undefined {
   const stem = stemOf(written.key.text);
   const isShallow = (path: KeyPath): boolean => path.length <= 2;
   const similar = pathsOf(own)
@@ -185,7 +185,7 @@ function byPart(own: Scope, written: MapEntry): Found | undefined {
 }
 
 /** Other tools have mappings that only group keys, such as `spec` and `trafficPolicy`. */
-function byContents(own: Scope, { value }: MapEntry): Found | undefined {
+function byContents(own: RecordScope, { value }: MapEntry): Found | undefined {
   for (const inner of value.type === 'map' ? value.entries.slice(0, TRIED_MAX) : []) {
     const found = best(candidatesIn(own, inner.key.text), inner);
     if (found !== undefined) return { ...found, isUncertain: true };
@@ -193,7 +193,7 @@ function byContents(own: Scope, { value }: MapEntry): Found | undefined {
   return undefined;
 }
 
-const isDirect = ({ path }: KeyPlace): boolean => path.length === 1;
+const isDirect = ({ path }: ExamplePlace): boolean => path.length === 1;
 
 /**
  * The very key in another section, such as `retry` of a client, is more likely than a nested key by another name or in an entry that the
@@ -206,7 +206,11 @@ function preferred(inside: Found | undefined, elsewhere: Found | undefined, name
   return { ...inside, others: [elsewhere.place, ...inside.others].slice(0, ALTERNATIVES_MAX) };
 }
 
-function search([own, ...outer]: readonly Scope[], written: MapEntry, spelt: string | undefined): Found | undefined {
+function search(
+  [own, ...outer]: readonly RecordScope[],
+  written: MapEntry,
+  spelt: string | undefined,
+): Found | undefined {
   const name = written.key.text;
   const inside = best(candidatesIn(own, name), written);
   if (inside !== undefined && isDirect(inside.place)) return inside;
@@ -242,7 +246,7 @@ export function suggestKey(written: MapEntry, reporter: Reporter): KeyHint | und
   }
   const { place, example, others, isUncertain } = found;
   noteKeyMeant(place.holder, place.path[0].key);
-  const pathOf = (each: KeyPlace): string => printPath(each.path);
+  const pathOf = (each: ExamplePlace): string => printPath(each.path);
   const isInPlace = place.holder.entries.some(
     ({ key }) => key.source === written.key.source && key.start === written.key.start,
   );
