@@ -127,4 +127,5 @@ export const LONG_TESTS: readonly string[] = [
   'engine/verify/linearizability/brute-force',
   'engine/verify/linearizability/conformance',
   'work',
+  'test/scenario/every-key.test.ts',
 ].map((name) => `test/${name}.test.ts`);

@@ -23,7 +23,7 @@ const entriesOf = ({ items, additionalProperties }: JsonSchema): JsonSchema[] =>
   [items, additionalProperties].filter((entry): entry is JsonSchema => typeof entry === 'object');
 
 /** A path does not say which kind of service or fault it means, so a declaration counts only if no other contradicts it. */
-function agreed<K extends keyof SettingDeclaration>(forms: readonly JsonSchema[], property: K): SettingDeclaration[K] {
+function agreed<K extends 'title' | 'role'>(forms: readonly JsonSchema[], property: K): SettingDeclaration[K] {
   const values = new Set(forms.flatMap((form) => declarationOf(form)[property] ?? []));
   return values.size === 1 ? ([...values][0] as SettingDeclaration[K]) : undefined;
 }

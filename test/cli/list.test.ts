@@ -75,12 +75,12 @@ describe('fivenines list', () => {
     });
   });
 
-  it('has the keys that errors have no room for', () => {
-    const keys = 'clients: {users: {target: web, spike: 3}}\nwarmupp: 1s\nxyz: 1\n';
+  it('describes the keys that errors list', () => {
+    const keys = 'clients: {users: {target: web, xyz: 3}}\nwarmupp: 1s\nxyz: 1\n';
     const services = 'services: {web: {kind: pool, serviceTime: 1ms, xyz: 1}}\n';
     const cwd = folderWith({ 'a.yaml': `name: x\nduration: 1s\ntopology: {nodes: 1}\n${services}${keys}` });
     const { stderr } = fivenines(['validate', 'a.yaml'], { cwd });
-    const topics = [...stderr.matchAll(/`fivenines list (\S+)` shows all/g)].map(([, topic]) => topic);
+    const topics = [...stderr.matchAll(/`fivenines list (\S+)` describes them/g)].map(([, topic]) => topic);
     expect(topics).toEqual(['pool', 'clients', 'file']);
     for (const topic of topics) expect(fivenines(['list', topic]).stdout).toMatch(/\n {2}\S+ .*\(required\)\n/);
   });

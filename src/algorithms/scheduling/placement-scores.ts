@@ -100,7 +100,7 @@ export const randomScore =
  * with optional preemption. `scoreFor` is called once for each scheduler.
  */
 export function byScore(
-  described: Pick<SchedulingAlgorithm, 'name' | 'summary' | 'source'>,
+  described: Pick<SchedulingAlgorithm, 'name' | 'knownAs' | 'summary' | 'source'>,
   scoreFor: (environment: SchedulerEnvironment) => PlacementScore,
 ): BuiltIn<SchedulingAlgorithm> {
   const options: Parameters = { preemption: PREEMPTION, backfill: BACKFILL };
