@@ -127,5 +127,5 @@ export const LONG_TESTS: readonly string[] = [
   'engine/verify/linearizability/brute-force',
   'engine/verify/linearizability/conformance',
   'work',
-  'test/scenario/every-key.test.ts',
+  'scenario/every-key',
 ].map((name) => `test/${name}.test.ts`);
