@@ -3,23 +3,27 @@
  * how. Which keys those are depends on the kind, so each kind has its own record.
  */
 
-import { nearestName } from '../../core/nearest-name.ts';
 import type { ParameterValue } from '../../core/parameters.ts';
 import type { TIMING_KEYS } from '../../engine/faults/fault.ts';
 import type { FaultKind } from '../../engine/faults/fault-kind.ts';
 import { parameterFields } from '../decode/algorithm-shape.ts';
+import { optionalPart } from '../decode/alternatives.ts';
+import { isNone } from '../decode/none.ts';
 import { quantity } from '../decode/quantity.ts';
 import { randomDuration, randomGap } from '../decode/random-quantity.ts';
 import { type Field, optional, record, required, withDefault } from '../decode/record.ts';
 import { choice, references, text } from '../decode/scalars.ts';
-import { titled } from '../decode/setting.ts';
+import { keysMeantIn } from '../decode/scope.ts';
+import { knownAs, titled } from '../decode/setting.ts';
 import { type Decoded, expectMap, located, type Shape } from '../decode/shape.ts';
+import { isKindEntry, nameKnownAs, nameMeant } from '../decode/usual-words.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { messages } from '../messages.ts';
+import { type KeyHint, messages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
+import { printTree } from '../print/print-text.ts';
 import { oneOrMore } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
+import { entryOf, type MapEntry, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
 const time = quantity('duration');
 
@@ -52,35 +56,59 @@ const COMMON = {
     text('a name'),
     'a name for `heal` and for reports (default: the kind of the fault and its position under `faults`)',
   ),
-  at: optional(located(times), 'inject the fault at this time or these times, counted from the end of the warm-up'),
-  every: optional(
-    located(randomGap),
-    'inject the fault repeatedly, with this time before the first start and from one start to the next',
+  at: knownAs(
+    'start startAt startTime time when after',
+    optional(located(times), 'inject the fault at this time or these times, counted from the end of the warm-up'),
   ),
-  mtbf: optional(
-    titled('mean time between failures', located(randomGap)),
-    'mean time between failures: how long each node or failure domain of the target is up between a repair and its next failure',
+  every: knownAs(
+    'interval period repeat schedule cron',
+    optional(
+      located(randomGap),
+      'inject the fault repeatedly, with this time before the first start and from one start to the next',
+    ),
   ),
-  repair: optional(
-    titled('repair time', located(randomDuration)),
-    'with mtbf: how long each failure lasts (default until a repair rule repairs it, if the scenario has such rules)',
+  mtbf: knownAs(
+    'mttf meanTimeBetweenFailures meanTimeToFailure failureRate probability',
+    optional(
+      titled('mean time between failures', located(randomGap)),
+      'mean time between failures: how long each node or failure domain of the target is up between a repair and its next failure',
+    ),
   ),
-  repairConcurrency: optional(
-    located(quantity('integer', { min: 1, max: 1e9 })),
-    'with mtbf and repair: how many failures of this fault are repaired at once (the repairers of the machine repairman model). Further failures last until a repair ends and then get theirs, oldest first (default: no limit)',
+  repair: knownAs(
+    'mttr repairTime meanTimeToRepair recovery recoveryTime downtime',
+    optional(
+      titled('repair time', located(randomDuration)),
+      'with mtbf: how long each failure lasts (default until a repair rule repairs it, if the scenario has such rules)',
+    ),
   ),
-  for: optional(
-    located(randomDuration),
-    'how long the fault lasts (default: until a `heal` entry ends it, or until a repair rule repairs it)',
+  repairConcurrency: knownAs(
+    'crews repairCrews repairers repairmen technicians mechanics',
+    optionalPart(
+      located(quantity('integer', { min: 1, max: 1e9 })),
+      'with mtbf and repair: how many failures of this fault are repaired at once (the repairers of the machine repairman model). Further failures last until a repair ends and then get theirs, oldest first (default: no limit)',
+    ),
   ),
-  until: optional(located(time), 'with a single `at`: the time at which the fault ends, instead of `for`'),
+  for: knownAs(
+    'duration length lasts recoverAfter restartAfter healAfter',
+    optional(
+      located(randomDuration),
+      'how long the fault lasts (default: until a `heal` entry ends it, or until a repair rule repairs it)',
+    ),
+  ),
+  until: knownAs(
+    'end endAt endTime',
+    optional(located(time), 'with a single `at`: the time at which the fault ends, instead of `for`'),
+  ),
   from: optional(located(time), 'no occurrence starts before this time'),
   to: optional(located(time), 'no occurrence starts after this time'),
-  limit: optional(
-    quantity('integer', { min: 1, max: 1e9 }),
-    'the maximum number of occurrences, over all nodes of the target together',
+  limit: knownAs(
+    'count times maxOccurrences',
+    optionalPart(
+      quantity('integer', { min: 1, max: 1e9 }),
+      'the maximum number of occurrences, over all nodes of the target together',
+    ),
   ),
-  burst: optional(located(burst), 'correlated failures: how the fault spreads to neighbouring nodes'),
+  burst: optionalPart(located(burst), 'correlated failures: how the fault spreads to neighbouring nodes'),
 } as const satisfies Readonly<Record<(typeof TIMING_KEYS)[number], unknown>>;
 
 const common = record('', COMMON);
@@ -93,7 +121,7 @@ export interface FaultDraft extends Decoded<typeof common> {
   /** The key that names the kind. */
   readonly key: ScalarNode;
   readonly targets: readonly ScalarNode[];
-  /** Every key of the entry, whether or not its value decoded. */
+  /** Every key of the entry that is not turned off, whether or not its value decoded, and those that its unknown keys stand for. */
   readonly keys: readonly string[];
   /** Where its name stands, if it has one. */
   readonly nameNode: TreeNode | undefined;
@@ -110,11 +138,31 @@ const subjectField = (kind: FaultKind): Field<readonly ScalarNode[]> =>
 const kindRecord = (kind: FaultKind) => {
   const parameters = Object.entries(kind.parameters).filter(([name]) => name !== kind.subject);
   return record(`a fault such as ${kind.example}`, {
-    [kind.name]: subjectField(kind),
+    [kind.name]: knownAs(`${TARGET.name} ${TARGET.knownAs}`, subjectField(kind)),
     ...parameterFields(Object.fromEntries(parameters)),
     ...COMMON,
   } as Readonly<Record<string, Field<unknown>>>);
 };
+
+const TARGET = { name: 'target', knownAs: 'selector node service pod host on' };
+
+/** The kind that one of the unknown entries of a fault stands for. */
+function suggestKind(entries: readonly MapEntry[], kinds: readonly FaultKind[]): { key: ScalarNode; hint?: KeyHint } {
+  for (const { key, value } of entries.filter(isKindEntry)) {
+    const path = value.type === 'scalar' ? nameMeant(value.text, kinds) : undefined;
+    if (path === undefined) continue;
+    const target = entries.find((entry) => nameKnownAs(entry.key.text, [TARGET]) !== undefined)?.value;
+    const example = target ? `${path}: ${printTree(target)}` : kinds.find(({ name }) => name === path)?.example;
+    return { key, hint: { path, example } };
+  }
+  const hints = [nameKnownAs, nameMeant].flatMap((find) =>
+    entries.flatMap(({ key }) => {
+      const path = find(key.text, kinds);
+      return path === undefined ? [] : { key, hint: { path } };
+    }),
+  );
+  return hints[0] ?? { key: entries[0].key };
+}
 
 /** Finds the fault kind of an entry. Returns undefined after reporting why it is unclear. */
 const findKind = (
@@ -134,13 +182,9 @@ const findKind = (
     return reporter.report(second.key, messages.onlyOneOf('kind of fault', first.key.text));
   }
   const strangers = map.entries.filter(({ key }) => !(key.text in COMMON));
-  const similar = strangers.find(({ key }) => nearestName(key.text, names) !== undefined) ?? strangers[0];
-  if (similar === undefined) reporter.report(map, messages.faultWithoutKind(names));
-  else {
-    const near = nearestName(similar.key.text, names);
-    reporter.report(similar.key, messages.unknownName('kind of fault', similar.key.text, near, names, 'faults'));
-  }
-  return undefined;
+  if (strangers.length === 0) return reporter.report(map, messages.faultWithoutKind(names));
+  const { key, hint } = suggestKind(strangers, [...kinds.values()]);
+  return reporter.report(key, messages.unknownVariant('kind of fault', key.text, hint, names, 'faults'));
 };
 
 /** One entry of `faults`. */
@@ -163,7 +207,12 @@ export const faultShape = (kinds: ReadonlyMap<string, FaultKind>): Shape<FaultDr
         kind,
         key: entry.key,
         targets: values[kind.name] as readonly ScalarNode[],
-        keys: node.entries.map(({ key }) => key.text),
+        keys: [
+          ...node.entries
+            .filter(({ key, value }) => !isNone(value) || values[key.text] !== undefined)
+            .map(({ key }) => key.text),
+          ...keysMeantIn(node),
+        ],
         nameNode: entryOf(node, 'name')?.value,
         parameters,
       };
