@@ -16,6 +16,7 @@ export const ENGINE_ROOTS = [
   'src/host/campaigns/run/simulate-worker.ts',
   'src/host/campaigns/compare/compare-worker.ts',
   'src/host/campaigns/compare/tipping-worker.ts',
+  'src/host/campaigns/grade/grade-worker.ts',
   'src/host/campaigns/hunt/hunt-worker.ts',
   'src/host/campaigns/hunt-system/system-hunt-worker.ts',
   'src/runners/maelstrom/maelstrom-worker.ts',

@@ -51,6 +51,23 @@ describe('docs/autoscaling.md', () => {
   });
 });
 
+describe('docs/clients.md', () => {
+  it.each(linesOf('clients', KEY_AND_VALUE))('%s', (line) => {
+    const own = parse(line);
+    const isOwnLoad = ['concurrency', 'think', 'kind', 'every'].some((key) => key in own);
+    const load = 'think' in own ? { concurrency: 1 } : 'every' in own ? { kind: 'probe' } : {};
+    const users = { ...(isOwnLoad ? { target: 'web', ...load } : USERS), ...own };
+    expect(problemsOf({ services: { web: WEB }, clients: { users } })).toEqual([]);
+  });
+});
+
+describe('docs/scenarios.md', () => {
+  it.each(linesOf('scenarios', / [<>=]= /))('%s', (line) => {
+    const clients = { users: USERS, probes: { kind: 'probe', target: 'web' } };
+    expect(problemsOf({ services: { web: WEB }, clients, expect: [line] })).toEqual([]);
+  });
+});
+
 describe('docs/consensus.md', () => {
   it.each(linesOf('consensus', /^(?!consensus|phase)\w+: /))('%s', (line) => {
     const store = { kind: 'replicated-store', consensus: 'raft', options: parse(line) };

@@ -133,3 +133,18 @@ describe('the same spelling', () => {
     expect(scenarioOf(text('none'))).toEqual(scenarioOf(text('[none]')));
   });
 });
+
+describe('a guess that meets another mistake', () => {
+  it('is not taken for a parameter of a fault', () => {
+    const [first] = problemsOf(`${PLACES['a client without load']('rate: 5/s')}faults: [{spike: c, at: 1s}]`);
+    expect(first.suggestion).toContain('arrivals.poisson');
+  });
+
+  it('gets a warning if a constant mtbf makes all nodes fail together', () => {
+    const warningsOf = (mtbf: string) =>
+      parseScenario(scenarioSource('a.yaml', PLACES['a fault'](`crash: each node, mtbf: ${mtbf}, repair: 1s`)))
+        .warnings;
+    expect(warningsOf('30s')).toMatchObject([{ message: expect.stringContaining('at the same moment') }]);
+    expect(warningsOf('{exponential: 30s}')).toEqual([]);
+  });
+});

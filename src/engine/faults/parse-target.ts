@@ -1,5 +1,6 @@
 /** Recursive descent over the grammar in `target.ts`. Names are checked at once, so that no typing error waits a year. */
 import { nearestName } from '../../core/nearest-name.ts';
+import { suggestTarget } from './suggest-target.ts';
 import type { Level, ParsedTarget, PlaceLevel, Scope, Target, TargetVocabulary } from './target.ts';
 import { targetMessages } from './target-messages.ts';
 
@@ -39,6 +40,17 @@ const tokensOf = (text: string): Token[] =>
 const value = <T>(result: T): ParsedPart<T> => ({ ok: true, value: result });
 
 export function parseTarget(text: string, vocabulary: TargetVocabulary): ParsedTarget {
+  const parsed = parseUnion(text, vocabulary);
+  const meant = parsed.ok
+    ? undefined
+    : suggestTarget(
+        tokensOf(text).map((token) => token.text),
+        vocabulary,
+      );
+  return parsed.ok || meant === undefined ? parsed : { ...parsed, message: targetMessages.otherWords(text, meant) };
+}
+
+function parseUnion(text: string, vocabulary: TargetVocabulary): ParsedTarget {
   const cursor: Cursor = { text, vocabulary, tokens: tokensOf(text), position: 0 };
   if (cursor.tokens.length === 0) return { ok: false, offset: 0, length: 1, message: targetMessages.empty };
   const parts: Target[] = [];

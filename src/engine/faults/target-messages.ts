@@ -24,6 +24,7 @@ export const targetMessages = {
       : `unknown ${what} "${name}": expected one of ${list(known)}`;
   },
   meant: (name: string, meant: string) => `unknown node "${name}": did you mean "${meant}"?`,
+  otherWords: (text: string, meant: string) => `unknown target "${text}": did you mean "${meant}"?`,
   count: (text: string) => `a count must be 1 or more, not ${text}`,
   alone: (form: string) => `"${form}" stands alone: it cannot be joined by "and"`,
 

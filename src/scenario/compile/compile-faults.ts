@@ -14,7 +14,7 @@ import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { formatOf } from '../service-formats.ts';
 import { spanWithin } from '../yaml/tree.ts';
-import { hasWhat, isTargetEmpty, warnOfInjections } from './fault-effects.ts';
+import { hasWhat, isTargetEmpty, namesEach, warnOfInjections } from './fault-effects.ts';
 import { type RunPeriod, warnIfOutside } from './run-period.ts';
 
 /** `heal: all` ends every fault. */
@@ -137,10 +137,10 @@ const scheduleOf = (draft: FaultDraft, reporter: Reporter): FaultSchedule | unde
 
 /** `mayEndEarly`: a `heal` or a repair rule can end a failure before its repair does. */
 const checkRepairConcurrency = (draft: FaultDraft, mayEndEarly: boolean, reporter: Reporter): void => {
-  const { repairConcurrency, keys, targets, kind } = draft;
+  const { repairConcurrency, keys, kind } = draft;
   if (repairConcurrency === undefined) return;
   const at = repairConcurrency.node.key ?? draft.key;
-  const failsSeparately = keys.includes('burst') || targets.some(({ text }) => /\beach\b/.test(text));
+  const failsSeparately = keys.includes('burst') || namesEach(draft);
   if (!keys.includes('mtbf') || !keys.includes('repair'))
     reporter.report(at, messages.repairConcurrencyWithoutRepair());
   else if (!kind.lasting) reporter.report(at, messages.lengthOfMoment(kind.name));

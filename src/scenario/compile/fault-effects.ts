@@ -58,16 +58,20 @@ export const isTargetEmpty = (target: Target, names: TargetVocabulary, used: rea
   return !used.some((id) => names.nodes[id] === target.name);
 };
 
+/** Whether the fault has a schedule for each of its nodes, racks or zones. */
+export const namesEach = ({ targets }: FaultDraft): boolean => targets.some(({ text }) => /^\s*each\s/.test(text));
+
 /**
  * Warns of a recurring fault that never ends: it takes down one machine after another until none is left. `endedByName`
  * says whether another entry heals it.
  */
 export const warnOfInjections = (draft: FaultDraft, endedByName: boolean, reporter: Reporter) => {
-  const { kind, every, until, limit, burst } = draft;
+  const { kind, every, mtbf, until, limit, burst } = draft;
   const ends = draft.for !== undefined || until !== undefined || !kind.lasting || kind.naturalLength !== undefined;
   if (every !== undefined && limit !== 1 && !ends && !endedByName) {
     reporter.warn(every.node.key ?? draft.key, messages.nothingEnds(kind.name));
   }
+  if (mtbf?.value.kind === 'constant' && namesEach(draft)) reporter.warn(mtbf.node, messages.failsInStep());
   if (burst !== undefined && kind.targets !== 'nodes') {
     reporter.warn(burst.node.key ?? burst.node, messages.spreadsNowhere(kind.name));
   }

@@ -102,6 +102,10 @@ function isWithinReach({ scope, holder, path }: ExamplePlace, own: RecordScope):
   return !isSibling && !path.some(isEntry) && depthOf(path) <= (scope.map.path === '' ? 2 : 3);
 }
 
+/** An entry of a list, such as a fault, has parameters with common names, which say little about a key outside it. */
+const isInOtherList = ({ holder }: ExamplePlace, own: RecordScope): boolean =>
+  holder.path.endsWith(']') && !own.map.path.startsWith(holder.path);
+
 interface Found {
   readonly place: ExamplePlace;
   readonly example?: string;
@@ -221,7 +225,8 @@ function search(
   const isWeak = inside !== undefined && ownExample(inside.place, written) === undefined;
   const namesakes = [enclosing, ...further]
     .flat()
-    .filter((each) => isDirect(each) && (isWeak || each.path[0].stems[0] === stemOf(name)));
+    .filter((each) => isDirect(each) && (inside === undefined || !isInOtherList(each, own)))
+    .filter((each) => isWeak || each.path[0].stems[0] === stemOf(name));
   const near =
     preferred(inside, fitting(namesakes, written), name) ??
     best(

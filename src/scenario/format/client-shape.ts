@@ -190,7 +190,7 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
   ),
   ...callerLimitFields,
   mix: knownAs(
-    'readWriteRatio readRatio',
+    'readWriteRatio readRatio writeRatio',
     inherited(
       mixShape,
       DEFAULTS.mix,

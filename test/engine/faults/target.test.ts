@@ -42,7 +42,7 @@ const names = (groups: readonly string[], seed = 1): string[] => {
 describe('parseTarget', () => {
   it('reads every form that `list targets` shows', () => {
     const shown = TARGET_FORMS.flatMap(({ name, summary }) => [name, ...summary.matchAll(/`([^`]+)`/g)].map(String));
-    const forms = shown.map((form) => form.split(',')[0].replaceAll('`', '').replace('r1', 'a/r1'));
+    const forms = shown.map((form) => form.split(',')[0].replaceAll('`', ''));
     const known = { ...vocabulary, nodes: [...vocabulary.nodes, 'control-plane'] };
     for (const form of forms.filter((form) => form !== 'each'))
       expect(parseTarget(form, known)).toMatchObject({ ok: true });
@@ -95,7 +95,14 @@ describe('parseTarget', () => {
     ['   ', ' ', 'empty target'],
     ['n9', 'n9', 'unknown node "n9"'],
     ['ledaer of store', 'ledaer', 'did you mean "leader"?'],
-    ['leader store', 'store', 'unexpected "store": expected "of"'],
+    ['leader store', 'store', 'did you mean "leader of store"?'],
+    ['3 cats', 'cats', 'unexpected "cats": expected "random" or "followers"'],
+    ['each cat', 'cat', 'expected "node", "zone", "rack" or "region"'],
+    ['random zone', 'random', 'did you mean "a random zone"?'],
+    ['primary of store', 'primary', 'did you mean "leader of store"?'],
+    ['2 of store', 'of', 'did you mean "2 random nodes of store"?'],
+    ['all servers of store', 'servers', 'did you mean "nodes of store"?'],
+    ['every rack', 'every', 'did you mean "each rack"?'],
     ['leader of', '', 'ends too early: expected the name of a service'],
     ['leader of stroe', 'stroe', 'unknown service "stroe": did you mean "store"?'],
     ['zone q9-nowhere', 'q9-nowhere', 'unknown zone "q9-nowhere": expected one of a, b, c, d'],
@@ -106,11 +113,11 @@ describe('parseTarget', () => {
     ['n1, , n2', ',', 'unexpected ",": expected a node'],
     ['0 random nodes', '0', 'a count must be 1 or more, not 0'],
     ['-1 random nodes', '-1', 'a count must be 1 or more, not -1'],
-    ['3 nodes', 'nodes', 'unexpected "nodes": expected "random" or "followers"'],
-    ['a zone', 'zone', 'expected "random" or "follower" or "minority" or "majority" or "server" or "spare"'],
-    ['each machine', 'machine', 'expected "node", "zone", "rack" or "region"'],
+    ['3 nodes', 'nodes', 'did you mean "3 random nodes"?'],
+    ['a zone', 'zone', 'did you mean "a random zone"?'],
+    ['each machine', 'machine', 'did you mean "each node"?'],
     ['each node in n1', 'n1', 'expected "zone" or "rack" or "region"'],
-    ['all', '', 'ends too early: expected "nodes"'],
+    ['all', '', 'did you mean "all nodes"?'],
     ['rest and n1', 'rest', '"rest" stands alone'],
     ['n1 and each node', 'each', '"each" stands alone'],
   ])('refuses %j at %j', (text, spot, message) => {

@@ -14,6 +14,7 @@ import { createUndoSet } from '../undo-set.ts';
 
 export const badRelease: FaultKind = {
   name: 'bad-release',
+  knownAs: 'deploy deployment bad-deploy release',
   summary: 'the nodes restart one by one and come back slow or in a crash loop; the end of the fault is the rollback',
   example: '{bad-release: nodes of store, effect: crash-loop, share: 40%, at: 1d, for: 20min}',
   effects: { processes: 'restarted', cpu: 'slowed' },

@@ -37,7 +37,7 @@ const randomSize = randomQuantity('randomSize', 'size', { max: 1e12 });
 
 export const cacheFields = (vocabulary: Vocabulary) => ({
   capacity: knownAs(
-    'size maxSize entries maxEntries maxItems maxmemory hitRate hitRatio',
+    'size maxSize entries maxEntries maxItems maxmemory',
     required(capacityShape, 'the capacity of the cache on one server: a number of entries, or a size in bytes'),
   ),
   entrySize: withDefault(

@@ -232,7 +232,8 @@ export const storeShape = (vocabulary: Vocabulary) => {
       reporter.report(replication.key, messages.onlyOneOf('replication method', 'consensus'));
     } else if (consensus === undefined && replication === undefined) {
       const place = node.key ?? { ...node, end: node.start + 1 };
-      reporter.report(place, messages.missingKey('consensus', node.path, consensusShape(vocabulary).what));
+      const methods = `${consensusShape(vocabulary).what}; or the key "replication", such as primary-backup or quorum`;
+      reporter.report(place, messages.missingKey('consensus', node.path, methods));
     }
     const named = draft?.consensus ?? draft?.replication;
     return draft === undefined || named === undefined ? undefined : { ...draft, consensus: named };

@@ -1,0 +1,28 @@
+/** The target that a phrase in plain English stands for: `random zone`, `primary of db`, `2 of web`. */
+import type { TargetVocabulary } from './target.ts';
+
+const WORDS = {
+  leader: /^(leader|primary|master)$/,
+  each: /^(each|every)$/,
+  all: /^all$/,
+  random: /^(random|any|one|an?|\d+)$/,
+  place: /^(zone|rack|region)s?$/,
+  filler: /^(of|in|from|the|(node|server|instance|replica|pod|machine)s?)$/,
+};
+
+/** Undefined unless every word is understood. */
+export function suggestTarget(words: readonly string[], { services }: TargetVocabulary): string | undefined {
+  const [service, further] = words.filter((word) => services.includes(word));
+  const others = words.filter((word) => word !== service);
+  const isKnown = (word: string): boolean => Object.values(WORDS).some((pattern) => pattern.test(word));
+  if (further !== undefined || !others.every(isKnown)) return undefined;
+  const find = (pattern: RegExp): string | undefined => others.find((word) => pattern.test(word));
+  const level = find(WORDS.place)?.replace(/s$/, '') ?? 'node';
+  const scope = service === undefined ? '' : ` of ${service}`;
+  const count = Number(find(/^\d+$/) ?? 1);
+  if (find(WORDS.leader)) return service && `leader of ${service}`;
+  if (find(WORDS.each)) return `each ${level}${scope}`;
+  if (find(WORDS.all)) return level === 'node' ? `${service === undefined ? 'all ' : ''}nodes${scope}` : undefined;
+  if (!find(WORDS.random) || count < 1) return undefined;
+  return count === 1 ? `a random ${level}${scope}` : `${count} random ${level}s${scope}`;
+}
