@@ -78,6 +78,9 @@ export function checkSentence({ checked }: IncidentEstimate): string | undefined
   return [incidents > 0 && chained, triggers > 0 && forced].filter(Boolean).join(' ') || undefined;
 }
 
+/** Follows `methodLine`. The counts of a year are far from those that the runs had, so they must not stand without their basis. */
+export const briefBasis = (result: Result): string => (downtimeBasis(result).isYearly ? ' Counts are per year.' : '');
+
 /** The method in a few words. */
 export function methodLine({ runs, scenario, summary, rough }: Result): string {
   const { estimate, fastForward, skippedSeconds, virtualSeconds } = summary;

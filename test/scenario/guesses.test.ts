@@ -134,6 +134,13 @@ describe('the same spelling', () => {
   });
 });
 
+it.each([
+  ['a pool', 'queue: {limit: none}'],
+  ['a store', 'queueLimit: none'],
+] as const)('none turns off the queue limit of %s', (place, guess) => {
+  expect(problemsOf(PLACES[place](guess))).toEqual([]);
+});
+
 describe('a guess that meets another mistake', () => {
   it('is not taken for a parameter of a fault', () => {
     const [first] = problemsOf(`${PLACES['a client without load']('rate: 5/s')}faults: [{spike: c, at: 1s}]`);

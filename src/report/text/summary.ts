@@ -19,7 +19,7 @@ import {
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { serviceSections } from '../kind-report.ts';
-import { coverageSentence, lostRequestsSentence, methodLine } from '../messages.ts';
+import { briefBasis, coverageSentence, lostRequestsSentence, methodLine } from '../messages.ts';
 import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
@@ -242,7 +242,7 @@ const linesOf = (sections: readonly Section[]): string[] =>
 function closingLines(result: Result, paint: Paint, width: number, isBrief: boolean): Section {
   const bounds = intervalNotes(result).flatMap(({ briefText }) => briefText ?? []);
   const limits = [...probeSentences(result, true).slice(0, 1), ...bounds];
-  const texts = isBrief ? [...limits, methodLine(result)] : [coverageSentence(result)];
+  const texts = isBrief ? [...limits, methodLine(result) + briefBasis(result)] : [coverageSentence(result)];
   return texts
     .flatMap((text) => wrap(plain(text.replaceAll('\u202f', ' '), 800), width))
     .map((line) => paint('dim', line));

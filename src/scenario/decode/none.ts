@@ -25,3 +25,6 @@ export const noneAs = <T>(text: string, shape: Shape<T>): Shape<T> => ({
     return shape.decode(text === '{}' ? { ...node, type: 'map', entries: [] } : { ...node, text }, reporter);
   },
 });
+
+/** For the length of a queue, which may be up to a billion. No run has the memory to reach that. */
+export const noneAsLargest = (length: Shape<number>): Shape<number> => noneAs('1000000000', length);

@@ -4,6 +4,7 @@ import { queueingDisciplines } from '../../../algorithms/queueing/registry.ts';
 import type { AlgorithmChoice } from '../../../core/parameters.ts';
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { either, optionalPart } from '../../../scenario/decode/alternatives.ts';
+import { noneAsLargest } from '../../../scenario/decode/none.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomGap } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, printRecord, record, withDefault } from '../../../scenario/decode/record.ts';
@@ -20,9 +21,9 @@ const written = record('a queue such as {discipline: codel, limit: 100}', {
   limit: knownAs(
     'size length capacity depth max maxSize maxLength maxQueue maxPendingRequests maxPending backlog buffer',
     withDefault(
-      limit,
+      noneAsLargest(limit),
       DEFAULTS.poolQueueLimit,
-      'the maximum number of queued requests; when the queue is full, a new request is rejected. With lifo the oldest request is dropped instead, and with priority the one of the lowest priority',
+      'the maximum number of queued requests, or none; when the queue is full, a new request is rejected. With lifo the oldest request is dropped instead, and with priority the one of the lowest priority',
     ),
   ),
   timeout: knownAs(

@@ -5,6 +5,7 @@ import type { ReplicationScheme } from '../../../algorithms/replication/replicat
 import { algorithmName, algorithmShape, parameterFields } from '../../../scenario/decode/algorithm-shape.ts';
 import { optionalPart, optionalServices } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
+import { noneAsLargest } from '../../../scenario/decode/none.ts';
 import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { type Field, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
@@ -103,7 +104,7 @@ export const replicaFields = {
   queueLimit: knownAs(
     'queue queueSize queueLength maxQueue backlog maxPendingRequests',
     withDefault(
-      quantity('integer', { min: 1, max: 1e9 }),
+      noneAsLargest(quantity('integer', { min: 1, max: 1e9 })),
       DEFAULTS.queueLimit,
       'the maximum number of requests that wait for the CPU; further ones are rejected',
     ),

@@ -4,6 +4,7 @@ import { SECOND } from '../../../core/time.ts';
 import { algorithmName, algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { optionalPart } from '../../../scenario/decode/alternatives.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
+import { noneAsLargest } from '../../../scenario/decode/none.ts';
 import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
@@ -223,7 +224,7 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     queueLimit: knownAs(
       'queue queueSize queueLength maxQueue backlog',
       withDefault(
-        quantity('integer', { min: 1, max: 1e9 }),
+        noneAsLargest(quantity('integer', { min: 1, max: 1e9 })),
         DEFAULTS.queueLimit,
         'the most requests that wait for the CPU at one replica; further ones are rejected',
       ),
