@@ -49,6 +49,10 @@ faults: [{crash: each node, mtbf: {exponential: 30d}, repair: 1min}]
   always: { one: ({ history }) => history.every(({ result = 1 }) => result === 1) },
 });`,
   'logs.mjs': "export function pick(servers) { console.log('picks'); return servers[0]; }",
+  'rule.js': `export function chooseValue(promises, ownValue) {
+  const votes = promises.flatMap(({ vote }) => vote ?? []);
+  return votes.sort((a, b) => b.ballot - a.ballot)[0]?.value ?? ownValue;
+}`,
   'noisy.mjs': `export default ({ registerInvariant }) =>
   registerInvariant({ name: 'timed', statement: 'It reads the clock.', cost: 'always', watch: () => void Date.now() });`,
   'history.jsonl':
@@ -140,6 +144,7 @@ const CASES: Readonly<Record<string, Case>> = {
   report: { command: 'report o --no-page --charts csv', before: ['run pool.yaml --out o'] },
   init: { command: 'init' },
   play: { command: 'play pool.yaml' },
+  grade: { command: 'grade paxos-value rule.js --runs 2000', hasProgress: true },
   linearizable: reading('linearizable', 'history.jsonl'),
   isolation: reading('isolation', 'transactions.jsonl'),
   validate: reading('validate', 'pool.yaml'),

@@ -43,7 +43,7 @@ describe('fivenines play', () => {
     const { status, stderr } = fivenines(['play', 'own.yaml', '--plugin', plugin], { cwd });
     expect(stderr).toBe('');
     expect(status).toBe(0);
-    const replies: { readonly answer?: { readonly ok?: boolean; readonly fingerprints?: readonly string[] } }[] = [];
+    const replies: { id?: number; answer?: { ok?: boolean; fingerprints?: string[] } }[] = [];
     const worker = { postMessage: (reply: (typeof replies)[number]) => replies.push(reply) } as Record<string, unknown>;
     // As a worker has it: a classic script whose global object takes and sends messages.
     const { engine, scenes } = carriedBy(join(cwd, 'reports/play/own/index.html'));
@@ -52,8 +52,9 @@ describe('fivenines play', () => {
     const ask = worker.onmessage as (event: object) => void;
     ask({ data: { id: 1, ask: 'open', with: [scenes[0]] } });
     ask({ data: { id: 2, ask: 'record', with: [0] } });
-    expect(replies[0].answer?.ok).toBe(true);
-    expect(replies[1].answer?.fingerprints?.length).toBeGreaterThan(100);
+    const answerTo = (id: number) => replies.find((reply) => reply.id === id)?.answer;
+    expect(answerTo(1)?.ok).toBe(true);
+    expect(answerTo(2)?.fingerprints?.length).toBeGreaterThan(100);
   });
 
   it.each([
