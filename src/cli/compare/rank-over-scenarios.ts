@@ -85,7 +85,8 @@ export async function rankOverScenarios(args: CompareArguments, files: readonly 
     rmSync(file, { force: true });
     const done = [];
     for (const [i, plan] of plans.entries()) {
-      const [label, folder] = [labels[i], folders[i]];
+      const label = labels[i];
+      const folder = folders[i];
       const early = new EarlyReports(label, folder, resultFiles('compare'));
       const progress = createProgress(label, 0);
       const ran = await runScenario({

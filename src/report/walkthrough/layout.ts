@@ -73,7 +73,8 @@ function placeLabels(walk: Walkthrough, column: number, y: DiagramLayout['y']): 
   for (const [step, { node, label }] of walk.steps.entries()) {
     if (node === undefined) continue;
     const text = cut(label, Math.floor((2 * column - 4) / CHARACTER));
-    const [above, below] = [y(node) - 10, y(node) + 18];
+    const above = y(node) - 10;
+    const below = y(node) + 18;
     const [wanted, other] = (senders.get(step) ?? node) < node ? [below, above] : [above, below];
     const last = labels.at(-1);
     const isTaken =

@@ -173,7 +173,8 @@ export const optionalPart = <T>(shape: Shape<T>, doc: string): Field<T | undefin
 
 /** Like `optionalPart`, for a key that names services. `none` is a name if the file has such a service. */
 export const optionalServices = <T>(shape: Shape<T>, doc: string): Field<T | undefined> => {
-  const [asPart, asName] = [optionalPart(shape, doc), optional(shape, doc)];
+  const asPart = optionalPart(shape, doc);
+  const asName = optional(shape, doc);
   return {
     ...asPart,
     decode: (node, reporter) => {

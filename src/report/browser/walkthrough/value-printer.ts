@@ -58,12 +58,14 @@ export class ValuePrinter {
   /** Undefined if the value is printed whole. A list of records, such as a log, has a line for each. */
   private partsOf(before: number, after: number): Part[] | undefined {
     const isLong = Math.max(this.text(before).length, this.text(after).length) > INLINE_MAX;
-    const [oldItems, items] = [this.items(before), this.items(after)];
+    const oldItems = this.items(before);
+    const items = this.items(after);
     if (oldItems && items) {
       const hasRecords = [...oldItems, ...items].some((item) => typeof this.values[item] !== 'string');
       return isLong || hasRecords ? alignItems(oldItems, items) : undefined;
     }
-    const [oldFields, fields] = [this.fields(before), this.fields(after)];
+    const oldFields = this.fields(before);
+    const fields = this.fields(after);
     if (!oldFields || !fields || !isLong) return undefined;
     const names = new Set([...fields.keys(), ...oldFields.keys()]);
     return [...names].map((name) => ({ name, before: oldFields.get(name), after: fields.get(name) }));
