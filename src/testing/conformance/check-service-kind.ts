@@ -9,7 +9,7 @@ import { printParameters } from '../../scenario/print/print-algorithm.ts';
 import { inBrackets, mapping } from '../../scenario/print/yaml-layout.ts';
 import type { ServiceKindDefinition } from '../../service-kinds/custom/definition.ts';
 import { isRegistered, withServiceKind } from '../../service-kinds/custom/register-service-kind.ts';
-import { buildChecked } from '../../simulation/run-scenario.ts';
+import { buildChecked } from '../../simulation/run/build-run.ts';
 import { optionValues } from './option-values.ts';
 import type { ConformanceOptions } from './run-conformance-tests.ts';
 import { demand, runConformanceTests } from './run-conformance-tests.ts';

@@ -6,7 +6,7 @@ import { checkEffects, effectsOf } from '../../engine/faults/declared-effects.ts
 import type { FaultKind } from '../../engine/faults/fault-kind.ts';
 import type { NodeObservation } from '../../engine/kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { buildChecked } from '../../simulation/run-scenario.ts';
+import { buildChecked } from '../../simulation/run/build-run.ts';
 import { effectOf } from '../../simulation/shortcuts/fault-schedule/fault-effect.ts';
 import { demand } from './run-conformance-tests.ts';
 

@@ -40,7 +40,7 @@ export interface SimulatedCycles {
   readonly violations: readonly Violation[];
 }
 
-/** How often the cluster is looked at, as in `run-scenario.ts`. */
+/** How often the cluster is looked at, as in `time-skipper.ts`. */
 const LOOK_EVERY = 370_000;
 const CYCLES_PER_SIMULATION = 200;
 /** Virtual time is exact for 285 years. No cycle begins after the first of these. */

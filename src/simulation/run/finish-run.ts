@@ -1,0 +1,43 @@
+/** Turns a run that has reached the end of its measured period into its result. */
+
+import { toSeconds } from '../../core/time.ts';
+import type { RunFacts } from '../../engine/measure/observe-run.ts';
+import type { RunResult } from '../../engine/measure/result.ts';
+import { finishRequests } from '../finish-requests.ts';
+import { withServiceSeries } from '../observe-servers.ts';
+import { systemCost } from '../system-cost.ts';
+import { untouchedFaults } from '../untouched-faults.ts';
+import type { RunParts } from './build-run.ts';
+import type { ProgressReporter } from './progress-reporter.ts';
+
+/** Returns undefined if `onProgress` stopped the run. */
+export function finishRun(run: RunParts, progress: ProgressReporter): RunResult | undefined {
+  const { simulation, driver, observer } = run;
+  const { scenario } = simulation;
+  // The facts are read first: the events after the measured period only decide the outcome of its in-flight requests.
+  const facts = factsOf(run);
+  if (!finishRequests(simulation, () => observer.inFlight, progress.report)) return undefined;
+  const measured = observer.finish({ ...facts, ...driver.shortcut?.facts?.() });
+  const untouched = untouchedFaults(simulation);
+  return {
+    ...measured,
+    ...(measured.overview && { overview: withServiceSeries(measured.overview, scenario, measured) }),
+    cost: systemCost(scenario, measured),
+    ...(untouched.length > 0 && { untouchedFaults: untouched }),
+  };
+}
+
+function factsOf({ simulation, limit, check, machineLoad }: RunParts): RunFacts {
+  const { scenario, seed, kernel } = simulation;
+  return {
+    seed,
+    fingerprint: kernel.fingerprint.toString(),
+    virtualSeconds: toSeconds(scenario.duration),
+    skippedSeconds: toSeconds(kernel.skipped - kernel.fastForwarded),
+    events: kernel.events,
+    violations: [...limit.violations, ...check.finish(kernel.now)].sort((a, b) => a.atSeconds - b.atSeconds),
+    histories: scenario.verify.linearizability ? check.histories : undefined,
+    unchecked: check.unchecked,
+    load: machineLoad.read(),
+  };
+}
