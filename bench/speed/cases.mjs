@@ -1,6 +1,7 @@
 /**
  * What is measured: sections of rows. A row is one subject at one size; within a `group` all are compared with
  * the first, unless a row names what it stands `beside`. `rate` says how a row's measurement reads.
+ * A section's `relative` replaces the ratio of speeds; it gets the other row's `result`, and that of the baseline as `before`.
  * `rounds`: how often the row is measured by default. `unpaired`: it measures another project, so no baseline runs it.
  * `takesRoot`: this tree's case starts the program of any tree, which it gets as `root`.
  * `onOtherNode`: `--node` measures it too.
@@ -14,10 +15,12 @@ import { LOGS } from './cases/linearizability.mjs';
 import { pluginWords } from './cases/long-scenario.mjs';
 import { CHROMIUM } from './cases/playground.mjs';
 import { simpyVersion } from './cases/simpy.mjs';
+import { SECTIONS } from './write-speed.mjs';
 
 const MINUTE = 60e6;
 /** The subjects that are other projects. */
 const PEERS = /simjs|SimPy|flatqueue|heap-js|lru-cache|^go test$/;
+const LACKS_SIMPY = 'SimPy is not installed (Debian: python3-simpy3)';
 const lacksGo = spawnSync('go', ['version']).status === 0 ? undefined : 'Go is not installed';
 const millions = ({ events, seconds }) => `${(events / seconds / 1e6).toFixed(2)} M events/s`;
 const thousands = (count, seconds) => `${Math.round(count / seconds / 1000)} k`;
@@ -70,6 +73,65 @@ function longScenarioRows(quick) {
   ];
 }
 
+/** A year of each system in `years/`, in units of T: the CPU time of the baseline's shop, or else of this version's. */
+function ordinaryYears(quick) {
+  const folder = 'bench/speed/years';
+  // An earlier version can take days for these, so it runs only the shop.
+  const years = readdirSync(join(ROOT, folder)).map((name) => ({
+    ...commandRow('run', name, `${folder}/${name}`),
+    unpaired: true,
+  }));
+  return {
+    ...WHOLE_COMMANDS,
+    title: SECTIONS.years,
+    rows: [commandRow('run', 'shop.yaml', 'scenarios/shop.yaml'), ...(quick ? [] : years)],
+    alone: false,
+    relative({ seconds }, { result, before }) {
+      const unit = (before ?? result).seconds;
+      return `${(seconds / unit).toFixed(2)} T (T = ${unit.toFixed(1)} s, ${before ? 'baseline' : 'this version'})`;
+    },
+  };
+}
+
+/** `simpy`: its version. Without it, whole rows are skipped. */
+function peers(share, simpy) {
+  const row = (group, model, parameters, rounds = 3) => ({
+    group,
+    subject: `fivenines, simjs, ${simpy ?? 'SimPy'}`,
+    case: 'peers',
+    rounds,
+    parameters: { model, ...parameters, warm: false, repeats: 1 },
+    skipped: simpy === undefined ? LACKS_SIMPY : undefined,
+  });
+  // The error of a mean falls with the square root of the number of requests.
+  const pool = (group, model, sojourn, tolerance) =>
+    row(group, 'pool', {
+      ...model,
+      requests: 3e5 * share,
+      expected: { sojourn, tolerance: tolerance / Math.sqrt(share) },
+    });
+  const perSecond = ({ requests, events, seconds }) =>
+    requests === undefined ? (events / seconds / 1e6).toFixed(2) : Math.round(requests / seconds / 1000);
+  const speeds = ([name, [cold, warm]]) =>
+    `${name}: ${perSecond(cold)} / ${perSecond(warm)} ${cold.requests === undefined ? 'M events/s' : 'k requests/s'}`;
+  return {
+    title: SECTIONS.peers,
+    rows: [
+      row('The event queue alone, with 1,000 pending events', 'hold', { pending: 1e3, holds: 1e6 * share }),
+      // One round takes as long as three of another row.
+      row('The event queue alone, with 1,000,000', 'hold', { pending: 1e6, holds: 1e6 * share }, 1),
+      row('Heartbeats between nodes', 'heartbeats', { duration: 30 * MINUTE * share }),
+      // In service times, M/M/c has a mean sojourn of 1 + C / (c × (1 − load)). Erlang's C is 0.8 and 0.4092 here.
+      pool('One server with a queue (M/M/1)', { servers: 1, cores: 1, load: 0.8 }, 5, 0.1),
+      pool('Ten cores with one queue (M/M/10)', { servers: 1, cores: 10, load: 0.8 }, 1.2046, 0.04),
+      // The supermarket model: the sum of load^(2^i − 2) over i ≥ 1.
+      pool('100 servers behind a balancer', { servers: 100, cores: 1, load: 0.9 }, 2.614, 0.1),
+    ],
+    rate: ({ runs }) => Object.entries(runs).map(speeds).join('; '),
+    alone: true,
+  };
+}
+
 const causeRows = [
   ['one source', 'mine.yaml'],
   ['three sources', 'three-sources.yaml'],
@@ -120,7 +182,7 @@ export function cases(quick) {
   const simpy = simpyVersion();
   const python = (group, script, values, events) =>
     simpy === undefined
-      ? { group, subject: 'SimPy', skipped: 'not installed (Debian: python3-simpy3)' }
+      ? { group, subject: 'SimPy', skipped: LACKS_SIMPY }
       : { group, subject: simpy, case: 'simpy', parameters: { script, values: values.map(String), events } };
 
   // So many that compiling the queue anew for each measurement counts for little.
@@ -133,14 +195,7 @@ export function cases(quick) {
       case: 'hold',
       parameters: { subject, pending, holds: Math.round(holds / slower) },
     });
-    return [
-      row('flatqueue'),
-      row('fivenines queue'),
-      row('fivenines kernel'),
-      row('heap-js', 4),
-      row('simjs', 20),
-      python(group, 'hold.py', [pending, holds / 40], holds / 40),
-    ];
+    return [row('flatqueue'), row('fivenines queue'), row('fivenines kernel'), row('heap-js', 4)];
   });
 
   const customers = Math.round(1e6 * share);
@@ -160,38 +215,26 @@ export function cases(quick) {
     case: 'heartbeats',
     parameters: { subject, duration },
   });
-  const beatRows = [
-    beatRow('fivenines, datagrams'),
-    beatRow('fivenines, streams'),
-    beatRow('bare loop on flatqueue'),
-    beatRow('simjs'),
-    python(beatRow('').group, 'heartbeats.py', [duration / 10]),
-  ];
+  const beatRows = [beatRow('fivenines, datagrams'), beatRow('fivenines, streams'), beatRow('bare loop on flatqueue')];
 
   const poolRows = [
     [1, 0.8, 1e6],
     [100, 0.9, 4e6],
-  ].flatMap(([servers, load, full]) => {
+  ].map(([servers, load, full]) => {
     const requests = Math.round(quick ? full / 20 : full);
-    const group = servers === 1 ? 'M/M/1, λ = 0.8' : `${servers} servers, λ = ${load}`;
-    const row = (subject, share = 1) => ({
-      group,
-      subject,
+    return {
+      group: servers === 1 ? 'M/M/1, λ = 0.8' : `${servers} servers, λ = ${load}`,
+      subject: 'fivenines',
       case: 'pool',
       parameters: {
-        subject,
+        subject: 'fivenines',
         servers,
         load,
-        requests: Math.round(requests / share),
+        requests,
         // Millions of requests warm the compiler up by themselves.
-        ...(requests > 1e6 && share === 1 ? { warm: false, repeats: 1 } : {}),
+        ...(requests > 1e6 ? { warm: false, repeats: 1 } : {}),
       },
-    });
-    return [
-      row('simjs', 10),
-      row('fivenines'),
-      python(group, 'pool.py', [servers, load, requests / 50], requests / 50),
-    ];
+    };
   });
   const manyRow = {
     group: '10,000 servers, λ = 0.9',
@@ -205,7 +248,7 @@ export function cases(quick) {
       warm: false,
       repeats: 1,
     },
-    beside: poolRows.findLast(({ subject }) => subject === 'fivenines'),
+    beside: poolRows.at(-1),
   };
   const recordingRow = (subject, name, count) => ({
     group: 'a latency',
@@ -433,6 +476,7 @@ export function cases(quick) {
     { title: 'Short commands', rows: shortCommandRows, ...WHOLE_COMMANDS },
     { title: 'Busy systems', rows: [busyTiersRow(quick)], ...WHOLE_COMMANDS },
     { title: 'Protocol definitions', rows: checkSystemRows, ...WHOLE_COMMANDS },
+    peers(share, simpy),
     { title: 'Hold model', rows: holdRows, rate: millions },
     {
       title: 'M/M/1',
@@ -446,9 +490,9 @@ export function cases(quick) {
     {
       title: 'Server pools',
       rows: [...poolRows, manyRow],
-      rate: ({ requests, events, seconds, peakMebibytes }) =>
-        `${thousands(requests ?? events, seconds)} requests/s${peakMebibytes === undefined ? '' : `, ${Math.round(peakMebibytes)} MiB`}`,
-      speed: ({ requests, events, seconds }) => (requests ?? events) / seconds,
+      rate: ({ requests, seconds, peakMebibytes }) =>
+        `${thousands(requests, seconds)} requests/s, ${Math.round(peakMebibytes)} MiB`,
+      speed: ({ requests, seconds }) => requests / seconds,
     },
     {
       title: 'Tiers',
@@ -705,6 +749,7 @@ export function cases(quick) {
       rate: ({ seconds }) => `${seconds.toFixed(1)} s`,
       speed: ({ seconds }) => 1 / seconds,
     },
+    ordinaryYears(quick),
     // Last, because it takes longest.
     {
       title: 'Estimates by incidents',

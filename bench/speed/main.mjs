@@ -85,8 +85,8 @@ console.log(`${machine}\n${versions.join(', ')}\n`);
 
 const report = { machine, versions, at: new Date().toISOString(), quick: options.quick, sections: [] };
 
-/** `speeds`: of the section's earlier rows. Returns the row of the report. */
-function reportRow(section, row, speeds) {
+/** `measured`: the results of the section's earlier rows. Returns the row of the report. */
+function reportRow(section, row, measured) {
   const { group, subject, parameters } = row;
   const speedOf = (result) => (section.speed ?? eventsPerSecond)(result, row);
   const rounds = options.quick ? 1 : Number(options.rounds ?? row.rounds ?? 1);
@@ -107,15 +107,15 @@ function reportRow(section, row, speeds) {
       if (rounds > 1) console.log(`    round ${round + 1} of ${subject}: ${section.rate(now, row)}${ofBefore}`);
     },
   });
-  speeds.set(row, speedOf(result));
-  const reference = speeds.get(referenceOf(section, row));
+  measured.set(row, { result, before, speed: speedOf(result) });
+  const reference = measured.get(referenceOf(section, row));
   return {
     group,
     subject,
     parameters,
     rounds,
     rate: section.rate(result, row, before),
-    relative: reference && times(speedOf(result) / reference),
+    relative: reference && (section.relative?.(result, reference) ?? times(speedOf(result) / reference.speed)),
     ofBaseline: ofBaseline && `${times(ofBaseline)} version ${baseline.version}`,
     onOtherNode: onOtherNode && `${times(onOtherNode)} on Node ${otherVersion}`,
     ...result,
@@ -129,7 +129,7 @@ const line = ({ rate, relative, ofBaseline, rateBefore, onOtherNode }) =>
 
 async function measureSection(section) {
   console.log(section.title);
-  const speeds = new Map();
+  const measured = new Map();
   const rows = [];
   for (const row of chooseRows(section, options)) {
     const name = `  ${row.group} `.padEnd(28) + `${row.subject} `.padEnd(30);
@@ -143,7 +143,7 @@ async function measureSection(section) {
     const conditions = [machine, peer, new Date().toISOString().slice(0, 10), busy].filter(Boolean).join('; ');
     const start = performance.now();
     try {
-      rows.push({ ...reportRow(section, row, speeds), conditions });
+      rows.push({ ...reportRow(section, row, measured), conditions });
       console.log(`${name}${line(rows.at(-1))} [${secondsSince(start)} s${busy ? `; ${busy}` : ''}]`);
     } catch (error) {
       console.log(`${name}failed: ${error.message}`);

@@ -9,10 +9,15 @@ import { ROOT } from './baseline.mjs';
 export const medianOf = (values, numberOf = (value) => value) =>
   values.toSorted((a, b) => numberOf(a) - numberOf(b))[values.length >> 1];
 
-function runCase({ root = ROOT, node = process.execPath }, row, parameters) {
-  const runner = join(row.takesRoot ? ROOT : root, 'bench/speed/run-case.mjs');
-  const words = ['--expose-gc', runner, row.case, JSON.stringify(row.takesRoot ? { ...parameters, root } : parameters)];
-  return JSON.parse(execFileSync(node, words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }))[0];
+/** Returns the measurements of a case of the tree at `root`. */
+export function runInNewProcess(name, parameters, { root = ROOT, node = process.execPath } = {}) {
+  const words = ['--expose-gc', join(root, 'bench/speed/run-case.mjs'), name, JSON.stringify(parameters)];
+  return JSON.parse(execFileSync(node, words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }));
+}
+
+function runCase({ root = ROOT, node }, row, parameters) {
+  if (row.takesRoot) return runInNewProcess(row.case, { ...parameters, root }, { node })[0];
+  return runInNewProcess(row.case, parameters, { root, node })[0];
 }
 
 /**

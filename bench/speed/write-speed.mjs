@@ -43,24 +43,15 @@ const TASKS = [
   ['A Go test that waits for 2 s, on one core', /^Go schedules.*fivenines go test/],
 ];
 
-/** The models that other simulators run too: a label, the section and group, and our subject. */
-const MODELS = [
-  ['The event queue alone, with 1,000 pending events', 'Hold model: 1,000 pending', 'fivenines kernel'],
-  ['The same with 1,000,000', 'Hold model: 1,000,000 pending', 'fivenines kernel'],
-  ['Heartbeats between nodes', 'Heartbeats, whole simulator: 60 simulated minutes', 'fivenines, datagrams'],
-  ['One server with a queue (M/M/1)', 'Server pools: M/M/1, λ = 0.8', 'fivenines'],
-  ['100 servers behind a balancer', 'Server pools: 100 servers, λ = 0.9', 'fivenines'],
-];
-
-/** How the names of a model's rows begin: ours, that of simjs, and that of SimPy. */
-const namesOfModel = ([, group, ours]) => [ours, 'simjs', 'SimPy'].map((subject) => `${group}: ${subject}`);
+/** The sections that the page shows whole. A row of their tables is one line of the data file, and so from one run. */
+export const SECTIONS = { years: 'Ordinary years', peers: 'Peers, cold / warm' };
 
 export const nameOf = (section, { group, subject }) => `${section}: ${group}: ${subject}`;
 
 /** Whether the page shows the row of this name. */
 export const isOnPage = (name) =>
   TASKS.some(([, pattern]) => pattern.test(name)) ||
-  MODELS.flatMap(namesOfModel).some((start) => name.startsWith(start));
+  Object.values(SECTIONS).some((title) => name.startsWith(`${title}: `));
 
 const rowsOf = (data) =>
   data
@@ -106,6 +97,7 @@ function howMeasured(row) {
 
 /** A table, followed by the days and machines of the `rows` that it shows. */
 function table(head, cells, rows) {
+  if (rows.length === 0) return 'Not measured yet.';
   const distinct = (pick) => [...new Set(rows.flatMap(({ conditions }) => pick(conditions) ?? []))];
   const machines = distinct((conditions) => conditions.split('; ').slice(0, 2).join('; '));
   const days = distinct((conditions) => /\d{4}-\d\d-\d\d/.exec(conditions)?.[0]).sort();
@@ -121,9 +113,10 @@ export function tablesOf(data) {
     const row = find((name) => pattern.test(name));
     return row === undefined ? [] : { ...row, label };
   });
-  const models = MODELS.map((model) => namesOfModel(model).map((start) => find((name) => name.startsWith(start))));
-  const speedOf = (row) =>
-    row === undefined ? '' : `${row.rate.split(', ')[0]}${isBusy(row) ? ' (busy machine)' : ''}`;
+  const [years, peers] = [SECTIONS.years, SECTIONS.peers].map((title) =>
+    rowsOf(data).filter(({ section }) => section === title),
+  );
+  const speedsOf = ({ rate }) => rate.split('; ').map((each) => each.split(': ')[1]);
   return {
     tasks: table(
       ['Task', 'Time or speed', 'Measured', 'On a newer Node'],
@@ -131,10 +124,15 @@ export function tablesOf(data) {
       tasks.map((row) => [row.label, row.rate.split(', lost:')[0], howMeasured(row), row.onOtherNode]),
       tasks,
     ),
+    years: table(
+      ['Scenario', 'Time and memory', 'Relative to the shop', 'Measured'],
+      years.map((row) => [`\`${row.subject}\``, row.rate, row.relative, howMeasured(row)]),
+      years,
+    ),
     peers: table(
-      ['Model', 'fivenines', 'simjs', 'SimPy'],
-      models.map((rows, i) => [MODELS[i][0], ...rows.map(speedOf)]),
-      models.flat().filter(Boolean),
+      ['Model', 'fivenines, cold / warm', 'simjs', 'SimPy', 'Measured'],
+      peers.map((row) => [row.group, ...speedsOf(row), howMeasured(row)]),
+      peers,
     ),
   };
 }

@@ -14,14 +14,15 @@ const FILE = 'scenarios/pool.yaml';
 const SERVICE = 10;
 
 const subjects = {
-  fivenines({ servers, load, requests }) {
-    const perSecond = (servers * load * 1000) / SERVICE;
+  fivenines({ servers, cores, load, requests }) {
+    const perSecond = (servers * cores * load * 1000) / SERVICE;
     const parsed = parseScenario(
       { name: FILE, text: readFileSync(new URL(`../${FILE}`, import.meta.url), 'utf8') },
       {
         force: true,
         overrides: [
           ['topology.nodes', String(servers)],
+          ['topology.node.cores', String(cores)],
           ['services.web.balancer', servers === 1 ? 'random' : 'power-of-two'],
           ['clients.users.arrivals', `{poisson: ${perSecond}/s}`],
         ],
@@ -41,10 +42,13 @@ const subjects = {
       },
     };
   },
-  simjs({ servers, load, requests }) {
+  simjs({ servers, cores, load, requests }) {
     const sim = new simjs.Sim();
     const random = new simjs.Random(1);
-    const facilities = Array.from({ length: servers }, (_, i) => new simjs.Facility(`s${i}`));
+    const facilities = Array.from(
+      { length: servers },
+      (_, i) => new simjs.Facility(`s${i}`, simjs.Facility.FCFS, cores),
+    );
     const inFlight = new Int32Array(servers);
     let total = 0;
     let left = requests;
@@ -56,7 +60,7 @@ const subjects = {
     };
     class Source extends simjs.Entity {
       start() {
-        this.setTimer(random.exponential((servers * load) / SERVICE)).done(this.arrive);
+        this.setTimer(random.exponential((servers * cores * load) / SERVICE)).done(this.arrive);
       }
       arrive() {
         const server = pick();
@@ -65,7 +69,7 @@ const subjects = {
           at: this.time(),
           server,
         });
-        if (--left > 0) this.setTimer(random.exponential((servers * load) / SERVICE)).done(this.arrive);
+        if (--left > 0) this.setTimer(random.exponential((servers * cores * load) / SERVICE)).done(this.arrive);
       }
       leave({ at, server }) {
         inFlight[server]--;
@@ -80,9 +84,9 @@ const subjects = {
   },
 };
 
-/** `servers`, each with a utilization of `load`; more than one are behind the power of two choices. */
-export function run({ subject, ...model }) {
-  const { work, result } = subjects[subject](model);
+/** `servers`, each with one queue for its `cores` and a utilization of `load`; more than one are behind the power of two choices. */
+export function run({ subject, cores = 1, ...model }) {
+  const { work, result } = subjects[subject]({ ...model, cores });
   const taken = seconds(work);
   return { seconds: taken, ...result(), peakMebibytes: process.resourceUsage().maxRSS / 1024 };
 }

@@ -19,10 +19,20 @@ export function simpyVersion() {
   return `SimPy ${simpy} on Python ${own}`;
 }
 
-/** `events`: how many the script's own figure stands for; without it, the second number that it prints. */
-export function run({ script, values, events }) {
-  const { status, stdout, stderr } = python(fileURLToPath(new URL(`../simpy/${script}`, import.meta.url)), ...values);
+/** Runs a script `times` times in one process. Returns the numbers that each run has printed; the first is its seconds. */
+export function runScript(script, values, times) {
+  const file = fileURLToPath(new URL(`../simpy/${script}`, import.meta.url));
+  const program = `import gc, runpy\nfor _ in range(${times}): gc.collect(); runpy.run_path(${JSON.stringify(file)})`;
+  const { status, stdout, stderr } = python('-c', program, ...values.map(String));
   if (status !== 0) throw new Error(stderr);
-  const [seconds, detail] = stdout.trim().split(' ').map(Number);
-  return { seconds, events: events ?? detail };
+  return stdout
+    .trim()
+    .split('\n')
+    .map((line) => line.split(' ').map(Number));
+}
+
+/** `events`: how many the script simulates. */
+export function run({ script, values, events }) {
+  const [[seconds]] = runScript(script, values, 1);
+  return { seconds, events };
 }

@@ -35,6 +35,6 @@ def node(own):
 
 for own in range(NODES):
     env.process(node(own))
-start = time.perf_counter()
+start = time.process_time()
 env.run(until=duration)
-print(time.perf_counter() - start, received)
+print(time.process_time() - start, received)

@@ -20,7 +20,7 @@ def fire(_event):
 
 for i in range(pending):
     env.timeout(increments[i & 65535]).callbacks.append(fire)
-start = time.perf_counter()
+start = time.process_time()
 while count < holds:
     env.step()
-print(time.perf_counter() - start)
+print(time.process_time() - start)

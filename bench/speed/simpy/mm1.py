@@ -29,6 +29,6 @@ def source():
 
 
 env.process(source())
-start = time.perf_counter()
+start = time.process_time()
 env.run()
-print(time.perf_counter() - start, total / customers)
+print(time.process_time() - start, total / customers)

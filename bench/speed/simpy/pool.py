@@ -1,15 +1,15 @@
-"""Servers behind the power of two choices on SimPy: `pool.py <servers> <load> <requests>` prints seconds and mean sojourn."""
+"""Servers behind the power of two choices on SimPy: `pool.py <servers> <cores> <load> <requests>` prints seconds and mean sojourn."""
 import random
 import sys
 import time
 
 import simpy
 
-servers, load, requests = int(sys.argv[1]), float(sys.argv[2]), int(sys.argv[3])
+servers, cores, load, requests = int(sys.argv[1]), int(sys.argv[2]), float(sys.argv[3]), int(sys.argv[4])
 SERVICE = 10
 random.seed(1)
 env = simpy.Environment()
-stations = [simpy.Resource(env, capacity=1) for _ in range(servers)]
+stations = [simpy.Resource(env, capacity=cores) for _ in range(servers)]
 in_flight = [0] * servers
 total = 0.0
 
@@ -33,13 +33,13 @@ def request(server):
 
 def source():
     for _ in range(requests):
-        yield env.timeout(random.expovariate(servers * load / SERVICE))
+        yield env.timeout(random.expovariate(servers * cores * load / SERVICE))
         server = pick()
         in_flight[server] += 1
         env.process(request(server))
 
 
 env.process(source())
-start = time.perf_counter()
+start = time.process_time()
 env.run()
-print(time.perf_counter() - start, total / requests / SERVICE)
+print(time.process_time() - start, total / requests / SERVICE)

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { erlangC } from '../../../bench/validation/checks/mmc.ts';
 
 const RUNNER = fileURLToPath(new URL('../../../bench/speed/run-case.mjs', import.meta.url));
 
@@ -23,13 +24,14 @@ function measure(name: string, parameters: object): Measurement {
   return measurement;
 }
 
-/** In service times: 1/(1 − 0.8), and the supermarket model at 0.9; what a run as short as this allows. */
+/** In service times: 1/(1 − 0.8), Erlang C, and the supermarket model at 0.9; what a run as short as this allows. */
 describe.each([
-  [1, 0.8, 5, 0.1],
-  [100, 0.9, 2.614, 0.06],
-])('%i servers at %f', (servers, load, sojourn, tolerance) => {
+  [1, 1, 0.8, 5, 0.1],
+  [1, 10, 0.8, 1 + erlangC(10, 0.8) / (10 * (1 - 0.8)), 0.04],
+  [100, 1, 0.9, 2.614, 0.06],
+])('%i servers of %i cores at %f', (servers, cores, load, sojourn, tolerance) => {
   it.each(['fivenines', 'simjs'])('are the same model in %s', (subject) => {
-    const { events, ...measured } = measure('pool', { subject, servers, load, requests: 60_000 });
+    const { events, ...measured } = measure('pool', { subject, servers, cores, load, requests: 60_000 });
     expect(Math.abs((measured.sojourn ?? 0) / sojourn - 1)).toBeLessThan(tolerance);
     expect(Math.abs((measured.requests ?? 0) / 60_000 - 1)).toBeLessThan(0.02);
     expect(events).toBeGreaterThanOrEqual(2 * (measured.requests ?? 0));

@@ -3,9 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 // @ts-expect-error: benchmarks are plain modules
+import { cases } from '../../../bench/speed/cases.mjs';
+// @ts-expect-error: benchmarks are plain modules
 import { chooseRows } from '../../../bench/speed/choose-rows.mjs';
 // @ts-expect-error: benchmarks are plain modules
-import { tablesOf, updated } from '../../../bench/speed/write-speed.mjs';
+import { SECTIONS, tablesOf, updated } from '../../../bench/speed/write-speed.mjs';
 import { PROJECT } from '../../cli/fivenines.ts';
 
 const listed = ['ours', 'theirs'].map((subject) => ({ group: 'all', subject }));
@@ -45,8 +47,36 @@ describe('the measurements of speed', () => {
 
   it('are the same on the page as in the data file', () => {
     const read = (path: string) => readFileSync(join(PROJECT, path), 'utf8');
-    const { tasks, peers } = tablesOf(read('docs/validation/speed.tsv'));
-    expect(read('docs/speed.md')).toContain(tasks);
-    expect(read('docs/speed.md')).toContain(peers);
+    for (const table of Object.values(tablesOf(read('docs/validation/speed.tsv'))))
+      expect(read('docs/speed.md')).toContain(table);
+  });
+});
+
+describe('the sections that the page shows whole', () => {
+  const all = cases(false);
+  const [years, peers] = [SECTIONS.years, SECTIONS.peers].map((name) =>
+    all.find(({ title }: { title: string }) => title === name),
+  );
+
+  it('measure a year with the shop, and only the shop on the baseline', () => {
+    expect(chooseRows(years, { only: ['mesh'] })).toMatchObject([
+      { subject: 'shop.yaml', unpaired: false },
+      { subject: 'mesh.yaml', unpaired: true },
+    ]);
+  });
+
+  it('take T from the baseline if there is one', () => {
+    const [year, result, before] = [30, 10, 15].map((seconds) => ({ seconds }));
+    expect(years.relative(year, { result, before })).toBe('2.00 T (T = 15.0 s, baseline)');
+    expect(years.relative(year, { result })).toBe('3.00 T (T = 10.0 s, this version)');
+  });
+
+  it('keep the six speeds of a model in one line of the data file', () => {
+    const [model] = chooseRows(peers, { only: ['M/M/10'] });
+    const timed = (...times: number[]) => times.map((seconds) => ({ requests: 60_000, seconds }));
+    const rate = peers.rate({ runs: { fivenines: timed(2, 1), simjs: timed(4, 3), SimPy: timed(6, 5) } });
+    const data = updated('', [{ ...peers, rows: [{ ...model, rate, conditions: 'a machine' }] }], all);
+    expect(rowsOf(data)).toHaveLength(1);
+    expect(tablesOf(data).peers).toContain('| 30 / 60 k requests/s | 15 / 20 k requests/s | 10 / 12 k requests/s |');
   });
 });
