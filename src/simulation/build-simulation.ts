@@ -106,7 +106,7 @@ export function assembleSimulation(
   schedule: typeof scheduleFaults = scheduleFaults,
 ): Simulation {
   // 0 and not -0 where there is no warm-up.
-  const kernel = new Kernel(0 - scenario.warmup);
+  const kernel = new Kernel(0 - Math.ceil(scenario.warmup));
   const trace = createTrace();
   watch?.(trace, kernel);
   const channels = Channels.of(scenario);
@@ -148,7 +148,8 @@ export function assembleSimulation(
     simulatedKinds().flatMap((kind) => (kind.alias === undefined ? [] : [[kind.alias, groupsOf(kind, all)]])),
   ) as unknown as Simulation & RepairWorld;
   const start = 0;
-  const end = scenario.duration;
+  // The durations of samples and hunts are computed, and may have a fraction.
+  const end = Math.ceil(scenario.duration);
   const gatedWorld = { cluster, kernel, trace, seed, end };
   const gated = gates.size === 0 ? undefined : { gates, ...installGated(scenario, gates, service, gatedWorld) };
   const injected = schedule(

@@ -14,7 +14,7 @@ export const stormViolation = (seed: number, time: Micros, limit: number): Viola
 });
 
 export interface EventLimit {
-  /** Like `Kernel.run`. Returns false if it has paused after `atMost` events. */
+  /** Like `Kernel.run`, but rounds `until` up to a whole microsecond. Returns false if it has paused after `atMost` events. */
   run(until: Micros, atMost?: number): boolean;
   /** For callers that run the kernel themselves. Returns whether the limit was exceeded just now. */
   check(): boolean;
@@ -38,9 +38,10 @@ export function limitEvents({ scenario, seed, kernel, cluster, faults }: Simulat
     violations,
     check,
     run(until, atMost = Number.POSITIVE_INFINITY) {
-      const made = kernel.run(until, Math.min(atMost, Math.max(0, limit + 1 - kernel.events)));
+      const end = Math.ceil(until);
+      const made = kernel.run(end, Math.min(atMost, Math.max(0, limit + 1 - kernel.events)));
       if (!check()) return made < atMost;
-      kernel.run(until);
+      kernel.run(end);
       return true;
     },
   };

@@ -10,6 +10,9 @@
  *
  * Both advance together, except that `skip` advances only simulated time: `simulated = start + machine + skipped`. Nodes cannot
  * observe a skip.
+ *
+ * Both clocks hold whole microseconds. The time of a new event is rounded. The constructor, `run` and `skip` set a clock directly, and
+ * throw a RangeError for a fraction.
  */
 import { type Micros, wholeMicros } from '../../core/time.ts';
 import type { EventKind, EventWatcher } from './event-watch.ts';
@@ -26,6 +29,11 @@ export type HandlerId = number;
 export const PRIORITY = { machine: 0, workload: 1, fault: 2, measure: 3 } as const;
 
 const UNNAMED: EventKind = { name: 'event' };
+
+/** With a fraction on a clock, sums of times are inexact, and a timer can fire just before the deadline that its handler tests. */
+function requireWhole(time: Micros): void {
+  if (Math.floor(time) !== time) throw new RangeError(`the kernel counts whole microseconds, and was given ${time}`);
+}
 
 export class Kernel {
   /** The simulated time of the event being delivered. Negative during a warm-up. */
@@ -53,6 +61,7 @@ export class Kernel {
 
   /** `start`: the initial simulated time. A warm-up lies before zero, so that measurement starts at zero. */
   constructor(start: Micros = 0) {
+    requireWhole(start);
     this.now = start;
     this.start = start;
     this.offset = start;
@@ -83,6 +92,7 @@ export class Kernel {
    * of events. Stops early after `atMost` events, which guards against handlers that trigger each other without delay.
    */
   run(until: Micros, atMost = Number.POSITIVE_INFINITY): number {
+    requireWhole(until);
     const { machineQueue, simulatedQueue, handlers, fingerprint } = this;
     const before = this.events;
     const last = before + atMost;
@@ -214,6 +224,7 @@ export class Kernel {
     if (!(duration >= 0) || this.now + duration > this.simulatedQueue.peekTime()) {
       throw new RangeError(`cannot skip ${duration} µs at ${this.now}: an event is scheduled before that`);
     }
+    requireWhole(duration);
     this.offset += duration;
     this.now += duration;
   }

@@ -163,7 +163,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
   const run: Run['run'] = (until, atMost) => {
     advancing = true;
     try {
-      kernel.run(until, atMost);
+      kernel.run(Math.ceil(until), atMost);
     } finally {
       advancing = false;
     }

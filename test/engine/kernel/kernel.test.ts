@@ -23,6 +23,16 @@ describe('the kernel', () => {
     expect(log).toEqual(['35/15: timer', '50/30: fault']);
   });
 
+  it.each(['run', 'skip', 'fastForward'] as const)('refuses a fraction of a microsecond in %s', (method) => {
+    const kernel = new Kernel();
+    expect(() => kernel[method](10.5)).toThrow('whole microseconds');
+    expect([kernel.now, kernel.machineNow, kernel.fastForwarded]).toEqual([0, 0, 0]);
+  });
+
+  it('refuses to start at a fraction of a microsecond', () => {
+    expect(() => new Kernel(-0.5)).toThrow('whole microseconds');
+  });
+
   it('delivers by time, then priority, then order of scheduling', () => {
     const { kernel, log, note } = recorder();
     kernel.at(10, PRIORITY.measure, note, 0, 0, 'measure');

@@ -134,7 +134,7 @@ describe('the operator of a store', () => {
       { at: 1.2 * SECOND, type: 'remove', node: 3 },
     ]);
     world.commits = false;
-    world.kernel.run(2.05 * SECOND);
+    world.kernel.run(2_050_000);
     expect(world.log).toEqual(['1000 add-voter']);
     world.status.commitIndex = 1;
     world.kernel.run(10 * SECOND);

@@ -93,7 +93,7 @@ export class BlockLayer {
     if (counts[LOST] > 0 || this.suspects.size > 0) return clock.nextScheduled;
     const moves = this.rebalancer.remaining / this.state.spec.needed;
     const copies = Math.min(this.queue.length + moves, this.roomForWrites());
-    return Math.max(clock.nextScheduled, clock.now + (copies * repairTime) / (2 * count));
+    return Math.max(clock.nextScheduled, clock.now + Math.floor((copies * repairTime) / (2 * count)));
   }
 
   /** Roughly how long blocks will stay incomplete if nothing else fails: 0 if none is, Infinity if that needs a server back. */
