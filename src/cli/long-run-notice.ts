@@ -16,8 +16,6 @@ const HOURS = 3600;
 /** The notice is repeated if the estimate has changed by this factor. */
 const REVISED = 3;
 
-const NO_NEED_TO_WAIT = '. You need not wait: Ctrl-C keeps the answer so far';
-
 export interface LongRuns {
   /** The variants of a comparison, or a single scenario. */
   readonly scenarios: readonly Scenario[];
@@ -50,10 +48,7 @@ export function watchRunTime(
     const time = `${subject} will take roughly ${roughTime(total)} of CPU time`;
     // The product itself has then ruled out the fast-forward, and has said why.
     const reason = method?.rulesOutFastForward ? '' : reasonOf(scenarios, skip);
-    say(
-      (told === undefined ? time + reason : `revised estimate: ${time}`) +
-        (total - spent < HOURS ? '' : NO_NEED_TO_WAIT),
-    );
+    say(told === undefined ? time + reason : `revised estimate: ${time}`);
     told = { total, after: spent };
   };
 }
@@ -74,7 +69,7 @@ export function watchEstimateTime(
     if (seconds < REVISED * told) return;
     told = seconds;
     const time = isOpen ? 'may take hours' : `need at least ${roughTime(least)} of CPU time`;
-    say(`the remaining samples ${time}${seconds < HOURS ? '' : NO_NEED_TO_WAIT}`);
+    say(`the remaining samples ${time}`);
   };
 }
 

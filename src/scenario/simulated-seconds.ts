@@ -12,7 +12,7 @@ export type Skippable = Pick<Scenario, 'duration' | 'warmup' | 'services' | 'cli
 
 /** Measured: the samples of the first steady state, and the time around the start or the end of a fault. */
 const SAMPLED: Micros = 180 * SECOND;
-const AROUND_CHANGE: Micros = 15 * SECOND;
+export const AROUND_CHANGE: Micros = 15 * SECOND;
 
 /** Why no time of this scenario can be skipped as idle, as the end of a sentence. Undefined if some can, as far as the file tells. */
 export function whyNoIdleSkips(scenario: Skippable): string | undefined {
@@ -46,6 +46,13 @@ export function simulatedSeconds(scenario: Skippable): number {
 function disturbedTime(fault: FaultSpec, scenario: Skippable): Micros {
   const isInert = traitsOfFault(fault)?.inert === true;
   return occurrencesOf(fault, scenario) * (2 * AROUND_CHANGE + (isInert ? 0 : meanLength(fault)));
+}
+
+/** The time under the faults that `simulatedSeconds` takes to be no obstacle to skipping. */
+export function timeWithNodesDown(scenario: Skippable): Micros {
+  const inert = scenario.faults.filter((fault) => traitsOfFault(fault)?.inert === true);
+  const time = inert.reduce((sum, fault) => sum + occurrencesOf(fault, scenario) * meanLength(fault), 0);
+  return Math.min(scenario.duration, time);
 }
 
 function meanLength({ schedule, length }: FaultSpec): Micros {

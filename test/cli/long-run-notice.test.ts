@@ -49,7 +49,7 @@ describe('the notice of a long run', () => {
     expect(notices(steady, true, [6, 6 / 3600], [20, 20 / 7200], [40, 40 / 18_000])).toEqual([
       expect.stringMatching(/^this run will take roughly 1 ?h of CPU time$/),
       expect.stringMatching(
-        /^revised estimate: this run will take roughly 5 ?h of CPU time. You need not wait: Ctrl-C keeps/,
+        /^revised estimate: this run will take roughly 5 ?h of CPU time$/,
       ),
     ]);
   });
@@ -70,7 +70,7 @@ it('warns of a forced fast-forward that is not possible', () => {
   ]);
 });
 
-it('an estimate has a forecast only from finished work, and says when the user need not wait', () => {
+it('an estimate has a forecast only from finished work, and promises no answer', () => {
   const said: string[] = [];
   let cpuSeconds = 0;
   const noteRound = watchEstimateTime(
@@ -88,7 +88,7 @@ it('an estimate has a forecast only from finished work, and says when the user n
     noteRound(1, { least, most });
   expect(said).toEqual([
     'the remaining samples need at least 2 min of CPU time',
-    'the remaining samples may take hours. You need not wait: Ctrl-C keeps the answer so far',
-    'the remaining samples need at least 6 h of CPU time. You need not wait: Ctrl-C keeps the answer so far',
+    'the remaining samples may take hours',
+    'the remaining samples need at least 6 h of CPU time',
   ]);
 });

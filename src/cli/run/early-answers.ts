@@ -7,7 +7,7 @@ import { earlyText, sizeOfResult } from '../../report/early-answers.ts';
 import { assembleResult, type FinishedRun, type ResultContext } from '../../simulation/assemble-result.ts';
 import { assembleRough } from '../../simulation/assemble-rough.ts';
 import { sequentialCpuSeconds } from '../../simulation/sequential-cost.ts';
-import { LONG_RUN } from '../../simulation/shortcuts/choose-method.ts';
+import { costOfSkipping, LONG_RUN } from '../../simulation/shortcuts/choose-method.ts';
 import { isObstacle } from '../../simulation/shortcuts/incidents/plan-estimates.ts';
 import { planRoughChain } from '../../simulation/shortcuts/incidents/rough/rough-chain.ts';
 import { missingClasses } from '../../simulation/shortcuts/incidents/rough/rough-loss.ts';
@@ -52,10 +52,14 @@ export class EarlyAnswers {
     await this.withdraw();
     this.followsRuns = scenario.duration >= LONG_RUN && shard === undefined && args.merging === undefined;
     if (!this.followsRuns) return;
-    const isSlow = sequentialCpuSeconds(scenario) >= CHAIN_FIRST;
-    if (isSlow || args.time !== undefined) await this.chain(isSlow);
-    // The runs report any failure that the chained run shares with them.
-    else this.reports.whenSlow(() => (this.chaining = this.chain(true).catch(() => {})));
+    const skipping = costOfSkipping(scenario);
+    const isSlow = skipping === 'slow' || sequentialCpuSeconds(scenario) >= CHAIN_FIRST;
+    // The first cheap runs end as soon as a chained run would.
+    if (skipping !== 'cheap' && (isSlow || args.time !== undefined)) return this.chain(isSlow);
+    this.reports.whenSlow(() => {
+      // The runs report any failure that the chained run shares with them.
+      if (this.resultOfRuns() === undefined) this.chaining = this.chain(true).catch(() => {});
+    });
   }
 
   takeRun(run: FinishedRun): void {

@@ -1,10 +1,14 @@
-/** The planner: chooses the method of a scenario from the declarations of its settings, and gives the reason. */
+/** The planner: chooses the method of a scenario from the declarations of its settings and its predicted work, and gives the reason. */
 
 import { DAY, type Micros } from '../../core/time.ts';
 import { type ChosenMethod, isEstimated, type Obstacle } from '../../engine/measure/estimate-result.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { kindOf } from '../../engine/service-runtime/registry.ts';
-import { driftOf, whyNeverIdle } from '../../scenario/memory/shortcuts.ts';
+import { estimateCost } from '../../scenario/cost-estimate.ts';
+import { shortcutOf } from '../../scenario/fast-forward-eligibility.ts';
+import { EVENTS_PER_CPU_SECOND, sequentialCpuSeconds } from '../sequential-cost.ts';
+import { predictUnskippedShare } from './skipping/predict-unskipped.ts';
+import { driftOf } from '../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { scheduleOf } from './fault-schedule/schedule.ts';
 import { whyNoEpisodes } from './incidents/check/obstacles.ts';
@@ -13,6 +17,12 @@ import { hasUserUptime } from './incidents/sample/user-downtime.ts';
 
 /** From this duration on, the method is worth a choice and a sentence. */
 export const LONG_RUN: Micros = 28 * DAY;
+
+/**
+ * The predicted CPU-seconds of a cheap run. The default five runs then end within a minute, and have metrics that an estimate lacks.
+ * The limit is for one run, so that asking for more runs does not change the method.
+ */
+const CHEAP_RUN = 10;
 
 /** A service's count of damage, such as lost messages, can come from one incident in many, which few samples would miss. */
 export function isDecidedByEstimate(metric: string): boolean {
@@ -28,18 +38,33 @@ export function whyNoEstimate(scenario: Scenario): string | undefined {
   return whyNoEpisodes(scenario) ?? (missing && reasons.metric(missing));
 }
 
+/** The predicted work of sequential runs that skip idle time; undefined if the scenario's runs do not skip. */
+export function costOfSkipping(scenario: Scenario): 'cheap' | 'slow' | undefined {
+  if (shortcutOf(scenario) !== 'skipping') return undefined;
+  const run = { ...scenario, runs: 1 };
+  const left = CHEAP_RUN - sequentialCpuSeconds(run);
+  if (left <= 0) return 'slow';
+  try {
+    return (predictUnskippedShare(run) * estimateCost(run).events) / EVENTS_PER_CPU_SECOND < left ? 'cheap' : 'slow';
+  } catch {
+    // A plug-in has thrown in the pilot. A run that meets the error reports it with its seed.
+    return 'cheap';
+  }
+}
+
 export function chooseMethod(scenario: Scenario): ChosenMethod {
   const sequential = (reason: string): ChosenMethod => ({ name: 'sequential', reason });
   if (scenario.duration < LONG_RUN) return sequential(reasons.short);
   const obstacle = whyNoEstimate(scenario);
   if (obstacle !== undefined) return sequential(obstacle);
-  if (whyNeverIdle(scenario) === undefined && scenario.fastForward !== 'always') return sequential(reasons.idle);
+  const skipping = costOfSkipping(scenario);
+  if (skipping === 'cheap') return sequential(reasons.idle);
   const schedule = scheduleOf(scenario);
   if (schedule.random.length === 0 && schedule.draw(0).length === 1) return sequential(reasons.undisturbed);
   const undeclared = scenario.services.find((spec) => kindOf(spec).failures === undefined);
   if (undeclared !== undefined) return sequential(reasons.undeclared(undeclared.name));
   const drift = driftOf(scenario);
-  if (drift === undefined) return { name: 'incidents', reason: reasons.long };
+  if (drift === undefined) return { name: 'incidents', reason: skipping === 'slow' ? reasons.slowSkipping : reasons.long };
   return { ...drift, ...sequential(reasons.noFastForward(drift.reason)) };
 }
 

@@ -30,7 +30,6 @@ export const obstacles = {
   triggerCosts: (trigger: string) => `${trigger} costs more than the samples of steady time show${IN_FULL}`,
   costlySteadyLoss: 'the system loses requests without a disturbance, and that time is too costly to sample',
   noRecoveryInChain: (incident: string) => `in a chained run, the system did not recover from "${incident}"`,
-  skipsIdleTime: 'a chained run would extrapolate requests, which its runs do not',
   listedWork: 'the scenario has jobs, requests or operations at listed times',
   unsteady: 'the system collapses, or a backlog grows, without a disturbance',
 } as const;
@@ -40,6 +39,7 @@ export const reasons = {
   long: 'the scenario is long, and steady between its incidents',
   short: 'the scenario is shorter than four weeks',
   idle: 'its idle time can be skipped',
+  slowSkipping: 'sequential runs could skip too little idle time',
   undisturbed: 'nothing disturbs the system',
   undeclared: (service: string) => `the kind of ${service} does not declare how it fails`,
   noFastForward: (obstacle: string) => `incidents cannot be fast-forwarded: ${obstacle}`,

@@ -28,9 +28,9 @@ import { createLoadResumer, type ResumeLoads } from './skipped-requests.ts';
 import { createTrafficSample, type TrafficSample } from './traffic-sample.ts';
 
 /** The accepted chance that a run misses an event in skipped time. */
-const SKIP_CHANCE_MAX = 1e-6;
+export const SKIP_CHANCE_MAX = 1e-6;
 /** How often the cluster is checked. Not in step with probes, which tick at whole seconds. */
-const LOOK_EVERY: Micros = 370_000;
+export const LOOK_EVERY: Micros = 370_000;
 /** A cluster without clients that is not idle, but had no event in this many checks, is not checked until it can have changed. */
 const QUIET_LOOKS = 3;
 /** The least time that is simulated before a scheduled event. */

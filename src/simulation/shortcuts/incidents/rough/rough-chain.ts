@@ -8,7 +8,6 @@ import type { Micros } from '../../../../core/time.ts';
 import type { Obstacle } from '../../../../engine/measure/estimate-result.ts';
 import { kindOf } from '../../../../engine/service-runtime/registry.ts';
 import type { ClientSpec } from '../../../../engine/workload/client.ts';
-import { shortcutOf } from '../../../../scenario/fast-forward-eligibility.ts';
 import { obstacles as ofSettings } from '../../../../scenario/memory/messages.ts';
 import { memoryOf, whyTimeMatters } from '../../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
@@ -122,7 +121,6 @@ function whyNoChain(scenario: Scenario): string | undefined {
   const hasListedWork = jobs.length > 0 || clients.some(isListed) || hasDates;
   if (hasListedWork) return obstacles.listedWork;
   if (clients.length === 0) return ofSettings.noClients;
-  if (shortcutOf(scenario) === 'skipping') return obstacles.skipsIdleTime;
   return whyTimeMatters(scenario) ?? whyCrowded(scenario, new RecoveryTimes(scenario, true));
 }
 
