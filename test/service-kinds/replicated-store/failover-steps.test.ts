@@ -54,6 +54,13 @@ describe('a primary that does not fence itself', () => {
     expect(run(store, '{pause: leader of db, at: 10s, for: 30s}').down).toBeCloseTo(4, 0);
   });
 
+  it('is called no more often after its death because of closedTimeout', () => {
+    const faults = `${KILL}, {kill: n3, at: 1s, for: 10s}`;
+    const events = (more: string) =>
+      runText(scenario(backups(`${UNFENCED}, failover: manual, ${more}`), faults)).events;
+    expect(events('closedTimeout: 2s')).toBeLessThan(2 * events(''));
+  });
+
   it('counts closedTimeout from the kill, or from the end of the shutdown', () => {
     const options = `${UNFENCED}, heartbeatInterval: 1s, failureTimeout: 5s, closedTimeout: 2s, shutdownDelay: 1s`;
     const store = `replication: primary-backup, options: {${options}}`;

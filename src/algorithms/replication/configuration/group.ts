@@ -99,6 +99,8 @@ export class ReplicaGroup extends GroupView {
     const { state } = this;
     const { closedTimeout, failureTimeout } = this.options;
     if (closedTimeout === 0 || peer !== this.first()) return;
+    // The timer would fire at once, and its message to the leader would be refused again: a loop at the speed of the network.
+    if (this.leaderSilence() >= failureTimeout) return;
     const closedAt = Math.max(this.environment.now(), state.leaderExitsAt);
     state.beaconAt = Math.min(state.beaconAt, closedAt + closedTimeout - failureTimeout);
     this.setTimer(Math.min(this.nextDelay(), failureTimeout - this.leaderSilence()));
