@@ -48,9 +48,7 @@ describe('the notice of a long run', () => {
   it('is repeated only if the estimate has changed by a factor of three', () => {
     expect(notices(steady, true, [6, 6 / 3600], [20, 20 / 7200], [40, 40 / 18_000])).toEqual([
       expect.stringMatching(/^this run will take roughly 1 ?h of CPU time$/),
-      expect.stringMatching(
-        /^revised estimate: this run will take roughly 5 ?h of CPU time$/,
-      ),
+      expect.stringMatching(/^revised estimate: this run will take roughly 5 ?h of CPU time$/),
     ]);
   });
 

@@ -29,7 +29,7 @@ const DRAWS_MAX = 100_000;
 const DRAWS_PER_KEY_MAX = 20;
 
 /** Checks of the history and of the logs cannot account for values that no simulated client has written. */
-export const mayWriteKeys = ({ system: { verify } }: InstallContext): boolean =>
+export const mayWriteKeys = ({ system: { verify } }: Pick<InstallContext, 'system'>): boolean =>
   verify?.linearizability !== true && verify?.logs !== true;
 
 /** As the scheme created them; undefined for those that do not run. */

@@ -11,12 +11,16 @@ import {
 import type { Service } from '../../engine/service-runtime/service.ts';
 import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import type { SteadyState } from '../../engine/service-runtime/steady-state.ts';
+import type { ClientSpec } from '../../engine/workload/client.ts';
 import { NOTICED_WITHIN } from './idle-ring.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
+import { runningOf } from './server-costs.ts';
+import { mayWriteKeys } from './skipped-writes.ts';
 import { calledValueBytes } from './store-egress.ts';
+import { enoughRunning } from './store-needs.ts';
 import { type ReplicatedStoreSpec, replicaNodes } from './store-spec.ts';
 
-/** A scheme without a log cannot be told of writes in bulk. While a replica is down they are simulated, for this long at most. */
+/** While a replica of a scheme without a log is down, writes are simulated for this long at most, unless their keys can be drawn. */
 const MISSED_WRITES_MAX: Micros = HOUR;
 
 export function storeExtrapolator(
@@ -53,7 +57,34 @@ export function storeExtrapolator(
     },
   };
   const skew = (): number => Math.max(service.nodes.length, shards.length);
-  return (context) => ({ ...steadyStateExtrapolator(service, world, context), skew });
+  // A sample has no metric of single keys, so drawn keys can stand for the writes of a single client, as in an idle skip.
+  const mayDrawKeys = !hasLog && direct !== undefined && users.length === 1 && mayWriteKeys(world);
+  return (context) => {
+    const steady = mayDrawKeys && context.isSample ? withDrawnKeys(service, shards[0], direct, world) : service;
+    return { ...steadyStateExtrapolator(steady, world, context), skew };
+  };
+}
+
+/** A replica that is down misses the last extrapolated write of each key. */
+function withDrawnKeys(
+  service: SteadyService,
+  store: ReplicatedStore,
+  { name, valueBytes, keys }: ClientSpec,
+  { cluster, trace }: SteadyWorld,
+): SteadyService {
+  const hasQuorums = enoughRunning(store.spec, cluster.topology.nodes);
+  // Keys without a quorum fail at a steady rate until a replica returns.
+  const stalled = () => (hasQuorums(cluster.isRunning) ? undefined : runningOf(cluster, store));
+  let writes = 0;
+  trace.subscribe('operation', ({ client, type, f }) => {
+    if (client === name && type === 'ok' && f !== 'read') writes++;
+  });
+  return {
+    ...service,
+    steadyState: { ...service.steadyState, stalled },
+    writes: { count: () => writes, like: { valueBytes, keys } },
+    needsRequests: () => (store.routes.areSettled() ? undefined : fastForwardMessages.rerouting(service.name)),
+  };
 }
 
 /**

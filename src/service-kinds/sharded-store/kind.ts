@@ -8,7 +8,6 @@ import type { Service } from '../../engine/service-runtime/service.ts';
 import { groupOf } from '../../engine/service-runtime/service.ts';
 import type { ServiceKind, SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import type { ServiceStatus } from '../../engine/service-runtime/service-status.ts';
-import type { SteadyState } from '../../engine/service-runtime/steady-state.ts';
 import type { KeySpace } from '../../engine/workload/probe-keys.ts';
 import { storeRequests } from '../replicated-store/failed-requests.ts';
 import { calledAsStore } from '../replicated-store/install-client.ts';
@@ -21,13 +20,15 @@ import { rangeFamily } from './measure/range-metrics.ts';
 import { rangeMaintenance, watchRangeHealth } from './range-health.ts';
 import { DRIVER_GROUP, type ReplicaPlace } from './range-messages.ts';
 import { ROUTER } from './range-router.ts';
-import { rangeSteadyState } from './range-steady-state.ts';
+import { type RangeSteadyState, rangeSteadyState } from './range-steady-state.ts';
 import { shardedStoreSettings } from './settings.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 import { ShardedStore } from './sharded-store.ts';
 
 /** A store with few ranges may split into more, so its probes cover at least this many parts of the key space. */
 const PROBED_PARTS_MIN = 32;
+/** After this many answers for each router and range, an even load has missed such a pair with a chance of e⁻¹⁰. */
+const ANSWERS_PER_ROUTE = 10;
 
 export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   name: 'sharded-store',
@@ -82,12 +83,29 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   },
 };
 
-function rangeExtrapolator(store: ShardedStore, steadyState: SteadyState, context: ExtrapolatorContext): Extrapolator {
+/** A router learns of a range's new leader only from a request to it. Returns whether all have had time for that since a node last changed. */
+function watchRouters(store: ShardedStore): () => boolean {
+  const { trace } = store.context;
+  const routers = new Set<number>();
+  let answers = 0;
+  trace.subscribe('node', () => {
+    answers = 0;
+  });
+  trace.subscribe('operation', ({ service, type, node }) => {
+    if (service !== store.spec.name || type === 'invoke') return;
+    routers.add(node);
+    answers = type === 'ok' ? answers + 1 : 0;
+  });
+  return () => answers > ANSWERS_PER_ROUTE * routers.size * store.catalog.ranges.size;
+}
+
+function rangeExtrapolator(store: ShardedStore, ranges: RangeSteadyState, context: ExtrapolatorContext): Extrapolator {
   const { name, nodes } = store.spec;
   const writes = {
     count: () => store.writesServed,
     like: { valueBytes: calledValueBytes(name, store.context.system) },
   };
+  const steadyState = context.isSample ? ranges.inSample(watchRouters(store)) : ranges;
   const base = steadyStateExtrapolator({ name, nodes, steadyState, writes }, store.context, context);
   return {
     ...base,

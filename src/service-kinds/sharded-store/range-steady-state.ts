@@ -22,23 +22,31 @@ const LOAD_SHARE_MAX = 0.5;
 /** A key's name, and the values that pools write. */
 const KEY_BYTES = 24;
 
-export function rangeSteadyState(store: ShardedStore): SteadyState {
+export interface RangeSteadyState extends SteadyState {
+  /**
+   * A sample measures neither the size nor the load of ranges. They may grow as long as they cannot split. If `mayWait`, requests may
+   * also be extrapolated while the driver waits for a node that is down, with its timers running.
+   */
+  inSample(mayWait: () => boolean): SteadyState;
+}
+
+export function rangeSteadyState(store: ShardedStore): RangeSteadyState {
   const { spec } = store;
   const growth = growthBound(spec, store.context.system);
   const survey = new RangeSurvey(store);
   let sizes: { readonly asOf: string; readonly obstacle: string | undefined } | undefined;
-  const obstacle = (): string | undefined => {
+  const obstacle = ({ mayWait = false, mayGrow = false } = {}): string | undefined => {
     const driver = store.driver();
     if (driver === undefined || !driver.isIdle()) return `the placement driver of ${spec.name} has work, or no leader`;
-    const waiting = nodeObstacle(store, driver);
+    const waiting = nodeObstacle(store, driver, mayWait);
     if (waiting !== undefined) return waiting;
     if (!survey.isServing()) return `a range of ${spec.name} has no leader`;
     // Sizes change slowly, so they are checked as often as the driver checks them.
-    const asOf = `${store.catalog.version}/${Math.floor(store.context.kernel.machineNow / spec.driver.interval)}`;
-    if (sizes?.asOf !== asOf) sizes = { asOf, obstacle: sizeObstacle(store, growth) };
+    const asOf = `${store.catalog.version}/${Math.floor(store.context.kernel.machineNow / spec.driver.interval)}/${mayGrow}`;
+    if (sizes?.asOf !== asOf) sizes = { asOf, obstacle: sizeObstacle(store, growth, mayGrow) };
     return sizes.obstacle ?? loadObstacle(store, driver);
   };
-  return {
+  const steadyState = (mayGrow: boolean, mayWait: () => boolean): SteadyState => ({
     costs: [costsOf(spec, 1)],
     obstacle,
     skipWrites({ count }) {
@@ -46,21 +54,24 @@ export function rangeSteadyState(store: ShardedStore): SteadyState {
       if (count > 0)
         trace.publish({ kind: 'skipped-writes', time: kernel.now, service: spec.name, index: 0, count, keys: [] });
     },
-    converged: () => (obstacle() === undefined ? survey.name() : undefined),
+    converged: () => (obstacle({ mayGrow, mayWait: mayWait() }) === undefined ? survey.name() : undefined),
     idle() {
-      const servers = obstacle() === undefined ? survey.idleGroups() : undefined;
+      const servers = obstacle({ mayGrow }) === undefined ? survey.idleGroups() : undefined;
       return servers && { name: survey.name(), servers };
     },
-  };
+  });
+  return { ...steadyState(false, () => false), inSample: (mayWait) => steadyState(true, mayWait) };
 }
 
-/** The driver must know which nodes run and which replicas they have lost, and must have given up on those that do not. */
+/** The driver must know which nodes run and which replicas they have lost, and, unless it `mayWait`, must have given up on the others. */
 function nodeObstacle(
   { spec, catalog, processes, context: { cluster } }: ShardedStore,
   { reports, place }: DriverReplica,
+  mayWait: boolean,
 ): string | undefined {
   const pending = spec.nodes.find((id, node) => {
     if (catalog.nodes[node] === 'off') return false;
+    if (mayWait && !cluster.isRunning(id)) return false;
     const isHeard = cluster.isRunning(id) && cluster.connected(id, spec.nodes[place.node]);
     if (!isHeard) return !reports.hasGivenUpOn(node);
     return !reports.isUp(node) || processes.erasedOn(node).some((replica) => !reports.isErased({ id: replica, node }));
@@ -71,12 +82,16 @@ function nodeObstacle(
 }
 
 /** Every range must have a leader. */
-function sizeObstacle(store: ShardedStore, growth: (range: RangeRoute) => number): string | undefined {
+function sizeObstacle(
+  store: ShardedStore,
+  growth: (range: RangeRoute) => number,
+  mayGrow: boolean,
+): string | undefined {
   const { name, split, merge } = store.spec;
   let before = Number.POSITIVE_INFINITY;
   for (const range of routingTable(store.catalog).routes) {
     const bytes = store.leaderOf(range)?.bytes() ?? 0;
-    if (growth(range) > GROWTH_SHARE_MAX * bytes || bytes + growth(range) > split.size)
+    if ((!mayGrow && growth(range) > GROWTH_SHARE_MAX * bytes) || bytes + growth(range) > split.size)
       return `writes can make the ranges of ${name} grow`;
     if (Math.min(before, bytes) < merge.size && before + bytes <= MERGED_SIZE_SHARE * split.size)
       return `two ranges of ${name} are small enough to merge`;

@@ -6,14 +6,14 @@ import { findMetric } from '../../engine/measure/metric-families.ts';
 import { kindOf } from '../../engine/service-runtime/registry.ts';
 import { estimateCost } from '../../scenario/cost-estimate.ts';
 import { shortcutOf } from '../../scenario/fast-forward-eligibility.ts';
-import { EVENTS_PER_CPU_SECOND, sequentialCpuSeconds } from '../sequential-cost.ts';
-import { predictUnskippedShare } from './skipping/predict-unskipped.ts';
 import { driftOf } from '../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { EVENTS_PER_CPU_SECOND, sequentialCpuSeconds } from '../sequential-cost.ts';
 import { scheduleOf } from './fault-schedule/schedule.ts';
 import { whyNoEpisodes } from './incidents/check/obstacles.ts';
 import { reasons } from './incidents/messages.ts';
 import { hasUserUptime } from './incidents/sample/user-downtime.ts';
+import { predictUnskippedShare } from './skipping/predict-unskipped.ts';
 
 /** From this duration on, the method is worth a choice and a sentence. */
 export const LONG_RUN: Micros = 28 * DAY;
@@ -44,8 +44,10 @@ export function costOfSkipping(scenario: Scenario): 'cheap' | 'slow' | undefined
   const run = { ...scenario, runs: 1 };
   const left = CHEAP_RUN - sequentialCpuSeconds(run);
   if (left <= 0) return 'slow';
+  // While a cluster is not idle, its timers run in a sample too, so an estimate would save only the requests.
+  const ofRequests = estimateCost(run).events - estimateCost({ ...run, clients: [] }).events;
   try {
-    return (predictUnskippedShare(run) * estimateCost(run).events) / EVENTS_PER_CPU_SECOND < left ? 'cheap' : 'slow';
+    return (predictUnskippedShare(run) * ofRequests) / EVENTS_PER_CPU_SECOND < left ? 'cheap' : 'slow';
   } catch {
     // A plug-in has thrown in the pilot. A run that meets the error reports it with its seed.
     return 'cheap';
@@ -64,7 +66,8 @@ export function chooseMethod(scenario: Scenario): ChosenMethod {
   const undeclared = scenario.services.find((spec) => kindOf(spec).failures === undefined);
   if (undeclared !== undefined) return sequential(reasons.undeclared(undeclared.name));
   const drift = driftOf(scenario);
-  if (drift === undefined) return { name: 'incidents', reason: skipping === 'slow' ? reasons.slowSkipping : reasons.long };
+  if (drift === undefined)
+    return { name: 'incidents', reason: skipping === 'slow' ? reasons.slowSkipping : reasons.long };
   return { ...drift, ...sequential(reasons.noFastForward(drift.reason)) };
 }
 

@@ -23,8 +23,9 @@ export function predictUnskippedShare(scenario: Scenario): number {
   for (const load of clients.flatMap(({ loads }) => loads)) load.suspend();
   const riskOf = createRisk(simulation);
   const healthy = runUntilIdle(simulation);
-  // A cluster may take longer to boot than the pilot waits, which says nothing about the rest of the run.
-  const whileHealthy = healthy === undefined ? 0 : refusedTime(duration, riskOf(healthy));
+  // A large cluster may use up the pilot's events while it boots, which says nothing about the rest of the run.
+  if (healthy === undefined) return simulation.kernel.events < PILOT.events ? 1 : 0;
+  const whileHealthy = refusedTime(duration, riskOf(healthy));
 
   const downTime = timeWithNodesDown(scenario);
   if (downTime === 0) return whileHealthy / duration;

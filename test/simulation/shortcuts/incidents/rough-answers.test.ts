@@ -83,7 +83,6 @@ it.each<[string, object]>([
     },
   ],
   ['sets the size of web', { services: { web: { ...WEB, spares: 2, operations: [{ at: '100d', scale: 2 }] } } }],
-  ['would extrapolate requests', { services: { web: { kind: 'file-system', instances: 4, blocks: 100 } } }],
 ])('there is no answer from a chain if the reason is: %s', (reason, more) => {
   expect(chainOf(more)).toEqual({ reason: expect.stringContaining(reason) });
 });
