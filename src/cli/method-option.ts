@@ -76,10 +76,20 @@ export function announceMethod(label: string, scenarios: readonly Scenario[], { 
   process.stderr.write(`${label}: ${[`${method}, because ${reason}`, ...hintOf(first, reason)].join('. ')}.\n`);
 }
 
-/** Returns the function that tells the user, after a round of these estimates, if their remaining samples will take long. */
+/** About a CPU-second. */
+const COSTLY_EVENTS = 500_000;
+
+/** Returns the function that tells the user, after a round of these estimates, if their remaining samples will take long, and why. */
 export function forecastSamples(label: string, precision: number): (estimations: readonly Estimation[]) => void {
   const note = watchEstimateTime((text) => sayAside(`${label}: ${text}`));
+  const said = new Set<string>();
   return (estimations) => {
+    for (const { name, fullLoadBecause, samples } of estimations.flatMap(({ strata }) => strata)) {
+      const isCostly = sumOf(samples, ({ outcome }) => outcome.events) >= COSTLY_EVENTS;
+      if (fullLoadBecause === undefined || said.has(fullLoadBecause) || !isCostly) continue;
+      said.add(fullLoadBecause);
+      sayAside(`${label}: samples of "${name}" are slow. They need the full load, because ${fullLoadBecause}.`);
+    }
     const made = sumOf(estimations, ({ data }) => data.events);
     const left = estimations.map((estimation) => eventsLeft(estimation, precision));
     note(made, { least: sumOf(left, ({ least }) => least), most: sumOf(left, ({ most }) => most) });

@@ -38,7 +38,9 @@ export function probeCoverage({ clients, services }: Scenario): ProbeCoverage[] 
       for (const entry of entriesOf(graph.callsOf(spec.name).filter((call) => isMadeOn(endpoint, call)))) {
         // The alternatives of an entry exclude each other, and entries are independent.
         const ofEntry = new Map<string, number>();
-        for (const { call } of entry) {
+        for (const { call, fallback } of entry) {
+          // Whether the probe needs such a call depends on the state of its fallback.
+          if (fallback?.call.required && shareOf(call) > 0) continue;
           const behind = needsOf(call.target, sentMix(spec, endpoint, call));
           addTo(ofEntry, [[nameOf(call), 1], ...behind], call.required ? shareOf(call) : 0);
         }

@@ -95,6 +95,8 @@ export interface IncidentClassSummary {
   readonly samples: number;
   /** Present if the samples had a part of the load: that share. */
   readonly loadShare?: number;
+  /** Present if samples of a busy system needed its whole load: the reason, as a clause. */
+  readonly fullLoadBecause?: string;
   /** Where the report has a typical incident, relative to its folder: a scenario file, and a page that plays it. */
   readonly replay?: { readonly file: string; readonly page?: string };
 }

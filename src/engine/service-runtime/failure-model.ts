@@ -31,6 +31,10 @@ export interface FailureModel<Spec> {
   only?(spec: Spec, occurrences: readonly PlannedOccurrence[], isStart: boolean): Spec;
   /** The chance that an attempt fails in the steady state. It only says how long samples must look for rare failures. Absent: 0. */
   steadyFailures?(spec: Spec, attempt: { readonly timeout: Micros; readonly utilization: number }): number;
+  /** A setting that loses requests in bursts below saturation, and a high estimate of their share at a server with this load. */
+  burstLoss?(spec: Spec, use: ServerUtilization, system: SystemSpec): BurstLoss;
+  /** For a service that scales itself: the service at a size that is not overloaded by that many requests a second. */
+  sizedFor?(spec: Spec, perSecond: number, system: SystemSpec): Spec;
   /** Its mechanisms that failures in the steady state can trigger. An estimate forces the rare ones. Absent: none. */
   triggers?(
     spec: Spec,
@@ -39,6 +43,18 @@ export interface FailureModel<Spec> {
   ): readonly ChanceTrigger[];
   /** Absent: a scenario that has it is sampled with its whole load. */
   readonly reduction?: LoadReduction<Spec>;
+}
+
+export interface BurstLoss {
+  readonly key: string;
+  readonly share: number;
+}
+
+/** The requests that a server gets, and the shares of its cores and slots that they keep busy. */
+export interface ServerUtilization {
+  readonly perSecond: number;
+  readonly cores: number;
+  readonly slots: number;
 }
 
 /** The attempts that a service gets in the steady state. */
@@ -67,6 +83,10 @@ export interface ChanceTrigger {
 export interface LoadReduction<Spec> {
   /** The smallest share of the load at which it fails as it does under all of it; 1 if it needs all. */
   leastShare(spec: Spec, involvement: Involvement, system: SystemSpec): number;
+  /** The key of a setting that needs the whole load. */
+  countsRequests?(spec: Spec, involvement: Involvement): string | undefined;
+  /** The key of a setting that needs it only if attempts fail, because callers learn of a failure sooner from more requests. */
+  countsFailures?(spec: Spec, involvement: Involvement): string | undefined;
   /** The service for that share of the load. Absent: it stays as it is. */
   reduce?(spec: Spec, share: number, involvement: Involvement, system: SystemSpec): Spec;
 }

@@ -1,16 +1,9 @@
 import { traitsOf } from '../../engine/faults/fault-traits.ts';
 import type { PreparedFault } from '../../engine/faults/prepare-fault.ts';
-import { repairConcurrencyOf } from '../../engine/faults/repairers.ts';
 import { dependsOnRoles } from '../../engine/faults/target.ts';
 import { isOpenEnded, preparedFaults } from '../prepared-faults.ts';
 import type { Scenario } from '../scenario.ts';
 import { obstacles } from './messages.ts';
-
-/** As a clause. Estimates take the incidents that overlap to be independent, which those with shared repairers are not. */
-export function whyRepairsQueue({ faults }: Scenario): string | undefined {
-  const limited = faults.find(({ schedule }) => repairConcurrencyOf(schedule) !== undefined);
-  return limited && obstacles.waitsForRepairs(obstacles.fault(limited.name));
-}
 
 /** As a clause; undefined if the system can recover from all of them, at times that are known beforehand. */
 export function whyFaultsLast(scenario: Scenario): string | undefined {

@@ -21,7 +21,6 @@ export const obstacles = {
   kindWithoutFastForward: (service: string, kind: string) =>
     `${service} is a ${kind}, and that kind has no fast-forward`,
   limited: (service: string) => `${service} has a rate limit, a connection limit or a circuit breaker`,
-  queueTimeout: (pool: string) => `the queue of ${pool} has a timeout, whose losses short samples can miss`,
   limitedCall: (caller: string) => `a call of ${caller} has a connection pool or a circuit breaker`,
   policy: (called: string, owner: string, predicate: string) => `the ${called} of ${owner} ${predicate}`,
   resized: (pool: string) => `an operation sets the size of ${pool}`,
@@ -37,7 +36,6 @@ export const obstacles = {
   recordedLoad: (client: string) => `${client} follows a recorded load, which need not repeat`,
   fault: (name: string) => `the fault ${name}`,
   losesData: (source: string) => `${source} can lose or damage data`,
-  waitsForRepairs: (source: string) => `the failures of ${source} wait for each other's repairs`,
   neverEnds: (source: string) => `nothing ends ${source}`,
   followsSystem: (source: string) => `the schedule of ${source} depends on what the system does`,
 } as const;

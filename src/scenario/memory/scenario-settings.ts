@@ -11,7 +11,7 @@ import {
 import type { Scenario } from '../scenario.ts';
 import { longestAccessCache } from '../secured-services.ts';
 import { whyDisksFill } from './disk-use.ts';
-import { whyFaultsLast, whyRepairsQueue } from './fault-memory.ts';
+import { whyFaultsLast } from './fault-memory.ts';
 import { obstacles } from './messages.ts';
 
 function whySecurityLasts({ access, certificates }: SecuritySpec, { duration }: Scenario): string | undefined {
@@ -64,7 +64,7 @@ export const scenarioSettings = declareSettings<Scenario>({
     memory: (security, scenario) => forEverIf(whySecurityLasts(security, scenario)) || longestAccessCache(scenario),
     neverIdle: ({ access: [checked] }) => checked && obstacles.checksAccess(checked.service),
   },
-  faults: { memory: (_, scenario) => followsTimeIf(whyRepairsQueue(scenario)) || forEverIf(whyFaultsLast(scenario)) },
+  faults: { memory: (_, scenario) => forEverIf(whyFaultsLast(scenario)) },
   // Servers stay on the machines to which they were moved. The chained run tests whether that matters.
   controlPlane: choosesAlgorithm(({ detection }) => ({
     subject: 'the failure detector',

@@ -2,7 +2,7 @@
 import { connectionsRemember } from '../../engine/service-runtime/calls/connection-memory.ts';
 import { limitsRemember } from '../../engine/service-runtime/calls/service-limits.ts';
 import { declareSettings, drifting, followsTimeIf, NO_MEMORY } from '../../engine/service-runtime/declared-settings.ts';
-import { kindOf } from '../../engine/service-runtime/registry.ts';
+import { kindOf, successorsOf } from '../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
 import { breakerMemory } from './call-settings.ts';
 import { obstacles } from './messages.ts';
@@ -20,7 +20,11 @@ export const serviceSettings = declareSettings<BaseSpec>({
       return forEver || (limits.circuitBreaker ? breakerMemory(limits.circuitBreaker) : 0);
     },
     drift: (_, spec, { system }) => limitsRemember(spec, system),
-    neverIdle: (_, { name }) => obstacles.limited(name),
+    neverIdle(_, spec, { system: { services } }) {
+      // The limits of a store apply only to the calls of services, and not to probes.
+      const isCalled = services.some((caller) => successorsOf(caller, services).includes(spec.name));
+      return kindOf(spec).callable?.keyed && !isCalled ? undefined : obstacles.limited(spec.name);
+    },
   },
   callersLag: { memory: (lag) => lag, neverIdle: (_, { name }) => obstacles.routed(name) },
   // Callers connect to the name, and what their connections remember depends on all of them.

@@ -1,5 +1,6 @@
 /** The failure model of a pool: its capacity, the roles of its machines, and its releases. */
 
+import { autoscalingAlgorithms } from '../../algorithms/autoscaling/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { erlangLoss } from '../../core/maths/erlang-loss.ts';
@@ -9,12 +10,17 @@ import type { ChangeSeries, FailureModel, NodeRole, PoolNeeds } from '../../engi
 import { withOccurrences } from '../../engine/service-runtime/recurrence.ts';
 import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import { isCached } from '../cache/miss-share.ts';
+import { poolCapacity } from './format/check-pool-load.ts';
 import type { PoolSpec } from './pool.ts';
 import { poolReduction } from './pool-reduction.ts';
 import { poolTriggers } from './pool-triggers.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 import { isGuided } from './releases/release.ts';
+import { renegingShare } from './reneging-share.ts';
 import { serviceTimeOf } from './service-time.ts';
+
+/** A pool that would start `above` this utilization gets the servers for that one, at which time can be extrapolated at once. */
+const START_UTILIZATION = { above: 0.85, sized: 0.75 };
 
 export const poolFailures: FailureModel<PoolSpec> = {
   needs(spec, system, shareOf) {
@@ -46,9 +52,22 @@ export const poolFailures: FailureModel<PoolSpec> = {
       worst + (spec.hiccup?.chance ?? 0) * outlasts(spec.hiccup?.time) + overflowChance(spec, utilization);
     return failing + allEjectedShare(spec, failing, utilization);
   },
+  burstLoss: (spec, use, system) => ({ key: 'queue.timeout', share: renegingShare(spec, use, system) }),
+  sizedFor,
   triggers: poolTriggers,
   reduction: poolReduction,
 };
+
+/** The autoscaler goes on from below, as under a rising load. From its maximum, one with a dead band would keep too many servers. */
+function sizedFor(spec: PoolSpec, perSecond: number, { topology }: SystemSpec): PoolSpec {
+  const { scaling, initial } = spec;
+  if (scaling === undefined || initial === 0 || autoscalingAlgorithms.get(scaling.algorithm)?.decides === 'size')
+    return spec;
+  const busyServers =
+    (scaling.max * perSecond) / poolCapacity(spec, { places: topology, responseTimeOf: () => 0 }).perSecond;
+  if (busyServers <= START_UTILIZATION.above * initial) return spec;
+  return { ...spec, initial: Math.min(scaling.max, Math.ceil(busyServers / START_UTILIZATION.sized)) };
+}
 
 function poolRoles({ name, nodes, initial, scaling }: PoolSpec): NodeRole[] | undefined {
   if (initial >= nodes.length) return undefined;

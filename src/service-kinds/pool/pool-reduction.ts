@@ -27,8 +27,9 @@ const BLIND_BALANCERS: ReadonlySet<unknown> = new Set([
 ]);
 
 export const poolReduction: LoadReduction<PoolSpec> = {
+  countsRequests,
+  countsFailures,
   leastShare(spec, involvement, system) {
-    if (countsRequests(spec, involvement) || spec.queue.limit < QUEUE_MIN) return 1;
     if (spec.cache === undefined || !(involvement.isDisturbed || involvement.awaitsDisturbed)) return 0;
     const keys = system.clients.filter(({ kind }) => kind !== 'probe').map((client) => client.keys.count);
     return Math.max(KEYS_MIN / Math.min(...keys), ENTRIES_MIN / spec.cache.capacity);
@@ -58,23 +59,36 @@ export const poolReduction: LoadReduction<PoolSpec> = {
   },
 };
 
-/** Whether its reaction to the incident depends on the number of requests. Callers also judge its servers by the failures behind them. */
 function countsRequests(
   { routing, queue, admission, scaling, releases, startUp }: PoolSpec,
   { isDisturbed }: Involvement,
-): boolean {
-  if (routing.circuitBreaker !== undefined || routing.outlierEjection !== undefined) return true;
-  if (admission !== undefined || queue.timeout !== undefined) return true;
-  if (disciplineNamed(queue.discipline).sharesCores || balancerDeclares(routing, 'sendsProbes')) return true;
+): string | undefined {
+  if (admission !== undefined) return 'admission';
+  if (queue.limit < QUEUE_MIN) return `queue.limit: ${queue.limit}`;
+  if (disciplineNamed(queue.discipline).sharesCores) return 'queue.discipline';
+  if (balancerDeclares(routing, 'sendsProbes')) return `balancer: ${routing.balancer}`;
+  if (Number.isFinite(routing.circuitBreaker?.maxInFlight)) return 'circuitBreaker.maxInFlight';
+  if (!isDisturbed) return undefined;
+  if (scaling !== undefined) return 'autoscaler';
+  if (startUp.slowdown > 0 || startUp.cpu) return 'startUp';
+  if (releases.some(({ bad }) => (bad?.load ?? 0) > 0)) return 'releases.bad.load';
+  return releases.some((each) => isGuided(each) && each.analysis !== undefined) ? 'releases.analysis' : undefined;
+}
+
+function countsFailures({ routing }: PoolSpec, { isDisturbed }: Involvement): string | undefined {
+  if (routing.circuitBreaker !== undefined) return 'circuitBreaker';
+  if (routing.outlierEjection !== undefined) return 'outlierEjection';
   const isBlind = BLIND_BALANCERS.has(routing.balancer === 'nearest' ? routing.options.over : routing.balancer);
-  const isJudged = releases.some(
-    (each) => (each.bad?.load ?? 0) > 0 || (isGuided(each) && each.analysis !== undefined),
-  );
-  return isDisturbed && (!isBlind || isJudged || scaling !== undefined || startUp.slowdown > 0 || Boolean(startUp.cpu));
+  return isDisturbed && !isBlind ? `balancer: ${routing.balancer}` : undefined;
 }
 
 /** All of its servers, unless they are interchangeable, have their machines to themselves, and are not hit. Every zone keeps one. */
-function keptMachines(spec: PoolSpec, share: number, { isDisturbed }: Involvement, { topology }: SystemSpec): number {
+function keptMachines(
+  spec: PoolSpec,
+  share: number,
+  { isDisturbed, awaitsDisturbed }: Involvement,
+  { topology }: SystemSpec,
+): number {
   const { name, initial, weights, scaling, cache, routing } = spec;
   const plans = spec.nodes.map((node) => topology.nodes[node]);
   const [{ machine: first }] = plans;
@@ -84,6 +98,7 @@ function keptMachines(spec: PoolSpec, share: number, { isDisturbed }: Involvemen
   );
   // With zone-local routing, the load of a server depends on how many others its zone has.
   if (routing.options.by === 'zone') return initial;
+  if (awaitsDisturbed && routing.outlierEjection !== undefined) return initial;
   if (isDisturbed || !areAlike || scaling !== undefined || cache !== undefined) return initial;
   return Math.min(initial, Math.max(2, new Set(plans.map(({ zone }) => zone)).size, Math.ceil(initial * share)));
 }

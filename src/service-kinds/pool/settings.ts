@@ -60,13 +60,9 @@ const whyDisciplineRemembers = (
   context: SettingContext,
 ): string | undefined => whyPolicyRemembers('queueing discipline', queueingDisciplines, { name, options }, context);
 
-const whyTimeoutsNeedRequests = (_: unknown, __: QueueSpec, { name }: SettingContext): string =>
-  obstacles.queueTimeout(name);
-
 const queueSettings = declareSettings<QueueSpec>({
   limit: NO_MEMORY,
-  // Its losses come in bursts, from the longest busy periods, which short samples can miss.
-  timeout: { memory: 0, drift: whyTimeoutsNeedRequests, everyRequest: whyTimeoutsNeedRequests },
+  timeout: NO_MEMORY,
   target: NO_MEMORY,
   interval: NO_MEMORY,
   options: NO_MEMORY,

@@ -4,6 +4,7 @@ import type { CalledService } from '../../engine/service-runtime/client.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../engine/service-runtime/extrapolation/extrapolator.ts';
 import { steadyStateExtrapolator } from '../../engine/service-runtime/extrapolation/steady-state-extrapolator.ts';
 import { operationEvents } from '../../engine/service-runtime/planned-event.ts';
+import { dependenciesOf, nodesOf } from '../../engine/service-runtime/registry.ts';
 import type { Service } from '../../engine/service-runtime/service.ts';
 import { groupOf } from '../../engine/service-runtime/service.ts';
 import type { ServiceKind, SystemSpec } from '../../engine/service-runtime/service-kind.ts';
@@ -85,18 +86,23 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
 
 /** A router learns of a range's new leader only from a request to it. Returns whether all have had time for that since a node last changed. */
 function watchRouters(store: ShardedStore): () => boolean {
-  const { trace } = store.context;
-  const routers = new Set<number>();
-  let answers = 0;
-  trace.subscribe('node', () => {
-    answers = 0;
-  });
-  trace.subscribe('operation', ({ service, type, node }) => {
-    if (service !== store.spec.name || type === 'invoke') return;
-    routers.add(node);
-    answers = type === 'ok' ? answers + 1 : 0;
-  });
-  return () => answers > ANSWERS_PER_ROUTE * routers.size * store.catalog.ranges.size;
+  const { trace, system } = store.context;
+  const isOwn = ({ target }: { readonly target: string }): boolean => target === store.spec.name;
+  const routers = [
+    ...system.clients.filter(isOwn).flatMap(({ zones }) => zones),
+    ...system.services.flatMap((caller) =>
+      dependenciesOf(caller)
+        .filter(isOwn)
+        .flatMap(() => nodesOf(caller)),
+    ),
+  ].length;
+  let servedBefore = 0;
+  const restart = (): void => {
+    servedBefore = store.requestsServed;
+  };
+  trace.subscribe('node', restart);
+  trace.subscribe('operation', ({ type }) => type !== 'invoke' && type !== 'ok' && restart());
+  return () => store.requestsServed - servedBefore > ANSWERS_PER_ROUTE * routers * store.catalog.ranges.size;
 }
 
 function rangeExtrapolator(store: ShardedStore, ranges: RangeSteadyState, context: ExtrapolatorContext): Extrapolator {

@@ -57,6 +57,7 @@ export class ShardedStore {
   adminDue = 0;
   /** The simulated writes that replicas have answered. */
   writesServed = 0;
+  requestsServed = 0;
 
   readonly context: InstallContext;
   private version = 0;
@@ -163,6 +164,7 @@ export class ShardedStore {
       reaches: (from, to) => !cluster.isCutOff(cluster.nodeOf(from), cluster.nodeOf(to)),
       active: new Set(),
       served: (range, node, isWrite) => {
+        this.requestsServed++;
         if (isWrite) this.writesServed++;
         this.watcher?.served(range, node);
         if (trace.wants('served'))

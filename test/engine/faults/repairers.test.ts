@@ -4,7 +4,6 @@ import type { FaultSpec } from '../../../src/engine/faults/fault.ts';
 import { prepareFault } from '../../../src/engine/faults/prepare-fault.ts';
 import { scheduleFaults } from '../../../src/engine/faults/schedule-faults.ts';
 import { createStreams } from '../../../src/engine/faults/streams.ts';
-import { whyPastMatters, whyTimeMatters } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { createOccurrenceDrawer } from '../../../src/simulation/shortcuts/fault-schedule/draw-occurrences.ts';
 import { createFakeWorld, topology } from './fake-world.ts';
@@ -57,12 +56,6 @@ describe('repairConcurrency', () => {
     const simulated = failuresOf(spec, 50_000).map(({ time, until }) => [time, until]);
     expect(simulated.length).toBeGreaterThan(29);
     expect(draw(createStreams(1)).map(({ start, end }) => [start, end])).toEqual(simulated);
-  });
-
-  it('rules out estimates from incidents', () => {
-    const parsed = parse('mtbf: 10h, repair: 2h, repairConcurrency: 1');
-    if (!parsed.ok) throw new Error(parsed.problems[0].message);
-    for (const why of [whyPastMatters, whyTimeMatters]) expect(why(parsed.scenario)).toContain("each other's repairs");
   });
 
   it.each([

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { queueingDisciplines } from '../../../src/algorithms/queueing/registry.ts';
 import { constantSpec } from '../../../src/core/distributions/distribution.ts';
 import { MILLISECOND } from '../../../src/core/time.ts';
-import { whyNoFastForward } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import type { QueueSpec } from '../../../src/service-kinds/pool/pool.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
@@ -50,7 +49,7 @@ describe('queue.timeout', () => {
     expect(answers(world)).toEqual(['3 3 overload', '11 1 ok']);
   });
 
-  it('is the cause of its losses, and rules out the fast-forward', () => {
+  it('is the cause of its losses', () => {
     const parsed = parse(
       shop('queue: {timeout: 100ms}'),
       'clients: {users: {target: shop, arrivals: {poisson: 15/s}, retry: none}}',
@@ -59,7 +58,6 @@ describe('queue.timeout', () => {
     const result = JSON.stringify(runScenario(parsed.scenario, 1));
     expect(result).toContain('"cause":"queue timeout"');
     expect(result).not.toContain('"cause":"queue full"');
-    expect(whyNoFastForward(parsed.scenario)).toContain('the queue of shop has a timeout');
   });
 
   it.each(['0s', '-1s', 'soon', '{exponential: 0s}'])('refuses %s', (timeout) => {

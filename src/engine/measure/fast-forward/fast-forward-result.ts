@@ -21,8 +21,17 @@ export interface RunFastForward {
   readonly mayTip?: string;
   /** Only in such a sample, if the objective has a latency. */
   readonly slow?: SlowRequests;
+  /** Only in a sample of an estimate by incidents. */
+  readonly outages?: SampledOutages;
   /** By batch cluster; absent without any. The values above are those of the clients' requests, unless there are no clients. */
   readonly jobs?: Readonly<Record<string, JobFastForward>>;
+}
+
+export interface SampledOutages {
+  /** For each simulated request: failed requests, failed attempts, retries, and answers too late for the shortest timeout of any client. */
+  readonly failedAttempts: number;
+  /** By client: the most requests that one sampled request stands for in a partial outage. */
+  readonly weights: readonly number[];
 }
 
 /** The simulated requests of a run, and those among them that were too slow for the objective. */

@@ -26,14 +26,6 @@ interface Callers {
 export const hasOwnLimits = ({ circuitBreaker, connections }: CallPolicy): boolean =>
   circuitBreaker !== undefined || connections !== undefined;
 
-/** Names a limit, as a clause; undefined if the system has none. Limits prevent idle skips, and samples with a part of the load. */
-export function whyLimited({ services, clients }: Callers): string | undefined {
-  const limited = services.find(({ limits }) => limits !== undefined);
-  if (limited !== undefined) return `${limited.name} has a rate limit, a connection limit or a circuit breaker`;
-  const caller = clients.find(hasOwnLimits) ?? services.find((service) => dependenciesOf(service).some(hasOwnLimits));
-  return caller && `a call of ${caller.name} has a connection pool or a circuit breaker`;
-}
-
 /** The requests per second that the rate limit of a service with so many servers admits; Infinity without one. */
 export const admittedRate = ({ limits }: BaseSpec, servers: number): number =>
   (limits?.rate?.perSecond ?? Infinity) * (limits?.rate?.perInstance ? servers : 1);

@@ -33,6 +33,8 @@ export interface ExclusionCounts {
 }
 
 interface Exclusion {
+  /** Undefined for an open breaker. */
+  readonly server: RoutingObservation['server'];
   readonly since: Micros;
   /** It ends then at the latest. A caller that crashes does not report the end. */
   readonly until: Micros;
@@ -44,11 +46,15 @@ export interface ExcludedService extends Pick<World, 'kernel' | 'trace'> {
   readonly times: { readonly first: Micros; readonly longest: Micros; readonly breaker: Micros };
   /** A rule repairs ejected servers, or they lose cache entries. Samples cannot show what follows from that. */
   readonly hasLastingEffects: boolean;
+  /** See `Extrapolator.isUnused`. */
+  isUnused?(node: number): boolean;
 }
 
 export class EjectionWatch {
   /** See `ExclusionCounts`. */
   outages = 0;
+  /** The cluster's timers have to run until then, to end the ejections that no longer need requests. */
+  timersUntil = Number.NEGATIVE_INFINITY;
   private readonly context: ExcludedService;
   private readonly options: ExtrapolatorContext;
   /** By caller and server. */
@@ -62,6 +68,8 @@ export class EjectionWatch {
   private ended: Micros = 0;
   /** The last disturbance or change of a release, and the longest exclusion that began after it; 0 without any. */
   private cause = { time: Number.NEGATIVE_INFINITY, longest: 0 };
+  /** The servers of the exclusions that began after `cause`. */
+  private readonly excluded = new Set<Exclusion['server']>();
   private releasedAt = Number.NEGATIVE_INFINITY;
   private heldUntil = Number.NEGATIVE_INFINITY;
   private mayRecurUntil = Number.NEGATIVE_INFINITY;
@@ -91,6 +99,7 @@ export class EjectionWatch {
   needsRequests(): boolean {
     const { now } = this.context.kernel;
     this.update();
+    this.dropUnused();
     let { longest } = this.cause;
     for (const { since } of this.open.values()) {
       if (since < this.cause.time) return true;
@@ -103,6 +112,7 @@ export class EjectionWatch {
   /** The total so far. Only its differences within simulated time have a meaning. */
   excludedSeconds(): number {
     this.update();
+    this.dropUnused();
     let sum = this.ended;
     for (const { since } of this.open.values()) sum += this.context.kernel.now - since;
     return toSeconds(sum);
@@ -130,6 +140,22 @@ export class EjectionWatch {
     return erlangLoss(servers, (gammaQuantile(ejections + 1, CONFIDENCE) * length) / seconds);
   }
 
+  /** A server that health checks have removed gets no request when its ejection ends, so a sample that loses nothing need not wait for that. */
+  private dropUnused(): void {
+    const { kernel, isUnused } = this.context;
+    if (!this.options.isSample) return;
+    const servers = [...this.excluded, ...[...this.open.values()].map(({ server }) => server)];
+    const areUnused = servers.length > 0 && servers.every((server) => server !== undefined && isUnused?.(server));
+    if (!areUnused || !this.options.isLossFree()) return;
+    for (const { since, until } of this.open.values()) {
+      this.ended += kernel.now - since;
+      this.timersUntil = Math.max(this.timersUntil, until);
+    }
+    this.open.clear();
+    this.excluded.clear();
+    this.cause.longest = 0;
+  }
+
   private countRoutine(caller: number): void {
     const { routine } = this;
     const count = (routine.byCaller.get(caller) ?? 0) + 1;
@@ -154,7 +180,8 @@ export class EjectionWatch {
       this.update();
       this.close(key, time);
       const until = time + length + PROBATION;
-      this.open.set(key, { since: time, until });
+      this.open.set(key, { server, since: time, until });
+      this.excluded.add(server);
       this.cause.longest ||= 1;
       if (event === 'ejected' && this.activeFaults.size === 0) this.countRoutine(node);
       if (this.context.hasLastingEffects && event === 'ejected') this.mayRecurUntil = time + RECURRENCE;
@@ -180,7 +207,10 @@ export class EjectionWatch {
 
   private update(): void {
     const time = Math.max(this.options.disturbedAt(), this.releasedAt);
-    if (time !== this.cause.time) this.cause = { time, longest: 0 };
+    if (time !== this.cause.time) {
+      this.cause = { time, longest: 0 };
+      this.excluded.clear();
+    }
     for (const [key, { until }] of this.open) if (until <= this.context.kernel.now) this.close(key, until);
   }
 }

@@ -40,7 +40,7 @@ export function withLimits(
     if (service === name && event === 'breaker-refused') events.refused++;
   });
   const totals = (): number[] => [events.opened, watch.excludedSeconds(), watch.outages, events.refused];
-  let window = { start: kernel.now, totals: [0] };
+  let window = { start: kernel.now, calls: 0, totals: [0] };
 
   function ofLimits(
     { counts: [calls, mean, peak] }: Tally,
@@ -65,7 +65,7 @@ export function withLimits(
     beginWindow() {
       inner.beginWindow();
       use.reset();
-      window = { start: kernel.now, totals: totals() };
+      window = { start: kernel.now, calls: use.calls, totals: totals() };
     },
     endWindow() {
       const { counts, histograms } = inner.endWindow();
@@ -73,7 +73,7 @@ export function withLimits(
       const { mean, peak } = use.concurrency(kernel.now - window.start);
       const exclusions = totals().map((total, i) => total - window.totals[i]);
       return {
-        counts: Float64Array.from([use.calls, mean * seconds, peak * seconds, ...exclusions, ...counts]),
+        counts: Float64Array.from([use.calls - window.calls, mean * seconds, peak * seconds, ...exclusions, ...counts]),
         histograms,
       };
     },

@@ -66,7 +66,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   const { spec, table, trace } = context;
   const { discovery, healthChecks: checks, view } = spec.routing;
   const regime = new PoolRegime(context, pool.trafficSplit, lifecycle.releases);
-  const ejections = watchEjections(context, options);
+  const ejections = watchEjections(context, options, isUnused);
   const mayEjectAll = spec.routing.outlierEjection !== undefined && 'maxFails' in spec.routing.outlierEjection;
   const counter = new PoolCounter(context, calls, ejections);
   const rounders = POOL_COUNTS.map(() => new Rounder());
@@ -92,17 +92,20 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
     ({ service, event, server }) => event === 'unhealthy' && service === spec.name && avoided.add(server),
   );
   trace.subscribe('instance', ({ change, node }) => change === 'started' && avoided.delete(node));
+  function isUnused(node: NodeId): boolean {
+    return table.serversOf(spec.nodes.indexOf(node)).every((server) => {
+      const { living, listed, intent } = table.slots[server];
+      return listed ? living === undefined && avoided.has(node) : living === undefined || intent === 'abandoned';
+    });
+  }
   const isSettled = (): boolean =>
+    context.kernel.now >= ejections.timersUntil &&
     regime.nextChange === Number.POSITIVE_INFINITY &&
     table.slots.every(({ end, living }) => end === 0 && (living === undefined || living.state === 'ready'));
 
   return {
     reactionTimes: { fault: Math.max(step - pool.preStop, checking ?? 0), step },
-    isUnused: (node) =>
-      table.serversOf(spec.nodes.indexOf(node)).every((server) => {
-        const { living, listed, intent } = table.slots[server];
-        return listed ? living === undefined && avoided.has(node) : living === undefined || intent === 'abandoned';
-      }),
+    isUnused,
     routesByKey: regime.hashesKeys || spec.calls.some(({ choice }) => choice?.by === 'key'),
     regime: (exact) => regime.update(exact).name,
     nextChange: () => regime.nextChange,
@@ -133,7 +136,11 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   };
 }
 
-function watchEjections({ kernel, trace, spec }: PoolContext, options: ExtrapolatorContext): EjectionWatch {
+function watchEjections(
+  { kernel, trace, spec }: PoolContext,
+  options: ExtrapolatorContext,
+  isUnused: (node: NodeId) => boolean,
+): EjectionWatch {
   const { outlierEjection: ejection, circuitBreaker } = spec.routing;
   const [first, longest] =
     ejection === undefined
@@ -143,7 +150,7 @@ function watchEjections({ kernel, trace, spec }: PoolContext, options: Extrapola
         : [ejection.baseTime, Math.max(ejection.baseTime, ejection.maxTime)];
   const times = { first, longest, breaker: circuitBreaker?.open ?? 0 };
   const hasLastingEffects = spec.cache !== undefined || options.repairsOn('unhealthy', spec.nodes);
-  return new EjectionWatch({ kernel, trace, name: spec.name, times, hasLastingEffects }, options);
+  return new EjectionWatch({ kernel, trace, name: spec.name, times, hasLastingEffects, isUnused }, options);
 }
 
 interface Constants {

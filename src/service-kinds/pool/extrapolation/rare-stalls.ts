@@ -4,6 +4,7 @@
  */
 
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import type { DistributionSpec } from '../../../core/distributions/distribution.ts';
 import { erlangLoss } from '../../../core/maths/erlang-loss.ts';
 import { toSeconds } from '../../../core/time.ts';
 import type { SettingContext } from '../../../engine/service-runtime/declared-settings.ts';
@@ -22,21 +23,32 @@ const STALL = { delayed: 10, factor: 100 };
 /** The lengths of stalls that are looked at double from the timeout on, up to the length of the run. */
 const LENGTH_FACTOR = 2;
 
-/** The stalls of one server that take the most time, as a trigger; undefined if none take a share that matters. */
-export function rareStall(spec: PoolSpec, system: SettingContext['system']): ChanceTrigger | undefined {
-  const { name, nodes, initial, concurrency, hiccup } = spec;
-  const { services, clients, topology, duration } = system;
+/** A part of the time of that share of the requests. */
+interface TimeSource {
+  readonly share: number;
+  readonly time: DistributionSpec;
+  readonly needsCore: boolean;
+}
+
+export function slowRequestSources(spec: PoolSpec): TimeSource[] {
+  const { hiccup } = spec;
   const work = spec.endpoints ?? [{ share: 1, serviceTime: spec.serviceTime, waitTime: spec.waitTime }];
-  const sources = [
+  return [
     ...(hiccup ? [{ share: hiccup.chance, time: hiccup.time, needsCore: true }] : []),
     ...work.map(({ share, serviceTime }) => ({ share, time: serviceTime, needsCore: true })),
     ...work.flatMap(({ share, waitTime }) => (waitTime ? { share, time: waitTime, needsCore: false } : [])),
   ];
+}
+
+/** The stalls of one server that take the most time, as a trigger; undefined if none take a share that matters. */
+export function rareStall(spec: PoolSpec, system: SettingContext['system']): ChanceTrigger | undefined {
+  const { name, nodes, initial, concurrency } = spec;
+  const { services, clients, topology, duration } = system;
   const calls = [...clients, ...services.flatMap((service) => dependenciesOf(service))];
   const timeout = Math.min(...calls.map((call) => (call.target === name ? call.timeout : Infinity)));
   let perServer: number | undefined;
   let worst: { readonly share: number; readonly trigger: ChanceTrigger } | undefined;
-  for (const { share: chance, time, needsCore } of timeout < duration ? sources : []) {
+  for (const { share: chance, time, needsCore } of timeout < duration ? slowRequestSources(spec) : []) {
     const { survival, mean } = createDistribution(time);
     if (chance * survival(timeout) === 0) continue;
     perServer ??= (offered(services, clients, requestRate).get(name) ?? 0) / initial;

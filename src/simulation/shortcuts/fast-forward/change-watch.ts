@@ -108,6 +108,11 @@ export class ChangeWatch {
     return counts;
   }
 
+  /** The failures of `counts`, and the requests that would have failed a client with a shorter timeout. */
+  failedOrOverdue(): number {
+    return this.counts().failures + this.counter.overdue;
+  }
+
   /** The background of an earlier state must not excuse the slow requests of the present one, so their count restarts too. */
   private restartLossFree(counts: Counts): void {
     this.lossFreeSince = counts;

@@ -181,7 +181,7 @@ export class ClientTraffic {
   }
 
   /** The client whose sampled requests give the failure rate of this one. */
-  private sourceOf(sample: RegimeSample, client: number): number {
+  sourceOf(sample: RegimeSample, client: number): number {
     const standIn = this.standIn(sample, client);
     return standIn !== undefined && this.retryAlike(client, standIn) ? standIn : client;
   }

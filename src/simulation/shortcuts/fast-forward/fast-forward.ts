@@ -26,6 +26,7 @@ import { type Coverage, coverageOf } from './fault-coverage.ts';
 import { FirstAttempts } from './first-attempts.ts';
 import { reasons } from './messages.ts';
 import { Oversampler } from './oversampler.ts';
+import { type OutageHints, PartialOutages } from './partial-outages.ts';
 import { Participants } from './participants.ts';
 import { type ExtrapolatedSegment, LEAD_MIN, planSegment, type SystemState } from './plan-segment.ts';
 import { type IdleTimers, runSegment, type SegmentParts } from './run-segment.ts';
@@ -57,6 +58,8 @@ export interface SampleFocus {
   readonly isClean: boolean;
   /** The periods from the last step of an incident until the next one. In them, a state that can only improve need not settle. */
   readonly calm?: readonly { readonly from: Micros; readonly to: Micros }[];
+  /** Absent in a sample of steady time. */
+  readonly hints?: OutageHints;
   /** As in `SampleOptions`. */
   readonly requests: number;
 }
@@ -109,6 +112,8 @@ export class FastForward {
   private lacksWarmUp: boolean;
   private extrapolated: Micros = 0;
   private impairedRequests = 0;
+  /** The attempts that fail while the cluster boots are no part of its steady state. */
+  private failedInWarmUp: number | undefined;
   private readonly simulated = new Map<string, Micros>();
   private readonly nearThreshold = new Map<string, Micros>();
   private reason: string = reasons.sampling;
@@ -155,7 +160,8 @@ export class FastForward {
     const isRead = participants.names.some((_, service) => participants.followsLoad(service));
     const isKnown = (): boolean =>
       !isRead && focus?.isClean === true && (kernel.now < focus.from || changes.isLossFree());
-    const fixed = sample && { requests: sample.requests, isKnown };
+    const outages = focus?.hints && new PartialOutages(simulation, focus.hints, traffic, extras);
+    const fixed = sample && { requests: sample.requests, isKnown, outages };
     const coverage = (client: number): Coverage | undefined =>
       coverageOf(simulation, participants, client, fixed !== undefined);
     const sizes = new SampleAllowance(scenario.clients, traffic, extras, offered, fixed, coverage);
@@ -177,6 +183,7 @@ export class FastForward {
   run(until: Micros, atMost = Number.POSITIVE_INFINITY): boolean {
     const { kernel } = this.simulation;
     const last = kernel.events + atMost;
+    this.failedInWarmUp ??= this.parts.changes.focus && this.parts.changes.failedOrOverdue();
     if (this.lacksWarmUp) this.warmUp(until);
     while (kernel.now < until && kernel.events < last) {
       if (this.held === undefined) this.simulate(until);
@@ -204,10 +211,15 @@ export class FastForward {
   result(): RunFastForward {
     this.simulation.trace.operations.flush();
     const clients = this.parts.traffic.samplings();
-    const { store, participants } = this.parts;
+    const { store, participants, changes, sizes } = this.parts;
     const { slowCounter } = this;
     const mayTip = this.standsFor && participants.tippingIn(store.largest(), this.standsFor);
+    const outages = changes.focus && {
+      failedAttempts: (changes.failedOrOverdue() - (this.failedInWarmUp ?? 0)) / Math.max(1, changes.counts().requests),
+      weights: sizes.fixed?.outages?.weights() ?? [],
+    };
     const result: RunFastForward = {
+      ...(outages && { outages }),
       ...(mayTip && { mayTip }),
       ...(slowCounter && { slow: { simulated: slowCounter.simulated, ...slowCounter.slow } }),
       extrapolatedSeconds: toSeconds(this.extrapolated),

@@ -75,13 +75,20 @@ export class Oversampler {
     const { kernel, scenario, clients, seed } = simulation;
     this.parts = parts;
     this.kernel = kernel;
-    // How often a fallback is called depends on the faults, so the headroom of its target is not known.
+    // How often a fallback is called depends on the faults, so the headroom of its target is not known. A sample of an incident
+    // then adds no more than it would to an autoscaled service. Other runs add nothing, since they could not deduct those calls.
     const hasFallbacks = scenario.services.flatMap(dependenciesOf).some(({ isFallback }) => isFallback);
+    const isRuledOut = hasFallbacks && parts.changes.focus?.hints === undefined;
     this.callers = clients.map(({ loads }, i) =>
-      scenario.clients[i].kind === 'closed' || hasFallbacks ? [] : loads.flatMap(({ extra }) => extra ?? []),
+      scenario.clients[i].kind === 'closed' || isRuledOut ? [] : loads.flatMap(({ extra }) => extra ?? []),
     );
     this.services = participants.names.map((name, i) => {
-      return { name, visits: offered.visitsTo(name), followsLoad: participants.followsLoad(i), surplus: 0 };
+      return {
+        name,
+        visits: offered.visitsTo(name),
+        followsLoad: hasFallbacks || participants.followsLoad(i),
+        surplus: 0,
+      };
     });
     const totals = offered.curves.map((curve) => offered.totalOf(curve));
     const shareAt = ({ visits }: ReachedService, client: number): number =>

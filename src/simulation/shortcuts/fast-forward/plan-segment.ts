@@ -59,7 +59,7 @@ export function planSegment(
   const needed = participants.needsRequests() ?? countedRequests(simulation.gated?.gates.values() ?? []);
   if (needed !== undefined) return needed;
   if (simulation.faults.active().some(({ watchesMessages }) => watchesMessages)) return reasons.watched;
-  const end = Math.min(until, offered.levelEnd(now), participants.nextChange());
+  const end = Math.min(until, offered.levelEnd(now), Math.ceil(participants.nextChange()));
   const whole = planUntil(parts, state, end, isStart);
   // Under pressure a sample is valid for a narrower range of loads than a level spans.
   const shorter = now + Math.ceil((offered.levelEnd(now) - now) / 8);
@@ -117,7 +117,7 @@ function planUntil(
   const endsUnnoticed = (): boolean =>
     simulation.faults.active().some((fault) => fault.until === next && changes.isMoot(fault.nodes));
   const lead = isCollapse || (changes.focus && endsUnnoticed()) ? filling : Math.max(planner.memory, filling);
-  const resumeAt = next - lead - (next < simulation.end ? permissionAge(simulation, next) : 0);
+  const resumeAt = Math.floor(next - lead) - (next < simulation.end ? permissionAge(simulation, next) : 0);
   if (resumeAt - now < (isStart ? lead : 1)) return reasons.disturbance;
   const allowed = Math.min(...parts.map(({ sample, weight }) => (weight > 0 ? left(sample) / weight : Infinity)));
   return {

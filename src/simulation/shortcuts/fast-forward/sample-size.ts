@@ -12,6 +12,7 @@ import { isCollapsed } from './collapse-test.ts';
 import type { Coverage } from './fault-coverage.ts';
 import { CHECK_REQUESTS } from './first-attempts.ts';
 import type { Oversampler } from './oversampler.ts';
+import type { PartialOutages } from './partial-outages.ts';
 import { burstOf, correlationOf, isTotalOutage, type RegimeSample } from './sample.ts';
 
 export const SAMPLE_MIN = 2000;
@@ -59,6 +60,8 @@ export interface FixedSize {
   readonly requests: number;
   /** Whether the present regime is known to lose nothing. */
   isKnown(): boolean;
+  /** Absent in a sample of steady time. */
+  readonly outages?: PartialOutages;
 }
 
 const NO_CLIENTS: ReadonlyMap<number, number> = new Map();
@@ -120,21 +123,27 @@ export class SampleAllowance {
       : this.duringFaults(sample, usual);
   }
 
-  /** Lowers an allowance for the clients that an active fault reaches: see `fault-coverage.ts`. */
+  /** Lowers an allowance for the clients that an active fault reaches: see `fault-coverage.ts` and `partial-outages.ts`. */
   private duringFaults(sample: RegimeSample, usual: Allowance): Allowance {
+    if (this.fixed?.outages?.wantsPilot(sample)) return only(0);
     const ofSmallClients = new Map(usual.ofSmallClients);
     let { ofWindows } = usual;
     for (const client of this.clients.keys()) {
-      const coverage = this.coverageOf(client);
-      const sampled = sample.outcomes.ended[client];
-      if (coverage === undefined || sampled >= coverage.requests || this.traffic.isStoodInFor(sample, client)) continue;
-      const share = this.traffic.shareOf(client, sample);
-      if (share === 0) continue;
-      const allowed = (coverage.ratio * sampled) / share - sample.extrapolated;
+      const allowed = this.fixed?.outages?.lacksRequests(sample, client) ? 0 : this.forCoverage(sample, client);
+      if (allowed === Infinity) continue;
       if (this.extras.rateOf(client, sample) === 0) ofWindows = Math.min(ofWindows, allowed);
       else ofSmallClients.set(client, Math.min(allowed, ofSmallClients.get(client) ?? Infinity));
     }
     return { ...usual, requests: Math.min(ofWindows, ...ofSmallClients.values()), ofWindows, ofSmallClients };
+  }
+
+  private forCoverage(sample: RegimeSample, client: number): number {
+    const coverage = this.coverageOf(client);
+    const sampled = sample.outcomes.ended[client];
+    if (coverage === undefined || sampled >= coverage.requests || this.traffic.isStoodInFor(sample, client))
+      return Infinity;
+    const share = this.traffic.shareOf(client, sample);
+    return share === 0 ? Infinity : (coverage.ratio * sampled) / share - sample.extrapolated;
   }
 
   private growingAllowance(sample: RegimeSample, least: number): Allowance {

@@ -54,6 +54,8 @@ export class RegimeSample implements SampledWindow {
   readonly extrapolatedOf: number[];
   /** The clients' requests that were simulated beside its extra requests. */
   besideExtras = 0;
+  /** In `pilotWindows`, as `ChangeWatch.failedOrOverdue` counts them. */
+  pilotFailedAttempts = 0;
   private pilotSeconds = 0;
   private readonly extras: number[];
 
@@ -74,7 +76,8 @@ export class RegimeSample implements SampledWindow {
     return this.pilotSeconds <= this.seconds * (isTested ? PILOT.tested : PILOT.usual);
   }
 
-  addPilot({ seconds, clients }: SampledWindow): void {
+  addPilot({ seconds, clients }: SampledWindow, failedAttempts = 0): void {
+    this.pilotFailedAttempts += failedAttempts;
     this.pilotSeconds += seconds;
     this.pilot.add(clients);
     this.pilotWindows.add(clients);

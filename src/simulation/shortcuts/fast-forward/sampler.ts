@@ -43,6 +43,7 @@ interface OpenWindow {
   readonly regime: string;
   readonly backlogs: readonly number[];
   readonly counts: ReturnType<ChangeWatch['counts']>;
+  readonly failedOrOverdue: number;
   /** The sample for which small clients make extra requests in this window. */
   readonly oversampled: RegimeSample | undefined;
 }
@@ -87,7 +88,7 @@ export class WindowSampler {
     const from = Math.max(changes.steadyFrom, this.warmAt, oversamples ? this.warmAt : this.extrasUntil);
     if (this.window === undefined && kernel.now < from) {
       const isDisturbed = kernel.now < changes.steadyFrom;
-      kernel.run(Math.min(from, until));
+      kernel.run(Math.min(Math.ceil(from), until));
       return isDisturbed ? { reason: reasons.disturbance } : 'open';
     }
     changes.closeTrial();
@@ -116,7 +117,15 @@ export class WindowSampler {
     const length = Math.ceil(Math.max(WINDOW.shortest, sparse, Math.min(WINDOW.longest, wanted)));
     const end = Math.min(start + length, Math.max(start + WINDOW.shortest, offered.levelEnd(start)));
     const oversampled = oversamples ? this.oversample(regime, end) : undefined;
-    return { start, end, regime, backlogs: participants.backlogs(), counts: changes.counts(), oversampled };
+    return {
+      start,
+      end,
+      regime,
+      backlogs: participants.backlogs(),
+      counts: changes.counts(),
+      failedOrOverdue: changes.failedOrOverdue(),
+      oversampled,
+    };
   }
 
   /** Starts extra requests of the clients that lag behind most. Returns their sample, or undefined if no client needs any. */
@@ -155,7 +164,7 @@ export class WindowSampler {
         participants.backlogs().reduce((sum, each) => sum + each, 0),
       )
     ) {
-      this.accept(regime + COLLAPSED, window, false);
+      this.accept(regime + COLLAPSED, open, window, false);
       return participants.isSettled() && changes.mayFreeze() ? 'collapsed' : saturated;
     }
     this.saturatedInARow = saturated ? this.saturatedInARow + 1 : 0;
@@ -170,15 +179,16 @@ export class WindowSampler {
     const unsteady = isTested && (saturated || this.changingBacklog(open));
     if (unsteady) return unsteady;
     this.steadyUntil = end;
-    this.accept(regime, window, isTested);
+    this.accept(regime, open, window, isTested);
     changes.steadySince(open.counts);
     return saturated || 'steady';
   }
 
-  private accept(regime: string, window: SampledWindow, isTested: boolean): void {
-    const { store, participants, traffic, sizes } = this.parts;
+  private accept(regime: string, open: OpenWindow, window: SampledWindow, isTested: boolean): void {
+    const { store, participants, traffic, sizes, changes } = this.parts;
     const sample = store.sampleFor(regime, window);
-    if (sample.wantsPilot(isTested)) sample.addPilot(window);
+    if (sample.wantsPilot(isTested) || sizes.fixed?.outages?.wantsPilot(sample))
+      sample.addPilot(window, changes.failedOrOverdue() - open.failedOrOverdue);
     else {
       sample.add(window);
       traffic.estimates.addWindow(window.clients);

@@ -51,12 +51,18 @@ export interface DisturbanceType {
   readonly isImmovable?: boolean;
   /** The scenario limits its number, so a higher rate need not mean more of them. */
   readonly isLimited?: boolean;
+  /** Its repairers are so busy that a higher rate or a longer repair would also lengthen the waits for them. */
+  readonly waitsForRepairers?: boolean;
   /** What it takes away, and the share of the requests that fail there. Default share: 1. */
   readonly effect?: FaultEffect & { readonly share?: number };
   /** For a bad change: from its start until the defect can show, and how long it then lasts at most. */
   readonly defect?: { readonly after: Micros; readonly length: Micros | null };
   readonly reach: Reach;
 }
+
+/** Whether it is a bad change that fails only a share of the requests. */
+export const failsAtRandom = ({ type }: Disturbance): boolean =>
+  type.defect !== undefined && (type.effect?.share ?? 1) < 1;
 
 /** The names of a type that is the only one of its setting. */
 export const namedAs = (name: string) => ({ id: name, name, noun: name, origin: name });

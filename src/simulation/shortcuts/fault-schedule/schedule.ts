@@ -3,6 +3,10 @@
 import { mix32, mixIn, murmur3 } from '../../../core/hash.ts';
 import type { RandomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
+import { kindOf } from '../../../engine/service-runtime/registry.ts';
+import type { ClientSpec } from '../../../engine/workload/client.ts';
+import { rateCurveOf } from '../../../engine/workload/rate-curve.ts';
+import { offered } from '../../../scenario/offered-load.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { Disturbance, DisturbanceSource, DisturbanceType, Excerpt } from './disturbance.ts';
 import { FIXED_TIMES, namedAs } from './disturbance.ts';
@@ -65,9 +69,20 @@ export function scheduleOf(scenario: Scenario, triggers: readonly ServiceTrigger
         const own = moved.filter(({ type }) => type.source === source.name);
         short = source.only(short, own, excerpt);
       }
-      return short;
+      return excerpt.isStart ? short : withStartingSizes(short);
     },
   };
+}
+
+/** An excerpt from the middle of a run must not begin in an overload that the run never has, such as noon with the servers of the night. */
+function withStartingSizes(short: Scenario): Scenario {
+  const rateAtStart = (client: ClientSpec): number =>
+    client.kind === 'open' ? (rateCurveOf(client.arrivals)?.at(0) ?? 0) : 0;
+  const rates = offered(short.services, short.clients, rateAtStart);
+  const services = short.services.map(
+    (spec) => (kindOf(spec).failures?.sizedFor?.(spec, rates.get(spec.name) ?? 0, short) ?? spec) as typeof spec,
+  );
+  return { ...short, services };
 }
 
 const GOLDEN_RATIO = 0x9e37_79b9;

@@ -19,6 +19,8 @@ function lossText(amount: string, loss: number): string {
 export const obstacles = {
   tooMany: (limit: number) => `a run has more than ${formatCount(limit)} faults and changes`,
   crowded: (source: string) => `the system is seldom free of "${source}" and its after-effects`,
+  unseenLoss: (service: string, key: string) =>
+    `${key} of ${service} can lose requests in bursts that are too rare for samples${IN_FULL}`,
   slowStart: 'the system takes more than a day to reach its steady state',
   steadyRepairs: 'repair rules use their budget without a disturbance',
   noReturn: (incident: string) => `the system did not return to its steady state after a sample of "${incident}"`,
@@ -69,6 +71,23 @@ export const notAdditive = (section: string, metrics: readonly string[]) => ({
   metrics: `${metrics.join(', ')} of ${section}`,
   reason: 'they are no sums over incidents',
 });
+
+export const noSensitivities = (origin: string) => ({
+  metrics: `the effects of doubling the rate or the repair time of "${origin}"`,
+  reason: 'its failures wait for repairers',
+});
+
+/** Why the samples of a busy system have its whole load. */
+export const fullLoad = {
+  sets: (owner: string, key: string) => `the effect of "${key}" on ${owner} depends on the number of requests`,
+  repairs: 'the scenario sets repair and monitoring, so alerts that count requests can start repairs',
+  arrivals: (client: string) => `the arrivals of ${client} cannot be thinned`,
+  fewRequests: (name: string) => `${name} would have too few requests`,
+  small: (service: string) => `${service} has too few keys, entries or places in its queue to be scaled down`,
+  kind: (service: string, kind: string) => `${service} is a ${kind}, which cannot be scaled down`,
+  degrades: (incident: string) => `the cost of "${incident}" depends on the load`,
+  nearLimit: (resource: string) => `the system comes near a limit: ${resource}`,
+} as const;
 
 export const LEFT_OUT = [
   { metrics: 'windowed user uptime', reason: 'it is the worst moment of a whole run' },

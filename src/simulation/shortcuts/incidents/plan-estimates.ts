@@ -9,7 +9,7 @@
 
 import type { Obstacle } from '../../../engine/measure/estimate-result.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { findSteadyState, whyNoReturn } from './check/check-assumptions.ts';
+import { findSteadyState, whyBurstsAreMissed, whyNoReturn } from './check/check-assumptions.ts';
 import { checkChain } from './check/check-chain.ts';
 import { checkTriggerCosts, checkTriggerRecovery } from './check/check-triggers.ts';
 import { whyCrowded, whyNoEpisodes } from './check/obstacles.ts';
@@ -169,6 +169,8 @@ function* sampleFirstRound(
 
 /** The experiments that need no declarations. Returns an obstacle if one fails. */
 function* check(sampler: IncidentSampler, estimation: Estimation): Sampling<Estimation | Obstacle> {
+  const missed = whyBurstsAreMissed(estimation);
+  if (missed !== undefined) return { reason: missed, rulesOutFastForward: true };
   const [triggers, incidents] = yield* inParallel([
     checkTriggerCosts(sampler, estimation),
     checkChain(sampler, estimation),

@@ -6,7 +6,6 @@ import { assembleEstimate } from '../../../../src/simulation/assemble-result.ts'
 import { estimatedRuns } from '../../../../src/simulation/compare/estimated-runs.ts';
 import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { followPlan, planEstimates } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
-import { reducibleShare } from '../../../../src/simulation/shortcuts/incidents/sample/reduce-load.ts';
 import { Estimation } from '../../../../src/simulation/shortcuts/incidents/summarize/estimation.ts';
 import { compiled } from '../../../scenario/describe-system.ts';
 
@@ -57,9 +56,5 @@ describe('an estimate by incidents', () => {
       shop('maxConnections: 10', 'maxConnections: 9'),
     ];
     expect(scenarios.map((each) => chooseMethod(each).name)).toEqual(['incidents', 'sequential', 'sequential']);
-  });
-
-  it('does not thin the load that meets a limit', () => {
-    expect([shop('', '', '500/s'), shop('', 'rateLimit: 200/s', '500/s')].map(reducibleShare)).toEqual([0.1, 1]);
   });
 });

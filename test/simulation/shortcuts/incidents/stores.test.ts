@@ -55,6 +55,13 @@ it.each([
   expect(Math.abs(lost - lostInFull)).toBeLessThan(30 + 0.05 * lostInFull);
 });
 
+it('a sample of a sharded store behind a pool extrapolates the time of a crash', () => {
+  const web = { kind: 'pool', instances: 2, serviceTime: '1ms', concurrency: 100, calls: [{ target: 'db' }] };
+  const faults = [{ crash: 'a random node of db', every: { exponential: '100d' }, for: '10min' }];
+  const { simulated } = runSample(sampleOf(store(web, 30, { services: { web, db: SHARDED }, faults }), /crash/, 1));
+  expect(simulated['apps.call']).toBeLessThan((30 * 600) / 2);
+});
+
 it('a chained run finds a store of one replica down for an hour in 30 days', () => {
   const scenario = system({ services: { web: { ...RAFT, instances: 1 } } });
   const estimation = followPlan(planRoughChain(scenario, false)) as Estimation;

@@ -30,6 +30,17 @@ describe('a fallback that gets 2,000 requests a second', () => {
     ['cores of spare', { serviceTime: { exponential: '3.6ms' } }],
     [undefined, { waitTime: '20ms', concurrency: 60 }],
     ['slots of spare', { waitTime: '20ms', concurrency: 20 }],
+    [undefined, { rateLimit: '5000/s' }],
+    ['rateLimit of spare', { rateLimit: '2100/s' }],
+    ['rateLimit of spare', { rateLimit: { rate: '5000/s', burst: 3 } }],
+    [undefined, { rateLimit: { rate: '2500/s', per: 'instance' } }],
+    ['rateLimit of spare', { rateLimit: { rate: '1000/s', per: 'instance' } }],
+    // About 44 calls are in flight.
+    [undefined, { waitTime: '20ms', maxConnections: 150 }],
+    ['maxConnections of spare', { waitTime: '20ms', maxConnections: 60 }],
+    // At 40 % of four cores, a request in eleven waits, for 0.7 ms on average.
+    [undefined, { serviceTime: { exponential: '1.6ms' }, concurrency: 4, queue: { timeout: '50ms' } }],
+    ['queue.timeout of spare', { serviceTime: { exponential: '1.6ms' }, concurrency: 4, queue: { timeout: '2ms' } }],
     // The sample keeps two of its machines.
     [undefined, { instances: 20, serviceTime: '16ms' }],
     ['cores of spare', { instances: 20, serviceTime: '40ms' }],
@@ -53,6 +64,21 @@ it.each([
   const web = { ...POOL, instances: 6, serviceTime: '4ms', balancer: { nearest: { by: 'zone' } } };
   expect(nearLimit(system({ services: { web }, clients: users(2000), faults: every({ crash }) }))).toBe(expected);
 });
+
+it.each([
+  [undefined, 40],
+  ['maxConnections of spare', 8],
+])(
+  'each of eight servers with five calls in flight is near the limit of %s with a pool of %i',
+  (expected, maxConnections) => {
+    const services = {
+      web: { ...POOL, instances: 8, calls: [{ target: 'spare', maxConnections }] },
+      spare: { ...POOL, instances: 2, waitTime: '18ms' },
+      other: { ...POOL, instances: 1 },
+    };
+    expect(nearLimit(system({ services, clients: users(2000), faults: every({ crash: 'other-1' }) }))).toBe(expected);
+  },
+);
 
 it('the origin of a cache has room if its misses leave it, although the sample has fewer keys', () => {
   const services = {

@@ -119,7 +119,7 @@ export class CallPolicies {
       const use = useOf();
       layers.push((send, host) => use.occupying(send, host, 'all', maxConnections, 'connections'));
       layers.push((send, host) =>
-        use.occupying(send, host, `${serverOf(caller)} ${keyOf(connections)}`, connections?.max, 'connections'),
+        use.occupying(send, host, `${serverOf(caller)} ${keyOf(connections)}`, connections?.max, 'connections', node),
       );
       layers.push((send, host) => {
         const pool = getOrCreate(shared().pools, keyOf(connections), () => new ConnectionPool(connections, all));
@@ -135,7 +135,7 @@ export class CallPolicies {
     if (circuitBreaker !== undefined) {
       const use = useOf();
       const key = `${serverOf(caller)} ${keyOf(circuitBreaker)}`;
-      layers.push((send, host) => use.occupying(send, host, key, circuitBreaker.maxInFlight, 'calls'));
+      layers.push((send, host) => use.occupying(send, host, key, circuitBreaker.maxInFlight, 'calls', node));
       layers.push((send, host) => {
         const state = getOrCreate(shared().breakers, keyOf(circuitBreaker), () => createBreakerState(circuitBreaker));
         return breaking(send, host, state, (event) =>

@@ -40,6 +40,8 @@ interface FaultType extends DisturbanceType {
 
 /** Up to this many zones, racks or regions are each sampled by themselves. More are grouped by the services that they host. */
 const PLACES_MAX = 4;
+/** Below this utilization, the waits for a repairer add at most a ninth to the repairs, even with twice the failures. */
+const BUSY_REPAIRERS = 0.05;
 
 export function faultSource(scenario: Scenario): DisturbanceSource<FaultType> {
   const { duration } = scenario;
@@ -164,6 +166,7 @@ class FaultSetting {
       length: this.length,
       meanLength: this.meanLength,
       isLimited: spec.limit !== undefined || spec.schedule.type === 'at',
+      waitsForRepairers: this.repairerUtilization() >= BUSY_REPAIRERS,
       effect: effectOf(fault, groups, scenario.topology),
       reach: {
         machines: Object.fromEntries(
@@ -192,6 +195,13 @@ class FaultSetting {
     const [gap, repair] = schedule.type === 'mtbf' ? [schedule.mtbf, this.meanLength] : [schedule.gap, 0];
     if (gap.kind !== 'exponential') return undefined;
     return (members.length * this.scenario.duration) / (createDistribution(gap).mean + repair);
+  }
+
+  private repairerUtilization(): number {
+    const { schedule } = this.fault.spec;
+    if (schedule.type !== 'mtbf') return 0;
+    const inRepair = (this.fault.members.length * this.meanLength) / createDistribution(schedule.mtbf).mean;
+    return inRepair / (repairConcurrencyOf(schedule) ?? Infinity);
   }
 
   private groupsOf(targets: readonly Target[]): readonly (readonly NodeId[])[] {

@@ -12,6 +12,7 @@ import type { SampleOutcome } from '../sample/run-sample.ts';
 import { COLLAPSE_SHARE } from '../sample/sample-meter.ts';
 import { steadyTask } from '../sample/sample-task.ts';
 import type { Estimation, FinishedSample } from '../summarize/estimation.ts';
+import { burstLossOf, steadyOutcomes, unseenShare } from '../summarize/unseen-losses.ts';
 import { meanOf, sumOf } from '../sums.ts';
 
 /** The lead of the samples grows by this factor, up to that length, until a longer one makes no difference. */
@@ -24,6 +25,9 @@ const TIPPING_SHARE = 1 / 4;
 const REPAIR_SHARE_MAX = 0.02;
 /** Outages that samples of steady time cannot measure may take this share of the time. */
 const UNMEASURED_SHARE_MAX = 1e-7;
+
+/** Bursts that no sample has had may add this share to the loss. They need not be rarer than that share of the requests. */
+const UNSEEN_BURSTS = { ofLoss: 0.25, ofRequests: 1e-9 };
 
 const lostShare = ({ amounts: { lost = 0, made } }: SampleOutcome): number => lost / made || 0;
 
@@ -98,4 +102,19 @@ export function whyNoReturn({ strata, scenario }: Estimation): string | undefine
         repairSeconds > REPAIR_SHARE_MAX * toSeconds(createDistribution(schedule.mtbf).mean),
     );
   return delayed && ofSettings.followsSystem(ofSettings.fault(delayed.spec.name));
+}
+
+/** Why the estimate may lack a good part of its loss: a setting is predicted to lose it in steady time, and no sample has measured that. */
+export function whyBurstsAreMissed(estimation: Estimation): string | undefined {
+  const { scenario, headline } = estimation;
+  const losses = [headline, 'lost'];
+  if (losses.some((loss) => estimation.sumOver(estimation.steady, loss) > 0)) return undefined;
+  const worst = Math.max(...losses.map((loss) => estimation.total(loss) / estimation.whole(loss) || 0));
+  const allowed = Math.max(UNSEEN_BURSTS.ofRequests, UNSEEN_BURSTS.ofLoss * worst);
+  if (losses.every((loss) => unseenShare(estimation, loss) <= allowed)) return undefined;
+  for (const spec of scenario.services) {
+    const loss = burstLossOf(scenario, steadyOutcomes(estimation), spec);
+    if (loss !== undefined && loss.share > allowed) return obstacles.unseenLoss(spec.name, loss.key);
+  }
+  return undefined;
 }

@@ -66,7 +66,7 @@ export function* checkChain(sampler: IncidentSampler, estimation: Estimation): S
   const phases = planPhases(estimation);
   if (phases.length === 1) return 0;
   const references = phases.map(({ reference }) => reference);
-  const eventsMax = OVERRUN * sumOf(references, ({ outcome }) => outcome.events);
+  const eventsMax = OVERRUN * costOf(phases);
   const [chain] = yield* sampler.sampleChains([{ references, seed: 0, eventsMax }]);
   const suspicions = chain.flatMap((sample, index) => {
     const all = checkedLosses(estimation).map((amount): Suspicion => {
@@ -101,6 +101,13 @@ export function* checkChain(sampler: IncidentSampler, estimation: Estimation): S
     return { reason };
   }
   return chain.filter(({ drawn }) => drawn.disturbances.length > 0).length;
+}
+
+/** In events. A chain has the load of its least reduced incident throughout. */
+function costOf(phases: readonly PlannedPhase[]): number {
+  const samples = phases.map(({ reference }) => reference);
+  const share = Math.max(...samples.map(({ drawn, task }) => (drawn.disturbances.length > 0 ? task.loadShare : 0)));
+  return sumOf(samples, ({ outcome, task }) => outcome.events * Math.max(1, share / task.loadShare));
 }
 
 /** What the phase would add to the total of a run. 0 if it agrees with the fresh samples, or if that would not matter. */
@@ -138,8 +145,7 @@ function planPhases(estimation: Estimation): PlannedPhase[] {
   const phases: PlannedPhase[] = [];
   const hasRoom = (next: PlannedPhase): boolean => {
     const all = [...phases, ...last, next];
-    const cost = sumOf(all, ({ reference }) => reference.outcome.events);
-    const isAffordable = all.length <= PHASES.max && cost <= budget;
+    const isAffordable = all.length <= PHASES.max && costOf(all) <= budget;
     return all.length <= PHASES.min || isAffordable;
   };
   for (let pass = 0; pass < PHASES.max; pass++) {
@@ -183,9 +189,8 @@ function affordableGroups(estimation: Estimation, budget: number): IncidentGroup
     ranked.filter((other) => isCalledBy(lead, other) || isCalledBy(other, lead)),
   );
   const ordered = [...new Set([...leading, ...related, ...ranked])];
-  let cost = 0;
-  return ordered.filter((group, i) => {
-    cost += sumOf([0, 1], (pass) => phaseOf(group, pass).reference.outcome.events);
+  return ordered.filter((_, i) => {
+    const cost = costOf(ordered.slice(0, i + 1).flatMap((group) => [phaseOf(group, 0), phaseOf(group, 1)]));
     const earlierPhases = PASSES_MIN * i;
     const isRequired = earlierPhases < PHASES.min;
     const isAffordable = earlierPhases < PHASES.max && cost <= budget;

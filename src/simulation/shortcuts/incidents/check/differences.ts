@@ -2,12 +2,14 @@
 import { toSeconds } from '../../../../core/time.ts';
 import { lossOfClient } from '../sample/sample-amounts.ts';
 import { probeInterval } from '../sample/sample-task.ts';
-import type { Estimation, FinishedSample } from '../summarize/estimation.ts';
+import type { Estimation, FinishedSample, Stratum } from '../summarize/estimation.ts';
 
 /** A loss is known to this many standard deviations of a count, plus as many requests or probes. */
 const DEVIATIONS = 3;
 /** An error matters if it leaves the interval, and is at least this share of the total. */
 const MATERIAL_SHARE = 0.1;
+/** Overlaps whose samples may be far off can have this share of a loss together, which is a tenth of the usual margin. */
+const ROUGH_SHARE = 0.025;
 
 /** The losses that the result states with an interval. */
 export const checkedLosses = (estimation: Estimation): string[] =>
@@ -34,4 +36,18 @@ export function isMaterial(estimation: Estimation, amount: string, error: number
   const { mean, low, high } = estimation.interval(amount);
   const allowed = error > 0 ? high - mean : (mean - low) / 2;
   return Math.abs(error) > Math.max(allowed, MATERIAL_SHARE * mean);
+}
+
+/** The largest of these overlaps, without which the others are too small to matter to any loss. */
+export function materialOverlaps(estimation: Estimation, overlaps: readonly Stratum[]): Stratum[] {
+  return checkedLosses(estimation).flatMap((loss) => {
+    const partOf = (stratum: Stratum): number => Math.abs(estimation.sumOver([stratum], loss));
+    let sum = 0;
+    return overlaps
+      .toSorted((a, b) => partOf(a) - partOf(b))
+      .filter((stratum) => {
+        sum += partOf(stratum);
+        return sum > ROUGH_SHARE * estimation.total(loss);
+      });
+  });
 }

@@ -4,7 +4,12 @@ import { getOrCreate } from '../../../../core/get-or-create.ts';
 import { MINUTE, type Micros, SECOND } from '../../../../core/time.ts';
 import { kindOf, nodesOf } from '../../../../engine/service-runtime/registry.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
-import { type Disturbance, type DisturbanceType, FIXED_TIMES } from '../../fault-schedule/disturbance.ts';
+import {
+  type Disturbance,
+  type DisturbanceType,
+  FIXED_TIMES,
+  failsAtRandom,
+} from '../../fault-schedule/disturbance.ts';
 import { names } from '../messages.ts';
 import { sumOf } from '../sums.ts';
 import { endOf, type ScheduledIncident } from './episodes.ts';
@@ -137,7 +142,9 @@ export class Stratifier {
       const name = worst === undefined ? names.inSuccession(order) : names.unrelated(order);
       // Incidents that share a repair budget affect each other, even if they hit unrelated services.
       const repaired = disturbances.filter(({ type }) => this.times.of(type).memory > this.times.of(type).recovery);
-      const isPooled = repaired.length < 2;
+      // So do partial outages, which use up the same retries.
+      const partial = incidents.filter((incident) => incident.some(failsAtRandom));
+      const isPooled = repaired.length < 2 && partial.length < 2;
       return { label: { key: `${name} ${isPooled}`, name, sort: name, order, isPooled }, size, length, shared, outage };
     }
     const parts = worst.related.slice(0, ORDER_MAX);

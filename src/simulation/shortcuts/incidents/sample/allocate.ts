@@ -2,6 +2,7 @@
 
 import { ln } from '../../../../core/maths/ln.ts';
 import { pow } from '../../../../core/maths/pow.ts';
+import { whyBurstsAreMissed } from '../check/check-assumptions.ts';
 import { mergedLabel } from '../count/merge-overlaps.ts';
 import type { Estimation, Stratum } from '../summarize/estimation.ts';
 import { meanVariance } from '../summarize/spread.ts';
@@ -26,6 +27,8 @@ const DOMINANT = { share: 0.25, samples: 6 };
 const FAILOVERS = 24;
 /** Steady time is sampled for the failures that may be unseen, up to these sizes, and down to this share of the requests. */
 const UNSEEN = { samples: 32, requests: 250_000, share: 1e-9 };
+/** The search goes on up to this many if the estimate would otherwise be refused, since sequential runs of every request cost far more. */
+const BURST_SAMPLES = 256;
 /** A stratum grows by at most this factor in a round, since its variance was itself estimated. */
 const GROWTH_MAX = 3;
 /** The allocation aims at this share of the allowed variance, so that few rounds end just short of it. */
@@ -91,6 +94,7 @@ function targetsOf(estimation: Estimation, precision: number, baseline: Estimati
   return [
     // No precision can be reached without a loss, so the search for one is limited.
     main.margin > 0 ? main : { ...main, costMax: 2 * COST.small },
+    ...estimation.leading.slice(1).map((loss) => target(loss, precision, Infinity)),
     ...ofObjectives,
     ...budgets.filter(({ loss }) => estimation.total(loss) > 0).map(({ loss }) => target(loss, precision, COST.small)),
     ...others.flatMap((loss) => [target(loss, 3 * precision, COST.moderate), target(loss, precision, COST.small)]),
@@ -221,8 +225,11 @@ function forUnseenFailures(estimation: Estimation, { loss, unseen }: Target): Sa
   const { steady } = estimation;
   // Samples that were added for the variance are too small to count in this search.
   const sizeOf = ({ samples }: Stratum): number => samples.filter(({ drawn }) => !drawn.staysSmall).length;
-  if (sumOf(steady, sizeOf) >= UNSEEN.samples || steadyRequests(estimation) >= UNSEEN.requests) return undefined;
-  if (unseenShare(estimation, loss) <= Math.max(UNSEEN.share, unseen / estimation.whole(loss))) return undefined;
+  const isAffordable = sumOf(steady, sizeOf) < UNSEEN.samples && steadyRequests(estimation) < UNSEEN.requests;
+  const mayMatter =
+    isAffordable && unseenShare(estimation, loss) > Math.max(UNSEEN.share, unseen / estimation.whole(loss));
+  if (!mayMatter && (sumOf(steady, sizeOf) >= BURST_SAMPLES || whyBurstsAreMissed(estimation) === undefined))
+    return undefined;
   // Failures are likeliest at the highest load, so its level grows first.
   const level = steady.reduce((a, b) => (sizeOf(b) <= sizeOf(a) ? b : a));
   return new Map([[level.key, level.samples.length + sizeOf(level)]]);

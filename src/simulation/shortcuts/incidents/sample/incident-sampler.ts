@@ -6,20 +6,21 @@ import type { Scenario } from '../../../../scenario/scenario.ts';
 import { areMissesSlow } from '../../fast-forward/slow-requests.ts';
 import { type Schedule, scheduleOf } from '../../fault-schedule/schedule.ts';
 import { type ServiceTrigger, triggerType } from '../../fault-schedule/sources/triggers.ts';
+import { materialOverlaps } from '../check/differences.ts';
 import { type CountedStratum, EpisodeCounts, GROUPS } from '../count/episode-counts.ts';
 import { type LoadLevel, type LoadLevels, loadLevelsOf } from '../count/load-levels.ts';
 import { meanRatesOf } from '../count/mean-rates.ts';
 import { mergeOverlaps } from '../count/merge-overlaps.ts';
 import { RecoveryTimes } from '../count/recovery-times.ts';
 import { Stratifier, type StratumLabel } from '../count/stratify.ts';
-import { names } from '../messages.ts';
+import { fullLoad, names } from '../messages.ts';
 import { Estimation, type FinishedSample, type Stratum } from '../summarize/estimation.ts';
-import { sumOf } from '../sums.ts';
+import { meanOf, sumOf } from '../sums.ts';
 import { fullLoadKey, type SampleSizes } from './allocate.ts';
 import { placePhases } from './chain.ts';
 import { type DrawnSample, drawCandidates, drawSteady } from './draw-sample.ts';
 import { historyOf } from './history.ts';
-import { loadShareOf, reducibleShare } from './reduce-load.ts';
+import { type Failing, loadShareOf, reducibleShare, whyFullLoad } from './reduce-load.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
 import { hasCaches } from './sample-load.ts';
 import {
@@ -74,8 +75,13 @@ export class IncidentSampler {
   private readonly levels: LoadLevels;
   private readonly stratifier: Stratifier;
   private readonly finished = new Map<string, Omit<FinishedSample, 'drawn'>>();
-  /** The keys of the strata in which a reduced sample has come near a limit. One that has not may only have missed it, so none is kept. */
-  private readonly needFullLoad = new Set<string>();
+  /** By the key of a stratum: the limit that a reduced sample has come near. One that has not may only have missed it, so none is kept. */
+  private readonly needFullLoad = new Map<string, string>();
+  /**
+   * Callers that count failures need the full load. Routine changes and overlaps are reduced *on trial* all the same. These are the keys of
+   * the strata that have failed it: an attempt has failed in the change, or the overlap matters to the result.
+   */
+  private readonly failedTrial = new Set<string>();
   /** The first samples of steady time. Later ones must not change how incidents are sampled. */
   pilot: readonly SampleOutcome[] = [];
 
@@ -135,7 +141,15 @@ export class IncidentSampler {
       order > 1 && this.needFullLoad.has(key) && !sizes.has(fullLoadKey(key));
     const sizeOf = ({ label }: CountedStratum): number =>
       isDeferred(label) ? 0 : (sizes.get(label.key) ?? Number(label.order === 1));
-    return this.estimationOf(counted, yield* this.sampleStrata(counted, sizeOf, eventsMax, steady));
+    for (;;) {
+      const estimation = this.estimationOf(counted, yield* this.sampleStrata(counted, sizeOf, eventsMax, steady));
+      const onTrial = estimation.strata.filter(
+        ({ order, samples }) => order > 1 && samples.some((each) => this.isOnTrial(each)),
+      );
+      const failed = materialOverlaps(estimation, onTrial);
+      if (failed.length === 0) return estimation;
+      for (const { key } of failed) this.failedTrial.add(key);
+    }
   }
 
   /** Returns the samples of `others`, and then those of each stratum. */
@@ -148,14 +162,38 @@ export class IncidentSampler {
     for (;;) {
       const wanted = strata.map((stratum) =>
         drawCandidates(stratum.candidates, sizeOf(stratum), this.scenario.seed).map((drawn) =>
-          this.wantedEpisode(drawn, stratum.label.key),
+          this.wantedEpisode(drawn, stratum.label),
         ),
       );
       const samples = yield* this.make([...others, ...wanted], eventsMax);
-      const voided = strata.filter((_, i) => samples[others.length + i].some(({ outcome }) => outcome.nearLimit));
-      if (voided.length === 0) return samples;
-      for (const { label } of voided) this.needFullLoad.add(label.key);
+      const areVoid = strata.map(({ label }, i) => this.learnLoad(label, samples[others.length + i]));
+      if (!areVoid.includes(true)) return samples;
     }
+  }
+
+  /** Returns whether these samples show that their stratum needs the full load. */
+  private learnLoad({ key, order }: StratumLabel, samples: readonly FinishedSample[]): boolean {
+    const limit = samples.map(({ outcome }) => outcome.nearLimit).find(Boolean);
+    if (limit !== undefined) this.needFullLoad.set(key, limit);
+    const hasFailed =
+      order === 1 && samples.some((each) => each.outcome.outages?.failedAttempts !== 0 && this.isOnTrial(each));
+    if (hasFailed) this.failedTrial.add(key);
+    return limit !== undefined || hasFailed;
+  }
+
+  private isOnTrial({ drawn, task }: FinishedSample): boolean {
+    return task.loadShare < 1 && loadShareOf(this.scenario, drawn.disturbances, this.failing()) === 1;
+  }
+
+  private whyFull({ key }: StratumLabel, samples: readonly FinishedSample[]): string | undefined {
+    const limit = this.needFullLoad.get(key);
+    if (limit !== undefined) return fullLoad.nearLimit(limit);
+    const full = samples.find(({ task }) => task.loadShare === 1);
+    return full && whyFullLoad(this.scenario, full.drawn.disturbances, this.failing());
+  }
+
+  private failing(): Failing {
+    return this.pilot.some(({ outages }) => outages?.failedAttempts !== 0) ? 'all' : 'involved';
   }
 
   /** From the first samples of steady time, and these by the key of their stratum. */
@@ -179,7 +217,7 @@ export class IncidentSampler {
       }));
       const shares = references
         .filter(({ drawn }) => drawn.disturbances.length > 0)
-        .map(({ drawn, task }) => Math.max(task?.loadShare ?? 0, this.loadOf(drawn).loadShare));
+        .map(({ drawn, task }) => task?.loadShare ?? this.loadOf(drawn).loadShare);
       const loadShare = mayReduce && shares.length > 0 ? Math.max(...shares) : 1;
       const own = murmur3(`${scenario.seed}/chain/${seed}`) >>> 0;
       const { task, shift } = chainTask(this, phases, own, { ...this.loadOf(references[0].drawn), loadShare });
@@ -259,6 +297,7 @@ export class IncidentSampler {
       return {
         ...label,
         needsFullLoad: this.needFullLoad.has(label.key),
+        fullLoadBecause: this.whyFull(label, samples[levels.length + i]),
         count: count / episodes.runs,
         size: size / count,
         length: toSeconds(length / count),
@@ -314,9 +353,11 @@ export class IncidentSampler {
     return { task, outcome, levels: this.levels.sharesIn(shift + outcome.window.from, shift + outcome.window.to) };
   }
 
-  private wantedEpisode(drawn: DrawnSample, stratum: string): WantedSample {
-    const needsFullLoad = [stratum, ...drawn.parts.map(({ key }) => key)].some((key) => this.needFullLoad.has(key));
-    const load = { ...this.loadOf(drawn), ...(needsFullLoad && { loadShare: 1 }) };
+  private wantedEpisode(drawn: DrawnSample, stratum: StratumLabel): WantedSample {
+    const needsFullLoad = [stratum, ...drawn.parts].some(({ key }) => this.needFullLoad.has(key));
+    const hasTrial = stratum.order > 1 || drawn.disturbances.every(({ type }) => type.isRoutine);
+    const failing = hasTrial && !this.failedTrial.has(stratum.key) ? 'none' : this.failing();
+    const load = { ...this.loadOf(drawn, failing), ...(needsFullLoad && { loadShare: 1 }) };
     return {
       name: `${drawn.seed} ${drawn.moment} ${drawn.disturbances.length} ${load.loadShare} ${this.historyStart(drawn)}`,
       drawn,
@@ -324,12 +365,13 @@ export class IncidentSampler {
     };
   }
 
-  private loadOf(drawn: DrawnSample): EpisodeLoad {
+  private loadOf(drawn: DrawnSample, failing = this.failing()): EpisodeLoad {
     const { scenario, pilot } = this;
-    const loadShare = loadShareOf(scenario, drawn.disturbances);
+    const loadShare = loadShareOf(scenario, drawn.disturbances, failing);
     // A cache that has not settled after the boot loses no request, but may make too many or too few slow.
     const isClean = pilot.every((outcome) => outcome.isClean) && !(hasCaches(scenario) && mayHaveSlowMisses(pilot));
-    return { loadShare, isClean, usual: highestLevels(pilot) };
+    const background = meanOf(pilot, ({ outages }) => outages?.failedAttempts ?? 0);
+    return { loadShare, isClean, background, usual: highestLevels(pilot) };
   }
 }
 

@@ -4,39 +4,61 @@
  * is far from saturation is not predicted: each reduced sample measures it (`watch-limits.ts`).
  */
 
-import { whyLimited } from '../../../../engine/service-runtime/calls/service-limits.ts';
+import { breakersOf } from '../../../../engine/service-runtime/calls/service-limits.ts';
 import type { Involvement } from '../../../../engine/service-runtime/failure-model.ts';
 import { dependenciesOf, kindOf } from '../../../../engine/service-runtime/registry.ts';
+import type { ClientSpec } from '../../../../engine/workload/client.ts';
 import { hedgeMemory } from '../../../../scenario/memory/hedge-memory.ts';
 import { offered, requestRate } from '../../../../scenario/offered-load.ts';
-import type { Scenario } from '../../../../scenario/scenario.ts';
+import type { Scenario, ServiceSpec } from '../../../../scenario/scenario.ts';
 import type { Disturbance } from '../../fault-schedule/disturbance.ts';
+import { fullLoad } from '../messages.ts';
 import { sumOf } from '../sums.ts';
 
 /** Requests a second: of a reduced sample, of each of its clients, and of a service that its incident hits. */
 const RATE_MIN = { all: 50, client: 0.5, disturbed: 10 };
 /** A larger share saves too little. A smaller one saves nothing more, and measures the utilization less precisely. */
 const SHARE = { min: 1 / 40, max: 1 / 4 };
+/** The least requests a second that can be reduced. */
+export const BUSY_RATE = RATE_MIN.all / SHARE.max;
 
-/** The share of the load that the clients allow; 1 if the scenario has too little load, or load that cannot be thinned. */
-export function reducibleShare(scenario: Scenario): number {
-  const { clients, repair, monitoring } = scenario;
-  if (whyLimited(scenario) !== undefined || hedgeMemory(scenario) > 0) return 1;
-  if (repair !== undefined && monitoring !== undefined) return 1;
-  const rates = clients.map((client) => {
-    if (client.kind === 'probe') return 0;
-    if (client.kind !== 'open') return Number.NaN;
-    const { arrivals } = client;
-    if (arrivals.kind === 'diurnal') return (arrivals.low + arrivals.high) / 2;
-    return arrivals.kind === 'poisson' || arrivals.kind === 'constant' ? arrivals.rate : Number.NaN;
-  });
-  const share = Math.max(
-    SHARE.min,
-    RATE_MIN.all / sumOf(rates, (rate) => rate),
-    ...rates.filter((rate) => rate > 0).map((rate) => RATE_MIN.client / rate),
-  );
+/** A least share of the load, and its reason as a clause. */
+interface Need {
+  readonly share: number;
+  readonly reason?: string;
+}
+
+/** Which services have failed attempts that matter: those that the incident involves, all of them, or none. */
+export type Failing = 'involved' | 'all' | 'none';
+
+const needsAll = (reason: string | false | undefined): Need[] => (reason ? [{ share: 1, reason }] : []);
+
+function shareFor(needs: readonly Need[]): number {
+  const share = Math.max(SHARE.min, ...needs.map((need) => need.share));
   return share <= SHARE.max ? share : 1;
 }
+
+const canBeThinned = (client: ClientSpec): boolean =>
+  client.kind === 'open' && ['poisson', 'constant', 'diurnal'].includes(client.arrivals.kind);
+
+/** The first has no reason, since a system with little load is quick anyway. */
+function needsOfScenario(scenario: Scenario): Need[] {
+  const { clients, repair, monitoring } = scenario;
+  const users = clients.filter(({ kind }) => kind !== 'probe');
+  return [
+    { share: RATE_MIN.all / sumOf(users, requestRate) },
+    ...needsAll(hedgeMemory(scenario) > 0 && fullLoad.sets('calls', 'hedge')),
+    ...needsAll(repair !== undefined && monitoring !== undefined && fullLoad.repairs),
+    ...users.flatMap((client) => {
+      if (!canBeThinned(client)) return needsAll(fullLoad.arrivals(client.name));
+      const rate = requestRate(client);
+      return rate > 0 ? { share: RATE_MIN.client / rate, reason: fullLoad.fewRequests(client.name) } : [];
+    }),
+  ];
+}
+
+/** The share of the load that the clients allow; 1 if the scenario has too little load, or load that cannot be thinned. */
+export const reducibleShare = (scenario: Scenario): number => shareFor(needsOfScenario(scenario));
 
 /** By service. */
 export function involvementsIn({ services }: Scenario, all: readonly Disturbance[]): (name: string) => Involvement {
@@ -55,22 +77,52 @@ export function involvementsIn({ services }: Scenario, all: readonly Disturbance
   });
 }
 
-/** The share of the load for a sample of these incidents. */
-export function loadShareOf(scenario: Scenario, disturbances: readonly Disturbance[]): number {
-  if (reducibleShare(scenario) === 1 || disturbances.some(({ type }) => type.reach.degrades)) return 1;
+/** The key of a setting by which the callers of the service react to its failures, and sooner with more requests. */
+export function failureCounter(
+  spec: ServiceSpec,
+  involvement: Involvement,
+  scenario: Scenario,
+  failing: Failing,
+): string | undefined {
+  const isInvolved = involvement.isDisturbed || involvement.awaitsDisturbed || involvement.mayLookDown;
+  if (failing === 'none' || (failing === 'involved' && !isInvolved)) return undefined;
+  if (breakersOf(spec, scenario).length > 0) return 'circuitBreaker';
+  return kindOf(spec).failures?.reduction?.countsFailures?.(spec, involvement);
+}
+
+function needsOfSample(scenario: Scenario, disturbances: readonly Disturbance[], failing: Failing): Need[] {
   const { services, clients } = scenario;
   const involvementOf = involvementsIn(scenario, disturbances);
   const rates = offered(services, clients, requestRate);
   const ofServices = services.flatMap((spec) => {
-    const involvement = involvementOf(spec.name);
-    const rate = rates.get(spec.name) ?? 0;
+    const { name, kind } = spec;
+    const reduction = kindOf(spec).failures?.reduction;
+    if (reduction === undefined) return needsAll(fullLoad.kind(name, kind));
+    const involvement = involvementOf(name);
+    const key = reduction.countsRequests?.(spec, involvement) ?? failureCounter(spec, involvement, scenario, failing);
+    const rate = rates.get(name) ?? 0;
     // A standby or a fallback has no load that its failure could move elsewhere.
     const movesLoad = involvement.isDisturbed && rate >= RATE_MIN.client;
     return [
-      kindOf(spec).failures?.reduction?.leastShare(spec, involvement, scenario) ?? 1,
-      movesLoad ? RATE_MIN.disturbed / rate : 0,
+      ...needsAll(key && fullLoad.sets(name, key)),
+      { share: reduction.leastShare(spec, involvement, scenario), reason: fullLoad.small(name) },
+      { share: movesLoad ? RATE_MIN.disturbed / rate : 0, reason: fullLoad.fewRequests(name) },
     ];
   });
-  const share = Math.max(reducibleShare(scenario), ...ofServices);
-  return share <= SHARE.max ? share : 1;
+  const ofFaults = disturbances.flatMap(({ type }) => needsAll(type.reach.degrades && fullLoad.degrades(type.name)));
+  return [...needsOfScenario(scenario), ...ofFaults, ...ofServices];
 }
+
+/** The share of the load for a sample of these incidents. */
+export const loadShareOf = (
+  scenario: Scenario,
+  disturbances: readonly Disturbance[],
+  failing: Failing = 'involved',
+): number => (reducibleShare(scenario) === 1 ? 1 : shareFor(needsOfSample(scenario, disturbances, failing)));
+
+/** Why that share is 1, as a clause; undefined if it is not, or if the system has little load. */
+export const whyFullLoad = (
+  scenario: Scenario,
+  disturbances: readonly Disturbance[],
+  failing: Failing,
+): string | undefined => needsOfSample(scenario, disturbances, failing).find(({ share }) => share > SHARE.max)?.reason;

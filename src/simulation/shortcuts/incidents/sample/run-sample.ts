@@ -5,12 +5,13 @@ import { MINUTE, type Micros } from '../../../../core/time.ts';
 import type { Kernel } from '../../../../engine/kernel/kernel.ts';
 import type { RunSystem } from '../../../../engine/measure/causes/attribution.ts';
 import { unfinishedChanges } from '../../../../engine/measure/changes/unfinished-changes.ts';
-import type { SlowRequests } from '../../../../engine/measure/fast-forward/fast-forward-result.ts';
+import type { SampledOutages, SlowRequests } from '../../../../engine/measure/fast-forward/fast-forward-result.ts';
 import type { Failover, RunResult, Violation } from '../../../../engine/measure/result.ts';
 import { whyEveryRequest, whyNoFastForward } from '../../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import { runScenario } from '../../../run-scenario.ts';
 import { type FaultEvidence, faultNames } from '../../../untouched-faults.ts';
+import type { OutageHints } from '../../fast-forward/partial-outages.ts';
 import type { Amounts } from './sample-amounts.ts';
 import { type MeasuredSample, type SampleMeter, timesOf, watchSample } from './sample-meter.ts';
 import { type SampleLoad, Snapshots } from './snapshots.ts';
@@ -32,6 +33,7 @@ export interface SampleTask {
   readonly isClean?: boolean;
   readonly calm?: readonly TimeWindow[];
   readonly bootsIdle?: boolean;
+  readonly hints?: OutageHints;
   /** The services that its disturbances act on. Absent in a sample of steady time, and in one of the start of the run. */
   readonly disturbed?: readonly string[];
   /** What the system has to return to. Absent in a sample of steady time. */
@@ -88,6 +90,8 @@ export interface SampleOutcome extends FaultEvidence {
   readonly mayTip?: string;
   /** In the whole run of a steady sample. Absent without a fast-forward, or without a latency in the objective. */
   readonly slow?: SlowRequests;
+  /** In the whole run. Absent without a fast-forward. */
+  readonly outages?: SampledOutages;
   /** A bound on the share of a client's requests that fail in outages too rare for the sample: see `ClientSampling.unmeasuredFailures`. */
   readonly unmeasuredShare?: number;
   /** See `unfinishedChanges`. Absent if there are none. */
@@ -194,7 +198,7 @@ function attempt(task: SampleTask, eventsMax = Infinity, keepsOverview = false):
       standsFor: task.standsFor,
       bootsIdle: task.bootsIdle,
       isRough,
-      focus: { from: timesOf(task).from, isClean: task.isClean === true, calm: task.calm },
+      focus: { from: timesOf(task).from, isClean: task.isClean === true, calm: task.calm, hints: task.hints },
     },
     inspector: {
       get nextLook() {

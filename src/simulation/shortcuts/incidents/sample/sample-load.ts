@@ -2,19 +2,23 @@
 
 import { withScaledBudget } from '../../../../algorithms/retry/budgets.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../../core/time.ts';
-import { whyLimited } from '../../../../engine/service-runtime/calls/service-limits.ts';
+import { hasOwnLimits } from '../../../../engine/service-runtime/calls/service-limits.ts';
 import type { Involvement } from '../../../../engine/service-runtime/failure-model.ts';
-import { kindOf, nodesOf } from '../../../../engine/service-runtime/registry.ts';
+import { dependenciesOf, kindOf, nodesOf } from '../../../../engine/service-runtime/registry.ts';
 import type { ArrivalSpec, ClientSpec, KeySpec } from '../../../../engine/workload/client.ts';
 import { offered, requestRate } from '../../../../scenario/offered-load.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
+import { ClientLoad } from '../../fast-forward/client-load.ts';
 import type { Disturbance } from '../../fault-schedule/disturbance.ts';
 import { sumOf } from '../sums.ts';
-import { involvementsIn, reducibleShare } from './reduce-load.ts';
+import { BUSY_RATE, failureCounter, involvementsIn, reducibleShare } from './reduce-load.ts';
 import type { FullLoad } from './watch-limits.ts';
 
-/** Further probes may add this share to the lowest load of their target, and this share to the reduced load. */
-const PROBE_LOAD_MAX = { ofWhole: 0.02, ofReduced: 0.5 };
+/**
+ * Further probes may add these shares to the lowest load of their target, and to the reduced load. A service with its full load may be
+ * near a limit, where 2 % more can double the loss, so it gets only `nearLimit`.
+ */
+const PROBE_LOAD_MAX = { ofWhole: 0.02, ofReduced: 0.5, nearLimit: 0.002 };
 const PROBE_INTERVAL_MIN: Micros = 100 * MILLISECOND;
 
 export const hasCaches = (scenario: Scenario): boolean =>
@@ -33,16 +37,16 @@ export function withSampleLoad(
 ): Scenario {
   const involvementOf = involvementsIn(long, disturbances);
   let extraShare = 0;
-  const clients = short.clients.map((client): ClientSpec => {
+  const clients = short.clients.map((client, index): ClientSpec => {
     if (client.kind === 'open' && share < 1) {
       const keys = hasCaches(long) ? fewerKeys(client.keys, share) : client.keys;
       return withScaledBudget({ ...client, arrivals: thinned(client.arrivals, share), keys }, share);
     }
-    if (client.kind !== 'probe' || !mayAddProbes || remembersProbes(long, client.target, involvementOf)) return client;
+    if (client.kind !== 'probe' || !mayAddProbes || remembersProbes(long, client, involvementOf)) return client;
     // More probes see a short outage in more samples. They are added only where the other clients' load hides them.
     const load = sumOf(long.clients, (each) => (each.target === client.target ? lowestRate(each) : 0));
     const own = (client.zones.length * SECOND) / client.every;
-    const room = load * Math.min(PROBE_LOAD_MAX.ofWhole, PROBE_LOAD_MAX.ofReduced * share);
+    const room = roomForProbes(long, index, load, share);
     const factor = Math.floor(Math.min(1 + room / own, client.every / PROBE_INTERVAL_MIN));
     if (factor < 2) return client;
     extraShare += ((factor - 1) * own) / load;
@@ -77,15 +81,44 @@ export function fullLoadOf(short: Scenario, long: Scenario, share: number): Full
 }
 
 /** Whether a probe's outcome depends on earlier ones, which have found a leader, ejected a server, filled a cache or met a limit. */
-function remembersProbes(scenario: Scenario, target: string, involvementOf: (service: string) => Involvement): boolean {
-  if (whyLimited(scenario) !== undefined) return true;
+function remembersProbes(
+  scenario: Scenario,
+  probe: ClientSpec,
+  involvementOf: (service: string) => Involvement,
+): boolean {
+  if (probe.timeout / PROBE_INTERVAL_MIN > (probe.connections?.max ?? Infinity)) return true;
   return scenario.services.some((spec) => {
     const { shields, callable, failures } = kindOf(spec);
     const involvement = involvementOf(spec.name);
     if (shields?.(spec, scenario).length && (involvement.isDisturbed || involvement.awaitsDisturbed)) return true;
-    if (spec.name !== target) return false;
-    return callable?.keyed === true || (failures?.reduction?.leastShare(spec, involvement, scenario) ?? 1) >= 1;
+    if (spec.name !== probe.target) return false;
+    if (callable?.keyed === true || (failures?.reduction?.leastShare(spec, involvement, scenario) ?? 1) >= 1)
+      return true;
+    // How a service reacts to its own incident, as by scaling out, does not depend on a few probes.
+    const key =
+      failures?.reduction?.countsRequests?.(spec, { ...involvement, isDisturbed: false }) ??
+      failureCounter(spec, involvement, scenario, 'all');
+    return key !== undefined;
   });
+}
+
+/** Per second. `load`: that of the probe's target. A probe's `path` can make calls that few users make, so other services count too. */
+function roomForProbes(scenario: Scenario, probe: number, load: number, share: number): number {
+  const { services, clients } = scenario;
+  const usual = Math.min(PROBE_LOAD_MAX.ofWhole, PROBE_LOAD_MAX.ofReduced * share);
+  const limitedCalls = [...clients, ...services.flatMap(dependenciesOf)].filter(hasOwnLimits);
+  // With little load, so small a share would allow no further probe.
+  const countsServers = share === 1 && load >= BUSY_RATE;
+  const limited = services.filter(
+    (spec) =>
+      spec.limits || limitedCalls.some(({ target }) => target === spec.name) || (countsServers && kindOf(spec).hasLoad),
+  );
+  const rooms = limited.map(({ name }) => {
+    const visits = new ClientLoad(scenario).visitsTo(name);
+    const calls = sumOf(clients, (each, i) => visits[i] * lowestRate(each));
+    return visits[probe] > 0 ? ((share === 1 ? PROBE_LOAD_MAX.nearLimit : usual) * calls) / visits[probe] : Infinity;
+  });
+  return Math.min(usual * load, ...rooms);
 }
 
 function lowestRate(client: ClientSpec): number {

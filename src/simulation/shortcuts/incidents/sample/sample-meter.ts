@@ -111,6 +111,7 @@ function measure(
     utilization: utilizationOf(load, result),
     load,
     mayTip: result.fastForward?.mayTip,
+    outages: result.fastForward?.outages,
     slow: result.fastForward?.slow,
     unmeasuredShare: unmeasuredShareOf(result),
     failovers: result.failovers.filter(

@@ -1,17 +1,19 @@
 /** Turns a drawn sample into a short run. Its disturbances keep their true times, so they meet the true load and the true probes. */
 
+import { autoscalingAlgorithms } from '../../../../algorithms/autoscaling/registry.ts';
 import { createDistribution } from '../../../../core/distributions/create-distribution.ts';
 import { leastCommonMultiple } from '../../../../core/least-common-multiple.ts';
 import { randomStream } from '../../../../core/random/random-stream.ts';
 import { HOUR, MINUTE, type Micros } from '../../../../core/time.ts';
-import { memoryOf, whyEveryRequest, whyNoFastForward } from '../../../../scenario/memory/shortcuts.ts';
+import { algorithmsOf, memoryOf, whyEveryRequest, whyNoFastForward } from '../../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
-import { type Disturbance, FIXED_TIMES } from '../../fault-schedule/disturbance.ts';
+import { type Disturbance, FIXED_TIMES, failsAtRandom } from '../../fault-schedule/disturbance.ts';
 import { type Schedule, START } from '../../fault-schedule/schedule.ts';
 import { endOf } from '../count/episodes.ts';
 import type { RecoveryTimes } from '../count/recovery-times.ts';
 import type { PlacedPhase } from './chain.ts';
 import type { DrawnSample } from './draw-sample.ts';
+import { exposuresOf } from './exposures.ts';
 import { historyOf } from './history.ts';
 import { reducibleShare } from './reduce-load.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
@@ -94,9 +96,16 @@ const leadOf = ({ lengths }: SampleSetting, { seed }: Pick<DrawnSample, 'seed'>)
 /** A scenario with a longer warm-up than this needs its requests, or its author would not have chosen it. */
 const IDLE_WARMUP_MAX: Micros = MINUTE;
 
-/** Whether a sample boots without load, which saves time if there is much. An autoscaler, like any service with memory, would react to that. */
-export const bootsIdle = (scenario: Scenario): boolean =>
-  reducibleShare(scenario) < 1 && memoryOf(scenario) === 0 && scenario.warmup <= IDLE_WARMUP_MAX;
+/**
+ * Whether a sample boots without load, which saves time if there is much. To most services that is like extrapolated time, but an
+ * autoscaler would scale in, and the entries of a cache would expire.
+ */
+export function bootsIdle(scenario: Scenario): boolean {
+  if (reducibleShare(scenario) === 1 || scenario.warmup > IDLE_WARMUP_MAX) return false;
+  const autoscalers = new Set<unknown>(autoscalingAlgorithms.values());
+  const followsLoad = hasCaches(scenario) || algorithmsOf(scenario).some(({ entry }) => autoscalers.has(entry));
+  return !followsLoad || memoryOf(scenario) === 0;
+}
 
 /** A task is identified by what it simulates, so it has no name. */
 function runOf(
@@ -147,12 +156,14 @@ export interface EpisodeLoad {
   readonly usual: UsualLevels;
   /** See `SampleFocus.isClean`. */
   readonly isClean: boolean;
+  /** See `OutageHints`. Default: 0. */
+  readonly background?: number;
 }
 
 export function episodeTask(
   setting: SampleSetting,
   drawn: DrawnSample,
-  { loadShare, usual, isClean }: EpisodeLoad,
+  { loadShare, usual, isClean, background = 0 }: EpisodeLoad,
 ): PlacedTask {
   const { scenario, schedule, lengths } = setting;
   const { disturbances, moment, seed } = drawn;
@@ -162,7 +173,9 @@ export function episodeTask(
   const end = endOf(disturbances) - shift;
   const horizon = scenario.duration - shift;
   const short = schedule.excerpt(all, Math.min(horizon, end + lengths.tail), { shift, isStart, isPrinted: false });
-  const mayAddProbes = disturbances.every(({ type }) => type.family !== FIXED_TIMES);
+  // In a partial outage, chance decides which probes fail, and not their fixed offset from it.
+  const mayAddProbes =
+    disturbances.every(({ type }) => type.family !== FIXED_TIMES) || disturbances.some(failsAtRandom);
   const task = {
     ...runOf(withSampleLoad(short, scenario, loadShare, all, mayAddProbes), scenario, seed, loadShare),
     rates: setting.rates,
@@ -170,6 +183,7 @@ export function episodeTask(
     end,
     horizon,
     requests: REQUESTS.incident,
+    hints: { exposures: exposuresOf(scenario, disturbances, { shift, until: scenario.duration }), background },
     // The start of the run may lose what steady time does not.
     isClean: isClean && !isStart,
     ...(isClean &&
@@ -199,7 +213,7 @@ export function chainTask(
   setting: SampleSetting,
   phases: readonly (PlacedPhase & Pick<SampleOutcome, 'hasWaited'>)[],
   seed: number,
-  { loadShare, usual, isClean }: EpisodeLoad,
+  { loadShare, usual, isClean, background = 0 }: EpisodeLoad,
 ): PlacedTask {
   const { scenario, schedule } = setting;
   const all = phases.flatMap(({ disturbances }) => disturbances);
@@ -207,6 +221,7 @@ export function chainTask(
   const { end, until } = phases[phases.length - 1];
   const short = schedule.excerpt(all, until - shift, { shift, isStart: false, isPrinted: false, keepsRoles: true });
   const loaded = withSampleLoad(short, scenario, loadShare, all, true);
+  const exposures = phases.flatMap((phase) => exposuresOf(scenario, phase.disturbances, { shift, until: phase.until }));
   const calm = phases
     .filter(({ hasWaited }) => !hasWaited)
     .map((phase) => ({ from: lastStepOf(phase.disturbances, phase.start) - shift, to: phase.until - shift }));
@@ -218,6 +233,7 @@ export function chainTask(
     horizon: Number.MAX_SAFE_INTEGER,
     repeatsMax: 0,
     requests: REQUESTS.incident,
+    hints: { exposures, background },
     isClean,
     ...(isClean && hasCaches(scenario) && { calm }),
     bootsIdle: bootsIdle(scenario),

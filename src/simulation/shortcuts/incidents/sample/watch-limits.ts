@@ -1,14 +1,18 @@
 /**
- * The check of a reduced sample. It measures the use of cores, slots, disks and links in every simulated part of the sample, and scales it
- * back to the full load. It never influences the run. Rate limits and connection limits need no check, since they rule out a reduction.
+ * The check of a reduced sample. It measures the use of cores, slots, disks, links, rate limits and connections in every simulated part of
+ * the sample, and scales it back to the full load. It never influences the run.
  */
 
 import { groupBy } from '../../../../core/group-by.ts';
+import { exp } from '../../../../core/maths/exp.ts';
 import { ln } from '../../../../core/maths/ln.ts';
 import { type Micros, SECOND } from '../../../../core/time.ts';
 import type { NodeId } from '../../../../engine/kernel/observation.ts';
 import type { RequestsServed } from '../../../../engine/measure/load.ts';
+import { DEVIATIONS } from '../../../../engine/service-runtime/calls/policy/limit-use.ts';
 import { kindOf } from '../../../../engine/service-runtime/registry.ts';
+import type { Service } from '../../../../engine/service-runtime/service.ts';
+import type { BaseSpec } from '../../../../engine/service-runtime/service-kind.ts';
 import type { Simulation } from '../../../build-simulation.ts';
 import { meanOf, sumOf } from '../sums.ts';
 
@@ -24,21 +28,31 @@ export interface FullLoad {
 const NEAR_LIMIT = 0.7;
 /** Use is measured over a sliding window of this many steps. A sample simulates at least as long of any state that it extrapolates. */
 const WINDOW = { step: SECOND / 2, steps: 4 };
-const RESOURCES = ['cores', 'slots', 'disks'] as const;
+/** Random bursts may lose this share of the requests at the full load: 36 ms in an incident of an hour. */
+const BURST_LOSS_MAX = 1e-5;
 
-/** A server's requests, and the time for which each of its resources would have been fully used at the full load. */
-type ServerUse = Readonly<Record<'requests' | (typeof RESOURCES)[number], number>> & { readonly zone: string };
+/** The requests of a server or of a limit, and the time for which it would have been fully used at the full load. */
+interface Use {
+  readonly requests: number;
+  readonly busy: number;
+  readonly zone?: string;
+}
+
+/** By resource, with a use for each of its servers or callers. `arrivals` is no limit, and counts a second for each request. */
+type ServiceUse = Readonly<Record<(typeof RESOURCES)[number] | 'arrivals', readonly Use[]>>;
+const RESOURCES = ['cores', 'slots', 'disks', 'rateLimit', 'maxConnections'] as const;
 
 interface Reading {
   readonly time: Micros;
-  readonly servers: ReadonlyMap<string, readonly ServerUse[]>;
-  /** As for a server, by pair of nodes. */
+  /** In the order of the scenario. */
+  readonly services: readonly ServiceUse[];
+  /** As `Use.busy`, by pair of nodes. */
   readonly links: ReadonlyMap<number, number>;
 }
 
 /** The returned function names the first resource that would have been near its limit, such as `cores of web`. */
 export function watchLimits(simulation: Simulation, served: RequestsServed, full: FullLoad): () => string | undefined {
-  const { trace, kernel } = simulation;
+  const { trace, kernel, scenario } = simulation;
   const links = watchLinks(simulation, full);
   let readings: Reading[] = [];
   let found: string | undefined;
@@ -48,33 +62,60 @@ export function watchLimits(simulation: Simulation, served: RequestsServed, full
   trace.subscribe('operation', ({ type }) => {
     const isDue = kernel.now >= (readings.at(-1)?.time ?? -Infinity) + WINDOW.step;
     if (type !== 'invoke' || !isDue || found !== undefined) return;
-    const reading = { time: kernel.now, servers: readServers(simulation, served, full), links: new Map(links) };
+    const services = scenario.services.map(({ name }) => readService(simulation, name, served, full));
+    const reading = { time: kernel.now, services, links: new Map(links) };
     readings = [...readings.slice(-WINDOW.steps), reading];
-    if (readings.length > WINDOW.steps) found = nearLimitBetween(readings[0], reading);
+    if (readings.length > WINDOW.steps) found = nearLimitBetween(readings[0], reading, simulation);
   });
   return () => found;
 }
 
-function readServers({ services, cluster }: Simulation, served: RequestsServed, full: FullLoad): Reading['servers'] {
-  return new Map(
-    [...services].map(([name, { spec, view, serverLoad }]) => [
-      name,
-      view.replicas().map((node): ServerUse => {
-        const { zone, machine } = cluster.topology.nodes[node];
-        const { slots = Infinity, slotsTaken = 0 } = serverLoad?.(node) ?? {};
-        const factor = full.requests[name] * (full.machines[node] ?? 1);
-        // A replication protocol may run on one thread.
-        const cores = kindOf(spec).hasLeader ? 1 : machine.cores;
-        return {
-          zone,
-          requests: served(name, node),
-          cores: (factor * cluster.busyTime(node)) / cores,
-          slots: (factor * slotsTaken) / slots,
-          disks: factor * cluster.diskBusyTime(node),
-        };
-      }),
-    ]),
-  );
+function readService(
+  { services, cluster, limitUse }: Simulation,
+  name: string,
+  served: RequestsServed,
+  full: FullLoad,
+): ServiceUse {
+  const { spec, view, serverLoad } = services.get(name) as Service;
+  const { nodes } = cluster.topology;
+  const factorAt = (node?: NodeId): number => full.requests[name] * (full.machines[node ?? -1] ?? 1);
+  const servers = view.replicas().map((node) => ({ node, requests: served(name, node), load: serverLoad?.(node) }));
+  const byServer = (busy: (server: (typeof servers)[number]) => number): Use[] =>
+    servers.map((each) => ({
+      zone: nodes[each.node].zone,
+      requests: each.requests,
+      busy: factorAt(each.node) * busy(each),
+    }));
+  const use = limitUse.get(name);
+  const calls = use?.calls || sumOf(servers, ({ requests }) => requests);
+  const perToken = SECOND / usableRate(spec);
+  return {
+    arrivals: byServer(({ requests }) => requests * SECOND),
+    // A replication protocol may run on one thread.
+    cores: byServer(({ node }) => cluster.busyTime(node) / (kindOf(spec).hasLeader ? 1 : nodes[node].machine.cores)),
+    slots: byServer(({ load }) => (load?.slotsTaken ?? 0) / (load?.slots ?? Infinity)),
+    disks: byServer(({ node }) => cluster.diskBusyTime(node)),
+    rateLimit: spec.limits?.rate?.perInstance
+      ? byServer(({ requests }) => requests * perToken)
+      : [{ requests: calls, busy: factorAt() * calls * perToken }],
+    maxConnections: [...(use?.limits.values() ?? [])].map(({ node, calls: requests, held, max }) => ({
+      requests,
+      busy: (factorAt(node) * held) / usableConnections(max),
+    })),
+  };
+}
+
+/** A small bucket runs empty far below its rate. At a utilization of θ / (e^θ − 1), that happens to e^(−θ · burst) of Poisson arrivals. */
+function usableRate({ limits }: BaseSpec): number {
+  if (limits?.rate === undefined) return Infinity;
+  const decay = -ln(BURST_LOSS_MAX) / limits.rate.burst;
+  return limits.rate.perSecond * Math.min(1, decay / (exp(decay) - 1) / NEAR_LIMIT);
+}
+
+/** The mean number of calls in flight at which a random burst reaches `max`. */
+function usableConnections(max: number): number {
+  const root = Math.sqrt(max + (DEVIATIONS * DEVIATIONS) / 4) - DEVIATIONS / 2;
+  return root * root;
 }
 
 /** The returned map grows during the run. */
@@ -94,37 +135,43 @@ function watchLinks({ trace, cluster }: Simulation, { requests, machines }: Full
   return busy;
 }
 
-function nearLimitBetween(first: Reading, last: Reading): string | undefined {
-  const limit = NEAR_LIMIT * (last.time - first.time);
-  for (const [service, totals] of last.servers) {
-    const before = first.servers.get(service) ?? [];
-    const used = totals.map((total, i) => useSince(before[i] ?? total, total)).filter(({ requests }) => requests > 0);
-    const resource = RESOURCES.find((each) => highestUse(used, each) >= limit);
-    if (resource !== undefined) return `${resource} of ${service}`;
+function nearLimitBetween(first: Reading, last: Reading, { scenario }: Simulation): string | undefined {
+  const length = last.time - first.time;
+  for (const [i, spec] of scenario.services.entries()) {
+    const useOf = (resource: keyof ServiceUse): number =>
+      highestUse(usesSince(first.services[i][resource], last.services[i][resource])) / length;
+    const resource = RESOURCES.find((each) => useOf(each) >= NEAR_LIMIT);
+    if (resource !== undefined) return `${resource} of ${spec.name}`;
+    const use = { perSecond: useOf('arrivals'), cores: useOf('cores'), slots: useOf('slots') };
+    const loss = kindOf(spec).failures?.burstLoss?.(spec, use, scenario);
+    if (loss !== undefined && loss.share > BURST_LOSS_MAX) return `${loss.key} of ${spec.name}`;
   }
-  return [...last.links].some(([link, busy]) => busy - (first.links.get(link) ?? 0) >= limit) ? 'bandwidth' : undefined;
+  const isFull = ([link, busy]: [number, number]): boolean =>
+    busy - (first.links.get(link) ?? 0) >= NEAR_LIMIT * length;
+  return [...last.links].some(isFull) ? 'bandwidth' : undefined;
 }
 
-const useSince = (before: ServerUse, now: ServerUse): ServerUse => ({
-  zone: now.zone,
-  requests: now.requests - before.requests,
-  cores: now.cores - before.cores,
-  slots: now.slots - before.slots,
-  disks: now.disks - before.disks,
-});
+const usesSince = (before: readonly Use[], now: readonly Use[]): Use[] =>
+  now
+    .map((use, i) => {
+      const earlier = before[i] ?? use;
+      return { zone: use.zone, requests: use.requests - earlier.requests, busy: use.busy - earlier.busy };
+    })
+    .filter(({ requests }) => requests > 0);
 
 /**
  * The highest mean use of all these servers, of those of one zone, and of a single one. Few requests measure a use roughly: n of them have
  * a relative error of √(2 / n), and the largest of k measurements is about √(2 ln k) errors too high. That much is taken off, and one error
  * more, since a sample has many windows.
  */
-function highestUse(servers: readonly ServerUse[], resource: (typeof RESOURCES)[number]): number {
+function highestUse(servers: readonly Use[]): number {
+  if (servers.every(({ busy }) => busy === 0)) return 0;
   const zones = groupBy(servers, ({ zone }) => zone);
-  const partitions = servers.length === 0 ? [] : [[servers], [...zones.values()], servers.map((server) => [server])];
+  const partitions = [[servers], [...zones.values()], servers.map((server) => [server])];
   const uses = partitions.flatMap((groups) =>
     groups.map((group) => {
       const error = Math.sqrt(2 / sumOf(group, ({ requests }) => requests));
-      return meanOf(group, (server) => server[resource]) / (1 + error * (1 + Math.sqrt(2 * ln(groups.length))));
+      return meanOf(group, ({ busy }) => busy) / (1 + error * (1 + Math.sqrt(2 * ln(groups.length))));
     }),
   );
   return Math.max(0, ...uses);

@@ -11,7 +11,7 @@ import type {
   TargetOutlook,
 } from '../../../../engine/measure/estimate-result.ts';
 import { hasOneOffs } from '../../../causes/set-times.ts';
-import { LEFT_OUT, notAdditive } from '../messages.ts';
+import { LEFT_OUT, noSensitivities, notAdditive } from '../messages.ts';
 import { lossOfClient } from '../sample/sample-amounts.ts';
 import { meanOf, sumOf } from '../sums.ts';
 import { loadDuring, steadyLoad } from './estimate-load.ts';
@@ -19,7 +19,7 @@ import { type Estimation, type Stratum, weightOf } from './estimation.ts';
 import { estimatedServices } from './family-metrics.ts';
 import { partsOfLoss, rankedClasses, typicalSample } from './incident-classes.ts';
 import { drawPeriods, shareWithin } from './outlook.ts';
-import { sensitivitiesOf } from './sensitivities.ts';
+import { originsWithWaits, sensitivitiesOf } from './sensitivities.ts';
 import { availabilityOf } from './summarize-estimate.ts';
 import { steadyRequests, undrawnSeconds, unseenShare } from './unseen-losses.ts';
 
@@ -56,7 +56,7 @@ export function describeEstimate(estimation: Estimation, wanted: number): Incide
     unsimulatedSecondsPerYear: (estimation.unsampledSeconds() + undrawnSeconds(estimation)) * runsPerYear,
     outlook: outlookOf(estimation),
     sensitivities: sensitivitiesOf(estimation),
-    leftOut: [...LEFT_OUT, ...leftOutOfFamilies(estimation)],
+    leftOut: [...LEFT_OUT, ...leftOutOfFamilies(estimation), ...originsWithWaits(estimation).map(noSensitivities)],
   };
 }
 
@@ -112,6 +112,7 @@ function classRows(estimation: Estimation): IncidentClassSummary[] {
     const { name, strata } = incidents;
     const samples = strata.flatMap((stratum) => stratum.samples);
     const loadShare = Math.min(...samples.map(({ task }) => task.loadShare));
+    const fullLoadBecause = strata.map((stratum) => stratum.fullLoadBecause).find(Boolean);
     const count = sumOf(strata, (stratum) => stratum.count);
     const perYear = (count * YEAR) / scenario.duration;
     const requestShare = lostRequestsOf(strata) / estimation.total('lost') || 0;
@@ -131,6 +132,7 @@ function classRows(estimation: Estimation): IncidentClassSummary[] {
       ...harmShares(strata),
       samples: samples.length,
       ...(loadShare < 1 && { loadShare }),
+      ...(fullLoadBecause && { fullLoadBecause }),
       ...(isLeading && { load: loadDuring(scenario, typicalSample(estimation, incidents)) }),
     };
   });

@@ -16,6 +16,7 @@ import { studentTQuantile } from '../../../../core/maths/student-t-quantile.ts';
 import { toSeconds } from '../../../../core/time.ts';
 import type { IncidentEstimate } from '../../../../engine/measure/estimate-result.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
+import { availabilityMeasure } from '../../../worst-harm.ts';
 import type { Schedule } from '../../fault-schedule/schedule.ts';
 import { type EpisodeCounts, GROUPS } from '../count/episode-counts.ts';
 import type { StratumLabel } from '../count/stratify.ts';
@@ -47,6 +48,8 @@ export interface Stratum extends StratumLabel {
   readonly byGroup: readonly number[];
   /** A reduced sample of it has come near a limit. */
   readonly needsFullLoad?: boolean;
+  /** See `IncidentClassSummary`. */
+  readonly fullLoadBecause?: string;
   /** Only an overlap may have none. */
   readonly samples: readonly FinishedSample[];
 }
@@ -112,6 +115,14 @@ export class Estimation {
   /** The amount whose precision is wanted: downtime, or lost requests if there is no probe. */
   get headline(): 'down' | 'lost' {
     return probeInterval(this.scenario) > 0 ? 'down' : 'lost';
+  }
+
+  /** The headline, and the lost requests if a report leads with them because they are clearly worse. */
+  get leading(): readonly ('down' | 'lost')[] {
+    const [time, requests] = ['down', 'lost'].map((loss) => 1 - this.total(loss) / this.whole(loss));
+    return this.headline === 'down' && availabilityMeasure(time, requests) === 'requests'
+      ? ['down', 'lost']
+      : [this.headline];
   }
 
   /** The sampled strata of its sort. */

@@ -47,6 +47,12 @@ function repairShare({ samples }: Stratum): number {
   return repair / (repair + recovery) || 0;
 }
 
+/** The origins that have no sensitivities, since their losses follow no power of their rate or repair time. */
+export function originsWithWaits({ strata }: Estimation): string[] {
+  const disturbances = strata.flatMap(({ samples }) => samples.flatMap(({ drawn }) => drawn.disturbances));
+  return [...new Set(disturbances.flatMap(({ type }) => (type.waitsForRepairers ? type.origin : [])))];
+}
+
 export function sensitivitiesOf(estimation: Estimation): Sensitivity[] {
   const { headline, strata } = estimation;
   const total = estimation.total(headline);
@@ -93,5 +99,8 @@ export function sensitivitiesOf(estimation: Estimation): Sensitivity[] {
       }
     }
   }
-  return [...found.values()].sort((a, b) => b.ifDoubled - a.ifDoubled);
+  const leftOut = originsWithWaits(estimation);
+  return [...found.values()]
+    .filter(({ source }) => !leftOut.includes(source))
+    .sort((a, b) => b.ifDoubled - a.ifDoubled);
 }

@@ -4,9 +4,11 @@
  */
 
 import { toSeconds } from '../../../../core/time.ts';
+import { lossOfClient } from '../sample/sample-amounts.ts';
 import { probeInterval } from '../sample/sample-task.ts';
 import { meanOf, sumOf, varianceOf } from '../sums.ts';
-import type { Estimation, Stratum } from './estimation.ts';
+import type { Estimation, FinishedSample, Stratum } from './estimation.ts';
+import { countsIn } from './unseen-losses.ts';
 
 /** Variances of one sample. */
 export interface Spread {
@@ -56,17 +58,33 @@ export function spreadOf(estimation: Estimation, stratum: Stratum, amount: strin
 
 /** The loss that a sample can miss between two probes or two requests. */
 function resolutionOf(estimation: Estimation, { samples }: Stratum, amount: string, perSecond: number): number {
-  const [{ scenario, loadShare }] = samples.map(({ task }) => task);
+  const [{ scenario, loadShare, scales }] = samples.map(({ task }) => task);
   const mean = (name: string): number => meanOf(samples, ({ outcome }) => outcome.amounts[name] ?? 0);
   const requestGap = estimation.total('seconds') / (estimation.total('requests') * loadShare) || 0;
+  const client = scenario.clients.find(({ name }) => amount === lossOfClient(name));
   const ownGap =
     amount === 'down'
       ? toSeconds(probeInterval(scenario))
       : amount === 'userDown'
         ? requestGap
-        : 1 / (perSecond * loadShare);
-  if (mean('lost') + mean('down') + mean(amount) === 0) return (perSecond * Math.min(ownGap, requestGap)) / 2;
-  // In extrapolated time, a few sampled probes stand for many, and all of them may have missed what users have lost.
-  const missed = amount === 'down' && mean('down') === 0 ? mean('lost') * requestGap * loadShare : 0;
-  return Math.max((perSecond * ownGap) / 2, missed);
+        : (client ? scales[client.name] : 1 / loadShare) / perSecond;
+  const weight = meanOf(samples, (sample) => weightIn(sample, amount));
+  const hasLoss = mean('lost') + mean('down') + mean(amount) > 0;
+  const gap = Math.max(weight * ownGap, hasLoss ? ownGap : Math.min(ownGap, requestGap));
+  // If no pilot has shown a partial outage, a few sampled probes stand for many, and may have missed what users have lost.
+  const missed = amount === 'down' && mean('down') === 0 && weight === 0 ? mean('lost') * requestGap * loadShare : 0;
+  // A partial outage loses a Poisson count.
+  const ofCount = weight > 0 ? Math.sqrt(mean(amount) * perSecond * gap) : 0;
+  return Math.max((perSecond * gap) / 2, missed, ofCount);
+}
+
+/** The requests or probes by which one more sampled failure in a partial outage would raise the loss. */
+function weightIn({ task, outcome }: FinishedSample, amount: string): number {
+  const { clients } = task.scenario;
+  const weights = clients.map((client, i) => {
+    const weight = countsIn(amount, client, task) ? (outcome.outages?.weights[i] ?? 0) : 0;
+    // Downtime is the mean over the zones.
+    return amount === 'down' ? weight / client.zones.length : weight;
+  });
+  return Math.max(...weights);
 }

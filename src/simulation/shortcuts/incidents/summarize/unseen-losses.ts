@@ -9,9 +9,10 @@ import { ln } from '../../../../core/maths/ln.ts';
 import { pow } from '../../../../core/maths/pow.ts';
 import { createHistogram, type Histogram } from '../../../../core/statistics/histogram.ts';
 import { toSeconds } from '../../../../core/time.ts';
+import type { BurstLoss } from '../../../../engine/service-runtime/failure-model.ts';
 import { dependenciesOf, kindOf } from '../../../../engine/service-runtime/registry.ts';
 import type { ClientSpec } from '../../../../engine/workload/client.ts';
-import type { Scenario } from '../../../../scenario/scenario.ts';
+import type { Scenario, ServiceSpec } from '../../../../scenario/scenario.ts';
 import { FIXED_TIMES } from '../../fault-schedule/disturbance.ts';
 import type { SampleOutcome } from '../sample/run-sample.ts';
 import { lossOfClient } from '../sample/sample-amounts.ts';
@@ -43,7 +44,7 @@ export function undrawnSeconds({ data: { schedule, episodes } }: Estimation): nu
   return (RULE_OF_THREE * toSeconds(length)) / episodes.runs;
 }
 
-const steadyOutcomes = ({ steady }: Estimation): SampleOutcome[] =>
+export const steadyOutcomes = ({ steady }: Estimation): SampleOutcome[] =>
   steady.flatMap(({ samples }) => samples.map(({ outcome }) => outcome));
 
 /** The simulated requests of the steady samples. */
@@ -70,7 +71,12 @@ export function unseenShare(estimation: Estimation, loss: string): number {
   );
 }
 
-function countsIn(loss: string, { name, kind }: ClientSpec, { scenario }: Estimation): boolean {
+/** Whether the client's requests are part of the loss. */
+export function countsIn(
+  loss: string,
+  { name, kind }: ClientSpec,
+  { scenario }: Pick<Estimation, 'scenario'>,
+): boolean {
   const [, subject] = loss.split('\n');
   if (subject !== undefined) return subject === name || subject.startsWith(`${name}.`);
   if (loss === 'bad') return scenario.objective?.clients.includes(name) === true;
@@ -120,6 +126,24 @@ function tailBeyond(latencies: Histogram, simulated: number, timeout: number): n
   return share * pow(10, -Math.max(0, ln(timeout / upper)) / ln(upper / lower));
 }
 
+/** See `FailureModel.burstLoss`: at the busiest server of these samples of steady time. */
+export function burstLossOf(
+  scenario: Scenario,
+  outcomes: readonly SampleOutcome[],
+  spec: ServiceSpec,
+): BurstLoss | undefined {
+  const losses = outcomes.flatMap(({ load, utilization }) => {
+    const nodes = load[spec.name] ?? [];
+    const perSecond = Math.max(0, ...nodes.map(({ requestsPerSecond }) => requestsPerSecond));
+    if (perSecond === 0) return [];
+    const { slots, servers } = utilization[spec.name];
+    const skew = Math.max(1, (perSecond * servers) / sumOf(nodes, ({ requestsPerSecond }) => requestsPerSecond));
+    const use = { perSecond, cores: Math.max(...nodes.map(({ busyShare }) => busyShare)), slots: skew * slots };
+    return kindOf(spec).failures?.burstLoss?.(spec, use, scenario) ?? [];
+  });
+  return losses.sort((a, b) => b.share - a.share)[0];
+}
+
 type Call = Pick<ClientSpec, 'target' | 'timeout' | 'attemptTimeout' | 'retry'>;
 
 /** The chance that a single attempt of the call fails in the steady state. */
@@ -135,8 +159,9 @@ function statedFailures(scenario: Scenario, outcomes: readonly SampleOutcome[], 
     // Ends the recursion where services call each other in a circle.
     known.set(call, 0);
     const utilization = Math.max(...outcomes.map((outcome) => outcome.utilization[spec.name]?.slots ?? 0));
+    const inBursts = burstLossOf(scenario, outcomes, spec)?.share ?? 0;
     const own = (timeout: number): number =>
-      kindOf(spec).failures?.steadyFailures?.(spec, { timeout, utilization }) ?? 0;
+      inBursts + (kindOf(spec).failures?.steadyFailures?.(spec, { timeout, utilization }) ?? 0);
     const calls = dependenciesOf(spec);
     const below = sumOf(calls, (each, i) => {
       if (!each.required) return 0;
