@@ -23,9 +23,6 @@ const RUNS = { min: 5, max: 60 };
 /** The budget is one of these multiples of a pilot's loss, so that the chances of meeting it are not all 0 or 1. */
 const BUDGET_FACTORS = [0.7, 1, 1.4];
 
-/** The runs of one incident at a real rate. Within those limits, their requests a second add up to `rate`. */
-const INCIDENT_RUNS = { min: 4, max: 16, rate: 40_000 };
-
 export const compile = (generated: TestedScenario, budget?: number): Scenario => parse(testedSource(generated, budget));
 
 function parse(source: ScenarioSource): Scenario {
@@ -50,13 +47,10 @@ export function makeReference(generated: TestedScenario, effort: number): Refere
 
 /** Each run has one incident, and stands for the mean time from one to the next. */
 function referenceByIncidents(generated: RealRateScenario, effort: number): Reference {
-  const { min, max, rate } = INCIDENT_RUNS;
-  const length = effort * Math.min(max, Math.max(min, Math.round(rate * generated.scale.requestSeconds)));
-  const runs = Array.from({ length }, (_, i): RunLosses => {
-    const result = runScenario(
-      parse(realRateSource(generated, 1 + (2 * (i + 0.5)) / length)),
-      100_000 * generated.number + i,
-    );
+  const { incidents } = generated;
+  const runs = Array.from({ length: effort * incidents.length }, (_, i): RunLosses => {
+    const file = { ...incidents[i % incidents.length], fastForward: 'never' };
+    const result = runScenario(parse(realRateSource(file)), 100_000 * generated.number + i);
     const stretch = generated.scale.gapSeconds / result.virtualSeconds;
     return Object.fromEntries(
       Object.entries(lossesOf(result)).map(([name, [lost, all]]) => [name, [lost, stretch * all]]),

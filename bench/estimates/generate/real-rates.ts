@@ -12,16 +12,17 @@ export interface RealRateScenario {
   readonly number: number;
   readonly name: string;
   readonly scale: Scale;
-  /** The scenario file without its faults. */
-  readonly file: Mapping;
-  /** Without a schedule. */
-  readonly fault: Mapping;
+  readonly year: Mapping;
+  /** The runs of its reference, which have one incident each. */
+  readonly incidents: readonly Mapping[];
 }
 
 /** The generated scenarios with lower numbers have few requests. */
 export const REAL_RATES = { first: 201, count: 20 };
 const RATES = [600, 2000, 5000, 20_000];
 const CORES = 4;
+/** Within those limits, the requests a second of a reference's runs add up to `rate`. */
+const RUNS = { min: 4, max: 16, rate: 40_000 };
 const SCALE = { name: 'real rates', durationSeconds: 365 * 86_400, gapSeconds: 30 * 86_400, faultSeconds: 30 } as const;
 
 /** A pool whose cores have that utilization if it gets `rate` requests a second. */
@@ -95,17 +96,21 @@ export function realRateScenario(number: number): RealRateScenario {
     probes: { ...calls, kind: 'probe', every: '1s', keys: undefined },
   };
   const file = { name, seed: number, duration: '1y', warmup: '5s', topology, services, clients };
-  return { number, name, scale: { ...SCALE, requestSeconds: 1 / rate }, file, fault };
+  const withFault = (timing: Mapping): Mapping => ({
+    ...file,
+    faults: [{ ...fault, ...timing, for: seconds(SCALE.faultSeconds) }],
+  });
+  const length = Math.min(RUNS.max, Math.max(RUNS.min, Math.round(RUNS.rate / rate)));
+  const incidents = Array.from({ length }, (_, i) => {
+    const at = 1 + (2 * (i + 0.5)) / length;
+    return { ...withFault({ at: seconds(at) }), duration: seconds(at + 2 * SCALE.faultSeconds) };
+  });
+  const year = withFault({ every: { exponential: seconds(SCALE.gapSeconds) } });
+  return { number, name, scale: { ...SCALE, requestSeconds: 1 / rate }, year, incidents };
 }
 
-/** The whole year, or with `at`, a plain run that has one incident after that many seconds. */
-export function realRateSource({ file, fault, scale }: RealRateScenario, at?: number): ScenarioSource {
-  const schedule = at === undefined ? { every: { exponential: seconds(scale.gapSeconds) } } : { at: seconds(at) };
-  const faults = [{ ...fault, ...schedule, for: seconds(scale.faultSeconds) }];
-  const short = at !== undefined && { duration: seconds(at + 2 * scale.faultSeconds), fastForward: 'never' };
-  return {
-    name: 'generated.yaml',
-    text: stringify({ ...file, faults, ...short }, { aliasDuplicateObjects: false }),
-    sha256: '',
-  };
-}
+export const realRateSource = (file: Mapping): ScenarioSource => ({
+  name: 'generated.yaml',
+  text: stringify(file, { aliasDuplicateObjects: false }),
+  sha256: '',
+});
