@@ -25,7 +25,7 @@ it.each<[string, number, () => number]>([
   ['two months of a pool, fast-forwarded', 1_530_000, () => ofRun(benchmark('pool-year', '60d'))],
   ['six hours of four tiers, fast-forwarded', 1_540_000, () => ofRun(benchmark('shop-year', '6h'), FORWARDED)],
   ['an hour of ten services, fast-forwarded', 7_240_000, () => ofRun(benchmark('ten-services', '1h'), FORWARDED)],
-  ['the first samples of the shop', 1_450_000, () => ofEstimate(pilot(read('scenarios/shop')))],
+  ['the first samples of the shop', 1_610_000, () => ofEstimate(pilot(read('scenarios/shop')))],
   ['the first samples of ten services', 3_300_000, () => ofEstimate(pilot(benchmark('ten-services', '1y')))],
 ])(
   '%s takes about %i events',

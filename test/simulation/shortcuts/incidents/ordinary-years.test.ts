@@ -5,7 +5,7 @@ import { requestRate } from '../../../../src/scenario/offered-load.ts';
 import type { PoolSpec } from '../../../../src/service-kinds/pool/pool.ts';
 import { renegingShare } from '../../../../src/service-kinds/pool/reneging-share.ts';
 import { scheduleOf } from '../../../../src/simulation/shortcuts/fault-schedule/schedule.ts';
-import { followPlan } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
+import { followPlan, planEstimates } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { runSample } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
 import { estimate, PROBES, pilot, reasonOf, resultOf, sampleOf, samplerOf, system, WEB } from './estimated.ts';
 
@@ -161,4 +161,15 @@ it('further probes add next to nothing to a service with its full load, even if 
   const added = requestRate(sampleOf(system({ services, clients }), /crash/, 1).scenario.clients[1]) - 0.1;
   expect(added).toBeGreaterThan(1);
   expect(added / 1000).toBeLessThan(0.0025);
+});
+
+it('steady time is sampled until it shows the errors that three attempts leave', () => {
+  const services = { web: { ...POOL, instances: 2, endpoints: { all: { errors: '1.5%' } } } };
+  const clients = { users: { ...users({ poisson: '500/s' }).users, retry: { attempts: 3 } } };
+  // 0.015³ of a year is 106 s, and one request in 300,000.
+  const scenario = system({ services, clients, faults: [{ crash: 'nodes of web', at: '1d', for: '10s' }] });
+  const [estimation] = followPlan(planEstimates([scenario], { precision: 0.1, samplesMax: 100 })) as ReturnType<
+    typeof estimate
+  >;
+  expect(estimation.sumOver(estimation.steady, 'lost')).toBeGreaterThan(0);
 });

@@ -6,7 +6,7 @@ import { whyBurstsAreMissed } from '../check/check-assumptions.ts';
 import { mergedLabel } from '../count/merge-overlaps.ts';
 import type { Estimation, Stratum } from '../summarize/estimation.ts';
 import { meanVariance } from '../summarize/spread.ts';
-import { steadyRequests, undrawnSeconds, unseenShare } from '../summarize/unseen-losses.ts';
+import { statedLoss, steadyRequests, undrawnSeconds, unseenShare } from '../summarize/unseen-losses.ts';
 import { meanOf, sumOf } from '../sums.ts';
 import { lossOfClient } from './sample-amounts.ts';
 import { smallUpTo } from './small-samples.ts';
@@ -27,8 +27,11 @@ const DOMINANT = { share: 0.25, samples: 6 };
 const FAILOVERS = 24;
 /** Steady time is sampled for the failures that may be unseen, up to these sizes, and down to this share of the requests. */
 const UNSEEN = { samples: 32, requests: 250_000, share: 1e-9 };
-/** The search goes on up to this many if the estimate would otherwise be refused, since sequential runs of every request cost far more. */
-const BURST_SAMPLES = 256;
+/**
+ * The search goes on up to that many `samples` for a predicted loss that would add this share to the estimate. It ends sooner once that
+ * many `failures` should have shown.
+ */
+const PREDICTED = { samples: 256, ofLoss: 0.25, failures: 5 };
 /** A stratum grows by at most this factor in a round, since its variance was itself estimated. */
 const GROWTH_MAX = 3;
 /** The allocation aims at this share of the allowed variance, so that few rounds end just short of it. */
@@ -228,11 +231,22 @@ function forUnseenFailures(estimation: Estimation, { loss, unseen }: Target): Sa
   const isAffordable = sumOf(steady, sizeOf) < UNSEEN.samples && steadyRequests(estimation) < UNSEEN.requests;
   const mayMatter =
     isAffordable && unseenShare(estimation, loss) > Math.max(UNSEEN.share, unseen / estimation.whole(loss));
-  if (!mayMatter && (sumOf(steady, sizeOf) >= BURST_SAMPLES || whyBurstsAreMissed(estimation) === undefined))
-    return undefined;
+  if (!mayMatter && !lacksPredictedLoss(estimation, sumOf(steady, sizeOf))) return undefined;
   // Failures are likeliest at the highest load, so its level grows first.
   const level = steady.reduce((a, b) => (sizeOf(b) <= sizeOf(a) ? b : a));
   return new Map([[level.key, level.samples.length + sizeOf(level)]]);
+}
+
+/** Whether more than these `samples` of steady time should look for a loss that the settings predict, and that none has had. */
+function lacksPredictedLoss(estimation: Estimation, samples: number): boolean {
+  if (samples >= PREDICTED.samples) return false;
+  const isMissing = (loss: string): boolean => {
+    if (estimation.sumOver(estimation.steady, loss) > 0) return false;
+    const { inRun, inSamples } = statedLoss(estimation, loss);
+    const canBeFound = (inSamples * PREDICTED.samples) / samples >= 1 && inSamples < PREDICTED.failures;
+    return canBeFound && inRun > PREDICTED.ofLoss * estimation.total(loss);
+  };
+  return [estimation.headline, 'lost'].some(isMissing) || whyBurstsAreMissed(estimation) !== undefined;
 }
 
 /** Neyman's allocation with costs, one sample at a time: each goes where it removes the most variance for its cost. */

@@ -7,10 +7,11 @@
 import { breakersOf } from '../../../../engine/service-runtime/calls/service-limits.ts';
 import type { Involvement } from '../../../../engine/service-runtime/failure-model.ts';
 import { dependenciesOf, kindOf } from '../../../../engine/service-runtime/registry.ts';
+import type { ServiceSpec } from '../../../../engine/service-runtime/service.ts';
 import type { ClientSpec } from '../../../../engine/workload/client.ts';
 import { hedgeMemory } from '../../../../scenario/memory/hedge-memory.ts';
 import { offered, requestRate } from '../../../../scenario/offered-load.ts';
-import type { Scenario, ServiceSpec } from '../../../../scenario/scenario.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
 import type { Disturbance } from '../../fault-schedule/disturbance.ts';
 import { fullLoad } from '../messages.ts';
 import { sumOf } from '../sums.ts';

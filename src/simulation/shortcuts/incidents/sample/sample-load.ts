@@ -5,6 +5,7 @@ import { MILLISECOND, type Micros, SECOND } from '../../../../core/time.ts';
 import { hasOwnLimits } from '../../../../engine/service-runtime/calls/service-limits.ts';
 import type { Involvement } from '../../../../engine/service-runtime/failure-model.ts';
 import { dependenciesOf, kindOf, nodesOf } from '../../../../engine/service-runtime/registry.ts';
+import type { BaseSpec } from '../../../../engine/service-runtime/service.ts';
 import type { ArrivalSpec, ClientSpec, KeySpec } from '../../../../engine/workload/client.ts';
 import { offered, requestRate } from '../../../../scenario/offered-load.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
@@ -110,7 +111,7 @@ function roomForProbes(scenario: Scenario, probe: number, load: number, share: n
   // With little load, so small a share would allow no further probe.
   const countsServers = share === 1 && load >= BUSY_RATE;
   const limited = services.filter(
-    (spec) =>
+    (spec: BaseSpec) =>
       spec.limits || limitedCalls.some(({ target }) => target === spec.name) || (countsServers && kindOf(spec).hasLoad),
   );
   const rooms = limited.map(({ name }) => {

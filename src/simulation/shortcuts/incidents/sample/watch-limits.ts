@@ -11,8 +11,7 @@ import type { NodeId } from '../../../../engine/kernel/observation.ts';
 import type { RequestsServed } from '../../../../engine/measure/load.ts';
 import { DEVIATIONS } from '../../../../engine/service-runtime/calls/policy/limit-use.ts';
 import { kindOf } from '../../../../engine/service-runtime/registry.ts';
-import type { Service } from '../../../../engine/service-runtime/service.ts';
-import type { BaseSpec } from '../../../../engine/service-runtime/service-kind.ts';
+import type { BaseSpec, Service } from '../../../../engine/service-runtime/service.ts';
 import type { Simulation } from '../../../build-simulation.ts';
 import { meanOf, sumOf } from '../sums.ts';
 

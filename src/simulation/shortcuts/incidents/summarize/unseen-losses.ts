@@ -11,8 +11,9 @@ import { createHistogram, type Histogram } from '../../../../core/statistics/his
 import { toSeconds } from '../../../../core/time.ts';
 import type { BurstLoss } from '../../../../engine/service-runtime/failure-model.ts';
 import { dependenciesOf, kindOf } from '../../../../engine/service-runtime/registry.ts';
+import type { ServiceSpec } from '../../../../engine/service-runtime/service.ts';
 import type { ClientSpec } from '../../../../engine/workload/client.ts';
-import type { Scenario, ServiceSpec } from '../../../../scenario/scenario.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
 import { FIXED_TIMES } from '../../fault-schedule/disturbance.ts';
 import type { SampleOutcome } from '../sample/run-sample.ts';
 import { lossOfClient } from '../sample/sample-amounts.ts';
@@ -69,6 +70,25 @@ export function unseenShare(estimation: Estimation, loss: string): number {
     sumOf(clients, (client) => requestsOf(client) * unseenOfClient(estimation, client, within)) /
       sumOf(clients, requestsOf) || 0
   );
+}
+
+/** What the stated errors, timeouts and limits predict for steady time: the loss in a run, and the failures in the samples so far. */
+export function statedLoss(estimation: Estimation, loss: string): Record<'inRun' | 'inSamples', number> {
+  const { scenario } = estimation;
+  const outcomes = steadyOutcomes(estimation);
+  const simulated = outcomes.flatMap((outcome) => Object.entries(outcome.simulated));
+  const clients = scenario.clients
+    .filter((client) => countsIn(loss, client, estimation))
+    .map((client) => ({
+      share: statedFailures(scenario, outcomes, client, client.kind === 'probe' && client.path !== undefined),
+      requests: estimation.whole(lossOfClient(client.name)),
+      sampled: sumOf(simulated, ([name, count]) => (name.startsWith(`${client.name}.`) ? count : 0)),
+    }));
+  const lost = sumOf(clients, ({ share, requests }) => share * requests);
+  return {
+    inRun: (estimation.whole(loss) * lost) / sumOf(clients, ({ requests }) => requests),
+    inSamples: sumOf(clients, ({ share, sampled }) => share * sampled),
+  };
 }
 
 /** Whether the client's requests are part of the loss. */
