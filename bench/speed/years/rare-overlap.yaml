@@ -1,4 +1,4 @@
-# About 5.8 nines by time: 3.04 crashes a balancer x 15 s + 1.5 zone outages x 5 s = 53 s a year. Two zones overlap less than once in 1,000 years.
+# About 5.8 nines by request: 3.04 crashes a balancer x 15 s + 1.5 zone outages x 5 s = 53 s a year. Two zones overlap less than once in 1,000 years.
 name: A balancer that rules out reduced samples, 5,000 requests a second
 duration: 1y
 topology: { zones: [a, b, c] }
