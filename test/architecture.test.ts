@@ -33,6 +33,8 @@ const LAYERS: readonly (string | readonly string[])[] = [
   'host/plugins',
   'host/eject',
   'host/campaigns',
+  'host/commands',
+  'host/library',
   'host/gallery',
   'runners/maelstrom',
   'runners/go-test',

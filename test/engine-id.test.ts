@@ -5,7 +5,7 @@ import { rolldown } from 'rolldown';
 import { describe, expect, it } from 'vitest';
 // @ts-expect-error: the scripts of the build are plain JavaScript.
 import { ENGINE_ROOTS, engineId, engineParts } from '../scripts/engine-id.mjs';
-import { currentBuild } from '../src/cli/command-line.ts';
+import { currentBuild } from '../src/host/commands/parts/command-line.ts';
 import { PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
 describe('the engine id of this checkout', () => {

@@ -1,6 +1,7 @@
 /** The reference page of the command line, from the declarations that `--help` prints. */
-import { EXIT_MEANINGS } from '../../dist/cli/exit.js';
+
 import { loadCommands } from '../../dist/cli/load-commands.js';
+import { EXIT_MEANINGS } from '../../dist/host/commands/parts/exit.js';
 import { explainTerms } from './explain-terms.mjs';
 import { choicesLast, code, detailSections, fence, page, sentence, table, text } from './markdown.mjs';
 

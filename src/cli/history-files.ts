@@ -1,11 +1,12 @@
 /** What `linearizable` and `isolation` share: how they refuse a file, and `--html`. */
+
+import { last } from '../host/commands/parts/options.ts';
 import { explain } from '../host/files/input.ts';
 import type { RefusedHistory } from '../host/files/read-history.ts';
 import { writeFileWhole } from '../host/files/write-file.ts';
+import { colorWanted } from '../host/process/line-aside.ts';
+import { UsageError } from '../host/process/usage-error.ts';
 import { formatProblem } from '../scenario/problems/problem.ts';
-import { UsageError } from './exit.ts';
-import { last } from './options.ts';
-import { colorWanted } from './terminal.ts';
 
 export function pageFileOf(args: {
   readonly files: readonly string[];

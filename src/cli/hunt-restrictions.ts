@@ -6,14 +6,14 @@ import { faultKinds } from '../engine/faults/registry.ts';
 import { CRASHES } from '../engine/service-runtime/programs.ts';
 import { propertyNames } from '../engine/verify/invariants.ts';
 import { HANG } from '../host/campaigns/hunt/hunt-threads.ts';
+import type { ArgumentsOf } from '../host/commands/parts/options.ts';
+import { last, wholeNumber } from '../host/commands/parts/options.ts';
+import { UsageError } from '../host/process/usage-error.ts';
 import type { HuntSpace } from '../search/hunt/hunt-space.ts';
 import { buildPlan } from '../search/hunt/plan-source.ts';
 import { lastingFaultOf, type Restrictions } from '../search/hunt/restrictions.ts';
 import { EXCEPTION } from '../search/hunt/run-plan.ts';
 import { MESSAGE_STORM } from '../simulation/event-limit.ts';
-import { UsageError } from './exit.ts';
-import type { ArgumentsOf } from './options.ts';
-import { last, wholeNumber } from './options.ts';
 
 type Text = string | string[] | undefined;
 

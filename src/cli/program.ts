@@ -1,18 +1,22 @@
-/** The command line. Decisions are made here; everything below returns values. */
+/** The command line: it parses the words, calls the command, and turns errors into messages and exit codes. */
+
 import yargs, { type Argv, type CommandModule } from 'yargs';
 import { hideBin } from 'yargs/helpers';
 import { hideSecrets } from '../host/campaigns/queue/redis-address.ts';
+import { EXIT, EXIT_MEANINGS } from '../host/commands/parts/exit.ts';
+import { loadedPlugins } from '../host/commands/parts/options.ts';
+import { InvalidScenario } from '../host/commands/parts/report-problems.ts';
+import { beginCommandLine, type OutputArguments, setAsideAfterRefusal } from '../host/commands/parts/result-folders.ts';
 import { explain, STANDARD_INPUT } from '../host/files/input.ts';
 import { failureOfPlugin } from '../host/plugins/plugin-failure.ts';
 import { printPluginWarnings } from '../host/plugins/plugin-warnings.ts';
 import { wallClockWarnings } from '../host/plugins/watch-wall-clock.ts';
 import { packageVersion } from '../host/process/package-version.ts';
 import { tuneEngine } from '../host/process/tune-engine.ts';
-import { EXIT, EXIT_MEANINGS, explainUsage, UsageError } from './exit.ts';
+import { UsageError } from '../host/process/usage-error.ts';
+import { explainUsage, refuseTypographicDashes } from './explain-usage.ts';
 import { withTwoDashes } from './go/go-words.ts';
 import { COMMAND_NAMES, loadCommands } from './load-commands.ts';
-import { loadedPlugins, refuseTypographicDashes } from './options.ts';
-import { beginCommandLine, type OutputArguments, setAsideAfterRefusal } from './result-folders.ts';
 
 export { loadedPlugins };
 
@@ -48,7 +52,10 @@ export async function runProgram(): Promise<void> {
     printPluginWarnings(wallClockWarnings());
   } catch (error) {
     const ofPlugin = failureOfPlugin(loadedPlugins, error);
-    if (error instanceof UsageError || (error as Error)?.name === 'YError') {
+    if (error instanceof InvalidScenario) {
+      process.stderr.write(`${error.message}\n`);
+      process.exitCode = EXIT.usage;
+    } else if (error instanceof UsageError || (error as Error)?.name === 'YError') {
       const message = (error as Error).message;
       process.stderr.write(`fivenines: ${hideSecrets(explainUsage(message, parser, COMMAND_NAMES))}\n`);
       process.exitCode = EXIT.usage;

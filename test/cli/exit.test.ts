@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { interruptSignal } from '../../src/cli/exit.ts';
+import { interruptSignal } from '../../src/cli/interrupt.ts';
 
 describe('interruptSignal', () => {
   const signals = ['SIGINT', 'SIGTERM'] as const;

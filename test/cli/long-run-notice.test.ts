@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { watchEstimateTime, watchRunTime } from '../../src/cli/long-run-notice.ts';
+import { watchEstimateTime, watchRunTime } from '../../src/host/commands/parts/long-run-notice.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 

@@ -2,7 +2,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { currentBuild } from '../../src/cli/command-line.ts';
+import { currentBuild } from '../../src/host/commands/parts/command-line.ts';
 import { fivenines, PROJECT, temporaryFolder } from './fivenines.ts';
 
 /** Journals without a number and of format 2; in format-3/, journals of format 3 with their shard.json of format 1. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { labelFiles } from '../../src/cli/output-folders.ts';
+import { labelFiles } from '../../src/host/commands/parts/output-folders.ts';
 import { STANDARD_INPUT } from '../../src/host/files/input.ts';
 
 describe('labelFiles', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isBrief } from '../../src/cli/tune-for-runs.ts';
+import { isBrief } from '../../src/host/commands/parts/tune-for-runs.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 

@@ -1,29 +1,17 @@
 /** `fivenines compare FILE`: variants of one scenario over the same seeds, and which of their differences are real. */
 
 import type { CommandModule } from 'yargs';
-import type { QueueConnection } from '../../host/campaigns/queue/connection.ts';
-import { comparisonToJson, valuesToCsv } from '../../report/comparison/comparison-files.ts';
+import { COMPARE_OPTIONS, type CompareArguments } from '../../host/commands/compare/compare-arguments.ts';
+import { compareFiles } from '../../host/commands/compare/compare-files.ts';
+import { type CompareOutput, outputToJson } from '../../host/commands/compare/compare-output.ts';
+import { oneWord } from '../../host/commands/parts/options.ts';
+import { colorWanted } from '../../host/process/line-aside.ts';
+import { valuesToCsv } from '../../report/comparison/comparison-files.ts';
+import { renderTippingMap, tippingToCsv } from '../../report/comparison/tipping-report.ts';
+import { classRankingToCsv, renderClassRanking } from '../../report/text/class-ranking.ts';
 import { renderComparison } from '../../report/text/comparison.ts';
-import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { afterObstacle } from '../../simulation/shortcuts/choose-method.ts';
-import { COMPARE_OPTIONS, type CompareArguments } from '../compare/compare-arguments.ts';
-import { conclude, writeFiles } from '../compare/conclude-comparison.ts';
-import { estimateVariants } from '../compare/estimate-variants.ts';
-import { findRemedies } from '../compare/find-remedies.ts';
-import { loadCode, planComparison } from '../compare/plan-comparison.ts';
-import { rankOverScenarios } from '../compare/rank-over-scenarios.ts';
-import { runTipping } from '../compare/run-tipping.ts';
-import { type CompareCall, type RanVariants, runShard, runVariants } from '../compare/run-variants.ts';
-import { EarlyReports } from '../early-reports.ts';
-import { EXIT, type ExitCode, explainFailure, interruptSignalAfterReading, UsageError } from '../exit.ts';
-import { announceMethod } from '../method-option.ts';
-import { oneWord } from '../options.ts';
-import { labelFiles } from '../output-folders.ts';
-import { openQueue } from '../queueing.ts';
-import { holdResultFolders, resultFiles, usualFolder } from '../result-folders.ts';
-import { shardFolder } from '../sharding.ts';
-import { colorWanted, createProgress, printParts, widthOf } from '../terminal.ts';
-import { warnOfUnusedInput } from '../unused-input.ts';
+import { printParts, widthOf } from '../terminal.ts';
+import { terminalCaller } from '../terminal-caller.ts';
 
 export const compareCommand: CommandModule<object, CompareArguments> = {
   command: 'compare <file> [more..]',
@@ -60,95 +48,26 @@ export const compareCommand: CommandModule<object, CompareArguments> = {
 };
 
 async function compare(args: CompareArguments): Promise<void> {
-  if (args.more?.length) {
-    process.exitCode = await rankOverScenarios(args, [args.file, ...args.more]);
-    return;
-  }
-  const afterReading = interruptSignalAfterReading([args.file]);
-  const plan = await planComparison(args, await loadCode(args));
-  const signal = afterReading();
-  if (plan === undefined) {
-    process.exitCode = EXIT.usage;
-    return;
-  }
-  const [label] = labelFiles([args.file]);
-  const folder = plan.out ?? shardFolder(usualFolder('compare', label), plan.shard);
-  const release = await holdResultFolders('compare', [folder], signal);
-  const early = new EarlyReports(label, folder, resultFiles('compare'));
-  const call = { args, plan, label, folder, signal, early, progress: createProgress(label, 0) };
-  let connection: QueueConnection | undefined;
-  try {
-    if (plan.tipping !== undefined) {
-      process.exitCode = await runTipping(call, plan.tipping);
-      return;
-    }
-    if (plan.remedies !== undefined) {
-      process.exitCode = await reportRemedies(call, await findRemedies(call, plan.remedies));
-      return;
-    }
-    if (plan.queue !== undefined) connection = await openQueue(plan.queue);
-    process.exitCode =
-      plan.shard === undefined ? await compareHere(call, connection) : await runShard(call, plan.shard);
-  } catch (error) {
-    await early.withdraw();
-    throw explainFailure(error, folder);
-  } finally {
-    await early.end();
-    release();
-    connection?.close();
-  }
+  process.exitCode = await compareFiles(args, {
+    ...terminalCaller([args.file, ...(args.more ?? [])]),
+    onAnswer(output, path) {
+      if (args.json) return printParts(outputToJson(output));
+      if (args.csv) return printParts(outputToCsv(output));
+      const label = output.kind === 'class ranking' ? 'Ranking' : 'Report';
+      return printParts([renderOutput(output), path === undefined ? '' : `\n${label.padEnd(10)}${path}\n`]);
+    },
+  });
 }
 
-async function compareHere(call: CompareCall, connection: QueueConnection | undefined): Promise<ExitCode> {
-  const { plan } = call;
-  if (plan.context.method !== undefined) announceMethod(call.label, plan.scenarios, plan.context.method);
-  if (plan.context.method?.name !== 'incidents') return report(call, await runVariants(call, connection));
-  const estimated = await estimateVariants(call);
-  if (estimated === undefined) return EXIT.interrupted;
-  if ('variants' in estimated) {
-    if (!estimated.interrupted)
-      return report(call, { comparison: estimated, finished: 0, needed: 0, workersDiffer: false });
-    await present(call, estimated);
-    return EXIT.interrupted;
-  }
-  await call.early.withdraw();
-  const scenarios = plan.scenarios.map((scenario) => afterObstacle(scenario, estimated));
-  return compareHere(
-    { ...call, plan: { ...plan, scenarios, context: { ...plan.context, method: estimated } } },
-    connection,
-  );
+function outputToCsv(output: CompareOutput): Iterable<string> {
+  if (output.kind === 'comparison') return valuesToCsv(output.comparison);
+  return [output.kind === 'tipping map' ? tippingToCsv(output.map) : classRankingToCsv(output.ranking)];
 }
 
-/** Only the unchanged scenario decides the exit code: a candidate that violates an invariant is reported as harm. */
-async function reportRemedies(call: CompareCall, comparison: Comparison | undefined): Promise<ExitCode> {
-  const say = (text: string) => process.stderr.write(`${call.label}: ${text}\n`);
-  if (comparison !== undefined) await present(call, comparison);
-  if (comparison === undefined || comparison.interrupted) {
-    say('interrupted; repeat the command with --resume to continue');
-    return EXIT.interrupted;
-  }
-  const { metrics, variants } = comparison;
-  if (variants[0].means[0] === null) throw new UsageError(`${metrics[0].name} was measured in no run`);
-  if (!variants[0].means[metrics.findIndex(({ name }) => name === 'violations')]?.mean) return EXIT.ok;
-  say('the unchanged scenario violates an invariant; `fivenines run` shows which');
-  return EXIT.found;
-}
-
-async function report(call: CompareCall, ran: RanVariants): Promise<ExitCode> {
-  if (ran.comparison === undefined) return conclude(call, ran);
-  await present(call, ran.comparison);
-  return ran.workersDiffer ? EXIT.internal : conclude(call, ran);
-}
-
-/** Writes the files and prints the result. */
-async function present(call: CompareCall, comparison: Comparison): Promise<void> {
-  const { args } = call;
-  const page = await writeFiles(call, comparison);
-  if (args.json) await printParts(comparisonToJson(comparison));
-  else if (args.csv) await printParts(valuesToCsv(comparison));
-  else {
-    const style = { color: colorWanted(process.stdout), width: widthOf(process.stdout) };
-    process.stdout.write(`${renderComparison(comparison, style)}\nReport    ${page}\n`);
-  }
-  warnOfUnusedInput(comparison.unusedInput ?? []);
+function renderOutput(output: CompareOutput): string {
+  const style = { color: colorWanted(process.stdout), width: widthOf(process.stdout) };
+  if (output.kind === 'comparison') return renderComparison(output.comparison, style);
+  return output.kind === 'tipping map'
+    ? renderTippingMap(output.map, style.width)
+    : renderClassRanking(output.ranking, style);
 }

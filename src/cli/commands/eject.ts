@@ -1,11 +1,11 @@
 /** `fivenines eject ALGORITHM FOLDER`: copies an algorithm's sources, so that the user can modify it. */
 import { fileURLToPath } from 'node:url';
 import type { CommandModule } from 'yargs';
+import { oneWord } from '../../host/commands/parts/options.ts';
 import { eject } from '../../host/eject/eject.ts';
 import { explain } from '../../host/files/input.ts';
 import { packagePlace } from '../../host/process/package-version.ts';
-import { UsageError } from '../exit.ts';
-import { oneWord } from '../options.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 
 /** The folders of the algorithms that `fivenines hunt` can test. */
 const HUNTED = ['consensus', 'replication', 'state-machine', 'client-library'];

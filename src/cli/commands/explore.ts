@@ -15,10 +15,17 @@ import {
 } from '../../host/campaigns/explore/run-exploration.ts';
 import { type ExplorationSubject, storeSubject, systemSubject } from '../../host/campaigns/explore/subject.ts';
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
+import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
+import { last, loadNamedPlugins, oneWord } from '../../host/commands/parts/options.ts';
+import { labelFiles } from '../../host/commands/parts/output-folders.ts';
+import { reportProblems, reportWarnings } from '../../host/commands/parts/report-problems.ts';
+import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
+import { warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
 import { explain } from '../../host/files/input.ts';
 import { loadScenario } from '../../host/files/load-scenario.ts';
 import { writeFileWhole } from '../../host/files/write-file.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { CannotExplore, type Exploration } from '../../search/explore/exploration.ts';
 import { describeExploration } from '../../search/explore/messages.ts';
@@ -28,7 +35,6 @@ import { chosenSystem, optionsInScenario, registeredSystems, systemService } fro
 import { BadSystem } from '../../search/protocols/system.ts';
 import { TranscriptError } from '../../search/transcript/transcript-options.ts';
 import { isStore } from '../../service-kinds/replicated-store/store-spec.ts';
-import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import {
   EXPLORE_OPTIONS,
   type ExploreArguments,
@@ -36,12 +42,8 @@ import {
   readExploreOptions,
 } from '../explore/explore-arguments.ts';
 import { exploreReplayCommand } from '../explore/replay-command.ts';
-import { last, loadNamedPlugins, oneWord } from '../options.ts';
-import { labelFiles } from '../output-folders.ts';
-import { reportProblems, reportWarnings } from '../report-problems.ts';
-import { holdResultFolders, usualFolder } from '../result-folders.ts';
+import { interruptSignal } from '../interrupt.ts';
 import { createStatusLine } from '../terminal.ts';
-import { warnOfUnusedPlugins } from '../unused-input.ts';
 
 /** The format of explore.json. */
 const SCHEMA = 1;

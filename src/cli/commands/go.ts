@@ -2,7 +2,11 @@
 import { rmSync } from 'node:fs';
 import type { CommandModule } from 'yargs';
 import type { Journal } from '../../host/campaigns/journal/journal.ts';
+import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
+import { holdFolders } from '../../host/commands/parts/output-folders.ts';
+import { noteShard } from '../../host/commands/parts/sharding.ts';
 import { writeFileWhole } from '../../host/files/write-file.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { ProgramError } from '../../programs/messages.ts';
 import { buildTests } from '../../runners/go-test/build-tests.ts';
 import { goTestMessages } from '../../runners/go-test/messages.ts';
@@ -11,7 +15,6 @@ import { listTests, type TestSettings } from '../../runners/go-test/run-test.ts'
 import { isSelectedBy } from '../../runners/go-test/split-pattern.ts';
 import { type GoRunRecord, TestResults } from '../../runners/go-test/test-results.ts';
 import { isFailure, sharePackages } from '../../runners/go-test/test-tasks.ts';
-import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { GO_OPTIONS, type GoArguments, type GoRequest, readGoRequest, settingWords } from '../go/go-arguments.ts';
 import { openGoJournal } from '../go/go-journal.ts';
 import {
@@ -24,9 +27,9 @@ import {
   summaryText,
   titleOf,
 } from '../go/go-summary.ts';
-import { holdFolders } from '../output-folders.ts';
-import { noteShard, tellShard } from '../sharding.ts';
+import { interruptSignal } from '../interrupt.ts';
 import { createProgress, printParts } from '../terminal.ts';
+import { tellShard } from '../terminal-caller.ts';
 
 export const goCommand: CommandModule<object, GoArguments> = {
   command: 'go <action> [packages..]',

@@ -6,16 +6,25 @@ import { exportsName } from '../../algorithms/one-function/source.ts';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { type Grade, gradeSolutions } from '../../host/campaigns/grade/grade-solutions.ts';
+import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
+import {
+  type ArgumentsOf,
+  jobsOption,
+  last,
+  oneWord,
+  severalWords,
+  wholeNumber,
+} from '../../host/commands/parts/options.ts';
+import { labelFiles } from '../../host/commands/parts/output-folders.ts';
+import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
 import { findSolutions, type Solution } from '../../host/files/find-solutions.ts';
 import { explain } from '../../host/files/input.ts';
 import { loopLimitSeconds } from '../../host/plugins/endless-loop.ts';
 import { loadLab, SHIPPED_LABS } from '../../host/plugins/load-lab.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { DEFAULT_LAB_RUNS, type ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
-import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { describeClass, describeOne, withPages, writeGrades } from '../grade/report-grades.ts';
-import { type ArgumentsOf, jobsOption, last, oneWord, severalWords, wholeNumber } from '../options.ts';
-import { labelFiles } from '../output-folders.ts';
-import { holdResultFolders, usualFolder } from '../result-folders.ts';
+import { interruptSignal } from '../interrupt.ts';
 import { createStatusLine } from '../terminal.ts';
 
 const RUNS_MAX = 1e9;

@@ -1,19 +1,19 @@
 /** `fivenines hunt FILE`: fuzzing of fault schedules. Checks every run and shrinks the failures. */
 
 import type { CommandModule } from 'yargs';
+import { EXIT } from '../../host/commands/parts/exit.ts';
+import { last, loadNamedPlugins, oneWord } from '../../host/commands/parts/options.ts';
+import { reportProblems, reportWarnings } from '../../host/commands/parts/report-problems.ts';
+import { useOfRuns, warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
 import { loadScenario } from '../../host/files/load-scenario.ts';
 import { usedPlugins } from '../../host/plugins/plugin-files.ts';
 import { NO_MESSAGES } from '../../search/hunt/discover-message-kinds.ts';
 import { chosenSystem } from '../../search/protocols/registry.ts';
-import { EXIT } from '../exit.ts';
 import { HUNT_OPTIONS, type HuntArguments, readHuntRequest } from '../hunt/hunt-arguments.ts';
 import { huntSystem } from '../hunt/hunt-system.ts';
 import { runHunt } from '../hunt/run-hunt.ts';
 import { spaceOf } from '../hunt/space-of.ts';
 import { checkRestrictions, readRestrictions } from '../hunt-restrictions.ts';
-import { last, loadNamedPlugins, oneWord } from '../options.ts';
-import { reportProblems, reportWarnings } from '../report-problems.ts';
-import { useOfRuns, warnOfUnusedPlugins } from '../unused-input.ts';
 
 export const huntCommand: CommandModule<object, HuntArguments> = {
   command: 'hunt <file>',

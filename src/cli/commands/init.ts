@@ -4,14 +4,14 @@ import { readFileSync } from 'node:fs';
 import type { CommandModule } from 'yargs';
 import { nearestName } from '../../core/nearest-name.ts';
 import { parseShare } from '../../core/units/parse-quantity.ts';
+import { last } from '../../host/commands/parts/options.ts';
 import { STANDARD_INPUT } from '../../host/files/input.ts';
 import { commandText } from '../../host/process/command-text.ts';
 import { packagePlace } from '../../host/process/package-version.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { CHOICES, type ImportChoices } from '../../importing/choices.ts';
-import { UsageError } from '../exit.ts';
 import { draftFrom, importInto } from '../init/import-draft.ts';
 import { writeNewFile } from '../init/write-new-file.ts';
-import { last } from '../options.ts';
 
 /** The files of `scenarios/templates/`. */
 const TEMPLATES = new Map([

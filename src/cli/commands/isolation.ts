@@ -3,15 +3,15 @@ import type { CommandModule } from 'yargs';
 import { HISTORY_FORMATS } from '../../engine/verify/history/history-formats.ts';
 import { judgeTransactions } from '../../engine/verify/isolation/judge-transactions.ts';
 import { DEFAULT_ISOLATION_MODEL, ISOLATION_MODEL_NAMES } from '../../engine/verify/isolation/models.ts';
+import { EXIT } from '../../host/commands/parts/exit.ts';
+import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
+import { choices, flag, isolationModelsOf, last, severalWords } from '../../host/commands/parts/options.ts';
 import { readTransactions, TRANSACTIONS_BYTES_MAX } from '../../host/files/read-history.ts';
+import { colorWanted } from '../../host/process/line-aside.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { explainIsolation } from '../../report/isolation/explain-isolation.ts';
 import { renderIsolationPage } from '../../report/isolation/render-isolation-page.ts';
-import { EXIT } from '../exit.ts';
 import { pageFileOf, refusalJson, sayRefusal, writePage } from '../history-files.ts';
-import type { ArgumentsOf } from '../options.ts';
-import { choices, flag, isolationModelsOf, last, severalWords } from '../options.ts';
-import { colorWanted } from '../terminal.ts';
 
 const FORMATS = HISTORY_FORMATS.filter((format) => format !== 'etcd-log');
 

@@ -13,17 +13,26 @@ import { initialStateProblem } from '../../engine/verify/linearizability/initial
 import { type Judgement, judgeHistory } from '../../engine/verify/linearizability/judge-history.ts';
 import type { Model } from '../../engine/verify/linearizability/model.ts';
 import { MODELS } from '../../engine/verify/linearizability/models.ts';
+import { EXIT, type ExitCode } from '../../host/commands/parts/exit.ts';
+import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
+import {
+  choices,
+  flag,
+  last,
+  loadNamedPlugins,
+  PLUGIN_OPTION,
+  quantityOption,
+  severalWords,
+} from '../../host/commands/parts/options.ts';
+import { warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
 import { readBuilt } from '../../host/files/read-built.ts';
 import { HISTORY_BYTES_MAX, type LoadedHistory, readHistory } from '../../host/files/read-history.ts';
+import { colorWanted } from '../../host/process/line-aside.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { type ExplainedHistory, explainHistory } from '../../report/history/explain-history.ts';
 import { renderHistoryPage } from '../../report/history/render-history-page.ts';
-import { EXIT, type ExitCode, UsageError } from '../exit.ts';
 import { pageFileOf, refusalJson, sayRefusal, writePage } from '../history-files.ts';
-import type { ArgumentsOf } from '../options.ts';
-import { choices, flag, last, loadNamedPlugins, PLUGIN_OPTION, quantityOption, severalWords } from '../options.ts';
-import { colorWanted } from '../terminal.ts';
-import { warnOfUnusedPlugins } from '../unused-input.ts';
 
 type JudgedHistory = ExplainedHistory & Judgement;
 

@@ -2,12 +2,12 @@
 
 import type { CommandModule } from 'yargs';
 import { nameHint } from '../../core/nearest-name.ts';
-import { UsageError } from '../exit.ts';
+import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../../host/commands/parts/options.ts';
+import { warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { formatEntries, type ListEntry } from '../format-list.ts';
 import { allTopics } from '../list-topics.ts';
-import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
 import { findGroup, findTopic, type TopicGroup, topicGroups } from '../topic-index.ts';
-import { warnOfUnusedPlugins } from '../unused-input.ts';
 
 export const listCommand: CommandModule<object, PluginArguments & { topic?: string; json: boolean }> = {
   command: 'list [topic]',

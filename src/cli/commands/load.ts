@@ -10,8 +10,13 @@ import {
   RATE_PARAMETERS,
   RECORDING_PARAMETERS,
 } from '../../engine/workload/arrivals/recording-parameters.ts';
+import { EXIT } from '../../host/commands/parts/exit.ts';
+import { choices, flag, last, oneWord } from '../../host/commands/parts/options.ts';
+import { reportProblems, reportWarnings } from '../../host/commands/parts/report-problems.ts';
 import { explain, STANDARD_INPUT } from '../../host/files/input.ts';
 import { readRecordingFile, recordingFrom } from '../../host/files/read-recording-file.ts';
+import { colorWanted } from '../../host/process/line-aside.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { describeIncidents, summarizeIncidents } from '../../report/recording/describe-incidents.ts';
 import { omittedRowReasons } from '../../report/recording/parse-summary.ts';
 import { renderLoad } from '../../report/recording/render-load.ts';
@@ -28,12 +33,9 @@ import { createReporter, type Reporter } from '../../scenario/problems/reporter.
 import { sourceText } from '../../scenario/problems/source-text.ts';
 import { readYaml } from '../../scenario/yaml/read-yaml.ts';
 import { entryOf, type MapEntry, type MapNode, type ScalarNode } from '../../scenario/yaml/tree.ts';
-import { EXIT, UsageError } from '../exit.ts';
 import { docWithChoices } from '../format-list.ts';
 import { type LoadedIncidents, loadIncidents } from '../load-incidents.ts';
-import { choices, flag, last, oneWord } from '../options.ts';
-import { reportProblems, reportWarnings } from '../report-problems.ts';
-import { colorWanted, widthOf } from '../terminal.ts';
+import { widthOf } from '../terminal.ts';
 
 const PARAMETERS = { ...RECORDING_PARAMETERS, ...RATE_PARAMETERS, ...JOB_PARAMETERS, ...INCIDENT_PARAMETERS };
 type Key = keyof typeof PARAMETERS;

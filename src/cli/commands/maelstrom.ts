@@ -4,12 +4,16 @@ import { availableParallelism } from 'node:os';
 import type { CommandModule } from 'yargs';
 import { driveRuns } from '../../host/campaigns/hunt/drive-runs.ts';
 import { openWorkerPool } from '../../host/campaigns/threads/worker-pool.ts';
+import { EXIT, explainFailure } from '../../host/commands/parts/exit.ts';
+import { last, wholeNumber } from '../../host/commands/parts/options.ts';
+import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
 import { commandText, wordsWithout } from '../../host/process/command-text.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { isGo, loadExecutable } from '../../programs/load-executable.ts';
 import { ProgramError } from '../../programs/messages.ts';
 import type { TestResult } from '../../runners/maelstrom/judge-test.ts';
 import type { RecordedTest, TestAnswer, TestTask } from '../../runners/maelstrom/test-tasks.ts';
-import { EXIT, explainFailure, interruptSignal, UsageError } from '../exit.ts';
+import { interruptSignal } from '../interrupt.ts';
 import { MAELSTROM_FLAGS, type MaelstromArguments, testOptionsOf } from '../maelstrom/flags.ts';
 import {
   foundText,
@@ -19,8 +23,6 @@ import {
   type TestReport,
   writeReport,
 } from '../maelstrom/test-report.ts';
-import { last, wholeNumber } from '../options.ts';
-import { holdResultFolders, usualFolder } from '../result-folders.ts';
 import { createProgress } from '../terminal.ts';
 
 const JOBS_MAX = 512;

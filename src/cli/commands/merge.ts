@@ -5,14 +5,14 @@
 
 import type { CommandModule } from 'yargs';
 import { readShardManifest, type ShardFolder, shardSetProblems } from '../../host/campaigns/shards/shard-manifest.ts';
+import { currentBuild } from '../../host/commands/parts/command-line.ts';
+import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
+import { flag, last, severalWords } from '../../host/commands/parts/options.ts';
+import { setAsideAfterRefusal } from '../../host/commands/parts/result-folders.ts';
+import type { Merging } from '../../host/commands/parts/sharding.ts';
 import { commandText } from '../../host/process/command-text.ts';
-import { currentBuild } from '../command-line.ts';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { loadCommands } from '../load-commands.ts';
-import type { ArgumentsOf } from '../options.ts';
-import { flag, last, severalWords } from '../options.ts';
-import { setAsideAfterRefusal } from '../result-folders.ts';
-import type { Merging } from '../sharding.ts';
 
 const OPTIONS = {
   out: { string: true, describe: 'Output folder [the folder that the command uses without --shard]' },

@@ -7,19 +7,26 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { CommandModule } from 'yargs';
 import { parseSignedDuration } from '../../core/units/parse-duration.ts';
+import { EXIT, explainFailure } from '../../host/commands/parts/exit.ts';
+import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
+import {
+  last,
+  loadNamedPlugins,
+  PLUGIN_OPTION,
+  quantityOption,
+  wholeNumber,
+} from '../../host/commands/parts/options.ts';
+import { holdFolders, labelFiles } from '../../host/commands/parts/output-folders.ts';
+import { reportProblems, reportWarnings } from '../../host/commands/parts/report-problems.ts';
+import { useOfFiles, warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
 import { BundleError } from '../../host/files/bundle-engine.ts';
 import { readSource } from '../../host/files/load-scenario.ts';
 import { type ReadScene, readScene, readScenes, writePlayground } from '../../host/files/write-playground.ts';
 import { loadLab, namesLab, SHIPPED_LABS } from '../../host/plugins/load-lab.ts';
 import { packagePlace, packageVersion } from '../../host/process/package-version.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import type { Scene } from '../../playground/embedded-data.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { EXIT, explainFailure, UsageError } from '../exit.ts';
-import type { ArgumentsOf } from '../options.ts';
-import { last, loadNamedPlugins, PLUGIN_OPTION, quantityOption, wholeNumber } from '../options.ts';
-import { holdFolders, labelFiles } from '../output-folders.ts';
-import { reportProblems, reportWarnings } from '../report-problems.ts';
-import { useOfFiles, warnOfUnusedPlugins } from '../unused-input.ts';
 
 const SCENES = ['scenarios/scenes', 'scenarios/labs'];
 

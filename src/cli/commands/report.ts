@@ -11,13 +11,14 @@ import {
   storedRuns,
   UnreadableReport,
 } from '../../host/campaigns/stored/stored-report.ts';
+import { explainFailure } from '../../host/commands/parts/exit.ts';
+import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
+import { choices, last, oneWord, PAGE_OPTION } from '../../host/commands/parts/options.ts';
+import { holdFolders } from '../../host/commands/parts/output-folders.ts';
+import { PLOT_OPTION, readPlots } from '../../host/commands/parts/plot-option.ts';
 import { CHART_FORMATS, type ChartFormat, drawResult } from '../../host/files/write-report.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
-import { explainFailure, UsageError } from '../exit.ts';
-import type { ArgumentsOf } from '../options.ts';
-import { choices, last, oneWord, PAGE_OPTION } from '../options.ts';
-import { holdFolders } from '../output-folders.ts';
-import { PLOT_OPTION, readPlots } from '../plot-option.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 
 const OPTIONS = {
   out: { string: true, describe: 'Output folder [<folder>/report]' },

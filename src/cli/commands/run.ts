@@ -2,16 +2,19 @@
 
 import type { CommandModule } from 'yargs';
 import type { Result } from '../../engine/measure/result.ts';
-import type { QueueConnection } from '../../host/campaigns/queue/connection.ts';
+import { last, severalWords } from '../../host/commands/parts/options.ts';
+import { sayOutcome } from '../../host/commands/parts/trace-options.ts';
+import type { Job } from '../../host/commands/run/plan-jobs.ts';
+import { RUN_OPTIONS, type RunArguments } from '../../host/commands/run/run-arguments.ts';
+import { type JobReport, runFiles } from '../../host/commands/run/run-files.ts';
+import { STANDARD_INPUT } from '../../host/files/input.ts';
 import { resultToJson } from '../../host/files/write-report.ts';
-import { EXIT, type ExitCode, interruptSignalAfterReading } from '../exit.ts';
-import { severalWords } from '../options.ts';
-import { openQueue } from '../queueing.ts';
-import { holdResultFolders } from '../result-folders.ts';
-import { planJobs } from '../run/plan-jobs.ts';
-import { RUN_OPTIONS, type RunArguments, readRunRequest } from '../run/run-arguments.ts';
-import { runJob } from '../run/run-job.ts';
-import { printParts } from '../terminal.ts';
+import { asPath, commandText } from '../../host/process/command-text.ts';
+import { colorWanted } from '../../host/process/line-aside.ts';
+import { findingsOf } from '../../report/findings/findings.ts';
+import { renderSummary } from '../../report/text/summary.ts';
+import { printParts, widthOf } from '../terminal.ts';
+import { terminalCaller } from '../terminal-caller.ts';
 
 export const runCommand: CommandModule<object, RunArguments> = {
   command: 'run <files..>',
@@ -30,42 +33,40 @@ export const runCommand: CommandModule<object, RunArguments> = {
 };
 
 async function run(args: RunArguments): Promise<void> {
-  const afterReading = interruptSignalAfterReading(args.files);
-  const request = readRunRequest(args);
-  const jobs = await planJobs(args, request);
-  const signal = afterReading();
-  if (jobs === undefined) {
-    process.exitCode = EXIT.usage;
-    return;
-  }
-  const results: Result[] = [];
-  let exit: ExitCode = EXIT.ok;
-  const release = await holdResultFolders('run', args.report ? jobs.map(({ folder }) => folder) : [], signal);
-  let connection: QueueConnection | undefined;
-  try {
-    if (request.queue !== undefined) connection = await openQueue(request.queue);
-    for (const [i, job] of jobs.entries()) {
-      if (i > 0 && signal.aborted) break;
-      const outcome = await runJob({ ...job, signal }, connection, request.seconds);
-      if (outcome.result !== undefined) results.push(outcome.result);
-      exit = worse(exit, outcome.exit);
-    }
-  } finally {
-    release();
-    connection?.close();
-  }
+  const printing = args.json
+    ? {}
+    : { onResult: (result: Result) => printSummary(result, args), onReport: printNextSteps };
+  const { results, exit } = await runFiles(args, { ...terminalCaller(args.files), ...printing });
   if (args.json && results.length > 0) await printParts(resultToJson(args.files.length > 1 ? results : results[0]));
-  process.exitCode = signal.aborted ? EXIT.interrupted : exit;
+  process.exitCode = exit;
 }
 
-/** The more severe of two exit codes. */
-const worse = (a: ExitCode, b: ExitCode): ExitCode => (SEVERITY.indexOf(b) > SEVERITY.indexOf(a) ? b : a);
+function printSummary(result: Result, { full }: RunArguments): void {
+  const { stdout } = process;
+  stdout.write(renderSummary(result, { color: colorWanted(stdout), width: widthOf(stdout), isBrief: !full }));
+}
 
-const SEVERITY: readonly ExitCode[] = [
-  EXIT.ok,
-  EXIT.undecided,
-  EXIT.found,
-  EXIT.usage,
-  EXIT.internal,
-  EXIT.interrupted,
-];
+function printNextSteps({ job, result, made, path }: JobReport): void {
+  const print = (line: string) => process.stdout.write(`${line}\n`);
+  const remedies = remediesCommand(job, result);
+  if (path || remedies) print('');
+  if (path) print(`Report    ${path}`);
+  if (remedies) print(`Remedies  ${remedies}`);
+  const { determinism, repeats, traced } = made ?? {};
+  const same = 'same fingerprints, messages and results';
+  if (determinism?.verdict === 'repeats') print(`Repeated  ${determinism.runs} runs in other threads: ${same}`);
+  if (job.args.verifyDeterminism && repeats) print(`Repeated  ${repeats.same} runs on workers: ${same}`);
+  if (job.trace && traced) print(`Trace     ${last(job.args.trace)} ${sayOutcome(job.trace, traced) ?? ''}`.trimEnd());
+}
+
+/** Undefined without a loss, and for a file in which `compare` would compare what the file names. */
+function remediesCommand({ scenario, source, used, overrides }: Job, result: Result): string | undefined {
+  if (scenario.compare !== undefined || source.name === STANDARD_INPUT || findingsOf(result).causes.length === 0)
+    return undefined;
+  return commandText([
+    'compare',
+    asPath(source.name),
+    ...overrides.flatMap(([path, value]) => ['--set', `${path}=${value}`]),
+    ...(used ?? []).flatMap(({ file }) => ['--plugin', asPath(file)]),
+  ]);
+}

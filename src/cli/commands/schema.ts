@@ -1,9 +1,9 @@
 /** `fivenines schema`: JSON Schema of the scenario format, for editors. */
 
 import type { CommandModule } from 'yargs';
+import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../../host/commands/parts/options.ts';
+import { warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
 import { jsonSchema } from '../../scenario/json-schema.ts';
-import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
-import { warnOfUnusedPlugins } from '../unused-input.ts';
 
 export const schemaCommand: CommandModule<object, PluginArguments & { json: boolean }> = {
   command: 'schema',

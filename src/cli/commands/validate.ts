@@ -1,13 +1,8 @@
 /** `fivenines validate FILE…`: reports all errors of a scenario without running it. `--print` shows its normalized form. */
 
 import type { CommandModule } from 'yargs';
-import { loadScenario } from '../../host/files/load-scenario.ts';
-import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';
-import { type PrintOptions, printScenario } from '../../scenario/print/print-scenario.ts';
-import { printExpansions } from '../../scenario/products/expand-products.ts';
-import { chooseMethod } from '../../simulation/shortcuts/choose-method.ts';
-import { EXIT } from '../exit.ts';
-import { warningsFor } from '../method-option.ts';
+import { EXIT } from '../../host/commands/parts/exit.ts';
+import { warningsFor } from '../../host/commands/parts/method-option.ts';
 import {
   loadNamedPlugins,
   PLUGIN_OPTION,
@@ -15,9 +10,14 @@ import {
   SET_OPTION,
   settings,
   severalWords,
-} from '../options.ts';
-import { reportProblems, reportWarnings } from '../report-problems.ts';
-import { useOfFiles, warnOfUnusedPlugins } from '../unused-input.ts';
+} from '../../host/commands/parts/options.ts';
+import { reportProblems, reportWarnings } from '../../host/commands/parts/report-problems.ts';
+import { useOfFiles, warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
+import { loadScenario } from '../../host/files/load-scenario.ts';
+import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';
+import { type PrintOptions, printScenario } from '../../scenario/print/print-scenario.ts';
+import { printExpansions } from '../../scenario/products/expand-products.ts';
+import { chooseMethod } from '../../simulation/shortcuts/choose-method.ts';
 
 interface ValidateArguments extends PluginArguments {
   files: string[];

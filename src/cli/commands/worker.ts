@@ -2,11 +2,19 @@
 
 import type { CommandModule } from 'yargs';
 import { type ServeEvent, serveCampaigns } from '../../host/campaigns/queue/serve-campaigns.ts';
-import { currentBuild, installedBuild } from '../command-line.ts';
-import { EXIT, interruptSignal, UsageError } from '../exit.ts';
-import { jobsOption, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, secondsOption } from '../options.ts';
-import { openQueue, type QueueArguments, readQueue } from '../queueing.ts';
-import { warnOfUnusedPlugins } from '../unused-input.ts';
+import { currentBuild, installedBuild } from '../../host/commands/parts/command-line.ts';
+import { EXIT } from '../../host/commands/parts/exit.ts';
+import {
+  jobsOption,
+  loadNamedPlugins,
+  PLUGIN_OPTION,
+  type PluginArguments,
+  secondsOption,
+} from '../../host/commands/parts/options.ts';
+import { openQueue, type QueueArguments, readQueue } from '../../host/commands/parts/queueing.ts';
+import { warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
+import { interruptSignal } from '../interrupt.ts';
 
 interface WorkerArguments extends PluginArguments, QueueArguments {
   jobs?: string | string[];

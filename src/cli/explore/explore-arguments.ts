@@ -3,11 +3,18 @@
 import { parseSize } from '../../core/units/parse-quantity.ts';
 import type { Transport } from '../../engine/cluster/topology.ts';
 import { type ExplorationLimits, WIDENING_SECONDS } from '../../host/campaigns/explore/run-exploration.ts';
+import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
+import {
+  flag,
+  last,
+  PLUGIN_OPTION,
+  quantityOption,
+  secondsOption,
+  wholeNumber,
+} from '../../host/commands/parts/options.ts';
 import { STANDARD_INPUT } from '../../host/files/input.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { BOUND_RANGES, type ExplorationBounds } from '../../search/explore/bounds.ts';
-import { UsageError } from '../exit.ts';
-import type { ArgumentsOf } from '../options.ts';
-import { flag, last, PLUGIN_OPTION, quantityOption, secondsOption, wholeNumber } from '../options.ts';
 
 export type ExploreArguments = ArgumentsOf<typeof EXPLORE_OPTIONS> & { file: string };
 

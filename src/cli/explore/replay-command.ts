@@ -1,6 +1,7 @@
 /** The command that replays a counterexample of `explore`, or of the hunt of a system. */
+
+import { last } from '../../host/commands/parts/options.ts';
 import { asPath, commandText } from '../../host/process/command-text.ts';
-import { last } from '../options.ts';
 import type { ExploreArguments } from './explore-arguments.ts';
 
 export function exploreReplayCommand(

@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import { isOwn, type Shard } from '../../host/campaigns/shards/shard.ts';
+import { type ArgumentsOf, flag, jobsOption, last, wholeNumber } from '../../host/commands/parts/options.ts';
+import { readShard, SHARD_OPTION, type ShardArguments, shardFolder } from '../../host/commands/parts/sharding.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import type { BuildOptions } from '../../runners/go-test/build-tests.ts';
 import { goTestMessages } from '../../runners/go-test/messages.ts';
 import type { TestSettings } from '../../runners/go-test/run-test.ts';
 import { splitPattern } from '../../runners/go-test/split-pattern.ts';
-import { UsageError } from '../exit.ts';
-import { type ArgumentsOf, flag, jobsOption, last, wholeNumber } from '../options.ts';
-import { readShard, SHARD_OPTION, type ShardArguments, shardFolder } from '../sharding.ts';
 import { argumentOf } from './go-words.ts';
 
 export const GO_OPTIONS = {

@@ -8,9 +8,9 @@ import {
   openJournal,
   readRecords,
 } from '../../host/campaigns/journal/journal.ts';
+import { currentBuild } from '../../host/commands/parts/command-line.ts';
+import { checkFinished, checkMerging } from '../../host/commands/parts/sharding.ts';
 import type { GoRunRecord, TestResults } from '../../runners/go-test/test-results.ts';
-import { currentBuild } from '../command-line.ts';
-import { checkFinished, checkMerging } from '../sharding.ts';
 import type { GoArguments, GoRequest } from './go-arguments.ts';
 
 const FILE = 'runs.jsonl';

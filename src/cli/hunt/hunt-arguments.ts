@@ -1,11 +1,19 @@
 /** The command line of `fivenines hunt`. */
+
+import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
+import {
+  flag,
+  jobsOption,
+  last,
+  PLUGIN_OPTION,
+  secondsOption,
+  wholeNumber,
+} from '../../host/commands/parts/options.ts';
+import { QUEUE_OPTION, readQueue } from '../../host/commands/parts/queueing.ts';
+import { readShard, SHARD_OPTION, type ShardArguments } from '../../host/commands/parts/sharding.ts';
 import { STANDARD_INPUT } from '../../host/files/input.ts';
-import { UsageError } from '../exit.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { RESTRICTION_OPTIONS } from '../hunt-restrictions.ts';
-import type { ArgumentsOf } from '../options.ts';
-import { flag, jobsOption, last, PLUGIN_OPTION, secondsOption, wholeNumber } from '../options.ts';
-import { QUEUE_OPTION, readQueue } from '../queueing.ts';
-import { readShard, SHARD_OPTION, type ShardArguments } from '../sharding.ts';
 
 export interface HuntArguments extends ArgumentsOf<typeof HUNT_OPTIONS>, ShardArguments {
   file: string;

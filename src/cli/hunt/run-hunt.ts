@@ -21,25 +21,34 @@ import { openReplayer } from '../../host/campaigns/hunt/replay-finding.ts';
 import { huntName, openHuntJournal } from '../../host/campaigns/journal/hunt-journal.ts';
 import { collectChunks } from '../../host/campaigns/queue/collect-results.ts';
 import type { QueueConnection } from '../../host/campaigns/queue/connection.ts';
+import { currentBuild } from '../../host/commands/parts/command-line.ts';
+import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
+import { reportJournaledHunt } from '../../host/commands/parts/journal-notices.ts';
+import { labelFiles } from '../../host/commands/parts/output-folders.ts';
+import { followed, openQueue, tellCampaign, tellGathered } from '../../host/commands/parts/queueing.ts';
+import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
+import {
+  checkFinished,
+  checkMerging,
+  type Merging,
+  noteShard,
+  shardFolder,
+} from '../../host/commands/parts/sharding.ts';
 import { writeFileWhole } from '../../host/files/write-file.ts';
 import { codeDigests, type usedPlugins } from '../../host/plugins/plugin-files.ts';
 import type { Build } from '../../host/process/build.ts';
 import { replayCommand } from '../../host/process/command-text.ts';
 import { tuneEngine } from '../../host/process/tune-engine.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import type { DiscoveredMessages } from '../../search/hunt/discover-message-kinds.ts';
 import { CannotHunt } from '../../search/hunt/general/hunted-scenario.ts';
 import type { HuntSpace } from '../../search/hunt/hunt-space.ts';
 import { huntedRunOptions } from '../../search/hunt/restrictions.ts';
 import { hasNoSuccess } from '../../search/hunt/tried.ts';
-import { currentBuild } from '../command-line.ts';
-import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { huntSummary, missingPlaygrounds } from '../hunt-summary.ts';
-import { reportJournaledHunt } from '../journal-notices.ts';
-import { labelFiles } from '../output-folders.ts';
-import { followed, openQueue, tellCampaign, tellGathered } from '../queueing.ts';
-import { holdResultFolders, usualFolder } from '../result-folders.ts';
-import { checkFinished, checkMerging, type Merging, noteShard, shardFolder, tellShard } from '../sharding.ts';
+import { interruptSignal } from '../interrupt.ts';
 import { createHuntTicker } from '../terminal.ts';
+import { tellShard } from '../terminal-caller.ts';
 import type { HuntArguments, HuntRequest } from './hunt-arguments.ts';
 
 export interface ChosenHunt extends HuntRequest {

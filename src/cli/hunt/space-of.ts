@@ -5,14 +5,14 @@ import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { nextVersionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import { nameHint } from '../../core/nearest-name.ts';
+import { last } from '../../host/commands/parts/options.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Upgrade } from '../../search/hunt/hunt-space.ts';
 import { findHunted, huntedAlgorithms } from '../../search/hunt/hunted-algorithm.ts';
 import type { ChosenSpace } from '../../search/hunt/search-space.ts';
 import { chooseSpace } from '../../search/hunt/search-spaces.ts';
 import { registeredSystems } from '../../search/protocols/registry.ts';
-import { UsageError } from '../exit.ts';
-import { last } from '../options.ts';
 import type { HuntArguments } from './hunt-arguments.ts';
 
 /** The general space takes its machines and services from the scenario, so these options would have no effect. */

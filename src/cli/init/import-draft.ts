@@ -1,14 +1,15 @@
 /** `fivenines init --from`: drafts a scenario, or renews the imported part of one. */
 import { existsSync } from 'node:fs';
+import { EXIT, explainFailure } from '../../host/commands/parts/exit.ts';
+import { reportProblems } from '../../host/commands/parts/report-problems.ts';
 import { loadScenario } from '../../host/files/load-scenario.ts';
 import { readImport } from '../../host/files/read-import.ts';
 import { writeFileWhole } from '../../host/files/write-file.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { CHOICES, type ImportChoices } from '../../importing/choices.ts';
 import { differences } from '../../importing/draft/differences.ts';
 import { ImportError, printable } from '../../importing/import-error.ts';
 import { importScenario } from '../../importing/import-scenario.ts';
-import { EXIT, explainFailure, UsageError } from '../exit.ts';
-import { reportProblems } from '../report-problems.ts';
 import { earlierImport, importedName, importedText, ownText } from './imported-file.ts';
 import { writeNewFile } from './write-new-file.ts';
 

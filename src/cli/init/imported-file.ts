@@ -2,9 +2,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { explainFailure } from '../../host/commands/parts/exit.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import type { ImportChoices } from '../../importing/choices.ts';
 import { printText } from '../../scenario/print/print-text.ts';
-import { explainFailure, UsageError } from '../exit.ts';
 
 export const importedName = (file: string): string => `${file.replace(/\.ya?ml$/i, '')}.imported.yaml`;
 

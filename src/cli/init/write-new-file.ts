@@ -1,8 +1,9 @@
 /** Writes a file that must not exist yet. */
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { explainFailure } from '../../host/commands/parts/exit.ts';
 import { makeFolder } from '../../host/files/write-file.ts';
-import { explainFailure, UsageError } from '../exit.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 
 /** A write that fails, as on a full disk, leaves no file that would block the next attempt. */
 export function writeNewFile(file: string, text: string): void {

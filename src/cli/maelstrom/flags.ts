@@ -5,13 +5,13 @@ import { nameHint } from '../../core/nearest-name.ts';
 import { MILLISECOND, SECOND } from '../../core/time.ts';
 import { DEFAULT_ISOLATION_MODEL } from '../../engine/verify/isolation/models.ts';
 import { STEPS_MAX } from '../../engine/verify/isolation/read-transactions.ts';
+import { choices, flag, isolationModelsOf, last, wholeNumber } from '../../host/commands/parts/options.ts';
 import { explain } from '../../host/files/input.ts';
+import { UsageError } from '../../host/process/usage-error.ts';
 import { isGo } from '../../programs/load-executable.ts';
 import { LATENCY_DISTRIBUTIONS, NEMESES, type TestOptions } from '../../runners/maelstrom/test-plan.ts';
 import { TOPOLOGIES, type TopologyName } from '../../runners/maelstrom/topologies.ts';
 import { WORKLOADS, type WorkloadName } from '../../runners/maelstrom/workloads/registry.ts';
-import { UsageError } from '../exit.ts';
-import { choices, flag, isolationModelsOf, last, wholeNumber } from '../options.ts';
 
 const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 const TOPOLOGY_NAMES = Object.keys(TOPOLOGIES) as TopologyName[];

@@ -11,8 +11,8 @@ export type LoadedScenario =
   | (ParsedScenario & { readonly source: ScenarioSource })
   | { readonly ok: false; readonly unreadable: string };
 
-export function loadScenario(file: string, options: ParseOptions): LoadedScenario {
-  const read = readSource(file);
+export function loadScenario(file: string, options: ParseOptions, given?: string): LoadedScenario {
+  const read = readSource(file, given);
   return read.ok ? { ...parseScenario(read.source, options), source: read.source } : read;
 }
 
@@ -20,11 +20,11 @@ export type ReadSource =
   | { readonly ok: true; readonly source: ScenarioSource }
   | { readonly ok: false; readonly unreadable: string };
 
-/** For callers that parse the source more than once, because standard input can be read only once. */
-export function readSource(file: string): ReadSource {
+/** For callers that parse the source more than once, because standard input can be read only once. `given` stands in for the file's text. */
+export function readSource(file: string, given?: string): ReadSource {
   let bytes: Buffer;
   try {
-    bytes = readFileSync(file === STANDARD_INPUT ? 0 : file);
+    bytes = given === undefined ? readFileSync(file === STANDARD_INPUT ? 0 : file) : Buffer.from(given);
   } catch (error) {
     return { ok: false, unreadable: `${file}: ${explain(error)}` };
   }

@@ -13,7 +13,7 @@ export interface RemedyRunOptions extends Simulator {
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** The folder of remedies.jsonl, and whether to take up what it has. */
-  readonly journal: { readonly folder: string; readonly resume: boolean };
+  readonly journal?: { readonly folder: string; readonly resume: boolean };
   /** After each run, with the runs of all rounds so far. */
   readonly onProgress?: (finished: number, planned: number) => void;
 }
@@ -24,8 +24,8 @@ export async function runRemedySearch(search: RunSearch, options: RemedyRunOptio
   // The candidates are not known in advance, so all runs share one key, and their names tell the scenarios apart.
   const key = simulatorKey(options);
   const journal = openFinishedRuns<CompareAnswer & { readonly run: string }>({
-    file: join(options.journal.folder, 'remedies.jsonl'),
-    resume: options.journal.resume,
+    file: options.journal && join(options.journal.folder, 'remedies.jsonl'),
+    resume: options.journal?.resume ?? false,
     keys: [key],
     about: { fivenines: 'remedies', version, engine },
     nameOf: ({ run }) => run,

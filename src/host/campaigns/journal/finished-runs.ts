@@ -2,13 +2,14 @@
  * The finished runs of `run` and `compare` in their journal. A run is known by what was simulated (`scenarioKeys`), so it
  * serves any later call that needs it, however the file and the options of that call are written.
  */
+
 import { createHash } from 'node:crypto';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { codeDigests } from '../../plugins/plugin-files.ts';
 import type { Build } from '../../process/build.ts';
 import { ensureRoom } from '../../process/memory.ts';
 import type { Journal } from './journal.ts';
-import { isWrittenBy, type JournalHeader, openJournal, readRecords } from './journal.ts';
+import { isWrittenBy, type JournalHeader, type JournalRecord, openJournal, readRecords } from './journal.ts';
 
 export interface TimedWork {
   readonly wallSeconds: number;
@@ -21,7 +22,8 @@ export interface Amount {
 }
 
 export interface FinishedRunsOptions<Run> {
-  readonly file: string;
+  /** Undefined: the runs are only kept in memory. */
+  readonly file: string | undefined;
   readonly about: JournalHeader & Build;
   /** The keys of the scenarios that this call simulates. */
   readonly keys: readonly string[];
@@ -53,7 +55,7 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
   const others = { runs: 0, seconds: 0 };
   const isWanted = (key: unknown, header: JournalHeader): boolean =>
     header.fivenines === about.fivenines && wanted.has(String(key));
-  const journal = openJournal(file, about, ({ scenario: key, ...rest }, header) => {
+  const take = ({ scenario: key, ...rest }: JournalRecord, header: JournalHeader): void => {
     if (!isWrittenBy(header, about)) return;
     const run = rest as unknown as Run;
     const serves = isWanted(key, header);
@@ -64,10 +66,11 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
     amount.seconds += run.wallSeconds ?? 0;
     if (serves) known.set(id, resume ? run : undefined);
     if (resume) ensureRoom(`the results of ${known.size} finished runs`);
-  });
+  };
+  const journal = file === undefined ? undefined : openJournal(file, about, take);
   const append = (key: string, run: Run): void => {
     const id = `${key} ${nameOf(run)}`;
-    if (!known.has(id)) journal.append({ scenario: key, ...(run as object) });
+    if (!known.has(id)) journal?.append({ scenario: key, ...(run as object) });
     known.set(id, run);
   };
   for (const { record, header } of inTurns((options.shards ?? []).map(readRecords))) {
@@ -82,9 +85,9 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
     append,
     own,
     others,
-    foreign: journal.foreign,
-    bytes: journal.bytes,
-    ...(journal.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
+    foreign: journal?.foreign ?? [],
+    bytes: journal?.bytes ?? 0,
+    ...(journal?.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
   };
 }
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { describeSlowRun } from '../../../../src/cli/report-problems.ts';
 import {
   onSlowRunNotice,
   type SlowRunNotice,
   sendSlowRunNotices,
 } from '../../../../src/host/campaigns/run/slow-run-notices.ts';
+import { describeSlowRun } from '../../../../src/host/commands/parts/report-problems.ts';
 
 const HOUR = 3_600_000_000;
 

@@ -2,7 +2,6 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readShard } from '../../../../src/cli/sharding.ts';
 import {
   commonArguments,
   readShardManifest,
@@ -10,6 +9,7 @@ import {
   shardSetProblems,
   writeShardManifest,
 } from '../../../../src/host/campaigns/shards/shard-manifest.ts';
+import { readShard } from '../../../../src/host/commands/parts/sharding.ts';
 
 const BUILD = { version: '1', engine: 'e' };
 const NOTE: ShardManifest = {

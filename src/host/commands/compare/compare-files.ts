@@ -1,0 +1,98 @@
+/** `compare`, for the command line and the library. */
+
+import type { Comparison } from '../../../simulation/compare/comparison.ts';
+import { afterObstacle } from '../../../simulation/shortcuts/choose-method.ts';
+import type { QueueConnection } from '../../campaigns/queue/connection.ts';
+import { UsageError } from '../../process/usage-error.ts';
+import { EarlyReports } from '../parts/early-reports.ts';
+import { EXIT, type ExitCode, explainFailure } from '../parts/exit.ts';
+import { resumeHint } from '../parts/journal-notices.ts';
+import { announceMethod } from '../parts/method-option.ts';
+import { labelFiles } from '../parts/output-folders.ts';
+import { trackProgress } from '../parts/progress.ts';
+import { openQueue } from '../parts/queueing.ts';
+import { holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
+import { shardFolder } from '../parts/sharding.ts';
+import { warnOfUnusedInput } from '../parts/unused-input.ts';
+import type { CompareArguments } from './compare-arguments.ts';
+import type { CompareCaller } from './compare-output.ts';
+import { conclude, writeFiles } from './conclude-comparison.ts';
+import { estimateVariants } from './estimate-variants.ts';
+import { findRemedies } from './find-remedies.ts';
+import { loadCode, planComparison } from './plan-comparison.ts';
+import { rankOverScenarios } from './rank-over-scenarios.ts';
+import { runTipping } from './run-tipping.ts';
+import { type CompareCall, type RanVariants, runShard, runVariants } from './run-variants.ts';
+
+/** Throws a UsageError for bad input. */
+export async function compareFiles(args: CompareArguments, caller: CompareCaller): Promise<ExitCode> {
+  if (args.more?.length) return rankOverScenarios(args, [args.file, ...args.more], caller);
+  const plan = await planComparison(args, await loadCode(args), caller.text);
+  const signal = caller.signal();
+  const [label] = labelFiles([args.file]);
+  const folder = plan.out ?? shardFolder(usualFolder('compare', label), plan.shard);
+  const release = await holdResultFolders('compare', args.report ? [folder] : [], signal);
+  const early = new EarlyReports(label, folder, resultFiles('compare'));
+  const call = { args, caller, plan, label, folder, signal, early, progress: trackProgress(label, 0, caller.progress) };
+  let connection: QueueConnection | undefined;
+  try {
+    if (plan.tipping !== undefined) return await runTipping(call, plan.tipping);
+    if (plan.remedies !== undefined) return await reportRemedies(call, await findRemedies(call, plan.remedies));
+    if (plan.queue !== undefined) connection = await openQueue(plan.queue);
+    return await (plan.shard === undefined ? compareHere(call, connection) : runShard(call, plan.shard));
+  } catch (error) {
+    await early.withdraw();
+    throw explainFailure(error, args.report ? folder : undefined);
+  } finally {
+    await early.end();
+    release();
+    connection?.close();
+  }
+}
+
+async function compareHere(call: CompareCall, connection: QueueConnection | undefined): Promise<ExitCode> {
+  const { plan } = call;
+  if (plan.context.method !== undefined) announceMethod(call.label, plan.scenarios, plan.context.method);
+  if (plan.context.method?.name !== 'incidents') return report(call, await runVariants(call, connection));
+  const estimated = await estimateVariants(call);
+  if (estimated === undefined) return EXIT.interrupted;
+  if ('variants' in estimated) {
+    if (!estimated.interrupted)
+      return report(call, { comparison: estimated, finished: 0, needed: 0, workersDiffer: false });
+    await present(call, estimated);
+    return EXIT.interrupted;
+  }
+  await call.early.withdraw();
+  const scenarios = plan.scenarios.map((scenario) => afterObstacle(scenario, estimated));
+  return compareHere(
+    { ...call, plan: { ...plan, scenarios, context: { ...plan.context, method: estimated } } },
+    connection,
+  );
+}
+
+/** Only the unchanged scenario decides the exit code: a candidate that violates an invariant is reported as harm. */
+async function reportRemedies(call: CompareCall, comparison: Comparison | undefined): Promise<ExitCode> {
+  const say = (text: string) => process.stderr.write(`${call.label}: ${text}\n`);
+  if (comparison !== undefined) await present(call, comparison);
+  if (comparison === undefined || comparison.interrupted) {
+    say(`interrupted${resumeHint(call.args.report)}`);
+    return EXIT.interrupted;
+  }
+  const { metrics, variants } = comparison;
+  if (variants[0].means[0] === null) throw new UsageError(`${metrics[0].name} was measured in no run`);
+  if (!variants[0].means[metrics.findIndex(({ name }) => name === 'violations')]?.mean) return EXIT.ok;
+  say('the unchanged scenario violates an invariant; `fivenines run` shows which');
+  return EXIT.found;
+}
+
+async function report(call: CompareCall, ran: RanVariants): Promise<ExitCode> {
+  if (ran.comparison === undefined) return conclude(call, ran);
+  await present(call, ran.comparison);
+  return ran.workersDiffer ? EXIT.internal : conclude(call, ran);
+}
+
+/** Writes the files and hands the result to the caller. */
+async function present(call: CompareCall, comparison: Comparison): Promise<void> {
+  await call.caller.onAnswer({ kind: 'comparison', comparison }, await writeFiles(call, comparison));
+  warnOfUnusedInput(comparison.unusedInput ?? []);
+}

@@ -1,0 +1,20 @@
+/** The answers of a comparison before its end. */
+
+import { answerSentence, unfinishedText } from '../../../report/comparison/headline.ts';
+import { sizeOfComparison } from '../../../report/early-answers.ts';
+import type { Comparison } from '../../../simulation/compare/comparison.ts';
+import { writeComparison } from '../../campaigns/compare/write-comparison.ts';
+import { commandLine } from '../parts/command-line.ts';
+import type { EarlyAnswer } from '../parts/early-reports.ts';
+import type { CompareCall } from './run-variants.ts';
+
+export function earlyComparison({ args, folder }: CompareCall, given: Comparison | undefined): EarlyAnswer | undefined {
+  if (given === undefined) return undefined;
+  const comparison: Comparison = { ...given, interrupted: true, isEarly: true };
+  const options = { command: commandLine(), page: args.page, formats: [], isBrief: true };
+  return {
+    ...sizeOfComparison(comparison),
+    describe: () => `${answerSentence(comparison)} ${unfinishedText(comparison, false)}`,
+    ...(args.report && { write: () => writeComparison(folder, comparison, options) }),
+  };
+}

@@ -1,0 +1,331 @@
+/** From the command line and the scenario file to the variants that are to run. Every error of input is found here. */
+
+import type { Parsed } from '../../../core/units/messages.ts';
+import { metricInfo } from '../../../engine/measure/metric-info.ts';
+import type { MetricPlot } from '../../../report/comparison/comparison-charts.ts';
+import type { CompareSpec, TippingSpec } from '../../../scenario/compare-spec.ts';
+import { COST_LIMIT, estimateCost } from '../../../scenario/cost-estimate.ts';
+import { RUNS_MAX } from '../../../scenario/format/scenario-shape.ts';
+import { type Override, parseScenario } from '../../../scenario/parse-scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { assumptionsOf } from '../../../simulation/assumptions.ts';
+import type { ComparisonContext } from '../../../simulation/compare/assemble-comparison.ts';
+import { axisOfChanges, mergeChanges } from '../../../simulation/compare/changes.ts';
+import { isComparedByIncidents } from '../../../simulation/compare/estimated-runs.ts';
+import { gridSize, tooLarge } from '../../../simulation/compare/grid.ts';
+import {
+  loadVariants,
+  overridesOfGrid,
+  type Variants,
+  warningsOfCompare,
+} from '../../../simulation/compare/load-variants.ts';
+import { messages } from '../../../simulation/compare/messages.ts';
+import { checkMetrics, mergeAxes, parseUntil, parseVary } from '../../../simulation/compare/parse-options.ts';
+import type { RemedySubject } from '../../../simulation/compare/remedies/derive-candidates.ts';
+import { USUAL_BUDGET } from '../../../simulation/compare/remedies/search.ts';
+import { isDecidedByEstimate } from '../../../simulation/shortcuts/choose-method.ts';
+import type { Shard } from '../../campaigns/shards/shard.ts';
+import { STANDARD_INPUT } from '../../files/input.ts';
+import { readSource } from '../../files/load-scenario.ts';
+import { CHART_FORMATS, type ChartFormat } from '../../files/write-report.ts';
+import { usedPlugins } from '../../plugins/plugin-files.ts';
+import { UsageError } from '../../process/usage-error.ts';
+import { currentBuild } from '../parts/command-line.ts';
+import { readMethod, warningsFor } from '../parts/method-option.ts';
+import { choices, jobsOption, last, loadNamedPlugins, overridesOf, wholeNumber } from '../parts/options.ts';
+import { readPlots } from '../parts/plot-option.ts';
+import { readMargin } from '../parts/precision-options.ts';
+import { readQueue } from '../parts/queueing.ts';
+import { describeProblem, InvalidScenario, invalidScenario, reportWarnings } from '../parts/report-problems.ts';
+import { readShard } from '../parts/sharding.ts';
+import { unusedPlugins, useOfRuns, warnOfUnusedInput } from '../parts/unused-input.ts';
+import { type CompareArguments, USUAL_MAX_RUNS } from './compare-arguments.ts';
+import {
+  type HandInSubject,
+  type HandIns,
+  type HandInVariants,
+  handInVariants,
+  readHandIns,
+  soundFiles,
+  withHandIns,
+} from './hand-ins.ts';
+import { tippingAxes } from './run-tipping.ts';
+
+export interface RemedyPlan {
+  readonly subject: RemedySubject;
+  /** In times the work of one `fivenines run`. */
+  readonly budget: number;
+}
+
+export interface ComparisonPlan {
+  /** Present if nothing is named to compare. The only variant is then the unchanged scenario. */
+  readonly remedies: RemedyPlan | undefined;
+  /** By variant. They have `seed` and `runs` in common. */
+  readonly scenarios: readonly Scenario[];
+  /** By variant: what it sets in the file. */
+  readonly overrides: readonly (readonly Override[])[];
+  readonly handIns?: HandInVariants;
+  readonly context: Omit<ComparisonContext, 'interrupted'>;
+  /** The last two axes are its load and its trigger. */
+  readonly tipping: TippingSpec | undefined;
+  /** The wanted margin in nines of a comparison by incidents. */
+  readonly precision: number | undefined;
+  readonly jobs: number;
+  readonly plugins: readonly string[];
+  readonly out: string | undefined;
+  /** Empty: the default formats. */
+  readonly chartFormats: readonly ChartFormat[];
+  readonly plots: readonly MetricPlot[];
+  readonly shard: Shard | undefined;
+  readonly queue: ReturnType<typeof readQueue>;
+}
+
+const ONE_PROCESS = '--algorithms, which reports the files that fail';
+
+/** The user's code, which all scenarios of a command share. */
+export interface LoadedCode {
+  readonly handIns: HandIns | undefined;
+  /** Absolute paths. */
+  readonly plugins: readonly string[];
+}
+
+/** Throws a UsageError. */
+export async function loadCode(args: CompareArguments): Promise<LoadedCode> {
+  const folder = last(args.algorithms);
+  const handIns = folder === undefined ? undefined : readHandIns(folder);
+  return { handIns, plugins: await loadNamedPlugins(args, soundFiles(handIns)) };
+}
+
+/** Throws a UsageError for bad input. `given` stands in for the file's text. */
+export async function planComparison(
+  args: CompareArguments,
+  { handIns, plugins }: LoadedCode,
+  given?: string,
+): Promise<ComparisonPlan> {
+  const { runs, maxRuns, common, ...flags } = readFlags(args);
+  const read = readSource(args.file, given);
+  if (!read.ok) throw invalidScenario(read);
+  const options = { overrides: common, force: args.force };
+  const parsed = parseScenario(read.source, options);
+  if (!parsed.ok) throw invalidScenario(parsed);
+  const { name, description, sha256, expect, compare: spec } = parsed.scenario;
+  const budget = readBudget(args, spec);
+  const accepts = (setting: Override): boolean => loadVariants(read.source, [[setting]], options).problems.length === 0;
+  const {
+    overrides,
+    handIns: handInsOfPlan,
+    ...design
+  }: Design = budget === undefined
+    ? chooseVariants(args, { scenario: parsed.scenario, accepts }, handIns)
+    : { axes: [], changes: [], overrides: [[]] };
+  const until = readUntil(args, spec, runs, maxRuns);
+  const shard = readShard(args, {
+    'a scenario from standard input: merge has to read the file again': args.file === STANDARD_INPUT,
+    'until, which needs the results of all runs: use --runs instead': until !== undefined,
+    '--json: pass it to merge instead': args.json,
+    '--csv: merge writes it': args.csv,
+    [ONE_PROCESS]: handIns !== undefined,
+  });
+  const queue = readQueue(args, {
+    '--shard: the queue already distributes the work': shard !== undefined,
+    [ONE_PROCESS]: handIns !== undefined,
+  });
+  const metrics = metricNames(last(args.metrics)) ?? spec?.metrics ?? [];
+
+  const variants = loadVariants(read.source, overrides, options);
+  if (variants.problems.length > 0) throw invalidVariants(variants);
+  const unfit = checkMetrics(until === undefined ? metrics : [...metrics, until.metric], variants.metrics);
+  if (unfit !== undefined) throw new UsageError(unfit);
+  const plots = readPlots(args.plot, variants.metrics);
+  if (design.changes !== undefined && metrics.length > 0 && metricInfo(metrics[0]).better === 'neither') {
+    throw new UsageError(messages.noDirection(metrics[0]));
+  }
+  // A search for remedies uses the method of `run`.
+  const expected = expect
+    .map(({ metric }) => metric)
+    .filter((metric) => budget === undefined || !isDecidedByEstimate(metric));
+  const method = readMethod(
+    args,
+    variants.scenarios,
+    {
+      '--runs': runs !== undefined,
+      until: until !== undefined,
+      tipping: spec?.tipping !== undefined,
+      '--no-skip': !args.skip,
+      '--shard': shard !== undefined || args.merging !== undefined,
+      '--queue': queue !== undefined,
+      '--algorithms': handIns !== undefined,
+    },
+    [...metrics, ...expected, ...plots.flat()].find((metric) => !isComparedByIncidents(metric)),
+  );
+  const isEstimated = method?.name === 'incidents';
+  const precision = readMargin(args);
+  if (precision !== undefined && !isEstimated)
+    throw new UsageError('--precision needs a comparison by incidents: add --method incidents, or use --until');
+  if (!args.force && !isEstimated) checkEvents(variants.scenarios);
+  const warnings = [...variants.warnings, ...warningsOfCompare(read.source, options, parsed.warnings)];
+  reportWarnings(warningsFor(method, warnings));
+  const texts = overrides.flat().map(([, value]) => value);
+  const unused = await unusedPlugins(args, { ...useOfRuns([parsed]), scenarios: variants.scenarios, texts });
+  warnOfUnusedInput(unused);
+  const aboutResults = [...unused, ...warnings.flatMap(({ code, message }) => (code === 'too-costly' ? [] : message))];
+
+  const scenario = {
+    name,
+    description,
+    sha256,
+    text: read.source.text,
+    overrides: common.map(([path, value]) => `${path}=${value}`),
+    plugins: usedPlugins([...args.plugin, ...soundFiles(handIns)]),
+    assumptions: assumptionsOf(parsed.scenario),
+    ...(aboutResults.length > 0 && { warnings: aboutResults }),
+  };
+  const text = spec?.text ?? '';
+  // The author answered for the file as it is. More or other seeds only test that answer.
+  const isAsWritten =
+    [...args.vary, ...(args.change ?? []), ...args.set].length === 0 &&
+    args.metrics === undefined &&
+    handIns === undefined;
+  const context = {
+    ...currentBuild(),
+    scenario,
+    text,
+    picture: args.metrics === undefined ? spec?.picture : undefined,
+    references: spec?.references,
+    ...(isAsWritten && { writtenAnswer: spec?.answer, claims: spec?.claims }),
+    ...design,
+    metrics,
+    expect,
+    disqualify: handIns !== undefined || spec?.disqualify,
+    method,
+    ...(until && { until }),
+  };
+  return {
+    ...flags,
+    scenarios: variants.scenarios,
+    overrides,
+    handIns: handInsOfPlan,
+    context,
+    plots,
+    plugins,
+    shard,
+    queue,
+    precision,
+    tipping: spec?.tipping,
+    remedies:
+      budget === undefined
+        ? undefined
+        : { subject: { source: read.source, options, scenario: variants.scenarios[0] }, budget },
+  };
+}
+
+function readFlags(args: CompareArguments) {
+  const runs = wholeNumber('runs', last(args.runs), 1, RUNS_MAX);
+  const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER - RUNS_MAX);
+  const maxRuns = wholeNumber('max-runs', last(args.maxRuns), 2, RUNS_MAX);
+  const jobs = jobsOption(args.jobs);
+  const out = last(args.out);
+  const chartFormats = choices('charts', last(args.charts), CHART_FORMATS);
+  if (out === '') throw new UsageError('--out takes a folder name');
+  if (args.json && args.csv) throw new UsageError('--json and --csv both print to standard output: use one of them');
+  const { resume, charts, plot, shard, queue } = args;
+  const [needsFiles] = Object.entries({ resume, charts, plot, shard, queue }).find(([, value]) => value) ?? [];
+  if (needsFiles && !args.report)
+    throw new UsageError(`--${needsFiles} cannot be combined with --no-report, which writes no files`);
+  const common = overridesOf(args);
+  if (runs !== undefined) common.push(['runs', String(runs)]);
+  if (seed !== undefined) common.push(['seed', String(seed)]);
+  return { runs, maxRuns, jobs, out, chartFormats, common };
+}
+
+/** Undefined unless the command searches for remedies. */
+function readBudget(args: CompareArguments, spec: CompareSpec | undefined): number | undefined {
+  const budget = wholeNumber('budget', last(args.budget), 2, BUDGET_MAX);
+  if (spec !== undefined || args.vary.length > 0 || args.change?.length || args.algorithms !== undefined) {
+    if (budget !== undefined) throw new UsageError(messages.budgetBesideVariants());
+    return undefined;
+  }
+  const { until, shard, queue, plot } = args;
+  const [flag] = Object.entries({ until, shard, queue, plot }).find(([, value]) => value !== undefined) ?? [];
+  if (flag !== undefined) throw new UsageError(messages.notForRemedies(flag));
+  return budget ?? USUAL_BUDGET;
+}
+
+const BUDGET_MAX = 10_000;
+
+type Design = Pick<ComparisonContext, 'axes' | 'changes'> & Pick<ComparisonPlan, 'overrides' | 'handIns'>;
+
+/** A grid of axes, or the baseline and named changes. A flag of one sort replaces what the file says of the other. */
+function chooseVariants(args: CompareArguments, subject: HandInSubject, handIns: HandIns | undefined): Design {
+  const { compare: spec, runs: seeds } = subject.scenario;
+  const { file, vary, change = [] } = args;
+  if (vary.length > 0 && change.length > 0) throw new UsageError(messages.varyAndChange());
+  if (handIns !== undefined && (change.length > 0 || spec?.tipping !== undefined))
+    throw new UsageError('--algorithms cannot be combined with --change or a tipping map');
+  const changes = vary.length > 0 || handIns !== undefined ? [] : usable(mergeChanges(spec?.changes ?? [], change));
+  const added = vary.map((text) => usable(parseVary(text)));
+  const varied = changes.length > 0 ? [axisOfChanges(changes)] : usable(mergeAxes(spec?.vary ?? [], added));
+  const handed = handIns && withHandIns(varied, handIns, subject);
+  const axes = handed?.axes ?? (spec?.tipping === undefined ? varied : tippingAxes(args, varied, spec.tipping));
+  const size = gridSize(
+    axes.map(({ values }) => values.length),
+    seeds,
+  );
+  const absurd = size.variants < 2 ? messages.nothingVaried() : tooLarge(size);
+  if (absurd !== undefined) throw new UsageError(absurd);
+  if (changes.length === 0) {
+    const origin = (path: string) => (added.some((axis) => axis.path === path) ? '--vary' : `${file}, compare.vary`);
+    const overrides = overridesOfGrid(axes, origin);
+    return { axes, overrides, handIns: handed && handInVariants(handed, overrides) };
+  }
+  const overrides = changes.map((each) => {
+    const origin = spec?.changes?.includes(each) ? `${file}, compare.changes` : '--change';
+    return each.settings.map(([path, value]): Override => [path, value, origin]);
+  });
+  return { axes, changes, overrides: [[], ...overrides] };
+}
+
+function readUntil(
+  args: CompareArguments,
+  spec: CompareSpec | undefined,
+  runs: number | undefined,
+  maxRuns: number | undefined,
+): ComparisonContext['until'] {
+  const until = args.until === undefined ? spec?.until : usable(parseUntil(last(args.until) ?? ''));
+  if (maxRuns !== undefined && until === undefined) throw new UsageError('--max-runs is for --until');
+  const most = maxRuns ?? USUAL_MAX_RUNS;
+  if (until !== undefined && runs !== undefined && runs > most) {
+    throw new UsageError(`--until gives up at ${most} seeds, before --runs ${runs}: raise --max-runs`);
+  }
+  return until && { ...until, most };
+}
+
+function checkEvents(scenarios: readonly Scenario[]): void {
+  const events = scenarios.reduce((sum, each) => sum + estimateCost(each).events, 0);
+  if (events <= COST_LIMIT.events) return;
+  throw new UsageError(messages.tooCostly(scenarios.length, scenarios.length * scenarios[0].runs, events));
+}
+
+function invalidVariants({ problems }: Variants): InvalidScenario {
+  const texts = problems.map(({ problem, first, variants }) => {
+    const others = variants === 1 ? '' : `, and in ${variants - 1} more`;
+    return `${describeProblem(problem)}\n   in the variant ${first.join(', ')}${others}`;
+  });
+  return new InvalidScenario(
+    texts.join('\n\n'),
+    problems.map(({ problem }) => problem),
+  );
+}
+
+function usable<T>(parsed: Parsed<T>): T {
+  if (!parsed.ok) throw new UsageError(parsed.message);
+  return parsed.value;
+}
+
+/** undefined if nothing is said. */
+function metricNames(text: string | undefined): string[] | undefined {
+  if (text === undefined) return undefined;
+  const names = text.split(',').map((name) => name.trim());
+  if (names.includes('')) throw new UsageError(`--metrics takes names such as availability.time, not "${text}"`);
+  return [...new Set(names)];
+}

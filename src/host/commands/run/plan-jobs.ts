@@ -1,0 +1,127 @@
+/** Loads the plug-ins and scenario files of `fivenines run`, and makes one job of each file. */
+
+import { join } from 'node:path';
+import type { ChosenMethod } from '../../../engine/measure/estimate-result.ts';
+import type { ScenarioSource } from '../../../scenario/files/scenario-source.ts';
+import { learningWarnings } from '../../../scenario/memory/learning-warnings.ts';
+import type { Override } from '../../../scenario/parse-scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { PrecisionGoal } from '../../campaigns/run/simulate-to-precision.ts';
+import type { Shard } from '../../campaigns/shards/shard.ts';
+import { loadScenario } from '../../files/load-scenario.ts';
+import type { TraceRequest } from '../../files/trace-file.ts';
+import type { CHART_FORMATS } from '../../files/write-report.ts';
+import { usedPlugins } from '../../plugins/plugin-files.ts';
+import { UsageError } from '../../process/usage-error.ts';
+import { asksForIncidents, readMethod, warningsFor } from '../parts/method-option.ts';
+import { type choices, loadNamedPlugins } from '../parts/options.ts';
+import { labelFiles } from '../parts/output-folders.ts';
+import type { ProgressBar } from '../parts/progress.ts';
+import { invalidScenario, reportWarnings } from '../parts/report-problems.ts';
+import { usualFolder } from '../parts/result-folders.ts';
+import { shardFolder } from '../parts/sharding.ts';
+import { checkWindow } from '../parts/trace-options.ts';
+import { unusedPlugins, useOfRuns, warnOfUnusedInput } from '../parts/unused-input.ts';
+import type { RunArguments, RunRequest } from './run-arguments.ts';
+import type { RunCaller } from './run-files.ts';
+
+export interface Job {
+  readonly scenario: Scenario;
+  readonly source: ScenarioSource;
+  readonly label: string;
+  readonly folder: string;
+  readonly timelineSeed: number;
+  readonly jobs: number;
+  readonly plugins: readonly string[];
+  readonly used: ReturnType<typeof usedPlugins>;
+  /** About the plug-ins that no file of the command uses. */
+  readonly warnings: readonly string[];
+  /** From the command line. `values` has them as `path=value`, including those that select the seeds. */
+  readonly overrides: readonly Override[];
+  readonly values: readonly string[];
+  readonly trace: TraceRequest | undefined;
+  readonly args: RunArguments;
+  readonly caller: RunCaller;
+  readonly formats: ReturnType<typeof choices<(typeof CHART_FORMATS)[number]>>;
+  readonly signal: AbortSignal;
+  readonly progress: ProgressBar;
+  readonly shard: Shard | undefined;
+  readonly precision: PrecisionGoal | undefined;
+  readonly method: ChosenMethod | undefined;
+  readonly causeBudget: number | undefined;
+}
+
+type PlannedJob = Omit<Job, 'signal' | 'progress'>;
+
+/** Throws a UsageError for bad input. */
+export async function planJobs(args: RunArguments, request: RunRequest, caller: RunCaller): Promise<PlannedJob[]> {
+  const { runs, seed, jobs, chosenSeed, formats, out, trace, overrides, precision, shard } = request;
+  const plugins = await loadNamedPlugins(args);
+  // Hashed now, because the files may be edited during the runs.
+  const used = usedPlugins(args.plugin);
+
+  // All files are read before the first one runs: a typo in the last should not cost an hour.
+  const numbers: [string, string][] = [];
+  if (runs !== undefined) numbers.push(['runs', String(runs)]);
+  if (seed !== undefined) numbers.push(['seed', String(seed)]);
+  const options = { overrides: [...overrides, ...numbers], force: args.force };
+  const labels = labelFiles(args.files);
+  const loaded = args.files.map((file, i) => ({ label: labels[i], loaded: loadScenario(file, options, caller.text) }));
+  const wrong = loaded.flatMap((each) => (each.loaded.ok ? [] : [each.loaded]));
+  if (wrong.length > 0) throw invalidScenario(...wrong);
+
+  const warnings = await unusedPlugins(args, useOfRuns(loaded.flatMap((each) => (each.loaded.ok ? each.loaded : []))));
+  // A result has its warnings at the top.
+  if (shard !== undefined) warnOfUnusedInput(warnings);
+
+  return loaded.flatMap(({ label, loaded: each }): PlannedJob[] => {
+    if (!each.ok) return [];
+    const { scenario, source } = each;
+    if (trace !== undefined) checkWindow(trace, scenario);
+    if (precision !== undefined && scenario.clients.length === 0) {
+      throw new UsageError(`--precision needs an availability, and ${label} has no client: add a probe`);
+    }
+    const timelineSeed = chosenSeed ?? scenario.seed;
+    if (timelineSeed < scenario.seed || timelineSeed >= scenario.seed + scenario.runs) {
+      const range = `${scenario.seed} to ${scenario.seed + scenario.runs - 1}`;
+      throw new UsageError(`--timeline-seed ${timelineSeed} is outside the seed range, ${range}`);
+    }
+    const usual = shardFolder(usualFolder('run', label), shard);
+    const folder = out === undefined ? usual : args.files.length > 1 ? join(out, label) : out;
+    const values = options.overrides.map(([path, value]) => `${path}=${value}`);
+    const method = readMethod(args, [scenario], {
+      '--runs': runs !== undefined && !asksForIncidents(args),
+      '--no-skip': !args.skip,
+      '--trace': trace !== undefined,
+      '--timeline-seed': chosenSeed !== undefined,
+      '--verify-determinism': args.verifyDeterminism,
+      '--shard': shard !== undefined || args.merging !== undefined,
+      '--queue': request.queue !== undefined,
+    });
+    const inResult = shard === undefined ? learningWarnings(scenario).map(({ message }) => message) : [];
+    reportWarnings(warningsFor(method, each.warnings).filter(({ message }) => !inResult.includes(message)));
+    return [
+      {
+        scenario,
+        source,
+        label,
+        folder,
+        timelineSeed,
+        causeBudget: request.causeBudget,
+        jobs,
+        plugins,
+        used,
+        warnings,
+        overrides,
+        values,
+        trace,
+        args,
+        caller,
+        formats,
+        shard,
+        precision,
+        method,
+      },
+    ];
+  });
+}
