@@ -34,12 +34,14 @@ export async function runProgram(): Promise<void> {
   const words = withTwoDashes(hideBin(process.argv)).map((word) => (word === '-' ? STANDARD_INPUT : word));
 
   const commands = await loadCommands(words);
+  const patterns = words.some((word) => /[*?]/.test(word)) ? await import('./expand-patterns.ts') : undefined;
   // Not before: under other flags, Node cannot use what it has compiled of its own modules.
   tuneEngine(words[0] === 'hunt' ? 'hunt' : 'simulation');
   let given: OutputArguments = {};
   // Before validation, so that the arguments of a refused command are known too.
   const parser = createParser(words, commands).middleware((args) => {
     given = args as OutputArguments;
+    patterns?.expandPatterns(String(args._[0]), args);
   }, true);
   beginCommandLine();
   try {
