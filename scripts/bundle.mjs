@@ -24,6 +24,7 @@ const THREADS = [
   'src/runners/maelstrom/maelstrom-worker.ts',
   'src/runners/go-test/go-test-worker.ts',
   'src/host/files/lock-heartbeat.ts',
+  'src/host/library/call-process.ts',
   'src/host/plugins/main-thread-watchdog.ts',
   'src/host/plugins/typescript-hooks.ts',
 ];

@@ -1,6 +1,7 @@
-/** The library: `import { parseScenario, runScenario } from 'fivenines'`. */
+/** The library: `import { compare, run } from 'fivenines'`. */
 import './service-kinds/registry.ts';
 
+export { DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR } from './core/time.ts';
 export type { FaultInjection, FaultKind, Strike } from './engine/faults/fault-kind.ts';
 export type { FaultEffects } from './engine/kernel/observations/fault-effects.ts';
 export type { RunResult, Summary } from './engine/measure/result.ts';
@@ -27,7 +28,11 @@ export {
 } from './engine/verify/linearizability/check-linearizable.ts';
 export { registerModel } from './engine/verify/linearizability/models.ts';
 export type { SequentialSpecification } from './engine/verify/linearizability/sequential-specification.ts';
+export type { Progress } from './host/commands/parts/progress.ts';
+export { compare, run } from './host/library/functions.ts';
+export type { CompareCallOptions as CompareOptions, RunCallOptions as RunOptions } from './host/library/options.ts';
 export type { Plugin, PluginRegistries } from './host/plugins/plugin.ts';
+export { UsageError } from './host/process/usage-error.ts';
 export type {
   ProgramAdapter,
   ProgramAttempt,
@@ -37,12 +42,15 @@ export type {
   ProgramRun,
   ProgramStart,
 } from './programs/adapter.ts';
+export type { ComparisonResult } from './report/comparison/comparison-files.ts';
 export type { RunFindings } from './report/findings/findings.ts';
 export {
   assembleResultWithFindings as assembleResult,
   type ResultWithFindings as Result,
 } from './report/findings/with-findings.ts';
-export { parseScenario } from './scenario/parse-scenario.ts';
+export type { ScenarioSource } from './scenario/files/scenario-source.ts';
+export { type ParsedScenario, type ParseOptions, parseScenario } from './scenario/parse-scenario.ts';
+export type { Problem } from './scenario/problems/problem.ts';
 export {
   type ExpandedKey,
   type Product,
@@ -51,6 +59,7 @@ export {
   type SettingsSection,
 } from './scenario/products/product.ts';
 export type { Scenario } from './scenario/scenario.ts';
+export type { ScenarioInput } from './scenario/scenario-input.ts';
 export { defineSystem } from './search/protocols/define-system.ts';
 export { defineLab, type ProtocolLab } from './search/protocols/lab/protocol-lab.ts';
 export type {
@@ -74,4 +83,5 @@ export type {
 } from './service-kinds/custom/definition.ts';
 export { buildSimulation, type Simulation } from './simulation/build-simulation.ts';
 export { findCauses } from './simulation/causes/find-causes.ts';
+export type { TippingMap } from './simulation/compare/tipping-map.ts';
 export { runScenario } from './simulation/run-scenario.ts';

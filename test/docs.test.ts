@@ -258,6 +258,7 @@ describe('the docs', () => {
       return stdout;
     };
     expect(run(blocks('docs/library.md', 'js')[0].replace('numRuns: 50', 'numRuns: 5'))).toBe('');
-    expect(Number(run(blocks('docs/library.md', 'ts')[0]))).toBeGreaterThan(0.5);
+    const lines = run(blocks('docs/library.md', 'ts')[0]).trim().split('\n');
+    expect(lines.map((line) => Number(line.split(' ').at(-1)) > 0.5)).toEqual([true, true, true]);
   });
 });

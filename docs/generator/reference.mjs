@@ -186,7 +186,7 @@ const indexPage = (groups) =>
     ['Command line', '[Command line](commands.md) lists the commands, their options and the exit codes.'],
     [
       'Library',
-      '[Library](library.md) lists the keys of protocol definitions and program adapters, and the options of their tests.',
+      '[Library](library.md) lists the functions with their options and results, and the keys of protocol definitions and program adapters.',
     ],
     [
       'Common keys',

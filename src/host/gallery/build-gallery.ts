@@ -1,19 +1,18 @@
 /** Runs every comparison of a folder, one after the other, each on all cores, and writes the page that shows them all. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import { sceneLink } from '../../playground/embedded-data.ts';
 import { ruleLabLink } from '../../playground/rule-lab/carried-lab.ts';
 import { type GalleryEntry, type GalleryScene, renderGallery } from '../../report/gallery/render-gallery.ts';
-import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
-import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { parseJson } from '../files/json.ts';
-import { readSource } from '../files/load-scenario.ts';
+import { violationNotices } from '../commands/compare/conclude-comparison.ts';
+import { explain } from '../files/input.ts';
+import { loadScenario } from '../files/load-scenario.ts';
 import { writeFileWhole } from '../files/write-file.ts';
 import { readScenes, writePlayground } from '../files/write-playground.ts';
+import { compare } from '../library/functions.ts';
+import type { CompareCallOptions } from '../library/options.ts';
 import { loadLab, SHIPPED_LABS } from '../plugins/load-lab.ts';
-import { type CommandEnd, failureOf, runCommand, WITH_RESULT } from './run-command.ts';
 
 export interface GalleryOptions {
   /** The folder of the scenario files. */
@@ -48,10 +47,13 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
   for (const [i, { file, label }] of found.entries()) {
     if (signal?.aborted) break;
     const begin = performance.now();
-    const folder = join(out, label);
-    const words = [file, '--out', folder, ...(options.resume ? ['--resume'] : []), ...quickWords(file, options.quick)];
-    const end = await runCommand(['compare', ...words], signal);
-    const entry = entryOf(label, folder, end);
+    const { resume, quick } = options;
+    const entry = await entryOf(file, label, {
+      out: join(out, label),
+      resume,
+      signal,
+      ...(quick && quickOptions(file)),
+    });
     entries.push(entry);
     const took = Math.round((performance.now() - begin) / 1000);
     const state = entry.problem === '' ? 'built' : entry.comparison === undefined ? 'FAILED' : 'INVARIANT VIOLATED';
@@ -90,19 +92,15 @@ async function writeScenes(
   return [...ofScenarios, ...ofProtocols];
 }
 
-function entryOf(label: string, folder: string, { code, said }: CommandEnd): GalleryEntry {
+async function entryOf(file: string, label: string, options: CompareCallOptions): Promise<GalleryEntry> {
   const href = `${encodeURIComponent(label)}/index.html`;
-  if (!WITH_RESULT.includes(code))
-    return { label, comparison: undefined, href, problem: failureOf('compare', { code, said }) };
-  const comparison = parseJson(readFileSync(join(folder, 'comparison.json'))) as Comparison;
-  return { label, comparison, href, problem: code === 1 ? said || 'a variant violates an invariant' : '' };
-}
-
-/** What is wrong with a file, `compare` says. */
-function quickWords(file: string, quick: boolean): string[] {
-  if (!quick) return [];
-  const read = readSource(file);
-  return read.ok ? quickOptions(read.source) : [];
+  try {
+    const comparison = await compare(file, options);
+    if (comparison.interrupted) return { label, href, comparison: undefined, problem: 'interrupted' };
+    return { label, href, comparison, problem: violationNotices(comparison).join('\n') };
+  } catch (error) {
+    return { label, href, comparison: undefined, problem: explain(error) };
+  }
 }
 
 interface FoundComparison {
@@ -129,10 +127,9 @@ const SEEDS = 4;
  * Options of `compare` with which it takes at most a few seeds. None for a file that cannot be read: what is wrong with it,
  * `compare` says.
  */
-function quickOptions(source: ScenarioSource): string[] {
-  const parsed = parseScenario(source, {});
-  if (!parsed.ok) return [];
-  const { runs, compare } = parsed.scenario;
-  const seeds = String(Math.min(SEEDS, runs));
-  return ['--runs', seeds, ...(compare?.until === undefined ? [] : ['--max-runs', String(SEEDS)])];
+function quickOptions(file: string): CompareCallOptions {
+  const loaded = loadScenario(file, {});
+  if (!loaded.ok) return {};
+  const { runs, compare: spec } = loaded.scenario;
+  return { runs: Math.min(SEEDS, runs), ...(spec?.until && { maxRuns: SEEDS }) };
 }

@@ -3,11 +3,19 @@
 import { csvField } from '../../core/sanitize-text.ts';
 import { axisQuantity } from '../../simulation/compare/axes.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { findingsOf } from '../../simulation/compare/findings/findings.ts';
+import { type ComparisonFindings, findingsOf } from '../../simulation/compare/findings/findings.ts';
 import { withNines } from '../../simulation/compare/nines.ts';
 import type { CellValue, Row } from '../chart.ts';
 import { whatCounts } from './compared-metric.ts';
 import { answerSentence } from './headline.ts';
+
+/** The contents of comparison.json. */
+export interface ComparisonResult extends Comparison {
+  /** The result in a sentence or two, for people. */
+  readonly answer: string;
+  /** The same for programs. */
+  readonly findings: ComparisonFindings;
+}
 
 /**
  * The text of comparison.json: the answer first, and all on one line but for `values`, of which each variant has one. In

@@ -377,7 +377,7 @@ export const compileScenario = (
   const scenario: Scenario = {
     name,
     description: draft.description ?? '',
-    sha256: source.sha256,
+    sha256: source.sha256 ?? '',
     duration: duration.value,
     warmup,
     runs: runs.value,

@@ -23,8 +23,8 @@ export interface ScenarioSource {
   /** The file name as messages show it. */
   readonly name: string;
   readonly text: string;
-  /** The SHA-256 hash of the file's bytes, 64 hex digits. */
-  readonly sha256: string;
+  /** The SHA-256 hash of the file's bytes, 64 hex digits. Results only repeat it. Default: an empty string. */
+  readonly sha256?: string;
   /** Reads a file that the scenario names, relative to the scenario's folder. Without it, none can be named. */
   readonly readFile?: ReadFile;
   /** If `text` was joined from several files: their tree, so that problems point into the files as they are written. */

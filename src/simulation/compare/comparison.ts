@@ -192,6 +192,7 @@ export interface Variant {
   readonly at: readonly number[];
   /** How many of the seeds it was run with: all of them, unless the comparison was interrupted. */
   readonly runs: number;
+  /** In the order of the comparison's `metrics`. `null`: no run has this metric. */
   readonly means: readonly (Interval | null)[];
   /** Present if its plug-in has thrown or looped for ever, with the user's stack frames. It then has no runs. */
   readonly failure?: string;

@@ -44,6 +44,7 @@ function splitList(text: string): string[] {
     const character = text[i];
     if (quote !== '') {
       if (character === quote) quote = '';
+      else if (character === '\\' && quote === '"') i++;
     } else if (character === '"' || character === "'") quote = character;
     else if (character in CLOSING) open.push(CLOSING[character]);
     else if (character === open.at(-1)) open.pop();

@@ -75,7 +75,7 @@ describe('npm run scenarios', () => {
 
   it('keeps text as text, and says how a scenario was shortened', () => {
     const scenario = { ...listed[0].scenario, name: 'a | <b>\n[c](d)' };
-    const row = rowOf({ ...listed[0], file: 'e.yaml', scenario, shortening: ['--runs', '5'] }, '*$5* `f`');
+    const row = rowOf({ ...listed[0], file: 'e.yaml', scenario, shortening: { runs: 5 } }, '*$5* `f`');
     expect(row).toBe('| [e.yaml](e.yaml) | a \\| \\<b\\> \\[c\\](d) | \\*\\$5\\* \\`f\\` (With `--runs 5`.) |');
     expect([...rowsIn(row)]).toEqual([['e.yaml', row]]);
   });

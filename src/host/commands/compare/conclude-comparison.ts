@@ -55,11 +55,18 @@ export function conclude(call: CompareCall, ran: RanComparison, prefix = ''): Ex
     throw new UsageError(
       missing.map(({ name }) => `${prefix}${name} was measured in no run of any variant`).join('\n'),
     );
-  const violations = metrics.findIndex(({ name }) => name === 'violations');
-  const broken = variants.filter(({ means }) => (means[violations]?.mean ?? 0) > 0);
-  for (const { name } of broken) say(`${name}: violates an invariant; \`fivenines run\` with these values shows which`);
+  const broken = violationNotices(comparison);
+  broken.forEach(say);
   if (broken.length + failed.length > 0) return EXIT.found;
   if (until !== undefined && !until.reached) return EXIT.undecided;
   if (comparison.expectations.some(({ undecidedBy }) => undecidedBy !== undefined)) return EXIT.undecided;
   return EXIT.ok;
+}
+
+/** A line for each variant that violates an invariant. */
+export function violationNotices({ metrics, variants }: Comparison): string[] {
+  const violations = metrics.findIndex(({ name }) => name === 'violations');
+  return variants
+    .filter(({ means }) => (means[violations]?.mean ?? 0) > 0)
+    .map(({ name }) => `${name}: violates an invariant; \`fivenines run\` with these values shows which`);
 }

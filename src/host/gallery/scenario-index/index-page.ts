@@ -1,4 +1,5 @@
 /** The text of scenarios/README.md. A row is one line, so that a call can keep the rows that it does not run. */
+import { flagValues, flagWords } from '../../library/option-flags.ts';
 import type { ListedScenario } from './list-scenarios.ts';
 
 const INTRODUCTION = `# Scenarios
@@ -23,7 +24,8 @@ export const rowStart = ({ file, scenario }: ListedScenario): string =>
   `| [${asText(file)}](${file}) | ${asText(scenario.name)} |`;
 
 export function rowOf(listed: ListedScenario, answer: string): string {
-  const note = listed.shortening.length > 0 ? ` (With \`${listed.shortening.join(' ')}\`.)` : '';
+  const words = flagWords(flagValues(listed.shortening));
+  const note = words.length > 0 ? ` (With \`${words.join(' ')}\`.)` : '';
   return `${rowStart(listed)} ${asText(answer)}${note} |`;
 }
 

@@ -1,10 +1,12 @@
 /** The scenarios of the index, and the command that answers each. */
+
 import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { sequentialCpuSeconds } from '../../../simulation/sequential-cost.ts';
 import { chooseMethod } from '../../../simulation/shortcuts/choose-method.ts';
 import { loadScenario } from '../../files/load-scenario.ts';
+import type { CommonCallOptions } from '../../library/options.ts';
 import { TOPICS } from './topics.ts';
 
 export interface ListedScenario {
@@ -15,7 +17,7 @@ export interface ListedScenario {
   /** Estimated for all variants, to an order of magnitude. */
   readonly cpuSeconds: number;
   /** The options that shorten a long scenario. Empty: it runs as written. */
-  readonly shortening: readonly string[];
+  readonly shortening: CommonCallOptions;
 }
 
 /** A scenario that is estimated to take longer is shortened. A time limit would make the answer depend on the machine. */
@@ -27,12 +29,12 @@ const ROUGH_PRECISION = 0.3;
 /** The estimate of the time leaves out the cycles of rare events. A cycle of a store takes about a tenth of a second. */
 const CYCLES_MAX = 500;
 
-function shorteningOf(scenario: Scenario, cpuSeconds: number): string[] {
-  if ((scenario.rareEvents?.cycles ?? 0) > CYCLES_MAX) return ['--set', `rareEvents.cycles=${CYCLES_MAX}`];
-  if (cpuSeconds <= CPU_SECONDS_MAX) return [];
-  if (chooseMethod(scenario).name === 'incidents') return ['--precision', String(ROUGH_PRECISION)];
+function shorteningOf(scenario: Scenario, cpuSeconds: number): CommonCallOptions {
+  if ((scenario.rareEvents?.cycles ?? 0) > CYCLES_MAX) return { set: { 'rareEvents.cycles': CYCLES_MAX } };
+  if (cpuSeconds <= CPU_SECONDS_MAX) return {};
+  if (chooseMethod(scenario).name === 'incidents') return { precision: ROUGH_PRECISION };
   const runs = Math.max(RUNS_MIN, Math.floor((scenario.runs * CPU_SECONDS_MAX) / cpuSeconds));
-  return runs < scenario.runs ? ['--runs', String(runs)] : [];
+  return runs < scenario.runs ? { runs } : {};
 }
 
 const variantsOf = ({ compare }: Scenario): number =>

@@ -1,0 +1,1 @@
+import '../../examples/availability/availability.test.ts';

@@ -1,0 +1,89 @@
+/** The packed tarball in a project of its own, which has only the package's declared dependencies, vitest and Node's types. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { folderWith, PROJECT } from '../../cli/fivenines.ts';
+import { CRASH, withoutWallTimes, YEAR } from './scenarios.ts';
+
+const CALLS = `import { compare, run } from 'fivenines';
+export const answers = () => Promise.all([
+  run('a.yaml', { jobs: 1, set: { 'services.web.instances': 4 } }),
+  run('year.yaml', { jobs: 1, out: 'estimate', page: false }),
+  compare('a.yaml', { jobs: 1, vary: { 'services.web.balancer': ['random', 'power-of-two'] } }),
+  compare('a.yaml', { jobs: 1 }),
+]);`;
+const COMMANDS = [
+  'run a.yaml --set services.web.instances=4',
+  'run year.yaml',
+  'compare a.yaml --vary services.web.balancer=random,power-of-two',
+  'compare a.yaml',
+];
+
+const cwd = folderWith({
+  'package.json': '{"type": "module"}',
+  'a.yaml': CRASH,
+  'year.yaml': YEAR,
+  'calls.js': CALLS,
+  'script.js': "import { answers } from './calls.js';\nconsole.log(JSON.stringify(await answers()));",
+  'calls.test.js': `import { writeFileSync } from 'node:fs';
+import { it } from 'vitest';
+import { answers } from './calls.js';
+it('answers', async () => writeFileSync('answers.json', JSON.stringify(await answers())), 150_000);`,
+});
+const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd, encoding: 'utf8', maxBuffer: 1 << 28 });
+
+beforeAll(() => {
+  const installed = join(cwd, 'node_modules/fivenines');
+  const { version, dependencies } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8'));
+  mkdirSync(installed, { recursive: true });
+  execFileSync('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', cwd], { cwd: PROJECT });
+  execFileSync('tar', ['-xzf', join(cwd, `fivenines-${version}.tgz`), '--strip-components=1'], { cwd: installed });
+  for (const name of [...Object.keys(dependencies), 'vitest', '@types/node']) {
+    const link = join(cwd, 'node_modules', name);
+    mkdirSync(dirname(link), { recursive: true });
+    symlinkSync(join(PROJECT, 'node_modules', name), link);
+  }
+});
+
+it('returns the JSON of its commands under Node and vitest, and neither prints nor writes unasked', () => {
+  const before = readdirSync(cwd);
+  const { status, stdout, stderr } = node('script.js');
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+  expect(readdirSync(cwd).sort()).toEqual([...before, 'estimate'].sort());
+  const printed = COMMANDS.map((command) =>
+    withoutWallTimes(
+      node('node_modules/fivenines/dist/program/main.js', ...command.split(' '), '--json', '--no-page').stdout,
+    ),
+  );
+  expect(printed).toMatchObject([
+    { runs: { length: 3 } },
+    { method: { name: 'incidents' } },
+    { variants: { length: 2 } },
+    { remedies: { budget: 8 } },
+  ]);
+  expect(withoutWallTimes(stdout)).toEqual(printed);
+  expect(node('node_modules/vitest/vitest.mjs', 'run', '--pool=threads')).toMatchObject({ status: 0 });
+  expect(withoutWallTimes(readFileSync(join(cwd, 'answers.json'), 'utf8'))).toEqual(printed);
+});
+
+it('has a type that accepts every shipped scenario, and refuses wrong keys and names', () => {
+  const folder = join(PROJECT, 'scenarios');
+  const shipped = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.yaml'))
+    .map((name) => `run(${JSON.stringify(parse(readFileSync(join(folder, name), 'utf8'), { merge: true }))});`);
+  const wrong = [
+    "{ durration: '1s' }",
+    "{ services: { web: { kind: 'pool', instancs: 3 } } }",
+    "{ services: { web: { kind: 'pool', balancer: 'nope' } } }",
+    "{ services: { web: { kind: 'pool', consensus: 'raft' } } }",
+    "{ faults: [{ crash: 'n1', att: '1s' }] }",
+    "'a.yaml', { vary: {} }",
+  ].map((words) => `// @ts-expect-error\nrun(${words});`);
+  expect(shipped.length).toBeGreaterThan(100);
+  writeFileSync(join(cwd, 'typed.ts'), ["import { run } from 'fivenines';", ...shipped, ...wrong].join('\n'));
+  const flags = '--noEmit --strict --module nodenext --types node'.split(' ');
+  const { status, stdout } = node(join(PROJECT, 'node_modules/typescript/bin/tsc'), ...flags, 'typed.ts');
+  expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+});
