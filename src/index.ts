@@ -28,7 +28,7 @@ export {
 } from './engine/verify/linearizability/check-linearizable.ts';
 export { registerModel } from './engine/verify/linearizability/models.ts';
 export type { SequentialSpecification } from './engine/verify/linearizability/sequential-specification.ts';
-export type { Progress } from './host/commands/parts/progress.ts';
+export type { CommandProgress as Progress } from './host/commands/parts/progress.ts';
 export { compare, run } from './host/library/functions.ts';
 export type { CompareCallOptions as CompareOptions, RunCallOptions as RunOptions } from './host/library/options.ts';
 export type { Plugin, PluginRegistries } from './host/plugins/plugin.ts';

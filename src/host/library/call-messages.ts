@@ -1,6 +1,6 @@
 /** The messages between a library call and its process. The caller sends a `CallRequest`, and then perhaps `'stop'`. */
 import type { Problem } from '../../scenario/problems/problem.ts';
-import type { Progress } from '../commands/parts/progress.ts';
+import type { CommandProgress } from '../commands/parts/progress.ts';
 import type { FlagValues } from './option-flags.ts';
 
 export interface CallRequest {
@@ -13,6 +13,6 @@ export interface CallRequest {
 
 /** The process sends its progress, and then at most one other message. Without one, its notices say why there is no answer. */
 export type CallMessage =
-  | { readonly kind: 'progress'; readonly progress: Progress }
+  | { readonly kind: 'progress'; readonly progress: CommandProgress }
   | { readonly kind: 'answer'; readonly answer: unknown }
   | { readonly kind: 'refusal'; readonly message: string; readonly problems: readonly Problem[] };

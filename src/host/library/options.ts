@@ -1,5 +1,5 @@
 /** The options of the functions `run` and `compare`. Each is named like its flag, in camel case. */
-import type { Progress } from '../commands/parts/progress.ts';
+import type { CommandProgress } from '../commands/parts/progress.ts';
 
 /** A value as a scenario file has it. Quantities are strings with a unit, such as `'150ms'`. */
 export type SettingValue = string | number | boolean | object | null;
@@ -47,7 +47,7 @@ export interface CommonCallOptions {
    */
   readonly signal?: AbortSignal;
   /** Called as the work advances. An error that it throws stops and rejects the call. */
-  readonly onProgress?: (progress: Progress) => void;
+  readonly onProgress?: (progress: CommandProgress) => void;
   /** Called with each line that the command would write to standard error, such as a warning, and each line that a plug-in prints. */
   readonly onNotice?: (line: string) => void;
 }

@@ -7,7 +7,7 @@ import { type CompareOutput, outputToJson } from '../commands/compare/compare-ou
 import type { CommandCaller } from '../commands/parts/caller.ts';
 import { EXIT, type ExitCode } from '../commands/parts/exit.ts';
 import { loadedPlugins } from '../commands/parts/options.ts';
-import type { Progress } from '../commands/parts/progress.ts';
+import type { CommandProgress } from '../commands/parts/progress.ts';
 import { setAsideAfterRefusal } from '../commands/parts/result-folders.ts';
 import { RUN_OPTIONS } from '../commands/run/run-arguments.ts';
 import { runFiles } from '../commands/run/run-files.ts';
@@ -54,8 +54,8 @@ export async function serveCall(request: CallRequest, signal: AbortSignal): Prom
   // Reports and locks name the command that repeats the call.
   process.argv.push(command, text === undefined ? asPath(file) : '-', ...flagWords(flags));
   tuneEngine();
-  let last: Progress = { stage: file, share: 0, finished: 0, planned: 0 };
-  const show = (progress: Progress): void => {
+  let last: CommandProgress = { stage: file, share: 0, finished: 0, planned: 0 };
+  const show = (progress: CommandProgress): void => {
     last = progress;
     void send({ kind: 'progress', progress });
   };

@@ -1,7 +1,7 @@
 /** The progress of a command through its stages, for any display. */
 
 /** How far `run` or `compare` has come. */
-export interface Progress {
+export interface CommandProgress {
   /** The scenario's label and the current work, such as `shop, incidents`. */
   readonly stage: string;
   /** The share of all work that is done, from 0 to 1. It is an estimate, and never falls. */
@@ -17,7 +17,7 @@ export interface Progress {
 }
 
 export interface ProgressDisplay {
-  show(progress: Progress): void;
+  show(progress: CommandProgress): void;
   clear(): void;
 }
 
