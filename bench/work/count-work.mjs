@@ -1,10 +1,9 @@
 /** Counts the function calls and allocated bytes of a task, and checks them against the recorded ones. Neither depends on a clock. */
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-export const RECORD = new URL('recorded.json', import.meta.url);
 export const MEASURES = ['calls', 'bytes'];
 /** A total may exceed its record by this share. */
 const RISE_MAX = 0.05;
@@ -29,8 +28,17 @@ const FLAGS = {
 /** The counts hold for one compiler, so they differ between versions of Node and between instruction sets. */
 export const ENGINE = `Node ${process.versions.node} on ${process.arch}`;
 
+/** Each major version of Node has its own file. */
+export const RECORD = new URL(
+  `recorded/node-${Number.parseInt(process.versions.node, 10)}-${process.arch}.json`,
+  import.meta.url,
+);
+
 /** `{ engine, tasks }`, with the result of `countWork` for each task and measure. */
-export const readRecord = () => JSON.parse(readFileSync(RECORD, 'utf8'));
+export const readRecord = () =>
+  existsSync(RECORD)
+    ? JSON.parse(readFileSync(RECORD, 'utf8'))
+    : { engine: 'the versions in bench/work/recorded/', tasks: {} };
 
 /** Returns `{ total, parts }`, with the notable parts by the name of their function. It needs a build. */
 export async function countWork(task, measure) {

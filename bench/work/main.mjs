@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- work [--record] [TASK …]`
  *
- * Counts the calls and allocated bytes of the tasks, and exits with 1 if one has risen too far above recorded.json. `--record` writes that file
+ * Counts the calls and allocated bytes of the tasks, and exits with 1 if one has risen too far above its record. `--record` writes the file in recorded/
  * instead, for all tasks and the present version of Node.
  */
 import { writeFileSync } from 'node:fs';
