@@ -1,10 +1,15 @@
 /**
  * Alea, a generator of uniform numbers on three lagged fractions and a carry. All four are 32-bit integers here, the
  * fractions times 2³², and are stored in the caller's array. That packs four streams into a cache line, and needs no
- * closure per stream. A test checks that the numbers equal those of the package seedrandom.
+ * closure per stream. The package seedrandom seeds the state, and a test checks that the draws equal its own.
  *
  * Source: J. Baagøe, "Better random numbers for JavaScript" (2010).
  */
+import type seedrandom from 'seedrandom';
+// @ts-expect-error: only the main entry has types, and it loads six other generators and Node's crypto.
+import untypedAlea from 'seedrandom/lib/alea.js';
+
+const alea: typeof seedrandom.alea = untypedAlea;
 
 /** The number of array elements in a stream's state. */
 export const ALEA_STATE = 4;
@@ -12,35 +17,13 @@ export const ALEA_STATE = 4;
 const TWO_TO_32 = 4294967296;
 const TWO_TO_MINUS_32 = 2.3283064365386963e-10;
 
-/** The two constants of Mash, the hash function that seeds Alea. */
-const MASH_START = 0xefc8249d;
-const MASH_FACTOR = 0.02519603282416938;
-
-/** Returns Mash's state after it has read `text`. The integer part of a state, modulo 2³², is the hash. */
-function mash(start: number, text: string): number {
-  let state = start;
-  for (let i = 0; i < text.length; i++) {
-    const scaled = MASH_FACTOR * (state + text.charCodeAt(i));
-    // Both numbers are in [0, 2³²), where this equals the original `>>> 0` without two slow conversions.
-    const whole = Math.floor(scaled);
-    const product = (scaled - whole) * whole;
-    const high = Math.floor(product);
-    state = high + (product - high) * TWO_TO_32;
-  }
-  return state;
-}
-
-/** Every seeding begins by hashing three blanks. */
-const BLANKS = [' ', '  ', '   '].map((text) => mash(MASH_START, text));
-
 /** Writes the initial state of the stream `seed` to `states[at]` and the following elements. */
 export function seedAlea(states: Uint32Array, at: number, seed: string): void {
-  let state = BLANKS[2];
-  for (let i = 0; i < BLANKS.length; i++) {
-    state = mash(state, seed);
-    states[at + i] = (BLANKS[i] >>> 0) - (state >>> 0);
-  }
-  states[at + 3] = 1;
+  const { s0, s1, s2, c } = alea(seed, { state: true }).state();
+  states[at] = s0 * TWO_TO_32;
+  states[at + 1] = s1 * TWO_TO_32;
+  states[at + 2] = s2 * TWO_TO_32;
+  states[at + 3] = c;
 }
 
 /** The next number of the stream whose state begins at `at`: a multiple of 2⁻³² in [0, 1). */
