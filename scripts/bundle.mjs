@@ -4,13 +4,15 @@
  * than most commands. All files are in one folder, so a thread's file is found beside the module that starts it. The
  * program and the library share their modules, so the program sees what a plug-in registers through the library.
  */
-import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { exit } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { bundleGuest } from './bundle-guest.mjs';
 import { engineId } from './engine-id.mjs';
+import { licencesOf } from './licences.mjs';
+import { isUpToDate, markAsBuilt } from './up-to-date.mjs';
 
 const OUTPUT = 'dist/program';
 const THREADS = [
@@ -50,18 +52,20 @@ const BROWSER_SCRIPTS = {
   'walkthrough-page': { input: 'src/report/browser/walkthrough-page.ts' },
   'history-page': { input: 'src/report/browser/history-page.ts' },
 };
-/** They find files of their own beside themselves, or are used by people's own tests as well. */
-const APART = [
-  /^node:/,
-  /^@expo-google-fonts\//,
-  /^@resvg\//,
-  /^@swc\//,
-  /^(svg-to-)?pdfkit$/,
-  /^fast-check$/,
-  /^rolldown(?:\/|$)/,
-  /^bullmq$/,
-  /^ioredis$/,
-];
+/** The modules that the program joins with plug-ins for a page. They share their chunks, and so their registries. */
+const BROWSER_MODULES = {
+  engine: 'src/host/plugins/page-engine.ts',
+  fivenines: ENTRIES.fivenines,
+  algorithms: ENTRIES.algorithms,
+};
+
+/** The public types need vega-lite, and vega is its peer. Bundled, they load faster. */
+const INSTALLED_FOR_TYPES = ['vega', 'vega-lite'];
+const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+/** The program imports the libraries that are installed with it, and bundles the others. */
+const INSTALLED = Object.keys({ ...dependencies, ...peerDependencies })
+  .filter((name) => !INSTALLED_FOR_TYPES.includes(name))
+  .map((name) => new RegExp(`^${name}(?:/|$)`));
 
 const inPackages = (path) => fileURLToPath(new URL(`../node_modules/${path}`, import.meta.url));
 /** One copy instead of yargs' two older ones, whose regular expressions take longer than the command line itself; modules instead of CommonJS. */
@@ -73,23 +77,14 @@ const ALIAS = {
 /** Written last. */
 const LICENCES = join(OUTPUT, 'LICENCES.txt');
 
-/** `npm ci` builds, and so does whatever is called next. Folders count too: they change when a file goes. */
-function isUpToDate() {
-  const changed = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs;
-  const sources = ['src', 'scripts'].flatMap((folder) => [
-    folder,
-    ...readdirSync(folder, { recursive: true }).map((name) => join(folder, name)),
-  ]);
-  const built = changed(LICENCES);
-  return [...sources, 'package.json', 'node_modules/.package-lock.json'].every((path) => changed(path) < built);
-}
-if (isUpToDate()) exit();
+if (isUpToDate(LICENCES)) exit();
+const startedAt = new Date();
 
 const { output } = await build({
   input: ENTRIES,
   platform: 'node',
   resolve: { alias: ALIAS },
-  external: APART,
+  external: [/^node:/, ...INSTALLED],
   // Newer regular expressions become calls then: as literals they are checked when they are read, used or not.
   transform: { target: 'es2023' },
   logLevel: 'warn',
@@ -138,21 +133,34 @@ const scripts = await Promise.all(
   ),
 );
 
+/** The library's exports from host/ need files and threads. In a page they throw, so that a plug-in can still import the library. */
+const withoutHost = {
+  name: 'without-host',
+  load: {
+    filter: { id: /[\\/]src[\\/]index\.ts$/ },
+    handler: (file) =>
+      readFileSync(file, 'utf8').replace(/^export \{([^}]*)\} from '\.\/host\/.*$/gm, (_, list) =>
+        [...list.matchAll(/(?<=^|,)\s*(?:\w+ as )?(\w+)\s*(?=,|$)/g)]
+          .map(
+            ([, name]) =>
+              `export function ${name}() { throw new Error('${name} needs Node.js, and cannot run in a page'); }`,
+          )
+          .join('\n'),
+      ),
+  },
+};
+
+const modules = await build({
+  input: BROWSER_MODULES,
+  platform: 'browser',
+  plugins: [withoutRemedies, withoutHost],
+  logLevel: 'warn',
+  output: { dir: join(OUTPUT, 'browser'), format: 'esm', minify: true, chunkFileNames: 'chunk-[hash].js' },
+});
+
 const guest = await bundleGuest(join(OUTPUT, 'guest.js'));
 cpSync('src/programs/go/overlay', join(OUTPUT, 'overlay'), { recursive: true });
 
-/** The licences of packages whose code is in there. */
-const packages = new Set(
-  [output, guest.output, ...scripts.map((script) => script.output)]
-    .flat()
-    .flatMap(({ moduleIds = [] }) => moduleIds)
-    .flatMap((id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id) ?? []),
-);
-const licences = [...packages].sort().map((folder) => {
-  const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
-  const { name, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const text =
-    file !== undefined && existsSync(join(folder, file)) ? readFileSync(join(folder, file), 'utf8') : license;
-  return `${name}\n\n${text.trim()}\n`;
-});
-writeFileSync(LICENCES, licences.join(`\n${'-'.repeat(80)}\n\n`));
+const chunks = [output, modules.output, guest.output, ...scripts.map((script) => script.output)].flat();
+writeFileSync(LICENCES, licencesOf(chunks.flatMap(({ moduleIds = [] }) => moduleIds)));
+markAsBuilt(LICENCES, startedAt);

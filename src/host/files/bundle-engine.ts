@@ -9,14 +9,15 @@ import { exportedKinds, hasDefaultExport, nameOfAlgorithm, scriptOf } from '../.
 import { programs } from '../../engine/service-runtime/programs.ts';
 import { packagePlace } from '../process/package-version.ts';
 
-const builtModule = (path: string): string => {
-  const place = fileURLToPath(packagePlace(`dist/${path}`));
-  if (!existsSync(place)) throw new Error(`${path} is missing: run npm run build`);
-  return place;
-};
-
 /** The plug-ins cannot be put into a page. The message says why. */
 export class BundleError extends Error {}
+
+/** The path of one of the `BROWSER_MODULES` of `scripts/bundle.mjs`. */
+function builtModule(name: string): string {
+  const place = fileURLToPath(packagePlace(`dist/program/browser/${name}.js`));
+  if (!existsSync(place)) throw new BundleError(`${place} is missing: run npm run build`);
+  return place;
+}
 
 const ENTRY = 'playground-with-plugins';
 /** Resolution stops at these, so that a refusal names the import that the user wrote. */
@@ -46,15 +47,12 @@ function loadingCode(file: string, index: number): string {
 async function bundle(plugins: readonly string[]): Promise<string> {
   if (programs.size > 0) throw new BundleError('programs need Node.js, and cannot run in the playground');
   const entry = [
-    `import { REGISTRIES } from ${JSON.stringify(builtModule('host/plugins/plugin.js'))};`,
-    `import { seedMathRandom } from ${JSON.stringify(builtModule('host/plugins/seed-math-random.js'))};`,
-    `import ${JSON.stringify(builtModule('playground/engine/worker.js'))};`,
-    `import { ONE_FUNCTION_KINDS } from ${JSON.stringify(builtModule('algorithms/one-function/kinds.js'))};`,
-    `import { isolated, registerOneFunction } from ${JSON.stringify(builtModule('algorithms/one-function/source.js'))};`,
+    'import { isolated, ONE_FUNCTION_KINDS, REGISTRIES, registerOneFunction, seedMathRandom }',
+    `  from ${JSON.stringify(builtModule('engine'))};`,
     'seedMathRandom();',
     ...plugins.map(loadingCode),
   ].join('\n');
-  const alias = { 'fivenines/algorithms': builtModule('algorithms/index.js'), fivenines: builtModule('index.js') };
+  const alias = { 'fivenines/algorithms': builtModule('algorithms'), fivenines: builtModule('fivenines') };
   return bundleForPage(entry, { alias });
 }
 
