@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { CommandModule } from 'yargs';
 import { eject } from '../../host/eject/eject.ts';
 import { explain } from '../../host/files/input.ts';
+import { shellWord } from '../../host/process/command-text.ts';
 import { packagePlace } from '../../host/process/package-version.ts';
 import { UsageError } from '../exit.ts';
 import { oneWord } from '../options.ts';
@@ -21,7 +22,7 @@ export const ejectCommand: CommandModule<object, { algorithm: string; folder: st
       .example('$0 eject balancing/random my-random', 'Add the kind if the name is ambiguous') as never,
   handler({ algorithm, folder }) {
     const { kind, name, files, packages } = ejected(algorithm, folder);
-    const scenario = `${folder}/scenario.yaml --plugin ${folder}/index.ts`;
+    const scenario = [`${folder}/scenario.yaml`, '--plugin', `${folder}/index.ts`].map(shellWord).join(' ');
     const hunt = HUNTED.includes(kind.folder) ? `  fivenines hunt ${scenario}\n` : '';
     const needs = packages.length === 0 ? '' : ` It needs ${packages.join(' and ')} from npm.`;
     process.stdout.write(

@@ -2,8 +2,9 @@
  * Keeps the result of an earlier command from looking like that of a later one that wrote none. Its files are renamed when the later
  * command begins, so that not even a killed command leaves them. They stay in their folder, where links and journals still work.
  */
-import { existsSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { renameFile } from './rename-file.ts';
 import { checkGuards } from './write-file.ts';
 
 /** The file of a result, and then the pages and tables that show it. */
@@ -25,7 +26,7 @@ export function setResultAside(folder: string, files: ResultFiles): boolean {
   removePrevious(folder, files);
   // The result goes last, so that a kill in between leaves nothing that the next command would overlook.
   for (const file of files.map((name) => join(folder, name)).reverse())
-    if (existsSync(file)) renameSync(file, previousName(file));
+    if (existsSync(file)) renameFile(file, previousName(file));
   return true;
 }
 

@@ -2,7 +2,7 @@
  * Writes the observations of one run to a file, in pieces, under a temporary name until it is whole. A trace that has
  * reached its limit ends there and says so.
  */
-import { closeSync, openSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Micros } from '../../core/time.ts';
 import { formatBytes } from '../../core/units/format-quantity.ts';
@@ -13,6 +13,7 @@ import { createPerfetto } from '../../report/trace/perfetto.ts';
 import { createJsonLines, isWithin, type TraceWindow } from '../../report/trace/trace-format.ts';
 import { printQuantity } from '../../scenario/print/print-quantity.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { renameFile } from './rename-file.ts';
 import { makeFolder, temporaryName } from './write-file.ts';
 
 /**
@@ -129,7 +130,7 @@ export function openTraceFile(
       );
       flush();
       shut();
-      renameSync(temporary, file);
+      renameFile(temporary, file);
       return { fullAt, isSkipped };
     },
     discard() {

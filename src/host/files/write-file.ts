@@ -9,12 +9,12 @@ import {
   ftruncateSync,
   mkdirSync,
   openSync,
-  renameSync,
   rmSync,
   writeFileSync,
   writeSync,
 } from 'node:fs';
 import { dirname, extname, join, resolve, sep } from 'node:path';
+import { renameFile } from './rename-file.ts';
 
 const guards = new Set<{ readonly prefix: string; readonly check: () => void }>();
 
@@ -44,8 +44,7 @@ function writeWhole(file: string, write: (handle: number) => void): void {
     } finally {
       closeSync(handle);
     }
-    checkGuards(file);
-    renameSync(temporary, file);
+    renameFile(temporary, file, () => checkGuards(file));
   } catch (error) {
     rmSync(temporary, { force: true });
     throw error;

@@ -1,7 +1,26 @@
-export const shellWord = (word: string): string =>
+/** Commands that are printed for the user to paste into a shell. */
+
+const posixWord = (word: string): string =>
   /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
-/** A call of fivenines as one would type it, in a shell of POSIX. `words`: behind the name of the program. */
+/** PowerShell reads a comma as a list and `@` as splatting, and splits `-test.v` at the dot. */
+const PLAIN_ON_WINDOWS = /^(?!-\w+[.:])[\w./\\:=+-]+$/;
+/** Within double quotes, PowerShell reads variables, backticks and typographic quotes, and a program started by cmd.exe reads `\"`. */
+const DIFFERS_BETWEEN_SHELLS = /\$[\p{L}\p{N}_{(?^$:]|[`“”„]|\\"/u;
+
+/** A process cannot tell PowerShell from cmd.exe behind npx. Double quotes serve both; where they cannot, the word is for PowerShell. */
+function windowsWord(word: string): string {
+  if (PLAIN_ON_WINDOWS.test(word)) return word;
+  if (DIFFERS_BETWEEN_SHELLS.test(word)) return `'${word.replace(/['‘’‚‛]/g, '$&$&')}'`;
+  // A single backslash at the end of a folder's path would escape the closing quote.
+  return `"${word.replace(/"|\\+$/g, '$&$&')}"`;
+}
+
+/** Quotes one argument for the platform's shell. Git Bash, which sets `MSYSTEM`, is a POSIX shell on Windows. */
+export const shellWord = (word: string): string =>
+  process.platform === 'win32' && !process.env.MSYSTEM ? windowsWord(word) : posixWord(word);
+
+/** A call of fivenines as the user would type it. `words`: the arguments after the name of the program. */
 export const commandText = (words: readonly string[]): string => ['npx fivenines', ...words.map(shellWord)].join(' ');
 
 /** What replays a scenario. `plugins`: the modules that bring what it names. */

@@ -73,13 +73,21 @@ export async function buildModule(build: GoBuild, toolchain: GoToolchain): Promi
     if (!built.isOk) throw new ProgramError(build.explain(built.stderr));
     const module = readFileSync(file);
     if (module[0] !== 0) throw new ProgramError(goMessages.notMain(path));
-    renameSync(file, kept);
+    keepInCache(file, kept);
     return module;
   } catch (error) {
     throw error instanceof PatchMisfit ? new ProgramError(goMessages.overlayMisfit(version, error.message)) : error;
   } finally {
     clearTimeout(notice);
     rmSync(work, { recursive: true, force: true });
+  }
+}
+
+function keepInCache(file: string, kept: string): void {
+  try {
+    renameSync(file, kept);
+  } catch {
+    // Windows refuses this while another build copies the cached module. The next build then only takes longer.
   }
 }
 

@@ -1,6 +1,6 @@
 /** What a hunt leaves in its folder: hunt.json, and for each finding the scenario that replays it, its annotated trace and its pages. */
 
-import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { SECOND } from '../../../core/time.ts';
 import type { UsedPlugin } from '../../../engine/measure/result.ts';
@@ -14,6 +14,7 @@ import { describeShape } from '../../../search/hunt/shrink/describe-shape.ts';
 import type { TriedCounts } from '../../../search/hunt/tried.ts';
 import { MESSAGE_STORM } from '../../../simulation/event-limit.ts';
 import { BundleError, engineWith } from '../../files/bundle-engine.ts';
+import { renameFile } from '../../files/rename-file.ts';
 import { freeName, writeFileWhole } from '../../files/write-file.ts';
 import { readScene, writePlayground } from '../../files/write-playground.ts';
 import { replayCommand } from '../../process/command-text.ts';
@@ -109,7 +110,7 @@ function moveAside(file: string): string {
   const name = freeName(file);
   for (const ending of ['.yaml', '.txt', '.html', PLAY]) {
     const [from, to] = [file, name].map((each) => sibling(each, ending));
-    if (existsSync(from)) renameSync(from, to);
+    if (existsSync(from)) renameFile(from, to);
   }
   // The replay command and the link to the playground name the files.
   const [was, is] = [file, name].map((each) => basename(each, '.yaml'));

@@ -10,9 +10,10 @@
  * Formats before 4 (numbered 3, 2 or not at all) name no engine, so their lines are kept and counted but never resumed.
  * The process that opens a journal must hold the lock of its folder (`folder-lock.ts`).
  */
-import { closeSync, existsSync, openSync, readSync, renameSync, truncateSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { jsonParts, parseJson } from '../../files/json.ts';
+import { renameFile } from '../../files/rename-file.ts';
 import { appendParts, checkGuards, freeName, makeFolder, writeParts } from '../../files/write-file.ts';
 import { type Build, describeBuild, isSameBuild, type StoredBuild } from '../../process/build.ts';
 
@@ -73,7 +74,7 @@ export function openJournal(
   });
   const foreign = [...counts].map(([build, records]) => ({ build, records, isLast: build === lastWriter }));
   const movedTo = found === 'none' ? freeName(file) : undefined;
-  if (movedTo !== undefined) renameSync(file, movedTo);
+  if (movedTo !== undefined) renameFile(file, movedTo);
   let last = found === 'none' ? '' : found.lastHeader;
   /** Bytes of whole lines, where half a line follows them. */
   let torn = found === 'none' ? undefined : found.torn;
