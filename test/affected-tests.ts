@@ -3,12 +3,11 @@
  * module graph.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 // @ts-expect-error: a plain module
 import { importsOf, reachable } from '../scripts/import-graph.mjs';
+import { modulesLoadedBy } from './uses-bundles.ts';
 
-/** A thread's module, named as it will be in dist/. */
-const THREAD = /new URL\('(\.[^']+)\.js', import\.meta\.url\)/g;
 /** Code that runs the bundled program or imports the package by its name. */
 const USES_BUNDLE = /program\/|from 'fivenines\b/;
 
@@ -43,9 +42,7 @@ export function affectedTests(project: string, changed: string): string[] {
 }
 
 function dependenciesOf(file: string, changed: string): string[] {
-  const text = readFileSync(file, 'utf8');
-  const threads = [...text.matchAll(THREAD)].map(([, name]) => resolve(dirname(file), `${name}.ts`));
-  return [...importsOf(file).filter(isAbsolute), ...threads, ...(USES_BUNDLE.test(text) ? [changed] : [])];
+  return [...modulesLoadedBy(file), ...(USES_BUNDLE.test(readFileSync(file, 'utf8')) ? [changed] : [])];
 }
 
 const modulesIn = (folder: string): string[] =>

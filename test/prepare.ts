@@ -4,13 +4,18 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
+import { usesBundles } from './uses-bundles.ts';
 
-/** Tests run what is compiled (see vitest.config.ts). */
+/** Tests run what is compiled (see vitest.config.ts). Only those that use the package need its bundles and declarations. */
 function compile(project: TestProject): void {
-  const build = (): void => void execSync('npm run --silent build', { cwd: project.config.root, stdio: 'inherit' });
-  // `npm test` has just done it.
-  if (process.env.npm_lifecycle_event !== 'test') build();
-  project.onTestsRerun(build);
+  const { root } = project.config;
+  const buildFor = (tests: readonly string[]): void => {
+    const setupFiles = project.vitest.projects.flatMap(({ config }) => config.setupFiles);
+    const script = usesBundles(root, [...tests, ...setupFiles]) ? 'build' : 'compile -- --declaration false';
+    execSync(`npm run --silent ${script}`, { cwd: root, stdio: 'inherit' });
+  };
+  buildFor(project.vitest.state.getPaths());
+  project.onTestsRerun((tests) => buildFor(tests.map(({ moduleId }) => moduleId)));
 }
 
 export function setup(project: TestProject): () => void {
