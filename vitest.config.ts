@@ -4,27 +4,26 @@ import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from '
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { BRIEF_FLAGS } from './src/host/process/tune-engine.ts';
 import { affectedTests } from './test/affected-tests.ts';
-import { suitesOf } from './test/suites.ts';
 
 /**
  * Tests that change what the others in their process would see: they register algorithms, watch functions of Node, or plug
  * something in. All others share their processes, since loading the modules anew takes longer than most tests.
  */
 const ALONE = [
-  'test/cli/{exit,tell-journal}.test.ts',
-  'test/search/hunt/{run-plan,general-space}.test.ts',
-  'test/host/{plugins,campaigns/threads}/**/*.test.ts',
-  'test/programs/{hunt,known-crashes,service}.test.ts',
-  'test/engine/service-runtime/{broken-algorithms,service-kind}.test.ts',
-  'test/service-kinds/custom/simulated-system.test.ts',
-  'test/service-kinds/pool/caller/{conformance,in-a-pool}.test.ts',
-  'test/testing/conformance.test.ts',
-  'test/scenario/learning-warnings.test.ts',
+  'cli/{exit,tell-journal}',
+  'search/hunt/{run-plan,general-space}',
+  'host/{plugins,campaigns/threads}/**/*',
+  'programs/{hunt,known-crashes,service}',
+  'engine/service-runtime/{broken-algorithms,service-kind}',
+  'service-kinds/custom/simulated-system',
+  'service-kinds/pool/caller/{conformance,in-a-pool}',
+  'testing/conformance',
+  'scenario/learning-warnings',
   // Its draws depend on what is registered.
-  'test/bench/combinations/{combinations,tolerance}.test.ts',
-  'test/algorithms/one-function/one-function.test.ts',
-  'test/playground/lab-claims.test.ts',
-  'test/simulation/shortcuts/incidents/planted-state.test.ts',
+  'bench/combinations/{combinations,tolerance}',
+  'algorithms/one-function/one-function',
+  'playground/lab-claims',
+  'simulation/shortcuts/incidents/planted-state',
 ];
 /** They take longest, in this order, and begin first: a new machine knows no lengths, and one that began last would be waited for alone. */
 const LONGEST = [
@@ -51,7 +50,7 @@ const LONGEST = [
   'host/gallery/gallery',
   'cli/queue-servers',
   'cli/merge',
-].map((name) => `/test/${name}.test.ts`);
+].map((name) => `/test/${name}.system.test.ts`);
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -111,10 +110,12 @@ const project = (test: TestProjectInlineConfiguration['test']) => ({
 function projectsOf(mode: string) {
   // Test processes inherit it. An npm script cannot set a variable in every shell.
   if (mode === 'full') process.env.FULL_TESTS = '1';
-  const exclude = mode === 'quick' ? suitesOf(ROOT).system : mode === 'system' ? suitesOf(ROOT).quick : [];
+  const endings = mode === 'system' ? ['.system.test.ts'] : ['.system.test.ts', '.test.ts'];
+  const filesOf = (names: string[]) => names.flatMap((name) => endings.map((ending) => `test/${name}${ending}`));
+  const exclude = mode === 'quick' ? ['**/*.system.test.ts'] : [];
   return [
-    project({ name: 'alone', include: ALONE, exclude: [...exclude] }),
-    project({ name: 'together', include: ['test/**/*.test.ts'], exclude: [...ALONE, ...exclude], isolate: false }),
+    project({ name: 'alone', include: filesOf(ALONE), exclude }),
+    project({ name: 'together', include: filesOf(['**/*']), exclude: [...filesOf(ALONE), ...exclude], isolate: false }),
   ];
 }
 
@@ -122,8 +123,8 @@ export default defineConfig(({ mode }) => ({
   // A rerun builds first, and that must not start another one.
   server: { watch: { ignored: [`${DIST}/**`] } },
   test: {
-    // One more than there are cores: many tests wait for processes, browsers and disks.
-    maxWorkers: availableParallelism() + 1,
+    // System tests often wait for processes, browsers and disks. Quick tests do not, and each process has to warm up.
+    maxWorkers: availableParallelism() + (mode === 'quick' ? 0 : 1),
     globalSetup: 'test/prepare.ts',
     watchTriggerPatterns: [
       {

@@ -61,7 +61,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
 ];
 const shorter = (text: string): string => SHORTER.reduce((short, [long, by]) => short.replace(long, by), text);
 
-/** Shrinking takes most of the time of a hunt that finds a bug. `cli/hunt.test.ts` and `search/hunt/shrink/` test it. */
+/** Shrinking takes most of the time of a hunt that finds a bug. `cli/hunt.system.test.ts` and `search/hunt/shrink/` test it. */
 const WITHOUT_SHRINKING = ['--shrink-time', '0s'];
 
 /** The command with fewer and shorter runs. `isShipped`: its file is not shown on the page, and so was not shortened there. */

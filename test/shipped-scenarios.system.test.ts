@@ -8,7 +8,7 @@ import { expect, it } from 'vitest';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
 import { breadth } from './full.ts';
 
-/** `scenarios-storage.test.ts` and `scenario/security.test.ts` check these in CI. */
+/** `scenarios-storage.system.test.ts` and `scenario/security.system.test.ts` check these in CI. */
 const CHECKED_ELSEWHERE = /^scenarios.(storage|security)/;
 /** The expectations of the cascade hold only for its runs together. `--runs` would replace the estimate of the shop by a slow sequential run. */
 const NEEDS_ALL_RUNS = /liveness-cascade|^scenarios.shop\.yaml/;

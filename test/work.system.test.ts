@@ -1,5 +1,5 @@
 /**
- * The events that are left of long scenarios after their shortcuts. These are too long for the counts of calls in `bench/work.test.ts`. If a
+ * The events that are left of long scenarios after their shortcuts. These are too long for the counts of calls in `bench/work.system.test.ts`. If a
  * task moves by more than a tenth, change its record in a commit that says why. A record that is too high would hide the next slowdown.
  */
 import { readFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
  * The example on each reference page, by topic. `about` says what it shows, `scenario` is a complete scenario file, `files` are
- * the files that it reads, and `command` follows `fivenines`. test/reference.test.ts validates them all.
+ * the files that it reads, and `command` follows `fivenines`. test/reference.system.test.ts validates them all.
  */
 
 const scenario = (name, duration, ...parts) => [`name: ${name}`, `duration: ${duration}`, ...parts].join('\n');

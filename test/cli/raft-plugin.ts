@@ -1,4 +1,4 @@
-/** What `hunt.test.ts` bundles, with a bug in it, into plug-ins. */
+/** What `hunt.system.test.ts` bundles, with a bug in it, into plug-ins. */
 import { raft } from '../../src/algorithms/consensus/raft/raft.ts';
 import type { PluginRegistries } from '../../src/host/plugins/plugin.ts';
 

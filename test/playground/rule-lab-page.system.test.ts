@@ -25,7 +25,7 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
   afterAll(() => browser?.close());
   afterEach(async () => {
     await page?.close();
-    // As in `lab-editor-page.test.ts`.
+    // As in `lab-editor-page.system.test.ts`.
     expect(errors.splice(0).filter((error) => !error.startsWith('Applying inline style'))).toEqual([]);
   });
 

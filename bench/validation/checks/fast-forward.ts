@@ -21,7 +21,7 @@ const TOLERANCES: readonly (readonly [Group, string])[] = [
   ['jobs', 'batch metrics beyond 5 %, or for rare events 10 % and chance'],
 ];
 
-/** `test/simulation/shortcuts/fast-forward/random-systems.test.ts` is the short version, so the tests run no trial of this one. */
+/** `test/simulation/shortcuts/fast-forward/random-systems.system.test.ts` is the short version, so the tests run no trial of this one. */
 export const fastForwardAgreement: Check = {
   name: 'fast-forward/agreement',
   title: `Fast-forward of random multi-tier systems, ${SIZE.minutes} minutes and ${SEEDS} to ${4 * SEEDS} seeds each`,

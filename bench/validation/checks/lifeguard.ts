@@ -78,7 +78,7 @@ export const lifeguardFalsePositives: Check = {
       knownMiss: { value: missedWith, reason: REASON },
     }),
   ),
-  // A part of the grid has other ratios. `test/bench/validation/blocked-members.test.ts` tests the parts on one case.
+  // A part of the grid has other ratios. `test/bench/validation/blocked-members.system.test.ts` tests the parts on one case.
   trials: { full: GRID.length, short: 0 },
   simulate(trials) {
     const counts = (parts: ParameterValues): number[] =>

@@ -23,7 +23,7 @@ const systems = sample.map(({ system }) => system);
 /** Keys that change nothing in a single run, and those that the writer of the file sets itself. */
 const NOT_DRAWN = [
   'description',
-  // test/scenario/extends.test.ts applies these five to generated scenarios.
+  // test/scenario/extends.system.test.ts applies these five to generated scenarios.
   'extends',
   'override',
   'remove',
@@ -49,7 +49,7 @@ const SECTIONS: [string, Mapping[]][] = [
   ['clients', valuesOf('clients')],
   ['jobs', valuesOf('jobs')],
   ['timing', valuesOf('faults')],
-  // A scenario file alone runs no program. test/programs/service.test.ts combines programs with other features.
+  // A scenario file alone runs no program. test/programs/service.system.test.ts combines programs with other features.
   ...[...serviceKinds.keys()]
     .filter((kind) => kind !== 'program')
     .map((kind): [string, Mapping[]] => [kind, entriesOf(kind)]),

@@ -14,7 +14,7 @@ const CONFIGURATIONS = breadth({ ci: 2, full: 4 });
 const DRAWN_PLANS = breadth({ ci: 100, full: 300 });
 const RUNS_EACH = 8;
 
-/** Later versions are hunted in `test/search/hunt/upgrades.test.ts`, recipes in `elections.test.ts` beside it. */
+/** Later versions are hunted in `test/search/hunt/upgrades.system.test.ts`, recipes in `elections.test.ts` beside it. */
 const hunted = huntedAlgorithms().filter(
   ({ name }) => consensusProtocols.get(name)?.succeeds === undefined && !isElection(name),
 );

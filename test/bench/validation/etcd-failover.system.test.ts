@@ -1,5 +1,5 @@
 /**
- * A real etcd 3.4.23 beside the simulation, beyond the distance of the two distributions (`references.test.ts`): the median
+ * A real etcd 3.4.23 beside the simulation, beyond the distance of the two distributions (`references.system.test.ts`): the median
  * that was measured, and second rounds as often.
  */
 import { describe, expect, it } from 'vitest';

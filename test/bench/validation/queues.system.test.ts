@@ -1,5 +1,5 @@
 /**
- * The CPU as a queueing station against closed forms, beyond what `references.test.ts` holds: also the utilization and the
+ * The CPU as a queueing station against closed forms, beyond what `references.system.test.ts` holds: also the utilization and the
  * queue that the machine reports. A million jobs after 10 % warm-up, fixed seeds; ±2 % at ρ ≤ .8, ±5 % at .9.
  */
 import { describe, expect, it } from 'vitest';

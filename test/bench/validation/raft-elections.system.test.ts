@@ -1,7 +1,7 @@
 /**
  * Raft's elections against figures from Ongaro's dissertation, chapter 9: the time that an election takes over a wide
  * area, and how often the votes are split. The model there has no pre-vote, no quorum check and no disk. In a world of
- * their own, small and independent of the simulator; `references.test.ts` has the same on the whole simulator.
+ * their own, small and independent of the simulator; `references.system.test.ts` has the same on the whole simulator.
  */
 import { describe, expect, it } from 'vitest';
 import { splitVoteProbability } from '../../../bench/validation/checks/raft-split-votes.ts';

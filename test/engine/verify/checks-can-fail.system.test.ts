@@ -1,4 +1,4 @@
-/** No checker passes a system that does nothing, or one that acknowledges and forgets. `maelstrom/workloads.test.ts` has the workloads. */
+/** No checker passes a system that does nothing, or one that acknowledges and forgets. `maelstrom/workloads.system.test.ts` has the workloads. */
 
 import { describe, expect, it } from 'vitest';
 import { consensusProtocols, withConsensus } from '../../../src/algorithms/consensus/registry.ts';

@@ -1,4 +1,4 @@
-# The main neutral sweep is that of `checkAutoscaler`; see ../autoscaler-sweeps.test.ts.
+# The main neutral sweep is that of `checkAutoscaler`; see ../autoscaler-sweeps.system.test.ts.
 # Unless an experiment says otherwise, the load keeps 5 servers busy.
 path: services.web.autoscaler
 scenario:

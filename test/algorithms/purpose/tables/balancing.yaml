@@ -1,4 +1,4 @@
-# balancer-sweeps.test.ts has more neutral settings. Latencies include a round trip of 0.6 ms.
+# balancer-sweeps.system.test.ts has more neutral settings. Latencies include a round trip of 0.6 ms.
 path: services.web.balancer
 scenario:
   duration: 2min

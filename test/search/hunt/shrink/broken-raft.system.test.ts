@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 /** Runs to the first finding are a matter of the generator; these are found within some dozens. */
 const RUNS = 400;
 
-// `cli/hunt.test.ts` does the same with bug E6, through the command line.
+// `cli/hunt.system.test.ts` does the same with bug E6, through the command line.
 describe('a Raft with bug Q1', () => {
   const id = 'Q1';
   const mutant = MUTANTS.find((candidate) => candidate.id === id)!;

@@ -1,5 +1,5 @@
 /**
- * Metrics that only some scenarios have, with and without skipping. In `every-metric.test.ts` they occur too seldom, or are always
+ * Metrics that only some scenarios have, with and without skipping. In `every-metric.system.test.ts` they occur too seldom, or are always
  * zero, for its sign test to notice an error.
  */
 import { describe, expect, it } from 'vitest';
