@@ -2,7 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
+import { hasBrowser, launchBrowser } from '../browser.ts';
 import { folderWith, PROJECT, SMALL } from './fivenines.ts';
 
 const cwd = folderWith({
@@ -36,9 +38,15 @@ it('writes a report', () => {
   expect(existsSync(join(cwd, 'report/index.html'))).toBe(true);
 });
 
-it('plays an ejected algorithm, and a plug-in that imports the whole library', () => {
+it('plays an ejected algorithm, and a plug-in that imports the whole library', async ({ skip, onTestFinished }) => {
   call('eject horizontal mine');
-  call('play mine/scenario.yaml --plugin mine/index.ts --plugin whole-library.js');
+  call('play mine/scenario.yaml --plugin mine/index.ts --plugin whole-library.js --out page');
+  skip(!hasBrowser, 'Chromium is missing');
+  const browser = await launchBrowser();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  await page.goto(pathToFileURL(join(cwd, 'page/index.html')).href);
+  await page.waitForSelector('.machine');
 });
 
 it('plays a lab', () => {
