@@ -134,27 +134,10 @@ const scripts = await Promise.all(
   ),
 );
 
-/** The library's exports from host/ need files and threads. In a page they throw, so that a plug-in can still import the library. */
-const withoutHost = {
-  name: 'without-host',
-  load: {
-    filter: { id: /[\\/]src[\\/]index\.ts$/ },
-    handler: (file) =>
-      readFileSync(file, 'utf8').replace(/^export \{([^}]*)\} from '\.\/host\/.*$/gm, (_, list) =>
-        [...list.matchAll(/(?<=^|,)\s*(?:\w+ as )?(\w+)\s*(?=,|$)/g)]
-          .map(
-            ([, name]) =>
-              `export function ${name}() { throw new Error('${name} needs Node.js, and cannot run in a page'); }`,
-          )
-          .join('\n'),
-      ),
-  },
-};
-
 const modules = await build({
   input: BROWSER_MODULES,
   platform: 'browser',
-  plugins: [withoutRemedies, withoutHost],
+  plugins: [withoutRemedies],
   logLevel: 'warn',
   output: { dir: join(OUTPUT, 'browser'), format: 'esm', minify: true, chunkFileNames: 'chunk-[hash].js' },
 });

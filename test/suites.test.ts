@@ -27,7 +27,7 @@ it.each(['cli/run', 'report/page', 'host/campaigns/queue/serve-campaigns', 'prog
   },
 );
 
-it.each(['engine/kernel/kernel', 'cli/terminal', 'suites', 'search/protocols/check-system'])(
+it.each(['engine/kernel/kernel', 'cli/terminal', 'suites', 'search/protocols/check-system', 'examples/availability'])(
   '%s is a quick test',
   (name) => {
     expect(quick).toContain(`${name}.test.ts`);

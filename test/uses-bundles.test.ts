@@ -9,7 +9,8 @@ it('builds no bundle for a test of the kernel', () => {
 });
 
 it.each([
-  'cli/command-line',
+  'host/commands/parts/command-line',
+  'host/library/functions',
   'host/files/bundle-engine',
   'host/files/read-built',
   'host/plugins/load-plugins',

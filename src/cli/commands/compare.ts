@@ -27,12 +27,12 @@ export const compareCommand: CommandModule<object, CompareArguments> = {
       .options(COMPARE_OPTIONS)
       .example('$0 compare a.yaml', 'Find remedies, if the file has no `compare:`')
       .example(
-        "$0 compare a.yaml --change 'pre-vote:services.store.options.preVote=true'",
+        '$0 compare a.yaml --change "pre-vote:services.store.options.preVote=true"',
         'Measure what one change buys',
       )
       .example('$0 compare a.yaml --vary services.store.consensus=raft,multi-paxos', 'Compare two protocols')
       .example(
-        "$0 compare a.yaml --vary 'clients.web.arrivals={poisson: 100/s},{poisson: 200/s}'",
+        '$0 compare a.yaml --vary "clients.web.arrivals={poisson: 100/s},{poisson: 200/s}"',
         'Vary any YAML value',
       )
       .example(

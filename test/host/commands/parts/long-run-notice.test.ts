@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { watchEstimateTime, watchRunTime } from '../../src/host/commands/parts/long-run-notice.ts';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import { watchEstimateTime, watchRunTime } from '../../../../src/host/commands/parts/long-run-notice.ts';
+import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
+import type { Scenario } from '../../../../src/scenario/scenario.ts';
 
 function parse(arrivals: string, rest = 'duration: 1y') {
   const text = `name: pool

@@ -2,9 +2,9 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
-import { createProgress } from '../../src/cli/terminal.ts';
-import { type EarlyAnswer, EarlyReports } from '../../src/host/commands/parts/early-reports.ts';
-import { folderWith } from './fivenines.ts';
+import { createProgress } from '../../../../src/cli/terminal.ts';
+import { type EarlyAnswer, EarlyReports } from '../../../../src/host/commands/parts/early-reports.ts';
+import { folderWith } from '../../../cli/fivenines.ts';
 
 it('prints an answer again once it has changed by half or is of another kind, and takes it back with its report', async () => {
   const said: string[] = [];

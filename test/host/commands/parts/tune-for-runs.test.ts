@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { isBrief } from '../../src/host/commands/parts/tune-for-runs.ts';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import { isBrief } from '../../../../src/host/commands/parts/tune-for-runs.ts';
+import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
+import type { Scenario } from '../../../../src/scenario/scenario.ts';
 
 function store(duration: string, runs: number): Scenario {
   const text = `name: A store

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { labelFiles } from '../../src/host/commands/parts/output-folders.ts';
-import { STANDARD_INPUT } from '../../src/host/files/input.ts';
+import { labelFiles } from '../../../../src/host/commands/parts/output-folders.ts';
+import { STANDARD_INPUT } from '../../../../src/host/files/input.ts';
 
 describe('labelFiles', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { type Finished, reportJournaledRuns } from '../../src/host/commands/parts/journal-notices.ts';
+import { type Finished, reportJournaledRuns } from '../../../../src/host/commands/parts/journal-notices.ts';
 
 const NOTHING = { runs: 0, seconds: 0 };
 
