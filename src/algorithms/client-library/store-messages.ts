@@ -50,15 +50,23 @@ export const SHUTDOWN_NOTICE: StoreResponse = {
 };
 
 /** A proxy asks a replica for its role, as `GET /primary` asks Patroni. */
-export const ROLE_CHECK: Message = { kind: 'store/role-check' };
+export interface RoleCheck extends Message {
+  readonly kind: 'store/role-check';
+  /** The answer repeats it. */
+  readonly id: number;
+}
+
+export const roleCheck = (id: number): RoleCheck => ({ kind: 'store/role-check', id });
+export const isRoleCheck = (message: Message): message is RoleCheck => message.kind === 'store/role-check';
 
 /** `none`: it is outside the group, or a primary that has lost its lease. */
 export type ServingRole = 'primary' | 'replica' | 'none';
 
 export interface RoleAnswer extends Message {
   readonly kind: 'store/role';
+  readonly id: number;
   readonly role: ServingRole;
 }
 
-export const roleAnswer = (role: ServingRole): RoleAnswer => ({ kind: 'store/role', role });
+export const roleAnswer = ({ id }: RoleCheck, role: ServingRole): RoleAnswer => ({ kind: 'store/role', id, role });
 export const isRoleAnswer = (message: Message): message is RoleAnswer => message.kind === 'store/role';

@@ -109,6 +109,8 @@ export interface Cluster extends ClusterControl, ControlWatch {
   connected(from: NodeId, to: NodeId): boolean;
   /** Whether the network blocks all traffic from one machine to the other, regardless of whether they are up. */
   isCutOff(from: NodeId, to: NodeId): boolean;
+  /** The time that faults add to a round trip now, with each delay at its median; Infinity if no packet gets through. */
+  addedRoundTrip(one: NodeId, other: NodeId): Micros;
   /** Bytes per second that the link can carry now, with all impairments; Infinity for no limit. */
   linkBandwidth(from: NodeId, to: NodeId): number;
   /** Bytes per second of the node's disk now, with all slowdowns; Infinity for no limit. */

@@ -122,6 +122,7 @@ function networkControl(runtime: ClusterRuntime) {
   return {
     connected: (from, to) => isUp(runtime.node(from)) && isUp(runtime.node(to)) && !isCutOff(from, to),
     isCutOff,
+    addedRoundTrip: (one, other) => network.addedLatency(one, other) + network.addedLatency(other, one),
     linkBandwidth: (from, to) => network.bandwidth(runtime.node(from).plan, runtime.node(to).plan),
     lateMessages: () => network.late(),
     impair: (impairment) => network.impair(impairment),

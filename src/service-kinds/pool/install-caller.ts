@@ -61,7 +61,7 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
           hashSalt: hashSaltOf(seed),
           distance: distancesFrom(cluster.topology, zone),
           reachable: (server) => cluster.connected(node, nodeOf(server)),
-          connect: (server) => tryConnection(cluster, node, nodeOf(server), pool.isListening(server)),
+          connect: (server, timeout) => tryConnection(cluster, node, nodeOf(server), pool.isListening(server), timeout),
           random,
           recorder,
         },

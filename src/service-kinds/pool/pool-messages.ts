@@ -69,14 +69,19 @@ export interface PoolCancel extends Message {
 
 export interface PoolHealthCheck extends Message {
   readonly kind: 'pool/health-check';
+  /** The answer repeats it. A heartbeat has none. */
+  readonly id?: number;
   /** A broker's heartbeat, which a draining server answers too. */
   readonly isHeartbeat?: true;
 }
 
 export interface PoolHealthy extends Message {
   readonly kind: 'pool/healthy';
+  readonly id?: number;
   readonly isDraining?: true;
 }
+
+export const healthyAnswer = (id: number | undefined): PoolHealthy => ({ kind: 'pool/healthy', id });
 
 /** To one balancer instance, drawn at random: this server has an idle core (Join-Idle-Queue). */
 export interface PoolIdle extends Message {

@@ -4,12 +4,13 @@
  */
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
-import { ENVELOPE_BYTES } from './pool-messages.ts';
+import { ENVELOPE_BYTES, healthyAnswer } from './pool-messages.ts';
 import type { ServerParts } from './server.ts';
 import { NO_JOB, type ServerJob } from './server-job.ts';
 
 interface Check {
   readonly from: ProcessId;
+  readonly id: number | undefined;
   readonly arrivedAt: Micros;
 }
 
@@ -32,9 +33,9 @@ export class QueuedChecks {
     this.timeout = timeout;
   }
 
-  enqueue(from: ProcessId): void {
+  enqueue(check: Check): void {
     while (this.waiting.length > 0 && this.isLate(this.waiting[0])) this.waiting.shift();
-    this.waiting.push({ from, arrivedAt: this.environment.now() });
+    this.waiting.push(check);
   }
 
   /** A slot is free, and `job` is the next in the queue. */
@@ -43,22 +44,22 @@ export class QueuedChecks {
     const checks = this.waiting;
     this.waiting = [];
     for (const check of checks) {
-      if (job === NO_JOB || this.precedes(check, job)) this.compute(check.from, check.arrivedAt);
+      if (job === NO_JOB || this.precedes(check, job)) this.compute(check);
       else this.waiting.push(check);
     }
   }
 
-  compute(from: ProcessId, arrivedAt: Micros): void {
+  compute(check: Check): void {
     this.serial = (this.serial % TOKENS) + 1;
-    this.computing.set(-this.serial, { from, arrivedAt });
+    this.computing.set(-this.serial, check);
     this.parts.compute(this.environment.self, WORK, -this.serial);
   }
 
-  /** A late answer is not sent, because its balancer would take it for the answer to a later check. */
+  /** A late answer is not sent, because its balancer has given up on the check. */
   computed(token: number): void {
     const check = this.computing.get(token) as Check;
     this.computing.delete(token);
-    if (!this.isLate(check)) this.environment.send(check.from, { kind: 'pool/healthy' }, ENVELOPE_BYTES);
+    if (!this.isLate(check)) this.environment.send(check.from, healthyAnswer(check.id), ENVELOPE_BYTES);
   }
 
   private isLate({ arrivedAt }: Check): boolean {

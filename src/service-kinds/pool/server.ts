@@ -21,6 +21,7 @@ import { OpenBatches } from './open-batches.ts';
 import type { PoolSpec } from './pool.ts';
 import {
   ENVELOPE_BYTES,
+  healthyAnswer,
   type PoolCancel,
   type PoolIdle,
   type PoolLoadReport,
@@ -247,7 +248,7 @@ export class PoolServer implements Process {
     const message = received as PoolMessage;
     if (message.kind === 'pool/request') this.arrive(from, message);
     else if (message.kind === 'pool/cancel') this.cancel(from, message);
-    else if (message.kind === 'pool/health-check' && this.state === 'ready') this.check(from);
+    else if (message.kind === 'pool/health-check' && this.state === 'ready') this.check(from, message.id);
     else if (message.kind === 'pool/health-check' && message.isHeartbeat && this.state === 'draining')
       this.environment.send(from, DRAINING, ENVELOPE_BYTES);
     else if (message.kind === 'pool/load-probe' && this.state === 'ready') this.reportLoad(from);
@@ -276,14 +277,15 @@ export class PoolServer implements Process {
 
   storageFailed(): void {}
 
-  private check(from: ProcessId): void {
+  private check(from: ProcessId, id: number | undefined): void {
     const { spec } = this.parts;
     const { healthChecks } = spec.routing;
-    if (healthChecks?.queued === undefined) this.environment.send(from, { kind: 'pool/healthy' }, ENVELOPE_BYTES);
+    if (healthChecks?.queued === undefined) this.environment.send(from, healthyAnswer(id), ENVELOPE_BYTES);
     else {
       this.checks ??= new QueuedChecks(this.environment, this.parts, healthChecks.timeout);
-      if (this.inProgress < spec.concurrency) this.checks.compute(from, this.environment.now());
-      else if (this.queue.length < spec.queue.limit) this.checks.enqueue(from);
+      const check = { from, id, arrivedAt: this.environment.now() };
+      if (this.inProgress < spec.concurrency) this.checks.compute(check);
+      else if (this.queue.length < spec.queue.limit) this.checks.enqueue(check);
     }
   }
 

@@ -3,8 +3,8 @@
 import {
   answerBytes,
   HEALTH_CHECK,
+  isRoleCheck,
   isStoreRequest,
-  ROLE_CHECK,
   requestBytes,
   responseBytes,
   roleAnswer,
@@ -65,8 +65,8 @@ export function createSchemeReplica(
       if (isStoreRequest(message)) {
         const { operation, attempt, command } = message;
         request({ from, operation, attempt, command, bytes: requestBytes(command) });
-      } else if (message.kind === ROLE_CHECK.kind) {
-        environment.send(from, roleAnswer(servingRoleOf(replica)), responseBytes(0));
+      } else if (isRoleCheck(message)) {
+        environment.send(from, roleAnswer(message, servingRoleOf(replica)), responseBytes(0));
       } else {
         replica.receive(from, message);
       }

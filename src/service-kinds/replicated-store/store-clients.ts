@@ -6,6 +6,7 @@ import { responseBytes, SHUTDOWN_NOTICE } from '../../algorithms/client-library/
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { ConnectionAttempt } from '../../algorithms/retry/call-policy.ts';
+import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import { tryConnection } from '../../engine/service-runtime/calls/try-connection.ts';
 import { entryPointsOf } from './entry-points.ts';
@@ -17,7 +18,7 @@ export interface StoreClients {
   /** Creates one incarnation of the store's client library on any machine. */
   readonly createClient: ClientFactory;
   /** What becomes of a new connection from a node to a replica now. */
-  connect(from: NodeId, replica: ProcessId): ConnectionAttempt;
+  connect(from: NodeId, replica: ProcessId, timeout?: Micros): ConnectionAttempt;
   /** The steps of an orderly stop of a running replica. */
   readonly shutdown: Pick<ReplicaControl, 'dismiss' | 'announce'>;
 }
@@ -32,8 +33,8 @@ export function storeClients({ cluster, spec }: StoreContext, replicas: ReplicaS
   const isStandby = (node: NodeId): boolean =>
     !replicas.started.has(node) || replicas.shuttingDown.has(node) || spec.spares.includes(node);
   const zoneOf = (process: ProcessId): string => cluster.topology.nodes[cluster.nodeOf(process)].zone;
-  const connect: StoreClients['connect'] = (from, replica) =>
-    tryConnection(cluster, from, cluster.nodeOf(replica), cluster.processAt(replica) !== undefined);
+  const connect: StoreClients['connect'] = (from, replica, timeout) =>
+    tryConnection(cluster, from, cluster.nodeOf(replica), cluster.processAt(replica) !== undefined, timeout);
   return {
     connect,
     createClient(environment, plan, observer) {

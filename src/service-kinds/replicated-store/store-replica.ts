@@ -10,8 +10,8 @@
  */
 
 import {
+  isRoleCheck,
   isStoreRequest,
-  ROLE_CHECK,
   requestBytes,
   responseBytes,
   roleAnswer,
@@ -107,8 +107,8 @@ export function createStoreReplica(
     receive(from, message) {
       if (isStoreRequest(message)) handle(from, message);
       else if (watches !== undefined && isWatch(message)) watches.add(from, message.key);
-      else if (message.kind === ROLE_CHECK.kind)
-        environment.send(from, roleAnswer(servingRoleOf(consensus)), responseBytes(0));
+      else if (isRoleCheck(message))
+        environment.send(from, roleAnswer(message, servingRoleOf(consensus)), responseBytes(0));
       else consensus.receive(from, message);
     },
     timeout(timer) {

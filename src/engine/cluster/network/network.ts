@@ -137,6 +137,17 @@ export class Network {
     return rate;
   }
 
+  /** The sum of the median delays of the link's impairments; Infinity if no packet gets through. */
+  addedLatency(from: NodeId, to: NodeId): Micros {
+    let added = 0;
+    for (const impairment of this.impairments.active) {
+      if (from === to || !impairment.from.has(from) || !impairment.to.has(to)) continue;
+      noteTouch(impairment.touch);
+      added += impairment.blocked || impairment.loss === 1 ? Infinity : (impairment.extraLatency?.quantile(0.5) ?? 0);
+    }
+    return added;
+  }
+
   /** The time that the messages queued for the link still take. */
   backlog(from: NodePlan, to: NodePlan): number {
     return this.links.between(from, to).backlog(this.parts.kernel.machineNow);

@@ -1,10 +1,18 @@
 /** Stands for the handshake of TCP, which the network does not model. */
 import type { ConnectionAttempt } from '../../../algorithms/retry/call-policy.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 
-/** `isListening`: whether the server on `to` takes connections. */
-export function tryConnection(cluster: Cluster, from: NodeId, to: NodeId, isListening: boolean): ConnectionAttempt {
+/** `isListening`: whether the server on `to` takes connections. With a `timeout`, faults that delay the handshake count too. */
+export function tryConnection(
+  cluster: Cluster,
+  from: NodeId,
+  to: NodeId,
+  isListening: boolean,
+  timeout?: Micros,
+): ConnectionAttempt {
   if (!cluster.hasPower(to) || cluster.isCutOff(from, to) || cluster.isCutOff(to, from)) return 'unanswered';
+  if (timeout !== undefined && cluster.addedRoundTrip(from, to) >= timeout) return 'unanswered';
   return isListening ? 'accepted' : 'refused';
 }

@@ -3,7 +3,7 @@
  * that does not answer in time has failed the check. A configured number of consecutive failures makes it unhealthy,
  * and one of successes makes it healthy again. A server that joins the list counts as healthy.
  *
- * Answers carry no number: one that comes late, to the check before, counts for the present one.
+ * An answer carries the id of its check, so an answer that arrives after its timeout counts for no later check.
  */
 import type { Micros } from '../../../core/time.ts';
 
@@ -38,15 +38,21 @@ export interface HealthChecks {
   /** By server: checks in a row that say the opposite of what it counts as. */
   readonly against: Int32Array;
   readonly unhealthy: Uint8Array;
-  /** By server: 1 while its answer is due. */
-  readonly due: Uint8Array;
+  /** By server: the id of the check whose answer is due; 0 for none. */
+  readonly due: Int32Array;
+  lastId: number;
 }
 
-export const createHealthChecks = (spec: HealthCheckSpec, servers: number): HealthChecks => ({
+/** Ids wrap around here, so that they stay small integers. */
+const IDS = 1 << 29;
+
+/** `firstId`: see `algorithms/incarnation.ts`. */
+export const createHealthChecks = (spec: HealthCheckSpec, servers: number, firstId: number): HealthChecks => ({
   spec,
   against: new Int32Array(servers),
   unhealthy: new Uint8Array(servers),
-  due: new Uint8Array(servers),
+  due: new Int32Array(servers),
+  lastId: (firstId % IDS) | 0,
 });
 
 /** An upper bound on the time from a change of a server until its checks have followed. */
@@ -56,9 +62,20 @@ export function longestReaction(spec: HealthCheckSpec): Micros {
   return Math.max(spec.unhealthyAfter, spec.healthyAfter) * period + timeout;
 }
 
-/** Its answer is here; false if none was due. */
-export function takeAnswer(checks: HealthChecks, server: number): boolean {
-  if (checks.due[server] === 0) return false;
+/** How long a check waits for its connection. */
+export const connectTimeoutOf = ({ timeout, connectTimeout = timeout }: HealthCheckSpec): Micros =>
+  Math.min(timeout, connectTimeout);
+
+/** Returns the id of a new check of `server`. */
+export function openCheck(checks: HealthChecks, server: number): number {
+  checks.lastId = (checks.lastId % IDS) + 1;
+  checks.due[server] = checks.lastId;
+  return checks.lastId;
+}
+
+/** Ends the check `id`, by default the one in flight. False if that check is not in flight. */
+export function closeCheck(checks: HealthChecks, server: number, id = checks.due[server]): boolean {
+  if (!id || checks.due[server] !== id) return false;
   checks.due[server] = 0;
   return true;
 }

@@ -6,12 +6,12 @@
 import type { Environment, Message } from '../../../algorithms/environment.ts';
 import type { ConnectionAttempt } from '../../../algorithms/retry/call-policy.ts';
 import type { Micros } from '../../../core/time.ts';
-import type { HealthCheckSpec, HealthChecks } from './health-checks.ts';
+import { connectTimeoutOf, type HealthCheckSpec, type HealthChecks, openCheck } from './health-checks.ts';
 
 export interface CheckedServers {
   isListed(server: number): boolean;
-  connect(server: number): ConnectionAttempt;
-  ask(server: number): void;
+  connect(server: number, timeout: Micros): ConnectionAttempt;
+  ask(server: number, id: number): void;
   count(server: number, passed: boolean): void;
 }
 
@@ -55,7 +55,7 @@ export class ServerChecks {
 
   timeout(timer: number): void {
     const server = timer - this.firstTimer;
-    if (this.checks.due[server] === 1) this.end(server, false);
+    if (this.checks.due[server] !== 0) this.end(server, false);
     else if (this.servers.isListed(server)) this.begin(server);
     else this.arm(server, this.checks.spec.every);
   }
@@ -75,18 +75,15 @@ export class ServerChecks {
   }
 
   private begin(server: number): void {
-    const { spec, due } = this.checks;
-    const connection = this.servers.connect(server);
+    const { spec } = this.checks;
+    const connection = this.servers.connect(server, connectTimeoutOf(spec));
     this.startedAt[server] = this.environment.now();
     if (connection === 'refused' && spec.failWhenRefused) this.end(server, false);
     else if (connection === 'accepted' && spec.connectOnly) this.end(server, true);
     else {
-      due[server] = 1;
-      if (connection === 'accepted') this.servers.ask(server);
-      this.arm(
-        server,
-        connection === 'accepted' ? spec.timeout : Math.min(spec.timeout, spec.connectTimeout ?? Infinity),
-      );
+      const id = openCheck(this.checks, server);
+      if (connection === 'accepted') this.servers.ask(server, id);
+      this.arm(server, connection === 'accepted' ? spec.timeout : connectTimeoutOf(spec));
     }
   }
 

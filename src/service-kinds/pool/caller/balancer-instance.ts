@@ -11,19 +11,21 @@ import type {
 } from '../../../algorithms/balancing/balancer.ts';
 import { balancerDeclares, balancingAlgorithms } from '../../../algorithms/balancing/registry.ts';
 import type { Environment, Message, ProcessId } from '../../../algorithms/environment.ts';
+import { firstId } from '../../../algorithms/incarnation.ts';
 import { blame } from '../../../core/blame.ts';
 import type { Micros } from '../../../core/time.ts';
 import {
+  closeCheck,
   countCheck,
   createHealthChecks,
   forgetChecks,
   type HealthCheckSpec,
   type HealthChecks,
-  takeAnswer,
+  openCheck,
 } from '../../../engine/service-runtime/health-checks/health-checks.ts';
 import { hasOwnSchedules, ServerChecks } from '../../../engine/service-runtime/health-checks/server-checks.ts';
 import type { RoutingSpec } from '../pool.ts';
-import { ENVELOPE_BYTES } from '../pool-messages.ts';
+import { ENVELOPE_BYTES, type PoolHealthCheck } from '../pool-messages.ts';
 import type { PoolView, ServerPlace } from '../pool-view.ts';
 import {
   type Availability,
@@ -117,7 +119,7 @@ export class BalancerInstance {
     this.list = createBackendList(pool, routing.discovery, environment.now());
     this.availability = createAvailability(servers, routing.panicThreshold);
     this.view = createLoadView(pool, routing.view, plan.reachable);
-    this.checks = healthChecks && createHealthChecks(healthChecks, servers);
+    this.checks = healthChecks && createHealthChecks(healthChecks, servers, firstId(environment));
     this.serverChecks =
       this.checks && hasOwnSchedules(this.checks.spec) ? this.checkEach(this.checks, plan) : undefined;
     this.timers = INSTANCE_TIMERS + (this.serverChecks === undefined ? 0 : servers);
@@ -185,10 +187,10 @@ export class BalancerInstance {
     if (this.ejector !== undefined && verdict !== 'cancelled') this.judge(server, verdict, now);
   }
 
-  /** `process` has answered a health check. */
-  healthy(process: ProcessId): void {
+  /** `process` has answered the health check `id`. */
+  healthy(process: ProcessId, id: number): void {
     const server = this.serverOf(process);
-    if (!this.checks || server < 0 || !takeAnswer(this.checks, server)) return;
+    if (!this.checks || server < 0 || !closeCheck(this.checks, server, id)) return;
     if (this.serverChecks) this.serverChecks.end(server, true);
     else this.endCheck(server, true);
   }
@@ -234,14 +236,15 @@ export class BalancerInstance {
     const servers = {
       connect,
       isListed: (server: number) => this.isListed(server),
-      ask: (server: number) => this.ask(server),
+      ask: (server: number, id: number) => this.ask(server, id),
       count: (server: number, passed: boolean) => this.check(server, passed),
     };
     return new ServerChecks(this.environment, checks, servers, INSTANCE_TIMERS);
   }
 
-  private ask(server: number): void {
-    this.environment.send(this.pool.processes[server], { kind: 'pool/health-check' }, ENVELOPE_BYTES);
+  private ask(server: number, id: number): void {
+    const check: PoolHealthCheck = { kind: 'pool/health-check', id };
+    this.environment.send(this.pool.processes[server], check, ENVELOPE_BYTES);
   }
 
   private createBalancer({ zone, random, distance, hashSalt }: CallerPlan): Balancer {
@@ -338,16 +341,15 @@ export class BalancerInstance {
     const skips = skipsReady === 'always' || this.pool.checkRecord?.isReliable === true;
     for (const server of this.list.servers) {
       const isKnown = skips && this.pool.isListening(server);
-      if (this.checks) this.checks.due[server] = isKnown ? 0 : 1;
       if (isKnown) this.check(server, true);
-      else this.ask(server);
+      else if (this.checks) this.ask(server, openCheck(this.checks, server));
     }
     this.environment.setTimer(JUDGE_CHECKS, timeout);
   }
 
   private judgeChecks({ every, timeout }: HealthCheckSpec): void {
     for (const server of this.list.servers)
-      if (this.checks && takeAnswer(this.checks, server)) this.endCheck(server, false);
+      if (this.checks && closeCheck(this.checks, server)) this.endCheck(server, false);
     this.environment.setTimer(CHECK, Math.max(0, every - timeout));
   }
 

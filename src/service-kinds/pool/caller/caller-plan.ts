@@ -3,6 +3,7 @@
 import type { PolicyRecorder } from '../../../algorithms/request-policy.ts';
 import type { CallPolicy, ConnectionAttempt } from '../../../algorithms/retry/call-policy.ts';
 import type { RandomStream } from '../../../core/random/random-stream.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { RoutingObservation } from '../../../engine/kernel/observation.ts';
 import type { RoutingSpec } from '../pool.ts';
 import type { PoolView } from '../pool-view.ts';
@@ -20,7 +21,7 @@ export interface CallerPlan {
   /** Whether what a server says about its load gets here now: neither is down, no partition between them. */
   reachable(server: number): boolean;
   /** Stands for the handshake of TCP, which the network does not model. */
-  connect(server: number): ConnectionAttempt;
+  connect(server: number, timeout?: Micros): ConnectionAttempt;
   /** For the metrics of its retry and hedging policies. Absent: they are discarded. */
   readonly recorder?: PolicyRecorder;
   readonly random: {

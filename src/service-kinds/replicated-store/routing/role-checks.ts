@@ -5,11 +5,15 @@
  * A proxy that starts with the simulation begins with the right view. One that restarts takes every replica for healthy until its first
  * failed check (HAProxy, `init-state up`).
  */
-import { ROLE_CHECK, responseBytes, type ServingRole } from '../../../algorithms/client-library/store-messages.ts';
+import { responseBytes, roleCheck, type ServingRole } from '../../../algorithms/client-library/store-messages.ts';
 import type { Environment, ProcessId, TimerId } from '../../../algorithms/environment.ts';
+import { firstId } from '../../../algorithms/incarnation.ts';
 import type { ConnectionAttempt } from '../../../algorithms/retry/call-policy.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { ProxyRole, StoreProxySpec } from '../../../engine/service-runtime/calls/store-routes.ts';
 import {
+  closeCheck,
+  connectTimeoutOf,
   countCheck,
   createHealthChecks,
   type HealthChecks,
@@ -29,7 +33,7 @@ const PASSING: Readonly<Record<ProxyRole, readonly ServingRole[]>> = {
 export interface CheckedStore {
   readonly replicas: readonly ProcessId[];
   readonly routes: StoreRoutes;
-  connect(replica: ProcessId): ConnectionAttempt;
+  connect(replica: ProcessId, timeout: Micros): ConnectionAttempt;
   /** Ends the proxy's connections to a replica. */
   closeConnections(replica: ProcessId): void;
 }
@@ -48,13 +52,13 @@ export class RoleChecks implements ReplicaLocator {
     const { replicas } = store;
     this.store = store;
     this.passing = PASSING[forwardTo];
-    this.checks = createHealthChecks(healthChecks, replicas.length);
+    this.checks = createHealthChecks(healthChecks, replicas.length, firstId(environment));
     this.checks.against.fill(healthChecks.unhealthyAfter - 1);
     this.isBooting = !environment.incarnation;
     const servers = {
       isListed: () => true,
-      connect: (index: number) => store.connect(replicas[index]),
-      ask: (index: number) => environment.send(replicas[index], ROLE_CHECK, responseBytes(0)),
+      connect: (index: number, timeout: Micros) => store.connect(replicas[index], timeout),
+      ask: (index: number, id: number) => environment.send(replicas[index], roleCheck(id), responseBytes(0)),
       count: (index: number, passed: boolean) => this.count(index, passed),
     };
     this.schedule = new ServerChecks(environment, this.checks, servers, FIRST_CHECK_TIMER);
@@ -71,10 +75,10 @@ export class RoleChecks implements ReplicaLocator {
     if (this.isBooting) this.adoptRoles();
   }
 
-  /** `none` also stands for a broken connection. */
-  answered(replica: ProcessId, role: ServingRole): void {
+  /** A broken connection has the role `none` and no `id`: it fails the check in flight. */
+  answered(replica: ProcessId, role: ServingRole, id?: number): void {
     const index = this.store.replicas.indexOf(replica);
-    if (this.checks.due[index] === 1) this.schedule.end(index, this.passing.includes(role));
+    if (closeCheck(this.checks, index, id)) this.schedule.end(index, this.passing.includes(role));
     if (this.isBooting) this.adoptRoles();
   }
 
@@ -98,7 +102,7 @@ export class RoleChecks implements ReplicaLocator {
   private wouldPass(replica: ProcessId): boolean {
     const { store } = this;
     const hasRole = this.checks.spec.connectOnly === true || this.passing.includes(store.routes.roleOf(replica));
-    return hasRole && store.connect(replica) === 'accepted';
+    return hasRole && store.connect(replica, connectTimeoutOf(this.checks.spec)) === 'accepted';
   }
 
   private count(index: number, passed: boolean): void {

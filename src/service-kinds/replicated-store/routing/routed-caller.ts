@@ -34,7 +34,7 @@ export function createRoutedCaller(
   createCaller: (more: Pick<ClientPlan, 'route' | 'connect'>) => StoreCaller,
 ): RoutedCaller {
   const { processes: replicas, routes } = store;
-  const connect = (replica: ProcessId) => store.connect(node, replica);
+  const connect = (replica: ProcessId, timeout?: Micros) => store.connect(node, replica, timeout);
   const closeConnections = (replica: ProcessId): void => {
     connections?.closeAllTo(replica);
     client.disconnected?.(replica);
@@ -65,7 +65,7 @@ export function createRoutedCaller(
       ...client,
       start: () => checks?.start(phase),
       receive: (from, message) =>
-        isRoleAnswer(message) ? checks?.answered(from, message.role) : client.receive(from, message),
+        isRoleAnswer(message) ? checks?.answered(from, message.role, message.id) : client.receive(from, message),
       timeout: (timer) => (timer >= FIRST_CHECK_TIMER ? checks?.timeout(timer) : client.timeout(timer)),
       disconnected(peer) {
         closeConnections(peer);

@@ -147,7 +147,7 @@ export function createCallerWorld(script: Script, options: WorldOptions = {}) {
         log(`→ s${server} cancel #${message.call} attempt ${message.attempt}`);
       } else if (message.kind === 'pool/health-check') {
         if (silent.has(server)) return;
-        schedule(2 * MILLISECOND, () => caller.receive(to, { kind: 'pool/healthy' }));
+        schedule(2 * MILLISECOND, () => caller.receive(to, { ...message, kind: 'pool/healthy' }));
       } else if (message.kind === 'pool/request') {
         requests.push({
           server,

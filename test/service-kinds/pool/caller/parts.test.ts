@@ -41,7 +41,7 @@ describe('availability', () => {
 
 describe('health checks', () => {
   it('count in a row', () => {
-    const checks = createHealthChecks({ every: 10, timeout: 5, unhealthyAfter: 2, healthyAfter: 3 }, 1);
+    const checks = createHealthChecks({ every: 10, timeout: 5, unhealthyAfter: 2, healthyAfter: 3 }, 1, 0);
     const seen = (passed: string): boolean[] => [...passed].map((mark) => countCheck(checks, 0, mark === '+'));
     expect(seen('-+-+-')).not.toContain(true);
     expect(seen('-')).toEqual([true]);
