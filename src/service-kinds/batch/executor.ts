@@ -16,7 +16,10 @@ import type { BatchObserver } from './batch-observer.ts';
 
 /** Kubernetes: nodes renew their leases every 10 s (`nodeLeaseRenewIntervalFraction` of 40 s). */
 const HEARTBEAT_INTERVAL = 10 * SECOND;
+/** A choice: the least time between two registrations after broken connections. */
+const RECONNECT_PAUSE = SECOND;
 const HEARTBEAT = 0;
+const RECONNECT = 1;
 
 export interface ExecutorPlace {
   readonly node: NodeId;
@@ -36,6 +39,7 @@ export function createExecutor(environment: Environment<Message, unknown>, place
   const unheard = new Map<number, BatchMessage>();
   /** Identifies the current registration with the manager. */
   let life = firstId(environment);
+  let reconnectsAt = Number.NEGATIVE_INFINITY;
 
   const tell = (message: BatchMessage): void => environment.send(manager, message, BATCH_MESSAGE_BYTES);
 
@@ -48,11 +52,13 @@ export function createExecutor(environment: Environment<Message, unknown>, place
   }
 
   /** Starts a new incarnation. Messages for the previous one are void. */
-  function startAnew(): void {
+  function startAnew(pause = 0): void {
     for (const id of [...running.keys()]) stop(id, 'failed');
     unheard.clear();
     life++;
-    tell({ kind: 'batch/hello', life });
+    environment.cancelTimer(RECONNECT);
+    if (pause > 0) environment.setTimer(RECONNECT, pause);
+    else tell({ kind: 'batch/hello', life });
   }
 
   function startAttempt(attempt: TaskAttempt): void {
@@ -86,9 +92,13 @@ export function createExecutor(environment: Environment<Message, unknown>, place
       tell(message);
     },
     disconnected() {
-      if (!hasControlPlane) startAnew();
+      if (hasControlPlane) return;
+      const now = environment.now();
+      if (now >= reconnectsAt) reconnectsAt = Math.max(now, reconnectsAt + RECONNECT_PAUSE);
+      startAnew(reconnectsAt - now);
     },
-    timeout() {
+    timeout(timer) {
+      if (timer === RECONNECT) return tell({ kind: 'batch/hello', life });
       for (const message of unheard.values()) tell(message);
       const attempts = [...running.keys(), ...unheard.keys()];
       tell(hasControlPlane ? { kind: 'batch/heartbeat', has: { life, attempts } } : { kind: 'batch/heartbeat' });

@@ -34,6 +34,8 @@ const WATCH = 1;
 const OWN_TIMERS = 2;
 /** Watches are renewed periodically, each time at the next replica: one that is paused or cut off would never report a deletion. */
 const WATCH_EVERY: Micros = 5 * SECOND;
+/** A choice: the pause after every replica has refused or closed the connection of the watches. */
+const RECONNECT_PAUSE: Micros = SECOND;
 
 export function createWorker(environment: Environment<Message, unknown>, parts: WorkerParts): Worker {
   const { storage, pause, replicas } = parts;
@@ -41,6 +43,8 @@ export function createWorker(environment: Environment<Message, unknown>, parts: 
   const watched = new Set<string>();
   let replica = parts.first;
   let lastGone: string | undefined;
+  /** Since the watches were last renewed. */
+  let brokenConnections = 0;
 
   function setWatches(): void {
     if (watched.size === 0) return;
@@ -103,12 +107,16 @@ export function createWorker(environment: Environment<Message, unknown>, parts: 
       candidate.gone?.(message.key);
     },
     disconnected(peer) {
-      if (peer === replicas[replica]) watchAtNextReplica();
+      if (peer !== replicas[replica]) return;
+      if (watched.size === 0 || ++brokenConnections < replicas.length) watchAtNextReplica();
+      else environment.setTimer(WATCH, RECONNECT_PAUSE);
     },
     timeout(timer) {
       if (timer === WRITE) write();
-      else if (timer === WATCH) watchAtNextReplica();
-      else candidate.timeout(timer - OWN_TIMERS);
+      else if (timer === WATCH) {
+        brokenConnections = 0;
+        watchAtNextReplica();
+      } else candidate.timeout(timer - OWN_TIMERS);
     },
     synced() {},
     storageFailed() {},
