@@ -12,6 +12,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { MachineRepairs } from '../../cluster/control.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { MaintenanceObservation, NodeId } from '../../kernel/observation.ts';
+import { kindOf } from '../registry.ts';
 import type { Service } from '../service.ts';
 import { createDisruptionBudget, type Disrupted, type DisruptionBudget } from './disruption-budget.ts';
 import type { Maintainable } from './maintainable.ts';
@@ -25,7 +26,7 @@ export interface RotationPlan {
   readonly seed: number;
   readonly machines: MachineRepairs;
   readonly services: readonly Service[];
-  /** The stores among `services`. Only they have leaders and protocol versions. */
+  /** The stores among `services`. Only they transfer their leadership, and have protocol versions. */
   readonly stores: readonly MaintainedReplicas[];
   /** A machine has taken a step. */
   stepped(node: NodeId, change: Extract<MaintenanceObservation, { node: NodeId }>['change']): void;
@@ -143,13 +144,19 @@ export class MachineRotation {
     return `${this.nameOf(this.waiting[0])} is down`;
   }
 
-  /** The next machine that the budget allows, with leaders last. */
+  /** The next machine that the budget allows, with leaders last. Those that cannot name their successor come after those that can. */
   private nextMachine(): NodeId | undefined {
     const { cluster, budget, isOut } = this;
-    const followers = this.waiting.filter((node) => !this.mustHandOver(node));
-    return (followers.length > 0 ? followers : this.waiting).find(
-      (node) => !isOut(node) && cluster.isRunning(node) && budget.obstacle(node, isOut) === undefined,
-    );
+    const elected = this.isGraceful
+      ? this.plan.services
+          .filter(({ spec, maintenance }) => kindOf(spec).hasLeader && maintenance?.stores === undefined)
+          .map(({ view }) => view.leader())
+      : [];
+    const others = this.waiting.filter((node) => !elected.includes(node));
+    const followers = others.filter((node) => !this.mustHandOver(node));
+    return [followers, others, this.waiting]
+      .find(({ length }) => length > 0)
+      ?.find((node) => !isOut(node) && cluster.isRunning(node) && budget.obstacle(node, isOut) === undefined);
   }
 
   private advanceMachine(node: NodeId, work: Work): void {
