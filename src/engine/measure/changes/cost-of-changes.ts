@@ -3,7 +3,8 @@
  * probes saw, and machine hours, of servers and replicas that ran in addition, or of machines that were out of service. What
  * else went wrong in that time, such as a fault, is counted as well.
  *
- * Failures of a bad version are the exception: they are charged to its release alone, also after that release is over.
+ * Failures of a bad version are the exception: they are charged to its release alone, also after that release is over. So are
+ * its old servers, until they have stopped or the next release of the pool begins.
  */
 import { firstIndex } from '../../../core/first-index.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
@@ -80,6 +81,8 @@ export function watchCosts(
 ): (places: readonly ProbePlace[]) => Readonly<Record<string, RunChange>> {
   const entries = new Map<string, Entry>();
   const surplus = new Map<string, Surplus>();
+  /** By pool: the release that is charged for its extra servers. */
+  const charged = new Map<string, string>();
   /** Machines that are out, by maintenance. */
   const out = new Map<string, Set<number>>();
 
@@ -95,7 +98,7 @@ export function watchCosts(
   /** `machines`: that it takes from now on. */
   function count(id: string, time: Micros, part: string, machines: number): void {
     const entry = entries.get(id);
-    if (!isOpen(entry)) return;
+    if (entry === undefined) return;
     entry.machineTime += Math.max(0, ...entry.machines.values()) * (time - entry.countedUntil);
     entry.countedUntil = time;
     entry.machines.set(part, machines);
@@ -110,9 +113,13 @@ export function watchCosts(
     entry.parts.delete(part);
     if (entry.parts.size > 0) return;
     count(id, time, part, 0);
+    entry.machines.clear();
     entry.stretches[entry.stretches.length - 1].end = time;
     entry.outcome = OVER[change];
   }
+
+  const chargeRelease = (pool: string, time: Micros, servers: number): void =>
+    count(charged.get(pool) ?? '', time, pool, servers);
 
   const within = observeUntil(trace, period.end);
   const series = watchSeries(within, period.end);
@@ -134,10 +141,12 @@ export function watchCosts(
     const id = series.ofRelease(service, release)?.id ?? `${service}.release-${release}`;
     // An operator may roll back a release that was complete.
     if (change === 'begun' || change === 'failed') {
+      chargeRelease(service, time, 0);
       begin(id, `release ${release} of ${service}`, time, service);
-      count(id, time, service, surplus.get(service)?.doubled.size ?? 0);
+      charged.set(service, id);
     }
     step(id, time, service, change, change === 'stalled' ? detail : undefined);
+    chargeRelease(service, time, surplus.get(service)?.doubled.size ?? 0);
   });
   within.subscribe('instance', ({ time, service, node, second, change }) => {
     const pool = getOrCreate(
@@ -150,15 +159,13 @@ export function watchCosts(
     else slots.add(node);
     if (pool.first.has(node) && pool.second.has(node)) pool.doubled.add(node);
     else pool.doubled.delete(node);
-    for (const id of entries.keys()) {
-      if (id.startsWith(`${service}.release-`)) count(id, time, service, pool.doubled.size);
-    }
+    chargeRelease(service, time, pool.doubled.size);
   });
   within.subscribe('reconfiguration', ({ time, service, order, change, detail, surplus: replicas }) => {
     const [store] = service.split('/');
     const id = `${store}.run-on-${order}`;
     if (change === 'begun') begin(id, `order ${order} to ${store}`, time, service);
-    count(id, time, service, replicas);
+    if (isOpen(entries.get(id))) count(id, time, service, replicas);
     step(id, time, service, change, change === 'waiting' ? detail : undefined);
   });
 
