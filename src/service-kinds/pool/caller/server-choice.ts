@@ -8,12 +8,15 @@ import type { Environment } from '../../../algorithms/environment.ts';
 import type { RetryCondition } from '../../../algorithms/retry/call-policy.ts';
 import { type PersistentConnection, PersistentConnections } from '../../../algorithms/retry/persistent-connections.ts';
 import type { Micros } from '../../../core/time.ts';
+import type { TrafficSplit } from '../pool-view.ts';
 import type { BalancerInstance } from './balancer-instance.ts';
 import type { CallerPlan } from './caller-plan.ts';
 import type { CallHandle, InFlightCalls } from './in-flight-calls.ts';
 
 interface CallConnections {
   readonly all: PersistentConnections;
+  /** A traffic router splits requests and not connections, so it has further ones to the canary. */
+  readonly toCanary: PersistentConnections;
   /** The connection of each call's latest attempt. */
   readonly byCall: Map<CallHandle, PersistentConnection>;
 }
@@ -21,6 +24,7 @@ interface CallConnections {
 export class ServerChoice {
   private readonly instance: BalancerInstance;
   private readonly flights: InFlightCalls;
+  private readonly split: Readonly<TrafficSplit> | undefined;
   /** For `retry.server: same`. */
   private readonly retriesSameServer: boolean;
   /** For `retry.server: untried`: the servers that have failed a call. */
@@ -30,16 +34,18 @@ export class ServerChoice {
 
   constructor(
     { incarnation }: Pick<Environment, 'incarnation'>,
-    { policy: { retry, persistentConnections }, random }: CallerPlan,
+    { policy: { retry, persistentConnections }, random, pool }: CallerPlan,
     instance: BalancerInstance,
     flights: InFlightCalls,
   ) {
     this.instance = instance;
     this.flights = flights;
+    this.split = pool.trafficSplit;
     this.retriesSameServer = retry.server === 'same';
     this.tried = retry.server === 'untried' ? new Map() : undefined;
     this.persistent = persistentConnections && {
       all: new PersistentConnections(persistentConnections, incarnation ? undefined : random.phase),
+      toCanary: new PersistentConnections(persistentConnections),
       byCall: new Map(),
     };
   }
@@ -61,6 +67,7 @@ export class ServerChoice {
 
   disconnected(server: number): void {
     this.persistent?.all.closeAllTo(server);
+    this.persistent?.toCanary.closeAllTo(server);
   }
 
   callEnded(flight: CallHandle): void {
@@ -88,13 +95,18 @@ export class ServerChoice {
 
   /** A server that leaves service discovery closes its connections. An unhealthy or ejected one only gets no new ones. */
   private takeConnection(
-    { all, byCall }: CallConnections,
+    { all, toCanary, byCall }: CallConnections,
     flight: CallHandle,
     request: BalancedRequest,
     now: Micros,
   ): number {
-    const isGone = (server: number): boolean => !this.instance.isListed(server);
-    const connection = all.take(now, () => this.askBalancer(flight, request, now), isGone);
+    const { split } = this;
+    const routed = split?.share ? this.askBalancer(flight, request, now) : -1;
+    const isCanary = routed >= 0 && split?.isCanary(routed);
+    const isGone = (server: number): boolean =>
+      !this.instance.isListed(server) || (routed >= 0 && split?.isCanary(server) !== isCanary);
+    const choose = (): number => (routed >= 0 ? routed : this.askBalancer(flight, request, now));
+    const connection = (isCanary ? toCanary : all).take(now, choose, isGone);
     if (connection !== undefined) byCall.set(flight, connection);
     return connection?.server ?? -1;
   }
