@@ -168,7 +168,8 @@ describe('a fault', () => {
     const both = `${POOL}, store: {kind: replicated-store, consensus: raft, nodes: n1}`;
     expect(slow('n1', POOL)).toEqual(idle('n1'));
     expect(slow('n2', both)).toEqual(idle('n2'));
-    expect(slow('nodes of web', both)).toEqual(idle('nodes of web'));
+    expect(slow('nodes of web', POOL)).toEqual(idle('nodes of web'));
+    expect(slow('nodes of web', both)).toEqual([]);
     expect(slow('n1', both)).toEqual([]);
     expect(slow('n1 and n2', both)).toEqual([]);
     expect(slow('each node', both)).toEqual([]);

@@ -34,6 +34,12 @@ export const hasWhat = (
   if (needs === 'datagrams')
     return services.some((service) => 'transport' in service && service.transport === 'datagram');
   const stores = servicesWith(needs, services);
+  const used = new Set(stores.flatMap(nodesOf));
+  // A flush empties only the caches of the service that it names. Other faults reach all services on its machines.
+  const reaches = (service: string): boolean =>
+    (needs === 'cache' ? stores : services).some(
+      (spec) => spec.name === service && nodesOf(spec).some((node) => used.has(node)),
+    );
   switch (target.type) {
     case 'node':
       return !isTargetEmpty(target, names, stores.flatMap(nodesOf));
@@ -42,10 +48,12 @@ export const hasWhat = (
     case 'replicas':
     case 'server':
     case 'spare':
-      return stores.some(({ name }) => name === target.service);
+      return reaches(target.service);
     case 'each':
     case 'random':
-      return stores.some(({ name }) => target.scope?.type !== 'service' || name === target.scope.service);
+      return target.scope?.type === 'service' && (target.level === 'node' || needs === 'cache')
+        ? reaches(target.scope.service)
+        : stores.length > 0;
     default:
       return stores.length > 0;
   }

@@ -15,6 +15,7 @@ import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from '../../../scenario/yaml/tree.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from '../store-spec.ts';
+import { firstFatalMove } from './check-moves.ts';
 import { storeMessages } from './messages.ts';
 import { compileSentinels } from './sentinels.ts';
 import { countedSpares } from './spares.ts';
@@ -225,7 +226,7 @@ export const compileStore = (
   const reserves = [...new Set(operations.flatMap((one) => (one.type === 'run-on' ? one.nodes : [])))].filter(
     (node) => !placed.has(node),
   );
-  return {
+  const spec: ReplicatedStoreSpec = {
     kind: 'replicated-store',
     name,
     ...compileLimits(draft, draft.circuitBreaker),
@@ -246,4 +247,8 @@ export const compileStore = (
     ...(draft.strictReconfiguration === true && { strictReconfiguration: true }),
     operations,
   };
+  const fatal = firstFatalMove(spec, scheme === undefined);
+  const move = fatal && draft.operations.find(({ value }) => value.at === fatal.at && value.order === 'remove-first');
+  if (move !== undefined) reporter.warn(entryPlace(move.node, 'order'), storeMessages.stopsNeededVoter(name));
+  return spec;
 };

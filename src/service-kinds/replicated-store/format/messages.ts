@@ -56,6 +56,14 @@ export const storeMessages = {
     say('conflict', 'both nodes and voters are given', {
       expected: 'voters (who votes), or nodes (where it runs, all but learners and spares vote)',
     }),
+  stopsNeededVoter: (service: string) =>
+    say(
+      'questionable',
+      `remove-first stops a replica without which ${service} has no quorum, so the store may never recover`,
+      {
+        expected: 'order: learner-first',
+      },
+    ),
   manyVoters: (count: number, service: string) =>
     say(
       'questionable',
