@@ -12,7 +12,7 @@ import { searchOfRuns } from './causes/find-causes.ts';
 import { harmRowOf } from './causes/other-harms.ts';
 import { evaluateAll, evaluateMetric, measureOfMetric } from './expectation.ts';
 import { probeCoverage } from './probe-coverage.ts';
-import { runWarnings } from './run-warnings.ts';
+import { blindSafeguardsOf, runWarnings } from './run-warnings.ts';
 import { intervalContext, isOneOff } from './shortcuts/fault-schedule/interval-context.ts';
 import { describeEstimate } from './shortcuts/incidents/summarize/describe-estimate.ts';
 import type { Estimation } from './shortcuts/incidents/summarize/estimation.ts';
@@ -62,7 +62,11 @@ export function assembleResult(scenario: Scenario, finished: readonly FinishedRu
 export function assembleEstimate(estimation: Estimation, precision: number, context: ResultContext): Result {
   const summary = { ...summarizeEstimate(estimation), estimate: describeEstimate(estimation, precision) };
   const violations = estimation.data.outcomes.flatMap((outcome) => outcome.violations);
-  const warnings = [...(context.warnings ?? []), ...untouchedFaultWarnings([faultEvidenceOf(estimation)], 'incidents')];
+  const warnings = [
+    ...(context.warnings ?? []),
+    ...untouchedFaultWarnings([faultEvidenceOf(estimation)], 'incidents'),
+    ...blindSafeguardsOf(estimation.data.outcomes),
+  ];
   const result = assemble(estimation.scenario, [], summary, { ...context, warnings });
   let replicates: Summary[] | undefined;
   // Availabilities and objectives have intervals. For other metrics, replicates show whether the sampling error could change the answer.

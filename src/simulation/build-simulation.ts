@@ -87,11 +87,16 @@ function historyOf({ services, clients }: Scenario, service: string): KnownHisto
 }
 
 /** The services of a simulation as its monitoring system finds them. In the order of the scenario. */
-function monitoredServices({ scenario, services }: Pick<Simulation, 'scenario' | 'services'>): MonitoredTarget[] {
+function monitoredServices({
+  scenario,
+  services,
+  cluster,
+}: Pick<Simulation, 'scenario' | 'services' | 'cluster'>): MonitoredTarget[] {
   return scenario.services.map(({ name }) => {
     const { view, monitored } = services.get(name) as Service;
     const nodes = view.replicas();
-    return { name, calledAs: [name], nodes, machines: () => nodes, history: historyOf(scenario, name), ...monitored };
+    const machines = () => nodes.filter((node) => !cluster.isSwitchedOff(node));
+    return { name, calledAs: [name], nodes, machines, history: historyOf(scenario, name), ...monitored };
   });
 }
 

@@ -58,7 +58,8 @@ export const MONITORED_METRICS: ReadonlyMap<string, MonitoredMetric> = new Map<s
   [
     'queue',
     {
-      summary: "requests queued at the service's servers",
+      summary:
+        "requests queued at the service's servers; for a message queue its backlog, and for a batch cluster its waiting tasks",
       unit: 'number',
       reads: 'load',
       of: (service, window) => service.queue(window),

@@ -109,8 +109,10 @@ export interface Cluster extends ClusterControl, ControlWatch {
   connected(from: NodeId, to: NodeId): boolean;
   /** Whether the network blocks all traffic from one machine to the other, regardless of whether they are up. */
   isCutOff(from: NodeId, to: NodeId): boolean;
-  /** The time that faults add to a round trip now, with each delay at its median; Infinity if no packet gets through. */
-  addedRoundTrip(one: NodeId, other: NodeId): Micros;
+  /** Whether packets pass both ways now, and faults add less than `timeout` to a round trip. A random delay counts at its median. */
+  reaches(one: NodeId, other: NodeId, timeout: Micros): boolean;
+  /** Counts the changes of the links' impairments. */
+  linksVersion(): number;
   /** Bytes per second that the link can carry now, with all impairments; Infinity for no limit. */
   linkBandwidth(from: NodeId, to: NodeId): number;
   /** Bytes per second of the node's disk now, with all slowdowns; Infinity for no limit. */

@@ -122,7 +122,8 @@ function networkControl(runtime: ClusterRuntime) {
   return {
     connected: (from, to) => isUp(runtime.node(from)) && isUp(runtime.node(to)) && !isCutOff(from, to),
     isCutOff,
-    addedRoundTrip: (one, other) => network.addedLatency(one, other) + network.addedLatency(other, one),
+    reaches: (one, other, timeout) => network.reaches(one, other, timeout),
+    linksVersion: () => network.linksVersion,
     linkBandwidth: (from, to) => network.bandwidth(runtime.node(from).plan, runtime.node(to).plan),
     lateMessages: () => network.late(),
     impair: (impairment) => network.impair(impairment),

@@ -140,6 +140,8 @@ export interface UntouchedFault {
 export interface RunResult extends RunRecord {
   /** The faults that touched nothing in this run. Absent if there are none. */
   readonly untouchedFaults?: readonly UntouchedFault[];
+  /** The safeguards that had no input when they were needed, as sentences without a full stop. Absent if there are none. */
+  readonly blindSafeguards?: readonly string[];
   /** What the thread has noticed about its plug-ins, as sentences without a full stop. Absent if there is nothing. */
   readonly pluginWarnings?: readonly string[];
   /** US dollars for all machines in the measured period. Absent in results of earlier releases. */

@@ -102,6 +102,8 @@ interface Operated<Spec> {
   readonly movable?: boolean;
   /** Its nodes run a failure detector, so repair rules may name it as their trigger. Requires `Service.members`. */
   readonly detectsFailures?: boolean;
+  /** Whether its callers can take a node out of rotation, which is the repair trigger `unhealthy`. Absent: they cannot. */
+  canBeUnhealthy?(spec: Spec, system: SystemSpec): boolean;
   readonly repairActions?: readonly RepairAction[];
   /** The auxiliary machine that it needs, such as that of a scheduler. */
   auxiliaryMachine?(spec: Spec): AuxiliaryMachine | undefined;

@@ -58,8 +58,10 @@ export interface Service<Group = unknown> {
   start?(): void;
   /** How the control plane on `node` manages the service. Required for a kind that is `movable`. */
   controlPlaneHooks?(node: NodeId): ManagedService;
-  /** Overrides the defaults of monitoring, which scrapes every node and counts the calls made under the service's name. */
+  /** Overrides the defaults of monitoring, which scrapes every node in use and counts the calls made under the service's name. */
   readonly monitored?: Partial<Pick<MonitoredTarget, 'calledAs' | 'machines' | 'ready' | 'waited'>>;
+  /** Its part of `RunResult.blindSafeguards`, which grows during the run. */
+  readonly blindSafeguards?: ReadonlySet<string>;
   /** How maintenance drains its nodes. */
   readonly maintenance?: Maintainable;
   /** The failure detector that its nodes run on each other. Its verdicts can trigger repairs. */

@@ -1,9 +1,8 @@
-/** Warns about alerts and release analyses whose window is too short to hold the two samples that a rate needs. */
+/** Warns about alerts and analyses whose window is too short to hold the two samples that a rate needs. */
 
-import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
-import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
+import { queriesOf } from '../../engine/service-runtime/monitoring/alert-queries.ts';
 import type { AlertSpec } from '../../engine/service-runtime/monitoring/monitoring.ts';
 import { kindOf } from '../../engine/service-runtime/registry.ts';
 import type { Sentence } from '../problems/problem.ts';
@@ -11,7 +10,11 @@ import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 
-export function checkAlertWindows({ monitoring, services }: Scenario, tree: TreeNode, reporter: Reporter): void {
+export function checkAlertWindows(
+  { monitoring, services, configChanges = [] }: Scenario,
+  tree: TreeNode,
+  reporter: Reporter,
+): void {
   const warn = (path: readonly string[], sentence: Sentence): void => {
     // The alerts of a preset are not in the file, so the warning goes to the nearest key that is.
     const node = path.reduce((at, key) => (at.type === 'map' ? entryOf(at, key)?.value : undefined) ?? at, tree);
@@ -24,13 +27,22 @@ export function checkAlertWindows({ monitoring, services }: Scenario, tree: Tree
       if (window < 2 * scrapeInterval) warn(['alerts', alert.name], tooShort(alert.name, window, scrapeInterval));
     }
   }
-  for (const spec of services) {
-    for (const { alerts, objective, every } of kindOf(spec).analyses?.(spec) ?? []) {
-      for (const alert of alerts) {
-        // An analysis evaluates its rules at the moment of a sample, so any longer window holds two.
-        const window = shortestRateWindow(alert, objective);
-        if (window <= every) warn(['services', spec.name, 'releases'], tooShort(alert.name, window, every));
-      }
+  const analyses = [
+    ...services.flatMap((spec) =>
+      (kindOf(spec).analyses?.(spec) ?? []).map((analysis) => ({
+        ...analysis,
+        path: ['services', spec.name, 'releases'],
+      })),
+    ),
+    ...configChanges.flatMap(({ name, analysis }) =>
+      analysis ? { ...analysis, path: ['configChanges', name, 'analysis'] } : [],
+    ),
+  ];
+  for (const { alerts, objective, every, path } of analyses) {
+    for (const alert of alerts) {
+      // An analysis evaluates its rules at the moment of a sample, so any longer window holds two.
+      const window = shortestRateWindow(alert, objective);
+      if (window <= every) warn(path, tooShort(alert.name, window, every));
     }
   }
 }
@@ -45,25 +57,8 @@ function tooShort(alert: string, window: Micros, interval: Micros): Sentence {
   };
 }
 
-/** Found by evaluating the rule once, which works for the rules of plug-ins too. Infinity if the rule uses no rate. */
-function shortestRateWindow({ rule, options }: AlertSpec, objective: number): Micros {
-  let shortest = Number.POSITIVE_INFINITY;
-  const rate = (window: Micros): number => {
-    shortest = Math.min(shortest, window);
-    return 1;
-  };
-  const service: MonitoredService = {
-    name: '',
-    errors: rate,
-    requests: rate,
-    latency: (_, window) => rate(window),
-    utilization: rate,
-    queue: () => 0,
-    ready: () => 0,
-    silent: () => [],
-    answering: () => [],
-    nameOf: String,
-  };
-  alertingRules.get(rule)?.create(options, objective).holds(service);
-  return shortest;
+/** Infinity if the rule uses no rate. */
+function shortestRateWindow(alert: AlertSpec, objective: number): Micros {
+  const rates = queriesOf(alert, objective).filter(({ metric, window }) => window > 0 && metric !== 'queue');
+  return Math.min(...rates.map(({ window }) => window));
 }

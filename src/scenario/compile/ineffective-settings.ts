@@ -1,7 +1,5 @@
 /** Warns of settings that are valid but have no effect in their scenario. */
 
-import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
-import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import { entriesOf } from '../../engine/service-runtime/calls/call-entries.ts';
 import { hasRoute } from '../../engine/service-runtime/calls/store-routes.ts';
@@ -9,13 +7,13 @@ import type { CallSpec } from '../../engine/service-runtime/egress.ts';
 import { dependenciesOf, isMovable, kindOf, nodesOf } from '../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../engine/service-runtime/service.ts';
 import { messages } from '../messages.ts';
-import { offered } from '../offered-load.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { serviceFormats } from '../service-formats.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkAlertWindows } from './check-alert-windows.ts';
 import { idleInChannels } from './compile-channels.ts';
+import { idleInAlerts, idleInConfigChanges, idleInMaintenance, idleRepairRules } from './idle-safeguards.ts';
 
 /** Why a setting has no effect, and what would give it one. */
 const REASONS = {
@@ -31,16 +29,6 @@ const REASONS = {
   byPolicy: ['`policy` replaces it', 'one of the two'],
   poolsOnly: ['only calls to a pool use it', 'a pool as the target'],
   tooLate: ['the attempt has timed out by then', 'a time below the timeout of an attempt'],
-  noAlerts: ['it evaluates alerts, and there are none', 'alerts: sre-workbook, for example'],
-  neverCalled: ['no client calls such a service, so no request can fail', 'a service that clients call'],
-  beyondBudget: [
-    'the budget cannot burn that fast, even if all requests fail',
-    'a burnRate below 1 / (1 - objective), or a higher objective',
-  ],
-  oneMachine: [
-    'a control plane that hears no machine suspects none, so it never finds its only machine silent or gone',
-    'a second machine, or a rule whose trigger is unhealthy or an alert',
-  ],
   oneServer: ['there is no other server for a second attempt', 'a pool with two nodes or more'],
 } as const;
 
@@ -148,51 +136,6 @@ const idleInCalls = ({ services, clients }: Scenario): readonly Ineffective[] =>
 const idleControlPlane = ({ services, repair }: Scenario): readonly Ineffective[] =>
   repair !== undefined || services.some(isMovable) ? [] : [{ path: ['controlPlane'], why: REASONS.nobodyWatched }];
 
-/** See `engine/service-runtime/control-plane/node-controller.ts`. */
-const idleRepairRules = ({ services, repair = [], controlPlane }: Scenario): readonly Ineffective[] => {
-  const watched = new Set([
-    ...services.filter(isMovable).flatMap((spec) => nodesOf(spec)),
-    ...repair.flatMap(({ nodes }) => nodes),
-  ]);
-  if (watched.size > 1 || controlPlane?.detection !== undefined) return [];
-  return repair
-    .filter(({ when }) => when === 'silent' || when === 'gone')
-    .map(({ name }) => ({ path: ['repair'], name: `repair.${name}`, why: REASONS.oneMachine }));
-};
-
-/** The metrics of a service that receives no calls. */
-const UNCALLED: MonitoredService = {
-  name: '',
-  errors: () => Number.NaN,
-  requests: () => 0,
-  latency: () => Number.NaN,
-  utilization: () => Number.NaN,
-  queue: () => 0,
-  ready: () => 0,
-  silent: () => [],
-  answering: () => [],
-  nameOf: String,
-};
-
-/** Alerts that can never fire, and monitoring settings without alerts. */
-const idleInAlerts = ({ monitoring, clients, services }: Scenario): readonly Ineffective[] => {
-  if (monitoring === undefined) return [{ path: ['monitoring'], why: REASONS.noAlerts }];
-  const { alerts, objective } = monitoring;
-  const called = offered(services, clients, () => 1);
-  return alerts.flatMap(({ name, rule, options, service }): Ineffective[] => {
-    const known = alertingRules.get(rule);
-    if (known?.reads(options) !== 'requests') return [];
-    const path = ['alerts', name];
-    if (service === undefined ? called.size === 0 : !called.has(service)) {
-      const fires = known.create(options, objective).holds(UNCALLED).length > 0;
-      return fires ? [] : [{ path, why: REASONS.neverCalled }];
-    }
-    const budget = 1 - ((options.objective as number | undefined) ?? objective);
-    const beyond = rule === 'burnRate' && (options.burnRate as number) * budget >= 1;
-    return beyond ? [{ path: [...path, 'burnRate'], why: REASONS.beyondBudget }] : [];
-  });
-};
-
 const RULES: readonly IneffectiveRule[] = [
   idleControlPlane,
   idleRepairRules,
@@ -200,6 +143,8 @@ const RULES: readonly IneffectiveRule[] = [
   idleInServices,
   idleInCalls,
   idleInAlerts,
+  idleInConfigChanges,
+  idleInMaintenance,
   idleInChannels,
 ];
 

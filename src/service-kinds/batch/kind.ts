@@ -2,11 +2,13 @@
 
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { ManagedService } from '../../engine/service-runtime/control-plane/managed-service.ts';
+import { alertThatReads, type QueriedMetric } from '../../engine/service-runtime/monitoring/alert-queries.ts';
 import type { ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import type { BatchSpec } from './batch.ts';
 import { batchExtrapolator } from './extrapolation/batch-extrapolator.ts';
 import type { Batch } from './install-batch.ts';
 import { installBatch } from './install-batch.ts';
+import { watchBacklogTime } from './measure/backlog-time.ts';
 import { batchFamily } from './measure/batch-metrics.ts';
 import { watchBatches } from './measure/watch-batches.ts';
 import { batchSettings } from './settings.ts';
@@ -51,15 +53,18 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
   },
   nodes: ({ nodes }) => nodes,
   auxiliaryMachine: ({ name, nodes }) => ({ name: `${name}/scheduler`, nodes }),
-  install(spec, { cluster, kernel, trace, seed, auxiliaryNode, hasControlPlane }) {
+  install(spec, { cluster, kernel, trace, seed, auxiliaryNode, hasControlPlane, system }) {
     const batch = installBatch({ cluster, kernel, trace }, spec, auxiliaryNode(spec) as NodeId, seed, hasControlPlane);
+    const alertOn = (metric: QueriedMetric) => alertThatReads(system.monitoring, spec.name, metric);
+    const loadAlert = alertOn('queue') ?? alertOn('utilization');
     return {
       spec,
       groups: [batch],
       view: batch,
       takeJobs: (jobs) => batch.sources.push(submitJobs(kernel, jobs, seed, batch.submit)),
       controlPlaneHooks: () => batchControlPlaneHooks(batch),
-      extrapolator: (context) => batchExtrapolator(batch, { cluster, kernel, trace }, context),
+      extrapolator: (context) => batchExtrapolator(batch, { cluster, kernel, trace, loadAlert }, context),
+      monitored: alertOn('queue') === undefined ? {} : { waited: watchBacklogTime(batch, kernel) },
       maintenance: { vacate: batch.vacate, isEmpty: batch.isEmpty, evict: batch.evict },
       statusOn: (node) => [{ service: spec.name, state: 'runs tasks', term: 0, load: batch.runningOn(node) }],
     };

@@ -47,6 +47,8 @@ import { SlotTable } from './slot-table.ts';
  * Callers address servers (`PoolView`); all other components address machines. See `SlotTable`.
  */
 export interface Pool extends PoolView, MachineControls, ControlPlaneControls, PoolStatistics {
+  /** See `RunResult.blindSafeguards`. */
+  readonly blindSafeguards: ReadonlySet<string>;
   readonly placement: ServerPlacement;
   /** The `preStop` after which callers have learned that a server has left service discovery. */
   readonly preStop: Micros;
@@ -171,6 +173,7 @@ export function installPool(
     ...machineControls(table, lifecycle),
     ...controlPlaneControls(table, lifecycle),
     ...poolStatistics(table, ledger, jobs),
+    blindSafeguards: analysis.warnings,
     extrapolator: (options) => poolExtrapolator(pool, { context, lifecycle, ledger, jobs, analysis, calls }, options),
     onServed: (observer) => served.push(observer),
     placement,

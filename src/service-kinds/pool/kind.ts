@@ -21,6 +21,7 @@ import { createCacheEgress } from '../cache/runtime/cache-egress.ts';
 import { cacheWorldOf } from '../cache/runtime/cache-world.ts';
 import { forwardingOf } from '../cache/runtime/forwarded-values.ts';
 import { PoolCache } from '../cache/runtime/pool-cache.ts';
+import { canBeUnhealthy } from './balanced-calls.ts';
 import { POOL_OUTCOMES } from './caller/pool-call.ts';
 import { poolCapacity } from './format/check-pool-load.ts';
 import { installCaller } from './install-caller.ts';
@@ -152,6 +153,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   plannedEvents: poolEvents,
   regionalRole: ({ routing, cache }) =>
     balancingAlgorithms.get(routing.balancer)?.choosesSite && routing.options.by !== 'zone' ? 'edge' : cache && 'cache',
+  canBeUnhealthy,
   analyses: ({ releases }) => releases.filter(isGuided).flatMap(({ analysis }) => analysis ?? []),
   cachedTarget: ({ cache }) => cache?.origin,
   bypassedTo: ({ cache }) => (cache?.mode === 'look-aside' ? cache.origin : undefined),
@@ -182,6 +184,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       controlPlaneHooks: (node) => poolControlPlaneHooks(cluster, node, pool),
       maintenance: maintainPool(pool, () => kernel.now),
       monitored: monitoredPool(pool),
+      blindSafeguards: pool.blindSafeguards,
       extrapolator: cache
         ? (options) => withCache(pool.extrapolator(options), cache, context, options)
         : pool.extrapolator,
@@ -244,7 +247,7 @@ function monitoredPool(pool: Pool): Service['monitored'] {
   const count = (of: (server: number) => number): number => nodes.reduce((sum, _, server) => sum + of(server), 0);
   return {
     machines: () => nodes.filter((_, server) => pool.wanted(server)),
-    ready: () => count((server) => (pool.state(server) === 'ready' ? 1 : 0)),
+    ready: (answers) => count((server) => (pool.state(server) === 'ready' && answers(nodes[server]) ? 1 : 0)),
     waited: () => count(pool.waited),
   };
 }

@@ -12,6 +12,7 @@ import { storeFailures } from '../replicated-store/store-failures.ts';
 import { watchStoreHealth } from '../replicated-store/store-health.ts';
 import { blockWhileFull } from './block-while-full.ts';
 import { installQueue, type Queue } from './install-queue.ts';
+import { watchBacklogTime } from './measure/backlog-time.ts';
 import { observeQueues } from './measure/queue-log.ts';
 import { queueFamily } from './measure/queue-metrics.ts';
 import { logOf, type QueueServiceSpec } from './queue.ts';
@@ -62,6 +63,7 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
       groups: [queue],
       view: log,
       backlog: () => ledger.open.size + ledger.extrapolatedWaiting,
+      monitored: context.system.monitoring && { waited: watchBacklogTime(ledger, kernel) },
       extrapolator(parts) {
         const ofLog = storeExtrapolator(log.spec, [log], storeSteadyState(context, [log]), context)(parts);
         return queueExtrapolator(queue, ofLog, context, parts.duration);

@@ -44,6 +44,8 @@ export interface MessageWatcher {
   waited?(time: Micros): void;
   /** A broker's timer has fired. It is a clock for sampling that stands still in a fast-forward. */
   ticked?(): void;
+  /** A segment of the fast-forward begins, in which so many messages are open on average. */
+  extrapolating?(open: number): void;
   extrapolated?(messages: ExtrapolatedMessages): void;
 }
 

@@ -120,6 +120,7 @@ export function queueExtrapolator(
       const { rates, distributions } = estimate;
       const inner = ofLog.extrapolate({ ...estimate, rates: rates.subarray(OWN), distributions: [] });
       ledger.extrapolatedWaiting = rates[WAITED] / SECOND;
+      for (const watcher of ledger.watchers) watcher.extrapolating?.((rates[WAITED] + rates[IN_CONSUMER]) / SECOND);
       return {
         ...inner,
         finish(from, load) {

@@ -5,6 +5,7 @@ import { MINUTE } from '../../core/time.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { RepairAction, RepairWorld } from '../../engine/service-runtime/repair/actions.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
+import { isStore } from './store-spec.ts';
 
 declare module '../../engine/service-runtime/repair/actions.ts' {
   interface RepairWorld {
@@ -26,6 +27,7 @@ export const failOver: RepairAction = {
   findsMachine: true,
   sparesMachine: true,
   options: {},
+  suits: isStore,
   applies: (nodes, { stores }) => stores.some((store) => isLedFrom(store, nodes)),
   run({ nodes, world: { stores, isRunning, now }, done }) {
     const led = stores.filter((store) => isLedFrom(store, nodes));
@@ -60,6 +62,7 @@ export const reReplicate: RepairAction = {
     "adds one of a store's `spares` as a voter, and then removes the broken node's replica from that store. With `strictReconfiguration`, it removes the replica first",
   sparesMachine: true,
   options: {},
+  suits: (service) => isStore(service) && service.spares.length > 0,
   applies: ([node], world) =>
     world.stores.some((store) => hasMember(store, node) === true && spareOf(store, world) !== undefined),
   run({ nodes: [node], world, done }) {

@@ -12,6 +12,7 @@ import { YEAR } from '../../core/time.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import type { Sums } from '../../engine/measure/metric-family.ts';
 import { measureOfMetric } from '../expectation.ts';
+import { blindSafeguardsOf } from '../run-warnings.ts';
 import { GROUPS } from '../shortcuts/incidents/count/episode-counts.ts';
 import { roughLoss } from '../shortcuts/incidents/rough/rough-loss.ts';
 import type { Estimation } from '../shortcuts/incidents/summarize/estimation.ts';
@@ -92,7 +93,8 @@ export function estimatedRuns(estimation: Estimation, variant: number): Compared
       values: pseudoMetric(estimation, amounts, of),
     }));
   });
-  const evidence = faultEvidenceOf(estimation);
+  const blindSafeguards = blindSafeguardsOf(estimation.data.outcomes);
+  const evidence = { ...faultEvidenceOf(estimation), ...(blindSafeguards.length > 0 && { blindSafeguards }) };
   return Array.from({ length: GROUPS }, (_, group) => {
     const metrics = {
       ...(headline === 'down' && availability('time', 1 - down[group] / seconds)),

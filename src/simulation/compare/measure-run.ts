@@ -59,6 +59,7 @@ export function measureRun(
     ...(atSetTimes && { atSetTimes }),
     ...(result.fastForward && { sampling: result.fastForward.clients }),
     ...(result.untouchedFaults && { untouchedFaults: result.untouchedFaults }),
+    ...(result.blindSafeguards && { blindSafeguards: result.blindSafeguards }),
     ...(isExamined && { examined: examinedPartOf(result) }),
     profile: profileOf?.(result),
   };

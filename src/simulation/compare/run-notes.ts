@@ -1,6 +1,6 @@
 /** Adds to a comparison what its metrics do not show: failed variants, faults that touched nothing, and plug-ins that read the clock. */
 import type { Scenario } from '../../scenario/scenario.ts';
-import { pluginWarningsOf } from '../run-warnings.ts';
+import { blindSafeguardsOf, pluginWarningsOf } from '../run-warnings.ts';
 import { faultNames, untouchedFaultWarnings } from '../untouched-faults.ts';
 import type { ComparedRun } from './assemble-comparison.ts';
 import type { Comparison } from './comparison.ts';
@@ -19,6 +19,14 @@ function untouchedInVariants(
   );
 }
 
+const blindInVariants = ({ variants }: Comparison, runs: readonly ComparedRun[]): string[] =>
+  blindSafeguardsOf(runs).map((warning) => {
+    const blind = new Set(
+      runs.filter((run) => run.blindSafeguards?.includes(warning)).map(({ variant }) => variants[variant].name),
+    );
+    return blind.size === variants.length ? warning : `${warning} (in ${[...blind].join('; ')})`;
+  });
+
 /** `failures` and `scenarios`: by variant. */
 export function withRunNotes(
   comparison: Comparison,
@@ -34,7 +42,7 @@ export function withRunNotes(
     failure === undefined ? [] : `${name} failed, and is not ranked: ${failure.split('\n')[0]}`,
   );
   const ordered = [...runs].sort((a, b) => a.variant - b.variant || a.seed - b.seed);
-  const unusedInput = untouchedInVariants(comparison, ordered, scenarios);
+  const unusedInput = [...untouchedInVariants(comparison, ordered, scenarios), ...blindInVariants(comparison, ordered)];
   const notes = [...failed, ...unusedInput, ...pluginWarningsOf(ordered)];
   if (notes.length === 0) return comparison;
   const { scenario } = comparison;

@@ -19,11 +19,13 @@ export function finishRun(run: RunParts, progress: ProgressReporter): RunResult 
   if (!finishRequests(simulation, () => observer.inFlight, progress.report)) return undefined;
   const measured = observer.finish({ ...facts, ...driver.shortcut?.facts?.() });
   const untouched = untouchedFaults(simulation);
+  const blind = [...simulation.services.values()].flatMap(({ blindSafeguards = [] }) => [...blindSafeguards]);
   return {
     ...measured,
     ...(measured.overview && { overview: withServiceSeries(measured.overview, scenario, measured) }),
     cost: systemCost(scenario, measured),
     ...(untouched.length > 0 && { untouchedFaults: untouched }),
+    ...(blind.length > 0 && { blindSafeguards: blind }),
   };
 }
 

@@ -137,15 +137,24 @@ export class Network {
     return rate;
   }
 
-  /** The sum of the median delays of the link's impairments; Infinity if no packet gets through. */
-  addedLatency(from: NodeId, to: NodeId): Micros {
+  get linksVersion(): number {
+    return this.impairments.version;
+  }
+
+  /** See `Cluster.reaches`. The impairments count as touched only if they prevent the round trip. */
+  reaches(one: NodeId, other: NodeId, timeout: Micros): boolean {
+    const { active } = this.impairments;
+    if (one === other || active.length === 0) return true;
+    const met = [
+      ...active.filter(({ from, to }) => from.has(one) && to.has(other)),
+      ...active.filter(({ from, to }) => from.has(other) && to.has(one)),
+    ];
     let added = 0;
-    for (const impairment of this.impairments.active) {
-      if (from === to || !impairment.from.has(from) || !impairment.to.has(to)) continue;
-      noteTouch(impairment.touch);
-      added += impairment.blocked || impairment.loss === 1 ? Infinity : (impairment.extraLatency?.quantile(0.5) ?? 0);
-    }
-    return added;
+    for (const { blocked, loss, extraLatency } of met)
+      added += blocked || loss === 1 ? Infinity : (extraLatency?.quantile(0.5) ?? 0);
+    if (added < timeout) return true;
+    for (const { touch } of met) noteTouch(touch);
+    return false;
   }
 
   /** The time that the messages queued for the link still take. */

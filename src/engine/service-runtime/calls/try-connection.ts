@@ -13,6 +13,6 @@ export function tryConnection(
   timeout?: Micros,
 ): ConnectionAttempt {
   if (!cluster.hasPower(to) || cluster.isCutOff(from, to) || cluster.isCutOff(to, from)) return 'unanswered';
-  if (timeout !== undefined && cluster.addedRoundTrip(from, to) >= timeout) return 'unanswered';
+  if (timeout !== undefined && !cluster.reaches(from, to, timeout)) return 'unanswered';
   return isListening ? 'accepted' : 'refused';
 }

@@ -9,8 +9,8 @@
 import { shareOf } from '../../../core/maths/share-of.ts';
 import { type RandomStream, randomStream } from '../../../core/random/random-stream.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import type { World } from '../../cluster/cluster.ts';
+import { type HandlerId, PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { EventHandle } from '../../kernel/queue/event-queue.ts';
 import { createTrace } from '../../kernel/trace.ts';
@@ -23,9 +23,7 @@ import { createAnalyst, type RunningAnalysis } from '../rollouts/analyse-release
 import type { Service } from '../service.ts';
 import type { ConfigChangeSpec, ConfigDefect } from './config-change.ts';
 
-export interface ConfigWorld {
-  readonly cluster: Cluster;
-  readonly kernel: Kernel;
+export interface ConfigWorld extends World {
   readonly seed: number;
   /** The end of the measured period. Nothing is counted after it. */
   readonly end: Micros;
@@ -66,7 +64,7 @@ export class ConfigRollout {
   };
 
   constructor(world: ConfigWorld, spec: ConfigChangeSpec, service: Service, gate: RequestGate) {
-    const { cluster, kernel, seed, end } = world;
+    const { kernel, seed, end } = world;
     const { name, target, at, recurrence, bad } = spec;
     const what = `configuration change ${name}`;
     this.world = world;
@@ -77,7 +75,7 @@ export class ConfigRollout {
     this.length = spec.stages.reduce((sum, stage) => sum + spec.propagation + stage.for, spec.propagation);
     this.step = kernel.register((_a, _b, action) => (action as () => void)(), { name: `a step of ${what}` });
     const monitored = { name: target, calledAs: [target], nodes: nodesOf(service.spec) };
-    this.analyse = createAnalyst(cluster, kernel, {
+    this.analyse = createAnalyst(world, {
       ...monitored,
       machines: () => service.view.replicas(),
       ...service.monitored,

@@ -14,5 +14,6 @@ export const fastForwardMessages = {
   fewJobs: (jobClass: string) => `${jobClass} has too few jobs for a sample that is much shorter than the run`,
   fullBatch: (service: string, resource: 'cores' | 'memory') =>
     `the ${resource} of ${service} ${resource === 'cores' ? 'were' : 'was'} near saturation`,
+  watchedJobs: (service: string, alert: string) => `the alert ${alert} watched the load of ${service}`,
   queuedJobs: (service: string) => `${service} was saturated, so that its queue of jobs was seldom empty`,
 } as const;

@@ -2,7 +2,7 @@
  * A monitoring system modelled on Prometheus. It scrapes services and machines at every scrape interval (`metric-collector.ts`),
  * evaluates its alerts at every evaluation interval (`alert-watch.ts`), and publishes those that fire or resolve.
  *
- * It runs on simulated time rather than on a node, so it never fails and is never partitioned. The time skipper asks it how long
+ * It runs on simulated time rather than on a node, so it never fails (see `scrape-reach.ts`). The time skipper asks it how long
  * it would stay quiet, so that no firing or resolution is skipped.
  */
 

@@ -1,12 +1,12 @@
 /** Collects the metrics of all monitored services from the trace, into one `ServiceMonitor` per service. */
 
-import { type Micros, SECOND } from '../../../core/time.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { World } from '../../cluster/cluster.ts';
-import type { NodeId } from '../../kernel/observation.ts';
 import { ANSWERED, INVOKED } from '../../kernel/observations/observation-columns.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import { longestWindow, watchesService } from './alert-watch.ts';
 import type { MonitoringSpec } from './monitoring.ts';
+import { watchScrapeReach } from './scrape-reach.ts';
 import { type MonitoredTarget, ServiceMonitor } from './service-monitor.ts';
 
 export interface MetricCollector {
@@ -18,9 +18,6 @@ export interface MetricCollector {
   scrape(): void;
 }
 
-/** Prometheus 3: scrape_timeout. A machine that is paused for less answers late. */
-const SCRAPE_TIMEOUT = 10 * SECOND;
-
 /** Requests that end before `start` are not counted. */
 export function collectMetrics(
   { cluster, kernel, trace }: World,
@@ -29,9 +26,7 @@ export function collectMetrics(
   start: Micros,
 ): MetricCollector {
   const { scrapeInterval } = spec;
-  const pausedAt = new Map<NodeId, Micros>();
-  const answersScrape = (node: NodeId): boolean =>
-    cluster.isUp(node) && kernel.now - (pausedAt.get(node) ?? kernel.now) < SCRAPE_TIMEOUT;
+  const answersScrape = watchScrapeReach({ cluster, kernel, trace });
   const monitors = new Map(
     targets.map((target) => {
       const alerts = spec.alerts.filter((alert) => watchesService(alert, target.name));
@@ -48,11 +43,7 @@ export function collectMetrics(
   const disturb = (time: Micros): void => {
     disturbedAt = Math.max(disturbedAt, time);
   };
-  trace.subscribe('node', ({ time, node, change }) => {
-    if (change === 'pause') pausedAt.set(node, time);
-    else if (change !== 'wipe') pausedAt.delete(node);
-    disturb(time);
-  });
+  trace.subscribe('node', ({ time }) => disturb(time));
   trace.subscribe('fault', ({ time }) => disturb(time));
   trace.subscribe('protocol', (observation) => {
     if (!isUpkeep(observation)) disturb(observation.time);

@@ -35,8 +35,8 @@ export interface MonitoredTarget {
   readonly nodes: readonly NodeId[];
   /** The machines that should answer scrapes now. */
   machines(): readonly NodeId[];
-  /** Servers that take requests now; absent: machines that answer. */
-  ready?(): number;
+  /** Servers that take requests now, on machines that answer scrapes. Absent: all those machines. */
+  ready?(answers: (node: NodeId) => boolean): number;
   /** The total queueing time so far, in request-microseconds. Absent: that of the run queues of its machines. */
   waited?(): number;
   /** Its requests before monitoring began. Absent for a canary, which has had none. */
@@ -115,6 +115,8 @@ export class ServiceMonitor implements MonitoredService {
   /** Whether a machine is up and would answer in time. */
   private readonly answers: (node: NodeId) => boolean;
   private readonly start: Micros;
+  /** The time before `start` that the first sample's totals include. */
+  private readonly warmup: Micros;
 
   /** A rule has asked for utilization or queue length, which depend on the time between requests. */
   readsCpu = false;
@@ -157,6 +159,7 @@ export class ServiceMonitor implements MonitoredService {
     this.horizon = horizon;
     this.answers = answers;
     this.start = start;
+    this.warmup = start - kernel.now;
     this.newest = start;
     this.history = new RequestHistory(target.history, start);
     this.counters = new RequestCounters(start, (span) => this.history.requests(span));
@@ -339,7 +342,7 @@ export class ServiceMonitor implements MonitoredService {
     const all = this.target.machines();
     const answering = all.filter(this.answers);
     const silent = answering.length === all.length ? [] : all.filter((node) => !this.answers(node));
-    const ready = this.target.ready?.() ?? answering.length;
+    const ready = this.target.ready?.(this.answers) ?? answering.length;
     const { machines } = this;
     const last = machines.at(-1);
     if (
@@ -381,14 +384,16 @@ export class ServiceMonitor implements MonitoredService {
     const { busy, available, waited } = this.totals;
     this.latencies = createHistogram();
     const simulated = now - this.skipped;
+    const length = simulated - (loads.at(-1)?.simulated ?? this.start);
+    const measured = loads.length === 0 && this.warmup > 0 ? length / (length + this.warmup) : 1;
     loads.push({
       time: now,
       simulated,
-      length: simulated - (loads.at(-1)?.simulated ?? this.start),
+      length,
       calm,
       busy: busy - totals.busy,
       available: available - totals.available,
-      waited: waited - totals.waited,
+      waited: measured * (waited - totals.waited),
       latencies,
     });
     const seen = this.lastLoad()?.simulated ?? simulated;

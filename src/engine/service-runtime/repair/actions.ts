@@ -8,6 +8,7 @@ import type { MachineRepairs } from '../../cluster/control.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ControlPlane } from '../control-plane/install-control-plane.ts';
 import type { MembershipGroup } from '../detection/member-group.ts';
+import type { ServiceSpec } from '../service.ts';
 
 export interface RepairWorld {
   readonly machines: MachineRepairs;
@@ -44,6 +45,8 @@ export interface RepairAction {
   readonly sparesMachine?: true;
   /** The action can locate the broken machine if only the service is known. */
   readonly findsMachine?: true;
+  /** Whether it can ever apply to the machines of this service. A rule without such an action gets a warning. Absent: it can. */
+  suits?(service: ServiceSpec, kind: { readonly movable?: boolean }): boolean;
   /** Whether the action is applicable to these machines. Absent: always. */
   applies?(nodes: readonly NodeId[], world: RepairWorld): boolean;
   run(order: RepairOrder): void;
@@ -85,6 +88,7 @@ const evict: RepairAction = {
   summary: "reschedules the node's work on a free node, if there is one; the node itself is not repaired",
   sparesMachine: true,
   options: {},
+  suits: (_, { movable }) => movable === true,
   applies: ([node], { movable }) => movable.has(node),
   run({ nodes: [node], world: { controlPlane }, done }) {
     controlPlane.giveUp(node);

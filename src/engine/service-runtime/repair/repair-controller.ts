@@ -243,7 +243,9 @@ export function installRepair(
   world: RepairWorld,
   seed: number,
 ): void {
-  const policies = rules.map((rule) => createRepairPolicy(rule, cluster.topology, seed));
+  const policies = rules
+    .filter(({ nodes }) => nodes.length > 0)
+    .map((rule) => createRepairPolicy(rule, cluster.topology, seed));
   const controller = new RepairController(cluster, kernel, trace, policies, world);
   trace.subscribe('maintenance', ({ node, change }) => {
     if (change === 'off') controller.maintenanceBegan(node);

@@ -8,8 +8,10 @@ import { type ElementState, trackAlertStates } from '../../../algorithms/alertin
 import type { AlertElement } from '../../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../../algorithms/alerting/registry.ts';
 import type { Micros } from '../../../core/time.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import type { World } from '../../cluster/cluster.ts';
+import { PRIORITY } from '../../kernel/kernel.ts';
+import { hasSample, queriesOf } from '../monitoring/alert-queries.ts';
+import { watchScrapeReach } from '../monitoring/scrape-reach.ts';
 import { type MonitoredTarget, ServiceMonitor } from '../monitoring/service-monitor.ts';
 import type { ReleaseAnalysis } from './rollout-spec.ts';
 
@@ -18,6 +20,13 @@ export interface RunningAnalysis {
   count(answered: boolean, took: Micros): void;
   /** The same for extrapolated requests. */
   extrapolate: ServiceMonitor['extrapolate'];
+  /** The names of the alerts that have not yet had a value for their metrics while a new server took requests. */
+  unsampled(): string[];
+  /**
+   * The time of the next evaluation if the verdict is still open: an alert is pending, or has no sample. The wait for a sample counts
+   * from `since`, and ends after the alert's window or after `limit`.
+   */
+  openUntil(since: Micros, limit: Micros): Micros | undefined;
   stop(): void;
 }
 
@@ -25,10 +34,10 @@ export interface RunningAnalysis {
  * Registers its events once, before the run begins. RangeError for an unknown rule. `isServing`: whether a new server takes requests.
  */
 export function createAnalyst(
-  cluster: Cluster,
-  kernel: Kernel,
+  { cluster, kernel, trace }: World,
   target: MonitoredTarget,
 ): (analysis: ReleaseAnalysis, failed: (reason: string) => void, isServing: () => boolean) => RunningAnalysis {
+  const answersScrape = watchScrapeReach({ cluster, kernel, trace });
   const tick = kernel.register((_a, _b, look) => (look as () => void)(), {
     name: 'an analysis of a release',
     routine: true,
@@ -44,6 +53,8 @@ export function createAnalyst(
         expression: rule.create(options, objective),
         window: rule.window(options),
         reads: rule.reads(options),
+        queries: queriesOf(alert, objective),
+        isSampled: false,
         states: new Map<AlertElement, ElementState>(),
       };
     });
@@ -54,16 +65,20 @@ export function createAnalyst(
       cluster,
       kernel,
       { requests: horizon('requests'), load: horizon('load'), scrapeInterval: every },
-      cluster.isUp,
+      answersScrape,
       kernel.now,
     );
     let isOver = false;
+    let nextLook = kernel.now + every;
 
     const look = (): void => {
       if (isOver) return;
       const { now } = kernel;
       monitor.scrape(false);
       monitor.showAt(now);
+      nextLook = now + every;
+      for (const rule of rules)
+        rule.isSampled ||= isServing() && rule.queries.every((query) => hasSample(monitor, query));
       for (const { alert, expression, states } of rules) {
         trackAlertStates(states, expression.holds(monitor), now, alert, (element, change) => {
           if (isOver || change !== 'firing') return;
@@ -71,13 +86,22 @@ export function createAnalyst(
           failed(`${alert.name}: ${expression.explain(monitor, element)}`);
         });
       }
-      if (!isOver) kernel.at(now + every, PRIORITY.measure, tick, 0, 0, look);
+      if (!isOver) kernel.at(nextLook, PRIORITY.measure, tick, 0, 0, look);
     };
-    kernel.at(kernel.now + every, PRIORITY.measure, tick, 0, 0, look);
+    kernel.at(nextLook, PRIORITY.measure, tick, 0, 0, look);
 
     return {
       count: (answered, took) => monitor.count(answered, took),
       extrapolate: (...requests) => monitor.extrapolate(...requests),
+      unsampled: () => rules.filter(({ isSampled }) => !isSampled).map(({ alert }) => alert.name),
+      openUntil(since, limit) {
+        const waited = kernel.now - since;
+        const isOpen = rules.some(
+          ({ states, isSampled, window }) =>
+            states.size > 0 || (!isSampled && waited <= Math.min(window, limit) + every),
+        );
+        return isOpen ? nextLook : undefined;
+      },
       stop() {
         isOver = true;
       },

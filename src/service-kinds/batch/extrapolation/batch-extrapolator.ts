@@ -28,7 +28,10 @@ import { JobGap } from './job-gap.ts';
 import { JobSample, type SampleLimits } from './job-sample.ts';
 import { JobSchedule } from './job-schedule.ts';
 
-export interface BatchWorld extends World {}
+export interface BatchWorld extends World {
+  /** An alert on the cluster's backlog or utilization. It would see an empty cluster in a gap, so nothing is extrapolated. */
+  readonly loadAlert?: string;
+}
 
 /** Beyond this many regimes, the one with the shortest sample is forgotten. */
 const REGIMES_MAX = 16;
@@ -38,12 +41,13 @@ const NOTHING: Tally = { counts: new Float64Array(0), histograms: [] };
 
 /** Jobs do not depend on the clients' load, so the cluster adds nothing to the regimes and samples of requests. */
 export function batchExtrapolator(batch: Batch, world: BatchWorld, context: ExtrapolatorContext): Extrapolator {
-  const pace = batch.sources.length > 0 ? new JobPace(batch, world, context) : undefined;
+  const watched = world.loadAlert && fastForwardMessages.watchedJobs(batch.name, world.loadAlert);
+  const pace = batch.sources.length > 0 && watched === undefined ? new JobPace(batch, world, context) : undefined;
   const isIdle = (): boolean => pace?.isIdle() ?? true;
   return {
     reactionTimes: { fault: SECOND, step: 0 },
     regime: () => '',
-    needsRequests: () => (context.hasClients ? undefined : pace?.reason),
+    needsRequests: () => watched ?? (context.hasClients ? undefined : pace?.reason),
     isIdle,
     isSettled: isIdle,
     backlog: () => 0,

@@ -6,8 +6,10 @@ import { disciplineNamed } from '../../../algorithms/queueing/registry.ts';
 import type { Ineffective } from '../../../scenario/compile/ineffective-settings.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { idleInCache } from '../../cache/format/compile-cache.ts';
+import { hasCallers } from '../balanced-calls.ts';
 import type { PoolSpec } from '../pool.ts';
 import { isPool } from '../pool.ts';
+import { routesTraffic } from '../releases/release.ts';
 import { admissionChoices, SHARED_SLOTS } from '../server-policies.ts';
 import { serviceTimeOf } from '../service-time.ts';
 
@@ -35,6 +37,10 @@ const REASONS = {
   ownLoad: [
     'the balancer counts its own in-flight requests',
     'load: reported, as in balancer: {NAME: {load: reported}}',
+  ],
+  onlyConsumes: [
+    'it applies to calls, and the pool only consumes messages',
+    'a client or a service that calls the pool',
   ],
   firstCall: ['there is no call before it', 'parallel at the second call'],
 } as const;
@@ -96,10 +102,32 @@ const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffec
   return idle;
 };
 
+function idleInConsumer(pool: PoolSpec, scenario: Scenario): Ineffective[] {
+  const { name, consumes = [], routing, releases } = pool;
+  if (consumes.length === 0 || hasCallers(pool, scenario)) return [];
+  const paths = [
+    // With `queued`, the heartbeats of a broker wait too.
+    ...(routing.healthChecks && !routing.healthChecks.queued ? [['healthChecks']] : []),
+    ...(routing.outlierEjection ? [['outlierEjection']] : []),
+  ];
+  const routed = releases.flatMap((release, index) =>
+    routesTraffic(release) ? [['releases', index, 'strategy', 'canary', 'trafficRouting']] : [],
+  );
+  const why = REASONS.onlyConsumes;
+  return [
+    ...paths.map((path) => ({ path: ['services', name, ...path], why })),
+    ...routed.map((path) => ({ path: ['services', name, ...path], name: 'the router of trafficRouting', why })),
+  ];
+}
+
 /** Parts of a pool that another part makes meaningless. */
 export const idleInPools = (scenario: Scenario): readonly Ineffective[] => {
   const pools = scenario.services.filter(isPool);
-  const idle = pools.flatMap((pool) => [...idleInPool(pool, scenario), ...idleInCache(pool, scenario)]);
+  const idle = pools.flatMap((pool) => [
+    ...idleInPool(pool, scenario),
+    ...idleInConsumer(pool, scenario),
+    ...idleInCache(pool, scenario),
+  ]);
   if (pools.some(looksAtPriorities)) return idle;
   return [
     ...idle,

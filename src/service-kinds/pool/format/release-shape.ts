@@ -177,7 +177,7 @@ const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
   ),
   analysis: optionalPart(
     located(alertsShape),
-    "alerts on the new servers' metrics; the release is rolled back if one fires. None by default",
+    "alerts on the new servers' metrics; the release is rolled back if one fires. The release is not done while an alert is pending or waits for its first sample. None by default",
   ),
   bad: optionalPart(asCondition(titled('defect', defect)), 'the defect of the new version; none by default'),
 });

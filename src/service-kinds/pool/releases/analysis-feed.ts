@@ -8,9 +8,16 @@ import type { RequestObserver } from '../server.ts';
 import type { ServerJobs } from '../server-job.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 import { isGuided } from './release.ts';
-import type { Analyse } from './rollout.ts';
+import type { Analyse, Milestone } from './rollout.ts';
+
+const unsampledWarning = (pool: string, milestone: Milestone, alert: string): string =>
+  milestone === 'promotion'
+    ? `a release of ${pool} promoted its canary before its analysis had a sample for ${alert}: the steps were too short, or the canary answered no request`
+    : `a release of ${pool} ended before its analysis had a sample for ${alert}, so that alert could not roll it back`;
 
 export class AnalysisFeed {
+  /** See `RunResult.blindSafeguards`. */
+  readonly warnings = new Set<string>();
   private readonly context: PoolContext;
   private readonly isNeeded: boolean;
   private current: (RunningAnalysis & { readonly version: number }) | undefined;
@@ -58,13 +65,13 @@ export class AnalysisFeed {
   /** Returns the function that starts the analysis of a release. Call once, before the cluster boots. */
   install(pool: Pool): Analyse {
     if (!this.isNeeded) return () => undefined;
-    const { cluster, kernel, spec, table } = this.context;
-    const startAnalysis = createAnalyst(cluster, kernel, {
+    const { spec, table } = this.context;
+    const startAnalysis = createAnalyst(this.context, {
       name: spec.name,
       calledAs: [spec.name],
       nodes: spec.nodes,
       machines: () => spec.nodes.filter((_, machine) => pool.wanted(machine)),
-      ready: () => table.slots.filter(({ listed }) => listed).length,
+      ready: (answers) => table.slots.filter(({ listed, node }) => listed && answers(node)).length,
       waited: () => spec.nodes.reduce((sum, _, machine) => sum + pool.waited(machine), 0),
     });
     return ({ analysis }, version, failed) => {
@@ -73,6 +80,10 @@ export class AnalysisFeed {
       const running = { ...startAnalysis(analysis, failed, isServing), version };
       this.current = running;
       return {
+        openUntil: running.openUntil,
+        passed: (milestone) => {
+          for (const alert of running.unsampled()) this.warnings.add(unsampledWarning(spec.name, milestone, alert));
+        },
         stop: () => {
           running.stop();
           if (this.current === running) this.current = undefined;

@@ -4,9 +4,12 @@
  *
  * A rollout is level-triggered: `reconcile` looks at the current state of the pool and takes the steps that are possible now. It
  * therefore continues through crashes and scaling. It does not wait for a machine that is down, which gets its version when it is back.
+ *
+ * A release is done only when its analysis has a verdict, as with an inline or post-promotion analysis of Argo Rollouts.
  */
 import type { Micros } from '../../../core/time.ts';
 import type { ReleaseObservation } from '../../../engine/kernel/observation.ts';
+import type { RunningAnalysis } from '../../../engine/service-runtime/rollouts/analyse-release.ts';
 import { canarySize, type VersionCounts } from './canary-size.ts';
 import { type CanaryStrategy, type GuidedRelease, type ReplacementLimits, routesTraffic } from './release.ts';
 import {
@@ -20,12 +23,19 @@ import { scaleInProportion } from './rolling-update.ts';
 
 export type ReleaseChange = Omit<ReleaseObservation, 'kind' | 'time' | 'service'>;
 
+export type Milestone = 'promotion' | 'end';
+
+interface RolloutAnalysis extends Pick<RunningAnalysis, 'openUntil' | 'stop'> {
+  /** The release has got so far without a rollback. */
+  passed(milestone: Milestone): void;
+}
+
 /** Analyses the servers of a version until it is stopped. Calls `failed` at most once, if they do badly. */
 export type Analyse = (
   release: GuidedRelease,
   version: number,
   failed: (reason: string) => void,
-) => { stop(): void } | undefined;
+) => RolloutAnalysis | undefined;
 
 /** What a rollout needs from its controller. */
 export interface RolloutHost {
@@ -63,7 +73,9 @@ export class Rollout {
   private stalled = false;
   /** A traffic router splits the requests between this version and the others. */
   private isRouted = false;
-  private analysis: { stop(): void } | undefined;
+  private analysis: RolloutAnalysis | undefined;
+  /** When all servers were first updated, so that only the verdict of the analysis was missing. */
+  private completeAt: Micros | undefined;
 
   constructor(host: RolloutHost, release: GuidedRelease, version: number, previous: number) {
     this.host = host;
@@ -95,12 +107,14 @@ export class Rollout {
       // The stable servers keep their share of the traffic until the new version is at full size.
       if (this.isRouted && !this.replace(this.version, { ...all, kept: all.updated }, strategy)) return;
       this.route(undefined);
-      if (this.replace(this.version, all, strategy)) this.finish('done');
+      const isComplete = this.completeAt !== undefined || this.replace(this.version, all, strategy);
+      if (isComplete && this.hasVerdict()) this.finish('done');
     }
   }
 
   /** Leaves the servers as they are. */
   finish(change: 'done' | 'rolled-back' | 'superseded'): void {
+    if (change === 'done') this.analysis?.passed('end');
     this.analysis?.stop();
     this.isFinished = true;
     this.host.publish({ release: this.version, change });
@@ -135,6 +149,14 @@ export class Rollout {
     this.analysis = this.host.analyse(this.release, this.version, (reason) => this.rollBack(reason));
   }
 
+  /** Without a verdict, it asks to reconcile just after the next evaluation. */
+  private hasVerdict(): boolean {
+    this.completeAt ??= this.now;
+    const next = this.analysis?.openUntil(this.completeAt, this.release.progressDeadline);
+    if (next !== undefined) this.host.reconcileAt(next + 1);
+    return next === undefined;
+  }
+
   /** Also in place of `begin`, for a release that was completed earlier. */
   rollBack(reason: string): void {
     if (this.isFinished || this.phase === 'back') return;
@@ -155,7 +177,7 @@ export class Rollout {
       this.progressAt = this.now;
       this.stalled = false;
     }
-    if (this.phase !== 'forward' || this.until !== undefined || this.stalled) return;
+    if (this.phase !== 'forward' || (this.until ?? this.completeAt) !== undefined || this.stalled) return;
     const deadline = this.progressAt + release.progressDeadline;
     if (this.now < deadline) {
       host.reconcileAt(deadline);
@@ -192,6 +214,7 @@ export class Rollout {
     if (!this.replace(this.version, goal, strategy)) return;
     if (this.isRouted) this.route(step.share);
     this.pauseCanary(step.for, `${goal.updated + goal.kept} servers, ${goal.updated} of them new`);
+    if (this.step === strategy.steps.length) this.analysis?.passed('promotion');
   }
 
   private pauseCanary(duration: Micros, detail: string): void {
@@ -223,6 +246,7 @@ export class Rollout {
       this.host.reconcileAt(this.until ?? 0);
       return;
     }
+    if (!this.hasVerdict()) return;
     this.stopSecondServers(machines);
     this.finish('done');
   }

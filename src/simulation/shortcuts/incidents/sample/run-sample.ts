@@ -62,6 +62,8 @@ export type MeasuredPhase = Pick<SampleTask, 'start' | 'end' | 'lasting'> & { re
 
 /** Plain data. */
 export interface SampleOutcome extends FaultEvidence {
+  /** See `RunResult.blindSafeguards`. */
+  readonly blindSafeguards?: readonly string[];
   /** The time that the amounts cover. */
   readonly window: TimeWindow;
   readonly amounts: Amounts;
@@ -223,6 +225,7 @@ function attempt(task: SampleTask, eventsMax = Infinity, keepsOverview = false):
   const evidence = {
     faults: faultNames(scenario),
     untouchedFaults: result.untouchedFaults,
+    ...(result.blindSafeguards && { blindSafeguards: result.blindSafeguards }),
     nearLimit: nearLimit?.(),
     ...(unfinished.length > 0 && { unfinished }),
   };

@@ -1,0 +1,242 @@
+/** Every safeguard on every kind of service either acts or gets a notice, and never both. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { MONITORED_METRICS } from '../../../src/algorithms/alerting/monitored-metrics.ts';
+import { SECOND } from '../../../src/core/time.ts';
+import type { RunResult } from '../../../src/engine/measure/result.ts';
+import { serviceKinds } from '../../../src/engine/service-runtime/registry.ts';
+import { repairActions } from '../../../src/engine/service-runtime/repair/actions.ts';
+import { SIGNALS } from '../../../src/engine/service-runtime/repair/repair.ts';
+import { type RunOptions, runScenario } from '../../../src/simulation/run-scenario.ts';
+import { runWarnings } from '../../../src/simulation/run-warnings.ts';
+import { KINDS, loadProgram, POOL, parse, SYSTEMS, simulate, USERS, valid, warningsOf } from './systems.ts';
+
+const ACTIONS = [...repairActions.keys()];
+beforeAll(loadProgram);
+
+const MONITORING = 'monitoring: {scrapeInterval: 1s, evaluationInterval: 1s, delay: 0s}';
+const run = (text: string, seconds: number, options: RunOptions = {}): RunResult =>
+  runScenario(valid(text, seconds).scenario, 1, options) as RunResult;
+
+function happens(kind: 'alert' | 'repair', text: string, seconds = 20): boolean {
+  let isSeen = false;
+  simulate(text, seconds, (trace) =>
+    trace.subscribe(kind, ({ change }) => {
+      isSeen ||= change === 'firing' || change === 'begun';
+    }),
+  );
+  return isSeen;
+}
+
+/** The safeguard is named `guard`. */
+function expectActionOrNotice(acts: boolean, text: string): void {
+  const hasNotice = /guard (has no effect|can never fire)/.test(warningsOf(text));
+  expect({ acts, hasNotice }).toEqual({ acts, hasNotice: !acts });
+}
+
+describe.each(KINDS)('a %s', (kind) => {
+  const system = SYSTEMS[kind];
+  const hasLeader = serviceKinds.get(kind)?.hasLeader === true && kind !== 'program';
+  const withFault = (fault: string): string =>
+    kind === 'external' ? system : `${system}\nfaults: [{${fault}, at: 5s}]`;
+
+  it.each([...MONITORED_METRICS])('with an alert on %s', (metric, { unit }) => {
+    // Each holds as soon as the metric has a value.
+    const anyValue = { share: '>= 0%', duration: '> 0s', rate: '> 0/s', number: '> 0' }[unit];
+    const comparison = metric === 'queue' && kind !== 'external' ? '>= 0' : anyValue;
+    const text = `${system}\n${MONITORING}\nalerts: {guard: {expr: ${metric} ${comparison}, service: s, window: 3s}}`;
+    expectActionOrNotice(happens('alert', text, 8), text);
+  });
+
+  it.each(['crash', 'pause', 'isolate'])('with an alert on up, and the fault %s', (fault) => {
+    const text = `${withFault(`${fault}: s-1`)}\n${MONITORING}\nalerts: {guard: {expr: up == 0, service: s}}`;
+    expectActionOrNotice(happens('alert', text, 18), text);
+  });
+
+  const repaired = (fault: string, rule: string): string => `${withFault(fault)}\n${MONITORING}
+controlPlane: {nomad: {heartbeat: 1s, grace: 3s}}
+alerts: {down: {expr: up == 0, service: s}, any: {expr: up == 1, service: s, for: 3s}, whole: {expr: ready >= 0, service: s, for: 3s}}
+repair: {guard: {service: s, maxBroken: 100%, ${rule}}}`;
+
+  it.each([...Object.keys(SIGNALS), 'down', 'whole', 's'])('with a repair on the signal %s', (signal) => {
+    const text = repaired('crash: s-1', `when: ${signal}, do: restart`);
+    if (signal !== 's' || parse(text).ok) expectActionOrNotice(happens('repair', text), text);
+  });
+
+  it.each(ACTIONS)('with the repair action %s', (name) => {
+    const action = repairActions.get(name)?.byPeople ? `{${name}: {reacts: 1s}}` : name;
+    for (const signal of ['any', 'whole']) {
+      const text = repaired('crash: s-1', `when: ${signal}, do: [${action}]`).replace('at: 5s', 'at: 5min');
+      expectActionOrNotice(happens('repair', text, 10), text);
+    }
+  });
+
+  it.each([
+    ['errors > 5%, window: 1min', '1min'],
+    ['errors > 5%, window: 1min', '5s'],
+    ['errors > 5%, window: 1min, for: 20s', '40s'],
+    ['errors > 5%, window: 1min, for: 20s', '46s'],
+    ['errors > 5%, window: 10s', '1min'],
+    ['p99 > 1us', '1min'],
+  ])('with a bad configuration, the analysis %s and a bake of %s', (expr, bake) => {
+    const text = `${system}
+configChanges: {push: {target: s, at: 5s, propagation: 1s, stages: none, bake: ${bake}, bad: {errors: 50%}, analysis: {guard: {expr: ${expr}}}}}`;
+    const parsed = parse(text);
+    if (parsed.ok) expectActionOrNotice(JSON.stringify(simulate(text, 70).gated?.results()).includes('analysis'), text);
+    else expect(serviceKinds.get(kind)).not.toHaveProperty('requests');
+  });
+
+  it.runIf(hasLeader).each([1, 2, 3])('is maintained with its leader last, seed %i', (seed) => {
+    const text = `${system}\nmaintenance: {m: {at: 10s, nodes: nodes of s, takes: 2s}}`;
+    const { trace, kernel, services } = simulate(text, 9, undefined, seed);
+    const leader = services.get('s')?.view.leader();
+    const order: unknown[] = [];
+    trace.subscribe('maintenance', ({ node, change }) => change === 'off' && order.push(node));
+    kernel.run(90 * SECOND);
+    expect(order.indexOf(leader)).toBe(2);
+  });
+
+  it.skipIf(kind === 'external')('uses the grace of maintenance only for tasks', () => {
+    const warnings = warningsOf(`${system}\nmaintenance: {m: {at: 10s, grace: 1min}}`);
+    expect(warnings.includes('grace has no effect')).toBe(kind !== 'batch');
+  });
+});
+
+describe('an alert', () => {
+  const alert = (settings: string): string => `${MONITORING}\nalerts: {guard: {service: s, ${settings}}}`;
+
+  // Two a second arrive from 5 s on, so more than 40 wait after 25 s.
+  it.each([
+    ['queue', 'web'],
+    ['batch', 's'],
+  ])('sees the backlog of a %s', (kind, workers) => {
+    const text = `${SYSTEMS[kind]}\n${alert('expr: queue > 40, window: 1s')}\nfaults: [{stop: nodes of ${workers}, at: 5s}]`;
+    expect([24, 29].map((seconds) => happens('alert', text, seconds))).toEqual([false, true]);
+  });
+
+  // By Little's law, 20 messages a second that take 500 ms are a backlog of 10.
+  it('sees the same backlog in extrapolated time', () => {
+    const changes: string[] = [];
+    const { fastForward } = run(
+      `services: {s: {kind: queue, instances: 1}, web: {${POOL}, waitTime: 500ms, concurrency: 50, consumes: s}}
+clients: {users: {target: s, arrivals: {poisson: 20/s}}}
+alerts: {low: {expr: queue > 7, service: s}, high: {expr: queue > 14, service: s, for: 1min}}`,
+      900,
+      {
+        fastForward: 'always',
+        watch: (trace) => trace.subscribe('alert', ({ alert, change }) => changes.push(`${alert} ${change}`)),
+      },
+    );
+    expect(fastForward).toBeDefined();
+    expect(changes).toEqual(['low firing']);
+  });
+
+  it.each(['expr: p99 > 700ms', 'expr: p99 > 1s', 'expr: p99 > 1ms, for: 11min'])('acts or warns: %s', (settings) => {
+    const text = `${SYSTEMS.pool.replace('5ms', '{exponential: 1s}')}\n${alert(settings)}`;
+    expectActionOrNotice(happens('alert', text, 600), text);
+  });
+});
+
+describe('a repair on the signal unhealthy', () => {
+  it.each(['healthChecks: {}', 'outlierEjection: nginx', 'outlierEjection: {maxShare: 50%}', 'outlierEjection: {}'])(
+    'acts or warns with %s',
+    (settings) => {
+      for (const system of [SYSTEMS.pool, SYSTEMS.queue]) {
+        const text = `${system.replace(POOL, `${POOL}, ${settings}`)}
+repair: {guard: {when: unhealthy, do: restart}}\nfaults: [{crash: ${system === SYSTEMS.pool ? 's' : 'web'}-1, at: 5s}]`;
+        expectActionOrNotice(happens('repair', text), text);
+      }
+    },
+  );
+});
+
+describe('the analysis of a release', () => {
+  const ROUTED = '{canary: {trafficRouting: true, steps: [{share: 25%, for: 1min}]}}';
+  const CANARY = '{canary: {steps: [{share: 25%, for: 1min}]}}';
+  const SHORT = '{canary: {steps: [{share: 25%, for: 1s}]}}';
+  const CALLERS = {
+    'single requests': USERS,
+    'a persistent connection': USERS.replace('timeout', 'persistentConnections: {count: 1}, timeout'),
+  };
+  const released = (settings: string): string => `services: {s: {${POOL}, releases: [{at: 5s, ${settings}}]}}`;
+  const analysis = (wait = 0): string => `analysis: {guard: {expr: errors > 5%, window: 1min, for: ${wait}s}}`;
+  const releaseOf = ({ changes = {} }: RunResult) => changes['s.release-1'];
+
+  describe.each(['rolling', '{blue-green: {keep: 1s}}', CANARY, SHORT, ROUTED])('%s', (strategy) => {
+    it.each(Object.entries(CALLERS))('rolls back a bad version, and only that, with %s', (_, users) => {
+      const isCanaryBlind = strategy === SHORT || (strategy === CANARY && users !== USERS);
+      for (const wait of [0, 30]) {
+        const settings = `strategy: ${strategy}, ${analysis(wait)}`;
+        const bad = run(`${released(`${settings}, bad: {errors: 100%}`)}\n${users}`, 200);
+        expect(releaseOf(bad).outcome).toBe('rolled back');
+        expect(releaseOf(bad).seconds).toBeLessThan((isCanaryBlind ? 60 : 0) + wait + 30);
+        expect(runWarnings([bad])).toEqual(isCanaryBlind ? [expect.stringContaining('promoted its canary')] : []);
+        expect(releaseOf(run(`${released(settings)}\n${users}`, 200)).outcome).toBe('done');
+      }
+    });
+
+    it('ends with a notice if no request arrives', () => {
+      const result = run(released(`strategy: ${strategy}, ${analysis()}`), 200);
+      expect(releaseOf(result).outcome).toBe('done');
+      expect(runWarnings([result]).join()).toContain('a release of s ended before its analysis had a sample for guard');
+    });
+  });
+
+  // 25 % of 50/s for 60 s are 750 requests, with a standard deviation of 24.
+  it('is routed its share of the requests of persistent connections', () => {
+    const users = CALLERS['a persistent connection'].replace('2/s', '50/s');
+    const { lostRequests } = releaseOf(run(`${released(`strategy: ${ROUTED}, bad: {errors: 100%}`)}\n${users}`, 65));
+    expect(Math.abs(lostRequests - 750)).toBeLessThan(4 * 24);
+  });
+
+  it.each([
+    ['', 1],
+    ['every: 200s, ', 2],
+  ])('costs its old servers until they stop: %s', (timing, count) => {
+    const text = released('strategy: {blue-green: {keep: 1s}}, preStop: 100s').replace('at: 5s, ', timing || '$&');
+    const { machineHours, seconds } = releaseOf(run(text, 590));
+    expect(machineHours * 3600).toBeCloseTo(3 * (seconds + count * 100), 0);
+  });
+});
+
+describe('validate', () => {
+  it.each([
+    ['healthChecks', 'healthChecks: {}'],
+    ['outlierEjection', 'outlierEjection: nginx'],
+    ['trafficRouting', 'releases: [{at: 5s, strategy: {canary: {trafficRouting: true}}}]'],
+  ])('warns that a broker ignores %s', (key, settings) => {
+    const warnings = (system: string): string => warningsOf(system.replace(POOL, `${POOL}, ${settings}`));
+    expect(warnings(SYSTEMS.queue)).toContain(`${key} has no effect`);
+    expect(warnings(SYSTEMS.pool)).toBe('');
+  });
+
+  it.each(['delete-data', 'slow-disk', 'disk-full'])('denies the effect of %s only on nodes without data', (fault) => {
+    const warnings = (nodes: string, target: string): string =>
+      warningsOf(`topology: {nodes: 4}
+services: {s: {kind: replicated-store, consensus: raft, nodes: n1..n3}, web: {kind: pool, serviceTime: 1ms, nodes: ${nodes}}}
+${USERS}\nfaults: [{${fault}: ${target} of web, at: 5s}]`);
+    for (const target of ['nodes', 'a random node', 'a server']) {
+      expect(warnings('n3..n4', target)).not.toContain('no effect');
+      expect(warnings('n4', target)).toContain('no effect');
+    }
+    expect(warnings('n4', 'a random zone')).not.toContain('no effect');
+  });
+
+  it.each([
+    ['n1', 'n2'],
+    ['n1..n2', 'n2..n3'],
+    ['n1..n3', 'n3'],
+    ['n1..n3', 'n3..n4'],
+    ['n1..n3', 'n2..n3'],
+    ['n1..n3', 'n2..n4'],
+    ['n1..n2', 'n2..n4'],
+    ['n1', 'n1..n2'],
+  ])('warns of remove-first from %s to %s if the store can get stuck', (from, to) => {
+    const text = `topology: {nodes: 4}
+services: {s: {kind: replicated-store, consensus: raft, nodes: ${from}, operations: [{at: 5s, run-on: ${to}, order: remove-first}]}}`;
+    const isStuck = [1, 2, 3, 4].some((seed) => {
+      const { changes } = runScenario(valid(text, 60).scenario, seed) as RunResult;
+      return changes?.['s.run-on-1'].outcome !== 'done';
+    });
+    expect(warningsOf(text).includes('remove-first')).toBe(isStuck);
+  });
+});
