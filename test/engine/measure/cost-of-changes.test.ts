@@ -116,6 +116,7 @@ describe('the cost of a change', () => {
     trace.publish({ ...instance, time: MINUTE, node: 1, change: 'started' });
     trace.publish({ ...instance, time: 4 * MINUTE, node: 0, change: 'stopped' });
     trace.publish({ ...release, time: 10 * MINUTE, change: 'rolled-back' });
+    trace.publish({ ...instance, time: 12 * MINUTE, node: 1, change: 'stopped' });
     // Two shards go for themselves, and share their machines.
     const order = { kind: 'reconfiguration', order: 1, running: [] } as const;
     for (const service of ['store/1', 'store/2'])
@@ -124,7 +125,7 @@ describe('the cost of a change', () => {
     trace.publish({ ...order, service: 'store/2', time: 12 * MINUTE, change: 'done', surplus: 0 });
     const { 'web.release-1': web, 'store.run-on-1': store } = costs([]);
     expect(web).toMatchObject({ outcome: 'rolled back', seconds: 600 });
-    expect(web.machineHours).toBeCloseTo((2 * 3 + 6) / 60, 12);
+    expect(web.machineHours).toBeCloseTo((2 * 3 + 8) / 60, 12);
     expect(store).toMatchObject({ outcome: 'done', seconds: 720 });
     expect(store.machineHours).toBeCloseTo(12 / 60, 12);
   });

@@ -136,8 +136,8 @@ describe('a bad release', () => {
 it('counts machine hours only for servers in addition', () => {
   const canary = 'strategy: {canary: {steps: [{share: 50%, for: 1min}], surge: 1, unavailable: 0}}';
   const { changes } = run({ web: `releases: [{at: 10s, ${canary}}, {at: 2min, ${canary}}]` });
-  // Each of two machines has both servers for 1 s of start-up and 2 s of preStop; the last preStop is after the release.
-  for (const { machineHours } of Object.values(changes ?? {})) expect(machineHours * 3600).toBeCloseTo(4, 1);
+  // Each of two machines has both servers for 1 s of start-up and 2 s of preStop.
+  for (const { machineHours } of Object.values(changes ?? {})) expect(machineHours * 3600).toBeCloseTo(6, 1);
   expect(Object.keys(changes ?? {})).toHaveLength(2);
 });
 
