@@ -137,6 +137,26 @@ export class Network {
     return rate;
   }
 
+  get linksVersion(): number {
+    return this.impairments.version;
+  }
+
+  /** See `Cluster.reaches`. The impairments count as touched only if they prevent the round trip. */
+  reaches(one: NodeId, other: NodeId, timeout: Micros): boolean {
+    const { active } = this.impairments;
+    if (one === other || active.length === 0) return true;
+    const met = [
+      ...active.filter(({ from, to }) => from.has(one) && to.has(other)),
+      ...active.filter(({ from, to }) => from.has(other) && to.has(one)),
+    ];
+    let added = 0;
+    for (const { blocked, loss, extraLatency } of met)
+      added += blocked || loss === 1 ? Infinity : (extraLatency?.quantile(0.5) ?? 0);
+    if (added < timeout) return true;
+    for (const { touch } of met) noteTouch(touch);
+    return false;
+  }
+
   /** The time that the messages queued for the link still take. */
   backlog(from: NodePlan, to: NodePlan): number {
     return this.links.between(from, to).backlog(this.parts.kernel.machineNow);
