@@ -83,9 +83,9 @@ async function inChildProcess(
   const send = (message: CallRequest | 'stop'): void => void child.send(message, () => {});
   const stop = (): void => send('stop');
   const thrown: unknown[] = [];
-  const notify = (listen: () => void): void => {
+  const notify = async (listen: () => unknown): Promise<void> => {
     try {
-      if (thrown.length === 0) listen();
+      if (thrown.length === 0) await listen();
     } catch (error) {
       thrown.push(error);
       stop();
@@ -98,12 +98,12 @@ async function inChildProcess(
       .createInterface({ input })
       .on('line', (line) => {
         if (lines.push(line) > QUOTED_LINES) lines.shift();
-        notify(() => onNotice?.(line));
+        void notify(() => onNotice?.(line));
       });
   }
   let reply: CallMessage | undefined;
   child.on('message', (message: CallMessage) => {
-    if (message.kind === 'progress') notify(() => onProgress?.(message.progress));
+    if (message.kind === 'progress') void notify(() => onProgress?.(message.progress));
     else if (message.kind === 'answer' || message.kind === 'refusal') reply = message;
   });
   send(request);

@@ -47,6 +47,7 @@ function inlineYaml(value: unknown): string {
 }
 
 function assignment(path: string, values: readonly unknown[]): string {
+  if (values.length === 0) throw new UsageError(`vary has no values for ${path}`);
   for (const value of values) requireData(value, path);
   return `${path}=${values.map(inlineYaml).join(',')}`;
 }
@@ -60,14 +61,21 @@ const FORMS = {
 function flagsOfChange([name, given]: [string, unknown]): string[] {
   const settings = entriesOf(given, FORMS.change);
   if (settings.length === 0) throw new UsageError(`the change "${name}" sets nothing`);
-  if (name.includes('=')) throw new UsageError(`the name of the change "${name}" must not contain =`);
-  return settings.map(([path, value]) => `${name}:${assignment(path, [value])}`);
+  const label = name.includes('=') ? JSON.stringify(name) : name;
+  return settings.map(([path, value]) => `${label}:${assignment(path, [value])}`);
 }
 
 function flagValue(option: string, given: unknown): FlagValues[string] {
-  if (option === 'set') return entriesOf(given, FORMS.set).map(([path, value]) => assignment(path, [value]));
-  if (option === 'vary') return entriesOf(given, FORMS.vary).map(([path, values]) => assignment(path, [values].flat()));
-  if (option === 'change') return entriesOf(given, FORMS.change).flatMap(flagsOfChange);
+  if (option === 'set' && !Array.isArray(given))
+    return entriesOf(given, FORMS.set).map(([path, value]) => assignment(path, [value]));
+  if (option === 'vary' || option === 'change') {
+    const entries = entriesOf(given, FORMS[option]);
+    // Otherwise a grid that is empty by mistake would start a search for remedies.
+    if (entries.length === 0) throw new UsageError(`${FORMS[option]}, and is empty: fill it, or leave it out`);
+    return option === 'change'
+      ? entries.flatMap(flagsOfChange)
+      : entries.map(([path, values]) => assignment(path, [values].flat()));
+  }
   if (typeof given === 'boolean') return given;
   const texts = [given].flat().map((value) => {
     if (typeof value === 'string' || typeof value === 'number') return String(value);

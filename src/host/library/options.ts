@@ -9,8 +9,8 @@ export type SettingsByPath = Readonly<Record<string, SettingValue>>;
 
 /** The options that `run` and `compare` share. */
 export interface CommonCallOptions {
-  /** Replaces values of the scenario: `{ 'services.web.instances': 4, duration: '10min' }`. */
-  readonly set?: SettingsByPath;
+  /** Replaces values of the scenario: `{ 'services.web.instances': 4, duration: '10min' }`. It also takes `path=value` texts, such as the `settings` of a remedy. */
+  readonly set?: SettingsByPath | readonly string[];
   /** The number of runs, one for each seed. Default: the scenario's. */
   readonly runs?: number;
   /** The seed of the first run; further seeds count up. Default: the scenario's. */

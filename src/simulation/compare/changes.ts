@@ -3,6 +3,9 @@ import type { Parsed } from '../../core/units/messages.ts';
 import { BASELINE, COMMON_TO_CHANGES, type CompareAxis, type CompareChange } from '../../scenario/compare-spec.ts';
 import { messages } from './messages.ts';
 
+/** A name with an equals sign stands in double quotes. */
+const CHANGE = /^(?:"((?:[^"\\=]|\\.)*=(?:[^"\\]|\\.)*)":|([^=]*):)?\s*([^=:\s]+)\s*=(.*\S.*)$/s;
+
 /**
  * The changes of the file, with those of `--change [NAME:]path=value`. Flags with the same name form one change, which replaces
  * the file's change of that name. A change without a name is called by its text.
@@ -10,8 +13,8 @@ import { messages } from './messages.ts';
 export function mergeChanges(file: readonly CompareChange[], flags: readonly string[]): Parsed<CompareChange[]> {
   const added = new Map<string, CompareChange>();
   for (const text of flags) {
-    const [, label, path, value] = /^(?:([^=]*):)?\s*([^=:\s]+)\s*=(.*\S.*)$/s.exec(text) ?? [];
-    const name = (label ?? text).trim();
+    const [, quoted, label, path, value] = CHANGE.exec(text) ?? [];
+    const name = (quoted?.replace(/\\(.)/g, '$1') ?? label ?? text).trim();
     if (path === undefined || name === '') return { ok: false, message: messages.changeForm(text) };
     if (name === BASELINE) return { ok: false, message: messages.reservedChangeName(name) };
     const [section] = path.split(/[.[]/);

@@ -59,6 +59,7 @@ it('rejects with the reason of an abort before any answer, and with the error of
     throw new Error('mine');
   };
   await expect(run(file, { ...long, onProgress })).rejects.toThrow('mine');
+  await expect(run(file, { ...long, onProgress: async () => onProgress() })).rejects.toThrow('mine');
 });
 
 it('loads a plug-in anew for each call, and for that call alone', async () => {

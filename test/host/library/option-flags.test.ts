@@ -9,6 +9,7 @@ import { argumentsOf, COMMAND_LINE_ONLY, optionName } from '../../../src/host/li
 import { inTurn } from '../../../src/host/library/call-limit.ts';
 import { flagValues, flagWords, scenarioText } from '../../../src/host/library/option-flags.ts';
 import * as library from '../../../src/index.ts';
+import { mergeChanges } from '../../../src/simulation/compare/changes.ts';
 import { parseVary } from '../../../src/simulation/compare/parse-options.ts';
 
 const textOf = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
@@ -24,6 +25,15 @@ it('writes options as they are typed on a command line', () => {
   expect(flagWords(flagValues(options)).join(' ')).toBe(
     '--set a={poisson: 5/s} --change more:b=2 --change more:c=true --no-fast-forward --trace-from=-1s',
   );
+});
+
+it('takes the settings of a remedy as they are', () => {
+  expect(flagValues({ set: ['a={b: 1}'] })).toEqual({ set: ['a={b: 1}'] });
+});
+
+it.each(['n=4', 'a: b', '"quoted"', 'say "n=4": x\\y'])('keeps the name of the change %s', (name) => {
+  const { change } = flagValues({ change: { [name]: { a: 'x=y' } } });
+  expect(mergeChanges([], change as string[])).toEqual({ ok: true, value: [{ name, settings: [['a', 'x=y']] }] });
 });
 
 it('keeps any value whole on its way through --vary', () => {
@@ -43,7 +53,9 @@ it.each([
   [{ skip: 'false' }, 'the option skip takes true or false'],
   [{ seed: [1, 2] }, 'the option seed takes a string or a number'],
   [{ seed: null }, 'the option seed cannot be of type Null'],
-  [{ set: ['a=1'] }, 'set takes values by path'],
+  [{ set: 'a=1' }, 'set takes values by path'],
+  [{ vary: {} }, 'is empty'],
+  [{ vary: { a: [] } }, 'vary has no values for a'],
   [{ set: new Map([['a', 1]]) }, 'set takes values by path'],
   [{ set: { a: undefined } }, 'a must be a string, number, boolean, list or plain object, not undefined'],
   [{ vary: { a: [1, Number.NaN] } }, 'not NaN'],

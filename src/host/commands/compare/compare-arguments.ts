@@ -33,7 +33,7 @@ export const COMPARE_OPTIONS = {
     nargs: 1,
     describe:
       '[NAME:]path=value; repeatable. Try each change alone against the unchanged scenario, and rank them by downtime ' +
-      'saved and cost added. Flags with the same NAME form one change',
+      'saved and cost added. Flags with the same NAME form one change. A NAME that contains = needs double quotes',
   },
   algorithms: {
     string: true,
