@@ -20,6 +20,8 @@ export function runScenario(scenario: Scenario, seed: number): RunResult;
 /** Returns undefined if `onProgress` stopped the run. */
 export function runScenario(scenario: Scenario, seed: number, options: RunOptions): RunResult | undefined;
 export function runScenario(scenario: Scenario, seed: number, options: RunOptions = {}): RunResult | undefined {
+  // Streams are keyed by the seed as text, so `{ seed: 1 }` and `{ seed: 2 }` would give the same run.
+  if (typeof seed === 'object') throw new TypeError('runScenario takes the seed as a number: runScenario(scenario, 1)');
   const run = buildRun(scenario, seed, options);
   warmUp(run);
 

@@ -11,6 +11,7 @@ import { flagValues, flagWords, scenarioText } from '../../../src/host/library/o
 import * as library from '../../../src/index.ts';
 import { mergeChanges } from '../../../src/simulation/compare/changes.ts';
 import { parseVary } from '../../../src/simulation/compare/parse-options.ts';
+import { CRASH } from './scenarios.ts';
 
 const textOf = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 
@@ -91,6 +92,13 @@ it('exports every value that it declares', () => {
   expect([library.SECOND, algorithms.SECOND]).toEqual([1e6, 1e6]);
   for (const entry of ['index', 'algorithms/index', 'testing/index'])
     expect(textOf(`src/${entry}.ts`)).not.toContain('export type *');
+});
+
+it('parses a text without a hash, and refuses options in the place of a seed', () => {
+  const parsed = library.parseScenario({ name: 'a.yaml', text: CRASH });
+  expect(() => parsed.ok && library.runScenario(parsed.scenario, { seed: 1 } as never)).toThrow(
+    'takes the seed as a number',
+  );
 });
 
 it('makes surplus calls wait, and drops one that is aborted meanwhile', async () => {
