@@ -10,6 +10,7 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { ChannelPlan } from './channels/channel.ts';
 import type { ClusterControl } from './control.ts';
+import type { DiskFaults } from './disk/disk-faults.ts';
 import type { Transport } from './topology.ts';
 import type { ClusterTransfers } from './transfers/cluster-transfers.ts';
 import type { RequestQueueStatistics } from './waiting-requests.ts';
@@ -111,8 +112,12 @@ export interface Cluster extends ClusterControl, ControlWatch {
   isCutOff(from: NodeId, to: NodeId): boolean;
   /** Bytes per second that the link can carry now, with all impairments; Infinity for no limit. */
   linkBandwidth(from: NodeId, to: NodeId): number;
+  /** The latency that faults add to the link now: the sum of their medians. */
+  addedLatency(from: NodeId, to: NodeId): Micros;
   /** Bytes per second of the node's disk now, with all slowdowns; Infinity for no limit. */
   diskBandwidth(node: NodeId): number;
+  /** The faults in force on the node's disk. */
+  diskFaults(node: NodeId): DiskFaults;
   /** See `Disk.busyTime`. */
   diskBusyTime(node: NodeId): number;
   /** Adds extrapolated work to it. */

@@ -76,6 +76,7 @@ function nodeControl(runtime: ClusterRuntime) {
     },
     clockError: (id) => runtime.node(id).clock.wall(runtime.kernel.machineNow) - runtime.kernel.machineNow,
     diskBandwidth: (id) => runtime.node(id).disk.bandwidth(),
+    diskFaults: (id) => runtime.node(id).disk.faults,
     diskBusyTime: (id) => runtime.node(id).usedDisk?.busyTime ?? 0,
     addDiskUse(id, busy) {
       if (busy > 0) runtime.node(id).disk.busyTime += busy;
@@ -123,6 +124,7 @@ function networkControl(runtime: ClusterRuntime) {
     connected: (from, to) => isUp(runtime.node(from)) && isUp(runtime.node(to)) && !isCutOff(from, to),
     isCutOff,
     linkBandwidth: (from, to) => network.bandwidth(runtime.node(from).plan, runtime.node(to).plan),
+    addedLatency: (from, to) => network.addedLatency(from, to),
     lateMessages: () => network.late(),
     impair: (impairment) => network.impair(impairment),
     resetConnections: (one, other, touch) => network.reset(new Set(one), new Set(other), touch),

@@ -1,7 +1,7 @@
 /**
  * How long clients would wait for an answer if another replica led: there and back, and from there to the nearest quorum and
- * back. By where the requests of late came from, and by the median latencies of the links, as an operator knows them: what
- * faults do to the network does not count.
+ * back. By where the requests of late came from, and by the median latencies of the links now, as pings would measure
+ * them: delays, partitions and machines that are down count, but partial packet loss and queues do not.
  */
 
 import { isStoreRequest } from '../../algorithms/client-library/store-messages.ts';
@@ -11,8 +11,8 @@ import type { ProcessId } from '../../algorithms/environment.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
-import type { Micros } from '../../core/time.ts';
-import type { Cluster } from '../../engine/cluster/cluster.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
+import { areConnected, type Cluster } from '../../engine/cluster/cluster.ts';
 import { linkBetween } from '../../engine/cluster/network/link.ts';
 import type { StoreReplica } from './store-replica.ts';
 
@@ -82,14 +82,24 @@ export function watchLoadOfLate(roundTrip: (a: ProcessId, b: ProcessId) => Micro
   };
 }
 
+/** Stands for a ping without an answer. It is finite, so that the number of unreachable clients still counts. */
+const UNREACHABLE: Micros = 60 * SECOND;
+
 /** Median times there and back between the machines of two processes. */
-export function medianRoundTrips({ topology, nodeOf }: Cluster): (a: ProcessId, b: ProcessId) => Micros {
+export function medianRoundTrips(cluster: Cluster): (a: ProcessId, b: ProcessId) => Micros {
+  const { topology, nodeOf, addedLatency } = cluster;
   const known = new Map<string, Micros>();
   const median = (from: ProcessId, to: ProcessId): Micros => {
     const link = linkBetween(topology.links, topology.nodes[nodeOf(from)], topology.nodes[nodeOf(to)]);
     return createDistribution(link.latency).quantile(0.5);
   };
-  return (a, b) => (a === b ? 0 : getOrCreate(known, `${a} ${b}`, () => median(a, b) + median(b, a)));
+  return (a, b) => {
+    if (a === b) return 0;
+    const [one, other] = [nodeOf(a), nodeOf(b)];
+    if (!areConnected(cluster, one, other)) return UNREACHABLE;
+    const healthy = getOrCreate(known, `${a} ${b}`, () => median(a, b) + median(b, a));
+    return healthy + addedLatency(one, other) + addedLatency(other, one);
+  };
 }
 
 /** Tells `load` what the replica is asked for as a leader, and by whom. */

@@ -70,7 +70,8 @@ export class Disk {
   private readonly active: DiskFault[] = [];
   /** By owner: the bytes that are in no log. */
   private reserved: Map<string, number> | undefined;
-  private faults: DiskFaults = NO_DISK_FAULTS;
+  /** Changed only by `fault`. */
+  faults: DiskFaults = NO_DISK_FAULTS;
   /** The operations in progress, which share an fsync. */
   private serving: DiskOperation[] = [];
   private waiting: DiskOperation[] = [];

@@ -137,6 +137,16 @@ export class Network {
     return rate;
   }
 
+  /** See `Cluster.addedLatency`. */
+  addedLatency(from: NodeId, to: NodeId): number {
+    let sum = 0;
+    for (const impairment of this.impairments.active) {
+      if (from !== to && impairment.from.has(from) && impairment.to.has(to))
+        sum += impairment.extraLatency?.quantile(0.5) ?? 0;
+    }
+    return sum;
+  }
+
   /** The time that the messages queued for the link still take. */
   backlog(from: NodePlan, to: NodePlan): number {
     return this.links.between(from, to).backlog(this.parts.kernel.machineNow);
