@@ -124,9 +124,10 @@ function ofFileSystems(outcome: Outcome): Finding[] {
     const { nodes, server } = scenario.services.find((service) => service.name === name) as FileSystemSpec;
     const repairing = samples.filter(({ copyRate, underReplicated }) => copyRate > 0 || underReplicated > 0);
     const busy = values.rebalanceTraffic > 0 ? 1 : repairing.length / samples.length;
+    const ratio = scenario.compression?.find(({ service }) => service === name)?.ratio ?? 1;
     const bandwidthOf = (node: NodeId): number => {
       const links = sum(nodes.map((other) => (other === node ? 0 : linkOf(outcome, node, other))));
-      return Math.min(server.diskBandwidth, server.linkBandwidth, diskOf(outcome, node), links);
+      return Math.min(server.diskBandwidth, server.linkBandwidth * ratio, diskOf(outcome, node), links * ratio);
     };
     const bytes = values.repairTraffic + values.rebalanceTraffic;
     return atMost(`the copies of ${name}`, bytes, busy * toSeconds(scenario.duration), sum(nodes.map(bandwidthOf)));

@@ -27,6 +27,11 @@ export interface BlockPlacer {
   choose(holders: readonly number[], isEligible: (server: number) => boolean, random: RandomStream): number | undefined;
   /** Whether rebalancing may move a fragment `from` one server `to` another, while the rest stay on `others`. Absent: always. */
   allowsMove?(others: readonly number[], from: number, to: number): boolean;
+  /**
+   * How far a block on `holders` is from a placement that the policy would choose if all servers were up: 0 if it is such a one.
+   * When servers return, single fragments are moved to them as long as that lowers this number. Absent: always 0.
+   */
+  misplacement?(holders: readonly number[]): number;
 }
 
 /** Draws before `drawServer` looks at every server. */

@@ -113,6 +113,14 @@ export const copysets: BuiltIn<BlockPlacement> = {
         return open[randomInteger(random, open.length)].find(isEligible);
       },
       allowsMove: (others, _from, to) => byServer[to].some((copyset) => holdsAll(copyset, others)),
+      misplacement(holders) {
+        let fewestOutside = holders.length;
+        for (const holder of holders) {
+          for (const copyset of byServer[holder])
+            fewestOutside = Math.min(fewestOutside, holders.filter((each) => !copyset.includes(each)).length);
+        }
+        return fewestOutside;
+      },
     };
   },
 };

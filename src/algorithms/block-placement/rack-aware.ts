@@ -26,6 +26,21 @@ function createCrowding({ servers, width }: BlockLayout) {
   };
 }
 
+type Crowding = ReturnType<typeof createCrowding>;
+
+const totalOf = (crowding: Crowding, holders: readonly number[]): number =>
+  holders.reduce((sum, holder) => sum + crowding.of(holder, holders), 0);
+
+/** One of the most even placements that the layout allows. */
+function spreadEvenly({ servers, width }: BlockLayout, crowding: Crowding): number[] {
+  const holders: number[] = [];
+  while (holders.length < Math.min(width, servers.length)) {
+    const free = [...servers.keys()].filter((server) => !holders.includes(server));
+    holders.push(free.reduce((a, b) => (crowding.of(b, holders) < crowding.of(a, holders) ? b : a)));
+  }
+  return holders;
+}
+
 export const rackAware: BuiltIn<BlockPlacement> = {
   name: 'rack-aware',
   summary: 'spreads the fragments of a block evenly over zones, then over racks, and otherwise at random',
@@ -35,6 +50,7 @@ export const rackAware: BuiltIn<BlockPlacement> = {
   create(layout) {
     const count = layout.servers.length;
     const crowding = createCrowding(layout);
+    const leastTotal = totalOf(crowding, spreadEvenly(layout, crowding));
     return {
       choose(holders, isEligible, random) {
         const atMost = (limit: number) => (server: number) =>
@@ -53,6 +69,7 @@ export const rackAware: BuiltIn<BlockPlacement> = {
         const all = [...others, from];
         return crowding.of(to, others) <= before && others.every((other) => crowding.of(other, all) <= before);
       },
+      misplacement: (holders) => Math.max(0, totalOf(crowding, holders) - leastTotal),
     };
   },
 };

@@ -26,6 +26,12 @@ export const randomPlacement: BuiltIn<BlockPlacement> = {
         }
         return drawServer(count, isEligible, random);
       },
+      misplacement(holders) {
+        if (window >= count - 1) return 0;
+        const outsideWindowOf = (first: number): number =>
+          holders.filter((each) => (each - first + count) % count > window).length;
+        return Math.min(holders.length, ...holders.map(outsideWindowOf));
+      },
     };
   },
 };

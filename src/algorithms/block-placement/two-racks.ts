@@ -15,7 +15,8 @@ export const twoRacks: BuiltIn<BlockPlacement> = {
   options: {},
   create({ servers, width }) {
     const racksOf = (holders: readonly number[]): number => new Set(holders.map((each) => servers[each].rack)).size;
-    const perRackMax = Math.floor((width - 1) / racksOf([...servers.keys()])) + 2;
+    const racks = racksOf([...servers.keys()]);
+    const perRackMax = Math.floor((width - 1) / racks) + 2;
     const beside =
       (holder: number): Preference =>
       (server) =>
@@ -35,6 +36,11 @@ export const twoRacks: BuiltIn<BlockPlacement> = {
         return drawServer(servers.length, isEligible, random);
       },
       allowsMove: (others, from, to) => racksOf([...others, to]) >= racksOf([...others, from]),
+      misplacement(holders) {
+        const missingRacks = Math.max(0, Math.min(2, racks, holders.length) - racksOf(holders));
+        const excess = holders.filter((each, i) => holders.slice(0, i).filter(beside(each)).length >= perRackMax);
+        return missingRacks + excess.length;
+      },
     };
   },
 };

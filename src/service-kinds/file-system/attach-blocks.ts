@@ -1,14 +1,12 @@
 /** Connects the block layer to the cluster: it learns which data servers are reachable, and what faults do to their disks. */
 
-import { getOrCreate } from '../../core/get-or-create.ts';
+import { bulkCoding } from '../../engine/cluster/channels/bulk-coding.ts';
 import type { Cluster } from '../../engine/cluster/cluster.ts';
-import type { DiskFault } from '../../engine/cluster/control.ts';
-import { foldDiskFaults } from '../../engine/cluster/disk/disk-faults.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { InstallContext } from '../../engine/service-runtime/service-kind.ts';
 import type { BlockHardware } from './blocks/block-hardware.ts';
 import { BlockLayer } from './blocks/block-layer.ts';
-import type { FileSystemSpec } from './file-system.ts';
+import { type FileSystemSpec, fragmentSize } from './file-system.ts';
 
 export type BlockWorld = Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed' | 'gates'>;
 
@@ -29,7 +27,8 @@ const LIMITED = 2;
 const UNLIMITED = 3;
 
 /** Pipes without a limit are left out, which makes a copy cheaper. */
-function hardwareOf(nodes: readonly NodeId[], cluster: Cluster): BlockHardware {
+function hardwareOf(spec: FileSystemSpec, cluster: Cluster): BlockHardware {
+  const { name, nodes } = spec;
   const { transfers, topology } = cluster;
   const isLimited = nodes.map((node) => Number.isFinite(topology.nodes[node].machine.disk.bandwidth));
   /** By source and target; 0 until the link is looked up. Choosing a target asks about many links, which is slow without this. */
@@ -48,6 +47,7 @@ function hardwareOf(nodes: readonly NodeId[], cluster: Cluster): BlockHardware {
   };
   return {
     transfers,
+    coding: bulkCoding(cluster.channels, name, fragmentSize(spec)),
     isLinked: (from, to) => stateOf(from, to) !== CUT,
     link: (from, to) => (stateOf(from, to) === LIMITED ? transfers.link(nodes[from], nodes[to]) : undefined),
     disk: (server) => (isLimited[server] ? transfers.disk(nodes[server]) : undefined),
@@ -61,10 +61,9 @@ export function attachBlocks(
   leader: () => NodeId | undefined,
 ): AttachedBlocks {
   const places = spec.nodes.map((node) => cluster.topology.nodes[node]);
-  const layer = new BlockLayer(spec, places, seed, hardwareOf(spec.nodes, cluster));
+  const layer = new BlockLayer(spec, places, seed, hardwareOf(spec, cluster));
   const serverOf = new Map(spec.nodes.map((node, server) => [node, server]));
   const { voters } = spec.metadata;
-  const diskFaults = new Map<number, Set<DiskFault>>();
   const changedNodes = new Set<NodeId>();
   let isDue = false;
   let hasNetworkChanged = false;
@@ -112,10 +111,7 @@ export function attachBlocks(
     const server = serverOf.get(change.node);
     if (server === undefined) return;
     if (change.type !== 'disk') return current()[change.type](server);
-    const active = getOrCreate(diskFaults, server, () => new Set<DiskFault>());
-    if (change.isActive) active.add(change.fault);
-    else active.delete(change.fault);
-    current().setDisk(server, foldDiskFaults([...active]));
+    current().setDisk(server, cluster.diskFaults(change.node));
   });
   const carried = (node: NodeId): number =>
     Math.max(...layer.state.pipesOf(serverOf.get(node) as number).map((pipe) => cluster.transfers.carried(pipe)));

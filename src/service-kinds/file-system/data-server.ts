@@ -1,6 +1,7 @@
 /** A data server's process. It serves reads and writes one after the other, sharing its disk with copies and backups. */
 import type { Environment, Message, Process, ProcessId, TimerId } from '../../algorithms/environment.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
+import { type DiskFaults, NO_DISK_FAULTS } from '../../engine/cluster/disk/disk-faults.ts';
 import type { BlockLayer } from './blocks/block-layer.ts';
 import type { BlockState } from './blocks/block-state.ts';
 
@@ -24,22 +25,43 @@ export interface DataReply extends Message {
 export const HEADER_BYTES = 64;
 /** The time of a disk access, apart from its bytes. */
 export const ACCESS_TIME: Micros = 200;
-/** A request that would wait longer is refused. */
+/** Requests are refused while the queue is longer. */
 const BACKLOG_MAX: Micros = 30 * SECOND;
 
-/** Takes the server's pipes for so many bytes. Returns how long that takes without the queue, and how long it would without transfers. */
-function occupy(state: BlockState, server: number, bytes: number): { readonly takes: Micros; readonly work: number } {
-  const { disk } = state.servers[server];
+/** A request's use of its server, before faults are applied. Times are in microseconds. */
+interface Work {
+  readonly disk: number;
+  /** The further time for which a slow network interface holds up a healthy disk. */
+  readonly link: number;
+  /** The share of both that it would take without transfers. */
+  readonly ownShare: number;
+}
+
+interface Job extends Work {
+  readonly request: DataRequest;
+  readonly queuedAt: Micros;
+}
+
+const timeOf = ({ disk, link }: Work, { factor, stall }: DiskFaults): Micros =>
+  Math.round(Math.max(disk * factor, disk + link) + stall);
+
+/** Takes the server's pipes for so many bytes. */
+function occupy(state: BlockState, server: number, bytes: number): Work {
+  const { disk: faults, pipes } = state.servers[server];
+  let ofDisk = 0;
   let longest = 0;
   let longestAlone = 0;
   for (const pipe of state.pipesOf(server)) {
     // The pipe of a machine that has just started follows it later in this instant.
     const alone = pipe.bandwidth > 0 ? (bytes / pipe.bandwidth) * SECOND : 0;
-    longest = Math.max(longest, alone * state.hardware.transfers.occupy(pipe, alone));
-    longestAlone = Math.max(longestAlone, alone);
+    const healthy = pipe === pipes.link ? alone : alone / faults.factor;
+    const shared = healthy * state.hardware.transfers.occupy(pipe, alone);
+    if (pipe !== pipes.link) ofDisk = Math.max(ofDisk, shared);
+    longest = Math.max(longest, shared);
+    longestAlone = Math.max(longestAlone, healthy);
   }
-  const access = ACCESS_TIME * disk.factor + disk.stall;
-  return { takes: Math.round(access + longest), work: access + longestAlone };
+  const ownShare = (ACCESS_TIME + longestAlone) / (ACCESS_TIME + longest);
+  return { disk: ACCESS_TIME + ofDisk, link: longest - ofDisk, ownShare };
 }
 
 /** What a data server has done in all its incarnations. Times are in microseconds. */
@@ -57,8 +79,11 @@ export class DataServerProcess implements Process {
   private readonly blocks: () => BlockLayer;
   private readonly totals: DataServerTotals;
   /** The first one is being served. */
-  private readonly queue: { readonly request: DataRequest; readonly takes: Micros; readonly work: number }[] = [];
-  /** The service times of the queue together. */
+  private readonly queue: Job[] = [];
+  /** When the first one ends, and the faults of the disk that this time assumes. */
+  private dueAt: Micros = 0;
+  private faults = NO_DISK_FAULTS;
+  /** The service times of the queue together, on a healthy disk. */
   backlog: Micros = 0;
   private countedUntil: Micros = 0;
 
@@ -74,7 +99,7 @@ export class DataServerProcess implements Process {
     const { state } = this.blocks();
     this.totals.requests++;
     const isFull = request.kind === 'files/write' && state.servers[this.server].disk.full;
-    if (isFull || this.backlog > BACKLOG_MAX) {
+    if (isFull || this.isOverloaded()) {
       this.reply(request, false);
       return;
     }
@@ -82,18 +107,41 @@ export class DataServerProcess implements Process {
     const [next, ...downstream] = request.downstream;
     const forwarded: DataRequest = { ...request, downstream };
     if (next !== undefined) this.environment.send(next, forwarded, HEADER_BYTES + request.bytes);
-    const { takes, work } = occupy(state, this.server, request.bytes);
+    const job = { ...occupy(state, this.server, request.bytes), request, queuedAt: this.environment.now() };
     this.count();
-    this.backlog += takes;
-    if (this.queue.push({ request, takes, work }) === 1) this.environment.setTimer(0, takes);
+    this.backlog += timeOf(job, NO_DISK_FAULTS);
+    if (this.queue.push(job) === 1) this.serve(1);
   }
 
   timeout(_timer: TimerId): void {
     this.count();
-    const [{ request, takes }] = this.queue.splice(0, 1);
-    this.backlog -= takes;
+    const job = this.queue.shift() as Job;
+    const { request } = job;
+    this.backlog -= timeOf(job, NO_DISK_FAULTS);
     this.reply(request, request.kind === 'files/write' || this.blocks().verify(request.block, this.server));
-    if (this.queue.length > 0) this.environment.setTimer(0, this.queue[0].takes);
+    if (this.queue.length > 0) this.serve(1);
+  }
+
+  /** The rest of the request in service goes on at the disk's new speed. */
+  diskChanged(): void {
+    const left = this.dueAt - this.environment.now();
+    if (this.queue.length > 0 && left > 0) this.serve(left / timeOf(this.queue[0], this.faults));
+  }
+
+  /** Sets the timer for this share of the first request. */
+  private serve(share: number): void {
+    this.faults = this.blocks().state.servers[this.server].disk;
+    const takes = Math.round(share * timeOf(this.queue[0], this.faults));
+    this.dueAt = this.environment.now() + takes;
+    this.environment.setTimer(0, takes);
+  }
+
+  /** A slow disk may recover at any moment, so it counts only by the wait that it has already caused. */
+  private isOverloaded(): boolean {
+    const [first] = this.queue;
+    if (first === undefined) return false;
+    const isSlowed = timeOf(first, this.faults) > timeOf(first, NO_DISK_FAULTS);
+    return this.backlog > BACKLOG_MAX || (isSlowed && this.environment.now() - first.queuedAt > BACKLOG_MAX);
   }
 
   /** Brings the totals up to now. */
@@ -103,7 +151,7 @@ export class DataServerProcess implements Process {
     const elapsed = now - this.countedUntil;
     this.countedUntil = now;
     if (queue.length === 0) return;
-    totals.busy += (elapsed * queue[0].work) / Math.max(1, queue[0].takes);
+    totals.busy += elapsed * queue[0].ownShare;
     totals.waited += elapsed * (queue.length - 1);
   }
 

@@ -61,6 +61,11 @@ export function installFileSystem(spec: FileSystemSpec, world: BlockWorld): File
       create: (environment) => new DataServerProcess(environment, server, blocks.current, totals[server]),
     }),
   );
+  const running = (server: number) => cluster.processAt(processes[server]) as DataServerProcess | undefined;
+  cluster.watchControls((change) => {
+    const server = change.type === 'disk' ? serverOf.get(change.node) : undefined;
+    if (server !== undefined) running(server)?.diskChanged();
+  });
   const writers = new WeakMap<object, ProcessId>();
   trace.subscribe('node', (observation) => {
     // A node's event comes before its processes end.
@@ -118,7 +123,7 @@ export function installFileSystem(spec: FileSystemSpec, world: BlockWorld): File
     totalsOf(node) {
       const server = serverOf.get(node);
       if (server === undefined) return undefined;
-      (cluster.processAt(processes[server]) as DataServerProcess | undefined)?.count();
+      running(server)?.count();
       return totals[server];
     },
     backlog,

@@ -1,17 +1,11 @@
-/**
- * Copies the data of ranges to new replicas, as transfers from disk to disk. Compression and encryption limit the rate of a copy and
- * count in the totals of the store's channel, but they keep no core from other work.
- */
+/** Copies the data of ranges to new replicas, as transfers from disk to disk. */
 
-import { type Micros, SECOND } from '../../core/time.ts';
+import type { Micros } from '../../core/time.ts';
+import { bulkCoding } from '../../engine/cluster/channels/bulk-coding.ts';
 import type { Transfer } from '../../engine/cluster/transfers/transfer.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { InstallContext } from '../../engine/service-runtime/service-kind.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
-
-/** What the channel's rule for compression sees of a copy. */
-const COPY = { kind: 'range/copy' };
-const NO_CODEC = { ratio: 1, compress: Number.POSITIVE_INFINITY, decompress: Number.POSITIVE_INFINITY };
 
 export class ReplicaCopies {
   private readonly spec: ShardedStoreSpec;
@@ -30,14 +24,10 @@ export class ReplicaCopies {
     const { cluster, kernel, trace } = this.context;
     const since = kernel.now;
     const { transfers, channels } = cluster;
-    const channel = channels?.channels.get(spec.name);
-    const { ratio, compress, decompress } = channel?.compression?.appliesTo(COPY, bytes)
-      ? channel.compression
-      : NO_CODEC;
-    const encrypt = (channel?.records?.throughput ?? Number.POSITIVE_INFINITY) * ratio;
+    const { ratio, rateMax, count } = bulkCoding(channels, spec.name, bytes);
     const transfer = transfers.startAwaited({
       bytes,
-      rateMax: Math.min(spec.driver.copyRate, compress, decompress, encrypt),
+      rateMax: Math.min(spec.driver.copyRate, rateMax),
       uses: [
         { pipe: transfers.disk(from) },
         { pipe: transfers.link(from, to), share: 1 / ratio },
@@ -46,13 +36,7 @@ export class ReplicaCopies {
       finished: () => {
         this.inFlight.delete(transfer);
         this.finishedAt = kernel.now;
-        if (channel !== undefined && kernel.now >= 0 && kernel.now < (channels?.end ?? 0)) {
-          const { counts, compression } = channel;
-          counts.rawBytes += compression === undefined ? 0 : bytes;
-          counts.compressedBytes += compression === undefined ? 0 : bytes / ratio;
-          counts.compressionWork += (bytes / compress + bytes / decompress) * SECOND;
-          counts.cryptoWork += ((2 * bytes) / encrypt) * SECOND;
-        }
+        count(bytes, kernel.now);
         trace.publish({
           kind: 'copy',
           time: kernel.now,

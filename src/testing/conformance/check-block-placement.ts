@@ -44,6 +44,12 @@ function placeBlocks(policy: BlockPlacement, options: ParameterValues, { servers
   for (let block = 0; block < 10; block++) {
     let holders: number[] = [];
     for (let i = 0; i < width; i++) holders = add(holders);
+    const misplacement = placer.misplacement?.(holders) ?? 0;
+    const reversed = placer.misplacement?.(holders.toReversed()) ?? 0;
+    demand(
+      misplacement >= 0 && misplacement === reversed,
+      'its misplacement is negative, or depends on the order of the holders',
+    );
     add(holders.slice(1), holders[0]);
   }
   return choices;

@@ -35,5 +35,5 @@ export const compressionOf = ({
   appliesTo: (message, bytes) => bytes >= minSize && (messages === 'all' || isSnapshot(message.kind)),
 });
 
-/** Those of consensus protocols, also of plug-ins, have the word in their kind. The others are of replication schemes and of ranges. */
-const isSnapshot = (kind: string): boolean => kind.includes('snapshot') || kind === 'log/copy' || kind === 'range/copy';
+/** Those of consensus protocols, also of plug-ins, have the word in their kind. The others are of replication schemes and of `bulk-coding.ts`. */
+const isSnapshot = (kind: string): boolean => kind.includes('snapshot') || kind === 'log/copy' || kind === 'transfer';

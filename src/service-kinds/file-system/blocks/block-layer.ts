@@ -13,6 +13,7 @@ import type { FileSystemSpec } from '../file-system.ts';
 import { type BlockHardware, bareHardware } from './block-hardware.ts';
 import { BlockState, COMPLETE, LOST, UNREADABLE } from './block-state.ts';
 import { BlockCopies, type CopyPlan } from './copies.ts';
+import { MisplacedBlocks } from './misplaced-blocks.ts';
 import { Rebalancer } from './rebalancer.ts';
 import { RepairQueue } from './repair-queue.ts';
 
@@ -37,6 +38,7 @@ export class BlockLayer {
   replacesLost = true;
 
   private readonly queue: RepairQueue;
+  private readonly misplaced: MisplacedBlocks;
   private readonly rebalancer: Rebalancer;
   private readonly phases: readonly number[];
   private readonly rotRandom: RandomStream;
@@ -68,10 +70,12 @@ export class BlockLayer {
       for (const server of servers) state.servers[server].hasJoined = false;
       state.at(at, () => this.join(servers));
     }
+    this.misplaced = new MisplacedBlocks(state, this.copies);
     for (let block = 0; block < spec.blocks; block++) {
       const holders = state.chooseAll(() => true);
       this.store(block, holders);
       if (holders.length < spec.width) this.learn(block);
+      else if (spec.rebalance && spec.joins.length > 0) this.misplaced.update(block);
     }
     this.countWritable();
   }
@@ -91,7 +95,7 @@ export class BlockLayer {
     const { count, repairTime } = this.copies;
     if (count === 0) return this.state.nextScheduled();
     if (counts[LOST] > 0 || this.suspects.size > 0) return clock.nextScheduled;
-    const moves = this.rebalancer.remaining / this.state.spec.needed;
+    const moves = Math.max(this.misplaced.remaining, this.rebalancer.remaining) / this.state.spec.needed;
     const copies = Math.min(this.queue.length + moves, this.roomForWrites());
     return Math.max(clock.nextScheduled, clock.now + Math.floor((copies * repairTime) / (2 * count)));
   }
@@ -179,6 +183,7 @@ export class BlockLayer {
 
   linksChanged(): void {
     this.copies.reroute();
+    this.misplaced.linksChanged();
     this.serversChanged();
     this.changed();
   }
@@ -204,7 +209,8 @@ export class BlockLayer {
   private changed(): void {
     if (this.hasLeader) {
       this.queue.dispatch();
-      if (this.queue.length === 0) this.rebalancer.dispatch();
+      if (this.queue.length === 0) this.misplaced.dispatch();
+      if (this.queue.length + this.misplaced.remaining === 0) this.rebalancer.dispatch();
     }
     if (this.state.map.roomChanges !== this.countedAt) this.countWritable();
     for (const listener of this.listeners) listener();
@@ -233,6 +239,7 @@ export class BlockLayer {
 
   private serversChanged(): void {
     this.countWritable();
+    this.misplaced.serversChanged();
     this.rebalancer.serversChanged();
     this.queue.retryParked();
     this.replace(this.unplaced.splice(0));
@@ -316,6 +323,7 @@ export class BlockLayer {
       if (rotten.length === 0 && read.length === sources.length) map.place(slot, target);
     }
     this.learn(block);
+    this.misplaced.update(block);
     // A copy that breaks off does so within another change.
     if (isComplete) this.changed();
   }
@@ -354,6 +362,7 @@ export class BlockLayer {
       else {
         this.store(block, holders);
         state.setCondition(block, COMPLETE);
+        this.misplaced.update(block);
       }
     }
   }

@@ -112,6 +112,17 @@ export class BlockState {
     return hasJoined && !disk.full && this.map.room[server] > 0;
   }
 
+  /** The fragments that the server will hold once its copies have ended. */
+  held(server: number): number {
+    const { incoming, outgoing } = this.servers[server];
+    return this.map.slots[server].length + incoming - outgoing;
+  }
+
+  /** See `BlockPlacer.misplacement`. */
+  misplacement(holders: readonly number[]): number {
+    return this.placer.misplacement?.(holders) ?? 0;
+  }
+
   /** The pipes that the bytes of a block pass within a server. An interface that is faster than the disk never limits them. */
   pipesOf(server: number): Pipe[] {
     const { disk, link } = this.servers[server].pipes;

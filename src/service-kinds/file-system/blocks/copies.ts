@@ -26,7 +26,7 @@ interface Copy extends CopyPlan {
 const NONE: readonly Copy[] = [];
 
 export class BlockCopies {
-  /** The bytes that ended copies have sent, those of aborted ones included. */
+  /** The bytes that ended copies have sent before compression, those of aborted ones included. */
   readonly bytes = { repair: 0, move: 0 };
   readonly countMax: number;
   /** How long a repair takes between healthy servers. */
@@ -40,10 +40,11 @@ export class BlockCopies {
 
   constructor(state: BlockState, ended: (copy: CopyPlan, isComplete: boolean) => void) {
     const { repair, server, blockSize } = state.spec;
-    const share = Math.min(server.diskBandwidth, server.linkBandwidth) / (repair.copiesPerServer + 1);
+    const { coding } = state.hardware;
+    const share = Math.min(server.diskBandwidth, server.linkBandwidth * coding.ratio) / (repair.copiesPerServer + 1);
     this.state = state;
     this.ended = ended;
-    this.rateMax = Math.min(repair.copyRate, repair.bandwidth, share);
+    this.rateMax = Math.min(repair.copyRate, repair.bandwidth, share, coding.rateMax);
     this.budget = new Pipe(repair.bandwidth);
     this.countMax = Math.floor(repair.bandwidth / this.rateMax);
     this.repairTime = (blockSize / this.rateMax) * SECOND;
@@ -107,11 +108,16 @@ export class BlockCopies {
     const { state, rateMax } = this;
     const share = 1 / sources.length;
     const uses: PipeUse[] = [{ pipe: this.budget }];
-    for (const pipe of state.pipesOf(target)) uses.push({ pipe });
+    const { ratio } = state.hardware.coding;
+    const useServer = (server: number, part: number): void => {
+      const { link } = state.servers[server].pipes;
+      for (const pipe of state.pipesOf(server)) uses.push({ pipe, share: pipe === link ? part / ratio : part });
+    };
+    useServer(target, 1);
     for (const source of sources) {
       const link = state.hardware.link(source, target);
-      if (link !== undefined) uses.push({ pipe: link, share });
-      for (const pipe of state.pipesOf(source)) uses.push({ pipe, share });
+      if (link !== undefined) uses.push({ pipe: link, share: share / ratio });
+      useServer(source, share);
     }
     return state.hardware.transfers.start({ bytes, rateMax, uses, finished });
   }
@@ -129,7 +135,9 @@ export class BlockCopies {
     else this.byBlock.set(block, others);
     const left = copy.transfer.plan.bytes - hardware.transfers.cancel(copy.transfer);
     this.account(copy, -1);
-    this.bytes[copy.purpose] += this.sizeOf(copy.sources) - left;
+    const copied = this.sizeOf(copy.sources) - left;
+    this.bytes[copy.purpose] += copied;
+    hardware.coding.count(copied, this.state.clock.now);
     this.ended(copy, isComplete);
   }
 

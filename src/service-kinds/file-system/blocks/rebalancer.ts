@@ -23,7 +23,7 @@ export class Rebalancer {
   /** The number of moves that are still to start, at most. */
   get remaining(): number {
     let sum = 0;
-    for (const server of this.filling) sum += Math.max(0, this.mean - this.held(server));
+    for (const server of this.filling) sum += Math.max(0, this.mean - this.state.held(server));
     return sum;
   }
 
@@ -46,21 +46,16 @@ export class Rebalancer {
     const { state, copies, filling } = this;
     while (filling.size > 0 && copies.count < copies.countMax) {
       for (const server of filling) {
-        const isDone = this.held(server) >= this.mean || !state.hasRoom(server);
+        const isDone = state.held(server) >= this.mean || !state.hasRoom(server);
         if (!isDone && !state.servers[server].isReachable) this.interrupted.add(server);
         if (isDone || !state.servers[server].isReachable) filling.delete(server);
       }
       const targets = [...filling].filter((server) => copies.isFree(server));
       if (targets.length === 0) return;
-      const outcome = this.moveNext(targets.sort((a, b) => this.held(a) - this.held(b)));
+      const outcome = this.moveNext(targets.sort((a, b) => state.held(a) - state.held(b)));
       if (outcome === 'busy') return;
       if (outcome === 'none') for (const server of targets) filling.delete(server);
     }
-  }
-
-  private held(server: number): number {
-    const { incoming, outgoing } = this.state.servers[server];
-    return this.state.map.slots[server].length + incoming - outgoing;
   }
 
   private isLinked(from: number, to: number): boolean {
@@ -73,19 +68,20 @@ export class Rebalancer {
   private moveNext(targets: readonly number[]): 'started' | 'busy' | 'none' {
     const { state, copies } = this;
     const { map, placer, spec } = state;
-    const least = Math.max(DONOR_SHARE * this.mean, this.held(targets[0]) + 1);
-    const isDonor = (server: number): boolean => this.held(server) > least && !this.filling.has(server);
+    const least = Math.max(DONOR_SHARE * this.mean, state.held(targets[0]) + 1);
+    const isDonor = (server: number): boolean => state.held(server) > least && !this.filling.has(server);
     for (let left = spec.blocks; left > 0; left--, this.cursor = (this.cursor + 1) % spec.blocks) {
       const block = this.cursor;
       if (state.conditions[block] !== COMPLETE || !map.hasHolder(block, isDonor)) continue;
       if (copies.of(block).length > 0) continue;
       const holders = map.holdersOf(block);
-      for (const from of holders.filter(isDonor).sort((a, b) => this.held(b) - this.held(a))) {
+      for (const from of holders.filter(isDonor).sort((a, b) => state.held(b) - state.held(a))) {
         const others = holders.filter((server) => server !== from);
         const takes = (to: number): boolean =>
-          this.held(to) + 1 < this.held(from) &&
+          state.held(to) + 1 < state.held(from) &&
           !holders.includes(to) &&
           placer.allowsMove?.(others, from, to) !== false &&
+          state.misplacement([...others, to]) <= state.misplacement(holders) &&
           this.isLinked(from, to);
         const target = targets.find(takes);
         if (target === undefined) continue;

@@ -15,6 +15,7 @@ import type { RunResult } from '../../../engine/measure/result.ts';
 import type { DurabilityModel } from '../../../engine/service-runtime/durability-model.ts';
 import { kindOf } from '../../../engine/service-runtime/registry.ts';
 import type { RareEventsSpec, Scenario } from '../../../scenario/scenario.ts';
+import { Channels } from '../../install-channels.ts';
 import { type BiasedFaults, biasFaults } from './biased-faults.ts';
 
 /** Virtual time is exact for 285 years. A new cluster is built after the first of these times. */
@@ -31,10 +32,11 @@ interface LossWorld {
   lostBefore: number;
 }
 
-function buildWorld({ topology, services, faults }: Scenario, name: string, seed: number, bias: number): LossWorld {
+function buildWorld(scenario: Scenario, name: string, seed: number, bias: number): LossWorld {
+  const { topology, services, faults } = scenario;
   const kernel = new Kernel();
   const trace = createTrace();
-  const cluster = createCluster(kernel, trace, topology, seed);
+  const cluster = createCluster(kernel, trace, topology, seed, undefined, Channels.of(scenario)?.plan);
   const parts = { kernel, trace, cluster, seed };
   const models = services.flatMap((spec) => kindOf(spec).durability?.(spec, parts) ?? []);
   const model = models.find(({ view }) => view.name === name) as DurabilityModel;
