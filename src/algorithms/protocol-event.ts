@@ -77,8 +77,13 @@ export type ProtocolEvent =
   /**
    * A transfer to a lagging replica begins or is repeated. It ends with `caught-up`, or is `cancelled` if it had nothing to send.
    * `repaired`: the replica has received keys from anti-entropy or read repair, and may still lack others.
+   * `needed`: the replica stays a member, but is not up to date until `caught-up` or `cancelled`.
    */
-  | { readonly type: 'catch-up'; readonly peer: ProcessId; readonly phase: 'started' | 'cancelled' | 'repaired' }
+  | {
+      readonly type: 'catch-up';
+      readonly peer: ProcessId;
+      readonly phase: 'started' | 'cancelled' | 'repaired' | 'needed';
+    }
   | { readonly type: 'transfer'; readonly to: ProcessId; readonly phase: 'started' | 'sent' | 'aborted' }
   | { readonly type: 'truncated'; readonly from: number; readonly term: number }
   | { readonly type: 'compacted'; readonly index: number }

@@ -81,6 +81,7 @@ function drawFailoverSteps(draw: Draw, { redundant }: Constraints): Mapping {
     ...draw.maybe(0.3, () => ({ agreementDelay: { uniform: '0s..1s' }, shutdownDelay: '500ms', promotionDelay: '2s' })),
     ...draw.maybe(0.3, () => ({ selfFencing: false, closedTimeout: '4s', demotionDelay: '5s', demoteAfter: '6s' })),
     minBackups: draw.maybe(0.15, () => 1),
+    ...draw.maybe(0.3, () => ({ dropLaggingAfter: '4s', keepSilentFor: '30s' })),
   };
 }
 

@@ -81,8 +81,10 @@ export interface Shipment {
   /** When something was sent or answered last. */
   activeAt: Micros;
   /** Since when, and how many bytes of data have been sent. */
-  readonly begunAt: Micros;
+  begunAt: Micros;
   bytes: number;
+  /** See `primary-backup/silent-members.ts`. */
+  isBehind?: boolean;
   /** For a joining replica: the update that it must reach in this catch-up round, and when the round began. */
   round: { readonly target: number; readonly since: Micros } | undefined;
 }

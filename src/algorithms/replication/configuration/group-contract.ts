@@ -57,6 +57,8 @@ export interface GroupOptions {
   readonly selfFencing?: boolean;
   /** The longest wait after the connection to the leader has been closed. Default, or 0: no limit of its own. */
   readonly closedTimeout?: Micros;
+  /** A leader that waits for no follower keeps a silent one for at least this time. Default: 0. */
+  readonly keepSilentFor?: Micros;
   /** A transfer deposes the leader without asking it. Default: false. */
   readonly forcedSwitchover?: boolean;
   /** Default: none. */
@@ -98,6 +100,8 @@ export interface Member {
   hasEverything(process: ProcessId): boolean;
   /** Called on the leader: whether `members`, leader first, hold enough copies to go on without the others. Default: true. */
   canShrinkTo?(members: readonly ProcessId[]): boolean;
+  /** Called on the leader: whether `process` is too far behind to stay. Default: false. */
+  lags?(process: ProcessId): boolean;
   /** Whether a commit waits for every member. Default: true. */
   waitsForEach?(): boolean;
   /** Whether the second member may lack an acknowledged update that a later member has. Default: false. */

@@ -2,9 +2,9 @@
 import type { Micros } from '../../../core/time.ts';
 import type { ProcessId } from '../../environment.ts';
 import type { GroupMessageOf } from './group-contract.ts';
-import { EVICTION_SHARE, type GroupView } from './group-view.ts';
+import { EVICTION_SHARE, type GroupView, PATIENT_TIMEOUTS } from './group-view.ts';
 
-/** Sends a round of beacons, and proposes to go on without the members that are silent or want to leave. */
+/** Sends a round of beacons, and proposes to go on without the members that are silent, lag or want to leave. */
 export function lead(group: GroupView): void {
   const { state, member } = group;
   const { configuration } = state;
@@ -15,12 +15,13 @@ export function lead(group: GroupView): void {
   for (const peer of peers) {
     group.send(peer, { kind: 'group/beacon', configuration, sentAt, committed: member.committed() });
   }
-  // A leader that needs no lease and no acknowledgements gives its followers the time to replace it first.
-  const isPatient = group.needsNoLease() && member.waitsForEach?.() === false;
-  const timeout = (isPatient ? 2 : EVICTION_SHARE) * group.options.failureTimeout;
+  const timeout = silenceMax(group);
   const watchedSince = (peer: ProcessId): Micros => Math.max(state.firstSince, state.watchedSince.get(peer) ?? 0);
   const dropped = peers.filter(
-    (peer) => state.leavers.has(peer) || Math.min(group.silence(peer), sentAt - watchedSince(peer)) > timeout,
+    (peer) =>
+      state.leavers.has(peer) ||
+      member.lags?.(peer) ||
+      Math.min(group.silence(peer), sentAt - watchedSince(peer)) > timeout,
   );
   const staying = configuration.members.filter((each) => !dropped.includes(each));
   if (!group.leads()) {
@@ -33,6 +34,12 @@ export function lead(group: GroupView): void {
   } else {
     completeTransfer(group);
   }
+}
+
+function silenceMax(group: GroupView): Micros {
+  const { failureTimeout, keepSilentFor } = group.options;
+  const isPatient = group.needsNoLease() && group.member.waitsForEach?.() === false;
+  return isPatient ? Math.max(PATIENT_TIMEOUTS * failureTimeout, keepSilentFor) : EVICTION_SHARE * failureTimeout;
 }
 
 /** An acknowledged beacon extends the leader's lease from the time at which the beacon was sent. */

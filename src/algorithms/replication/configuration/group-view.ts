@@ -11,6 +11,8 @@ import type { GroupMessage, GroupOptions, Member } from './group-contract.ts';
 export const LEASE_SHARE = 0.9;
 /** The share of the failure timeout after which the leader drops a silent member, before that member costs it its lease. */
 export const EVICTION_SHARE = 0.5;
+/** A leader that needs no lease and no acknowledgements waits so many failure timeouts, so that its followers can replace it first. */
+export const PATIENT_TIMEOUTS = 2;
 
 const AT_ONCE = { kind: 'constant', value: 0 } as const;
 const NO_DELAYS = { agreementDelay: AT_ONCE, shutdownDelay: AT_ONCE, promotionDelay: AT_ONCE, demotionDelay: AT_ONCE };
@@ -135,6 +137,7 @@ export class GroupView {
       selfFencing,
       closedTimeout,
       forcedSwitchover,
+      keepSilentFor: options.keepSilentFor ?? 0,
       delays: options.delays ?? NO_DELAYS,
     };
     this.member = member;

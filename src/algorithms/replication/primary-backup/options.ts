@@ -81,6 +81,20 @@ export const primaryBackupOptions = {
     source: 'Redis 7: min-replicas-max-lag',
     min: 1,
   },
+  dropLaggingAfter: {
+    type: 'duration',
+    doc: "the primary removes a backup that has not stored an update after this time, although it answers heartbeats, as Kafka's replica.lag.time.max.ms does. The backup joins again when it has caught up. 0 turns it off",
+    default: 0,
+    source: 'the modelled protocol, PacificA, removes only silent backups (§2.4)',
+    min: 0,
+  },
+  keepSilentFor: {
+    type: 'duration',
+    doc: 'a backup that the primary has not heard for up to this time stays a member, and so can still be promoted. It applies with selfFencing: false and failsafeMode: true, unless acknowledgement is synchronous. The time is at least twice the option failureTimeout',
+    default: 0,
+    source: 'Redis 7: sentinelSelectSlave allows ten times down-after-milliseconds',
+    min: 0,
+  },
   closedTimeout: {
     type: 'duration',
     doc: 'a shorter failure timeout for a primary whose connections were closed, as when its process is killed. It is used instead of the option failureTimeout, but only with selfFencing: false. 0 turns it off',
@@ -131,12 +145,13 @@ export function checkOptions(values: ParameterValues, replicas?: number): Option
 }
 
 function checkFencing(options: PrimaryBackupOptions, replicas: number | undefined): OptionConflict | undefined {
-  const { minBackups, maxLag, demoteAfter, closedTimeout, heartbeatInterval, failureTimeout } = options;
+  const { minBackups, maxLag, demoteAfter, closedTimeout, dropLaggingAfter, heartbeatInterval, failureTimeout } =
+    options;
   if (replicas !== undefined && minBackups >= replicas) {
     const message = `writes would need ${minBackups} of ${replicas - 1} backups`;
     return { option: 'minBackups', message, expected: `at most ${replicas - 1}` };
   }
-  const timeouts = { maxLag: minBackups > 0 ? maxLag : 0, demoteAfter, closedTimeout };
+  const timeouts = { maxLag: minBackups > 0 ? maxLag : 0, demoteAfter, closedTimeout, dropLaggingAfter };
   for (const [option, timeout] of Object.entries(timeouts)) {
     if (timeout > 0 && (timeout < heartbeatInterval || (timeout === heartbeatInterval && option !== 'closedTimeout'))) {
       return {

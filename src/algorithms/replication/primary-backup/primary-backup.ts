@@ -41,7 +41,8 @@ export const primaryBackup: BuiltIn<ReplicationScheme> = {
   options: primaryBackupOptions,
   check: checkOptions,
   guarantees(values) {
-    const { acknowledge, replicas, timeout, reads, selfFencing, forcedSwitchover } = readOptions(values);
+    const { acknowledge, replicas, timeout, reads, selfFencing, forcedSwitchover, dropLaggingAfter } =
+      readOptions(values);
     const waits = acknowledge === 'synchronous' || (acknowledge === 'semi-synchronous' && timeout === 0);
     const durable = waits && !forcedSwitchover;
     const hasLeasedReads = reads === 'primary' && selfFencing && !forcedSwitchover;
@@ -56,7 +57,8 @@ export const primaryBackup: BuiltIn<ReplicationScheme> = {
       commitsWithin: acknowledge === 'semi-synchronous' && timeout > 0 ? timeout : undefined,
       answers: 'all' as const,
       waitsForNoTimer: true,
-      ...groupGuarantees(values),
+      // Load alone can make a backup lag, so it may be removed without any fault.
+      ...(dropLaggingAfter > 0 ? {} : groupGuarantees(values)),
       ...(forcedSwitchover && { transferEvictsLeader: true }),
       becomesIdle: true,
       survivesBlankDisk: true,
@@ -164,6 +166,7 @@ class PrimaryBackupReplica {
       joinRequested: (process, position) => this.primary.beginCatchUp(process, position),
       successors: (positions, preferred) => latestOf(positions, preferred, this.group.members().length - 1, options),
       hasEverything: (process) => this.primary.canHandOverTo(process),
+      lags: (process) => this.primary.lags(process),
       waitsForEach: () => options.acknowledge === 'synchronous',
       backupsMayDiffer: () => this.backupsMayDiffer(),
       canShrinkTo: ([, ...backups]) => this.primary.isSafeWith(backups),
@@ -204,6 +207,7 @@ class PrimaryBackupReplica {
   timeout(timer: number): void {
     if (timer === TIMER.group) {
       this.backup.state.renewing = false;
+      this.primary.watchLag();
       this.group.timeout();
       this.primary.heartbeat();
     } else {
@@ -241,11 +245,12 @@ class PrimaryBackupReplica {
     const mayRecover = primary.state.degraded && group.members().length > options.replicas;
     if (!store.isWritten() || !isApplied || mayRecover || primary.pending() > 0) return undefined;
     const isShipped = [...primary.shipments.values()].every(
-      ({ durable, copy }) => durable === index && copy === undefined,
+      ({ durable, copy, isBehind }) => durable === index && copy === undefined && !isBehind,
     );
     let quiescence = isShipped && !primary.lacksBackups() ? group.quiescence(alive) : undefined;
-    if (quiescence !== undefined && options.minBackups > 0) {
-      quiescence = { ...quiescence, toleratedSilence: Math.min(quiescence.toleratedSilence, options.maxLag) };
+    const lagMax = Math.min(options.minBackups > 0 ? options.maxLag : Infinity, options.dropLaggingAfter || Infinity);
+    if (quiescence !== undefined && lagMax < quiescence.toleratedSilence) {
+      quiescence = { ...quiescence, toleratedSilence: lagMax };
     }
     return quiescence && options.acknowledge === 'semi-synchronous'
       ? { ...quiescence, order: 'leader-first' }

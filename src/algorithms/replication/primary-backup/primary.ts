@@ -22,7 +22,9 @@ import {
   ship,
 } from '../ship-log.ts';
 import { committedOf, keptBy } from './acknowledge.ts';
+import { type LagWatch, newLagWatch, noteLogEnd } from './lag-watch.ts';
 import { type PrimaryBackupOptions, readOptions } from './options.ts';
+import { noteProgress, noteSilence } from './silent-members.ts';
 
 export class Primary {
   readonly state = {
@@ -32,6 +34,8 @@ export class Primary {
     term: undefined as number | undefined,
     /** The last index of the log when this replica took over. */
     inherited: 0,
+    /** Only with `dropLaggingAfter`. */
+    lag: undefined as LagWatch | undefined,
   };
   /** The replication progress of each backup and joining replica. */
   readonly shipments = new Map<ProcessId, Shipment>();
@@ -153,16 +157,31 @@ export class Primary {
   receive(from: ProcessId, message: Extract<LogMessage, { kind: 'log/appended' | 'log/copied' }>): void {
     const shipment = this.shipments.get(from);
     if (message.stamp !== this.group.term() || shipment === undefined) return;
+    if (shipment.isBehind && !shipment.known) shipment.begunAt = this.shipping.now();
     if (message.kind === 'log/appended') handleAppended(this.shipping, from, shipment, message);
     else handleCopied(this.shipping, from, shipment, message);
     if (!this.group.members().includes(from)) this.admitIfCaughtUp(from, shipment);
+    else if (shipment.isBehind) noteProgress(this.group, this.shipping, from, shipment);
     this.commit();
   }
 
   heartbeat(): void {
     this.retryHeld();
-    for (const [peer, shipment] of this.shipments)
-      resend(this.shipping, peer, shipment, this.options.heartbeatInterval);
+    for (const [peer, shipment] of this.shipments) {
+      if (!noteSilence(this.group, peer, shipment))
+        resend(this.shipping, peer, shipment, this.options.heartbeatInterval);
+    }
+  }
+
+  watchLag(): void {
+    const { state, shipping, options } = this;
+    if (options.dropLaggingAfter === 0 || !this.group.leads()) return;
+    state.lag ??= newLagWatch();
+    noteLogEnd(state.lag, shipping.ready(), shipping.now(), options.dropLaggingAfter);
+  }
+
+  lags(peer: ProcessId): boolean {
+    return this.state.lag !== undefined && this.durableAt(peer) < this.state.lag.overdue;
   }
 
   /** The last index that `peer` has acknowledged as durable. */
@@ -269,6 +288,7 @@ export class Primary {
   /** Called in each new configuration that this replica does not lead. */
   stepDown(): void {
     this.state.term = undefined;
+    this.state.lag = undefined;
     this.state.degraded = false;
     this.deadlines.length = 0;
     this.shipments.clear();
@@ -312,7 +332,9 @@ export class Primary {
   private admitIfCaughtUp(process: ProcessId, shipment: Shipment): void {
     const { group } = this;
     if (!group.state.invited.has(process)) {
-      if (shipment.copy !== undefined || !keepsUp(this.shipping, shipment, this.options.failureTimeout / 2)) return;
+      const { failureTimeout, dropLaggingAfter } = this.options;
+      const soon = Math.min(failureTimeout, dropLaggingAfter || failureTimeout) / 2;
+      if (shipment.copy !== undefined || !keepsUp(this.shipping, shipment, soon)) return;
     }
     group.invite(process);
     if (this.mayAdmit(process)) group.admit(process);

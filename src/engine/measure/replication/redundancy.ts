@@ -27,6 +27,8 @@ export const watchRedundancy: StoreWatch = (trace, store) => {
   const inPeriod = (time: Micros): Micros => Math.min(Math.max(time, period.start), period.end);
   /** Replicas that belong to the store, by the latest configuration; undefined until there is one. */
   let members: readonly ProcessId[] | undefined;
+  /** The members that their leader reports as not up to date. */
+  const behind = new Set<ProcessId>();
   let epoch = -1;
   let since: Micros = period.start;
   let isSingle = copies <= 1;
@@ -40,7 +42,8 @@ export const watchRedundancy: StoreWatch = (trace, store) => {
 
   const copiesNow = (): number => {
     const runs = (node: NodeId | undefined): boolean => node === undefined || !down.has(node);
-    if (members !== undefined) return members.filter((member) => runs(nodeOf.get(member))).length;
+    if (members !== undefined)
+      return members.filter((member) => runs(nodeOf.get(member)) && !behind.has(member)).length;
     if (replicaSets !== undefined)
       return replicaSets.reduce((least, set) => Math.min(least, set.filter(runs).length), copies);
     return copies - voters.filter((node) => !runs(node)).length;
@@ -73,9 +76,16 @@ export const watchRedundancy: StoreWatch = (trace, store) => {
   trace.subscribe('protocol', ({ service, time, process, node, event }) => {
     if (service !== name) return;
     nodeOf.set(process, node);
+    if (event.type === 'takeover' || event.type === 'catch-up' || event.type === 'caught-up') {
+      if (event.type === 'takeover') behind.clear();
+      else if (event.type === 'catch-up' && event.phase === 'needed') behind.add(event.peer);
+      else behind.delete(event.peer);
+      if (members !== undefined) look(time);
+    }
     if (event.type === 'membership' && event.index > epoch) {
       epoch = event.index;
       members = event.membership.voters;
+      for (const member of behind) if (!members.includes(member)) behind.delete(member);
       look(time);
     } else if (event.type === 'catch-up' && time <= period.end) {
       const { peer, phase } = event;
@@ -99,7 +109,9 @@ export const watchRedundancy: StoreWatch = (trace, store) => {
     look(period.end);
     const { count, bytes, time } = caughtUp;
     const unfinished = voters
-      .filter((node) => !down.has(node) && members?.every((member) => nodeOf.get(member) !== node))
+      .filter(
+        (node) => !down.has(node) && members?.every((member) => nodeOf.get(member) !== node || behind.has(member)),
+      )
       .map((node) => period.end - (returned.get(node) ?? period.end))
       .concat([...transfers.values()].map(({ firstAttemptAt }) => period.end - firstAttemptAt))
       .filter((length) => length > 0);

@@ -15,6 +15,8 @@ import { wholeNumber } from '../proxy-keys.ts';
 import { milliseconds, protocolKeys, type StoreOption } from './store-keys.ts';
 
 const PING_PERIOD_MS = 1000;
+/** `sentinelSelectSlave` allows ten periods of down-after without a link. The last one passes after the primary has failed. */
+const UNLINKED_PERIODS = 10 - 1;
 const DOWN_AFTER = 'down-after-milliseconds';
 const QUORUM = 'quorum';
 const MIN_REPLICAS = 'min-replicas-to-write';
@@ -45,7 +47,8 @@ export const redisSentinel: Product = {
     'master-reboot-down-after-period': 'a primary that returns in time stays primary',
     'replica-priority': 'the most advanced replica is promoted',
     'repl-backlog-size': 'options.logKept decides when a replica needs a full copy',
-    'repl-timeout': 'replication resumes as soon as the network does',
+    'repl-timeout':
+      'a link counts as down as soon as it is silent, and replication resumes as soon as the network does',
     'shutdown-on-sigterm': `${SHUTDOWN} alone decides whether the primary waits for its replicas`,
     appendonly: ON_DISK,
     appendfsync: ON_DISK,
@@ -73,6 +76,7 @@ export const redisSentinel: Product = {
       ['heartbeatInterval', milliseconds(ping), [DOWN_AFTER], 'a PING every second'],
       ['failureTimeout', milliseconds(downAfter + ping), [DOWN_AFTER], 'counted from the first PING without a reply'],
       ['closedTimeout', milliseconds(downAfter), [DOWN_AFTER], 'a Sentinel sends a PING as soon as it reconnects'],
+      ['keepSilentFor', milliseconds(UNLINKED_PERIODS * downAfter), [DOWN_AFTER], 'ten times, less the detection'],
       ['agreementDelay', '{uniform: 200ms..400ms}', [], 'four steps of a timer that runs at 10 to 20 Hz'],
       ['promotionDelay', '1s', [], 'the agreement triggers an INFO, and only the next one shows the promotion'],
       ['shutdownDelay', waitsOnStop ? '{uniform: 0s..1s}' : '0s', [SHUTDOWN], 'replicas acknowledge once a second'],
