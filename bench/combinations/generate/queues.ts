@@ -46,7 +46,8 @@ export function addConsumerSettings(draw: Draw, system: System, { harsh }: Const
   entry.batch = draw.maybe(0.3, () => 5);
   entry.prefetch = draw.maybe(0.3, () => (harsh ? 1 : 200));
   entry.whenFull = draw.maybe(0.3, () => 'block');
-  if (entry.ackTimeout !== undefined) entry.whenConsumerLost = draw.maybe(0.3, () => 'wait');
+  if (entry.ackTimeout !== undefined)
+    entry.whenConsumerLost = draw.maybe(0.3, () => draw.pick(['wait', 'keep-session']));
   if (entry.ackTimeout === undefined) entry.pollLimit = draw.maybe(0.6, () => (harsh ? '20ms' : '1min'));
   const worker = system.services.find((service) => service.entry.consumes === queue.name);
   if (worker === undefined || entry.nodes === undefined || !draw.chance(0.3) || hasPermissions(system)) return;

@@ -13,6 +13,7 @@ import type { Pool } from '../pool/install-pool.ts';
 import { poolKind } from '../pool/kind.ts';
 import { installReplicatedStore, type ReplicatedStore } from '../replicated-store/replicated-store.ts';
 import { Broker } from './broker.ts';
+import { watchConsumerExits } from './dispatch/consumer-exits.ts';
 import type { DispatchPlan } from './dispatch/dispatch-plan.ts';
 import { MessageLedger } from './message-ledger.ts';
 import type { QueueObstacle } from './obstacle.ts';
@@ -132,11 +133,13 @@ function dispatchPlan(spec: QueueServiceSpec, ledger: MessageLedger, context: In
   const { cluster, kernel, seed, system } = context;
   const pools = consumingPools(spec, system.services).map(({ name }) => groupOf(poolKind, context.service(name)));
   const counters = new Map(pools.map((pool) => [pool, context.countCalls(pool.name)]));
+  const consumers = pools.flatMap(({ processes }) => processes);
   let deliveries = 0;
   return {
     hashSalt: hashSaltOf(seed),
     spec,
     pools,
+    exits: spec.whenConsumerLost === 'keep-session' ? watchConsumerExits(context, consumers) : undefined,
     ledger,
     simulatedClock: kernel,
     seed,

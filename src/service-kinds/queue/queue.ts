@@ -37,8 +37,11 @@ export interface QueueServiceSpec {
   readonly prefetch?: number;
   /** A call to a full queue waits for room. Absent: it is refused. */
   readonly whenFull?: 'block';
-  /** The messages of a lost consumer stay hidden until their delivery times out. Absent: they are delivered again at once. */
-  readonly whenConsumerLost?: 'wait';
+  /**
+   * `wait`: the messages of a lost consumer stay hidden until their delivery times out. `keep-session`: a consumer whose connection
+   * breaks keeps its messages and partitions until its session ends. Absent: the messages are delivered again at once.
+   */
+  readonly whenConsumerLost?: 'wait' | 'keep-session';
   /** From a consumer's error to the next delivery. */
   readonly retryDelay: Micros;
   /** After this many failed deliveries a message is a dead letter. May be Infinity. */

@@ -1,6 +1,7 @@
 /** Runs the settings that the manual gives for Kafka, SQS and RabbitMQ. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { runMetrics } from '../../../src/simulation/compare/run-metrics.ts';
 import { runQueue } from './run-queue.ts';
 
 const MANUAL = readFileSync(new URL('../../../docs/queues.md', import.meta.url), 'utf8');
@@ -20,6 +21,42 @@ describe("the manual's settings", () => {
     // 40 s / 100 ms, less the round trip of each record.
     expect(processed).toBeGreaterThan(390);
     expect(processed).toBeLessThanOrEqual(400);
+  });
+
+  const kafkaUnder = (fault: string) =>
+    runQueue({
+      queue: settingsOf('Kafka'),
+      worker: 'instances: 2, serviceTime: 5ms',
+      duration: '70s',
+      rest: `faults: [{${fault}, at: 5s}]`,
+    });
+
+  it.each([
+    'crash: worker-1',
+    'kill: worker-1',
+    'pause: worker-1',
+    'isolate: worker-1',
+    'kill: worker-1, for: 2s',
+    'crash: worker-1, for: 2s',
+  ])('for Kafka keep the partitions of a consumer for its session after %s', (fault) => {
+    const { maxAge, finalBacklog } = kafkaUnder(fault);
+    // 45 s of the session and 3 s of the rebalance, give or take the time between messages and between checks.
+    expect(Math.abs(maxAge - 48)).toBeLessThan(3);
+    expect(finalBacklog).toBeLessThan(2);
+  });
+
+  it.each([
+    ['stop: worker-1', 1],
+    ['reset: worker-1', 0],
+  ])('for Kafka do not wait for the session after %s', (fault, expected) => {
+    const { maxAge, rebalances } = kafkaUnder(fault);
+    expect(rebalances).toBe(expected);
+    expect(maxAge).toBeLessThan(4);
+  });
+
+  it('for Kafka go on without a broker that has lagged for 30 s', () => {
+    const { run } = kafkaUnder('slow-disk: a follower of jobs, stall: 100s');
+    expect(runMetrics(run)['availability.requests']).toBeCloseTo(1 - 30 / 70, 1);
   });
 
   it('for SQS hide the messages of a killed consumer until the visibility timeout ends', () => {

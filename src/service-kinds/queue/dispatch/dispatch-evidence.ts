@@ -62,6 +62,8 @@ export class DispatchEvidence {
     if (this.lastFailure.cause === 'poll limit' && this.failing.size > 0) return this.lastFailure;
     if (slots === 0) return { failure: about(first, 'no-instance') };
     if (isRebalancing) return { cause: 'rebalance', failure: about(first, 'not-ready') };
+    const absent = members.find(({ isDisconnected }) => isDisconnected);
+    if (absent !== undefined) return { failure: about(absent.pool, 'no-instance') };
     if (this.failedShare >= FAILING_SHARE) return this.lastFailure;
     let held = 0;
     for (const [{ partition }, obstacle] of this.failing) {

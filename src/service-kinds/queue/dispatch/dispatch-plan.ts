@@ -3,6 +3,7 @@ import type { Micros } from '../../../core/time.ts';
 import type { Pool } from '../../pool/install-pool.ts';
 import type { MessageLedger } from '../message-ledger.ts';
 import type { QueueServiceSpec } from '../queue.ts';
+import type { ConsumerExits } from './consumer-exits.ts';
 import type { MessageSource } from './shared-slots.ts';
 
 /** What the brokers of a queue share. */
@@ -11,6 +12,8 @@ export interface DispatchPlan {
   readonly hashSalt: number;
   readonly spec: QueueServiceSpec;
   readonly pools: readonly Pool[];
+  /** Absent unless sessions outlast their connections. */
+  readonly exits?: ConsumerExits;
   readonly ledger: MessageLedger;
   readonly simulatedClock: { readonly now: Micros };
   readonly seed: number;

@@ -26,7 +26,6 @@ export class Dispatcher implements MessageSource {
   /** The slots of all members. */
   slots = 0;
   private readonly plan: DispatchPlan;
-  private readonly environment: Environment;
   private readonly timers: BrokerTimers;
   private readonly finished: (id: number, reason: RemovalReason) => void;
   private readonly group: ConsumerGroup<GroupMember>;
@@ -44,7 +43,6 @@ export class Dispatcher implements MessageSource {
   constructor(plan: DispatchPlan, environment: Environment, timers: BrokerTimers, finished: Dispatcher['finished']) {
     const { partitions, sessionTimeout } = plan.spec;
     this.plan = plan;
-    this.environment = environment;
     this.timers = timers;
     this.finished = finished;
     this.partitions = partitions === undefined ? undefined : new PartitionOwners(partitions, plan.hashSalt);
@@ -56,7 +54,7 @@ export class Dispatcher implements MessageSource {
     });
     this.group = new ConsumerGroup<GroupMember>(
       environment,
-      { pools: plan.pools, sessionTimeout },
+      { pools: plan.pools, sessionTimeout, exits: plan.exits },
       (consumer) => ({
         ...consumer,
         deliveries: new Map(),
@@ -200,18 +198,17 @@ export class Dispatcher implements MessageSource {
     return consumes.map((queue) => (queue === this.plan.spec.name ? this : this.plan.sourceOf(queue)));
   }
 
-  private hasSlot({ isMember, isOverloaded, deliveries, pool, process }: GroupMember): boolean {
+  private hasSlot({ isMember, isDisconnected, isOverloaded, deliveries, pool, process }: GroupMember): boolean {
     const { concurrency, consumeOrder } = pool.spec;
     const taken = consumeOrder === undefined ? deliveries.size : slotsTaken(this.sourcesOf(pool), process);
-    return isMember && !isOverloaded && taken < (this.plan.spec.prefetch ?? concurrency);
+    return isMember && !isDisconnected && !isOverloaded && taken < (this.plan.spec.prefetch ?? concurrency);
   }
 
   // Messages from consumers
 
   receive(from: ProcessId, message: PoolMessage): void {
     const consumer = this.group.byProcess.get(from);
-    if (consumer === undefined) return;
-    consumer.heardAt = this.environment.now();
+    if (consumer === undefined || !this.group.heard(consumer)) return;
     if (message.kind === 'pool/response') this.tracker.settle(consumer, message);
     else if (message.kind === 'pool/healthy') {
       // A heartbeat tells the consumer's load, which frees the slots of deliveries that it has dropped or whose answers were lost.
@@ -227,7 +224,7 @@ export class Dispatcher implements MessageSource {
 
   disconnected(peer: ProcessId): void {
     const consumer = this.group.byProcess.get(peer);
-    if (consumer !== undefined) this.group.lose(consumer);
+    if (consumer !== undefined) this.group.disconnected(consumer);
   }
 
   // Changes of the group
@@ -248,8 +245,8 @@ export class Dispatcher implements MessageSource {
 
   /** Whether there are consumers, and exactly the ready servers on the nodes that the broker `reaches` are members. */
   isSettled(reaches: (node: NodeId) => boolean): boolean {
-    const isKnown = ({ pool, server, isMember }: GroupMember): boolean =>
-      isMember === (pool.isListening(server) && reaches(pool.servers[server].node));
+    const isKnown = ({ pool, server, isMember, isDisconnected }: GroupMember): boolean =>
+      !isDisconnected && isMember === (pool.isListening(server) && reaches(pool.servers[server].node));
     return this.slots > 0 && !this.isRebalancing && [...this.group.byProcess.values()].every(isKnown);
   }
 

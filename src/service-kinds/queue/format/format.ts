@@ -66,7 +66,7 @@ function compileQueue({ name, key, draft }: DraftOf<QueueDraft>, context: Servic
     ...(batch > 1 && { batch }),
     ...(prefetch !== undefined && { prefetch }),
     ...(whenFull === 'block' && { whenFull }),
-    ...(draft.whenConsumerLost === 'wait' && { whenConsumerLost: 'wait' }),
+    ...(draft.whenConsumerLost !== 'redeliver' && { whenConsumerLost: draft.whenConsumerLost }),
     ...compileLimits(draft, draft.circuitBreaker),
     ...compileObjective(draft, context),
   };

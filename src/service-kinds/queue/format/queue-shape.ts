@@ -135,9 +135,9 @@ export const queueShape = (vocabulary: Vocabulary) =>
       'if a consumer is silent for this long, the messages and partitions that it holds are given to other consumers',
     ),
     whenConsumerLost: withDefault(
-      choice('behaviour', ['redeliver', 'wait']),
+      choice('behaviour', ['redeliver', 'wait', 'keep-session']),
       { text: 'redeliver', source: 'RabbitMQ 4: a closed channel requeues its messages' },
-      'what happens to the messages of a consumer whose connection breaks or whose session ends. With redeliver they go to other consumers at once. With wait they stay hidden until ackTimeout has passed since their delivery, as in Amazon SQS',
+      'what happens to the messages of a consumer whose connection breaks or whose session ends. With redeliver they go to other consumers at once. With wait they stay hidden until ackTimeout has passed since their delivery, as in Amazon SQS. With keep-session a consumer that has died or is cut off keeps its messages and partitions until sessionTimeout has passed, as in Kafka; one that shuts down cleanly leaves at once',
     ),
     partitions: knownAs(
       'shards',
