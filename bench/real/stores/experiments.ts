@@ -3,16 +3,26 @@
 /**
  * What happens to the leader. `kill`: SIGKILL of its server. `crash`: of all its processes. `pause`: SIGSTOP. `stop`: SIGTERM.
  * `isolate`: it is cut off from everything but the writer. `slow`: all its traffic is delayed. `switchover`: the product's command.
- * `stall`: its disk syncs hang.
+ * `stall`: its disk syncs hang. `short-unlink`, `long-unlink`: its replicas lose their links to it, and it is then killed.
  */
-export type StoreFault = 'kill' | 'crash' | 'pause' | 'stop' | 'isolate' | 'slow' | 'switchover' | 'stall';
+export type StoreFault =
+  | 'kill'
+  | 'crash'
+  | 'pause'
+  | 'stop'
+  | 'isolate'
+  | 'slow'
+  | 'switchover'
+  | 'stall'
+  | 'short-unlink'
+  | 'long-unlink';
 
 export interface StoreExperiment {
   readonly id: string;
   readonly product: 'redis-sentinel' | 'patroni' | 'haproxy-patroni' | 'etcd';
   readonly configuration: string;
   readonly fault: StoreFault;
-  /** How long an isolation, a delay or a stall lasts. The other faults last until the end. */
+  /** How long an isolation, a delay or a stall lasts, or the time from an unlink to the kill. The other faults last until the end. */
   readonly faultSeconds?: number;
   /** How long the writer continues after the fault has begun. */
   readonly seconds: number;
@@ -48,6 +58,10 @@ export const STORE_EXPERIMENTS: readonly StoreExperiment[] = [
     ['pause', 'downtime', 10],
     ['isolate', 'lost writes', 35, 15],
     ['stop', 'downtime', 10],
+  ]),
+  ...withFile('redis-sentinel', 'sentinel-1s.conf', { periodSeconds: 1, trials: 4 }, [
+    ['short-unlink', 'downtime', 16, 6],
+    ['long-unlink', 'downtime', 25, 15],
   ]),
   ...withFile('patroni', 'patroni-default.yaml', { periodSeconds: 10, trials: 4 }, [
     ['crash', 'downtime', 45],

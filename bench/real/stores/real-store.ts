@@ -19,6 +19,8 @@ export interface RealStore {
   impairWriter(member: number, ms: number): void;
   /** Makes each sync of the member's disk hang for this long, from now until that time has passed. */
   stallDisk?(member: number, ms: number): Promise<unknown>;
+  /** Closes the replication links of the member, and refuses new ones. Monitors and the writer still reach it. */
+  unlinkReplicas?(member: number): Promise<unknown>;
   /** Asks the product to move the leadership away from this member. */
   switchOver(member: number): Promise<unknown>;
 }

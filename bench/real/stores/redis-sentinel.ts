@@ -7,19 +7,19 @@ import { MEMBERS, type RealProduct } from './real-store.ts';
 import { poolOf, REDIS } from './wire.ts';
 
 export const redisSentinel: RealProduct = {
-  program: { command: 'redis-sentinel', versionArguments: ['--version'], packages: 'redis-sentinel redis-server' },
+  program: { command: 'redis-server', versionArguments: ['--version'], packages: 'redis-server' },
   async start(sandbox, configuration) {
     const [ports, sentinelPorts] = [await freePorts(MEMBERS), await freePorts(MEMBERS)];
     const peers = await Promise.all(ports.map((port) => openLink(sandbox, port)));
     const fronts = await Promise.all(ports.map((port) => openLink(sandbox, port)));
     const lines = configuration.replace(/(sentinel monitor \S+) \S+ \d+/, `$1 ${HOST} ${peers[0].port}`).split('\n');
-    const start = (name: string, program: string, port: number, own: readonly string[]) => {
+    const start = (name: string, flags: readonly string[], port: number, own: readonly string[]) => {
       const file = join(sandbox.folder, `${name}.conf`);
       writeFileSync(file, [`bind ${HOST}`, `port ${port}`, ...own, ''].join('\n'));
-      return sandbox.start(name, program, [file]);
+      return sandbox.start(name, 'redis-server', [file, ...flags]);
     };
     const servers = ports.map((port, i) =>
-      start(`server${i}`, 'redis-server', port, [
+      start(`server${i}`, [], port, [
         ...lines.filter((line) => !line.startsWith('sentinel')),
         ...['save ""', `dbfilename ${i}.rdb`, 'repl-diskless-sync-delay 0', `replica-announce-port ${peers[i].port}`],
         i === 0 ? '' : `replicaof ${HOST} ${peers[0].port}`,
@@ -33,7 +33,7 @@ export const redisSentinel: RealProduct = {
     );
     const sentinelLines = lines.filter((line) => line.startsWith('sentinel'));
     const sentinels = sentinelPorts.map((port, i) => {
-      start(`sentinel${i}`, 'redis-sentinel', port, sentinelLines);
+      start(`sentinel${i}`, ['--sentinel'], port, sentinelLines);
       return poolOf(sandbox, REDIS, port);
     });
     for (const sentinel of sentinels) {
@@ -49,6 +49,10 @@ export const redisSentinel: RealProduct = {
       signal: (member, signal) => signalTree(servers[member], signal),
       impairPeers: (member, ms) => peers[member].impair(ms),
       impairWriter: (member, ms) => fronts[member].impair(ms),
+      async unlinkReplicas(member) {
+        await ask[member]('ACL SETUSER default -psync -sync');
+        await ask[member]('CLIENT KILL TYPE replica');
+      },
       switchOver: () => sentinels[0]('SENTINEL failover db'),
     };
   },

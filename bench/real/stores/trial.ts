@@ -30,6 +30,11 @@ async function inject(
   if (fault === 'stop') return store.signal(leader, 'SIGTERM', 'machine');
   if (fault === 'switchover') return store.switchOver(leader);
   if (fault === 'stall') return store.stallDisk!(leader, 1000 * faultSeconds);
+  if (fault === 'short-unlink' || fault === 'long-unlink') {
+    await store.unlinkReplicas!(leader);
+    await sleep(1000 * faultSeconds);
+    return store.signal(leader, 'SIGKILL', 'server');
+  }
   store.impairPeers(leader, fault === 'slow' ? SLOW_MS : Number.POSITIVE_INFINITY);
   if (fault === 'slow') store.impairWriter(leader, SLOW_MS);
   if (faultSeconds >= seconds) return undefined;
