@@ -79,6 +79,10 @@ export const CATALOGUE = {
       file: 'bench/combinations/main.ts',
       summary: 'properties of generated whole scenarios',
     },
+    healing: {
+      file: 'bench/healing/main.ts',
+      summary: 'that a healed fault leaves no trace in generated systems',
+    },
     explore: {
       file: 'bench/explore/main.ts',
       summary: 'the model checker against reference state counts and planted bugs',

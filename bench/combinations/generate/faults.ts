@@ -42,7 +42,7 @@ const PARAMETERS: Readonly<Record<string, (draw: Draw) => Mapping>> = {
  * Damage that a backup repairs is no matter for the protocol. `security.ts` adds message attacks where traffic is authenticated.
  * Any number of the other faults may overlap: safety must hold, and liveness is required after all of them have healed.
  */
-const isWithinModel = ({ name, losesData, needsBackup, attacksMessages, targets }: FaultKind): boolean =>
+export const isWithinModel = ({ name, losesData, needsBackup, attacksMessages, targets }: FaultKind): boolean =>
   attacksMessages !== true &&
   (losesData !== true || needsBackup === true) &&
   name !== 'clock-rush' &&
@@ -111,7 +111,7 @@ export function drawSparseFaults(draw: Draw, system: System): Mapping[] {
 const kindNamed = (name: string): FaultKind => faultKinds.get(name) as FaultKind;
 
 /** The kind with its target and its parameters. */
-function drawInjection(draw: Draw, system: System, kind: FaultKind): Mapping {
+export function drawInjection(draw: Draw, system: System, kind: FaultKind): Mapping {
   const service = draw.pick(system.services);
   return {
     [kind.name]: drawTargets(draw, system, service, kind),

@@ -60,7 +60,8 @@ const addCache: AddSubject = (draw, system) => {
 
 const addQueue: AddSubject = (draw, system) => {
   const partitions = draw.maybe(0.4, () => 8);
-  const keys = { kind: 'queue', partitions, sessionTimeout: '10s', ackTimeout: '10s' };
+  const whenConsumerLost = partitions && 'keep-session';
+  const keys = { kind: 'queue', partitions, whenConsumerLost, sessionTimeout: '10s', ackTimeout: '10s' };
   const brokers = addService(draw, system, 'db', drawCopies(draw), keys);
   const replication = draw.pick([...consensusProtocols.keys(), 'primary-backup', 'chain']);
   const consumers = addService(draw, system, 'worker', draw.integer(1, 4), {
@@ -127,10 +128,10 @@ function addFront(draw: Draw, system: System, { name, kind, entry }: Service): P
   return [addServers(draw, system, 'front', draw.integer(1, 3), { ...POOL, calls: [{ target: name, write }] })];
 }
 
-export function addParts(draw: Draw, system: System): Part[] {
-  const addSubject = draw.pick(
-    Object.values(SUBJECTS).flatMap(([add, weight]) => new Array<AddSubject>(weight).fill(add)),
-  );
+const drawSubject = (draw: Draw): AddSubject =>
+  draw.pick(Object.values(SUBJECTS).flatMap(([add, weight]) => new Array<AddSubject>(weight).fill(add)));
+
+export function addParts(draw: Draw, system: System, addSubject = drawSubject(draw)): Part[] {
   const parts = addSubject(draw, system);
   const called = system.services.find(({ name }) => name === 'db');
   if (called === undefined) return parts;

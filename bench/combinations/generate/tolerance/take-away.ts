@@ -40,17 +40,23 @@ function fateOf(parts: readonly Part[], away: readonly string[]): Fate {
   );
 }
 
-function shuffled<T>(draw: Draw, items: Iterable<T>): T[] {
+export function shuffled<T>(draw: Draw, items: Iterable<T>): T[] {
   const left = [...items];
   return [...items].map(() => left.splice(draw.integer(0, left.length - 1), 1)[0]);
+}
+
+/** Takes each of the nodes in turn, unless the system would no longer serve. */
+export function mostTolerated(parts: readonly Part[], nodes: readonly string[]): string[] {
+  const most: string[] = [];
+  for (const node of nodes) if (fateOf(parts, [...most, node]) === 'serves') most.push(node);
+  return most;
 }
 
 export function drawSystemWithout(draw: Draw, isTolerated: boolean): System {
   const system: System = { machines: drawMachines(draw), services: [], file: {}, recordings: {} };
   const parts = addParts(draw, system);
   const nodes = shuffled(draw, new Set(parts.flatMap((part) => part.nodes)));
-  const most: string[] = [];
-  for (const node of nodes) if (fateOf(parts, [...most, node]) === 'serves') most.push(node);
+  const most = mostTolerated(parts, nodes);
   const fewer = most.slice(0, draw.chance(0.7) ? undefined : draw.integer(1, Math.max(1, most.length)));
   const away = isTolerated ? fewer : [...most, draw.pick(nodes.filter((node) => !most.includes(node)))];
 
