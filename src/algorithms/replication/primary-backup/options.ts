@@ -83,7 +83,7 @@ export const primaryBackupOptions = {
   },
   dropLaggingAfter: {
     type: 'duration',
-    doc: "the primary removes a backup that has not stored an update after this time, although it answers heartbeats, as Kafka's replica.lag.time.max.ms does. The backup joins again when it has caught up. 0 turns it off",
+    doc: "the primary removes a backup that has not stored an update after this time, although it answers heartbeats, as Kafka's replica.lag.time.max.ms does. The primary checks at every heartbeat, whereas Kafka can take half as long again. The backup joins again when it has caught up. 0 turns it off",
     default: 0,
     source: 'the modelled protocol, PacificA, removes only silent backups (§2.4)',
     min: 0,
