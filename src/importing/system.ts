@@ -115,6 +115,8 @@ export interface ZoneRouting {
   readonly source: 'trafficDistribution' | 'topology-mode' | 'outlierDetection';
   /** Envoy routes the requests, so a part of them leaves a zone that has lost instances. */
   readonly spillsOver: boolean;
+  /** Envoy is not told of unready pods, so they do not count as lost. */
+  readonly ignoresUnready?: boolean;
 }
 
 /** A workload that no deployment file describes. */

@@ -39,7 +39,8 @@ const outlierDetection = { consecutive5xxErrors: 5 };
 const locality = (localityLbSetting: object) => ({ outlierDetection, loadBalancer: { localityLbSetting } });
 const LEAST = 'power-of-two';
 const LOCAL = { nearest: { by: 'zone' } };
-const failover = (over = LEAST) => ({ nearest: { by: 'zone', over, overprovisioning: 1.4 } });
+const SPILLING = { nearest: { by: 'zone', over: LEAST, overprovisioning: 1.4 } };
+const failover = (over = LEAST) => ({ nearest: { ...SPILLING.nearest, over, ignoreUnready: true } });
 
 describe('the balancer of a Service', () => {
   it.each<[string, object[], unknown, RegExp?]>([
@@ -65,7 +66,8 @@ describe('the balancer of a Service', () => {
     ['weights', [rule(locality({ distribute: [{ from: 'a/*' }] }))], LEAST, /localityLbSetting.distribute/],
     ['priority by region', [rule(locality({ failoverPriority: ['topology.kubernetes.io/region'] }))], LEAST],
     ['locality alone', [rule({ loadBalancer: { localityLbSetting: { enabled: true } } })], LEAST, /without outlier/],
-    ['trafficDistribution in a mesh', [service(CLOSE), rule({})], failover()],
+    ['trafficDistribution in a mesh', [service(CLOSE), rule({})], SPILLING],
+    ['trafficDistribution beside locality', [service(CLOSE), rule(locality({ enabled: true }))], SPILLING],
     ['topology-mode in a mesh', [service({}, AUTO), rule({})], LEAST, /Istio does not follow/],
     ['no address in a mesh', [service(HEADLESS), rule(locality({ enabled: true }))], undefined, /loadBalancer, as/],
     ['a rule for many hosts', [service(), rule({ outlierDetection }, '*.local')], undefined, /rule: trafficPolicy/],
@@ -121,5 +123,27 @@ describe('a consumer with two brokers', () => {
     expect(draftOf(JSON.stringify({ services })).warnings).toContainEqual(
       expect.stringContaining('is taken to consume from redis and not from rabbit'),
     );
+  });
+});
+
+describe("a web server with its application's environment", () => {
+  const targetsOf = (front: string) => {
+    const { services } = parse(
+      draftOf(`x-env: &env {DATABASE_HOST: db}
+services:
+  shop-nginx: {environment: *env, ports: ["80:80"], ${front}}
+  app: {image: example/shop, environment: *env, ports: ["81:81"]}
+  db: {image: "postgres:17"}`).text,
+    );
+    const { target, calls = [{ target }] } = services['shop-nginx'];
+    return JSON.stringify(calls);
+  };
+
+  it.each(['example/shop', 'nginx', 'caddy'])('calls only the application, with the image %s', (image) => {
+    expect(targetsOf(`image: ${image}, depends_on: [app]`)).toBe('[{"target":"app"}]');
+  });
+
+  it.each(['image: kong, depends_on: [app]', 'image: example/php'])('keeps its database with %s', (front) => {
+    expect(targetsOf(front)).toContain('"db"');
   });
 });

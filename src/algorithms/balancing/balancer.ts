@@ -55,6 +55,8 @@ export interface BalancerEnvironment {
   distance?(zone: string): Micros;
   /** As `available`, but also true for the backend that a retry or a hedge has to avoid. Absent: the same as `available`. */
   healthy?(backend: number): boolean;
+  /** Whether the backend passes its active health checks, even if it is ejected. Absent: all do. */
+  ready?(backend: number): boolean;
   /**
    * Sends a load probe over the network. A ready backend answers at once, and `Balancer.reported` gets the answer. Present only if the
    * algorithm declares `sendsProbes`.

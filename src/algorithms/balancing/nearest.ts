@@ -68,8 +68,14 @@ export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn
       min: 1,
       max: 1000,
     },
+    ignoreUnready: {
+      type: 'boolean',
+      doc: 'with overprovisioning: backends that fail their health checks do not count as part of their site, so only ejections make requests spill over. Without it, both do',
+      optional: true,
+      source: 'Istio 1.30: Service.SupportsUnhealthyEndpoints',
+    },
   },
-  create(environment, { over, by, overprovisioning }) {
+  create(environment, { over, by, overprovisioning, ignoreUnready }) {
     const algorithm = inner.get(over as string) as BalancingAlgorithm;
     const create = (seen: BalancerEnvironment) => algorithm.create(seen, defaultValues(algorithm.options));
     const distanceOf = (zone: string): number => {
@@ -79,7 +85,10 @@ export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn
     const isHealthy = (backend: number): boolean => environment.healthy?.(backend) ?? environment.available(backend);
     const healthOf = ({ members }: ZoneView): number => {
       const healthy = members.reduce((count, backend) => count + Number(isHealthy(backend)), 0);
-      const health = Math.floor((FULL_HEALTH * (overprovisioning as number) * healthy) / members.length + ROUNDING);
+      const size = ignoreUnready
+        ? members.reduce((count, backend) => count + Number(environment.ready?.(backend) ?? true), 0)
+        : members.length;
+      const health = Math.floor((FULL_HEALTH * (overprovisioning as number) * healthy) / size + ROUNDING);
       // The last backend of a large site still counts.
       return healthy === 0 ? 0 : Math.max(1, health);
     };

@@ -143,6 +143,8 @@ class Graph {
   callsOf(caller: InferredService): ServiceCall[] {
     if (holdsData(caller.software)) return [];
     const shared = this.sharedWith(caller);
+    // A web server that names no application may contain one, as with PHP.
+    const isWebProxy = onlyForwardsHttp(caller) && !this.forwards(caller);
     const calls = new Map<InferredService, ServiceCall>();
     const add = (target: InferredService, evidence: CallEvidence): unknown =>
       target === caller || calls.has(target) || calls.set(target, { target, evidence });
@@ -162,6 +164,8 @@ class Graph {
           optional.set(target, 'a tool');
         // A tool scrapes or manages the applications that it names.
         if (caller.software?.role === 'tool' && isApplication(target)) continue;
+        // A web server often shares the environment of its application, but only a route makes it connect to a store.
+        if (evidence === 'host' && isWebProxy && isDataService(target)) continue;
         if (caller.routed === 'path' && target.routed === 'root' && /ur[il]$/i.test(key)) {
           this.linking.add(caller);
           continue;
@@ -173,6 +177,7 @@ class Graph {
     }
     const secrets = caller.members.flatMap(({ unit }) => unit.secretNames ?? []);
     for (const store of this.services.filter(({ software }) => holdsData(software))) {
+      if (isWebProxy && isDataService(store)) continue;
       if (this.ownerOf(store) === caller) add(store, 'owner');
       if (store.namespace === caller.namespace && secrets.some((secret) => this.storeOfSecret(secret) === store))
         add(store, 'secret');
@@ -197,6 +202,16 @@ class Graph {
 
 const forwardsToStores = ({ software }: InferredService): boolean =>
   /^(haproxy|pg|proxysql|maxscale|mongos)/.test(software?.name ?? '');
+
+/** Gateways such as Kong keep their state in a store, so they are not among these. */
+const onlyForwardsHttp = ({ software }: InferredService): boolean =>
+  software?.role === 'proxy' && /^(nginx|caddy|varnish|traefik|envoy|cloudflared|ngrok)/.test(software.name);
+
+/** A store, cache or broker with a protocol of its own. A web server may well forward to one that speaks HTTP. */
+const isDataService = ({ software }: InferredService): boolean =>
+  holdsData(software) &&
+  software?.role !== 'external' &&
+  !/minio|search|couchdb|influx|clickhouse|solr|qdrant|weaviate/.test(software?.name ?? '');
 
 /** The brokers that settings such as `CELERY_BROKER_URL` name. */
 const namedAsQueue = (service: InferredService, graph: Graph): InferredService[] =>

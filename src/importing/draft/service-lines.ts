@@ -97,10 +97,20 @@ function checkLine({ workload }: DraftService, check: Check, { platform }: Draft
 function balancerLine({ workload: { balancer, zoneRouting } }: DraftService): string[] {
   if (zoneRouting === undefined)
     return pairs({ balancer }).map((line) => from(line, 'DestinationRule, or the default of Istio'));
-  const { source, spillsOver } = zoneRouting;
-  const options = { by: 'zone', over: balancer, overprovisioning: spillsOver ? OVERPROVISIONING : undefined };
+  const { source, spillsOver, ignoresUnready } = zoneRouting;
+  const options = {
+    by: 'zone',
+    over: balancer,
+    overprovisioning: spillsOver ? OVERPROVISIONING : undefined,
+    ignoreUnready: ignoresUnready ? 'true' : undefined,
+  };
   const why = spillsOver ? `${source} switches on Istio's locality failover` : source;
-  return [from(`balancer: {nearest: ${inBraces(options)}}`, why)];
+  return [
+    from(
+      `balancer: {nearest: ${inBraces(options)}}`,
+      ignoresUnready ? `${why}; ignoreUnready is its default up to 1.30` : why,
+    ),
+  ];
 }
 
 function ejectionLine({ workload: { outlierEjection } }: DraftService, hasChecks: boolean): string[] {

@@ -86,7 +86,8 @@ export function localityFailoverOf(
   if (labels.some((label) => !/^topology\.kubernetes\.io\/(region|zone)$/.test(label)))
     unmodelled.add('the labels in localityLbSetting.failoverPriority other than the region and the zone');
   const isByZone = labels.length === 0 || labels.includes('topology.kubernetes.io/zone');
-  return isByZone ? { source: 'outlierDetection', spillsOver: true } : undefined;
+  // Istio 1.30, `Service.SupportsUnhealthyEndpoints`. From 1.31 on, that holds only with a `minHealthPercent` above 0.
+  return isByZone ? { source: 'outlierDetection', spillsOver: true, ignoresUnready: !prefersZone } : undefined;
 }
 
 /** Undefined if the rule has no outlier detection, or switches it off. */
