@@ -6,6 +6,7 @@
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import { SECOND } from '../core/time.ts';
 import { formatBytes, formatCount } from '../core/units/format-quantity.ts';
+import { loadSourcesOf } from '../engine/service-runtime/calls/readiness-calls.ts';
 import { rulesOf } from '../engine/service-runtime/control-plane/platform.ts';
 import { isMovable, kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../engine/service-runtime/service.ts';
@@ -83,7 +84,7 @@ export const estimateCost = (scenario: Costed): CostEstimate => {
   const seconds = (scenario.duration + scenario.warmup) / SECOND;
   const requests = offered(
     services,
-    clients,
+    loadSourcesOf(scenario),
     (client) => requestRate(client) * seconds * probesOf(client, services) + listedRequests(client),
   );
   let events = jobs.reduce((sum, job) => sum + jobEvents(job, seconds), 0);

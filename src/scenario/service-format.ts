@@ -62,6 +62,8 @@ interface Reading<Spec, Draft extends ServiceDraft> {
   prepare?(drafts: readonly DraftOf<Draft>[], reporter: Reporter): readonly DraftOf<Draft>[];
   /** The places at which it names other services, apart from `calls`. */
   references?(draft: Draft): readonly ScalarNode[];
+  /** The calls of its health checks and starts. They are checked like `calls`, but may form cycles. */
+  readinessCalls?(draft: Draft): readonly CallDraft[];
   /** How many further expressions it has that may each select all nodes. Files with too many are refused. */
   nodeSelections?(draft: Draft): number;
   /** How many nodes of its own it needs. Absent or undefined: `instances`. */

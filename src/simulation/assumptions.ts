@@ -5,7 +5,7 @@ import { type FaultSpec, isNamed } from '../engine/faults/fault.ts';
 import { describeFault } from '../engine/faults/prepare-fault.ts';
 import { type Attribution, type CauseTables, NO_SOURCE } from '../engine/measure/causes/attribution.ts';
 import type { ScenarioAssumptions } from '../engine/measure/result.ts';
-import { dependenciesOf, kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
+import { allCallsOf, kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
 import { preparedFaults } from '../scenario/prepared-faults.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 
@@ -34,7 +34,7 @@ function reachedFrom(roots: readonly string[], { services }: Scenario): Set<stri
     for (const spec of services) {
       if (kindOf(spec).consumes?.(spec).includes(name)) reached.add(spec.name);
       if (spec.name !== name) continue;
-      for (const { target } of dependenciesOf(spec)) reached.add(target);
+      for (const { target } of allCallsOf(spec)) reached.add(target);
       for (const other of kindOf(spec).reliesOn?.(spec) ?? []) reached.add(other);
     }
   }

@@ -3,7 +3,7 @@ import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
 import type { Micros } from '../core/time.ts';
 import type { FaultObservation } from '../engine/kernel/observation.ts';
 import { hasAnyEffect, hasOnlyEffects } from '../engine/kernel/observations/fault-effects.ts';
-import { dependenciesOf, isMovable, kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
+import { allCallsOf, isMovable, kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 
 /** A handshake and a request. */
@@ -16,9 +16,7 @@ function firstReaction({ timeout, attemptTimeout, hedge }: CallPolicy): Micros {
 }
 
 export function mildFaultsOf({ clients, services }: Scenario): (fault: FaultObservation) => boolean {
-  const shortestWait = Math.min(
-    ...[...clients, ...services.flatMap((spec) => dependenciesOf(spec))].map(firstReaction),
-  );
+  const shortestWait = Math.min(...[...clients, ...services.flatMap((spec) => allCallsOf(spec))].map(firstReaction));
   const stateful = new Set(
     services.flatMap((spec) => (isMovable(spec) && !kindOf(spec).holdsData ? [] : nodesOf(spec))),
   );

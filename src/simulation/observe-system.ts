@@ -5,7 +5,8 @@ import type { ActingSource } from '../engine/measure/causes/fault-sources.ts';
 import type { ObservedService } from '../engine/measure/causes/watch-system.ts';
 import { degradedBy, type Health, sampleHealth } from '../engine/measure/incidents/health.ts';
 import type { AccessSpec } from '../engine/service-runtime/access/access-spec.ts';
-import { consumersOf, dependenciesOf, kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
+import { reachedBy } from '../engine/service-runtime/calls/readiness-calls.ts';
+import { consumersOf, dependenciesOf, kindOf, nodesOf, readinessCallsOf } from '../engine/service-runtime/registry.ts';
 import { gatedHealth } from '../engine/service-runtime/request-gate/gated-health.ts';
 import type { BaseSpec, Service } from '../engine/service-runtime/service.ts';
 import type { Simulation } from './build-simulation.ts';
@@ -26,13 +27,21 @@ export const observedSystem = ({ scenario, services, cluster, gated, callCounter
       nodes: byNodes.nodes,
       calls: [
         ...dependenciesOf(spec).map(({ target, share, required }) => ({ target, share, required })),
+        // No request makes these calls. The graph has tiers, so it leaves out those that close a cycle.
+        ...readinessCallsOf(spec)
+          .filter((call) => !reachedBy([call], scenario.services).has(name))
+          .map(({ target, required }) => ({ target, share: 0, required })),
         ...consumersOf(spec, scenario.services).map(({ name: target }, _, all) => ({
           target,
           share: 1 / all.length,
           required: false,
         })),
       ],
-      reliesOn: [...(kindOf(spec).reliesOn?.(spec) ?? []), ...(access?.authorizer ? [access.authorizer.via] : [])],
+      reliesOn: [
+        ...readinessCallsOf(spec).map(({ target }) => target),
+        ...(kindOf(spec).reliesOn?.(spec) ?? []),
+        ...(access?.authorizer ? [access.authorizer.via] : []),
+      ],
       operations: operationsOf(spec, access),
       health: (context) =>
         (service.health?.(context) ?? (kindOf(spec).callable ? [sampleHealth(context, byNodes)] : [])).map((log) =>

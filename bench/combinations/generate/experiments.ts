@@ -18,7 +18,7 @@ import { addOneSource, addSeveralFaults } from './one-source.ts';
 import { addOperations } from './operations.ts';
 import { addRegister, addResolver, withPlugInKinds } from './plug-in-kind.ts';
 import { addPolicies } from './policies.ts';
-import { addResizing, addRoutingLimits, addServerSettings } from './pools.ts';
+import { addReadinessCalls, addResizing, addRoutingLimits, addServerSettings } from './pools.ts';
 import { addConsumerSettings, addProducers } from './queues.ts';
 import { drawSaturatedStore } from './saturation.ts';
 import { addCompression, addSecurity } from './security.ts';
@@ -199,6 +199,7 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   if (name !== 'fast-forward' && draw.chance(0.4)) addPolicies(draw, system, constraints);
   addRoutingLimits(draw, system);
   if (name === 'several sources') leaveOutObservers(draw, system);
+  if (name !== 'fast-forward') addReadinessCalls(draw, system);
   return { conditions: name, seed, system };
 }
 

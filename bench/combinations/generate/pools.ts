@@ -148,3 +148,15 @@ export function addServerSettings(draw: Draw, system: System): void {
     entry.rateLimit = { ...(typeof rateLimit === 'object' ? rateLimit : { rate: rateLimit }), per: 'instance' };
   }
 }
+
+/** Lets the checks or the starts of a pool call a service that its requests call. */
+export function addReadinessCalls(draw: Draw, system: System): void {
+  for (const { entry } of servicesOf(system, 'pool').filter((service) => service.entry.kind === 'pool')) {
+    const [{ target } = {} as Mapping] = (entry.calls ?? []) as Mapping[];
+    if (target === undefined) continue;
+    if (isMapping(entry.healthChecks) && !entry.healthChecks.connectOnly && draw.chance(0.5))
+      entry.healthChecks = { ...entry.healthChecks, calls: [{ target }] };
+    if (isMapping(entry.startUp) && draw.chance(0.5))
+      entry.startUp = { ...entry.startUp, calls: [{ target, timeout: '1s' }], backoff: '1s..4s' };
+  }
+}

@@ -101,6 +101,12 @@ export interface CallSpec extends CallPolicy {
   readonly proxy?: StoreProxySpec;
 }
 
+/** A call that a server makes for no request, and that decides whether the server gets any. */
+export interface ReadinessCall extends CallSpec {
+  /** The key of the service under which the call is written. */
+  readonly madeBy: 'healthChecks' | 'startUp';
+}
+
 /** A process that calls a service. */
 export interface CallerSite {
   /** The name of the process, which also names its random streams. */

@@ -18,6 +18,8 @@ export interface FailureModel<Spec> {
   redundancy?(spec: Spec, system: SystemSpec): Redundancy;
   /** A partition of its nodes by what the failure of one costs. Absent or undefined: all are alike. */
   roles?(spec: Spec, system: SystemSpec): readonly NodeRole[] | undefined;
+  /** Lengths of an outage of what its health checks call, from the longest that they never notice to the shortest that they always do. */
+  noticedOutages?(spec: Spec): readonly Micros[];
   /** Its planned changes. */
   changes?(spec: Spec): readonly ChangeSeries[];
   /** The random outages of the whole service, drawn as in `random-outages.ts`. Their id is the name of the service. */
@@ -93,7 +95,7 @@ export interface LoadReduction<Spec> {
 
 /** The part that a service has in an incident. */
 export interface Involvement {
-  /** The incident hits its own machines. */
+  /** The incident hits its own machines, or a service that its health checks or starts need. */
   readonly isDisturbed: boolean;
   /** It calls a disturbed service, directly or through others, so its requests may pile up. */
   readonly awaitsDisturbed: boolean;

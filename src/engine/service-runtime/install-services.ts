@@ -16,7 +16,15 @@ import type { Client } from './client.ts';
 import type { CallerSite, Egress } from './egress.ts';
 import { installCallingClient } from './install-calling-client.ts';
 import { probeShares, type SessionPath } from './probe-path.ts';
-import { auxiliaryMachineOf, callGraphOf, dependenciesOf, kindOf, nodesOf, serviceKinds } from './registry.ts';
+import {
+  allCallsOf,
+  auxiliaryMachineOf,
+  callGraphOf,
+  dependenciesOf,
+  kindOf,
+  nodesOf,
+  serviceKinds,
+} from './registry.ts';
 import type { BaseSpec, Service, Services } from './service.ts';
 import type { Callable, ClientSite, InstallContext, ServiceKind, SystemSpec } from './service-kind.ts';
 
@@ -82,7 +90,7 @@ export function createServiceInstaller({ callEnded, host, period, ...world }: In
     probePaths: (spec) => probePaths(system, spec),
     callerZones: (target) =>
       system.services
-        .filter((spec) => dependenciesOf(spec).some((call) => call.target === target))
+        .filter((spec) => allCallsOf(spec).some((call) => call.target === target))
         .flatMap((spec) => nodesOf(spec).map((node) => system.topology.nodes[node].zone)),
     ...world,
   };

@@ -5,7 +5,7 @@ import type { NodeId } from '../kernel/observation.ts';
 import { addMetricFamily, withMetricFamily } from '../measure/metric-families.ts';
 import { registerInvariant, withInvariant } from '../verify/invariants.ts';
 import { entriesOf } from './calls/call-entries.ts';
-import type { CallSpec } from './egress.ts';
+import type { CallSpec, ReadinessCall } from './egress.ts';
 import type { CallGraph } from './probe-path.ts';
 import { registerRepairAction } from './repair/actions.ts';
 import type { BaseSpec } from './service.ts';
@@ -48,13 +48,24 @@ export function usedNodesOf(spec: BaseSpec): readonly NodeId[] {
 
 export const dependenciesOf = (spec: BaseSpec): readonly CallSpec[] => kindOf(spec).dependencies?.(spec) ?? [];
 
+export const readinessCallsOf = (spec: BaseSpec, madeBy?: ReadinessCall['madeBy']): readonly ReadinessCall[] =>
+  kindOf(spec)
+    .readinessCalls?.(spec)
+    ?.filter((call) => madeBy === undefined || call.madeBy === madeBy) ?? [];
+
+/** The calls of its requests, health checks and starts. Unlike those of requests alone, they may form cycles. */
+export function allCallsOf(spec: BaseSpec): readonly CallSpec[] {
+  const others = kindOf(spec).readinessCalls?.(spec);
+  return others === undefined ? dependenciesOf(spec) : [...dependenciesOf(spec), ...others];
+}
+
 /** The services that take their work from `source`. */
 export const consumersOf = <Spec extends BaseSpec>(source: BaseSpec, services: readonly Spec[]): Spec[] =>
   services.filter((spec) => kindOf(spec).consumes?.(spec).includes(source.name));
 
 /** The services to which a service passes work: the targets of its calls, and its consumers. */
 export const successorsOf = (spec: BaseSpec, services: readonly BaseSpec[]): string[] => [
-  ...dependenciesOf(spec).map(({ target }) => target),
+  ...allCallsOf(spec).map(({ target }) => target),
   ...consumersOf(spec, services).map(({ name }) => name),
 ];
 

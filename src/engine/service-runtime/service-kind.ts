@@ -22,7 +22,7 @@ import type { ProxyRole } from './calls/store-routes.ts';
 import type { Client } from './client.ts';
 import type { DeclaredSettings } from './declared-settings.ts';
 import type { DurabilityModel } from './durability-model.ts';
-import type { CallerSite, CallSpec, Egress } from './egress.ts';
+import type { CallerSite, CallSpec, Egress, ReadinessCall } from './egress.ts';
 import type { FailureModel } from './failure-model.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
 import type { MonitoringSpec } from './monitoring/monitoring.ts';
@@ -58,6 +58,10 @@ interface Calling<Spec extends BaseSpec> {
   readonly requests?: RequestProtocol;
   /** The calls that it makes to other services for each request. */
   dependencies?(spec: Spec): readonly CallSpec[];
+  /** The calls of its health checks and starts. */
+  readinessCalls?(spec: Spec): readonly ReadinessCall[] | undefined;
+  /** The health checks that all of its servers answer in a second. */
+  checksPerSecond?(spec: Spec, system: Pick<SystemSpec, 'services' | 'clients'>): number;
   /** Other services may name it in `consumes`. */
   readonly isConsumed?: boolean;
   /** The services from which it takes work, as a pool takes messages from a queue. Each has `Service.backlog`. */

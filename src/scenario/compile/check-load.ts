@@ -2,6 +2,7 @@
 
 import { type Micros, SECOND } from '../../core/time.ts';
 import { totalOf } from '../../engine/service-runtime/calls/call-flow.ts';
+import { loadSourcesOf } from '../../engine/service-runtime/calls/readiness-calls.ts';
 import { admittedRate } from '../../engine/service-runtime/calls/service-limits.ts';
 import { kindOf, nodesOf } from '../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
@@ -50,12 +51,13 @@ export const checkLoad = (
 ) => {
   // Clients need not peak together, so the load is added up at the peak of each.
   const peaks = new Set(clients.map((client) => (client.kind === 'open' ? peakTime(client.arrivals, duration) : 0)));
+  const sources = loadSourcesOf({ services, clients });
   const loads = [...peaks].map((time) =>
-    offeredByEndpoint(services, clients, (client) => offeredBy(client, time), true),
+    offeredByEndpoint(services, sources, (client) => offeredBy(client, time), true),
   );
   // A queue absorbs the peaks, so the services behind it get the mean load. The queue itself judges its consumers.
   const isConsumer = (service: BaseSpec): boolean => (kindOf(service).consumes?.(service).length ?? 0) > 0;
-  const means = offeredByEndpoint(services, clients, (client) =>
+  const means = offeredByEndpoint(services, sources, (client) =>
     client.kind === 'open' ? averageRate(client.arrivals, duration) : offeredBy(client, 0),
   );
   const responseTimeOf = responseTimes(services, places);

@@ -58,9 +58,14 @@ export function compileCalls(
 
 const targetsOf = ({ value }: CallDraft): readonly ScalarNode[] => value.target.slice(0, 1);
 
+export const allCallDrafts = (draft: ServiceDraft): CallDraft[] => [
+  ...(draft.calls ?? []),
+  ...(formatOf(draft).readinessCalls?.(draft) ?? []),
+];
+
 /** The places at which a service names other services. */
 export const referencesOf = (draft: ServiceDraft): readonly ScalarNode[] => [
-  ...(draft.calls ?? []).flatMap(targetsOf),
+  ...allCallDrafts(draft).flatMap(targetsOf),
   ...(formatOf(draft).references?.(draft) ?? []),
 ];
 

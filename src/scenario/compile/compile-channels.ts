@@ -4,7 +4,7 @@ import { effectsOfFault } from '../../engine/faults/registry.ts';
 import { compressionFamily, securityFamily } from '../../engine/measure/channels/channel-metrics.ts';
 import { namesOf } from '../../engine/measure/metric-family.ts';
 import { usesTls } from '../../engine/service-runtime/channels/security-spec.ts';
-import { kindOf } from '../../engine/service-runtime/registry.ts';
+import { kindOf, readinessCallsOf } from '../../engine/service-runtime/registry.ts';
 import { compileCompression } from '../format/compression.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
 import { type AccessContext, compileAccess } from '../format/security/access.ts';
@@ -30,7 +30,12 @@ export function compileChannels(
   const { runPeriod, reporter, services } = context;
   const referencesOf = (name: string): string[] => {
     const service = draft.services?.find((each) => each.name === name)?.value;
-    return (service === undefined ? [] : referencesIn(service)).map(({ text }) => text);
+    const spec = services.get(name);
+    return [
+      ...(service === undefined ? [] : referencesIn(service)).map(({ text }) => text),
+      // The file may have the health checks of a pool at its load balancer.
+      ...(spec ? readinessCallsOf(spec) : []).map(({ target }) => target),
+    ];
   };
   const compression = compileCompression(draft.compression ?? [], context);
   const traffic = compileTraffic(draft.security?.traffic ?? [], context);

@@ -6,7 +6,7 @@ import type { Named } from '../decode/collections.ts';
 import type { ServiceDraft } from '../service-format.ts';
 import { formatOf, serviceFormats } from '../service-formats.ts';
 import { checkConnections } from './check-connections.ts';
-import { checkCallCycles, referencesOf } from './compile-calls.ts';
+import { allCallDrafts, checkCallCycles, referencesOf } from './compile-calls.ts';
 import { checkEndpoints } from './compile-endpoints.ts';
 import type { ServiceContext } from './service-context.ts';
 import { scopeOf } from './topology-index.ts';
@@ -37,10 +37,10 @@ export const compileServices = (
   const references = decoded.flatMap(({ draft }) => referencesOf(draft));
   checkCallCycles(decoded, context.reporter);
   const byName = new Map(services.map((service) => [service.name, service]));
-  for (const { value: call } of decoded.flatMap(({ draft }) => draft.calls ?? []))
+  for (const { value: call } of decoded.flatMap(({ draft }) => allCallDrafts(draft)))
     if (call.endpoint) checkEndpoints(call.endpoint, call.target[0]?.text, byName, context.reporter);
   for (const { name, draft } of decoded)
-    for (const { value } of draft.calls ?? []) checkConnections(value, byName.get(name), byName, context.reporter);
+    for (const { value } of allCallDrafts(draft)) checkConnections(value, byName.get(name), byName, context.reporter);
   for (const [kind, format] of serviceFormats()) {
     format.check?.({ ...context, services, references, drafts: decoded.filter(({ draft }) => draft.kind === kind) });
   }

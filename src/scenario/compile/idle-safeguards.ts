@@ -2,6 +2,7 @@
 
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
+import { loadSourcesOf } from '../../engine/service-runtime/calls/readiness-calls.ts';
 import { holdsWith, type QueriedMetric, queriesOf } from '../../engine/service-runtime/monitoring/alert-queries.ts';
 import { watchesService } from '../../engine/service-runtime/monitoring/alert-watch.ts';
 import type { AlertSpec } from '../../engine/service-runtime/monitoring/monitoring.ts';
@@ -73,9 +74,9 @@ function longestLatency({ name }: ServiceSpec, { services, clients, security }: 
 }
 
 function whySilent(alert: AlertSpec, objective: number, scenario: Scenario): Reason | undefined {
-  const { services, clients, duration, warmup } = scenario;
+  const { services, duration, warmup } = scenario;
   const watched = services.filter(({ name }) => watchesService(alert, name));
-  const called = offered(services, clients, () => 1);
+  const called = offered(services, loadSourcesOf(scenario), () => 1);
   const isSilent = (limits: Limits): boolean => staysSilent(alert, objective, limits);
   if (!watched.some(({ name }) => called.has(name)) && isSilent(UNCALLED))
     return isSilent({ latency: UNCALLED.latency }) ? REASONS.noLatency : REASONS.neverCalled;

@@ -3,8 +3,8 @@
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import { entriesOf } from '../../engine/service-runtime/calls/call-entries.ts';
 import { hasRoute } from '../../engine/service-runtime/calls/store-routes.ts';
-import type { CallSpec } from '../../engine/service-runtime/egress.ts';
-import { dependenciesOf, isMovable, kindOf, nodesOf } from '../../engine/service-runtime/registry.ts';
+import type { CallSpec, ReadinessCall } from '../../engine/service-runtime/egress.ts';
+import { allCallsOf, isMovable, kindOf, nodesOf } from '../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../engine/service-runtime/service.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
@@ -104,12 +104,13 @@ const idleInPolicy = (
 /** Where each call stands in the entry of its service. */
 function placesOfCalls(service: ServiceSpec): Map<CallSpec, Ineffective['path']> {
   const places = new Map<CallSpec, Ineffective['path']>();
-  const counts = new Map<string | undefined, number>();
-  for (const entry of entriesOf(dependenciesOf(service))) {
-    const { onEndpoint } = entry[0].call;
-    const index = counts.get(onEndpoint) ?? 0;
-    counts.set(onEndpoint, index + 1);
-    const ofEntry = [...(onEndpoint === undefined ? [] : ['endpoints', onEndpoint]), 'calls', index];
+  const counts = new Map<string, number>();
+  for (const entry of entriesOf(allCallsOf(service))) {
+    const { onEndpoint, madeBy }: Partial<ReadinessCall> = entry[0].call;
+    const owner = madeBy ? [madeBy] : onEndpoint === undefined ? [] : ['endpoints', onEndpoint];
+    const index = counts.get(owner.join()) ?? 0;
+    counts.set(owner.join(), index + 1);
+    const ofEntry = [...owner, 'calls', index];
     for (const { call, fallback } of entry) {
       const place = call.choice === undefined ? ofEntry : [...ofEntry, 'oneOf', call.choice.position];
       places.set(call, place);

@@ -4,7 +4,7 @@ import type { RequestPolicy } from '../../algorithms/request-policy.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import { retryPolicies } from '../../algorithms/retry/registry.ts';
 import { policyFamily } from '../../engine/measure/policy-metrics.ts';
-import { dependenciesOf } from '../../engine/service-runtime/registry.ts';
+import { allCallsOf } from '../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../engine/service-runtime/service.ts';
 import type { ClientSpec } from '../../engine/workload/client.ts';
 
@@ -21,5 +21,5 @@ const policiesOf = ({ retry, hedge }: CallPolicy): (RequestPolicy | undefined)[]
 /** Those of callers. A kind of service names those of its servers itself. */
 export const callerPolicyMetrics = (services: readonly ServiceSpec[], clients: readonly ClientSpec[]): string[] => [
   ...clients.flatMap((client) => policyMetricNames(client.name, policiesOf(client))),
-  ...services.flatMap((service) => policyMetricNames(service.name, dependenciesOf(service).flatMap(policiesOf))),
+  ...services.flatMap((service) => policyMetricNames(service.name, allCallsOf(service).flatMap(policiesOf))),
 ];

@@ -228,11 +228,16 @@ function flatten(draft: EntryDraft, node: TreeNode, reporter: Reporter): CallDra
 /** The calls that one entry of `calls` may make. */
 export const callShape = refine(entry, flatten);
 
+export const callsShape = refine(
+  listOfParts('a list of calls such as {target: store, timeout: 200ms}', callShape),
+  (all) => all.flat(),
+);
+
 /** `compileCalls` compiles it, and `printCalls` prints it. */
 export const callsField = knownAs(
   'dependsOn dependencies upstream downstream backend uses',
   withDefault(
-    refine(listOfParts('a list of calls such as {target: store, timeout: 200ms}', callShape), (all) => all.flat()),
+    callsShape,
     { text: '[]', source: 'none' },
     'the services that a server calls for each request, in this order, after its own service time',
   ),

@@ -4,10 +4,10 @@ import type { Micros } from '../../core/time.ts';
 import type { HealthCheckSpec } from '../../engine/service-runtime/health-checks/health-checks.ts';
 import { optionalPart } from '../decode/alternatives.ts';
 import { positive, quantity } from '../decode/quantity.ts';
-import { decodeDefault, inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
+import { decodeDefault, type Field, inherited, optional, printRecord, record, withDefault } from '../decode/record.ts';
 import { choice, trueOrFalse } from '../decode/scalars.ts';
 import { knownAs, titled } from '../decode/setting.ts';
-import { refine } from '../decode/shape.ts';
+import { type Decoded, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { unlessSame } from '../print/yaml-layout.ts';
 
@@ -17,7 +17,9 @@ const standardCheckTimeout = decodeDefault(positive, DEFAULTS.healthCheckTimeout
 /** This default depends on the interval, so that neither setting makes the other ineffective. */
 const checkTimeoutFor = (every: Micros): Micros => Math.min(every, standardCheckTimeout().value);
 
-const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
+const WHAT = 'health checks such as {every: 5s, timeout: 1s}';
+
+const fields = {
   every: knownAs(
     'interval period inter frequency',
     withDefault(
@@ -89,36 +91,49 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
     DEFAULTS.no,
     "when a server becomes unhealthy, the balancer closes its connections to it, which fails their requests in flight (HAProxy's `on-marked-down shutdown-sessions`)",
   ),
+};
+
+const healthChecks = record(WHAT, fields);
+
+const toSpec = ({
+  countFrom,
+  failWhenRefused,
+  connectOnly,
+  connectTimeout,
+  queued,
+  closeConnections,
+  everyInTransition,
+  everyWhileUnhealthy,
+  ...written
+}: Decoded<typeof healthChecks>): HealthCheckSpec => ({
+  ...written,
+  timeout: written.timeout ?? checkTimeoutFor(written.every),
+  ...(countFrom === 'end' ? { countFrom } : {}),
+  ...(failWhenRefused ? { failWhenRefused } : {}),
+  ...(connectOnly ? { connectOnly } : {}),
+  ...(connectTimeout === undefined ? {} : { connectTimeout }),
+  ...(everyInTransition === undefined ? {} : { everyInTransition }),
+  ...(everyWhileUnhealthy === undefined ? {} : { everyWhileUnhealthy }),
+  ...(queued ? { queued } : {}),
+  ...(closeConnections ? { closeConnections } : {}),
 });
 
-export const healthChecksShape = refine(
-  {
-    ...healthChecks,
-    print: (spec: HealthCheckSpec) =>
-      printRecord(healthChecks, { ...spec, timeout: unlessSame(spec.timeout, checkTimeoutFor(spec.every)) }),
-  },
-  ({
-    countFrom,
-    failWhenRefused,
-    connectOnly,
-    connectTimeout,
-    queued,
-    closeConnections,
-    everyInTransition,
-    everyWhileUnhealthy,
-    ...written
-  }): HealthCheckSpec => ({
-    ...written,
-    timeout: written.timeout ?? checkTimeoutFor(written.every),
-    ...(countFrom === 'end' ? { countFrom } : {}),
-    ...(failWhenRefused ? { failWhenRefused } : {}),
-    ...(connectOnly ? { connectOnly } : {}),
-    ...(connectTimeout === undefined ? {} : { connectTimeout }),
-    ...(everyInTransition === undefined ? {} : { everyInTransition }),
-    ...(everyWhileUnhealthy === undefined ? {} : { everyWhileUnhealthy }),
-    ...(queued ? { queued } : {}),
-    ...(closeConnections ? { closeConnections } : {}),
-  }),
-);
+const printing = <T>(shape: Shape<T>): Shape<T> => ({
+  ...shape,
+  print: (spec: HealthCheckSpec) =>
+    printRecord(shape, { ...spec, timeout: unlessSame(spec.timeout, checkTimeoutFor(spec.every)) }),
+});
+
+export const healthChecksShape = refine(printing(healthChecks), toSpec);
+
+/** With the key `calls`. That is a parameter because a call can have a proxy, which has health checks. */
+export const healthChecksWith = <Calls>(field: Field<Calls | undefined>) =>
+  refine(
+    printing(record(WHAT, { ...fields, calls: field })),
+    ({ calls, ...written }): HealthCheckSpec & { readonly calls?: Calls } => ({
+      ...toSpec(written),
+      ...(calls === undefined ? {} : { calls }),
+    }),
+  );
 
 export const standardHealthChecks = decodeDefault(healthChecksShape, '{}');

@@ -24,6 +24,7 @@ import type { PoolSpec } from './pool.ts';
 import { nodePrices } from './pool.ts';
 import type { PoolLedger } from './pool-ledger.ts';
 import type { ServerFailure } from './pool-messages.ts';
+import { connectReadiness } from './readiness/server-readiness.ts';
 import { DefectiveServer } from './releases/defective-server.ts';
 import { PoolServer, type ServerParts } from './server.ts';
 import type { CallsOver } from './server-calls.ts';
@@ -41,6 +42,8 @@ export interface CalledServices extends Pick<InstallContext, 'connect'> {
   /** Required if the pool has a cache. */
   readonly cache?: PoolCache;
   readonly forwarding?: Forwarding;
+  /** Required if its health checks make calls. */
+  readonly system?: InstallContext['system'];
 }
 
 interface ServerSetup {
@@ -112,6 +115,9 @@ function processFactory(
     const degraded = (): void =>
       trace.publish({ kind: 'routing', time: kernel.now, service, node, event: 'degraded', server: node });
     const egresses = connectEach(callsOfServer(spec), { name, service, node, index: server }, services.connect);
+    const ofReadiness =
+      spec.readinessCalls &&
+      connectReadiness(spec, { name, node, index: server }, { kernel, seed, connect: services.connect });
     const callsPlan = {
       jobs,
       calls: spec.calls,
@@ -142,7 +148,20 @@ function processFactory(
         const processor = disciplineNamed(spec.queue.discipline).sharesCores
           ? new SharedProcessor(cluster, environment.self, cores)
           : undefined;
-        const plan = { server, cores, processor, readiness, hiccup, waitTime, queueTimeout, errs, calls, established };
+        const readinessCalls = ofReadiness?.create(environment, established);
+        const plan = {
+          server,
+          cores,
+          processor,
+          readiness,
+          readinessCalls,
+          hiccup,
+          waitTime,
+          queueTimeout,
+          errs,
+          calls,
+          established,
+        };
         const { version: release } = slot;
         const defect = lifecycle.releases?.defectOf(release);
         const publishDefect = (session: number): ServerFailure => {
@@ -164,7 +183,7 @@ function processFactory(
         lifecycle.exited(server);
       },
     });
-    return [process, ...processesOf(egresses)];
+    return [process, ...processesOf(egresses), ...(ofReadiness?.processes ?? [])];
   };
 }
 

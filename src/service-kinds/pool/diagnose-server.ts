@@ -39,18 +39,57 @@ interface UseSample {
   readonly recent?: { readonly slots: number; readonly cpu: number };
 }
 
+/** The symptoms that more servers would relieve. */
+const SHORTAGES: ReadonlySet<Symptom> = new Set(['cpu', 'slots', 'queue', 'queue-timeout']);
+
 type Finding = Pick<CallFailure, 'symptom' | 'suspect' | 'release'>;
 
 export class ServerDiagnosis implements PoolDiagnosis {
   private readonly plan: DiagnosisPlan;
+  /** In a circular dependency, the inspection of a start's call leads back to this pool. */
+  private isInspecting = false;
   private readonly samples = new Map<number, UseSample>();
 
   constructor(plan: DiagnosisPlan) {
     this.plan = plan;
   }
 
-  /** The failure is that of a downstream service if the request failed there, or spent most of its time there. */
   diagnose(server: number, attempt: FailedAttempt): CallFailure {
+    const { spec, slots } = this.plan;
+    const failure = this.diagnoseAttempt(server, attempt);
+    if (spec.readinessCalls === undefined || failure.service !== spec.name) return failure;
+    const slot = slots[server];
+    const isRefused = slot.living?.state === 'starting' || attempt.outcome === 'disconnected';
+    if (isRefused) return this.withBlockingCall(failure, [slot]);
+    if (!SHORTAGES.has(failure.symptom)) return failure;
+    // Balancers that panic use the servers that fail their checks.
+    const listed = slots.filter((each) => each.listed);
+    const passing = listed.filter(({ living }) => living?.state === 'ready' && !living.readinessCalls?.blockingCall());
+    const panics = passing.length < (spec.routing.panicThreshold ?? 0) * listed.length;
+    return this.withBlockingCall(
+      failure,
+      slots.filter((each) => each !== slot && !(panics && each.living?.state === 'ready')),
+    );
+  }
+
+  /** Adds the call that keeps one of these servers from the caller. */
+  private withBlockingCall(failure: CallFailure, servers: readonly ServerSlot[]): CallFailure {
+    const { cluster, spec } = this.plan;
+    if (spec.readinessCalls === undefined || this.isInspecting) return failure;
+    this.isInspecting = true;
+    const calls = servers
+      .filter(
+        ({ node, intent }) => intent === 'on' && cluster.isRunning(node) && !cluster.isCutOff(failure.caller, node),
+      )
+      .flatMap(({ living }) => living?.readinessCalls?.blockingCall() ?? [])
+      // In a circular dependency, each failed call would add a link to the evidence.
+      .map((each) => (each.call.blockedBy?.hasFailed ? each.call.blockedBy : each));
+    this.isInspecting = false;
+    return { ...failure, blockedBy: calls.find(({ hasFailed }) => hasFailed) ?? calls[0] };
+  }
+
+  /** The failure is that of a downstream service if the request failed there, or spent most of its time there. */
+  private diagnoseAttempt(server: number, attempt: FailedAttempt): CallFailure {
     const { cluster, kernel, spec, slots } = this.plan;
     const { node, living, readySince } = slots[server];
     const caller = cluster.nodeOf(attempt.from);
@@ -96,7 +135,8 @@ export class ServerDiagnosis implements PoolDiagnosis {
     // Earlier failures take servers from a caller's list only through ejection.
     const isRelated = symptom !== 'no-instance' || spec.routing.outlierEjection !== undefined;
     const failure = { service: spec.name, symptom, caller: cluster.nodeOf(from), since: kernel.now, until: kernel.now };
-    return isRelated ? { ...failure, suspect } : failure;
+    const related = isRelated ? { ...failure, suspect } : failure;
+    return symptom === 'no-instance' ? this.withBlockingCall(related, this.plan.slots) : related;
   }
 
   private overflow(living: PoolServer | undefined): Finding {

@@ -30,6 +30,7 @@ import type { PoolSpec } from './pool.ts';
 import { PoolLedger } from './pool-ledger.ts';
 import { type PoolStatistics, poolStatistics } from './pool-statistics.ts';
 import type { PoolView } from './pool-view.ts';
+import { withCheckCalls } from './readiness/with-check-calls.ts';
 import { AnalysisFeed } from './releases/analysis-feed.ts';
 import { isGuided, routesTraffic } from './releases/release.ts';
 import { releasedPool } from './releases/released-pool.ts';
@@ -174,7 +175,10 @@ export function installPool(
     ...controlPlaneControls(table, lifecycle),
     ...poolStatistics(table, ledger, jobs),
     blindSafeguards: analysis.warnings,
-    extrapolator: (options) => poolExtrapolator(pool, { context, lifecycle, ledger, jobs, analysis, calls }, options),
+    extrapolator(options) {
+      const plain = poolExtrapolator(pool, { context, lifecycle, ledger, jobs, analysis, calls }, options);
+      return services.system ? withCheckCalls(plain, context, services.system, options) : plain;
+    },
     onServed: (observer) => served.push(observer),
     placement,
     preStop: 2 * spec.routing.discovery,

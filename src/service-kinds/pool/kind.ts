@@ -21,7 +21,7 @@ import { createCacheEgress } from '../cache/runtime/cache-egress.ts';
 import { cacheWorldOf } from '../cache/runtime/cache-world.ts';
 import { forwardingOf } from '../cache/runtime/forwarded-values.ts';
 import { PoolCache } from '../cache/runtime/pool-cache.ts';
-import { canBeUnhealthy } from './balanced-calls.ts';
+import { canBeUnhealthy, checksPerSecond } from './balanced-calls.ts';
 import { POOL_OUTCOMES } from './caller/pool-call.ts';
 import { poolCapacity } from './format/check-pool-load.ts';
 import { installCaller } from './install-caller.ts';
@@ -144,6 +144,8 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   failures: poolFailures,
   nodes: ({ nodes }) => nodes,
   dependencies: ({ calls }) => calls,
+  readinessCalls: ({ readinessCalls }) => readinessCalls,
+  checksPerSecond,
   consumes: ({ consumes = [] }) => consumes,
   missShare,
   hasCache: ({ cache }) => cache !== undefined,
@@ -164,6 +166,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       connect: cacheWorldOf(context).connect,
       cache,
       forwarding: forwardingOf(spec, context),
+      system: context.system,
       paths: context.probePaths(spec),
       balancerZones: () => balancerZones(spec, context),
     });

@@ -1,6 +1,7 @@
 /** What a scenario does to a pool apart from faults: releases, changes of its size, and servers or caches that start cold. */
 
 import { type PlannedEvent, postponed, postponedToEnd } from '../../engine/service-runtime/planned-event.ts';
+import { readinessCallsOf } from '../../engine/service-runtime/registry.ts';
 import type { PoolSpec } from './pool.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 
@@ -41,6 +42,15 @@ export function poolEvents(pool: PoolSpec): PlannedEvent<PoolSpec>[] {
       start: 0,
       blamedAs: [],
       without: (spec) => ({ ...spec, startUp: { ...spec.startUp, slowdown: 0 } }),
+    });
+  const checked = [...new Set(readinessCallsOf(pool, 'healthChecks').map(({ target }) => target))];
+  if (checked.length > 0)
+    events.push({
+      kind: 'check-calls',
+      label: `health checks of ${name} that call ${checked.join(' and ')}`,
+      start: 0,
+      blamedAs: [],
+      without: (spec) => ({ ...spec, readinessCalls: readinessCallsOf(spec, 'startUp') }),
     });
   if (cache?.start === 'empty')
     events.push({

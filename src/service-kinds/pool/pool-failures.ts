@@ -6,8 +6,10 @@ import type { DistributionSpec } from '../../core/distributions/distribution.ts'
 import { erlangLoss } from '../../core/maths/erlang-loss.ts';
 import { pow } from '../../core/maths/pow.ts';
 import { MINUTE, SECOND } from '../../core/time.ts';
+import type { CallSpec } from '../../engine/service-runtime/egress.ts';
 import type { ChangeSeries, FailureModel, NodeRole, PoolNeeds } from '../../engine/service-runtime/failure-model.ts';
 import { withOccurrences } from '../../engine/service-runtime/recurrence.ts';
+import { readinessCallsOf } from '../../engine/service-runtime/registry.ts';
 import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import { isCached } from '../cache/miss-share.ts';
 import { poolCapacity } from './format/check-pool-load.ts';
@@ -27,9 +29,14 @@ export const poolFailures: FailureModel<PoolSpec> = {
     // Requests may succeed without a look-aside cache, and without the origin of any cache.
     if (spec.cache?.mode === 'look-aside') return undefined;
     const calls = spec.calls.filter((call) => !isCached(spec, call)).map((call) => ({ ...call, share: shareOf(call) }));
-    return poolNeeds({ ...spec, calls }, system);
+    return poolNeeds({ ...spec, calls: [...calls, ...decisiveCheckCalls(spec)] }, system);
   },
   roles: poolRoles,
+  noticedOutages: ({ routing: { healthChecks: checks } }) => {
+    if (checks === undefined) return [];
+    const { every, everyInTransition = every, unhealthyAfter } = checks;
+    return [0, 1 / 4, 1 / 2, 1].map((phase) => (unhealthyAfter - 1) * everyInTransition + phase * every);
+  },
   changes: (spec) => spec.releases.map((release, index) => releaseSeries(spec, release, index)),
   only: (spec, occurrences, isStart) => ({
     ...spec,
@@ -57,6 +64,13 @@ export const poolFailures: FailureModel<PoolSpec> = {
   triggers: poolTriggers,
   reduction: poolReduction,
 };
+
+/** The calls without which no server stays in rotation. */
+function decisiveCheckCalls(spec: PoolSpec): CallSpec[] {
+  const { healthChecks, panicThreshold } = spec.routing;
+  if (healthChecks?.connectOnly || panicThreshold) return [];
+  return readinessCallsOf(spec, 'healthChecks').filter(({ share }) => share === 1);
+}
 
 /** The autoscaler goes on from below, as under a rising load. From its maximum, one with a dead band would keep too many servers. */
 function sizedFor(spec: PoolSpec, perSecond: number, { topology }: SystemSpec): PoolSpec {

@@ -81,6 +81,12 @@ export interface PoolHealthy extends Message {
   readonly isDraining?: true;
 }
 
+/** A call of the health check has failed. */
+export interface PoolUnhealthy extends Message {
+  readonly kind: 'pool/unhealthy';
+  readonly id: number;
+}
+
 export const healthyAnswer = (id: number | undefined): PoolHealthy => ({ kind: 'pool/healthy', id });
 
 /** To one balancer instance, drawn at random: this server has an idle core (Join-Idle-Queue). */
@@ -104,6 +110,7 @@ export type PoolMessage =
   | PoolCancel
   | PoolHealthCheck
   | PoolHealthy
+  | PoolUnhealthy
   | PoolIdle
   | PoolLoadProbe
   | PoolLoadReport;

@@ -7,7 +7,9 @@
 import { balancerDeclares } from '../../algorithms/balancing/registry.ts';
 import { disciplineNamed } from '../../algorithms/queueing/registry.ts';
 import { withScaledBudget } from '../../algorithms/retry/budgets.ts';
+import { neededForReadiness } from '../../engine/service-runtime/calls/readiness-calls.ts';
 import type { Involvement, LoadReduction } from '../../engine/service-runtime/failure-model.ts';
+import { readinessCallsOf } from '../../engine/service-runtime/registry.ts';
 import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import { whyChecksAreLate } from './extrapolation/late-checks.ts';
 import { createPlacement } from './placement.ts';
@@ -37,7 +39,11 @@ export const poolReduction: LoadReduction<PoolSpec> = {
   reduce(spec, share, involvement, system) {
     const { nodes, weights, initial, calls, cache, routing } = spec;
     const checks = routing.healthChecks;
-    const mayFail = involvement.mayLookDown || checks?.queued === true || whyChecksAreLate(spec, system) !== undefined;
+    const mayFail =
+      involvement.mayLookDown ||
+      checks?.queued === true ||
+      readinessCallsOf(spec, 'healthChecks').length > 0 ||
+      whyChecksAreLate(spec, system) !== undefined;
     const readyServersPass = checks !== undefined && !mayFail;
     const skipsReady = share < 1 ? ('always' as const) : ('if reliable' as const);
     const healthChecks = checks && (involvement.isDisturbed || share === 1) ? { ...checks, skipsReady } : undefined;
@@ -87,7 +93,7 @@ function keptMachines(
   spec: PoolSpec,
   share: number,
   { isDisturbed, awaitsDisturbed }: Involvement,
-  { topology }: SystemSpec,
+  { topology, services }: SystemSpec,
 ): number {
   const { name, initial, weights, scaling, cache, routing } = spec;
   const plans = spec.nodes.map((node) => topology.nodes[node]);
@@ -96,6 +102,8 @@ function keptMachines(
     ({ owner, machine }, i) =>
       owner === name && weights[i] === weights[0] && machine.cores === first.cores && machine.speed === first.speed,
   );
+  // The calls of health checks and starts do not shrink with the load.
+  if (services.some((each) => neededForReadiness(each, services).has(name))) return initial;
   // With zone-local routing, the load of a server depends on how many others its zone has.
   if (routing.options.by === 'zone') return initial;
   if (awaitsDisturbed && routing.outlierEjection !== undefined) return initial;

@@ -3,11 +3,11 @@
 import type { CircuitBreakerSpec } from '../../algorithms/retry/call-policy.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { AlgorithmChoice, ParameterValues } from '../../core/parameters.ts';
-import type { Micros } from '../../core/time.ts';
+import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { Transport } from '../../engine/cluster/topology.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { ServiceLimits } from '../../engine/service-runtime/calls/service-limits.ts';
-import type { CallSpec } from '../../engine/service-runtime/egress.ts';
+import type { CallSpec, ReadinessCall } from '../../engine/service-runtime/egress.ts';
 import type { HealthCheckSpec } from '../../engine/service-runtime/health-checks/health-checks.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
 import type { CacheSpec } from '../cache/cache.ts';
@@ -53,11 +53,15 @@ export interface PoolSpec {
     readonly length: Micros;
     readonly slowdown: number;
     readonly cpu?: Micros | undefined;
+    /** Read it with `startBackoffOf`. */
+    readonly backoff?: { readonly min: Micros; readonly max: Micros } | undefined;
   };
   /** How long a stopping server may finish its requests, while it accepts no new ones. */
   readonly drain: Micros;
   /** Downstream calls, made in this order after the CPU work, while the request is in progress. */
   readonly calls: readonly CallSpec[];
+  /** The calls of its health checks and starts. Absent: none. */
+  readonly readinessCalls?: readonly ReadinessCall[];
   /** The queues whose messages it processes as it does requests. Absent: none. */
   readonly consumes?: readonly string[];
   /**
@@ -212,6 +216,10 @@ export interface NodePoolSpec {
 }
 
 export const isPool = (spec: BaseSpec): spec is PoolSpec => spec.kind === 'pool';
+
+/** The pauses after the failed calls of a start. The default is the kubelet's `imageBackOffPeriod` and `MaxImageBackOff`. */
+export const startBackoffOf = ({ startUp }: PoolSpec): { readonly min: Micros; readonly max: Micros } =>
+  startUp.backoff ?? { min: 10 * SECOND, max: 5 * MINUTE };
 
 /** In the order in which they get servers. Undefined: all machines are alike. */
 export const nodePoolsOf = ({ scaling, fixedNodePools }: PoolSpec): readonly NodePoolSpec[] | undefined =>

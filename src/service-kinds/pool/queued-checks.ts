@@ -4,7 +4,6 @@
  */
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
-import { ENVELOPE_BYTES, healthyAnswer } from './pool-messages.ts';
 import type { ServerParts } from './server.ts';
 import { NO_JOB, type ServerJob } from './server-job.ts';
 
@@ -55,11 +54,11 @@ export class QueuedChecks {
     this.parts.compute(this.environment.self, WORK, -this.serial);
   }
 
-  /** A late answer is not sent, because its balancer has given up on the check. */
-  computed(token: number): void {
+  /** Returns the check to answer, unless its balancer has given up on it. */
+  computed(token: number): Check | undefined {
     const check = this.computing.get(token) as Check;
     this.computing.delete(token);
-    if (!this.isLate(check)) this.environment.send(check.from, healthyAnswer(check.id), ENVELOPE_BYTES);
+    return this.isLate(check) ? undefined : check;
   }
 
   private isLate({ arrivedAt }: Check): boolean {

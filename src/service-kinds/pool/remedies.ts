@@ -18,6 +18,7 @@ import {
 } from '../../simulation/compare/remedies/candidate.ts';
 import { moreCores, moreMachines, spreadOverZones } from '../../simulation/compare/remedies/machines.ts';
 import type { PoolSpec } from './pool.ts';
+import { readinessCandidates } from './readiness/remedies.ts';
 import { isGuided } from './releases/release.ts';
 
 type Candidates = (RemedyCandidate | false | undefined)[];
@@ -57,6 +58,10 @@ function capacityCandidates(spec: PoolSpec, context: RemedyContext): Candidates 
   const atLeast = scaling ? 'at least ' : '';
   const lacking = context.written(`${path}.instances`) ? 0 : 2 * (scaling?.max ?? 0) - nodes.length;
   const largerMaximum = lacking > 0 ? moreMachines(spec, lacking, context) : [];
+  const roomy = {
+    name: `headroom: ${atLeast}${headroom} servers of ${name}`,
+    settings: withServers(spec, headroom, context),
+  };
   return [
     {
       name: `a second server of ${name}`,
@@ -69,8 +74,7 @@ function capacityCandidates(spec: PoolSpec, context: RemedyContext): Candidates 
       addsRedundancy: true,
     },
     {
-      name: `headroom: ${atLeast}${headroom} servers of ${name}`,
-      settings: withServers(spec, headroom, context),
+      ...roomy,
       against: [...SATURATION, ...SHORTAGE],
       promise: 0.8,
     },
@@ -93,6 +97,7 @@ function capacityCandidates(spec: PoolSpec, context: RemedyContext): Candidates 
       promise: 0.4,
     },
     spreadOverZones(spec, context),
+    ...readinessCandidates(spec, context, roomy),
   ];
 }
 

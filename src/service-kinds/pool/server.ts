@@ -33,6 +33,7 @@ import {
 import { type CpuControl, Preemption, workLeft } from './preemption.ts';
 import { FIRST_QUEUE_TIMER, QueueTimeouts } from './queue-timeouts.ts';
 import { QueuedChecks } from './queued-checks.ts';
+import type { ServerReadiness } from './readiness/server-readiness.ts';
 import { RecentLatencies } from './recent-latencies.ts';
 import type { RequestsInTransit } from './requests-in-transit.ts';
 import type { CallsOver, ServerCalls } from './server-calls.ts';
@@ -85,6 +86,8 @@ export interface ServerPlan {
   readonly processor?: SharedProcessor;
   /** Makes the calls to other services; `finish` is told when those of a request are over. Absent: there are none. */
   readonly calls?: (finish: CallsOver) => ServerCalls;
+  /** Absent: its start and its health checks make no calls. */
+  readonly readinessCalls?: ServerReadiness | undefined;
 }
 
 /** Notified at once of each change of a server, so that the code that started it can react. */
@@ -153,6 +156,7 @@ export class PoolServer implements Process {
   private readonly capacity: number;
   private warmAt: Micros = Number.NEGATIVE_INFINITY;
   private readonly readiness: () => Micros;
+  readonly readinessCalls: ServerReadiness | undefined;
 
   constructor(environment: Environment<Message, unknown>, parts: ServerParts, plan: ServerPlan) {
     const { queue, concurrency, limits } = parts.spec;
@@ -160,6 +164,7 @@ export class PoolServer implements Process {
     this.parts = parts;
     this.server = plan.server;
     this.readiness = plan.readiness;
+    this.readinessCalls = plan.readinessCalls;
     if (plan.established === true) this.state = 'ready';
     this.hiccup = plan.hiccup;
     this.errs = plan.errs;
@@ -216,6 +221,12 @@ export class PoolServer implements Process {
 
   start(): void {
     this.parts.observer.state(this.server, 'starting');
+    // The timer lets the client libraries on its machine start first.
+    if (this.readinessCalls?.awaitsStartCalls) this.environment.setTimer(READY_TIMER, 0);
+    else this.boot();
+  }
+
+  private boot(): void {
     this.environment.setTimer(READY_TIMER, this.state === 'ready' ? 0 : this.readiness());
     if (this.state === 'starting') this.continueStartUp(this.parts.spec.startUp.cpu ?? 0);
   }
@@ -240,6 +251,13 @@ export class PoolServer implements Process {
   private becomeReady(): void {
     // An established server announces itself now as well, because observers and callers may be set up after its boot.
     if (this.state === 'draining') return;
+    if (this.readinessCalls?.awaitsStartCalls) {
+      this.readinessCalls.tryStart(
+        () => this.boot(),
+        (backoff) => this.environment.setTimer(READY_TIMER, backoff),
+      );
+      return;
+    }
     if (this.state === 'starting') this.warmAt = this.environment.now() + this.parts.spec.startUp.length;
     this.enter('ready');
   }
@@ -260,7 +278,10 @@ export class PoolServer implements Process {
     if (job >= 0) this.waitOrCall(job);
     else if (job === SLICE) for (const each of this.processor?.takeCompleted() ?? []) this.waitOrCall(each);
     else if (job === START_UP) this.continueStartUp(this.startUpWork - START_UP_SLICE);
-    else this.checks?.computed(job);
+    else {
+      const check = this.checks?.computed(job);
+      if (check !== undefined) this.answerCheck(check.from, check.id, check.arrivedAt);
+    }
   }
 
   protected waitOrCall(job: ServerJob): void {
@@ -280,13 +301,22 @@ export class PoolServer implements Process {
   private check(from: ProcessId, id: number | undefined): void {
     const { spec } = this.parts;
     const { healthChecks } = spec.routing;
-    if (healthChecks?.queued === undefined) this.environment.send(from, healthyAnswer(id), ENVELOPE_BYTES);
+    if (healthChecks?.queued === undefined) this.answerCheck(from, id);
     else {
       this.checks ??= new QueuedChecks(this.environment, this.parts, healthChecks.timeout);
       const check = { from, id, arrivedAt: this.environment.now() };
       if (this.inProgress < spec.concurrency) this.checks.compute(check);
       else if (this.queue.length < spec.queue.limit) this.checks.enqueue(check);
     }
+  }
+
+  /** A broker's heartbeat has no id, and makes no calls. */
+  private answerCheck(from: ProcessId, id: number | undefined, arrivedAt?: Micros): void {
+    const { environment, readinessCalls } = this;
+    const { healthChecks } = this.parts.spec.routing;
+    if (readinessCalls && healthChecks && id !== undefined)
+      readinessCalls.answerCheck(from, id, arrivedAt ?? environment.now(), healthChecks);
+    else environment.send(from, healthyAnswer(id), ENVELOPE_BYTES);
   }
 
   private enter(next: ServerState): void {

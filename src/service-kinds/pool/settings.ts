@@ -20,6 +20,7 @@ import { cacheSettings } from '../cache/settings.ts';
 import { whyChecksAreLate } from './extrapolation/late-checks.ts';
 import { rareStall } from './extrapolation/rare-stalls.ts';
 import type { PoolSpec, QueueSpec, RoutingSpec, ScalingSpec } from './pool.ts';
+import { readinessSettings } from './readiness/settings.ts';
 
 /** These timers make callers avoid or misjudge a server that works again. That loses no request by itself, so samples would not notice it. */
 const routingSettings = declareSettings<RoutingSpec>({
@@ -135,4 +136,5 @@ export const poolSettings = declareSettings<PoolSpec, keyof BaseSpec>({
   scaling: within(scalingSettings),
   cache: within(cacheSettings),
   calls: within(callSettings),
+  readinessCalls: readinessSettings,
 });

@@ -1,6 +1,6 @@
 /** An upper bound on what a replica keeps on its disk. */
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
-import { dependenciesOf } from '../../engine/service-runtime/registry.ts';
+import { allCallsOf } from '../../engine/service-runtime/registry.ts';
 import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import { calledValueBytes } from './store-egress.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
@@ -17,7 +17,7 @@ export const largestValue = (store: string, system: SystemSpec): number =>
 export function mostDiskBytes(spec: ReplicatedStoreSpec, system: SystemSpec, calls: number): number {
   const { snapshotEvery, snapshotKeep = 0, logKept = 0 } = spec.options;
   const isCompacted = snapshotEvery !== undefined && replicationSchemes.get(spec.consensus)?.configured !== false;
-  const all = system.services.flatMap((service) => dependenciesOf(service));
+  const all = system.services.flatMap((service) => allCallsOf(service));
   // Each calling service, and each branch of a fan-out, has keys of its own.
   const callers = 1 + all.filter(({ target }) => target === spec.name).length;
   const spaces = all.reduce((product, { fanOut }) => product * (fanOut?.count ?? 1), callers);

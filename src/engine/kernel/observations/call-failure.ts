@@ -72,6 +72,15 @@ export interface CallFailure {
   readonly isCutOff?: boolean;
   /** For `defect`: the number of the release. */
   readonly release?: number;
+  /** For a missing or saturated instance: the call that keeps it, or another instance, out of rotation. */
+  readonly blockedBy?: BlockingCall;
   /** Another call that may be behind this failure, such as the downstream call that holds a slot. It need not have failed. */
   readonly suspect?: CallFailure;
+}
+
+/** A call of a health check or of a start. */
+export interface BlockingCall {
+  readonly call: CallFailure;
+  /** False while it is in flight, as it is in every start. */
+  readonly hasFailed: boolean;
 }

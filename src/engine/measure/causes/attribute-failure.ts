@@ -123,14 +123,22 @@ export class FailureAttribution {
     const { symptom, followedBy, suspect } = failure;
     return (
       this.outageBehind(followedBy) ??
+      this.blocking(failure) ??
       this.inquire(failure)?.byHealth(0, true) ??
       (symptom === 'instance-down' || symptom === 'cut-off' ? this.confirm(failure) : this.outageBehind(suspect))
     );
   }
 
+  /** A service that keeps instances out of rotation takes the blame for their absence. */
+  private blocking(failure: CallFailure | undefined): Blame | undefined {
+    if (failure?.blockedBy === undefined) return undefined;
+    const { call, hasFailed } = failure.blockedBy;
+    return hasFailed ? this.attribute(call) : this.confirm(call);
+  }
+
   private confirm(failure: CallFailure | undefined): Blame | undefined {
     // A required service that is down would have failed the request, however much time had been left.
-    const outage = this.outageBehind(failure?.followedBy);
+    const outage = this.outageBehind(failure?.followedBy) ?? this.blocking(failure);
     if (outage !== undefined) return outage;
     const limit = failure && LIMIT_CAUSES[failure.symptom];
     // The limit is the cause. Its source is whatever delays the calls that hold the connections.

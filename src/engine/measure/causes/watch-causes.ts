@@ -55,6 +55,7 @@ const movedBy = (failure: CallFailure, shift: Micros): CallFailure => ({
   until: failure.until + shift,
   suspect: failure.suspect && movedBy(failure.suspect, shift),
   followedBy: failure.followedBy && movedBy(failure.followedBy, shift),
+  blockedBy: failure.blockedBy && { ...failure.blockedBy, call: movedBy(failure.blockedBy.call, shift) },
   divertedBy: failure.divertedBy && movedBy(failure.divertedBy, shift),
 });
 

@@ -84,7 +84,7 @@ const fieldsOn = (node: number): RequestFields<WaitingRequest> => ({
 export function connectCalls(
   spec: BaseSpec & { readonly calls: readonly CallSpec[] },
   server: Omit<ServerSite, 'service'>,
-  context: InstallContext,
+  context: Pick<InstallContext, 'kernel' | 'seed' | 'connect' | 'probePaths'>,
 ): ConnectedCalls {
   const { kernel, seed } = context;
   const { name: service, calls } = spec;

@@ -1,6 +1,6 @@
 /** The states of connections that no sample of requests can stand for. A scenario with one is simulated in full. */
 import type { CallSpec } from '../egress.ts';
-import { dependenciesOf } from '../registry.ts';
+import { allCallsOf, dependenciesOf } from '../registry.ts';
 import type { BaseSpec } from '../service.ts';
 import type { SystemSpec } from '../service-kind.ts';
 
@@ -11,7 +11,7 @@ export function connectionsRemember(
 ): string | undefined {
   const callers = [
     ...clients.map((client) => ({ name: client.name, calls: [client] })),
-    ...services.map((service) => ({ name: service.name, calls: dependenciesOf(service) })),
+    ...services.map((service) => ({ name: service.name, calls: allCallsOf(service) })),
   ];
   const keeper = callers.find(({ calls }) => calls.some((call) => call.target === name && call.persistentConnections));
   if (keeper !== undefined)

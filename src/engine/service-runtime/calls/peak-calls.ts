@@ -7,6 +7,7 @@ import type { ArrivalSpec, ClientSpec } from '../../workload/client.ts';
 import type { CallSpec } from '../egress.ts';
 import type { SystemSpec } from '../service-kind.ts';
 import { callFlow, totalOf } from './call-flow.ts';
+import { readinessClients } from './readiness-calls.ts';
 
 function peakArrivals(arrivals: ArrivalSpec): number {
   if (arrivals.kind === 'diurnal') return arrivals.high;
@@ -30,7 +31,7 @@ export function peakCalls(
   service: string,
   attemptsOf: (policy: CallPolicy) => number = () => 1,
 ): number {
-  return clients.reduce((sum, client) => {
+  return [...clients, ...readinessClients({ services, clients }, 'peak')].reduce((sum, client) => {
     // The `path` of a probe overrides the shares.
     const weigh = (call: CallSpec): number =>
       (client.kind === 'probe' ? 1 : call.share) * (call.fanOut?.count ?? 1) * attemptsOf(call);

@@ -4,7 +4,7 @@ import type { RateLimitSpec } from '../../../algorithms/admission/rate-limiter.t
 import type { CallPolicy, CircuitBreakerSpec } from '../../../algorithms/retry/call-policy.ts';
 import { toSeconds } from '../../../core/time.ts';
 import { plannedChanges } from '../planned-changes.ts';
-import { consumersOf, dependenciesOf, kindOf, nodesOf } from '../registry.ts';
+import { allCallsOf, consumersOf, kindOf, nodesOf } from '../registry.ts';
 import type { BaseSpec } from '../service.ts';
 import type { SystemSpec } from '../service-kind.ts';
 import { peakCalls } from './peak-calls.ts';
@@ -35,7 +35,7 @@ const REFILL_SECONDS_MAX = 60;
 
 /** The circuit breakers of the calls to a service, apart from the one in a pool's `routing`. */
 export const breakersOf = ({ name, limits }: BaseSpec, { services, clients }: Callers): CircuitBreakerSpec[] =>
-  [...clients, ...services.flatMap((service) => dependenciesOf(service))]
+  [...clients, ...services.flatMap((service) => allCallsOf(service))]
     .filter(({ target }) => target === name)
     .flatMap(({ circuitBreaker = limits?.circuitBreaker }) => circuitBreaker ?? []);
 
@@ -68,7 +68,7 @@ function poolsCanExceed(spec: BaseSpec, system: System, max: number): boolean {
     ...system.clients.map((client) => ({ calls: [client], processes: client.zones.length * libraries })),
     // During a release, a node may run an old and a new server.
     ...system.services.map((service) => ({
-      calls: dependenciesOf(service),
+      calls: allCallsOf(service),
       processes: nodesOf(service).length * (plannedChanges([service]).length > 0 ? 2 : 1),
     })),
   ];

@@ -2,7 +2,7 @@
 import type { Micros } from '../../../core/time.ts';
 import type { CallSpec } from '../egress.ts';
 import { type HealthCheckSpec, longestReaction } from '../health-checks/health-checks.ts';
-import { dependenciesOf } from '../registry.ts';
+import { allCallsOf, dependenciesOf } from '../registry.ts';
 import type { BaseSpec } from '../service.ts';
 
 /** A DNS name that points to the primary. */
@@ -31,7 +31,7 @@ const lagOf = ({ dns, proxy }: CallSpec): Micros =>
 
 /** The services, with `callersLag` at those that are called through a name or a proxy. */
 export function withCallersLag<Spec extends BaseSpec>(services: readonly Spec[]): Spec[] {
-  const routed = services.flatMap((service) => dependenciesOf(service)).filter(hasRoute);
+  const routed = services.flatMap((service) => allCallsOf(service)).filter(hasRoute);
   return services.map((spec) => {
     const lags = routed.filter(({ target }) => target === spec.name).map(lagOf);
     return lags.length === 0 ? spec : { ...spec, callersLag: Math.max(...lags) };

@@ -4,6 +4,7 @@ export const fastForwardMessages = {
   rerouting: (service: string) => `a name or a proxy has yet to follow a change of ${service}`,
   missingWrites: (service: string) => `a replica of ${service} was down, and had to miss real writes`,
   startUpWork: (service: string) => `a server of ${service} was using CPU time for its start`,
+  slowChecks: (service: string) => `the calls of the health checks of ${service} were close to their timeout`,
   ejecting: (service: string) => `callers of ${service} were reacting to a change with ejections or circuit breakers`,
   warmingCache: (service: string) => `the cache of ${service} was filling up, or settling after a change`,
   failingFills: (service: string) => `the origin of the cache of ${service} was failing`,

@@ -16,6 +16,7 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'compare/hashing-under-churn',
     'compare/zone-aware',
     'mechanisms/failing-fast',
+    'mechanisms/deep-health-check',
     'mechanisms/zone-local-routing',
     'scenes/09-consistent-hashing',
     'scenes/15-lesson-balancing',
@@ -49,6 +50,7 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'compare/vertical-against-horizontal',
     'television-spot',
     'mechanisms/replica-count-reset',
+    'mechanisms/registry-outage',
     'scenes/11-autoscaler',
   ],
   Caches: [

@@ -188,11 +188,11 @@ export class BalancerInstance {
   }
 
   /** `process` has answered the health check `id`. */
-  healthy(process: ProcessId, id: number): void {
+  checked(process: ProcessId, id: number, passed: boolean): void {
     const server = this.serverOf(process);
     if (!this.checks || server < 0 || !closeCheck(this.checks, server, id)) return;
-    if (this.serverChecks) this.serverChecks.end(server, true);
-    else this.endCheck(server, true);
+    if (this.serverChecks) this.serverChecks.end(server, passed);
+    else this.endCheck(server, passed);
   }
 
   /** `process` has idle cores. */
@@ -257,6 +257,7 @@ export class BalancerInstance {
       instanceShare: this.pool.balancerShare,
       distance,
       healthy: (backend) => mayGetRequests(availability, list.servers[backend]),
+      ready: (backend) => availability.panicking || !has(availability, list.servers[backend], UNHEALTHY),
       now: () => this.environment.now(),
       random: random.balancer,
       available: (backend) => {

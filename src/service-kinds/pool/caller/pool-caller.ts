@@ -136,7 +136,8 @@ export class PoolCaller implements Process {
   receive(from: ProcessId, received: Message): void {
     const message = received as PoolMessage;
     if (message.kind === 'pool/response') this.receiveResponse(message);
-    else if (message.kind === 'pool/healthy') this.instance.healthy(from, message.id ?? 0);
+    else if (message.kind === 'pool/healthy') this.instance.checked(from, message.id ?? 0, true);
+    else if (message.kind === 'pool/unhealthy') this.instance.checked(from, message.id, false);
     else if (message.kind === 'pool/idle') this.instance.idle(from, message.cores);
     else if (message.kind === 'pool/load-report') this.instance.reported(from, message);
   }

@@ -7,9 +7,10 @@ import { createDistribution } from '../../../core/distributions/create-distribut
 import type { DistributionSpec } from '../../../core/distributions/distribution.ts';
 import { erlangLoss } from '../../../core/maths/erlang-loss.ts';
 import { toSeconds } from '../../../core/time.ts';
+import { loadSourcesOf } from '../../../engine/service-runtime/calls/readiness-calls.ts';
 import type { SettingContext } from '../../../engine/service-runtime/declared-settings.ts';
 import type { ChanceTrigger } from '../../../engine/service-runtime/failure-model.ts';
-import { dependenciesOf } from '../../../engine/service-runtime/registry.ts';
+import { allCallsOf } from '../../../engine/service-runtime/registry.ts';
 import { offered, requestRate } from '../../../scenario/offered-load.ts';
 import type { PoolSpec } from '../pool.ts';
 import { serviceTimeOf } from '../service-time.ts';
@@ -44,14 +45,14 @@ export function slowRequestSources(spec: PoolSpec): TimeSource[] {
 export function rareStall(spec: PoolSpec, system: SettingContext['system']): ChanceTrigger | undefined {
   const { name, nodes, initial, concurrency } = spec;
   const { services, clients, topology, duration } = system;
-  const calls = [...clients, ...services.flatMap((service) => dependenciesOf(service))];
+  const calls = [...clients, ...services.flatMap((service) => allCallsOf(service))];
   const timeout = Math.min(...calls.map((call) => (call.target === name ? call.timeout : Infinity)));
   let perServer: number | undefined;
   let worst: { readonly share: number; readonly trigger: ChanceTrigger } | undefined;
   for (const { share: chance, time, needsCore } of timeout < duration ? slowRequestSources(spec) : []) {
     const { survival, mean } = createDistribution(time);
     if (chance * survival(timeout) === 0) continue;
-    perServer ??= (offered(services, clients, requestRate).get(name) ?? 0) / initial;
+    perServer ??= (offered(services, loadSourcesOf(system), requestRate).get(name) ?? 0) / initial;
     const places = Math.min(concurrency, needsCore ? topology.nodes[nodes[0]].machine.cores : Infinity);
     const inUse = Math.min(places - 1, perServer * toSeconds(serviceTimeOf(spec).mean + (needsCore ? 0 : mean)));
     // The server stalls once the other requests have fewer places than they use.

@@ -14,6 +14,7 @@ import { compileLimits } from '../../../scenario/format/service-limits.ts';
 import { highestPrice } from '../../../scenario/machine-price.ts';
 import { compileCache } from '../../cache/format/compile-cache.ts';
 import type { PoolSpec, RoutingSpec } from '../pool.ts';
+import { compileReadinessCalls, withoutCalls } from '../readiness/format.ts';
 import { defaultConcurrency } from '../server-policies.ts';
 import { checkReleases, compileRelease } from './compile-release.ts';
 import { compileScaling } from './compile-scaling.ts';
@@ -36,7 +37,7 @@ const compileRouting = (draft: PoolDraft, { vocabulary }: ServiceContext): Routi
     instances,
     view: { poll, propagation },
     discovery,
-    ...(healthChecks === undefined ? {} : { healthChecks }),
+    ...(healthChecks === undefined ? {} : { healthChecks: withoutCalls(healthChecks) }),
     ...(outlierEjection === undefined ? {} : { outlierEjection: outlierEjection.value }),
     ...(circuitBreaker === undefined ? {} : { circuitBreaker }),
     ...(panicThreshold === 0 ? {} : { panicThreshold }),
@@ -98,9 +99,10 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
     ...(draft.admission === undefined ? {} : { admission: draft.admission }),
     dropExpired: draft.dropExpired,
     ...(draft.propagateDeadline === false && { propagateDeadline: false }),
-    startUp: draft.startUp,
+    startUp: withoutCalls(draft.startUp),
     drain: draft.drain,
     calls: compileCalls(draft.calls, context, draft.writable),
+    ...compileReadinessCalls(draft, context),
     ...compileConsumes(draft, context),
     ...compileEndpoints(draft.endpoints, draft.serviceTime ?? constantSpec(0)),
     ...compileLimits(draft),

@@ -12,6 +12,7 @@ import { allowWrites, checkCacheClient, poolMetricNames } from '../../cache/form
 import { poolKind } from '../kind.ts';
 import type { PoolSpec } from '../pool.ts';
 import { isPool } from '../pool.ts';
+import { readinessDrafts } from '../readiness/format.ts';
 import { isSeries } from '../releases/release.ts';
 import { checkDefaultKeys } from './check-default-keys.ts';
 import { checkPoolLoad, holdingTime, poolCapacity } from './check-pool-load.ts';
@@ -69,6 +70,7 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   presets: { [LOAD_BALANCER]: loadBalancerShape, [CACHE]: cacheShape },
   prepare: (drafts, reporter) => allowProxiedWrites(allowWrites(configureBackends(inheritSizes(drafts), reporter))),
   references: ({ consumes = [] }) => consumes,
+  readinessCalls: readinessDrafts,
   nodeSelections: ({ scaling }) => scaling?.value.pools?.value.length ?? 0,
   nodeCount: poolNodeCount,
   instances: ({ initial }) => initial,

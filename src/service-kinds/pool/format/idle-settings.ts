@@ -3,6 +3,7 @@
 import { admissionNamed } from '../../../algorithms/admission/registry.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
 import { disciplineNamed } from '../../../algorithms/queueing/registry.ts';
+import { readinessCallsOf } from '../../../engine/service-runtime/registry.ts';
 import type { Ineffective } from '../../../scenario/compile/ineffective-settings.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { idleInCache } from '../../cache/format/compile-cache.ts';
@@ -42,6 +43,8 @@ const REASONS = {
     'it applies to calls, and the pool only consumes messages',
     'a client or a service that calls the pool',
   ],
+  onlyConnects: ['a check only opens a connection', 'connectOnly: false'],
+  startsAlone: ['a start makes no calls, so it never fails', 'calls: [{target: NAME}] in startUp'],
   firstCall: ['there is no call before it', 'parallel at the second call'],
 } as const;
 
@@ -98,6 +101,10 @@ const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffec
   if (scaling !== undefined && scaling.min === scaling.max && decidesOnNumber(scaling.algorithm)) {
     idle.push({ path: at('autoscaler'), why: REASONS.alwaysAsMany });
   }
+  if (healthChecks?.connectOnly && readinessCallsOf(pool, 'healthChecks').length > 0)
+    idle.push({ path: at('healthChecks', 'calls'), why: REASONS.onlyConnects });
+  if (readinessCallsOf(pool, 'startUp').length === 0)
+    idle.push({ path: at('startUp', 'backoff'), why: REASONS.startsAlone });
   if (calls[0]?.parallel) idle.push({ path: at('calls', 0, 'parallel'), why: REASONS.firstCall });
   return idle;
 };
@@ -107,7 +114,7 @@ function idleInConsumer(pool: PoolSpec, scenario: Scenario): Ineffective[] {
   if (consumes.length === 0 || hasCallers(pool, scenario)) return [];
   const paths = [
     // With `queued`, the heartbeats of a broker wait too.
-    ...(routing.healthChecks && !routing.healthChecks.queued ? [['healthChecks']] : []),
+    ...(routing.healthChecks && !routing.healthChecks.queued ? [['healthChecks']] : [['healthChecks', 'calls']]),
     ...(routing.outlierEjection ? [['outlierEjection']] : []),
   ];
   const routed = releases.flatMap((release, index) =>

@@ -16,15 +16,16 @@ import { asCondition, knownAs } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { attemptTimeoutField, connectTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
 import { FORWARD_TO, persistentConnectionsField, proxyRoleShape } from '../../../scenario/format/connection-shapes.ts';
-import { healthChecksShape, standardHealthChecks } from '../../../scenario/format/health-checks-shape.ts';
+import { standardHealthChecks } from '../../../scenario/format/health-checks-shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
 import { serverRateLimitField } from '../../../scenario/format/service-limits.ts';
 import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { entryOf } from '../../../scenario/yaml/tree.ts';
+import { withoutCalls } from '../readiness/format.ts';
 import { poolMessages } from './messages.ts';
-import { type PoolDraft, poolShape } from './pool-shape.ts';
+import { type PoolDraft, poolChecksShape, poolShape } from './pool-shape.ts';
 import { releaseShape } from './release-shape.ts';
 import { failoverChecks, outlierEjectionShape } from './routing-shapes.ts';
 
@@ -68,7 +69,7 @@ const balancerRecord = (vocabulary: Vocabulary) =>
     healthChecks: knownAs(
       'livenessProbe readinessProbe probe check health httpchk',
       optional(
-        located(orNone(healthChecksShape)),
+        located(orNone(poolChecksShape)),
         'the health checks of the backends; writing them here is the same as writing `healthChecks` on the pool of backends (default: those that the pool of backends sets, or else checks with the defaults below)',
       ),
     ),
@@ -190,7 +191,11 @@ function beforeStore(draft: ProxyDraft, backends: BackendSettings, reporter: Rep
     if (key !== undefined) reporter.report(key, poolMessages.notBeforeStore(key.text, target.text));
   }
   const checks = healthChecks === undefined || healthChecks.value === 'none' ? undefined : healthChecks.value;
-  const value = { forwardTo: forwardTo?.value ?? 'primary', healthChecks: checks ?? standardHealthChecks().value };
+  if (checks?.calls?.length) reporter.report(checks.calls[0].node, poolMessages.checkCallsBeforeStore(target.text));
+  const value = {
+    forwardTo: forwardTo?.value ?? 'primary',
+    healthChecks: checks ? withoutCalls(checks) : standardHealthChecks().value,
+  };
   const write = { ...call.write, value: value.forwardTo === 'primary' };
   return { ...draft, calls: [{ node, value: { ...call, write, proxy: { node: forwardTo?.node ?? target, value } } }] };
 }

@@ -36,6 +36,8 @@ export const poolMessages = {
     say('conflict', `${target} is no pool, so health checks alone decide which of its replicas get requests`, {
       expected: key === 'healthChecks' ? 'health checks such as {every: 3s}' : `no ${key}`,
     }),
+  checkCallsBeforeStore: (target: string) =>
+    say('conflict', `${target} is no pool, so its health checks cannot call a service`, { expected: 'no calls' }),
   noRoles: (target: string) =>
     say('conflict', `the servers of ${target} have no roles`, {
       expected: 'no forwardTo, or a replicated store as target',

@@ -2,6 +2,7 @@
 
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../../core/time.ts';
+import { allCallsOf } from '../../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../../engine/service-runtime/service.ts';
 import type { ClientSpec } from '../../../engine/workload/client.ts';
 import type { CostContext, ServiceCost } from '../../../scenario/service-format.ts';
@@ -23,7 +24,7 @@ const balancersOf = (pool: PoolSpec, services: readonly ServiceSpec[], clients: 
   const machines = clients
     .filter(({ target }) => target === pool.name)
     .reduce((sum, { zones }) => sum + zones.length, 0);
-  const callers = services.filter(isPool).filter(({ calls }) => calls.some(({ target }) => target === pool.name));
+  const callers = services.filter(isPool).filter((each) => allCallsOf(each).some(({ target }) => target === pool.name));
   return machines * pool.routing.instances + callers.reduce((sum, { nodes }) => sum + nodes.length, 0);
 };
 

@@ -1,11 +1,11 @@
 /** A `services.<name>` of kind pool: servers that queue and serve requests, and how callers reach them. */
 
 import { admissionPolicies } from '../../../algorithms/admission/registry.ts';
-import { DAY } from '../../../core/time.ts';
+import { DAY, MILLISECOND } from '../../../core/time.ts';
 import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { either, optionalPart, optionalServices, orNone } from '../../../scenario/decode/alternatives.ts';
 import { forNodes, listOfParts, mapOf } from '../../../scenario/decode/collections.ts';
-import { duration, quantity, share, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { duration, quantity, quantityRange, share, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references, trueOrFalse } from '../../../scenario/decode/scalars.ts';
@@ -13,8 +13,8 @@ import { asCondition, knownAs, titled } from '../../../scenario/decode/setting.t
 import { attempted, type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { circuitBreakerShape } from '../../../scenario/format/call-policy-shape.ts';
-import { callsField } from '../../../scenario/format/call-shape.ts';
-import { healthChecksShape } from '../../../scenario/format/health-checks-shape.ts';
+import { callsField, callsShape } from '../../../scenario/format/call-shape.ts';
+import { healthChecksWith } from '../../../scenario/format/health-checks-shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField, transportField } from '../../../scenario/format/service-fields.ts';
 import { limitFields, serverRateLimitField } from '../../../scenario/format/service-limits.ts';
@@ -67,7 +67,28 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
     quantity('duration', { max: DAY }),
     'the CPU time that a start uses whatever the load, as for compiling code or filling a cache. It runs on one core from the start of the server on, beside any requests, and autoscalers see it. It does not delay readiness (default: none)',
   ),
+  calls: knownAs(
+    'dependsOn dependencies initContainers',
+    optional(
+      callsShape,
+      'the services that a server calls at every start, such as an image registry. `readiness` and `cpu` begin once the required calls have succeeded. The servers that run from the beginning have made them already (default: none)',
+    ),
+  ),
+  backoff: optional(
+    quantityRange('duration', { min: MILLISECOND, max: DAY }),
+    "the first and the longest pause before a start whose `calls` have failed makes them again; it doubles each time, without jitter (default: 10s..5min, as for the kubelet's image pulls)",
+  ),
 });
+
+export const poolChecksShape = healthChecksWith(
+  knownAs(
+    'dependsOn dependencies',
+    optional(
+      callsShape,
+      "the services that a server of a pool calls for each check of each balancer. The check fails if a required call fails, or if the calls outlast the check's timeout (default: none)",
+    ),
+  ),
+);
 
 const messageSize = withDefault(
   asCondition(quantity('size', { max: 1e9 })),
@@ -221,7 +242,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   ),
   healthChecks: knownAs(
     'livenessProbe readinessProbe probe check health httpchk',
-    optionalPart(healthChecksShape, 'active health checks by the balancers; none by default'),
+    optionalPart(poolChecksShape, 'active health checks by the balancers; none by default'),
   ),
   outlierEjection: knownAs(
     'outlierDetection outlier ejection passiveHealthChecks',

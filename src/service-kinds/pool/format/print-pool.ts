@@ -15,6 +15,7 @@ import { type Mapping, mapping, same, unlessEmpty, unlessSame } from '../../../s
 import type { PrintContext } from '../../../scenario/service-format.ts';
 import { printCacheService, printLocalCache } from '../../cache/format/print-cache.ts';
 import type { NodePoolSpec, PoolSpec, ScalingSpec } from '../pool.ts';
+import { writtenReadiness } from '../readiness/format.ts';
 import type { ReleaseSpec } from '../releases/release.ts';
 import { isGuided } from '../releases/release.ts';
 import { defaultConcurrency } from '../server-policies.ts';
@@ -78,7 +79,7 @@ function writtenScaling(
 }
 
 /** The keys that pools share with their presets, for `printRecord`. */
-function writtenKeys(pool: PoolSpec, { servers, scope, vocabulary }: PrintContext): KeyValues {
+function writtenKeys(pool: PoolSpec, { servers, scope, vocabulary, kinds }: PrintContext): KeyValues {
   const { nodes, scaling, fixedNodePools, releases } = pool;
   const routing = withoutEdge(pool.routing, vocabulary);
   const { balancer, options, panicThreshold = 0 } = routing;
@@ -87,6 +88,7 @@ function writtenKeys(pool: PoolSpec, { servers, scope, vocabulary }: PrintContex
   return {
     ...pool,
     ...routing,
+    ...writtenReadiness(pool, routing, kinds),
     ...(scaling && writtenScaling(scaling, pool, cores, servers)),
     ...(fixedNodePools && {
       autoscaler: 'none',

@@ -2,7 +2,7 @@
 import type { CallPolicy } from '../../../algorithms/retry/call-policy.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { CallSpec } from '../../../engine/service-runtime/egress.ts';
-import { dependenciesOf } from '../../../engine/service-runtime/registry.ts';
+import { allCallsOf, dependenciesOf } from '../../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { childrenOf, nodeAt } from '../../../scenario/yaml/paths.ts';
@@ -25,7 +25,8 @@ function pathsTo(service: string, node: TreeNode | undefined, path: string): str
   if (node === undefined) return [];
   const target = nodeAt(node, ['target']);
   const own = node.type === 'map' && target?.type === 'scalar' && target.text === service ? [path] : [];
-  return [...own, ...childrenOf(node).flatMap(([key, child]) => pathsTo(service, child, `${path}.${key}`))];
+  const ofRequests = childrenOf(node).filter(([key]) => key !== 'healthChecks' && key !== 'startUp');
+  return [...own, ...ofRequests.flatMap(([key, child]) => pathsTo(service, child, `${path}.${key}`))];
 }
 
 /** The service, and all that it calls directly or through others. */
@@ -33,7 +34,7 @@ export function calledBy({ services }: Scenario, service: string): Set<string> {
   const reached = new Set([service]);
   for (const name of reached) {
     for (const spec of services.filter((each) => each.name === name))
-      for (const { target } of dependenciesOf(spec)) reached.add(target);
+      for (const { target } of allCallsOf(spec)) reached.add(target);
   }
   return reached;
 }

@@ -5,6 +5,7 @@ import { ln } from '../../../core/maths/ln.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import { callsPerRequest } from '../../../engine/service-runtime/calls/call-entries.ts';
 import { callFlow, totalOf } from '../../../engine/service-runtime/calls/call-flow.ts';
+import { readinessClients } from '../../../engine/service-runtime/calls/readiness-calls.ts';
 import type { CallSpec } from '../../../engine/service-runtime/egress.ts';
 import { probeShares } from '../../../engine/service-runtime/probe-path.ts';
 import { callGraphOf, successorsOf } from '../../../engine/service-runtime/registry.ts';
@@ -12,6 +13,7 @@ import { phasesOf } from '../../../engine/workload/arrivals/on-off.ts';
 import type { ClientSpec } from '../../../engine/workload/client.ts';
 import { burstCurve, constantRate, type RateCurve, rateCurveOf } from '../../../engine/workload/rate-curve.ts';
 import { meanRate } from '../../../scenario/compile/mean-rate.ts';
+import { offered, requestRate } from '../../../scenario/offered-load.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 
 /** Two clients whose shares of the load differ by less than this factor, as a logarithm, have the same mix. */
@@ -92,6 +94,17 @@ export class ClientLoad implements RateCurve {
       const weigh = (call: CallSpec): number => callsPerRequest(call, shareOf(call));
       return totalOf(callFlow(this.scenario.services, [client], () => 1, weigh).get(service));
     });
+  }
+
+  /** The share of a service's calls that health checks and starts make at a time. Undefined if they make none. */
+  checkShareOf(service: string): ((time: Micros) => number) | undefined {
+    const checks = readinessClients(this.scenario);
+    const perSecond = offered(this.scenario.services, checks, requestRate).get(service);
+    if (perSecond === undefined) return undefined;
+    const visits = this.visitsTo(service);
+    if (visits.every((each) => each === 0)) return () => 1;
+    return (time) =>
+      perSecond / this.curves.reduce((sum, curve, i) => sum + visits[i] * curve.at(time), perSecond) || 0;
   }
 
   /** The clients whose requests reach the service, directly or through other services. */

@@ -222,4 +222,4 @@ export class ClientCounter {
 const nameOfEvidence = (failure: CallFailure | undefined): string =>
   failure === undefined
     ? ''
-    : `${failure.service} ${failure.symptom} ${failure.release} ${failure.symptom === 'instance-down' ? failure.node : ''} ${nameOfEvidence(failure.suspect)}`;
+    : `${failure.service} ${failure.symptom} ${failure.release} ${failure.symptom === 'instance-down' ? failure.node : ''} ${nameOfEvidence(failure.blockedBy?.call ?? failure.suspect)}`;

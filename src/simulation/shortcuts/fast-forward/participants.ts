@@ -3,6 +3,7 @@
 import type { Micros } from '../../../core/time.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
 import type { JobFastForward } from '../../../engine/measure/fast-forward/fast-forward-result.ts';
+import { neededForReadiness } from '../../../engine/service-runtime/calls/readiness-calls.ts';
 import { breakersOf } from '../../../engine/service-runtime/calls/service-limits.ts';
 import {
   type Extrapolator,
@@ -32,6 +33,8 @@ export interface ServiceMeter {
   readonly index: number;
   /** The clients whose requests it counts. */
   readonly clients: readonly number[];
+  /** See `ClientLoad.checkShareOf`. */
+  readonly checkShare: ((time: Micros) => number) | undefined;
 }
 
 export class Participants {
@@ -46,6 +49,8 @@ export class Participants {
   /** The expected requests of the whole run. */
   private readonly requests: number;
   private readonly nodes: readonly ReadonlySet<NodeId>[];
+  /** By service: how long the health checks that depend on it take to follow a change. */
+  private readonly checkLags: readonly Micros[];
   /** Count the changes after which no earlier sample is valid, although the services name the same regime. */
   readonly epochs = { upgrades: 0, faultSteps: 0 };
 
@@ -94,17 +99,27 @@ export class Participants {
       meter,
       index,
       clients: offered.clientsOf(service),
+      checkShare: offered.checkShareOf(service),
       loadOf: ofMonitoring.has(meter) ? undefined : service,
     }));
+    const checked = services.map(({ spec }) => neededForReadiness(spec, simulation.scenario.services, 'healthChecks'));
+    this.checkLags = this.names.map((name) =>
+      Math.max(
+        0,
+        ...this.extrapolators.map(({ reactionTimes }, i) => (checked[i].has(name) ? reactionTimes.fault : 0)),
+      ),
+    );
     this.nodes = services.map(({ spec }) => new Set(nodesOf(spec as ServiceSpec)));
   }
 
   /** How long the services on these nodes take to react. */
   reactionTime(to: 'fault' | 'step', nodes?: readonly NodeId[]): Micros {
-    const affected = this.servicesOn(nodes).map((i) => this.extrapolators[i]);
     // Cached permissions hide an outage of the authorization service, or a revocation, for a while.
     const cached = to === 'fault' ? longestAccessCache(this.simulation.scenario) : 0;
-    return cached + Math.max(...affected.map(({ reactionTimes }) => reactionTimes[to]));
+    return (
+      cached +
+      Math.max(...this.servicesOn(nodes).map((i) => this.extrapolators[i].reactionTimes[to] + this.checkLags[i]))
+    );
   }
 
   /** Whether the client's requests reach a service on these nodes. */

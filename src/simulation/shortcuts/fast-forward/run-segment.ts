@@ -41,9 +41,12 @@ export function runSegment(
     rate > 0 ? offered.between(since, until) / rate : toSeconds(until - since);
   const seconds = toSeconds(segment.end - from);
   const deductions = participants.meters.map(({ loadOf }) => parts.extras.deduction(loadOf, segment.middle, seconds));
-  const all = participants.meters.map((meter, i) =>
-    beginExtrapolation(meter, segment, traffic, { seconds, kept: 1 - deductions[i].share }),
-  );
+  const all = participants.meters.map((meter, i) => {
+    const extrapolation = beginExtrapolation(meter, segment, traffic, { seconds, kept: 1 - deductions[i].share });
+    return meter.checkShare
+      ? withoutRealChecks(extrapolation, meter.checkShare(segment.middle), kernel)
+      : extrapolation;
+  });
   const isMonitored = participants.monitoring?.pace(faults.inert() || parts.changes.mayFreeze()) === true;
   const read = all.filter(({ isRead }) => isRead === true || isMonitored || participants.sharesNodes);
 
@@ -91,6 +94,23 @@ function beginExtrapolation(
     };
   });
   return meter.extrapolate(estimateFrom(tallies, seconds));
+}
+
+/** While the timers run, health checks really make their calls, so that `share` of a service's load must not be added again. */
+function withoutRealChecks(inner: Extrapolation, share: number, kernel: Simulation['kernel']): Extrapolation {
+  const machineTime = (): Micros => kernel.now - kernel.fastForwarded;
+  const rest = (load: number, since: Micros): number => Math.max(0, load - share * toSeconds(machineTime() - since));
+  const start = machineTime();
+  let advanced = start;
+  return {
+    isRead: inner.isRead,
+    advance(load) {
+      inner.advance?.(rest(load, advanced));
+      advanced = machineTime();
+    },
+    carryOver: (length) => inner.carryOver?.(length),
+    finish: (from, load) => inner.finish(from, rest(load, start)),
+  };
 }
 
 interface TimeHooks {

@@ -72,6 +72,8 @@ const IDLE_KEYS: [path: string, value: unknown][] = [
   ['services.api.circuitBreaker', {}],
   ['services.api.slowStart', { window: '30s' }],
   ['services.api.healthChecks', {}],
+  ['services.web.healthChecks', { calls: [{ target: 'pay' }] }],
+  ['services.web.startUp', { calls: [{ target: 'pay' }] }],
   ['services.api.spares', 1],
   ['services.pay.rateLimit', '2000/s'],
   ['services.pay.maxConnections', 500],

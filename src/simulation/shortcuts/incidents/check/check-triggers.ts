@@ -3,9 +3,10 @@
 import { toSeconds } from '../../../../core/time.ts';
 import type { Obstacle } from '../../../../engine/measure/estimate-result.ts';
 import { breakerTrigger } from '../../../../engine/service-runtime/calls/policy/breaker-trigger.ts';
+import { loadSourcesOf } from '../../../../engine/service-runtime/calls/readiness-calls.ts';
 import { breakersOf } from '../../../../engine/service-runtime/calls/service-limits.ts';
 import type { ChanceTrigger, SteadyAttempts } from '../../../../engine/service-runtime/failure-model.ts';
-import { dependenciesOf, kindOf, nodesOf } from '../../../../engine/service-runtime/registry.ts';
+import { allCallsOf, kindOf, nodesOf } from '../../../../engine/service-runtime/registry.ts';
 import { offered, requestRate } from '../../../../scenario/offered-load.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import type { ServiceTrigger } from '../../fault-schedule/sources/triggers.ts';
@@ -23,12 +24,12 @@ const FORCED = { inRun: 0.01, inSamples: 5 };
 /** `steady`: samples of steady time. */
 export function rareTriggers(scenario: Scenario, steady: readonly SampleOutcome[]): ServiceTrigger[] {
   const { services, clients, duration } = scenario;
-  const rates = offered(services, clients, requestRate);
+  const rates = offered(services, loadSourcesOf(scenario), requestRate);
   const simulated = sumOf(steady, (outcome) => sumOf(Object.values(outcome.simulated), (count) => count));
   const sampledSeconds = simulated / sumOf(clients, requestRate);
   const callers = [
     ...clients.map((client) => ({ call: client, processes: client.zones.length })),
-    ...services.flatMap((spec) => dependenciesOf(spec).map((call) => ({ call, processes: nodesOf(spec).length }))),
+    ...services.flatMap((spec) => allCallsOf(spec).map((call) => ({ call, processes: nodesOf(spec).length }))),
   ];
   return services.flatMap((spec) => {
     const own = callers.filter(({ call }) => call.target === spec.name);

@@ -4,12 +4,15 @@
  */
 
 import { getOrCreate } from '../../../../core/get-or-create.ts';
+import type { Micros } from '../../../../core/time.ts';
+import { neededForReadiness } from '../../../../engine/service-runtime/calls/readiness-calls.ts';
 import {
   consumersOf,
   dependenciesOf,
   isMovable,
   kindOf,
   nodesOf,
+  readinessCallsOf,
   successorsOf,
 } from '../../../../engine/service-runtime/registry.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
@@ -43,6 +46,11 @@ export class Predictor {
   private readonly groups: readonly ReadonlySet<string>[];
   /** By service: the machines of those whose servers are stateless. */
   private readonly poolSizes: ReadonlyMap<string, number>;
+  /** By service: those that its starts need. */
+  private readonly startNeeds: ReadonlyMap<string, ReadonlySet<string>>;
+  /** For each service whose health checks make calls: what they need, and see `FailureModel.noticedOutages`. */
+  private readonly checks: readonly { readonly needed: ReadonlySet<string>; readonly lengths: readonly Micros[] }[];
+  readonly hasStartCalls: boolean;
   private readonly singles = new Map<DisturbanceType, PredictedOutage>();
   private readonly joints = new Map<string, JointPrediction>();
 
@@ -52,6 +60,16 @@ export class Predictor {
     // A small client's outage needs its samples as much as a large one's.
     this.callers = callers.map((caller) => ({ ...caller, weight: 1 / callers.length }));
     this.groups = redundancyGroups(scenario);
+    this.startNeeds = new Map(
+      scenario.services.map((spec) => [spec.name, neededForReadiness(spec, scenario.services, 'startUp')]),
+    );
+    this.checks = scenario.services
+      .map((spec) => ({
+        needed: neededForReadiness(spec, scenario.services, 'healthChecks'),
+        lengths: kindOf(spec).failures?.noticedOutages?.(spec) ?? [],
+      }))
+      .filter(({ needed }) => needed.size > 0);
+    this.hasStartCalls = [...this.startNeeds.values()].some(({ size }) => size > 0);
     this.poolSizes = new Map(
       scenario.services
         .filter(isMovable)
@@ -61,6 +79,23 @@ export class Predictor {
 
   alone(type: DisturbanceType): PredictedOutage {
     return this.singles.get(type) ?? getOrCreate(this.singles, type, () => this.outageOf([type]));
+  }
+
+  /** For a type that is usually too short for health checks to notice: how many of their thresholds a disturbance of this length exceeds. */
+  thresholdsExceeded({ services, meanLength }: DisturbanceType, length: Micros): number {
+    let count = 0;
+    for (const { needed, lengths } of this.checks)
+      if (services.some((name) => needed.has(name)))
+        count += lengths.filter((each) => meanLength < each && each < length).length;
+    return count;
+  }
+
+  /** Whether `blocker` may keep the servers that `type` has stopped from starting again. */
+  blocksStarts(blocker: DisturbanceType, type: DisturbanceType): boolean {
+    return (
+      !blocker.isRoutine &&
+      type.services.some((name) => blocker.services.some((other) => this.startNeeds.get(name)?.has(other)))
+    );
   }
 
   together(types: readonly DisturbanceType[]): JointPrediction {
@@ -131,6 +166,7 @@ function redundancyGroups(scenario: Scenario): ReadonlySet<string>[] {
     const behind = [
       ...(shields?.(spec, scenario) ?? []),
       ...(reliesOn?.(spec) ?? []),
+      ...readinessCallsOf(spec).map(({ target }) => target),
       ...authorizers,
       ...consumersOf(spec, services).map(({ name }) => name),
     ];

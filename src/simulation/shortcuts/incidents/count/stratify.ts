@@ -64,7 +64,7 @@ const OF_RECOVERY = 1 / 4;
 
 /** What distinguishes incidents of one type. */
 interface Circumstances {
-  /** The number of the multiples in `LONG` that it exceeds. */
+  /** The number of the multiples in `LONG`, and of the thresholds of health checks, that it exceeds. */
   readonly long: number;
   readonly isFirst: boolean;
   readonly isHigh: boolean;
@@ -116,6 +116,7 @@ export class Stratifier {
         size +=
           SECOND + length + meanLength * OF_START[this.predictor.alone(each.type).outage > 0 ? 'outage' : 'other'];
     }
+    long += this.predictor.thresholdsExceeded(type, incident[0].end - start);
     const circumstances = codeOf({ long, isFirst: isFirst && Boolean(type.reach.favours?.length), isHigh });
     const known = incident.every((each) => each.type === type)
       ? getOrCreate(this.labels, type, (): StratumLabel[] => [])
@@ -192,7 +193,9 @@ export class Stratifier {
     disturbances: readonly Disturbance[],
     counts: (a: Disturbance, b: Disturbance) => boolean,
   ): { readonly worst: JointPrediction | undefined; readonly at: Micros; readonly outage: Micros } {
-    const recoveredAt = ({ type, end }: Disturbance): Micros => end + this.times.of(type).recovery;
+    const delayed = this.predictor.hasStartCalls ? this.delayedEnds(disturbances) : undefined;
+    const recoveredAt = (each: Disturbance): Micros =>
+      (delayed?.get(each) ?? each.end) + this.times.of(each.type).recovery;
     let active: Disturbance[] = [];
     let worst: JointPrediction | undefined;
     let at = 0;
@@ -206,7 +209,9 @@ export class Stratifier {
       const predicted =
         isRepeated && joint.related.length === 0 ? { ...joint, related: [next.type, next.type] } : joint;
       const parts = active.filter(({ type }) => joint.related.length === 0 || joint.related.includes(type));
-      const until = Math.min(...parts.map((each) => each.end + OF_RECOVERY * (recoveredAt(each) - each.end)));
+      const until = Math.min(
+        ...parts.map((each) => (delayed?.get(each) ?? each.end) + OF_RECOVERY * this.times.of(each.type).recovery),
+      );
       outage += joint.outage * Math.max(SECOND, until - next.start);
       if (worst === undefined || isWorse(predicted, worst)) {
         worst = predicted;
@@ -214,6 +219,19 @@ export class Stratifier {
       }
     }
     return { worst, at, outage };
+  }
+
+  /** A server that cannot start stays down until its dependency is back, so short faults add up during an outage of that. */
+  private delayedEnds(disturbances: readonly Disturbance[]): Map<Disturbance, Micros> {
+    const endOfOne = ({ type, end }: Disturbance): Micros =>
+      disturbances.reduce(
+        (until, other) =>
+          other.start <= until && other.end > until && this.predictor.blocksStarts(other.type, type)
+            ? other.end
+            : until,
+        end,
+      );
+    return new Map(disturbances.map((each) => [each, endOfOne(each)]));
   }
 
   private overAt(disturbances: readonly Disturbance[]): Micros {

@@ -4,9 +4,10 @@
  * is far from saturation is not predicted: each reduced sample measures it (`watch-limits.ts`).
  */
 
+import { neededForReadiness } from '../../../../engine/service-runtime/calls/readiness-calls.ts';
 import { breakersOf } from '../../../../engine/service-runtime/calls/service-limits.ts';
 import type { Involvement } from '../../../../engine/service-runtime/failure-model.ts';
-import { dependenciesOf, kindOf } from '../../../../engine/service-runtime/registry.ts';
+import { allCallsOf, kindOf } from '../../../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../../../engine/service-runtime/service.ts';
 import type { ClientSpec } from '../../../../engine/workload/client.ts';
 import { hedgeMemory } from '../../../../scenario/memory/hedge-memory.ts';
@@ -64,11 +65,13 @@ export const reducibleShare = (scenario: Scenario): number => shareFor(needsOfSc
 /** By service. */
 export function involvementsIn({ services }: Scenario, all: readonly Disturbance[]): (name: string) => Involvement {
   const disturbed = new Set(all.flatMap(({ type }) => type.services));
+  for (const spec of services)
+    if ([...neededForReadiness(spec, services)].some((name) => disturbed.has(name))) disturbed.add(spec.name);
   const awaiting = new Set<string>();
   const isAwaited = ({ target }: { readonly target: string }): boolean => disturbed.has(target) || awaiting.has(target);
   for (let known = -1; known < awaiting.size; ) {
     known = awaiting.size;
-    for (const spec of services) if (dependenciesOf(spec).some(isAwaited)) awaiting.add(spec.name);
+    for (const spec of services) if (allCallsOf(spec).some(isAwaited)) awaiting.add(spec.name);
   }
   const mayLookDown = all.some(({ type: { reach } }) => reach.cutsOff || reach.degrades);
   return (name) => ({

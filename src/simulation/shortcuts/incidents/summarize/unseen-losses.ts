@@ -9,8 +9,9 @@ import { ln } from '../../../../core/maths/ln.ts';
 import { pow } from '../../../../core/maths/pow.ts';
 import { createHistogram, type Histogram } from '../../../../core/statistics/histogram.ts';
 import { toSeconds } from '../../../../core/time.ts';
+import { callFailureChance } from '../../../../engine/service-runtime/calls/call-failure-chance.ts';
 import type { BurstLoss } from '../../../../engine/service-runtime/failure-model.ts';
-import { dependenciesOf, kindOf } from '../../../../engine/service-runtime/registry.ts';
+import { kindOf } from '../../../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../../../engine/service-runtime/service.ts';
 import type { ClientSpec } from '../../../../engine/workload/client.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
@@ -172,29 +173,8 @@ export const failingAttempts = (scenario: Scenario, outcomes: readonly SampleOut
 
 /** The chance that a call fails, by the errors, timeouts and limits on its path. `hasPath`: it makes every call of its target. */
 function statedFailures(scenario: Scenario, outcomes: readonly SampleOutcome[], first: Call, hasPath: boolean): number {
-  const known = new Map<Call, number>();
-  const ofCall = (call: Call): number => {
-    const spec = scenario.services.find(({ name }) => name === call.target);
-    if (spec === undefined || known.has(call)) return known.get(call) ?? 0;
-    // Ends the recursion where services call each other in a circle.
-    known.set(call, 0);
-    const utilization = Math.max(...outcomes.map((outcome) => outcome.utilization[spec.name]?.slots ?? 0));
-    const inBursts = burstLossOf(scenario, outcomes, spec)?.share ?? 0;
-    const own = (timeout: number): number =>
-      inBursts + (kindOf(spec).failures?.steadyFailures?.(spec, { timeout, utilization }) ?? 0);
-    const calls = dependenciesOf(spec);
-    const below = sumOf(calls, (each, i) => {
-      if (!each.required) return 0;
-      const made = (hasPath ? 1 : each.share) * (each.fanOut?.count ?? 1);
-      return made * ofCall(each) * (each.isFallback ? ofCall(calls[i - 1]) : 1);
-    });
-    // An attempt that uses up the whole timeout is not retried, and a condition or a window may rule out the retry of any other.
-    const attempts = (call.retry.on ?? call.retry.within) === undefined ? call.retry.attempts : 1;
-    const timedOut = own(call.timeout) - own(Infinity);
-    const ofAttempt = Math.min(1, own(Math.min(call.timeout, call.attemptTimeout)) - timedOut + below);
-    const chance = Math.min(1, timedOut + pow(ofAttempt, attempts));
-    known.set(call, chance);
-    return chance;
-  };
-  return ofCall(first);
+  return callFailureChance(scenario.services, first, hasPath, (spec) => ({
+    utilization: Math.max(...outcomes.map((outcome) => outcome.utilization[spec.name]?.slots ?? 0)),
+    inBursts: burstLossOf(scenario, outcomes, spec)?.share ?? 0,
+  }));
 }
