@@ -56,8 +56,9 @@ export interface RoleCheck extends Message {
   readonly id: number;
 }
 
-export const roleCheck = (id: number): RoleCheck => ({ kind: 'store/role-check', id });
-export const isRoleCheck = (message: Message): message is RoleCheck => message.kind === 'store/role-check';
+export const ROLE_CHECK = { kind: 'store/role-check' } as const;
+export const roleCheck = (id: number): RoleCheck => ({ kind: ROLE_CHECK.kind, id });
+export const isRoleCheck = (message: Message): message is RoleCheck => message.kind === ROLE_CHECK.kind;
 
 /** `none`: it is outside the group, or a primary that has lost its lease. */
 export type ServingRole = 'primary' | 'replica' | 'none';
