@@ -17,6 +17,7 @@ const ALONE = [
   'engine/service-runtime/{broken-algorithms,service-kind}',
   'service-kinds/custom/simulated-system',
   'service-kinds/pool/caller/{conformance,in-a-pool}',
+  'service-kinds/safeguards/*',
   'testing/conformance',
   'scenario/learning-warnings',
   // Its draws depend on what is registered.

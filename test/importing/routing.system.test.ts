@@ -129,7 +129,7 @@ describe('a consumer with two brokers', () => {
 describe("a web server with its application's environment", () => {
   const targetsOf = (front: string) => {
     const { services } = parse(
-      draftOf(`x-env: &env {DATABASE_HOST: db}
+      draftOf(`x-env: &env {DATABASE_HOST: db, SMTP_HOST: smtp.mailgun.org, PAYMENT_API_URL: "https://api.stripe.com"}
 services:
   shop-nginx: {environment: *env, ports: ["80:80"], ${front}}
   app: {image: example/shop, environment: *env, ports: ["81:81"]}

@@ -149,11 +149,11 @@ export function addServerSettings(draw: Draw, system: System): void {
   }
 }
 
-/** Lets the checks or the starts of a pool call a service that its requests call. */
+/** Lets the checks or the starts of a pool call a service that its requests need. An optional one may keep failing. */
 export function addReadinessCalls(draw: Draw, system: System): void {
   for (const { entry } of servicesOf(system, 'pool').filter((service) => service.entry.kind === 'pool')) {
-    const [{ target } = {} as Mapping] = (entry.calls ?? []) as Mapping[];
-    if (target === undefined) continue;
+    const [{ target, required } = {} as Mapping] = (entry.calls ?? []) as Mapping[];
+    if (target === undefined || required === false) continue;
     if (isMapping(entry.healthChecks) && !entry.healthChecks.connectOnly && draw.chance(0.5))
       entry.healthChecks = { ...entry.healthChecks, calls: [{ target }] };
     if (isMapping(entry.startUp) && draw.chance(0.5))

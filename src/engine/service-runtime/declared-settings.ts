@@ -31,6 +31,8 @@ export interface Declaration<Value, Spec> {
   readonly drift?: Question<Value, Spec, string | undefined>;
   /** Its `drift` is a mechanism that chance triggers too rarely for samples to meet it. */
   readonly isRareTrigger?: true;
+  /** Its `drift` loses requests between incidents, which a chained run would miss. */
+  readonly losesInQuietTime?: true;
   /** Why every request has to be simulated, also in the samples of an estimate. */
   readonly everyRequest?: Question<Value, Spec, string | undefined>;
   /** Why no time can be skipped as idle. */

@@ -164,8 +164,9 @@ class Graph {
           optional.set(target, 'a tool');
         // A tool scrapes or manages the applications that it names.
         if (caller.software?.role === 'tool' && isApplication(target)) continue;
-        // A web server often shares the environment of its application, but only a route makes it connect to a store.
-        if (evidence === 'host' && isWebProxy && isDataService(target)) continue;
+        // A web server often shares the environment of its application, but only a route makes it connect to that one's stores and providers.
+        const isSharedProvider = target.software?.role === 'external' && shared(mention).length > 0;
+        if (evidence === 'host' && isWebProxy && (isDataService(target) || isSharedProvider)) continue;
         if (caller.routed === 'path' && target.routed === 'root' && /ur[il]$/i.test(key)) {
           this.linking.add(caller);
           continue;

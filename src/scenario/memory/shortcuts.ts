@@ -95,8 +95,12 @@ export function whyPastMatters(scenario: Scenario): string | undefined {
 
 /** Why the quiet time between incidents cannot be left out. */
 export function whyTimeMatters(scenario: Scenario): string | undefined {
-  const memories = settingsOf(scenario).map(memoryOfSetting);
-  return memories.flatMap((memory) => (typeof memory !== 'number' && memory.followsTime ? memory.forEver : []))[0];
+  return settingsOf(scenario).flatMap((setting) => {
+    const { declaration, question } = setting;
+    const memory = memoryOfSetting(setting);
+    if (typeof memory !== 'number' && memory.followsTime) return memory.forEver;
+    return (declaration.losesInQuietTime && declaration.drift?.(...question)) ?? [];
+  })[0];
 }
 
 /** The longest memory of each service and of its callers, direct or not. Memories for ever are left out. */

@@ -130,6 +130,7 @@ export const poolSettings = declareSettings<PoolSpec, keyof BaseSpec>({
   routing: {
     memory: 0,
     drift: (_, spec, { system }) => whyChecksAreLate(spec, system),
+    losesInQuietTime: true,
     inner: routingSettings,
   },
   queue: within(queueSettings),

@@ -1,11 +1,15 @@
 /** Health checks and starts that call a service, against arithmetic. */
+
+import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { SECOND } from '../../../src/core/time.ts';
-import { whyNoFastForward, whyPastMatters } from '../../../src/scenario/memory/shortcuts.ts';
+import { compare } from '../../../src/index.ts';
+import { whyNoFastForward, whyPastMatters, whyTimeMatters } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { summarizeRuns } from '../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
+import { folderWith } from '../../cli/fivenines.ts';
 import { estimate, pilot, resultOf } from '../../simulation/shortcuts/incidents/estimated.ts';
 import { loadProgram, parse, SYSTEMS, simulate, USERS, valid, warningsOf } from './systems.ts';
 
@@ -189,6 +193,17 @@ describe('a year', () => {
   it('is not extrapolated if checks fail by chance', () => {
     const text = system(`instances: 2, ${checks()}`, 'kind: external, latency: 20ms, errors: 2%');
     expect(whyNoFastForward(valid(text, YEAR).scenario)).toContain('fail by chance');
+    expect(whyTimeMatters(valid(text, YEAR).scenario)).toContain('fail by chance');
+  });
+
+  it('loses nothing with the remedy that removes the call', async () => {
+    const text = system(`instances: 3, ${checks()}`, 'kind: external, availability: 99.9%, meanOutage: 20min');
+    const cwd = folderWith({ 'a.yaml': `name: a\nduration: 1y\n${text}` });
+    const { remedies } = await compare(join(cwd, 'a.yaml'), { jobs: 1 });
+    expect(remedies?.trials.find(({ name }) => name.includes('do not call'))).toMatchObject({
+      verdict: 'remedy',
+      after: 1,
+    });
   });
 });
 

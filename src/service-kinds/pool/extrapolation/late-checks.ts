@@ -1,8 +1,7 @@
 /**
  * Health checks of a working server that time out by chance, because the network is slow or loses packets, or whose calls fail.
- * Checks stop in extrapolated
- * time, and samples are too short to meet such failures, so their rate is computed from the links. The computation leaves out faults, and
- * the time that a check waits behind other messages.
+ * Checks stop in extrapolated time, and samples are too short to meet such failures, so their rate is computed from the links.
+ * The computation leaves out faults, and the time that a check waits behind other messages.
  */
 
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
@@ -38,7 +37,11 @@ export function whyChecksAreLate(spec: PoolSpec, system: SystemSpec): string | u
   );
   if (spec.readinessCalls === undefined && isHarmless(Math.min(1, 2 * Math.max(...oneWay)))) return undefined;
   if (isHarmless(highestLateChance(spec, checks, system))) return undefined;
-  return `the health checks of ${name} ${failedCallsChance(spec, checks.timeout, system) > 0 ? 'fail' : 'time out'} by chance and take working servers out, so every check is needed (raise their timeout or unhealthyAfter)`;
+  const [failure, settings] =
+    failedCallsChance(spec, checks.timeout, system) > 0
+      ? ['fail', 'unhealthyAfter']
+      : ['time out', 'their timeout or unhealthyAfter'];
+  return `the health checks of ${name} ${failure} by chance and take working servers out, so every check is needed (raise ${settings})`;
 }
 
 /** Over all pairs of a caller and a server. */

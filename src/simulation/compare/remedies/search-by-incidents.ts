@@ -5,7 +5,6 @@
 
 import { toSeconds, YEAR } from '../../../core/time.ts';
 import type { Obstacle } from '../../../engine/measure/estimate-result.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
 import {
   type EstimateGoal,
   isObstacle,
@@ -57,9 +56,8 @@ function incidentKey({ scenario, start, end, loadShare, isClean, disturbed, phas
  * A change of a service can affect an incident that disturbs it or a service that it calls. It can also affect one whose losses were
  * charged to it or to such a service, and any incident of a system that loses requests without one.
  */
-export function canAffect(
-  { touches }: Pick<ReadyCandidate, 'touches'>,
-  scenario: Scenario,
+function canAffect(
+  { touches, scenario, reference }: Variation,
   { disturbed, isClean }: Pick<SampleTask, 'disturbed' | 'isClean'>,
   { amounts }: Pick<SampleOutcome, 'amounts'>,
 ): boolean {
@@ -67,7 +65,10 @@ export function canAffect(
   if (touches.length > 0 && !isClean) return true;
   const charged = Object.keys(amounts).flatMap((name) => /^(?:down|lost)\n([^\n]*)\n/.exec(name)?.[1] ?? []);
   const involved = [...disturbed, ...charged];
-  return touches.some((service) => [...calledBy(scenario, service)].some((each) => involved.includes(each)));
+  // A change may add a call, or remove one.
+  return [scenario, reference.estimation.scenario]
+    .flatMap((version) => touches.flatMap((service) => [...calledBy(version, service)]))
+    .some((each) => involved.includes(each));
 }
 
 /** A reused sample has the machines of the unchanged scenario, so the cost is that of steady time. */
@@ -253,7 +254,7 @@ export class IncidentSearch {
   ): Sampling<Value | undefined> {
     const reusable = (task: SampleTask): SampleOutcome | undefined => {
       const outcome = variation?.reference.known.get(incidentKey(task) ?? '');
-      return variation && outcome && !canAffect(variation, variation.scenario, task, outcome) ? outcome : undefined;
+      return variation && outcome && !canAffect(variation, task, outcome) ? outcome : undefined;
     };
     let step = plan.next([]);
     while (!step.done) {
@@ -278,7 +279,7 @@ function predictedWork(variation: Variation): number {
   const { strata, data } = variation.reference.estimation;
   const spared = strata
     .flatMap(({ samples }) => samples)
-    .filter(({ task, outcome }) => !canAffect(variation, variation.scenario, task, outcome));
+    .filter(({ task, outcome }) => !canAffect(variation, task, outcome));
   const workOf = ({ events }: SampleOutcome): number => events + WORK.simulation;
   return sumOf(data.outcomes, workOf) - sumOf(spared, ({ outcome }) => workOf(outcome));
 }
