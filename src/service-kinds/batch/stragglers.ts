@@ -23,7 +23,8 @@ export function stragglersOf(job: BatchJob, spec: SpeculationSpec, now: Micros):
   const { tasks, durations, copies, of } = job;
   const allowed = Math.ceil(shareOf(spec.maxShare, tasks.length)) - copies;
   if (of.gang || allowed <= 0 || durations.length === 0) return NONE;
-  if (durations.length < shareOf(spec.finishedShare, tasks.length)) return NONE;
+  // Rounded down, as `minFinishedForSpeculation` in Spark's TaskSetManager.
+  if (durations.length < Math.floor(shareOf(spec.finishedShare, tasks.length))) return NONE;
   const timeout = spec.slowerThan * median(durations);
   const alone = tasks
     .filter(({ done, claims }) => !done && claims.length === 1 && isRunning(claims[0]))

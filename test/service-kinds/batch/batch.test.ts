@@ -207,6 +207,16 @@ describe('a batch cluster', () => {
     expect(w.batch.tasks().finished).toBe(4);
   });
 
+  it('rounds the finished share down, so that 90 % of four tasks are three', () => {
+    const w = createBatchWorld({
+      machines: Array.from({ length: 4 }, () => [1, 8] as const),
+      spec: { speculation: { slowerThan: 2, finishedShare: 0.9, maxShare: 0.1 } },
+    });
+    w.at(0, () => w.batch.submit(job(seconds(2, 2, 2, 40))));
+    w.run(10);
+    expect(w.told()).toContain("started 0/3'@0");
+  });
+
   it('copies stragglers on other machines, and takes the first to end', () => {
     const speculation = { slowerThan: 1.5, finishedShare: 0.5, maxShare: 0.25 };
     const world = (copies: boolean) => {

@@ -21,7 +21,7 @@ const speculation = record('speculation such as {slowerThan: 3, finishedShare: 9
   finishedShare: withDefault(
     share,
     DEFAULTS.finishedShare,
-    "the share of a job's tasks that must have finished before speculation starts",
+    "the share of a job's tasks that must have finished before speculation starts; rounded down to whole tasks, but at least one",
   ),
   maxShare: withDefault(
     share,
