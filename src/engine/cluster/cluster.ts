@@ -110,7 +110,7 @@ export interface Cluster extends ClusterControl, ControlWatch {
   connected(from: NodeId, to: NodeId): boolean;
   /** Whether the network blocks all traffic from one machine to the other, regardless of whether they are up. */
   isCutOff(from: NodeId, to: NodeId): boolean;
-  /** Whether packets pass both ways now, and faults add less than `timeout` to a round trip. A random delay counts at its median. */
+  /** Whether faults now add less than `timeout` to the median round trip of a small packet, by delay, loss and bandwidth. */
   reaches(one: NodeId, other: NodeId, timeout: Micros): boolean;
   /** Counts the changes of the links' impairments. */
   linksVersion(): number;

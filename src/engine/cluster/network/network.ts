@@ -17,11 +17,12 @@ import { type LinkTouch, noteTouch } from '../link-touch.ts';
 import type { NodePlan, Topology } from '../topology.ts';
 import { createDatagramTransport, type DatagramTransport } from './datagram.ts';
 import type { Correspondent, Endpoint, Receiver } from './endpoint.ts';
-import { createImpairments, type Impairments, tamperingOf } from './impairments.ts';
+import { type ActiveImpairment, createImpairments, type Impairments, tamperingOf } from './impairments.ts';
 import { linkBetween } from './link.ts';
 import { MessageFingerprint } from './message-fingerprint.ts';
 import type { MessageObserver } from './message-observer.ts';
 import { type LinkParts, NetworkLinks } from './network-links.ts';
+import { chanceWithin, medianExtraLatency, packetDelays } from './round-trip.ts';
 import { STREAM_OPTIONS, type StreamOptions, StreamTransport } from './stream.ts';
 import { type FlowNumber, FlowTable, NO_FLOW } from './tables/flow-table.ts';
 
@@ -129,8 +130,7 @@ export class Network {
   /** Bytes per second: the lowest of the link's own limit and those of its impairments; 0 if no packet gets through. */
   bandwidth(from: NodePlan, to: NodePlan): number {
     let rate = linkBetween(this.parts.topology.links, from, to).bandwidth;
-    for (const impairment of this.impairments.active) {
-      if (from.id === to.id || !impairment.from.has(from.id) || !impairment.to.has(to.id)) continue;
+    for (const impairment of this.impairmentsOn(from.id, to.id)) {
       noteTouch(impairment.touch);
       rate = Math.min(rate, impairment.blocked || impairment.loss === 1 ? 0 : impairment.bandwidth);
     }
@@ -143,28 +143,26 @@ export class Network {
 
   /** See `Cluster.reaches`. The impairments count as touched only if they prevent the round trip. */
   reaches(one: NodeId, other: NodeId, timeout: Micros): boolean {
-    const { active } = this.impairments;
-    if (one === other || active.length === 0) return true;
-    const met = [
-      ...active.filter(({ from, to }) => from.has(one) && to.has(other)),
-      ...active.filter(({ from, to }) => from.has(other) && to.has(one)),
-    ];
-    let added = 0;
-    for (const { blocked, loss, extraLatency } of met)
-      added += blocked || loss === 1 ? Infinity : (extraLatency?.quantile(0.5) ?? 0);
-    if (added < timeout) return true;
+    if (this.impairments.active.length === 0) return true;
+    const met = [...this.impairmentsOn(one, other), ...this.impairmentsOn(other, one)];
+    if (met.length === 0) return true;
+    const { topology, stream = streamOptionsOf(topology) } = this.parts;
+    const delays = (from: NodeId, to: NodeId) => {
+      const roundTrip = (): Micros => this.links.between(topology.nodes[from], topology.nodes[to]).roundTrip;
+      return packetDelays(this.impairmentsOn(from, to), stream, roundTrip, timeout);
+    };
+    if (chanceWithin(delays(one, other), delays(other, one), timeout) >= 0.5) return true;
     for (const { touch } of met) noteTouch(touch);
     return false;
   }
 
   /** See `Cluster.addedLatency`. */
   addedLatency(from: NodeId, to: NodeId): number {
-    let sum = 0;
-    for (const impairment of this.impairments.active) {
-      if (from !== to && impairment.from.has(from) && impairment.to.has(to))
-        sum += impairment.extraLatency?.quantile(0.5) ?? 0;
-    }
-    return sum;
+    return medianExtraLatency(this.impairmentsOn(from, to));
+  }
+
+  private impairmentsOn(from: NodeId, to: NodeId): ActiveImpairment[] {
+    return from === to ? [] : this.impairments.active.filter((each) => each.from.has(from) && each.to.has(to));
   }
 
   /** The time that the messages queued for the link still take. */

@@ -170,10 +170,9 @@ export class StreamTransport {
 
   private armRetry(flow: FlowNumber): void {
     const { kernel, ends } = this;
-    let timeout = Math.max(this.options.retransmitMin, this.options.roundTrips * this.flows[flow].link.roundTrip);
-    for (let i = 0; i < ends.retries(flow) && timeout < this.options.retransmitMax; i++) timeout *= 2;
+    const timeout = retransmissionTimeout(this.options, this.flows[flow].link.roundTrip, ends.retries(flow));
     const left = ends.waitingSince(flow) + this.options.userTimeout - kernel.machineNow;
-    const delay = Math.min(timeout, this.options.retransmitMax, left);
+    const delay = Math.min(timeout, left);
     ends.setRetry(flow, kernel.after(delay, this.retry, flow, ends.generation(flow)));
   }
 
@@ -364,6 +363,13 @@ export interface StreamOptions {
   readonly roundTrips: number;
   /** A connection on which nothing gets through for so long is broken: etcd's rafthttp, ConnRead/WriteTimeout = 5 s. */
   readonly userTimeout: Micros;
+}
+
+/** The wait for the next retransmission, after `retries` that were lost. */
+export function retransmissionTimeout(options: StreamOptions, roundTrip: Micros, retries: number): Micros {
+  let timeout = Math.max(options.retransmitMin, options.roundTrips * roundTrip);
+  for (let i = 0; i < retries && timeout < options.retransmitMax; i++) timeout *= 2;
+  return Math.min(timeout, options.retransmitMax);
 }
 
 export const STREAM_OPTIONS: StreamOptions = {
