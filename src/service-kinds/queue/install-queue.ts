@@ -139,7 +139,10 @@ function dispatchPlan(spec: QueueServiceSpec, ledger: MessageLedger, context: In
     hashSalt: hashSaltOf(seed),
     spec,
     pools,
-    exits: spec.whenConsumerLost === 'keep-session' ? watchConsumerExits(context, consumers) : undefined,
+    ...(spec.whenConsumerLost === 'keep-session' && {
+      exits: watchConsumerExits(context, consumers),
+      storedGroup: { members: () => [] },
+    }),
     ledger,
     simulatedClock: kernel,
     seed,

@@ -38,6 +38,11 @@ export interface GroupListener<C> {
   lost(consumer: C): void;
 }
 
+/** Stands for the group's record in the replicated log. A deposed leader cannot change it, since its successor replaces `members`. */
+export interface StoredGroup {
+  members(): readonly Consumer[];
+}
+
 interface GroupPlan {
   readonly pools: readonly Pool[];
   readonly sessionTimeout: Micros;
@@ -84,6 +89,19 @@ export class ConsumerGroup<C extends Consumer> {
     return [...this.byProcess.values()].filter(({ isMember }) => isMember);
   }
 
+  /** Takes over the previous leader's sessions and starts their timers anew, as Kafka's `GroupCoordinator.onGroupLoaded` does. */
+  load(stored: StoredGroup): void {
+    for (const { process, deaths } of stored.members()) {
+      const consumer = this.byProcess.get(process) as C;
+      consumer.deaths = deaths;
+      if (this.hasLeft(consumer)) continue;
+      consumer.heardAt = this.environment.now();
+      consumer.isDisconnected = true;
+      this.setMember(consumer, true);
+    }
+    stored.members = () => this.members();
+  }
+
   /** Sends the heartbeats that are due, and ends the sessions that have expired. */
   tick(): void {
     const now = this.environment.now();
@@ -117,14 +135,17 @@ export class ConsumerGroup<C extends Consumer> {
   }
 
   disconnected(consumer: C): void {
-    const { exits } = this;
-    const hasLeft = exits === undefined || (exits.hasEnded(consumer.process) && !this.hasDied(consumer));
-    if (hasLeft || !this.hasSession(consumer)) this.lose(consumer);
+    if (this.hasLeft(consumer) || !this.hasSession(consumer)) this.lose(consumer);
     else {
       // A consumer that is alive reconnects before its next heartbeat is due.
       if (!consumer.isDisconnected) consumer.askedAt = -Infinity;
       consumer.isDisconnected = true;
     }
+  }
+
+  /** Whether a consumer without a connection has given up its session. */
+  private hasLeft(consumer: C): boolean {
+    return this.exits === undefined || (this.exits.hasEnded(consumer.process) && !this.hasDied(consumer));
   }
 
   private hasDied({ process, deaths }: C): boolean {

@@ -4,6 +4,7 @@ import type { Pool } from '../../pool/install-pool.ts';
 import type { MessageLedger } from '../message-ledger.ts';
 import type { QueueServiceSpec } from '../queue.ts';
 import type { ConsumerExits } from './consumer-exits.ts';
+import type { StoredGroup } from './consumer-group.ts';
 import type { MessageSource } from './shared-slots.ts';
 
 /** What the brokers of a queue share. */
@@ -12,8 +13,9 @@ export interface DispatchPlan {
   readonly hashSalt: number;
   readonly spec: QueueServiceSpec;
   readonly pools: readonly Pool[];
-  /** Absent unless sessions outlast their connections. */
+  /** Both are absent unless sessions outlast their connections. */
   readonly exits?: ConsumerExits;
+  readonly storedGroup?: StoredGroup;
   readonly ledger: MessageLedger;
   readonly simulatedClock: { readonly now: Micros };
   readonly seed: number;

@@ -3,7 +3,7 @@
  * unanswered deliveries; `delivery-tracker.ts` follows them to their end.
  *
  * Without partitions, the oldest message goes to the next consumer with a free slot. With partitions, only the first message of each is
- * delivered, to the consumer that owns the partition. Nothing here is replicated, so a new leader delivers all stored messages again
+ * delivered, to the consumer that owns the partition. Deliveries are not replicated, so a new leader delivers all stored messages again
  * and counts their deliveries from 0.
  */
 
@@ -69,6 +69,7 @@ export class Dispatcher implements MessageSource {
         lost: (consumer) => this.tracker.abandon(consumer),
       },
     );
+    if (plan.storedGroup !== undefined) this.group.load(plan.storedGroup);
   }
 
   get backlog(): number {
