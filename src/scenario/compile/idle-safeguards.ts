@@ -21,7 +21,7 @@ const REASONS = {
   noLatency: ['no client calls such a service, so it has no latency', 'a service that clients call'],
   noMachines: ['its service has no machines to measure', 'errors, requests, ready or a latency'],
   timesOutFirst: [
-    'the clients time out before that, and only answered requests have a latency',
+    'the clients time out before that, so no request takes that long',
     'a threshold below their timeout, or an alert on errors',
   ],
   outlastsRun: ['its `for` is longer than the run', 'a shorter `for`, or a longer duration'],

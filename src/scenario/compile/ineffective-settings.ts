@@ -13,6 +13,7 @@ import { serviceFormats } from '../service-formats.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkAlertWindows } from './check-alert-windows.ts';
 import { idleInChannels } from './compile-channels.ts';
+import { idleBreakers } from './idle-breakers.ts';
 import { idleInAlerts, idleInConfigChanges, idleInMaintenance, idleRepairRules } from './idle-safeguards.ts';
 
 /** Why a setting has no effect, and what would give it one. */
@@ -142,6 +143,7 @@ const RULES: readonly IneffectiveRule[] = [
   idleLinks,
   idleInServices,
   idleInCalls,
+  idleBreakers,
   idleInAlerts,
   idleInConfigChanges,
   idleInMaintenance,

@@ -68,8 +68,8 @@ export const compileRelease = (
   const timing = compileTiming(draft, runPeriod, reporter);
   const defect = bad === undefined ? {} : { bad: compileDefect(bad, timing) };
   if (batch !== undefined || pause !== undefined) {
-    for (const guided of [strategy, minReady, progressDeadline, preStop, analysis]) {
-      if (guided !== undefined) reporter.report(guided.node.key ?? guided.node, poolMessages.batchesAndMore());
+    for (const [key, guided] of Object.entries({ strategy, minReady, progressDeadline, preStop, analysis })) {
+      if (guided !== undefined) reporter.report(guided.node.key ?? guided.node, poolMessages.batchesAndMore(key));
     }
     const amount = batch?.value ?? { share: USUAL_SHARE };
     // Rounded down, as Kubernetes does, but never to none.

@@ -4,6 +4,7 @@ import { admissionNamed } from '../../../algorithms/admission/registry.ts';
 import { disciplineNamed } from '../../../algorithms/queueing/registry.ts';
 import { nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../../engine/service-runtime/service.ts';
+import { idleServiceBreaker } from '../../../scenario/compile/idle-breakers.ts';
 import { policyMetricNames } from '../../../scenario/compile/policy-metrics.ts';
 import type { CompiledServices, ServiceFormat } from '../../../scenario/service-format.ts';
 import { CACHE, cacheShape } from '../../cache/format/cache-shape.ts';
@@ -82,7 +83,12 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   responseTime: holdingTime,
   capacity: poolCapacity,
   checkLoad: checkPoolLoad,
-  idleSettings: idleInPools,
+  idleSettings: (scenario) => [
+    ...idleInPools(scenario),
+    ...scenario.services
+      .filter(isPool)
+      .flatMap(({ name, routing }) => idleServiceBreaker(name, routing.circuitBreaker, scenario)),
+  ],
   print: printPool,
   failsAtRandom: ({ releases }) => releases.some(isSeries),
   cost: poolCost,

@@ -6,9 +6,9 @@ export const poolMessages = {
     say('conflict', 'each step of a canary has more new servers than the one before', {
       expected: 'shares that grow, such as [{share: 5%, for: 5min}, {share: 50%, for: 5min}]',
     }),
-  batchesAndMore: () =>
-    say('conflict', 'a restart in batches starts no extra servers, so it cannot be combined with a strategy', {
-      expected: 'either batch and pause, or a strategy with its options',
+  batchesAndMore: (key: string) =>
+    say('conflict', `batch and pause restart the servers in place, which cannot be combined with ${key}`, {
+      expected: `either batch and pause, or ${key}; a rolling strategy with surge: 0 also starts no extra servers`,
     }),
   skewedDefaultKeys: (client: string, pool: string, percent: number) =>
     say(

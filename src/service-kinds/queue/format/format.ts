@@ -11,6 +11,7 @@ import { mapping, unlessEmpty } from '../../../scenario/print/yaml-layout.ts';
 import type { ServiceFormat } from '../../../scenario/service-format.ts';
 import { compileOptions } from '../../replicated-store/format/compile-store.ts';
 import { storeFormat } from '../../replicated-store/format/format.ts';
+import { idleOptions } from '../../replicated-store/format/idle-options.ts';
 import { queueKind } from '../kind.ts';
 import { OBJECTIVE_METRICS, queueFamily } from '../measure/queue-metrics.ts';
 import { isQueue, logOf, type QueueServiceSpec } from '../queue.ts';
@@ -83,7 +84,8 @@ export const queueFormat: ServiceFormat<QueueServiceSpec, QueueDraft> = {
   idleSettings: ({ services }) =>
     services
       .filter(isQueue)
-      .flatMap(({ name, partitions, pollLimit }) => [
+      .flatMap(({ name, partitions, pollLimit, options }) => [
+        ...idleOptions({ name, options }),
         ...(partitions ? [] : [{ path: ['services', name, 'rebalance'], why: queueMessages.withoutPartitions }]),
         ...(pollLimit ? [{ path: ['services', name, 'ackTimeout'], why: queueMessages.withPollLimit }] : []),
       ]),

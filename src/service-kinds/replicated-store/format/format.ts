@@ -12,6 +12,7 @@ import type { ReplicatedStoreSpec } from '../store-spec.ts';
 import { isStore } from '../store-spec.ts';
 import { checkOperations, checkStores, idleWithoutStores } from './check-stores.ts';
 import { compileStore } from './compile-store.ts';
+import { idleOptions } from './idle-options.ts';
 import { printStore } from './print-store.ts';
 import { ownSentinelNodes } from './sentinels.ts';
 import type { StoreDraft } from './store-shape.ts';
@@ -50,7 +51,10 @@ export const storeFormat: ServiceFormat<ReplicatedStoreSpec, StoreDraft> = {
   compile: compileStore,
   check: checkStores,
   checkClient: checkOperations,
-  idleSettings: idleWithoutStores,
+  idleSettings: (scenario) => [
+    ...idleWithoutStores(scenario),
+    ...scenario.services.filter(isStore).flatMap(idleOptions),
+  ],
   print: printStore,
   cost(spec) {
     const copies = replicationSchemes.get(spec.consensus)?.copies?.(spec.options) ?? spec.voters.length;
