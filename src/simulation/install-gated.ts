@@ -19,6 +19,8 @@ export interface GatedFeatures {
   injectDataFault(fault: DataFault): void;
   /** Whether the store has lost data with its disks, and has backups to begin again from. */
   beginsAgain(store: string): boolean;
+  /** Their part of `RunResult.blindSafeguards`. */
+  blindSafeguards(): string[];
   /** Their sections of the run's result. To be called at the end of the run. */
   results(): Record<string, unknown>;
 }
@@ -63,6 +65,7 @@ export function installGated(
   return {
     injectDataFault: backups.inject,
     beginsAgain: backups.beginsAgain,
+    blindSafeguards: () => rollouts.flatMap(([, rollout]) => [...rollout.blindSafeguards]),
     results: () => ({
       ...(stores.length > 0 && { [backupFamily.section]: backups.result() }),
       ...(rollouts.length > 0 && {

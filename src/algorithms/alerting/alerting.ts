@@ -13,7 +13,7 @@ export interface MonitoredService {
   errors(window: Micros): number;
   /** Requests that ended, per second. */
   requests(window: Micros): number;
-  /** The latency at this quantile, in microseconds. NaN if there was no response. */
+  /** The latency at this quantile, in microseconds, including failures and timeouts. NaN if no request has ended. */
   latency(quantile: number, window: Micros): number;
   /** Cores in use divided by available cores. NaN if no core was available. */
   utilization(window: Micros): number;

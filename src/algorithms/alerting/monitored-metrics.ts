@@ -15,7 +15,7 @@ export interface MonitoredMetric {
 const latency = (name: string, quantile: number): [string, MonitoredMetric] => [
   name,
   {
-    summary: `the latency within which ${formatShare(quantile)} of the responses arrive`,
+    summary: `the latency within which ${formatShare(quantile)} of the requests are answered, fail or time out`,
     unit: 'duration',
     reads: 'load',
     of: (service, window) => service.latency(quantile, window),

@@ -143,10 +143,10 @@ export function installPool(
     for (let i = 0; i < served.length; i++) served[i](jobs.from(job), jobs.call(job), sojourn);
   };
   const ledger = new PoolLedger({ service, nodes, jobs, kernel, trace, answered });
-  const analysis = new AnalysisFeed(context);
+  const analysis = new AnalysisFeed(context, jobs);
   const callers: ProcessId[] = [];
   const inTransit = new RequestsInTransit(nodes.length);
-  const books = analysis.observer(ledger, jobs);
+  const books = analysis.observer(ledger);
   const parts: ServerParts = {
     spec,
     simulatedClock: kernel,

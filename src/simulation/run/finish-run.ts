@@ -20,6 +20,7 @@ export function finishRun(run: RunParts, progress: ProgressReporter): RunResult 
   const measured = observer.finish({ ...facts, ...driver.shortcut?.facts?.() });
   const untouched = untouchedFaults(simulation);
   const blind = [...simulation.services.values()].flatMap(({ blindSafeguards = [] }) => [...blindSafeguards]);
+  blind.push(...(simulation.gated?.blindSafeguards() ?? []));
   return {
     ...measured,
     ...(measured.overview && { overview: withServiceSeries(measured.overview, scenario, measured) }),

@@ -43,7 +43,16 @@ interface BadChange {
   readonly steps: EventHandle[];
 }
 
+const UNSAMPLED = {
+  stage: (change: string, alert: string) =>
+    `a stage of the configuration change ${change} ended before its analysis had a sample for ${alert}: the stage was too short, or its nodes got no request`,
+  bake: (change: string, alert: string) =>
+    `the configuration change ${change} ended before its analysis had a sample for ${alert}, so that alert could not roll it back`,
+};
+
 export class ConfigRollout {
+  /** See `RunResult.blindSafeguards`. */
+  readonly blindSafeguards = new Set<string>();
   private readonly world: ConfigWorld;
   private readonly spec: ConfigChangeSpec;
   private readonly service: Service;
@@ -142,18 +151,22 @@ export class ConfigRollout {
     if (!change.shows) update(propagation + defect.after, () => (change.shows = true));
     if (analysis === undefined) return;
     update(propagation, () => {
-      change.analysis = this.analyse(
-        analysis,
-        () => this.rollBack(change, 'analysis'),
-        () => true,
-      );
+      change.analysis = this.analyse(analysis, () => this.rollBack(change, 'analysis'), { isServing: () => true });
     });
-    update(this.length + bake, () => this.stopAnalysis(change));
+    update(this.length + bake, () => {
+      this.warnIfUnsampled(change, 'bake');
+      this.stopAnalysis(change);
+    });
+  }
+
+  private warnIfUnsampled({ analysis }: BadChange, ended: keyof typeof UNSAMPLED): void {
+    for (const alert of analysis?.unsampled() ?? []) this.blindSafeguards.add(UNSAMPLED[ended](this.spec.name, alert));
   }
 
   /** Adds running nodes in the order of the service's list, until the share is reached. */
   private extend(change: BadChange, share: number): void {
     const { nodes } = change;
+    if (nodes !== undefined) this.warnIfUnsampled(change, 'stage');
     if (share === 1 || nodes === undefined) {
       Object.assign(change, { reach: 1, nodes: undefined });
       return;

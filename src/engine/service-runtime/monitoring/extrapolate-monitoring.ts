@@ -111,7 +111,7 @@ const excessOf = (rates: Float64Array): ExcessByRank => excessByRank(rates.subar
  */
 function latencyBound({ rates, distributions, sampledSeconds }: Estimate, side: -1 | 1): MonitoredService['latency'] {
   return (quantile, window) => {
-    const perRequest = (1 + excessOf(rates)(quantile)) / rates[COUNT.answered];
+    const perRequest = (1 + excessOf(rates)(quantile)) / (rates[COUNT.answered] + rates[COUNT.failed]);
     const width =
       perRequest *
       ((DEVIATIONS * DEVIATIONS) / toSeconds(window) + (SAMPLE_DEVIATIONS * SAMPLE_DEVIATIONS) / sampledSeconds);

@@ -1,7 +1,7 @@
 /**
  * The samples that the monitoring system has collected for one service, and the queries that rules run on them.
  * Requests are counted at their callers (clients and the servers of pools), when they end: a call that times out has
- * failed by then, and not before.
+ * failed by then, and not before. Latencies cover all requests, as a duration histogram without a filter on the status does.
  *
  * As in Prometheus, a rate has no value unless its window holds two samples (`extrapolatedRate` in
  * promql/functions.go), and a sample on the window's left edge is outside it. This applies to errors, requests,
@@ -171,7 +171,7 @@ export class ServiceMonitor implements MonitoredService {
   count(answered: boolean, took: Micros): void {
     this.ended++;
     if (!answered) this.failed++;
-    else if (this.horizon.load > 0) {
+    if (this.horizon.load > 0) {
       this.latencies.record(took);
       if (this.window === undefined) return;
       this.window.latencies.record(toSeconds(took));
@@ -179,7 +179,7 @@ export class ServiceMonitor implements MonitoredService {
     }
   }
 
-  /** Counts extrapolated requests, whose latencies are in seconds. With `random` they have sampling noise. */
+  /** Counts extrapolated requests. `latencies` are in seconds, and include the failed ones. With `random` they have sampling noise. */
   extrapolate(
     { answered, failed }: ExpectedRequests,
     latencies: readonly WeightedHistogram[],
@@ -191,7 +191,7 @@ export class ServiceMonitor implements MonitoredService {
     this.failed += failures;
     if (this.horizon.load === 0) return;
     for (const { histogram, weight } of latencies) {
-      const count = weight * answered;
+      const count = weight * (answered + failed);
       const draw = random && drawBuckets(count, excess, random);
       this.latencies.addScaled(histogram, count, { draw, unit: SECOND });
     }

@@ -7,13 +7,26 @@
 import { type ElementState, trackAlertStates } from '../../../algorithms/alerting/alert-states.ts';
 import type { AlertElement } from '../../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../../algorithms/alerting/registry.ts';
-import type { Micros } from '../../../core/time.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
 import type { World } from '../../cluster/cluster.ts';
 import { PRIORITY } from '../../kernel/kernel.ts';
 import { hasSample, queriesOf } from '../monitoring/alert-queries.ts';
 import { watchScrapeReach } from '../monitoring/scrape-reach.ts';
 import { type MonitoredTarget, ServiceMonitor } from '../monitoring/service-monitor.ts';
 import type { ReleaseAnalysis } from './rollout-spec.ts';
+
+/** A request that succeeds this soon after an evaluation is ordinary in-flight traffic, and is not worth another evaluation. */
+const IN_FLIGHT_GRACE: Micros = SECOND;
+
+/** The servers under analysis. */
+export interface AnalysedServers {
+  /** Whether one of them takes requests. */
+  isServing(): boolean;
+  /** Called before each evaluation, to count the open requests whose callers have timed out. */
+  countTimeouts?(): void;
+  /** Whether a request that arrived by this time is still to be counted. */
+  hasOpenRequest?(arrivedBy: Micros): boolean;
+}
 
 export interface RunningAnalysis {
   /** A request that reached a new server has ended after so long. */
@@ -23,27 +36,25 @@ export interface RunningAnalysis {
   /** The names of the alerts that have not yet had a value for their metrics while a new server took requests. */
   unsampled(): string[];
   /**
-   * The time of the next evaluation if the verdict is still open: an alert is pending, or has no sample. The wait for a sample counts
-   * from `since`, and ends after the alert's window or after `limit`.
+   * When to ask again if the verdict is still open: an alert is pending or has no sample, or requests of the sample have not been
+   * evaluated. The waits for a sample and for its requests end `limit` after `since`, the former also after the alert's window.
    */
   openUntil(since: Micros, limit: Micros): Micros | undefined;
   stop(): void;
 }
 
-/**
- * Registers its events once, before the run begins. RangeError for an unknown rule. `isServing`: whether a new server takes requests.
- */
+/** Registers its events once, before the run begins. RangeError for an unknown rule. */
 export function createAnalyst(
   { cluster, kernel, trace }: World,
   target: MonitoredTarget,
-): (analysis: ReleaseAnalysis, failed: (reason: string) => void, isServing: () => boolean) => RunningAnalysis {
+): (analysis: ReleaseAnalysis, failed: (reason: string) => void, servers: AnalysedServers) => RunningAnalysis {
   const answersScrape = watchScrapeReach({ cluster, kernel, trace });
   const tick = kernel.register((_a, _b, look) => (look as () => void)(), {
     name: 'an analysis of a release',
     routine: true,
   });
 
-  return ({ every, objective, alerts }, failed, isServing) => {
+  return ({ every, objective, alerts }, failed, { isServing, countTimeouts, hasOpenRequest }) => {
     const rules = alerts.map((alert) => {
       const rule = alertingRules.get(alert.rule);
       if (rule === undefined) throw new RangeError(`unknown alerting rule ${alert.rule}`);
@@ -70,10 +81,16 @@ export function createAnalyst(
     );
     let isOver = false;
     let nextLook = kernel.now + every;
+    /** The verdict covers the requests that arrived by this evaluation: the last one before it could first have passed. */
+    let sampleEnd: Micros | undefined;
+    let needsEvaluation = false;
+    const lastLook = (): Micros => nextLook - every;
 
     const look = (): void => {
       if (isOver) return;
       const { now } = kernel;
+      countTimeouts?.();
+      needsEvaluation = false;
       monitor.scrape(false);
       monitor.showAt(now);
       nextLook = now + every;
@@ -91,7 +108,11 @@ export function createAnalyst(
     kernel.at(nextLook, PRIORITY.measure, tick, 0, 0, look);
 
     return {
-      count: (answered, took) => monitor.count(answered, took),
+      count(answered, took) {
+        monitor.count(answered, took);
+        const isInSample = kernel.now - took <= (sampleEnd ?? lastLook());
+        needsEvaluation ||= isInSample && (!answered || kernel.now > lastLook() + IN_FLIGHT_GRACE);
+      },
       extrapolate: (...requests) => monitor.extrapolate(...requests),
       unsampled: () => rules.filter(({ isSampled }) => !isSampled).map(({ alert }) => alert.name),
       openUntil(since, limit) {
@@ -100,7 +121,11 @@ export function createAnalyst(
           ({ states, isSampled, window }) =>
             states.size > 0 || (!isSampled && waited <= Math.min(window, limit) + every),
         );
-        return isOpen ? nextLook : undefined;
+        if (isOpen) return nextLook;
+        sampleEnd ??= lastLook();
+        if (waited > limit || !(needsEvaluation || hasOpenRequest?.(sampleEnd))) return undefined;
+        const graceEnd = lastLook() + IN_FLIGHT_GRACE;
+        return kernel.now < graceEnd ? Math.min(graceEnd, nextLook) : nextLook;
       },
       stop() {
         isOver = true;

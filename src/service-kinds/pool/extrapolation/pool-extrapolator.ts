@@ -42,6 +42,8 @@ import {
   reconcileAnswers,
   rowAt,
   SOJOURN,
+  SOJOURN_FAILED,
+  SOJOURN_IN_TIME,
   smoothRows,
   WAIT,
   WAITED,
@@ -68,7 +70,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   const regime = new PoolRegime(context, pool.trafficSplit, lifecycle.releases);
   const ejections = watchEjections(context, options, isUnused);
   const mayEjectAll = spec.routing.outlierEjection !== undefined && 'maxFails' in spec.routing.outlierEjection;
-  const counter = new PoolCounter(context, calls, ejections);
+  const counter = new PoolCounter(context, calls, ejections, internals.analysis.isNeeded);
   const rounders = POOL_COUNTS.map(() => new Rounder());
   const { mean, standardDeviation } = serviceTimeOf(spec);
   const variation = mean > 0 ? Math.min(VARIATION_MAX, standardDeviation / mean) || 0 : 0;
@@ -231,11 +233,13 @@ class PoolExtrapolation implements Extrapolation {
 
   carryOver(length: Micros): void {
     this.internals.ledger.leaveOut(length);
+    this.internals.analysis.isCarryingOver = true;
     this.carried += length;
   }
 
   finish(from: Micros, load: number): void {
     if (this.carried > 0) this.internals.jobs.postpone(this.carried);
+    this.internals.analysis.isCarryingOver = false;
     const { rates, machines, estimate } = this;
     const { kernel, trace, spec } = this.internals.context;
     const counts = {} as Record<AttemptCount, number>;
@@ -283,7 +287,13 @@ class PoolExtrapolation implements Extrapolation {
       failed += (isBad ? 1 : share) * rates[rowAt(row) + FAILED] * load;
     });
     const expected = { answered: Math.max(0, ended - failed), failed };
-    analysis.extrapolate(expected, estimate.distributions[SOJOURN], this.options.random);
+    const part = (index: number, count: number) =>
+      estimate.distributions[index].map(({ histogram, weight }) => ({
+        histogram,
+        weight: (weight * count) / (expected.answered + failed) || 0,
+      }));
+    const latencies = [...part(SOJOURN_IN_TIME, expected.answered), ...part(SOJOURN_FAILED, failed)];
+    analysis.extrapolate(expected, latencies, this.options.random);
   }
 }
 

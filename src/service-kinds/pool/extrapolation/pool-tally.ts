@@ -47,8 +47,8 @@ const OUTAGES = POOL_COUNTS.length + 1;
 export const BURSTS = POOL_COUNTS.length + 2;
 export const rowAt = (row: number): number => BURSTS + BURST_COUNTS + ROW * row;
 
-/** The histograms, in seconds. */
-export const [WAIT, SOJOURN] = [0, 1];
+/** The histograms, in seconds. The last two exist only for the analysis of releases, to which a late answer is a failure. */
+export const [WAIT, SOJOURN, SOJOURN_IN_TIME, SOJOURN_FAILED] = [0, 1, 2, 3];
 
 /** The calls to a pool that have ended so far. */
 export interface CallCounts {
@@ -60,6 +60,7 @@ export class PoolCounter {
   private readonly context: PoolContext;
   private readonly calls: CallCounts;
   private readonly ejections: EjectionWatch;
+  private readonly isAnalysed: boolean;
   private readonly histograms = [createHistogram(), createHistogram()];
   /** By node; −1 for a node without a row. */
   private readonly rowOf: Int32Array;
@@ -67,11 +68,13 @@ export class PoolCounter {
   private machines: readonly number[] = [];
   private counts = new Float64Array(rowAt(0));
 
-  constructor(context: PoolContext, calls: CallCounts, ejections: EjectionWatch) {
+  constructor(context: PoolContext, calls: CallCounts, ejections: EjectionWatch, isAnalysed: boolean) {
     const { trace, spec, cluster } = context;
     this.context = context;
     this.calls = calls;
     this.ejections = ejections;
+    this.isAnalysed = isAnalysed;
+    if (isAnalysed) this.histograms.push(createHistogram(), createHistogram());
     this.rowOf = new Int32Array(cluster.topology.nodes.length).fill(-1);
     const isOwn = trace.attempts.bySubject((service) => service === spec.name);
     trace.attempts.take((rows) => {
@@ -136,6 +139,10 @@ export class PoolCounter {
       histograms[WAIT].record(toSeconds(waits[i]));
       histograms[SOJOURN].record(toSeconds(waits[i] + inService[i]));
     } else if (outcome !== CANCELLED) counts[at + FAILED]++;
+    if (this.isAnalysed && outcome !== CANCELLED)
+      histograms[outcome === OK && !late[i] ? SOJOURN_IN_TIME : SOJOURN_FAILED].record(
+        toSeconds(waits[i] + inService[i]),
+      );
   }
 }
 

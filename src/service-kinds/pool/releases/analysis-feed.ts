@@ -1,11 +1,16 @@
 /** Connects the analysis of a release to its pool: starts the analysis, and feeds it the requests that reach the new servers. */
 import type { RandomStream } from '../../../core/random/random-stream.ts';
 import type { WeightedHistogram } from '../../../core/statistics/histogram-mixture.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { ExpectedRequests } from '../../../engine/service-runtime/monitoring/service-monitor.ts';
-import { createAnalyst, type RunningAnalysis } from '../../../engine/service-runtime/rollouts/analyse-release.ts';
+import {
+  type AnalysedServers,
+  createAnalyst,
+  type RunningAnalysis,
+} from '../../../engine/service-runtime/rollouts/analyse-release.ts';
 import type { Pool } from '../install-pool.ts';
 import type { RequestObserver } from '../server.ts';
-import type { ServerJobs } from '../server-job.ts';
+import type { ServerJob, ServerJobs } from '../server-job.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 import { isGuided } from './release.ts';
 import type { Analyse, Milestone } from './rollout.ts';
@@ -18,11 +23,18 @@ const unsampledWarning = (pool: string, milestone: Milestone, alert: string): st
 export class AnalysisFeed {
   /** See `RunResult.blindSafeguards`. */
   readonly warnings = new Set<string>();
+  /** Whether any release of the pool has an analysis. */
+  readonly isNeeded: boolean;
+  /** The open requests stand still while a fast-forward carries them over, and extrapolated requests take their place. */
+  isCarryingOver = false;
   private readonly context: PoolContext;
-  private readonly isNeeded: boolean;
+  private readonly jobs: ServerJobs;
+  /** The open jobs that have been counted as timeouts, with their arrival times, since a crash frees their records unseen. */
+  private readonly timedOut = new Map<ServerJob, Micros>();
   private current: (RunningAnalysis & { readonly version: number }) | undefined;
 
-  constructor(context: PoolContext) {
+  constructor(context: PoolContext, jobs: ServerJobs) {
+    this.jobs = jobs;
     this.context = context;
     this.isNeeded = context.spec.releases.some((release) => isGuided(release) && release.analysis !== undefined);
   }
@@ -38,7 +50,7 @@ export class AnalysisFeed {
   }
 
   /** The observer for the pool's servers. It is `ledger` itself if no release has an analysis, which keeps requests fast. */
-  observer(ledger: RequestObserver, jobs: ServerJobs): RequestObserver {
+  observer(ledger: RequestObserver): RequestObserver {
     if (!this.isNeeded) return ledger;
     const { kernel } = this.context;
     const { slots } = this.context.table;
@@ -48,8 +60,8 @@ export class AnalysisFeed {
       started: (server) => ledger.started(server),
       preempted: (server) => ledger.preempted(server),
       ended: (server, job, outcome, late) => {
-        if (this.current?.version === slots[server].version && outcome !== 'cancelled') {
-          this.current.count(outcome === 'ok' && !late, kernel.now - jobs.arrivedOn(job));
+        if (this.current?.version === slots[server].version && outcome !== 'cancelled' && !this.isCounted(job)) {
+          this.current.count(outcome === 'ok' && !late, kernel.now - this.jobs.arrivedOn(job));
         }
         ledger.ended(server, job, outcome, late);
       },
@@ -76,8 +88,13 @@ export class AnalysisFeed {
     });
     return ({ analysis }, version, failed) => {
       if (analysis === undefined) return undefined;
-      const isServing = (): boolean => table.slots.some((slot) => slot.listed && slot.version === version);
-      const running = { ...startAnalysis(analysis, failed, isServing), version };
+      const servers: AnalysedServers = {
+        isServing: () => table.slots.some((slot) => slot.listed && slot.version === version),
+        countTimeouts: () => this.countTimeouts(version),
+        hasOpenRequest: (arrivedBy) => this.uncountedJobs(version).some((job) => this.jobs.arrivedOn(job) <= arrivedBy),
+      };
+      const running = { ...startAnalysis(analysis, failed, servers), version };
+      this.timedOut.clear();
       this.current = running;
       return {
         openUntil: running.openUntil,
@@ -90,5 +107,26 @@ export class AnalysisFeed {
         },
       };
     };
+  }
+
+  private countTimeouts(version: number): void {
+    const { jobs, context } = this;
+    for (const job of this.uncountedJobs(version)) {
+      const age = context.kernel.now - jobs.arrivedOn(job);
+      if (jobs.timeLeft(job, jobs.arrivedAt(job) + age) > 0) continue;
+      this.timedOut.set(job, jobs.arrivedAt(job));
+      this.current?.count(false, age);
+    }
+  }
+
+  private uncountedJobs(version: number): ServerJob[] {
+    if (this.isCarryingOver) return [];
+    return this.context.table.slots
+      .flatMap((slot, server) => (slot.version === version ? this.jobs.at(server) : []))
+      .filter((job) => !this.isCounted(job));
+  }
+
+  private isCounted(job: ServerJob): boolean {
+    return this.timedOut.get(job) === this.jobs.arrivedAt(job);
   }
 }

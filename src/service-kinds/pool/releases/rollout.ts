@@ -149,7 +149,7 @@ export class Rollout {
     this.analysis = this.host.analyse(this.release, this.version, (reason) => this.rollBack(reason));
   }
 
-  /** Without a verdict, it asks to reconcile just after the next evaluation. */
+  /** Without a verdict, it asks to reconcile as soon as there may be one. */
   private hasVerdict(): boolean {
     this.completeAt ??= this.now;
     const next = this.analysis?.openUntil(this.completeAt, this.release.progressDeadline);
