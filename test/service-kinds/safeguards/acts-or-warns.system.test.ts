@@ -113,6 +113,14 @@ describe('an alert', () => {
     expect([24, 29].map((seconds) => happens('alert', text, seconds))).toEqual([false, true]);
   });
 
+  // A third of two messages a second wait for the session of 2 min, which makes 80.
+  it('sees the backlog of a consumer that restarts during a failover, only if its session is kept', () => {
+    const text = (whenLost: string): string =>
+      `${SYSTEMS.queue.replace('queue', `queue, partitions: 6, sessionTimeout: 2min, whenConsumerLost: ${whenLost}`)}
+${alert('expr: queue > 40, window: 1s')}\nfaults: [{kill: leader of s, at: 10s}, {kill: web-1, at: 10s, for: 1s}]`;
+    expect(['keep-session', 'redeliver'].map((name) => happens('alert', text(name), 130))).toEqual([true, false]);
+  });
+
   // By Little's law, 20 messages a second that take 500 ms are a backlog of 10.
   it('sees the same backlog in extrapolated time', () => {
     const changes: string[] = [];
@@ -133,6 +141,72 @@ alerts: {low: {expr: queue > 7, service: s}, high: {expr: queue > 14, service: s
   it.each(['expr: p99 > 700ms', 'expr: p99 > 1s', 'expr: p99 > 1ms, for: 11min'])('acts or warns: %s', (settings) => {
     const text = `${SYSTEMS.pool.replace('5ms', '{exponential: 1s}')}\n${alert(settings)}`;
     expectActionOrNotice(happens('alert', text, 600), text);
+  });
+});
+
+describe.each(['never', 'always'] as const)('latency with fastForward: %s', (fastForward) => {
+  const users = USERS.replace('constant: 2/s', 'poisson: 20/s');
+
+  // A share of e^-1 = 37 % times out. Without them the median would be 380 ms, and not 693 ms, and the p90 841 ms.
+  it('includes timeouts in an alert', () => {
+    const changes: string[] = [];
+    run(
+      `services: {s: {${POOL}, waitTime: {exponential: 1s}, concurrency: 100}}\n${users}
+alerts: {median: {expr: p50 > 500ms}, tail: {expr: p90 > 990ms}, beyond: {expr: p99 > 1s}}`,
+      1200,
+      {
+        fastForward,
+        watch: (trace) => trace.subscribe('alert', ({ alert, change }) => changes.push(`${alert} ${change}`)),
+      },
+    );
+    expect(changes).toEqual(['median firing', 'tail firing']);
+  });
+
+  // The canary fails 20 % of its requests, which are 5 % of all.
+  it.each([
+    ['p90', 'rolled back'],
+    ['p50', 'done'],
+  ])('includes the failures of a canary in its %s', (metric, outcome) => {
+    const { changes, fastForward: extrapolation } = run(
+      `services: {s: {${POOL}, node: {cores: 16}, releases: [{at: 5s, strategy: {canary: {steps: [{share: 25%, for: 30min}]}},
+  bad: {errors: 20%, takes: 600ms}, analysis: {guard: {expr: ${metric} > 500ms, window: 1min, for: 25min}}}]}}\n${users}`,
+      1900,
+      { fastForward },
+    );
+    expect(Boolean(extrapolation?.extrapolatedSeconds)).toBe(fastForward === 'always');
+    expect(changes?.['s.release-1'].outcome).toBe(outcome);
+  });
+});
+
+describe('a configuration change', () => {
+  it.each([
+    ['stages: [{share: 25%, for: 1min}]', USERS, []],
+    ['stages: [{share: 25%, for: 5s}]', USERS, ['a stage of the configuration change c ended before']],
+    ['stages: none', '', ['so that alert could not roll it back']],
+  ])('warns if its analysis lacks a sample: %s', (stages, users, warnings) => {
+    const text = `services: {s: {${POOL}}}\n${users}
+configChanges: {c: {target: s, at: 5s, propagation: 1s, ${stages}, bake: 1min, bad: {errors: 100%}, analysis: {guard: {expr: errors > 5%}}}}`;
+    expect(runWarnings([run(text, 100)])).toEqual(warnings.map((warning) => expect.stringContaining(warning)));
+  });
+});
+
+describe('a circuit breaker', () => {
+  it.each(['pool', 'cache', 'queue'])('of a %s opens or gets a notice', (kind) => {
+    for (const owner of ['s: {kind', 'users: {target']) {
+      for (const [arrivals, minimum] of [
+        ['constant', 3],
+        ['constant', 30],
+        ['poisson', 3],
+        ['poisson', 200],
+      ]) {
+        const text = `${SYSTEMS[kind]}\nfaults: [{pause: nodes of s, at: 5s}]`
+          .replace(owner, owner.replace('{', `{circuitBreaker: {minimum: ${minimum}}, `))
+          .replace('constant', `${arrivals}`);
+        let opens = false;
+        simulate(text, 30, (trace) => trace.subscribe('routing', ({ event }) => (opens ||= event === 'breaker-open')));
+        expect(warningsOf(text).includes('circuitBreaker has no effect'), text).toBe(!opens);
+      }
+    }
   });
 });
 
@@ -174,11 +248,31 @@ describe('the analysis of a release', () => {
       }
     });
 
+    it.each(['1s', '100s'])('rolls back a version that hangs requests whose timeout is %s', (timeout) => {
+      for (const expr of ['errors > 5%', 'p99 > 500ms']) {
+        const settings = `strategy: ${strategy}, bad: {errors: 50%, takes: 1h}, analysis: {guard: {expr: ${expr}, window: 20s}}`;
+        const system = released(settings).replace(POOL, `${POOL}, node: {cores: 256}`);
+        const { outcome, lostRequests } = releaseOf(run(`${system}\n${USERS.replace('1s', timeout)}`, 400));
+        expect(outcome, expr).toBe('rolled back');
+        expect(lostRequests).toBeGreaterThan(0);
+      }
+    });
+
     it('ends with a notice if no request arrives', () => {
       const result = run(released(`strategy: ${strategy}, ${analysis()}`), 200);
       expect(releaseOf(result).outcome).toBe('done');
       expect(runWarnings([result]).join()).toContain('a release of s ended before its analysis had a sample for guard');
     });
+  });
+
+  // The first evaluation is after 15 s. A request is always in flight then.
+  it.each([
+    ['', 16],
+    [', progressDeadline: 50s, bad: {errors: 50%, takes: 1h}', 60],
+  ])('waits for open requests only as long as it must%s', (settings, seconds) => {
+    const system = released(analysis() + settings).replace(POOL, `${POOL}, waitTime: 700ms, node: {cores: 256}`);
+    const release = releaseOf(run(`${system}\n${USERS.replace('1s', '5min')}`, 100));
+    expect(release).toMatchObject({ outcome: 'done', seconds: expect.closeTo(seconds) });
   });
 
   // 25 % of 50/s for 60 s are 750 requests, with a standard deviation of 24.
@@ -199,6 +293,19 @@ describe('the analysis of a release', () => {
 });
 
 describe('validate', () => {
+  it.each([
+    ['selfFencing: false, acknowledge: asynchronous', false],
+    ['selfFencing: false', true],
+    ['acknowledge: asynchronous', true],
+    ['selfFencing: false, acknowledge: asynchronous, failsafeMode: false', true],
+    ['selfFencing: false, acknowledge: asynchronous, failureTimeout: 30s', true],
+  ])('knows whether keepSilentFor applies with %s', (options, isIdle) => {
+    for (const kind of ['replicated-store', 'queue']) {
+      const text = `services: {s: {kind: ${kind}, instances: 3, replication: primary-backup, options: {keepSilentFor: 1min, ${options}}}}`;
+      expect(warningsOf(text).includes('keepSilentFor has no effect')).toBe(isIdle);
+    }
+  });
+
   it.each([
     ['healthChecks', 'healthChecks: {}'],
     ['outlierEjection', 'outlierEjection: nginx'],

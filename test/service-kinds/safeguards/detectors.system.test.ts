@@ -85,6 +85,39 @@ const SESSIONS: Settings = {
   chubby: ['lease: 6s, lockDelay: 0s', [3, 7], [0.5, 7]],
 };
 
+const WRITERS = USERS.replace('timeout', 'mix: {write: 100%}, timeout');
+const ELECTION = 'heartbeatInterval: 500ms, electionTimeout: 3s..4s';
+const STORES: Settings = {
+  Raft: [`consensus: raft, options: {${ELECTION}}`, [2.5, 4], [1.25, 4]],
+  'Raft with `leaderStallsWithDisk`': [
+    `consensus: raft, options: {${ELECTION}, leaderStallsWithDisk: true}`,
+    // A stall also takes the next write and up to two heartbeat intervals.
+    [2.5, 5.5],
+    [1.25, 4],
+  ],
+  'Multi-Paxos': [`consensus: multi-paxos, options: {${ELECTION}}`, [2.5, 4], [1.25, 4]],
+  'Primary-backup': [
+    'replication: primary-backup, options: {heartbeatInterval: 1s, failureTimeout: 4s}',
+    [3, 5],
+    [0.5, 4],
+  ],
+  // The first unanswered PING is sent within 1 s. Agreement and promotion take 1.2 to 1.4 s.
+  'Redis Sentinel': ['product: redis-sentinel, settings: {down-after-milliseconds: 4000}', [4, 6.4], [2, 5]],
+};
+
+const session = (whenLost: string, brokers = 1): Detector => ({
+  row: 'Sessions and leases',
+  system: `services: {q: {kind: queue, instances: ${brokers}, sessionTimeout: 6s, whenConsumerLost: ${whenLost}}, s: {${POOL}, consumes: q}}`,
+  watch(simulation) {
+    const { slots } = groupOf(queueKind, serviceOf(simulation, 'q'));
+    const before = slots();
+    return () => slots() > 0 && slots() < before;
+  },
+  // The broker asks for a heartbeat three times in a session.
+  after: [4, 8],
+  delay: [1.5, 4],
+});
+
 const each = (names: Iterable<string>, detector: (name: string) => Detector) =>
   Object.fromEntries([...names].map((name) => [name, detector(name)]));
 
@@ -153,18 +186,16 @@ ${MONITORING}\nalerts: {a: {expr: errors > 0%, window: 5s}}`,
     after: SESSIONS[name][1],
     delay: SESSIONS[name][2],
   })),
-  "a consumer's session": {
-    row: 'Sessions and leases',
-    system: `services: {q: {kind: queue, instances: 1, sessionTimeout: 6s}, s: {${POOL}, consumes: q}}`,
-    watch(simulation) {
-      const { slots } = groupOf(queueKind, serviceOf(simulation, 'q'));
-      const before = slots();
-      return () => slots() < before;
-    },
-    // The broker asks for a heartbeat three times in a session.
-    after: [4, 8],
-    delay: [1.5, 4],
-  },
+  "a consumer's session": session('redeliver'),
+  "a consumer's kept session": session('keep-session'),
+  ...each(Object.keys(STORES), (name) => ({
+    row: name,
+    system: `services: {s: {kind: replicated-store, instances: 3, ${STORES[name][0]}}}\n${WRITERS}`,
+    failsLeader: true,
+    watch: replaced,
+    after: STORES[name][1],
+    delay: STORES[name][2],
+  })),
 };
 
 const FAULTS: Readonly<Record<string, (target: string) => string>> = {
@@ -172,6 +203,8 @@ const FAULTS: Readonly<Record<string, (target: string) => string>> = {
   kill: (target) => `kill: ${target}, for: 5min`,
   pause: (target) => `pause: ${target}`,
   isolation: (target) => `isolate: ${target}`,
+  'packet loss': (target) => `link-loss: ${target}, share: 99.9%`,
+  'low bandwidth': (target) => `bandwidth: ${target}, rate: 1B/s`,
   'hung disk': (target) => `slow-disk: ${target}, stall: 1h`,
 };
 const FAULT_AT = 10;
@@ -215,6 +248,36 @@ describe.each(Object.entries(DETECTORS))('%s', (_, detector) => {
     for (const factor of [0.3, 0.9]) expect(verdictOnDelay(factor * tolerated), `× ${factor}`).toBe('blind');
     for (const factor of [1.1, 2.2, 3.3, 4.4, 6.6, 20])
       expect(verdictOnDelay(factor * noticed), `× ${factor}`).toBe('in time');
+  });
+});
+
+describe('a kept session', () => {
+  const withFailover = (fault: string): number =>
+    secondsToNotice(session('keep-session', 3), () => `kill: leader of q, at: ${FAULT_AT}s}, {${fault}`);
+
+  // The election takes 0.9 to 2 s, and the session 6 s from then. The broker may notice each up to 1 s later.
+  it.each(['crash: s-1', 'kill: s-1', 'isolate: s-1'])('begins anew at a new leader after %s', (fault) => {
+    const seconds = withFailover(fault);
+    expect(seconds).toBeGreaterThan(6.9);
+    expect(seconds).toBeLessThan(10);
+  });
+
+  it('ends with a clean shutdown during the election', () => {
+    expect(withFailover('stop: s-1')).toBeLessThan(4);
+  });
+});
+
+describe('a round trip that is not simulated', () => {
+  // A packet is sent after 0, 0.2, 0.6, 1.4 and 3 s. Both ways succeed within 500 ms with (1 − p²)², which is a half at p = 54 %,
+  // and within 10 s with (1 − p⁵)², a half at 78 %. Twice 64 bytes take 500 ms at 256 B/s.
+  it.each([
+    ['TCP checks', 'link-loss', 'share: 53%', 'share: 55%'],
+    ['up == 0', 'link-loss', 'share: 77%', 'share: 79%'],
+    ['TCP checks', 'bandwidth', 'rate: 260B/s', 'rate: 250B/s'],
+  ])('counts at its median: %s with %s', (name, kind, ...strengths) => {
+    const isNoticed = (strength: string): boolean =>
+      secondsToNotice(DETECTORS[name], (target) => `${kind}: ${target}, ${strength}`) < Infinity;
+    expect(strengths.map(isNoticed)).toEqual([false, true]);
   });
 });
 
