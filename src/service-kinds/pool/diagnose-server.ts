@@ -10,6 +10,7 @@ import type { PoolSpec } from './pool.ts';
 import type { PoolLedger } from './pool-ledger.ts';
 import type { ServerFailure } from './pool-messages.ts';
 import type { FailedAttempt, PoolDiagnosis } from './pool-view.ts';
+import { DefectiveServer } from './releases/defective-server.ts';
 import type { PoolServer } from './server.ts';
 import type { ServerSlot } from './server-slot.ts';
 
@@ -91,7 +92,7 @@ export class ServerDiagnosis implements PoolDiagnosis {
   /** The failure is that of a downstream service if the request failed there, or spent most of its time there. */
   private diagnoseAttempt(server: number, attempt: FailedAttempt): CallFailure {
     const { cluster, kernel, spec, slots } = this.plan;
-    const { node, living, readySince } = slots[server];
+    const { node, living, readySince, version } = slots[server];
     const caller = cluster.nodeOf(attempt.from);
     const since = kernel.now - attempt.elapsed;
     const failure = ({ symptom, suspect, release }: Finding): CallFailure => ({
@@ -126,7 +127,9 @@ export class ServerDiagnosis implements PoolDiagnosis {
     if (living === undefined || isNew || !cluster.isRunning(node))
       return { ...failure({ symptom: 'instance-down' }), isCutOff };
     if (isCutOff) return failure({ symptom: 'cut-off' });
-    return explain(living.calls?.inspect(attempt) ?? {});
+    const found = living.calls?.inspect(attempt) ?? {};
+    const hangs = found.downstream === undefined && living instanceof DefectiveServer && living.holdsUp(attempt);
+    return explain(hangs ? { release: version } : found);
   }
 
   /** The failure of a call for which its caller sent nothing. */

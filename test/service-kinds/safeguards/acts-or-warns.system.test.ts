@@ -292,6 +292,18 @@ describe('the analysis of a release', () => {
   });
 });
 
+describe('a release that hangs requests', () => {
+  it.each([1, 4, 256])('is charged for all of them after its end, with %i cores', (cores) => {
+    const { changes, lostRequests = [] } = run(
+      `services: {s: {${POOL}, node: {cores: ${cores}}, releases: [{at: 5s, bad: {errors: 20%, takes: 1h}}]}}\n${USERS}`,
+      120,
+    );
+    const lost = lostRequests.reduce((sum, { count }) => sum + count, 0);
+    expect(lost).toBeGreaterThan(0);
+    expect(changes?.['s.release-1'].lostRequests).toBe(lost);
+  });
+});
+
 describe('validate', () => {
   it.each([
     ['selfFencing: false, acknowledge: asynchronous', false],

@@ -3,6 +3,7 @@ import type { Environment, Message } from '../../../algorithms/environment.ts';
 import { mix32 } from '../../../core/hash.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { ServerFailure } from '../pool-messages.ts';
+import type { FailedAttempt } from '../pool-view.ts';
 import { PoolServer, type ServerParts, type ServerPlan } from '../server.ts';
 import type { ServerJob } from '../server-job.ts';
 import type { DefectSpec } from './release.ts';
@@ -15,6 +16,8 @@ export class DefectiveServer extends PoolServer {
   private readonly spoiled: (session: number) => ServerFailure;
   private readonly now: () => number;
   private readonly startedAt: number;
+  /** How many requests it can compute at once. */
+  private readonly parallelism: number;
   /** With `takes`: the requests in progress that will fail. */
   private readonly doomed = new Set<ServerJob>();
 
@@ -29,10 +32,19 @@ export class DefectiveServer extends PoolServer {
   ) {
     super(environment, parts, plan);
     this.defect = defect;
+    this.parallelism = Math.min(parts.spec.concurrency, plan.cores);
     this.random = random;
     this.spoiled = spoiled;
     this.now = () => environment.now();
     this.startedAt = environment.now();
+  }
+
+  /** Whether the defect explains a timeout: the attempt hangs itself, or hanging requests take at least half of a full server. */
+  holdsUp({ from, call, elapsed }: FailedAttempt): boolean {
+    const { doomed, parallelism, defect, parts } = this;
+    if (2 * (defect.takes ?? 0) < elapsed) return false;
+    if (this.inProgress >= parallelism && 2 * doomed.size >= this.inProgress) return true;
+    return [...doomed].some((job) => parts.jobs.from(job) === from && parts.jobs.call(job) === call);
   }
 
   protected override workOf(job: ServerJob, now: Micros): Micros {
