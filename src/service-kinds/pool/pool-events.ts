@@ -5,6 +5,11 @@ import { readinessCallsOf } from '../../engine/service-runtime/registry.ts';
 import type { PoolSpec } from './pool.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 
+const READINESS_CALLS = [
+  { madeBy: 'healthChecks', kind: 'check-calls', noun: 'health checks' },
+  { madeBy: 'startUp', kind: 'start-calls', noun: 'starts' },
+] as const;
+
 function releaseLabel({ name, releases }: PoolSpec, release: ReleaseSpec): string {
   const position = releases.indexOf(release) + 1;
   const bad = release.bad !== undefined && (release.bad.chance ?? 1) === 1 ? 'bad ' : '';
@@ -43,15 +48,17 @@ export function poolEvents(pool: PoolSpec): PlannedEvent<PoolSpec>[] {
       blamedAs: [],
       without: (spec) => ({ ...spec, startUp: { ...spec.startUp, slowdown: 0 } }),
     });
-  const checked = [...new Set(readinessCallsOf(pool, 'healthChecks').map(({ target }) => target))];
-  if (checked.length > 0)
+  for (const { madeBy, kind, noun } of READINESS_CALLS) {
+    const targets = [...new Set(readinessCallsOf(pool, madeBy).map(({ target }) => target))];
+    if (targets.length === 0) continue;
     events.push({
-      kind: 'check-calls',
-      label: `health checks of ${name} that call ${checked.join(' and ')}`,
+      kind,
+      label: `${noun} of ${name} that call ${targets.join(' and ')}`,
       start: 0,
       blamedAs: [],
-      without: (spec) => ({ ...spec, readinessCalls: readinessCallsOf(spec, 'startUp') }),
+      without: (spec) => ({ ...spec, readinessCalls: spec.readinessCalls?.filter((call) => call.madeBy !== madeBy) }),
     });
+  }
   if (cache?.start === 'empty')
     events.push({
       kind: 'cold-cache',

@@ -3,13 +3,13 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { SECOND } from '../../../src/core/time.ts';
-import { compare } from '../../../src/index.ts';
+import { compare, run as runFile } from '../../../src/index.ts';
 import { whyNoFastForward, whyPastMatters, whyTimeMatters } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { summarizeRuns } from '../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
-import { folderWith } from '../../cli/fivenines.ts';
+import { folderWith, PROJECT } from '../../cli/fivenines.ts';
 import { estimate, pilot, resultOf } from '../../simulation/shortcuts/incidents/estimated.ts';
 import { loadProgram, parse, SYSTEMS, simulate, USERS, valid, warningsOf } from './systems.ts';
 
@@ -120,6 +120,14 @@ describe('both keys', () => {
       .replace('services: {', `services: {${front}, `);
     const { all, one } = run(text, 100);
     expect([all, one.violations]).toEqual([0, []]);
+  });
+
+  it.each([
+    ['deep-health-check', 'health checks of web that call flags'],
+    ['registry-outage', 'starts of web that call registry'],
+  ])('are named in the cause of %s', async (name, calls) => {
+    const { findings } = await runFile(join(PROJECT, `scenarios/mechanisms/${name}.yaml`), { jobs: 1 });
+    expect(findings.causes[0].name).toContain(calls);
   });
 
   it('survive printing', () => {
