@@ -40,14 +40,16 @@ describe('docs/load-balancing.md', () => {
   it.each(linesOf('load-balancing', KEY_AND_VALUE))('%s', (line) => {
     const { topology, keys, users, ...pool } = parse(line);
     const web = { ...WEB, healthChecks: {}, ...pool };
-    expect(problemsOf({ topology, services: { web }, clients: { users: { ...USERS, keys, users } } })).toEqual([]);
+    expect(problemsOf({ topology, services: { web, db: WEB }, clients: { users: { ...USERS, keys, users } } })).toEqual(
+      [],
+    );
   });
 });
 
 describe('docs/autoscaling.md', () => {
   it.each(linesOf('autoscaling', KEY_AND_VALUE))('%s', (line) => {
     const web = { ...WEB, autoscaler: 'horizontal', scaling: { max: 10 }, ...parse(line) };
-    expect(problemsOf({ services: { web }, clients: { users: USERS } })).toEqual([]);
+    expect(problemsOf({ services: { web, registry: WEB }, clients: { users: USERS } })).toEqual([]);
   });
 });
 

@@ -17,7 +17,7 @@ const UNDECLARED: Readonly<Record<string, string>> = {
   files: 'read reply write',
   group: 'beacon fail-over hand-over heard inquire join leave ping pong position resign shutdown',
   log: 'append appended copied copy',
-  pool: 'cancel health-check healthy idle load-probe load-report request response',
+  pool: 'cancel health-check healthy idle load-probe load-report request response unhealthy',
   quorum: 'compare differ exchange found ping pong read request write written',
   raft: 'install-bare-snapshot',
   range:

@@ -27,7 +27,7 @@ describe.each([
     ['a property', { ...reader(() => 1), always: { ordered: () => lastTerm([]) > 0 } }],
   ])("has the user's stack of an exception in %s", async (_, system) => {
     const error = await failureOf(test(system));
-    expect(error.message).toMatch(/Cannot read properties.*\n +in lastTerm \(causes\.test\.ts:\d+:\d+\)\n/);
+    expect(error.message).toMatch(/Cannot read properties.*\n +in lastTerm \(causes\.system\.test\.ts:\d+:\d+\)\n/);
     expect(error.message).not.toMatch(/hosted-node|user-code/);
     expect(error.cause.stack).toContain('lastTerm');
     const stored = JSON.parse(/replaySystem\(system, (.*)\);/.exec(error.message)?.[1] as string);

@@ -105,8 +105,8 @@ describe('delivery', () => {
     };
     const sizeAt = (seconds: number): number => {
       kernel.run(seconds * 1e6);
-      const { environment, timers, ...dispatcher } = (leader()?.dispatcher ?? {}) as Record<string, object>;
-      return sizeOf([ledger, dispatcher], new Set([environment, timers]));
+      const { timers, ...dispatcher } = (leader()?.dispatcher ?? {}) as Record<string, object>;
+      return sizeOf([ledger, dispatcher], new Set([Reflect.get(dispatcher.group, 'environment'), timers]));
     };
     const early = sizeAt(10);
     expect(sizeAt(40)).toBeLessThan(early + 200);

@@ -69,7 +69,7 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
   ),
   calls: knownAs(
     'dependsOn dependencies initContainers',
-    optional(
+    optionalPart(
       callsShape,
       'the services that a server calls at every start, such as an image registry. `readiness` and `cpu` begin once the required calls have succeeded. The servers that run from the beginning have made them already (default: none)',
     ),
@@ -83,7 +83,7 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
 export const poolChecksShape = healthChecksWith(
   knownAs(
     'dependsOn dependencies',
-    optional(
+    optionalPart(
       callsShape,
       "the services that a server of a pool calls for each check of each balancer. The check fails if a required call fails, or if the calls outlast the check's timeout (default: none)",
     ),

@@ -100,7 +100,8 @@ alerts: {errors: {expr: errors > 5%, for: 10min, service: web}, down: {expr: up 
       expect(run.lostRequests?.[0]).toMatchObject(blame);
       for (const { segments } of run.incidents.filter(({ downSeconds }) => downSeconds > 5))
         expect(segments[0]).toMatchObject(blame);
-      expect(Object.values(run.alerts?.byName ?? {}).map(({ firings }) => firings)).toEqual([1, 1]);
+      // Both the isolated and the crashed machine miss their scrapes.
+      expect(Object.values(run.alerts?.byName ?? {}).map(({ firings }) => firings)).toEqual([1, 2]);
     }
     for (const service of ['web', 'cache']) {
       full.load[service].forEach(({ id, requests }, i) => {
