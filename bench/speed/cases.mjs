@@ -178,6 +178,17 @@ const checkSystemRows = ['raft', 'paxos'].map((example) => ({
   parameters: { example, warm: false, repeats: 1 },
 }));
 
+const asyncRaftRows = [
+  ['as a program, 300 runs', { asProgram: true, runs: 300 }],
+  ['as an async node, 300 runs', { runs: 300 }],
+  ['as an async node, 3,000 runs', { runs: 3000 }],
+].map(([subject, parameters]) => ({
+  group: 'async Raft',
+  subject,
+  case: 'async-raft',
+  parameters: { ...parameters, warm: false, repeats: 1 },
+}));
+
 /** `quick`: less work, for a look; too little to be quoted, since the compiler has hardly warmed up. */
 export function cases(quick) {
   const share = quick ? 0.1 : 1;
@@ -477,7 +488,7 @@ export function cases(quick) {
   const sections = [
     { title: 'Short commands', rows: shortCommandRows, ...WHOLE_COMMANDS },
     { title: 'Busy systems', rows: [busyTiersRow(quick)], ...WHOLE_COMMANDS },
-    { title: 'Protocol definitions', rows: checkSystemRows, ...WHOLE_COMMANDS },
+    { title: 'Protocol definitions', rows: [...checkSystemRows, ...asyncRaftRows], ...WHOLE_COMMANDS },
     peers(share, simpy),
     { title: 'Hold model', rows: holdRows, rate: millions },
     {

@@ -21,7 +21,8 @@ const promiseOf: PromiseOf<VsrMessage, Replica['state']> = (sent) => {
   if (kind !== 'vsr/prepare-ok') return undefined;
   return {
     what: `its log of view ${view} up to entry ${sent.op}`,
-    isKept: ({ lastNormalView, log }) => lastNormalView > view || (lastNormalView === view && log.length >= sent.op),
+    isKept: ({ view: kept, lastNormalView, log }) =>
+      kept >= view && (lastNormalView > view || (lastNormalView === view && log.length >= sent.op)),
   };
 };
 

@@ -63,6 +63,8 @@ export interface GuestOptions {
   readonly limits?: Partial<ProcessLimits>;
   /** Further globals. */
   readonly globals?: Readonly<Record<string, unknown>>;
+  /** What the code that follows the entry in a bundle gets from `__modules.owner()`. */
+  readonly owner?: object;
   /** The process does not exit when its event loop is empty. */
   readonly staysAlive?: boolean;
   readonly sockets?: SocketCalls;

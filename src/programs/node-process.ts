@@ -4,29 +4,27 @@
  */
 
 import { inspect } from 'node:util';
-import { type Context, constants, createContext, Script } from 'node:vm';
 import type { TimerId } from '../algorithms/environment.ts';
 import { MILLISECOND, type Micros } from '../core/time.ts';
 import type { ProgramCode, ProgramFactory } from './bundle/program-code.ts';
 import { callerFrames } from './caller-frames.ts';
 import { DEFAULT_LIMITS, failureOf, type GuestOptions, GuestProcess, wallClockOf } from './guest-process.ts';
-import { guestScript } from './guest-script.ts';
 import { advice, programMessages } from './messages.ts';
 import { builtin, forEachMissing, hasGlobal, membersOf, realGlobal } from './node-members.ts';
+import { NodeRealm } from './node-realm.ts';
 import { installPromiseHooks, running } from './promise-hooks.ts';
 import { HOST_ERRORS, SHARED_GLOBALS } from './shared-globals.ts';
 import type { GuestControl, PromiseHooks, SystemCalls } from './system-calls.ts';
 import { takeRejections } from './take-rejections.ts';
 
 /** Immediates take no time, except that a chain of this many takes a millisecond: a program may poll the clock with them. */
-const IMMEDIATE_ROUNDS = 100;
-const DRAIN = new Script('');
+export const IMMEDIATE_ROUNDS = 100;
 const NOTHING = (): void => {};
 
 export class NodeProcess extends GuestProcess {
   private readonly code: ProgramCode;
-  private readonly context: Context;
-  private readonly control: GuestControl;
+  protected readonly realm: NodeRealm;
+  protected readonly control: GuestControl;
   private readonly program: ReturnType<ProgramFactory>;
   /** When each of the timers is due, on the process's clock. */
   private readonly dueTimes: Micros[] = [];
@@ -41,13 +39,13 @@ export class NodeProcess extends GuestProcess {
   constructor(code: ProgramCode, options: GuestOptions) {
     super(options, DEFAULT_LIMITS);
     this.code = code;
-    // Before its first promise, so that a run does not depend on what the thread has run before.
-    if (code.mayFollowPromises) installPromiseHooks();
-    // An ordinary global object: those with interceptors are some 30 times slower.
-    this.context = createContext(constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate' });
-    const install = guestScript().script.runInContext(this.context) as (host: SystemCalls) => GuestControl;
-    this.control = install(this.systemCalls());
-    this.program = (code.script.runInContext(this.context) as ProgramFactory)(() => this.outOfSteps());
+    this.realm = this.openRealm(code, this.systemCalls(), () => this.outOfSteps());
+    this.control = this.realm.control;
+    this.program = this.realm.program;
+  }
+
+  protected openRealm(code: ProgramCode, calls: SystemCalls, outOfSteps: () => never): NodeRealm {
+    return new NodeRealm(code, calls, outOfSteps);
   }
 
   start(): void {
@@ -89,7 +87,11 @@ export class NodeProcess extends GuestProcess {
     this.isStarting = false;
     control.run(callback, a, b);
     this.settle();
-    if (control.immediates() === 0) return;
+    if (control.immediates() > 0) this.scheduleImmediates(timerPhase, isStarting);
+  }
+
+  protected scheduleImmediates(timerPhase: Micros | undefined, isStarting: boolean): void {
+    const { control } = this;
     if (timerPhase !== undefined) this.mayRunTimersDueAt(timerPhase);
     else if (isStarting && this.startsSlowly()) {
       this.yieldToClock();
@@ -100,10 +102,15 @@ export class NodeProcess extends GuestProcess {
         this.yieldToClock();
         return;
       }
-      for (let due = control.immediates(); due > 0 && this.end === undefined; due--) {
-        control.runImmediate();
-        this.settle();
-      }
+      this.runImmediates();
+    }
+  }
+
+  /** Runs those that are waiting now. */
+  protected runImmediates(): void {
+    for (let due = this.control.immediates(); due > 0 && this.end === undefined; due--) {
+      this.control.runImmediate();
+      this.settle();
     }
   }
 
@@ -142,7 +149,7 @@ export class NodeProcess extends GuestProcess {
   private settle(): void {
     const { control } = this;
     for (;;) {
-      do DRAIN.runInContext(this.context);
+      do this.realm.runMicrotasks();
       while (this.end === undefined && control.runTicks());
       const rejections = takeRejections();
       if (rejections.length === 0 || this.end !== undefined) return;
@@ -164,7 +171,7 @@ export class NodeProcess extends GuestProcess {
     this.isYielding = false;
   };
 
-  protected override setTimer(delay: Micros, callback: () => void): TimerId {
+  protected override setTimer(delay: Micros, callback: () => void, _source?: { readonly name: string }): TimerId {
     const id = super.setTimer(delay, callback);
     this.dueTimes[id] = this.options.environment.now() + delay;
     this.startOrder[id] = this.timersStarted++;
@@ -176,13 +183,14 @@ export class NodeProcess extends GuestProcess {
   }
 
   private systemCalls(): SystemCalls {
-    const { environment, hostname, args = [], env = {}, globals, sockets, files } = this.options;
+    const { environment, hostname, args = [], env = {}, globals, sockets, files, owner } = this.options;
     return {
       hostname,
       args,
       env,
       sockets,
       files,
+      owner,
       builtin,
       entry: this.code.entry,
       errors: HOST_ERRORS,
@@ -201,7 +209,7 @@ export class NodeProcess extends GuestProcess {
       now: () => environment.now(),
       wallClock: () => wallClockOf(environment),
       random: () => environment.random(),
-      setTimer: (delay, callback) => this.setTimer(delay, this.end === undefined ? callback : NOTHING),
+      setTimer: (delay, callback, source) => this.setTimer(delay, this.end === undefined ? callback : NOTHING, source),
       clearTimer: (id) => this.clearTimer(id),
       write: (stream, text) => this.write(stream, this.code.mapStack(text)),
       exit: (code) => this.finish({ reason: 'exit', code, detail: programMessages.nodeExit(code) + this.frames() }),

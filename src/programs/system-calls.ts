@@ -14,14 +14,17 @@ export interface SystemCalls {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly pid: number;
+  readonly owner: object | undefined;
+  /** If present, it encloses the first use of each module and lazy global. */
+  loading?<Loaded>(load: () => Loaded): Loaded;
   /** Microseconds on the machine's monotonic clock. */
   now(): number;
   /** Milliseconds since 1970 on the machine's wall clock. */
   wallClock(): number;
   /** Uniform in [0, 1). */
   random(): number;
-  /** Returns an id for `clearTimer`, which is valid until the timer fires or is cleared. */
-  setTimer(micros: number, callback: () => void): number;
+  /** Returns an id for `clearTimer`, which is valid until the timer fires or is cleared. `source`: the program's own callback. */
+  setTimer(micros: number, callback: () => void, source?: { readonly name: string }): number;
   clearTimer(id: number): void;
   write(stream: OutputStream, text: string): void;
   /** These three end the process. The caller must then unwind its stack. */
@@ -78,6 +81,8 @@ export interface GuestControl {
   runImmediate(): void;
   /** Whether a timer, socket or request keeps the process alive. */
   isAlive(): boolean;
+  /** Forgets the last process, so that the context can run another. */
+  reset(): void;
   /** The next six are callbacks for `run`. */
   main(program: (require: unknown, modules: unknown) => Promise<void>): void;
   rejected(reason: unknown, promise: unknown): void;

@@ -40,15 +40,26 @@ export const counter = defineSystem({
 const TYPES = 'interface Unused {\n  first: number;\n}';
 
 const TESTS = `import { checkSystem, exploreSystem } from 'fivenines/testing';
-import { it } from 'vitest';
+import { afterEach, beforeEach, describe, it } from 'vitest';
 import { counter } from './counter.ts';
-import { raft } from './raft.ts';
 
 it('compacts', () => checkSystem(counter, { runs: 30 }), 60_000);
 it('overlaps', () => Promise.all([8, 8, 100].map((maxOperations) => checkSystem({ ...counter, faults: [] }, { runs: 70, maxOperations }))), 60_000);
 it('is not awaited', () => void checkSystem(counter, { runs: 1e9 }));
 it('asks for too much', () => checkSystem(counter, { runs: 1e9 }), 500);
-it('is a Raft', () => checkSystem(raft()));
+it('is cut short', () => checkSystem({ ...counter, name: 'cut', faults: [] }, { seconds: 1e6, maxOperations: 100 }));
+const block = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+const slow = { ...counter, name: 'slow', faults: [], always: {}, create: (env) => (block(60), { request: (_, call) => env.reply(call) }) };
+it('has no time for faults', () => checkSystem(slow), 1000);
+describe.concurrent('concurrent', () => {
+  it('has time', () => checkSystem(slow, { runs: 5 }), 60_000);
+  it('has none', () => {}, 200);
+});
+describe('hooks', () => {
+  beforeEach(() => checkSystem(slow, { runs: 5 }), 60_000);
+  afterEach(() => checkSystem(slow, { runs: 5 }), 60_000);
+  it('have time', () => {}, 200);
+});
 it('ends before its test', () => void exploreSystem(counter, { operations: 1 }));
 `;
 
@@ -60,6 +71,10 @@ beforeAll(() => {
     'counter.ts': COUNTER.replace('/* TYPES */', TYPES),
     'counter.js': COUNTER,
     'checks.test.ts': TESTS,
+    ...Object.fromEntries(
+      [...GUIDE.matchAll(/```ts\n\/\/ (\S+)\n([\s\S]*?)```/g)].map(([, name, code]) => [name, code]),
+    ),
+    'elector.ts': readFileSync(join(PROJECT, 'examples/async/elector.ts'), 'utf8'),
     'guide.test.js': /```js\n([\s\S]*?)```/.exec(GUIDE)?.[1] as string,
   });
   mkdirSync(join(cwd, 'node_modules'));
@@ -102,11 +117,24 @@ describe('under vitest', () => {
 
   it('runs that were asked for fail at the timeout, and the search says how far it came', () => {
     expect(output).toContain('× checks.test.ts > asks for too much');
-    expect(output).toMatch(/inconclusive: it checked [\d,]+ of 1,000,000,000 runs/);
+    expect(output).toMatch(/inconclusive: no violation in [\d,]+ of 1,000,000,000 runs/);
   });
 
-  it('a default check of a Raft passes within the timeout', () => {
-    expect(output).toContain('✓ checks.test.ts > is a Raft');
+  it('a check that the timeout cuts short says how far it came, and is inconclusive if that is too little', () => {
+    expect(output).toContain('✓ checks.test.ts > is cut short');
+    expect(output).toMatch(/cut: no violation in [\d,]+ runs/);
+    expect(output).not.toContain('cut passed');
+    expect(output).toContain('× checks.test.ts > has no time for faults');
+    expect(output).toContain('slow: inconclusive');
+  });
+
+  it('hooks and concurrent tests do not get the timeout of another', () => {
+    expect(output).toContain('✓ checks.test.ts > concurrent > has time');
+    expect(output).toContain('✓ checks.test.ts > hooks > have time');
+  });
+
+  it("the guide's async example passes as written", () => {
+    expect(vitest('election.test.js')).toMatchObject({ status: 0 });
   });
 
   it("the guide's first example passes as written", () => {

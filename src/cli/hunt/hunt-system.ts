@@ -1,6 +1,7 @@
 /** `fivenines hunt` for the protocol definition of a plug-in: the search of `checkSystem` as a campaign, up to the first finding. */
 
 import { join } from 'node:path';
+import { shrinkWithPauses, withSilentChecks } from '../../host/campaigns/explore/conclude-system.ts';
 import { systemSubject } from '../../host/campaigns/explore/subject.ts';
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
 import {
@@ -90,7 +91,7 @@ export async function huntSystem(definition: SystemDefinition, request: ChosenSy
     const open = { ...request, hunt, system, journal, label, folder, signal };
     if (queue !== undefined) return await huntThroughQueue(open, await openQueue(queue));
     if (args.merging === undefined) await makeSystemChunks(open);
-    if (shard === undefined) return await printReport(open, conclude(open));
+    if (shard === undefined) return await printReport(open, await conclude(open));
     const failures = Object.fromEntries(
       journal.chunks.flatMap(({ violated }) =>
         violated === undefined ? [] : [[violated, journal.chunks.filter((each) => each.violated === violated).length]],
@@ -151,7 +152,7 @@ async function huntThroughQueue(
     };
     const campaign = tellCampaign({ of: 'hunt', hunt }, call);
     const lost = await followed(campaign, collectSystemChunks(open, campaign));
-    const report = conclude(open);
+    const report = await conclude(open);
     const code = await printReport(open, report, (finding) =>
       campaign.page.conclude([{ ...finding, run: `run ${report.runs}`, count: 1 }]),
     );
@@ -162,18 +163,19 @@ async function huntThroughQueue(
   }
 }
 
-function conclude({
+async function conclude({
   system,
   journal,
   seed,
   shrinkSeconds = Number.POSITIVE_INFINITY,
   signal,
-}: OpenSystemHunt): SystemReport {
+}: OpenSystemHunt): Promise<SystemReport> {
   const shrinkEnd = Date.now() + 1000 * shrinkSeconds;
-  const report = concludeSearch(system, journal.chunks, { seed, shouldStop: () => Date.now() >= shrinkEnd });
-  return signal.aborted && report.verdict !== 'broken'
-    ? { ...report, verdict: 'inconclusive', reason: 'interrupted' }
-    : report;
+  const shouldStop = (): boolean => signal.aborted || Date.now() >= shrinkEnd;
+  const report = await shrinkWithPauses(concludeSearch(system, journal.chunks, { seed, shouldStop }));
+  if (report.verdict === 'broken') return report;
+  if (signal.aborted) return { ...report, verdict: 'inconclusive', reason: 'interrupted' };
+  return withSilentChecks(report, system, { seed, runs: report.runs }, () => signal.aborted);
 }
 
 /** Also writes the files. `onFinding` gets a violation with the command that replays it. */

@@ -2,15 +2,17 @@
  * Plug-ins are code, named on the command line and nowhere else. A plug-in's default export is called with the registries,
  * to add what it brings. A file without one may be a one-function algorithm.
  */
+
 import { existsSync } from 'node:fs';
 import * as nodeModule from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { nameHint } from '../../core/nearest-name.ts';
 import type { ProgramAdapter } from '../../programs/adapter.ts';
+import { asyncModules } from '../../search/protocols/registry.ts';
 import { explain } from '../files/input.ts';
 import { kindsOfFile, loadOneFunction, OneFunctionError, oneFunctionNames } from './one-function-files.ts';
 import { type Plugin, type PluginRegistries, REGISTRIES } from './plugin.ts';
-import { moduleFiles } from './plugin-files.ts';
+import { bundledDigests, moduleFiles } from './plugin-files.ts';
 import { shortPath } from './plugin-frames.ts';
 import { load, stripTypes } from './typescript-hooks.ts';
 
@@ -48,6 +50,7 @@ export function importModule(file: string): Promise<{ readonly default?: unknown
 }
 
 async function loadModule(file: string): Promise<Registration[]> {
+  const bundledBefore = asyncModules.length;
   const module = await importModule(file);
   if (typeof module.default !== 'function') {
     throw new TypeError(
@@ -66,6 +69,7 @@ async function loadModule(file: string): Promise<Registration[]> {
     },
   ]);
   await (module.default as Plugin)(Object.fromEntries(recording));
+  bundledDigests.set(file, asyncModules.slice(bundledBefore).sort());
   for (const adapter of adapters) await (await import('../../programs/load-program.ts')).loadProgram(adapter, file);
   return registered;
 }

@@ -6,6 +6,9 @@ import type { UsedPlugin } from '../../engine/measure/result.ts';
 
 const IMPORTED = /\b(?:from|import)\s*\(?\s*(['"])(\.{1,2}\/[^'"\n]+)\1/g;
 
+/** By plug-in: the digests of the async nodes that it has bundled. No import names their files. */
+export const bundledDigests = new Map<string, readonly string[]>();
+
 /** With what they say, its own module first. `file`: an absolute path. */
 export function moduleFiles(file: string): ReadonlyMap<string, Buffer> {
   const files = new Map<string, Buffer>();
@@ -31,6 +34,7 @@ export function usedPlugins(files: readonly string[]): readonly UsedPlugin[] | u
   return files.map((file) => {
     const hash = createHash('sha256');
     for (const content of moduleFiles(resolve(file)).values()) hash.update(content);
+    for (const digest of bundledDigests.get(resolve(file)) ?? []) hash.update(digest);
     return { file, sha256: hash.digest('hex') };
   });
 }
@@ -41,5 +45,7 @@ export function usedPlugins(files: readonly string[]): readonly UsedPlugin[] | u
  */
 export const codeDigests = (plugins: readonly string[]): string[] =>
   plugins.flatMap((plugin) =>
-    [...moduleFiles(plugin).values()].map((content) => createHash('sha256').update(content).digest('hex')),
+    [...moduleFiles(plugin).values()]
+      .map((content) => createHash('sha256').update(content).digest('hex'))
+      .concat(bundledDigests.get(plugin) ?? []),
   );

@@ -4,19 +4,30 @@
  */
 import { performance } from 'node:perf_hooks';
 
+interface VitestTask {
+  readonly type?: string;
+  readonly timeout?: number;
+  readonly concurrent?: boolean;
+  readonly suite?: VitestTask;
+  readonly result?: {
+    readonly startTime?: number;
+    readonly state?: string;
+    readonly retryCount?: number;
+    /** Undefined until the hooks around the test have let it begin. */
+    readonly repeatCount?: number;
+    readonly hooks?: { readonly beforeEach?: string };
+  };
+  readonly context?: { onTestFinished?(handler: () => void): void };
+}
+
 interface VitestWorker {
   readonly config?: { readonly coverage?: { readonly enabled?: boolean } };
-  readonly current?: {
-    readonly type?: string;
-    readonly timeout?: number;
-    readonly concurrent?: boolean;
-    readonly result?: { readonly startTime?: number; readonly state?: string };
-    readonly context?: { onTestFinished?(handler: () => void): void };
-  };
+  readonly current?: VitestTask;
 }
 
 export interface RunningTest {
-  /** Until its timeout. Infinity without one. */
+  /** Both are Infinity without a timeout. */
+  readonly timeoutSeconds: number;
   readonly secondsLeft: number;
   /** The test fails if `handler` throws. */
   onEnd(handler: (hasFailed: boolean) => void): void;
@@ -24,19 +35,32 @@ export interface RunningTest {
 
 const vitestWorker = (): VitestWorker | undefined => Reflect.get(globalThis, '__vitest_worker__');
 
+const isConcurrent = (task: VitestTask | undefined): boolean =>
+  task !== undefined && (task.concurrent || isConcurrent(task.suite));
+
+/** When the body of the current attempt began, or else its first check. */
+let attempt: { readonly test: VitestTask; readonly number: number; readonly startTime: number } | undefined;
+
+/** Undefined in a hook, which has a timeout of its own, and among concurrent tests, where the current one may be a sibling. */
 export function runningTest(): RunningTest | undefined {
   const test = vitestWorker()?.current;
-  if (test?.type !== 'test') return undefined;
+  if (test?.type !== 'test' || isConcurrent(test)) return undefined;
+  const now = performance.timeOrigin + performance.now();
+  const { state, hooks, startTime = now, retryCount = 0, repeatCount } = test.result ?? {};
+  // A repetition keeps the state of the one before.
+  const isOver = state !== 'run' && repeatCount === 0;
+  if (repeatCount === undefined || isOver || Object.values(hooks ?? {}).includes('run')) return undefined;
   const timeout = test.timeout || Infinity;
-  const passed = performance.timeOrigin + performance.now() - (test.result?.startTime ?? Infinity);
-  // A retry keeps the start time of the first attempt.
-  const isPlausible = passed > 0 && passed < timeout;
+  const number = retryCount + repeatCount;
+  // The test's start time lies before its hooks and its earlier attempts.
+  const isStartOfBody =
+    number === 0 && hooks?.beforeEach === undefined && startTime <= now && now - startTime < timeout;
+  if (attempt?.test !== test || attempt.number !== number)
+    attempt = { test, number, startTime: isStartOfBody ? startTime : now };
   return {
-    secondsLeft: (isPlausible ? timeout - passed : timeout) / 1000,
-    onEnd(handler) {
-      // Among concurrent tests, the current one may be a sibling of the caller.
-      if (!test.concurrent) test.context?.onTestFinished?.(() => handler(test.result?.state === 'fail'));
-    },
+    timeoutSeconds: timeout / 1000,
+    secondsLeft: Math.max(0, attempt.startTime + timeout - now) / 1000,
+    onEnd: (handler) => test.context?.onTestFinished?.(() => handler(test.result?.state === 'fail')),
   };
 }
 

@@ -1,14 +1,19 @@
 /** `Date` and `Intl` on the virtual clock. Time does not advance during an event. */
-import { host } from './host.ts';
+import { host, resets } from './host.ts';
 
-const started = host.now();
+let started = host.now();
 
 /** Microseconds since the process started. */
 export const uptime = (): number => host.now() - started;
 
 const now = (): number => Math.floor(host.wallClock());
 
-export const timeOrigin = host.wallClock();
+export let timeOrigin = host.wallClock();
+
+resets.push(() => {
+  started = host.now();
+  timeOrigin = host.wallClock();
+});
 
 export function virtualDate(): unknown {
   const RealDate = globalThis.Date;

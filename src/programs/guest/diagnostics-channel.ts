@@ -1,7 +1,9 @@
 /** `node:diagnostics_channel`. Programs publish to channels of their own; the simulated modules publish nothing. */
+
 import type { AsyncLocalStorage } from './async-hooks.ts';
 import { nextTick, refuse, requireFunction } from './event-loop.ts';
 import type { Callback } from './host.ts';
+import { resets } from './host.ts';
 
 type Name = string | symbol;
 type Trace = { result?: unknown; error?: unknown };
@@ -10,6 +12,7 @@ type Trace = { result?: unknown; error?: unknown };
 const BUILT_IN = /^(?:tracing:)?(?:http\.(?:client|server)|net\.(?:client|server)|udp)\./;
 const PHASES = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'] as const;
 const channels = new Map<Name, DiagnosticsChannel>();
+resets.push(() => channels.clear());
 
 export class DiagnosticsChannel {
   readonly name: Name;

@@ -11,3 +11,8 @@ export const hostModule = <Module>(name: string): Module => host.builtin(name) a
 /** Any function of the program. */
 // biome-ignore lint/suspicious/noExplicitAny: Node's callbacks take arguments of any type.
 export type Callback = (...args: any[]) => unknown;
+
+export const loading = <Loaded>(load: () => Loaded): Loaded => (host.loading ? host.loading(load) : load());
+
+/** A module whose private variables belong to one process adds the function that resets them. */
+export const resets: (() => void)[] = [];

@@ -4,7 +4,7 @@ import { patchIntl, virtualDate } from './clocks.ts';
 import { console } from './console.ts';
 import { installErrors } from './errors.ts';
 import { loop, refuse, requireFunction, run, runTicks, uncaught } from './event-loop.ts';
-import { host } from './host.ts';
+import { host, loading, resets } from './host.ts';
 import { receiveInput } from './input.ts';
 import { dynamicRequire, moduleLoader } from './modules.ts';
 import { deliverSignal, process } from './process.ts';
@@ -56,7 +56,7 @@ function defineLazily(names: readonly string[], create: (name: string) => unknow
       Object.defineProperty(globals, name, { value, writable: true, configurable: true });
       return value;
     };
-    Object.defineProperty(globals, name, { configurable: true, get: () => set(create(name)), set });
+    Object.defineProperty(globals, name, { configurable: true, get: () => loading(() => set(create(name))), set });
   }
 }
 
@@ -148,6 +148,9 @@ export const control: GuestControl = {
   input: receiveInput,
   immediates: () => (loop.hasEnded ? 0 : immediates.length),
   isAlive: () => loop.references > 0,
+  reset() {
+    for (const reset of resets) reset();
+  },
   main(program) {
     isEvaluating = true;
     program(dynamicRequire, moduleLoader).then(

@@ -8,7 +8,7 @@
 import { console } from './console.ts';
 import { codedError } from './errors.ts';
 import { EventEmitter } from './events.ts';
-import { host, hostModule } from './host.ts';
+import { host, hostModule, loading } from './host.ts';
 import { pick } from './pick.ts';
 import { process } from './process.ts';
 import { completeClasses, refuseValue, refusing, withRefusals } from './refusals.ts';
@@ -101,8 +101,9 @@ const CONSTANTS: Readonly<Record<string, Exports>> = {
 
 const loaded = new Map<string, object | undefined>([['process', process]]);
 
-function load(name: string): object | undefined {
-  if (loaded.has(name)) return loaded.get(name);
+const load = (name: string): object | undefined => (loaded.has(name) ? loaded.get(name) : loading(() => create(name)));
+
+function create(name: string): object | undefined {
   const own = MODULES[name]?.() as Record<string, { prototype: object }> | undefined;
   loaded.set(name, own);
   if (own === undefined) return undefined;
@@ -135,6 +136,7 @@ for (const key of ['url', 'dirname', 'filename']) refuseValue(meta, key, `readin
 /** What the bundle calls in place of the modules that it does not contain. */
 export const moduleLoader = {
   meta,
+  owner: () => host.owner,
   builtin: (name: string, importer?: string): unknown => load(name) ?? refusedModule(name, importer),
   /** The program may catch these two errors: libraries fall back to JavaScript if an optional module cannot be loaded. */
   missing(name: string, importer: string): never {

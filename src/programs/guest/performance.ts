@@ -1,7 +1,7 @@
 /** `performance`, with marks and measures. Observers are not simulated. */
 import type * as PerfHooks from 'node:perf_hooks';
 import { timeOrigin, uptime } from './clocks.ts';
-import { hostModule } from './host.ts';
+import { hostModule, resets } from './host.ts';
 import { withRefusals } from './refusals.ts';
 
 interface Entry {
@@ -16,6 +16,7 @@ type Moment = string | number | undefined;
 type Span = { start?: Moment; end?: Moment; duration?: number; detail?: unknown };
 
 let entries: Entry[] = [];
+resets.push(() => entries.splice(0));
 
 const now = (): number => uptime() / 1000;
 
@@ -43,7 +44,9 @@ function measure(name: string, first?: string | Span, endMark?: string): Entry {
 }
 
 const own = {
-  timeOrigin,
+  get timeOrigin() {
+    return timeOrigin;
+  },
   now,
   measure,
   getEntries,

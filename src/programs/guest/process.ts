@@ -2,7 +2,7 @@
 import { uptime } from './clocks.ts';
 import { exitNow, loop, nextTick, refuse } from './event-loop.ts';
 import { EventEmitter } from './events.ts';
-import { host, hostModule } from './host.ts';
+import { host, hostModule, loading, resets } from './host.ts';
 import { refuseValue, refusing } from './refusals.ts';
 import { setImmediate } from './timers.ts';
 
@@ -15,7 +15,11 @@ const REFUSED_FUNCTIONS =
 const NODE = '/usr/bin/node';
 
 const real = hostModule<NodeJS.Process>('process');
-let folder = host.entry.slice(0, host.entry.lastIndexOf('/'));
+const HOME = host.entry.slice(0, host.entry.lastIndexOf('/'));
+let folder = HOME;
+resets.push(() => {
+  folder = HOME;
+});
 let isExiting = false;
 
 function hrtime(since: readonly [number, number] = [0, 0]): [number, number] {
@@ -62,7 +66,6 @@ export const process = Object.assign(new EventEmitter(), {
   title: 'node',
   platform: 'linux',
   arch: 'x64',
-  pid: host.pid,
   ppid: 1,
   execPath: NODE,
   argv0: 'node',
@@ -74,7 +77,7 @@ export const process = Object.assign(new EventEmitter(), {
   config: { variables: {} },
   argv: [NODE, host.entry, ...host.args],
   env: new Proxy<Record<string, string | undefined>>(
-    { HOSTNAME: host.hostname, HOME: folder, ...host.env },
+    { HOSTNAME: host.hostname, HOME, ...host.env },
     { set: (env, name, value) => Reflect.set(env, name, `${value}`) },
   ),
   exitCode: undefined as number | string | undefined,
@@ -109,11 +112,17 @@ export const process = Object.assign(new EventEmitter(), {
   [Symbol.toStringTag]: 'process',
 });
 
+Object.defineProperty(process, 'pid', { enumerable: true, configurable: true, get: () => host.pid });
+
+const streams: Record<string, unknown> = {};
 for (const name of ['stdin', 'stdout', 'stderr'])
   Object.defineProperty(process, name, {
     enumerable: true,
     configurable: true,
-    get: () => require('./stdio.ts')[name],
+    get() {
+      streams[name] ??= loading(() => require('./stdio.ts')[name]);
+      return streams[name];
+    },
   });
 
 // Lists, because the members of the real `process` depend on its thread and on how it was started.

@@ -1,6 +1,6 @@
 /** `setTimeout`, `setInterval` and `setImmediate` on the virtual clock. */
 import { Handle, keepContext, requireFunction, run } from './event-loop.ts';
-import { type Callback, host } from './host.ts';
+import { type Callback, host, resets } from './host.ts';
 
 const DELAY_MAX = 2 ** 31 - 1;
 const NOT_SET = -1;
@@ -16,10 +16,12 @@ export class Timeout extends Handle {
   #isCleared = false;
   readonly #micros: number;
   readonly #fire: () => void;
+  readonly #callback: Callback;
 
   constructor(callback: Callback, delay: unknown, args: unknown[], repeats: boolean) {
     super();
     requireFunction(callback);
+    this.#callback = callback;
     const ms = Number(delay);
     this.#micros = 1000 * (ms >= 1 && ms <= DELAY_MAX ? Math.trunc(ms) : 1);
     this.#fire = keepContext(() => {
@@ -38,7 +40,7 @@ export class Timeout extends Handle {
   refresh(): this {
     if (this.#isCleared) return this;
     if (this.#id !== NOT_SET) host.clearTimer(this.#id);
-    this.#id = host.setTimer(this.#micros, this.#fire);
+    this.#id = host.setTimer(this.#micros, this.#fire, this.#callback);
     this.setActive(true);
     return this;
   }
@@ -66,6 +68,12 @@ class Immediate extends Handle {
 }
 
 export const immediates: Immediate[] = [];
+
+resets.push(() => {
+  numbered.clear();
+  lastNumber = 0;
+  immediates.length = 0;
+});
 
 export function runImmediate(): void {
   const immediate = immediates.shift();

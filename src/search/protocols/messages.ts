@@ -1,7 +1,6 @@
 /** The text about systems that users read, apart from annotated traces. */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
-import { USE_A_PROGRAM } from '../../engine/cluster/require-synchronous.ts';
 import { counted, describeBroken, describeNodes, describeTrace } from '../explore/messages.ts';
 import { rangesOf } from './layout.ts';
 import { show } from './plain-data.ts';
@@ -9,6 +8,9 @@ import type { SystemCounterexample } from './schedule/explain-schedule.ts';
 import type { StoredReplay } from './search/replay-stored.ts';
 import type { SystemReport } from './search/search-system.ts';
 import type { SystemCall, SystemDefinition } from './system.ts';
+
+const USE_ASYNC_NODE =
+  'For code with async/await and timers, write create: await asyncNode(file) (docs/guides/testing-a-protocol.md)';
 
 export const MISUSE = {
   expected: (where: string, what: string): string => `${where} must be ${what}`,
@@ -27,9 +29,20 @@ export const MISUSE = {
   notRepeatable: (node: string): string =>
     `the protocol is not deterministic: ${node} behaves differently when it gets the same inputs again. Keep its variables inside create, share none between nodes or runs, take time and random numbers from env, and change no state in a property`,
   asynchronous: (node: string): string =>
-    `a handler of ${node} returns a promise; handlers must do their work before they return. ${USE_A_PROGRAM}`,
+    `a handler of ${node} returns a promise; handlers must do their work before they return. ${USE_ASYNC_NODE}`,
   promisedWork: (who: string): string =>
-    `${who} creates a promise, and the work that it leaves to that promise would never be checked; handlers must do their work before they return. ${USE_A_PROGRAM}`,
+    `${who} creates a promise, and the work that it leaves to that promise would never be checked; handlers must do their work before they return. ${USE_ASYNC_NODE}`,
+  realIo: (problem: string, frames: readonly string[]): string =>
+    [
+      `${problem}. An async node has only the network and the disk of env; code with sockets or files runs as a program (docs/guides/testing-your-own-code.md)`,
+      ...frames,
+    ].join('\n    at '),
+  waitsInCreate: (file: string): string =>
+    `${file} waits for a timer, a reply or the disk before it returns its process: move that to async start()`,
+  cyclicData:
+    'the state, a message or a record of an async node contains itself: pass plain data, not the objects of a library',
+  exploresAsync: (node: string): string =>
+    `${node} is an async node, and an exploration cannot copy or compare its pending promises. Use hunt or checkSystem`,
   notYielded: (node: string, wait: string): string =>
     `${node} calls env.${wait}() and does not wait for it: write yield* env.${wait}(…) in a generator function, such as the handler *request()`,
   badYield: (node: string): string =>
@@ -211,14 +224,29 @@ export const OCCURRENCES = {
   message: (kind: string): string => `the declared message ${kind}`,
   property: 'a check of a property: there is none, so only exceptions and halts fail the test',
   field: (path: string, property: string): string => `the field ${path}, which "${property}" reads`,
-  variableRead: (property: string): string => `a read of any state, event or call by "${property}", so it cannot fail`,
+  objection: (property: string): string =>
+    `a failure of "${property}", even on corrupted states and answers: check the names and values that it looks for`,
+  objectionOfModel:
+    'a failure of the model, even with swapped answers: check that reads and writes share keys, and that the values differ',
+  unreached: (property: string): string =>
+    `a run without "${property}", which is true from the start: an invariant belongs under always`,
   more: (count: number): string => `and ${formatCount(count)} more`,
 } as const;
 
 /** Empty if there is no gap. */
-export function describeUntested(name: string, events: readonly string[], code: readonly string[]): string {
+export function describeUntested(
+  name: string,
+  events: readonly string[],
+  code: readonly string[],
+  isComplete: boolean,
+): string {
   const listed = (title: string, gaps: readonly string[]): string[] =>
-    gaps.length === 0 ? [] : [`${name} passed, but ${title}:`, ...gaps.map((each) => `  - ${each}`)];
+    gaps.length === 0
+      ? []
+      : [
+          `${name} ${isComplete ? 'passed, but' : 'was cut short, and'} ${title}:`,
+          ...gaps.map((each) => `  - ${each}`),
+        ];
   return [...listed('these never occurred', events), ...listed('this code never ran', code)].join('\n');
 }
 

@@ -15,9 +15,9 @@ export function copyOf<T>(value: T): T {
   if (value instanceof Map) return new Map(copyOf([...value])) as T;
   if (value instanceof Set) return new Set(copyOf([...value])) as T;
   const prototype = Object.getPrototypeOf(value);
-  // Dates, buffers, errors and the like keep their contents outside their fields.
+  // Dates, errors and the like keep their contents outside their fields. A clone of a Buffer would be no Buffer.
   if (prototype !== Object.prototype && Object.prototype.toString.call(value) !== '[object Object]')
-    return structuredClone(value);
+    return value instanceof Uint8Array ? (Uint8Array.prototype.slice.call(value) as T) : structuredClone(value);
   const copy = shallowCopy(value);
   for (const key in copy) if (typeof copy[key] === 'object') copy[key] = copyOf(copy[key]);
   return prototype === Object.prototype ? copy : Object.setPrototypeOf(copy, prototype);
@@ -95,3 +95,5 @@ export const showMessage = ({ kind, ...fields }: { readonly kind: string }): str
 
 export const shorten = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
+
+export const withoutNumbers = (text: string | number): string => String(text).replace(/-?[\d.]*\d/g, '');

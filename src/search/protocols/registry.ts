@@ -23,3 +23,6 @@ export const optionsInScenario = (
   services: readonly { readonly kind: string; readonly options?: unknown }[],
   name: string,
 ): ParameterValues | undefined => services.find(({ kind }) => kind === name)?.options as ParameterValues | undefined;
+
+/** The digest of each module that `asyncNode` has bundled. */
+export const asyncModules: string[] = [];

@@ -1,4 +1,5 @@
 /** The property-based test of a system from `defineSystem`. */
+
 import type { Message } from '../../algorithms/environment.ts';
 import { CheckBudget } from '../../host/campaigns/checks/check-budget.ts';
 import {
@@ -7,16 +8,18 @@ import {
   type RandomSearch,
   randomSearchOf,
 } from '../../host/campaigns/checks/check-options.ts';
-import { repeatLine } from '../../host/campaigns/checks/messages.ts';
+import { NOT_FULLY_SHRUNK, repeatLine } from '../../host/campaigns/checks/messages.ts';
 import { watchCheck } from '../../host/campaigns/checks/watch-check.ts';
 import { runSystemSearch } from '../../host/campaigns/explore/run-system-search.ts';
 import { systemSubject } from '../../host/campaigns/explore/subject.ts';
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
 import { causeOf } from '../../search/explore/properties/failures.ts';
 import { demandNames } from '../../search/protocols/define-system.ts';
+import { possibleFaults } from '../../search/protocols/host/usage.ts';
 import { describeSystemReport, HOW_TO_STEP, regressionLine } from '../../search/protocols/messages.ts';
 import { NARROWING_KEYS, narrowSystem, type SystemNarrowing } from '../../search/protocols/narrow-system.ts';
 import type { SystemSearchOptions } from '../../search/protocols/search/search-chunk.ts';
+import { SYSTEM_CHUNK_RUNS } from '../../search/protocols/search/search-chunk.ts';
 import type { SystemReport } from '../../search/protocols/search/search-system.ts';
 import { BadSystem, type SystemDefinition } from '../../search/protocols/system.ts';
 import type { SystemNames } from '../../search/protocols/system-names.ts';
@@ -62,7 +65,7 @@ export class FailedSystemCheck extends Error {
  * FailedSystemCheck. The same seed always tries the same runs.
  *
  * @example
- * it('is atomic', () => checkSystem(twoPhaseCommit));
+ * it('is atomic', () => checkSystem(twoPhaseCommit, { runs: 5000 }), 120_000);
  */
 export function checkSystem<State, Op, M extends Message, R, Names extends SystemNames = SystemNames>(
   definition: SystemDefinition<State, Op, M, R, Names>,
@@ -85,14 +88,18 @@ async function demandPass(
 ): Promise<SystemReport> {
   let result = await runSystemSearch(system, options, budget);
   if (result.verdict === 'broken') throw await failureOf(system, result, options.writeTo, budget);
-  const end = result.runs < options.runs ? budget.describeEnd(result.runs, options) : undefined;
+  // A fault that a whole chunk lacks has nothing to act on, as a loss without messages.
+  const untried = possibleFaults(system).filter(
+    (fault) => !result.tried.faults[fault] && result.runs < SYSTEM_CHUNK_RUNS,
+  );
+  const end = result.runs < options.runs ? budget.describeEnd(result.runs, options, untried) : undefined;
   if (end !== undefined && (!end.isPass || result.verdict === 'inconclusive')) {
     const doubt = result.verdict === 'inconclusive' && end.isPass ? `${result.reason}; ` : '';
     result = { ...result, verdict: 'inconclusive', reason: doubt + end.text };
   }
   if (result.verdict === 'inconclusive') throw new FailedSystemCheck(describeSystemReport(result), result);
   budget.conclude(result.runs, options);
-  warnUntested(system.name, result);
+  warnUntested(system.name, result, end === undefined || budget.reasonToStop() === 'time');
   return result;
 }
 
@@ -102,7 +109,8 @@ async function failureOf(
   writeTo: string | undefined,
   budget: CheckBudget,
 ): Promise<FailedSystemCheck> {
-  const report = `${describeSystemReport(result)}${repeatLine(result.seed, result.runs)}\n`;
+  const caveat = budget.mustEnd() ? `${NOT_FULLY_SHRUNK}\n` : '';
+  const report = `${describeSystemReport(result)}${caveat}${repeatLine(result.seed, result.runs)}\n`;
   const transcript = JSON.stringify(result.counterexample.schedule);
   const replayOf = (): string => regressionLine(transcript);
   // While the files are written, an overdue timeout of the test can take the place of this failure.

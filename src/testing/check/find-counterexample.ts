@@ -66,6 +66,7 @@ export function findCounterexample(
         made++;
       }
       const [violation] = runCluster(protocol, plan, { counts }).violations;
+      if (violation !== undefined && known === 0) budget.announce(violation.property, made);
       return violation === undefined || !isMeant(violation.property);
     };
     const withoutLimit = known === 0 ? Number.MAX_SAFE_INTEGER : known + DEFAULTS.runs;

@@ -11,7 +11,7 @@ import { requireConfiguration } from '../require-known.ts';
  * The default is three replicas with the algorithm's default options. Spread the result to add properties.
  *
  * @example
- * it('is linearizable', () => checkSystem(systemOfAlgorithm(myProtocol, { replicas: 5 })), 60_000);
+ * it('is linearizable', () => checkSystem(systemOfAlgorithm(myProtocol, { replicas: 5 }), { runs: 500 }), 120_000);
  */
 export function systemOfAlgorithm(
   algorithm: StoreAlgorithm,

@@ -4,7 +4,8 @@ import { describeUntested } from '../../search/protocols/messages.ts';
 export function warnUntested(
   name: string,
   { neverOccurred = [], neverRan = [] }: Partial<Record<'neverOccurred' | 'neverRan', readonly string[]>>,
+  isComplete = true,
 ): void {
-  const note = describeUntested(name, neverOccurred, neverRan);
+  const note = describeUntested(name, neverOccurred, neverRan, isComplete);
   if (note !== '') console.warn(note);
 }

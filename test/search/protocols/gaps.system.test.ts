@@ -75,13 +75,17 @@ describe.each([
     ['the field after.term, which "grows" reads', { everyStep: { grows: (_, after) => !(after.term < 0) } }],
     ['the field sent.count, which "kept" reads', { durable: { kept: (sent) => !Reflect.get(sent, 'count') } }],
     [
-      'a read of any state, event or call by "one", so it cannot fail',
+      'a failure of "one", even on corrupted states and answers: check the names and values that it looks for',
       { always: { one: ({ nodes }) => nodes.filter(({ role }) => role === 'leader').length <= 1 } },
     ],
     ['a check of a property: there is none, so only exceptions and halts fail the test', { always: {} }],
     ['the declared message snapshot', { messages: ['copy', 'snapshot'] }],
     ['a restart of server, although it writes to its disk: add crash to faults', { faults: ['pause'] }],
-  ])('names %s', async (gap, more) => expect(await gapsOf(more)).toEqual([gap]));
+  ])('names %s', async (gap, more) => {
+    const gaps = await gapsOf(more);
+    // A misspelt field also keeps its property from failing.
+    expect(gaps?.slice(gap.startsWith('the field') ? 1 : 0)).toEqual([gap]);
+  });
 
   it.each<[string, Partial<System>]>([
     ['a field that only some states have', all(({ copied }) => copied !== false)],

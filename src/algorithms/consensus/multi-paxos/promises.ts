@@ -15,7 +15,9 @@ export const promiseOf: PromiseOf<PaxosMessage, PaxosState> = (sent, sender) => 
   return {
     what: `its values of slots ${first} to ${last} in ballot ${term}`,
     about: { terms: [term] },
-    isKept: ({ slots }) =>
+    isKept: ({ ballot, slots }) =>
+      // Otherwise the acceptor could accept a value of a lower ballot after a restart.
+      (ballot >= term || kind !== 'multi-paxos/accepted') &&
       origins.every((origin, i) => {
         const slot = first + i;
         if (slot <= slots.base || ballotAt(slots, slot) > term) return true;

@@ -24,14 +24,15 @@ export const promiseOf: PromiseOf<RaftMessage, RaftState> = (sent, sender, to) =
   const { index } = sent;
   const entryTerm = termAt(sender.log, index);
   const voters = index > sender.commitIndex ? votersAt(sender, index) : undefined;
+  const hasEntries = (restarted: RaftState): boolean =>
+    index <= (restarted.snapshot?.index ?? 0) ||
+    (index <= lastIndex(restarted.log) &&
+      termAt(restarted.log, index) === entryTerm &&
+      (voters === undefined || votersAt(restarted, index) === voters));
   return {
     what: `its log up to entry ${index} in term ${term}`,
     about: { terms: [term], indexes: [index] },
-    isKept: (restarted) =>
-      restarted.term > term ||
-      index <= (restarted.snapshot?.index ?? 0) ||
-      (index <= lastIndex(restarted.log) &&
-        termAt(restarted.log, index) === entryTerm &&
-        (voters === undefined || votersAt(restarted, index) === voters)),
+    // Without its term, the follower would let an earlier leader replace these entries.
+    isKept: (restarted) => restarted.term > term || (restarted.term === term && hasEntries(restarted)),
   };
 };

@@ -24,6 +24,8 @@ function hasVote(sent: EpaxosMessage, { phase, promised, acceptedAt, value, init
     case 'epaxos/recover':
     case 'epaxos/recover-ok':
       return promised >= sent.ballot;
+    case 'epaxos/validate-ok':
+      return initial !== undefined && promised >= sent.ballot;
     default:
       return initial !== undefined;
   }

@@ -10,10 +10,19 @@ export const secondsText = (seconds: number): string => `${seconds < 10 ? second
 /** Why a search has ended before its last run. Each follows what it has checked. */
 export const STOP_REASONS = {
   time: 'until its time was up',
-  'test-time': "in the time that the test's timeout leaves. A longer timeout checks more",
+  'test-time': "in the time that the test's timeout leaves. State runs, and a timeout that fits them",
   timeout: 'when the test timed out. Raise its timeout, or ask for fewer runs or for seconds',
   aborted: 'when it was aborted',
 } as const;
+
+export const tooShort = (untried: readonly string[]): string =>
+  untried.length > 0 ? `no run had the fault ${untried.join(' or ')}` : 'too few runs had faults';
+
+export const violationFound = (property: string, run: number): string =>
+  `${property} is violated in run ${formatCount(run)}; shrinking the counterexample`;
+
+export const NOT_FULLY_SHRUNK =
+  "An abort or the test's timeout ended the shrinking, so there may be a shorter counterexample.";
 
 export const badValue = (name: string, wanted: string, value: unknown): string =>
   `${name} must be ${wanted}, not ${typeof value === 'string' ? JSON.stringify(value) : String(value)}`;

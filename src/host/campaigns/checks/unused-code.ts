@@ -12,6 +12,7 @@ import { groupBy } from '../../../core/group-by.ts';
 import { HANDLERS } from '../../../search/protocols/host/check-process.ts';
 import { isUsersFile } from '../../../search/protocols/host/user-stack.ts';
 import { shorten } from '../../../search/protocols/plain-data.ts';
+import { asyncModules } from '../../../search/protocols/registry.ts';
 import { mayMeasureCoverage } from '../../process/running-test.ts';
 import { compileSearch } from './compile-search.ts';
 
@@ -60,19 +61,28 @@ function startCoverage(): void {
 }
 
 function countFor(next: Profiler.ScriptCoverage[] | undefined): void {
-  if (counting === next) return;
+  if (counting === next || session === undefined) return;
   const counts = takeCounts();
   counting?.push(...counts);
   counting = next;
 }
 
+const UNWATCHED: CodeWatch = { resume() {}, end: () => [] };
+
 export function watchUnusedCode(): CodeWatch {
-  if (process.env.FIVENINES_COVERAGE === 'off' || mayMeasureCoverage()) return { resume() {}, end: () => [] };
+  if (process.env.FIVENINES_COVERAGE === 'off' || mayMeasureCoverage()) return UNWATCHED;
+  if (asyncModules.length > 0) {
+    // The counters would keep every context of an async node in memory.
+    session?.disconnect();
+    session = undefined;
+    return UNWATCHED;
+  }
   if (session === undefined) startCoverage();
   const searched: Profiler.ScriptCoverage[] = [];
   return {
     resume: () => countFor(searched),
     end(callProperties) {
+      if (session === undefined) return [];
       const ofProperties: Profiler.ScriptCoverage[] = [];
       countFor(ofProperties);
       callProperties();

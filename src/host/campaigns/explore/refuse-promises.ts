@@ -16,8 +16,9 @@ const deferredWork = createHook({
   },
 });
 
-/** `work` is synchronous. */
-export function refusingPromises<T>(work: () => T): T {
+/** `work` is synchronous. The hooks slow down every promise, so a system whose nodes are all async runs without them. */
+export function refusingPromises<T>(work: () => T, isAllAsync = false): T {
+  if (isAllAsync) return work();
   const stop = promiseHooks.onInit(notePromise);
   deferredWork.enable();
   try {

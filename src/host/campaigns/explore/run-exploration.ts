@@ -1,10 +1,12 @@
 /** Runs an exploration on this thread, within its limits, and lets signals and timers through meanwhile. */
+
 import { totalmem } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { hasBounds } from '../../../search/explore/bounds.ts';
 import type { Exploration, ExplorationProgress, ExplorationStop } from '../../../search/explore/exploration.ts';
 import { isHeapFull } from '../../process/memory.ts';
+import { withSilentChecks } from './conclude-system.ts';
 import { refusingPromises } from './refuse-promises.ts';
 import type { ExplorationSubject } from './subject.ts';
 
@@ -51,7 +53,10 @@ export async function runExploration(
   let last = { at: performance.now(), states: 0 };
   const advance = (stop?: ExplorationStop) => refusingPromises(() => work.next(stop));
   for (let step = advance(); ; step = advance(reasonToStop())) {
-    if (step.done) return step.value;
+    if (step.done) {
+      if (step.value.verdict !== 'holds' || subject.system === undefined) return step.value;
+      return withSilentChecks(step.value, subject.system, { runs: Infinity }, () => reasonToStop() !== undefined);
+    }
     const at = performance.now();
     const { states } = step.value;
     if (at - last.at < PROGRESS_MS) continue;

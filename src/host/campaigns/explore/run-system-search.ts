@@ -1,6 +1,8 @@
 /** Runs the search of a system on this thread, and lets signals and timers through meanwhile. */
+
 import { setImmediate } from 'node:timers/promises';
 import { firstFew } from '../../../search/protocols/host/usage.ts';
+import { asyncModules } from '../../../search/protocols/registry.ts';
 import type { SystemSearchOptions } from '../../../search/protocols/search/search-chunk.ts';
 import type { SystemReport } from '../../../search/protocols/search/search-system.ts';
 import { SerialSearch } from '../../../search/protocols/search/serial-search.ts';
@@ -8,23 +10,26 @@ import type { SystemDefinition } from '../../../search/protocols/system.ts';
 import type { CheckBudget } from '../checks/check-budget.ts';
 import { runsText } from '../checks/messages.ts';
 import { watchUnusedCode } from '../checks/unused-code.ts';
+import { shrinkWithPauses, withSilentChecks } from './conclude-system.ts';
 import { refusingPromises } from './refuse-promises.ts';
 
 const RUNS_IN_A_ROW = 20;
 
-/** It makes at least one run, and shrinks a failure however late it is. Rejects with BadSystem. */
+/** It makes at least one run. Rejects with BadSystem. */
 export async function runSystemSearch(
   system: SystemDefinition,
   options: SystemSearchOptions & { readonly runs: number },
   budget: CheckBudget,
 ): Promise<SystemReport> {
   const search = new SerialSearch(system, options);
+  // The steps of an async node run the host's pending callbacks, so those come first.
+  if (asyncModules.length > 0) await setImmediate();
   let neverRan: string[];
   const code = watchUnusedCode();
   try {
     for (;;) {
       code.resume();
-      refusingPromises(() => search.advance());
+      refusingPromises(() => search.advance(), search.chunk.usage.isAllAsync);
       if (!search.hasFailed && search.runs % RUNS_IN_A_ROW === 0) await setImmediate();
       if (search.hasFailed || search.runs === options.runs || budget.reasonToStop() !== undefined) break;
       budget.showProgress(() => runsText(search.runs, options.runs));
@@ -32,6 +37,10 @@ export async function runSystemSearch(
   } finally {
     neverRan = firstFew(code.end(() => search.chunk.reads.callAgain()));
   }
-  const report = search.conclude(() => false);
-  return report.verdict === 'broken' ? report : { ...report, neverRan };
+  const { failure } = search.chunk;
+  if (failure !== undefined) budget.announce(failure.property, search.runs);
+  const mustEnd = (): boolean => budget.mustEnd();
+  const report = await shrinkWithPauses(search.conclude(mustEnd), (steps) => budget.showShrinking(steps));
+  if (report.verdict === 'broken') return report;
+  return withSilentChecks({ ...report, neverRan }, system, { ...options, runs: search.runs }, mustEnd);
 }

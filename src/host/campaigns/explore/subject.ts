@@ -32,6 +32,8 @@ export interface SubjectReplay {
 export interface ExplorationSubject {
   readonly name: string;
   readonly bounds: Partial<ExplorationBounds>;
+  /** The user's own definition, if it is one. */
+  readonly system?: SystemDefinition;
   /** The file extension of its counterexamples. */
   readonly extension: string;
   explore(): Stoppable<Exploration>;
@@ -45,6 +47,7 @@ export const systemSubject = (
   bounds: Partial<ExplorationBounds> = {},
 ): ExplorationSubject => ({
   name: system.name,
+  system,
   bounds,
   extension: 'steps.json',
   regressionTest: regressionLine,
@@ -96,6 +99,7 @@ export function storeSubject(algorithm: StoreAlgorithm, request: StoreRequest): 
   const subject = systemSubject(schemeSystem(algorithm, options, replicas, transport), bounds);
   return {
     ...subject,
+    system: undefined,
     regressionTest: undefined,
     *explore() {
       const found = { ...(yield* subject.explore()), options };

@@ -32,7 +32,7 @@ export function searchSystemChunk(
   try {
     const search = new ChunkSearch(narrowSystem(registeredSystems.get(hunt.system), hunt.narrowing), hunt, chunk);
     while (search.failure === undefined && search.runs < runs && !watch.stopped() && Date.now() < deadline) {
-      refusingPromises(() => search.advance());
+      refusingPromises(() => search.advance(), search.usage.isAllAsync);
       watch.report(search.runs);
     }
     return search.result();

@@ -25,7 +25,11 @@ const reassigning = new Map<string, boolean>();
 /** The process's own and inherited methods. It calls no getter. */
 function methodsOf(process: object): [name: string, method: () => unknown][] {
   const methods: [string, () => unknown][] = [];
-  for (let owner = process; owner !== null && owner !== Object.prototype; owner = Object.getPrototypeOf(owner))
+  for (
+    let owner = process;
+    owner !== null && !Object.hasOwn(owner, 'isPrototypeOf');
+    owner = Object.getPrototypeOf(owner)
+  )
     for (const name of Object.getOwnPropertyNames(owner)) {
       const value = Object.getOwnPropertyDescriptor(owner, name)?.value;
       if (typeof value === 'function' && name !== 'constructor') methods.push([name, value]);

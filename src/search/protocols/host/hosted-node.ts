@@ -31,6 +31,7 @@ import {
   type TaskEnvironment,
 } from '../system.ts';
 import { HANDLERS } from './check-process.ts';
+import { RELEASE, releaseProcess } from './release.ts';
 import { createProcess, stateAfterRestart } from './restarted-copy.ts';
 import { isTaskReply, isWaitTimer, type TaskHost, Tasks } from './tasks.ts';
 import { RoleUsage } from './usage.ts';
@@ -104,6 +105,8 @@ export class HostedNode implements Process {
     this.tasks = this.createTasks(plain);
     this.handle('start', () => {
       this.process = createProcess(this.system, Object.assign({}, plain, this.tasks.environment()), this.place);
+      this.usage.isAsync = RELEASE in this.process;
+      if (this.usage.isAsync && this.digestStep) throw new BadSystem(MISUSE.exploresAsync(this.place.name));
       for (const handler of HANDLERS) {
         const code = this.usage.sources.has(handler) ? undefined : Reflect.get(this.process, handler);
         if (code) this.usage.sources.set(handler, String(code));
@@ -115,8 +118,17 @@ export class HostedNode implements Process {
   /** Loses the unsynced writes, except for the first `kept`. */
   crash(kept: number): void {
     this.up = false;
+    this.release();
     this.disk.crash(kept);
     this.note({ type: 'crashed', node: this.place.id });
+  }
+
+  release(): void {
+    releaseProcess(this.process);
+  }
+
+  get takesOperations(): boolean {
+    return this.place.role === (this.system.entry ?? this.place.role) && this.process.request !== undefined;
   }
 
   /** `adapt` changes the operation after its stamp. */

@@ -1,12 +1,12 @@
 /**
- * Finds properties that cannot fail: those that read a field which no state ever has, and those that read nothing that changes. Now and
+ * Finds misspelt fields: those that a property reads and no state ever has. Now and
  * then a property is also called with read-only proxies, which note what it reads. That call never decides a verdict.
  */
 import { OCCURRENCES } from '../messages.ts';
 import { PROPERTY_GROUPS } from '../properties.ts';
 import type { SystemDefinition } from '../system.ts';
 import type { UsageRecord } from './usage.ts';
-import { ANY, createWatcher, type FieldPath, hasPath, isObject } from './watch-reads.ts';
+import { ANY, createWatcher, type FieldPath, hasPath } from './watch-reads.ts';
 
 type Property = (...given: unknown[]) => unknown;
 
@@ -17,11 +17,8 @@ const ARGUMENTS: Readonly<Record<string, readonly string[]>> = {
   everyStep: ['before', 'after', 'node'],
   durable: ['sent', 'restarted'],
 };
-/** The reads that have the same result throughout a run. */
-const CONSTANT = /^(?:history|nodes(?:\[\](?:\.(?:id|role|state|events))?|\.length)?|node\.(?:id|role))$/;
 
 class WatchedProperty {
-  readsVariable = false;
   /** By the text of its path: whether any state had a field that the property has read. */
   readonly fields = new Map<string, boolean>();
   lastArguments: unknown[] | undefined;
@@ -50,18 +47,13 @@ class WatchedProperty {
   }
 
   private callWithProxies(given: readonly unknown[]): void {
-    const proxyOf = createWatcher((path, isPresent, value) => {
-      const isNodeState = path.length === 4 && path[3] === 'state' && !isObject(value);
-      this.readsVariable ||= isNodeState || !CONSTANT.test(this.textOf(path));
+    const proxyOf = createWatcher((path, isPresent) => {
       if (path.at(-1) !== ANY) this.note(path, isPresent);
     });
-    // A state that is a number or a text cannot be watched.
-    this.readsVariable ||= !given.every(isObject);
     try {
       this.property(...given.map((each, i) => proxyOf(each, [String(i)])));
     } catch {
       // What it would have read next is unknown.
-      this.readsVariable = true;
     }
   }
 
@@ -99,8 +91,7 @@ export class PropertyReads {
 
   occurrences(): UsageRecord {
     const all: UsageRecord = {};
-    for (const [name, { lastArguments, readsVariable, fields }] of this.watched) {
-      if (lastArguments !== undefined) all[OCCURRENCES.variableRead(name)] = readsVariable;
+    for (const [name, { fields }] of this.watched) {
       for (const [field, wasPresent] of fields) all[OCCURRENCES.field(field, name)] = wasPresent;
     }
     return all;

@@ -54,6 +54,7 @@ export class RecordedNode extends ManualNode {
       now = time;
       give(twin);
     }
+    twin.release();
     return twin.outcome() === this.outcome();
   }
 

@@ -1,4 +1,5 @@
 /** A process that is started only to be looked at. Nothing that it does has an effect. */
+
 import { ignore, inertEnvironment } from '../../../algorithms/inert-environment.ts';
 import { defaultValues } from '../../../core/parameters.ts';
 import type { RoleNode } from '../layout.ts';
@@ -6,6 +7,7 @@ import { MISUSE } from '../messages.ts';
 import { copyOf } from '../plain-data.ts';
 import { BadSystem, type SystemDefinition, type SystemEnvironment, type SystemProcess } from '../system.ts';
 import { checkProcess } from './check-process.ts';
+import { releaseProcess } from './release.ts';
 import { Tasks } from './tasks.ts';
 
 /** Its tasks run up to their first wait. */
@@ -57,6 +59,7 @@ export function stateAfterRestart(
   const tasks = inertTasks(place.name);
   const copy = createProcess(system, inertHost(place.id, incarnation, tasks), place, wasChecked);
   tasks.finishStep(copy.start?.({ records: copyOf(records), integrity: 'clean' }));
+  releaseProcess(copy);
   return copy.state;
 }
 
@@ -65,9 +68,11 @@ export function entryNodes(system: SystemDefinition, places: readonly RoleNode[]
   if (system.operations === undefined) return [];
   const entries = places
     .filter(({ role }) => role === (system.entry ?? role))
-    .filter(
-      (place) => createProcess(system, inertHost(place.id, 0, inertTasks(place.name)), place).request !== undefined,
-    );
+    .filter((place) => {
+      const process = createProcess(system, inertHost(place.id, 0, inertTasks(place.name)), place);
+      releaseProcess(process);
+      return process.request !== undefined;
+    });
   if (entries.length === 0) throw new BadSystem(MISUSE.noEntry);
   return entries.map(({ id }) => id);
 }

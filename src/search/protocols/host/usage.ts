@@ -16,6 +16,7 @@ export class RoleUsage {
   readonly sentKinds = new Set<string>();
   readsWallClock = false;
   writesDisk = false;
+  isAsync = false;
 }
 
 /** Plain data: by its description, whether each possible event has occurred. */
@@ -31,15 +32,22 @@ export class SystemUsage {
     return getOrCreate(this.roles, role, () => new RoleUsage());
   }
 
+  /** False before the first run. */
+  get isAllAsync(): boolean {
+    return this.roles.size > 0 && [...this.roles.values()].every(({ isAsync }) => isAsync);
+  }
+
   /** `injected`: the faults that the search can have. */
   occurrences(system: SystemDefinition, injected: readonly SystemFault[]): UsageRecord {
     const all: UsageRecord = {};
     const roles = [...this.roles];
-    for (const [role, { sources, timers, readsWallClock, writesDisk }] of roles) {
+    for (const [role, { sources, timers, readsWallClock, writesDisk, isAsync }] of roles) {
       for (const [handler, source] of sources)
-        all[OCCURRENCES.handler(role, handler)] = this.wasCalled(handler, source);
+        if (!isAsync || handler !== 'timeout')
+          all[OCCURRENCES.handler(role, handler)] = this.wasCalled(handler, source);
       for (const [timer, hasFired] of timerFamilies(timers)) all[OCCURRENCES.timer(role, timer)] ||= hasFired;
-      if (readsWallClock) all[OCCURRENCES.skew] = injected.includes('clock-skew');
+      // The runtime of an async node reads the clock itself, and so does every logger.
+      if (readsWallClock && !isAsync) all[OCCURRENCES.skew] = injected.includes('clock-skew');
       const neverRestarts = !faultsOf(system).includes('crash') && !system.reliable?.includes(role);
       if (writesDisk && neverRestarts) all[OCCURRENCES.restart(role)] = false;
     }

@@ -43,7 +43,7 @@ function forbid(path: string, instead: string): ProxyHandler<Callable> {
 }
 
 const UNWATCHED: ProxyHandler<Callable> = {
-  apply: (target, self, given) => runAs(undefined, () => Reflect.apply(target, self, given)),
+  apply: (target, self, given) => runUnwatched(() => Reflect.apply(target, self, given)),
 };
 
 const TRAPS = [
@@ -95,7 +95,7 @@ function refusePromises(who: string, result: unknown): void {
   const created = promises;
   promises = [];
   // A rejection would end the process before the message is read.
-  runAs(undefined, () => {
+  runUnwatched(() => {
     for (const promise of created) promise.catch(() => {});
   });
   if (!(result instanceof Promise)) throw new BadSystem(MISUSE.promisedWork(who));
@@ -110,6 +110,8 @@ function runAs<T>(who: string | undefined, code: () => T): T {
     running = outer;
   }
 }
+
+export const runUnwatched = <T>(code: () => T): T => runAs(undefined, code);
 
 /** `who` names the node or the property. Throws BadSystem, or what the code throws. */
 export function runUserCode<T>(who: string, code: () => T): T {

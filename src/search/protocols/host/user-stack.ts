@@ -16,10 +16,27 @@ export function isUsersFile(file: string): boolean {
   return /^(?:\/|\w:\/)/.test(path) && !path.includes('/node_modules/') && !isOwn;
 }
 
+/** What ended an async node. Its frames are those of the bundled sources, installed packages included. */
+export class GuestError extends Error {
+  readonly frames: readonly string[];
+
+  constructor(problem: string, frames: readonly string[]) {
+    super(problem);
+    this.frames = frames;
+    this.stack = [problem, ...frames].join('\n    at ');
+  }
+
+  override toString(): string {
+    return this.message;
+  }
+}
+
 /** The innermost comes first, as `lastTerm (raft.js:5:38)`. They have no folders, so a result is the same on every machine. */
-export const userFrames = (error: unknown): string[] =>
-  framesOf(error).flatMap(([, name, file, position]) => {
-    const place = asPath(file).replace(/.*\//, '') + position;
-    if (!isUsersFile(file)) return [];
-    return name === undefined ? place : `${name} (${place})`;
-  });
+export const userFrames = (error: unknown): readonly string[] =>
+  error instanceof GuestError
+    ? error.frames
+    : framesOf(error).flatMap(([, name, file, position]) => {
+        const place = asPath(file).replace(/.*\//, '') + position;
+        if (!isUsersFile(file)) return [];
+        return name === undefined ? place : `${name} (${place})`;
+      });

@@ -22,7 +22,7 @@ export function hasPath(value: unknown, path: FieldPath, at = 0): boolean {
   return (isCollection(value) ? [...value.values()] : Object.values(value)).some((each) => hasPath(each, path, at + 1));
 }
 
-type OnRead = (path: FieldPath, isPresent: boolean, value?: unknown) => void;
+type OnRead = (path: FieldPath, isPresent: boolean) => void;
 
 /** The returned function gives the proxy of the value at a path. An object has one proxy, so identities hold. */
 export function createWatcher(onRead: OnRead): (value: unknown, path: FieldPath) => unknown {
@@ -45,7 +45,7 @@ export function createWatcher(onRead: OnRead): (value: unknown, path: FieldPath)
     if (typeof key === 'symbol' && typeof value !== 'function') return value;
     const isField = typeof key === 'string' && FIELD_NAME.test(key) && !texts.has(key) && !PROTOCOL_KEYS.includes(key);
     const own = [...path, isField ? key : ANY];
-    onRead(own, key in target, value);
+    onRead(own, key in target);
     if (typeof value !== 'function') return proxyOf(value, own);
     return (...given: unknown[]): unknown => {
       try {
@@ -65,12 +65,7 @@ export function createWatcher(onRead: OnRead): (value: unknown, path: FieldPath)
     proxies.set(value, value);
     const proxy = new Proxy(targetOf(value, path), {
       get: (target, key, receiver) => get(target, key, path, receiver),
-      has(target, key) {
-        if (!Array.isArray(target)) onRead([...path, ANY], true);
-        return key in target;
-      },
       ownKeys(target) {
-        onRead([...path, ANY], true);
         for (const key of Object.keys(target)) texts.add(key);
         return Reflect.ownKeys(target);
       },

@@ -1,4 +1,5 @@
 /** The verdict on a student's rule. A page and the command line both call this, so they agree. It reads no clock. */
+
 import type { StudentFile } from '../../../algorithms/one-function/source.ts';
 import type { Walkthrough } from '../../../report/walkthrough/walkthrough.ts';
 import { demand } from '../define-system.ts';
@@ -9,6 +10,7 @@ import { explainSchedule } from '../schedule/explain-schedule.ts';
 import { readSchedule } from '../schedule/schedule.ts';
 import type { SystemReport } from '../search/search-system.ts';
 import { SerialSearch } from '../search/serial-search.ts';
+import { withoutPauses } from '../search/shrink-schedule.ts';
 import { DEFAULT_LAB_RUNS, type ProtocolLab } from './protocol-lab.ts';
 import { type RuleCall, withRule } from './with-rule.ts';
 
@@ -66,10 +68,12 @@ export function judgeRule(lab: ProtocolLab, file: StudentFile, options: RuleSear
     if (error !== undefined) return { verdict: 'failed', error };
     onProgress?.(search.runs, false);
   }
-  const report = search.conclude(() => {
-    onProgress?.(search.runs, true);
-    return false;
-  });
+  const report = withoutPauses(
+    search.conclude(() => {
+      onProgress?.(search.runs, true);
+      return false;
+    }),
+  );
   if (report.verdict === 'passed') return { verdict: 'passed', report };
   if (report.verdict === 'inconclusive') return { verdict: 'inconclusive', report, reason: report.reason };
   const { property, schedule } = report.counterexample;

@@ -5,7 +5,7 @@ import type { TracedViolation } from '../../explore/exploration.ts';
 import { THROWN } from '../../explore/properties/failures.ts';
 import { type RunConditions, withBrokenAssumptions } from '../assumptions.ts';
 import { userFrames } from '../host/user-stack.ts';
-import { shorten } from '../plain-data.ts';
+import { shorten, show, withoutNumbers } from '../plain-data.ts';
 import { withoutLiveness } from '../properties.ts';
 import type { SystemDefinition } from '../system.ts';
 import { findCycle } from './find-cycle.ts';
@@ -43,7 +43,9 @@ export function explainSchedule(
   // The clocks of an exploration jump, so it says nothing about liveness.
   const checked = schedule.seed === null ? withoutLiveness(system) : system;
   const sentKinds = new Set<string>();
+  const effects: string[] = [];
   const { run, skipped, healedAt } = replay(checked, schedule, ({ last }) => {
+    effects.push(withoutNumbers(show(last.sent.map(({ message }) => message))));
     for (const { message } of last.sent) sentKinds.add(message.kind);
   });
   if (run.violation === undefined) return { skipped, sentKinds };
@@ -51,7 +53,8 @@ export function explainSchedule(
   const violation = declared ? withBrokenAssumptions(run.violation, declared, conditionsOf(run, steps)) : run.violation;
   const isOfLiveness = isLiveness(system, violation.property);
   const isLong = run.length > healedAt + HEALED_STEPS_SHOWN;
-  const recurring = isOfLiveness && isLong && !isIdle(run) ? findCycle(steps.slice(healedAt)) : undefined;
+  const recurring =
+    isOfLiveness && isLong && !isIdle(run) ? findCycle(steps.slice(healedAt), effects.slice(healedAt + 1)) : undefined;
   const ofCycle = recurring?.positions.map((position) => healedAt + position + 1) ?? [];
   const stepCount = recurring ? healedAt + recurring.start : run.length;
   const shownUntil = Math.min(stepCount, healedAt + HEALED_STEPS_SHOWN);

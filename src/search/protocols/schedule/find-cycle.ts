@@ -2,6 +2,7 @@
  * Finds what a run keeps doing while it fails to recover. States seldom repeat, since terms and counters grow, so steps are compared by
  * their nodes and their kinds of messages.
  */
+import { withoutNumbers } from '../plain-data.ts';
 import type { ScheduleStep } from './schedule.ts';
 
 export interface RecurringSteps {
@@ -23,17 +24,29 @@ const ROUNDS_MAX = 300;
 function kindOf(step: ScheduleStep): string {
   const detail = 'kind' in step ? `${step.from} ${step.kind}` : step.type === 'timeout' ? step.timer : '';
   // A timer may be named after a term or a call.
-  return `${step.node} ${step.type} ${step.type === 'timeout' ? String(detail).replace(/\d+/g, '') : detail}`;
+  return `${step.node} ${step.type} ${step.type === 'timeout' ? withoutNumbers(detail) : detail}`;
 }
 
-/** `steps`: those after the faults have healed. Undefined if too few of them recur. */
-export function findCycle(steps: readonly ScheduleStep[]): RecurringSteps | undefined {
+/** `steps`: those after the faults have healed. `effects`: what each has done, without numbers. Undefined if too few of them recur. */
+export function findCycle(steps: readonly ScheduleStep[], effects: readonly string[]): RecurringSteps | undefined {
   const kinds = steps.map(kindOf);
   const half = Math.floor(kinds.length / 2);
+  let ofKindsAlone: RecurringSteps | undefined;
   for (let period = 1; period <= STEPS_MAX && REPEATS_MIN * period <= half; period++) {
-    const start = kinds.findLastIndex((kind, i) => i + period < kinds.length && kind !== kinds[i + period]) + 1;
-    if (start <= half) return { start, positions: range(start, period), isPeriodic: true };
+    const periodicFrom = (texts: readonly string[]): number =>
+      texts.findLastIndex((text, i) => i + period < texts.length && text !== texts[i + period]) + 1;
+    const ofKinds = periodicFrom(kinds);
+    if (ofKinds > half) continue;
+    const ofEffects = periodicFrom(effects);
+    const settling = ofEffects > half ? 0 : Math.max(0, ofEffects - ofKinds);
+    const start = ofKinds + period * Math.ceil(settling / period);
+    // An early period may still do things that happen once. The messages of the very last one have not arrived.
+    const late = start + period * (Math.floor((kinds.length - start) / period) - 2);
+    const cycle = { start, positions: range(late, period), isPeriodic: true };
+    if (ofEffects <= half) return cycle;
+    ofKindsAlone ??= cycle;
   }
+  if (ofKindsAlone !== undefined) return ofKindsAlone;
   const late = kinds.slice(half);
   const recurring = new Set(late.filter((kind, i) => late.indexOf(kind) < i));
   if (late.length < REPEATS_MIN * recurring.size || recurring.size === 0) return undefined;

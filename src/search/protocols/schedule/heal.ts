@@ -4,7 +4,6 @@
  */
 import type { Micros } from '../../../core/time.ts';
 import type { StateViolation } from '../../explore/properties/invariants.ts';
-import { entryNodes } from '../host/restarted-copy.ts';
 import { UNRECOVERED } from '../messages.ts';
 import { probeOperations } from '../operations.ts';
 import { firstFalse, livenessOf, SUCCEEDS_AFTER_HEALING } from '../properties.ts';
@@ -106,10 +105,7 @@ class Healing {
   waitForSuccess(operation: unknown): void {
     const { run } = this;
     const { calls } = run.history;
-    const entries = entryNodes(
-      run.system,
-      run.nodes.map(({ place }) => place),
-    );
+    const entries = run.nodes.flatMap(({ takesOperations, place }) => (takesOperations ? place.id : []));
     // No client can expect an answer if every node that takes operations stays down.
     if (entries.every((node) => run.stopped.has(node))) return;
     const first = calls.length;

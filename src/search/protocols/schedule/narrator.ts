@@ -28,7 +28,7 @@ export interface ObservedNode extends Readonly<Record<'state' | 'records' | 'wri
   readonly events: number;
 }
 
-function statusOf({ system, paused }: SteppedRun, { id, up, state }: SystemNodeView): NodeSnapshot['status'] {
+export function statusOf({ system, paused }: SteppedRun, { id, up, state }: SystemNodeView): NodeSnapshot['status'] {
   if (!up || paused.has(id)) return up ? 'paused' : 'down';
   try {
     return system.isLeader?.(state) ? 'leader' : 'up';

@@ -22,7 +22,8 @@ export interface MessageStep {
 export type ScheduleStep = { readonly node: ProcessId; readonly tag?: number } & (
   | MessageStep
   | { readonly type: 'call'; readonly operation: unknown; readonly drawn?: GeneratedValue }
-  | { readonly type: 'timeout'; readonly timer: SystemTimer }
+  /** `origin`: as of a message, for the step that set the timer. */
+  | { readonly type: 'timeout'; readonly timer: SystemTimer; readonly origin?: number }
   /** `stop` is a crash without a restart. */
   | { readonly type: 'sync' | 'fail-sync' | 'pause' | 'resume' | 'stop' }
   /** Sets the offset of the node's wall clock. */

@@ -1,4 +1,5 @@
 /** One run of a system, a step at a time. It checks the safety properties after every step, and chooses nothing. */
+
 import type { Message, ProcessId, Recovered } from '../../../algorithms/environment.ts';
 import { type RandomStream, randomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
@@ -8,6 +9,7 @@ import { addFact, checkCalls, type SystemFact, type SystemHistory } from '../his
 import { ManualNode } from '../host/manual-node.ts';
 import type { SystemUsage } from '../host/usage.ts';
 import { placeNodes, type RoleNode } from '../layout.ts';
+import { withoutNumbers } from '../plain-data.ts';
 import { firstFalse } from '../properties.ts';
 import type { SystemDefinition, SystemTimer, SystemView } from '../system.ts';
 import { LocalClock } from './local-clock.ts';
@@ -97,6 +99,11 @@ export class SteppedRun {
     return { nodes: this.nodes.map((node) => node.view()), history: [...this.history.calls] };
   }
 
+  /** No step may follow. */
+  release(): void {
+    for (const node of this.nodes) node.release();
+  }
+
   /** The earliest first. The timers of a paused node are left out. */
   timers(): ArmedTimer[] {
     const armed: ArmedTimer[] = [];
@@ -108,7 +115,8 @@ export class SteppedRun {
   }
 
   /** Returns false, and does nothing, if the step is not possible or a property is already violated. */
-  perform(step: ScheduleStep): boolean {
+  perform(given: ScheduleStep): boolean {
+    const step = given.type === 'timeout' ? this.findTimer(given) : given;
     if ('kind' in step) {
       const found = this.find(step);
       const isHeld = step.type !== 'lose' && this.paused.has(step.node);
@@ -157,6 +165,22 @@ export class SteppedRun {
     return origin === undefined || placed?.origin === origin
       ? placed
       : (ofKind.find((each) => each.origin === origin) ?? placed);
+  }
+
+  /** A timer may be numbered after a call or a term, and shrinking changes those numbers. */
+  private findTimer({
+    node,
+    timer: named,
+    origin,
+    tag = this.length,
+  }: ScheduleStep & { type: 'timeout' }): ScheduleStep {
+    const { timers, armedIn } = this.nodes[node];
+    const originOf = (timer: SystemTimer): number | undefined => this.steps[(armedIn.get(timer) ?? 0) - 1]?.tag;
+    const isMeant = (timer: SystemTimer): boolean =>
+      originOf(timer) === origin && withoutNumbers(timer) === withoutNumbers(named);
+    const timer =
+      origin === undefined || originOf(named) === origin ? named : ([...timers.keys()].find(isMeant) ?? named);
+    return { type: 'timeout', node, timer, origin: originOf(timer), tag };
   }
 
   private isPossible(step: ScheduleStep): boolean {

@@ -3,6 +3,7 @@
  * Faults begin a new phase. Most are aimed: each walk picks a few kinds of steps, such as "a vote that leads to a broadcast", and answers
  * each with its own fault on the node that took the step. So a walk can cut off every new leader without knowing what a leader is.
  */
+
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type RandomStream, randomInteger } from '../../../core/random/random-stream.ts';
 import { faultsOf } from '../define-system.ts';
@@ -10,6 +11,7 @@ import type { ArmedTimer, NodeMessage } from '../schedule/stepped-run.ts';
 import type { SystemFault } from '../system.ts';
 import { oneOf } from './listed-faults.ts';
 import { drawPair, type FaultyNetwork, PairedFaults } from './paired-faults.ts';
+import { ShortReigns } from './short-reigns.ts';
 import { crashNode, letTimePass, restartNode, type SystemWalk, type WalkParts } from './walk.ts';
 
 /** Being cut off is the fault that changes leaders, so it is the most frequent one. */
@@ -74,6 +76,14 @@ const calmHabits = (random: RandomStream): ReturnType<typeof drawHabits> => ({
   delay: 0,
 });
 
+export interface PhasedPattern {
+  /** The walk has no faults, and ends with the first successful operation. */
+  readonly isCalm: boolean;
+  readonly hasShortReigns: boolean;
+  /** The syncs of this node wait for half of the walk, or until its short reigns are over. */
+  readonly laggingDisk: number | undefined;
+}
+
 export class PhasedWalk implements SystemWalk {
   partitions = 0;
   private readonly parts: WalkParts;
@@ -83,14 +93,16 @@ export class PhasedWalk implements SystemWalk {
   /** The step from which each in-flight message may arrive. */
   private readonly arrivals = new Map<NodeMessage, number>();
   private readonly pairs: PairedFaults | undefined;
+  private readonly reigns: ShortReigns | undefined;
+  private laggingDisk: number | undefined;
   private isCut: ((from: number, to: number) => boolean) | undefined;
 
-  /** A calm walk has no faults, and ends with the first successful operation. */
-  constructor(parts: WalkParts, isCalm = false) {
+  constructor(parts: WalkParts, { isCalm, hasShortReigns, laggingDisk }: PhasedPattern) {
+    this.laggingDisk = laggingDisk;
     this.parts = parts;
     this.isCalm = isCalm;
     const { run, random } = parts;
-    const pair = isCalm ? undefined : drawPair(run.system, random);
+    const pair = isCalm || hasShortReigns ? undefined : drawPair(run.system, random);
     const habits = isCalm ? calmHabits(random) : drawHabits(faultsOf(run.system), random);
     // Late messages matter only to a system that has moved on, so nothing else begins a phase in such a walk.
     this.habits = pair === 'late-messages' ? { ...habits, triggers: 0, newPhase: 0 } : habits;
@@ -101,6 +113,7 @@ export class PhasedWalk implements SystemWalk {
       isQuiet: () => this.readyEvents().length === 0 && !parts.clients.isRetryDue(),
     };
     this.pairs = pair && new PairedFaults(parts, network, pair);
+    if (hasShortReigns) this.reigns = new ShortReigns(parts, (isCut) => this.cut(isCut), laggingDisk);
   }
 
   walk(maxSteps: number): void {
@@ -109,7 +122,9 @@ export class PhasedWalk implements SystemWalk {
     const callChance = clients.budget.operations / (this.habits.callSpan * length);
     while (run.length < length && run.violation === undefined) {
       if (!this.takeStep(callChance) && !this.unblock()) return;
-      if (!this.isCalm) this.disturb();
+      if (run.length > length / 2 && !this.reigns?.isActive) this.laggingDisk = undefined;
+      if (this.reigns?.isActive) this.reigns.afterStep(run.last.step?.node ?? 0, this.readyEvents().length === 0);
+      else if (!this.isCalm) this.disturb();
       else if (run.last.facts.some((fact) => fact.type === 'answered' && fact.status === 'ok')) return;
     }
   }
@@ -143,7 +158,7 @@ export class PhasedWalk implements SystemWalk {
       if (run.hasStreams) hasHead[link] = true;
     }
     for (const [node, { disk }] of run.nodes.entries())
-      if (disk.syncs.length > 0 && !run.paused.has(node)) ready.push(node);
+      if (disk.syncs.length > 0 && !run.paused.has(node) && node !== this.laggingDisk) ready.push(node);
     return ready;
   }
 
@@ -185,6 +200,7 @@ export class PhasedWalk implements SystemWalk {
     for (const sent of arrivals.keys()) arrivals.set(sent, 0);
     if (this.completeOne()) return true;
     this.isCut = undefined;
+    this.laggingDisk = undefined;
     return (
       this.completeOne() ||
       parts.listedFaults.resumeOne() ||
@@ -234,8 +250,8 @@ export class PhasedWalk implements SystemWalk {
   }
 
   /** Replaces the cut of the last phase. */
-  private cut(isCut: (from: number, to: number) => boolean): void {
+  private cut(isCut?: (from: number, to: number) => boolean): void {
     this.isCut = isCut;
-    if (this.habits.loses && this.parts.run.nodes.length > 1) this.partitions++;
+    if (isCut && this.habits.loses && this.parts.run.nodes.length > 1) this.partitions++;
   }
 }

@@ -2,7 +2,9 @@
  * A chunk of the search of a system: some hundred random walks, up to the first that violates a property. It adapts to the protocol as it
  * goes, and learns nothing from other chunks, so it is a pure function of its number and any thread or machine can make it.
  */
+
 import { getOrCreate } from '../../../core/get-or-create.ts';
+import { mix32 } from '../../../core/hash.ts';
 import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
 import { demand, faultsOf } from '../define-system.ts';
 import { PropertyReads } from '../host/property-reads.ts';
@@ -15,10 +17,10 @@ import { MISUSE } from '../messages.ts';
 import { heal, isLiveness } from '../schedule/heal.ts';
 import type { StepSchedule } from '../schedule/schedule.ts';
 import { SteppedRun } from '../schedule/stepped-run.ts';
-import type { SystemDefinition } from '../system.ts';
+import type { SystemCall, SystemDefinition } from '../system.ts';
 import { Habits } from './habits.ts';
 import { ListedFaults } from './listed-faults.ts';
-import { PhasedWalk } from './phased-walk.ts';
+import { type PhasedPattern, PhasedWalk } from './phased-walk.ts';
 import { PriorityWalk } from './priority-walk.ts';
 import { emptyTally, type SystemTally, tallyRun, tallyStep } from './system-tally.ts';
 import { StepCensus, type SystemWalk } from './walk.ts';
@@ -57,6 +59,19 @@ const CALM_RUNS = 2;
 const STEPS = { min: 400, max: 4000, factor: 20 };
 const OPERATIONS = { usual: 8, many: 32, manyEvery: 16 };
 
+/** One phased walk in so many has each pattern. The numbers are coprime, so some walks have both. */
+const PATTERN_EVERY = { shortReigns: 4, laggingDisk: 5 };
+
+function patternOf({ system, nodes }: SteppedRun, index: number, isCalm: boolean): PhasedPattern {
+  const isDue = (every: number): boolean => index % every === every - 1 && nodes.length > 1;
+  const { shortReigns, laggingDisk } = PATTERN_EVERY;
+  return {
+    isCalm,
+    hasShortReigns: system.isLeader !== undefined && isDue(shortReigns),
+    laggingDisk: isDue(laggingDisk) ? (mix32(index) >>> 0) % nodes.length : undefined,
+  };
+}
+
 /** How many runs a chunk has in a search of `runs`; 0 after the last one. */
 export const runsOfSystemChunk = (chunk: number, runs = Number.POSITIVE_INFINITY): number =>
   Math.max(0, Math.min(SYSTEM_CHUNK_RUNS, runs - chunk * SYSTEM_CHUNK_RUNS));
@@ -65,12 +80,14 @@ export const runsOfSystemChunk = (chunk: number, runs = Number.POSITIVE_INFINITY
 export class ChunkSearch {
   runs = 0;
   failure: WalkFailure | undefined;
+  /** The history of the last run. */
+  lastCalls: readonly SystemCall[] = [];
   readonly reads: PropertyReads;
   private readonly system: SystemDefinition;
   private readonly options: SystemSearchOptions;
   private readonly chunk: number;
   private readonly tried: SystemTally;
-  private readonly usage = new SystemUsage();
+  readonly usage = new SystemUsage();
   private readonly censuses = { priority: new StepCensus(), phased: new StepCensus() };
   private readonly habits = new Habits();
   private readonly entries = new Map<string, readonly number[]>();
@@ -124,7 +141,9 @@ export class ChunkSearch {
     const repeated = new Set(clients.repeated);
     const firstProbe = run.history.calls.length;
     heal(run);
+    run.release();
     const { calls, violation } = run.history;
+    this.lastCalls = calls;
     for (let call = firstProbe; call < calls.length; call++) if (calls[call].status === 'refused') repeated.add(call);
     tallyRun(run, repeated, partitions, tried);
     if (violation !== undefined)
@@ -154,7 +173,7 @@ export class ChunkSearch {
     const isPhased = isCalm || drawHabit('phased', true, false);
     const census = isPhased ? this.censuses.phased : this.censuses.priority;
     const parts = { run, clients, census, drawHabit, random, listedFaults: new ListedFaults(run, random) };
-    const walk = isPhased ? new PhasedWalk(parts, isCalm) : new PriorityWalk(parts);
+    const walk = isPhased ? new PhasedWalk(parts, patternOf(run, index, isCalm)) : new PriorityWalk(parts);
     const hasSucceeded = (): boolean => run.history.calls.some(({ status }) => status === 'ok');
     if (isCalm) {
       walk.walk(maxSteps ?? STEPS.max);

@@ -3,12 +3,13 @@
  * impossible step by similar ones: another timer of the node, or another message on the link. It adds no fault and no call, so it stays
  * within the assumptions of the search that found the counterexample.
  */
+
 import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
 import { heal, isLiveness } from '../schedule/heal.ts';
 import { onSharedClock, type ScheduleStep, type StepSchedule } from '../schedule/schedule.ts';
 import { isOnLink, type NodeMessage, SteppedRun } from '../schedule/stepped-run.ts';
 import type { SystemDefinition } from '../system.ts';
-import { shrinkSchedule } from './shrink-schedule.ts';
+import { shrinkSchedule, withoutPauses } from './shrink-schedule.ts';
 
 /** About a second of work at most. The budget is in steps, so the result is the same on every machine. */
 const BUDGET = { runs: 500, steps: 100_000 };
@@ -41,6 +42,7 @@ export function searchNearby(system: SystemDefinition, stale: StepSchedule, prop
     const followed = run.schedule();
     if (needsHealing) heal(run);
     else for (let more = 0; more < schedule.steps.length; more++) takeAnyStep(run, random);
+    run.release();
     spent += run.length;
     for (const step of run.schedule().steps) if ('kind' in step) sentKinds.add(step.kind);
     for (const { message } of run.inFlight) sentKinds.add(message.kind);
@@ -48,7 +50,7 @@ export function searchNearby(system: SystemDefinition, stale: StepSchedule, prop
       return {
         runs,
         sentKinds,
-        failure: shrinkSchedule(system, needsHealing ? followed : run.schedule(), property, () => false),
+        failure: withoutPauses(shrinkSchedule(system, needsHealing ? followed : run.schedule(), property, () => false)),
       };
   }
   return { runs, sentKinds };

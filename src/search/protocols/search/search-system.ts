@@ -11,7 +11,7 @@ import { explainSchedule, type SystemCounterexample } from '../schedule/explain-
 import type { StepSchedule } from '../schedule/schedule.ts';
 import type { SystemDefinition } from '../system.ts';
 import { ChunkSearch, type SearchedChunk, type SystemSearchOptions, type WalkFailure } from './search-chunk.ts';
-import { shrinkSchedule } from './shrink-schedule.ts';
+import { type Shrinking, shrinkSchedule } from './shrink-schedule.ts';
 import { addTally, emptyTally, type SystemTally } from './system-tally.ts';
 
 type SystemVerdict =
@@ -47,11 +47,11 @@ export interface SearchConclusion extends SystemSearchOptions {
 }
 
 /** Chunks after the first failing one do not count, so the report does not depend on how many threads there were. Throws BadSystem. */
-export function concludeSearch(
+export function* concludeSearch(
   system: SystemDefinition,
   chunks: readonly SearchedChunk[],
   options: SearchConclusion,
-): SystemReport {
+): Shrinking<SystemReport> {
   const sorted = chunks.toSorted((a, b) => a.chunk - b.chunk);
   const failing = sorted.find(({ violated }) => violated !== undefined);
   const counted = sorted.filter(({ chunk }) => failing === undefined || chunk <= failing.chunk);
@@ -63,9 +63,7 @@ export function concludeSearch(
   const unbroken: SystemVerdict = reason === undefined ? { verdict: 'passed' } : { verdict: 'inconclusive', reason };
   return {
     system: system.name,
-    ...(failing
-      ? { verdict: 'broken', counterexample: watchingGlobals(() => explain(system, failing, options)) }
-      : unbroken),
+    ...(failing ? { verdict: 'broken', counterexample: yield* explain(system, failing, options) } : unbroken),
     seed: options.seed ?? 1,
     runs,
     checked: [...FAILURES, ...propertiesOf(system)],
@@ -101,28 +99,35 @@ function doubtAbout(
   return notReached.length > 0 ? DOUBTS.notReached(notReached) : undefined;
 }
 
-function explain(system: SystemDefinition, failing: SearchedChunk, options: SearchConclusion): SystemCounterexample {
+function* explain(
+  system: SystemDefinition,
+  failing: SearchedChunk,
+  options: SearchConclusion,
+): Shrinking<SystemCounterexample> {
   const { failed: search = new ChunkSearch(system, options, failing.chunk), shouldStop } = options;
   while (search.failure === undefined && search.runs < failing.runs) search.advance();
   const { failure } = search;
   demand(failure, MISUSE.notDeterministic(failing.violated as string));
-  const { found } = explainSchedule(system, smallest(system, search, failure, shouldStop));
+  const shrunk = yield* smallest(system, search, failure, shouldStop);
+  const { found } = watchingGlobals(() => explainSchedule(system, shrunk));
   demand(found?.counterexample.property === failure.property, MISUSE.notDeterministic(failure.property));
   return found.counterexample;
 }
 
-function smallest(
+function* smallest(
   system: SystemDefinition,
   search: ChunkSearch,
   { property, schedule }: WalkFailure,
   shouldStop: () => boolean,
-): StepSchedule {
-  let best = shrinkSchedule(system, schedule, property, shouldStop);
+): Shrinking<StepSchedule> {
+  let best = yield* shrinkSchedule(system, schedule, property, shouldStop);
   for (let run = 0, failures = 0; run < RIVALS.runs && failures < RIVALS.failures && !shouldStop(); run++) {
-    const other = search.attempt(search.runs + run);
+    yield best.steps.length;
+    const other = watchingGlobals(() => search.attempt(search.runs + run));
     if (other === undefined || totalOf(other.schedule.nodes) > totalOf(best.nodes)) continue;
     failures++;
-    const rival = other.property === property ? shrinkSchedule(system, other.schedule, property, shouldStop) : best;
+    const rival =
+      other.property === property ? yield* shrinkSchedule(system, other.schedule, property, shouldStop) : best;
     if (totalOf(rival.nodes) < totalOf(best.nodes) || rival.steps.length < best.steps.length) best = rival;
   }
   return best;

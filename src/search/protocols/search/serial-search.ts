@@ -1,7 +1,9 @@
 /** The search of a system on one thread: its chunks in order, a run at a time. */
+
 import type { SystemDefinition } from '../system.ts';
 import { ChunkSearch, type SearchedChunk, SYSTEM_CHUNK_RUNS, type SystemSearchOptions } from './search-chunk.ts';
 import { concludeSearch, type SystemReport } from './search-system.ts';
+import type { Shrinking } from './shrink-schedule.ts';
 
 /** Its constructor and its methods throw BadSystem. */
 export class SerialSearch {
@@ -32,7 +34,7 @@ export class SerialSearch {
   }
 
   /** `shouldStop` cuts the shrinking short. */
-  conclude(shouldStop: () => boolean): SystemReport {
+  conclude(shouldStop: () => boolean): Shrinking<SystemReport> {
     const { system, finished, chunk, options } = this;
     return concludeSearch(system, [...finished, chunk.result()], { ...options, failed: chunk, shouldStop });
   }

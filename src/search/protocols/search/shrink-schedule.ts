@@ -1,5 +1,7 @@
 /** Removes steps, faults and nodes from a schedule, and simplifies its operations, for as long as it violates the same property. */
-import { ddmin } from '../../hunt/shrink/ddmin.ts';
+
+import { ddminSubsets } from '../../hunt/shrink/ddmin.ts';
+import { watchingGlobals } from '../host/user-code.ts';
 import { fewestNodes, placeNodes } from '../layout.ts';
 import { asOperation, simplerOperations } from '../operations.ts';
 import { heal, isLiveness } from '../schedule/heal.ts';
@@ -10,22 +12,32 @@ import { BadSystem, type SystemDefinition } from '../system.ts';
 /** The budget is in steps, so the result is the same on every machine. */
 const STEPS_MAX = 500_000;
 
-export function shrinkSchedule(
+/** Pauses before each run, with the length of the best schedule so far. */
+export type Shrinking<Result> = Generator<number, Result, void>;
+
+export function withoutPauses<Result>(work: Shrinking<Result>): Result {
+  for (;;) {
+    const step = work.next();
+    if (step.done) return step.value;
+  }
+}
+
+export function* shrinkSchedule(
   system: SystemDefinition,
   schedule: StepSchedule,
   property: string,
   shouldStop: () => boolean,
-): StepSchedule {
+): Shrinking<StepSchedule> {
   let best = schedule;
   let spent = 0;
   const isOver = (): boolean => spent > STEPS_MAX || shouldStop();
   const adopts = (candidate: StepSchedule): boolean => {
-    if (isOver()) return false;
     try {
       const run = new SteppedRun(system, candidate);
       for (const step of candidate.steps) run.perform(step);
       const performed = run.schedule();
       if (isLiveness(system, property)) heal(run);
+      run.release();
       spent += run.length + 1;
       if (run.violation?.property !== property) return false;
       best = performed;
@@ -36,15 +48,22 @@ export function shrinkSchedule(
       throw error;
     }
   };
-  const simplifies = (): boolean => {
+  function* attempt(candidate: StepSchedule): Shrinking<boolean> {
+    yield best.steps.length;
+    return watchingGlobals(() => adopts(candidate));
+  }
+  function* simplifies(): Shrinking<boolean> {
     for (const candidate of simplerSchedules(system, best)) {
       if (isOver()) break;
-      if (adopts(candidate)) return true;
+      if (yield* attempt(candidate)) return true;
     }
     return false;
-  };
-  do ddmin(best.steps, (steps) => adopts({ ...best, steps }));
-  while (simplifies());
+  }
+  do {
+    const subsets = ddminSubsets(best.steps);
+    let asked = subsets.next();
+    while (!asked.done && !isOver()) asked = subsets.next(yield* attempt({ ...best, steps: asked.value }));
+  } while (yield* simplifies());
   return best;
 }
 
@@ -68,7 +87,7 @@ function* simplerSteps(system: SystemDefinition, step: ScheduleStep): Generator<
       yield { ...step, operation: asOperation(drawn.value), drawn };
 }
 
-/** Removes a step with the deliveries that follow from it. */
+/** Removes a step with the deliveries and timeouts that follow from it. */
 function withoutEffects(steps: readonly ScheduleStep[], at: number): ScheduleStep[] {
   const removed = new Set([steps[at].tag]);
   for (const step of steps) if ('origin' in step && removed.has(step.origin)) removed.add(step.tag);

@@ -1,0 +1,2 @@
+/** Keeps vitest from using the configuration of the enclosing project. */
+export default {};

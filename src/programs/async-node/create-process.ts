@@ -1,0 +1,169 @@
+/** Joins a guest to the handlers of a process. Each handler drains the guest's microtasks, so a step stays synchronous. */
+
+import { basename } from 'node:path';
+import { types } from 'node:util';
+import { demand, isMapping } from '../../search/protocols/define-system.ts';
+import { checkProcess } from '../../search/protocols/host/check-process.ts';
+import { RELEASE, type Releasable } from '../../search/protocols/host/release.ts';
+import { runUnwatched } from '../../search/protocols/host/user-code.ts';
+import { GuestError } from '../../search/protocols/host/user-stack.ts';
+import { MISUSE } from '../../search/protocols/messages.ts';
+import {
+  BadSystem,
+  type NodePlace,
+  type SystemEnvironment,
+  type SystemProcess,
+  type SystemTask,
+} from '../../search/protocols/system.ts';
+import { bundleProgram } from '../bundle/bundle-program.ts';
+import type { ProgramCode } from '../bundle/program-code.ts';
+import type { ProcessEnd } from '../guest-process.ts';
+import type { AsyncEnvironment, AsyncProcess } from './async-node.ts';
+import { copyInto, type RealmClasses } from './copy-into.ts';
+import { SteppedGuest, type SteppedGuestOptions } from './stepped-guest.ts';
+
+type GuestRealm = RealmClasses & Pick<typeof globalThis, 'Promise'>;
+type CreateInGuest = (environment: AsyncEnvironment, place: NodePlace) => unknown;
+
+const ASYNC_HANDLERS = ['start', 'request', 'receive', 'disconnected'] as const;
+
+/** Follows the user's module in its bundle. TypeScript's CommonJS output nests the default export. */
+const MAIN =
+  '__modules.owner().adopt(await __modules.owner().create(entry.default?.default ?? entry.default, globalThis));';
+
+export const bundleNode = (file: string): Promise<ProgramCode> => bundleProgram(file, MAIN);
+
+/** Throws BadSystem, or what the user's code throws. */
+export const createAsyncProcess = (code: ProgramCode, node: SystemEnvironment, place: NodePlace): SystemProcess =>
+  new AsyncIncarnation(code, node, place).process;
+
+class AsyncIncarnation {
+  readonly process: { -readonly [Key in keyof SystemProcess]: SystemProcess[Key] } & Releasable = {
+    // In a simulation, a node that halts crashes within its step.
+    [RELEASE]: () => void (this.isInStep || this.guest.release()),
+    state: undefined,
+    timeout: (timer) => this.step(() => this.guest.fire(timer)),
+  };
+  private readonly guest: SteppedGuest;
+  private readonly node: SystemEnvironment;
+  private readonly file: string;
+  private realm!: GuestRealm;
+  private own: AsyncProcess | undefined;
+  /** The first reason to stop. The user's code cannot catch it. */
+  private failure: Error | undefined;
+  private isInStep = false;
+
+  constructor(code: ProgramCode, node: SystemEnvironment, place: NodePlace) {
+    this.node = node;
+    this.file = basename(code.entry);
+    const owner = {
+      create: this.guarded((create: CreateInGuest, realm: GuestRealm) => {
+        demand(
+          typeof create === 'function',
+          MISUSE.expected(`the default export of ${this.file}`, 'a function that returns a process'),
+        );
+        this.realm = realm;
+        return create(this.environment(), copyInto(realm, place));
+      }),
+      adopt: this.guarded((own: AsyncProcess) => this.adopt(own)),
+    };
+    const options: SteppedGuestOptions = {
+      hostname: `${place.role}-${node.self}`,
+      owner,
+      ended: (end) => {
+        this.failure ??= errorOf(end);
+      },
+    };
+    this.guest = runUnwatched(() => new SteppedGuest(code, node, options));
+    this.step(() => this.guest.start());
+    demand(this.own, MISUSE.waitsInCreate(this.file));
+  }
+
+  private adopt(own: AsyncProcess): void {
+    demand(isMapping(own), MISUSE.expected(`the process of ${this.file}`, 'an object with state and handlers'));
+    checkProcess(this.file, own);
+    this.own = own;
+    for (const name of ASYNC_HANDLERS) {
+      const handler = own[name];
+      if (handler === undefined) continue;
+      demand(
+        !types.isGeneratorFunction(handler),
+        MISUSE.expected(`${name} of ${this.file}`, 'an async function, not a generator'),
+      );
+      this.process[name] = (...given: unknown[]) =>
+        this.enter(() => Reflect.apply(handler, own, copyInto(this.realm, given)));
+    }
+  }
+
+  private enter(callback: () => void): void {
+    if (this.isInStep) callback();
+    else this.step(() => this.guest.enter(callback, undefined, undefined));
+  }
+
+  private step(event: () => void): void {
+    if (!this.guest.isRunning) return;
+    this.isInStep = true;
+    // The guest has its own clocks and promises, and the search for its rejections runs callbacks of the host.
+    runUnwatched(event);
+    this.isInStep = false;
+    if (this.failure === undefined) this.guest.inspect(this.readState);
+    if (this.failure !== undefined) throw this.failure;
+  }
+
+  private readonly readState = this.guarded(() => {
+    this.process.state = copyInto(globalThis, this.own?.state);
+  });
+
+  /** For a function that the guest calls. */
+  private guarded<Given extends unknown[], Result>(call: (...given: Given) => Result): (...given: Given) => Result {
+    return (...given) => {
+      try {
+        return call(...given);
+      } catch (error) {
+        // A library would take a wrong argument, such as an unknown node, for a fault of the network.
+        if (error instanceof BadSystem || error instanceof RangeError) this.failure ??= error;
+        throw error;
+      }
+    };
+  }
+
+  private promised<Result>(task: SystemTask<Result>): Promise<Result> {
+    let resolve: (result: Result) => void;
+    const promise = new this.realm.Promise<Result>((given) => {
+      resolve = given;
+    });
+    this.node.spawn(whenDone(task, (result) => this.enter(() => resolve(copyInto(this.realm, result)))));
+    return promise;
+  }
+
+  private environment(): AsyncEnvironment {
+    const { node } = this;
+    const copying = <Given extends unknown[], Result>(call: (...given: Given) => Result) =>
+      this.guarded((...given: Given) => call(...copyInto(globalThis, given)));
+    return {
+      self: node.self,
+      incarnation: node.incarnation,
+      send: copying(node.send),
+      respond: copying(node.respond),
+      reply: copying(node.reply),
+      refuse: copying(node.refuse),
+      report: copying(node.report),
+      record: copying(node.record),
+      halt: copying(node.halt),
+      storage: { append: copying(node.storage.append), rewrite: copying(node.storage.rewrite) },
+      persist: copying((...records) => this.promised(node.persist(...records))),
+      ask: copying((...given: Parameters<SystemEnvironment['ask']>) => this.promised(node.ask(...given))),
+    };
+  }
+}
+
+function* whenDone<Result>(task: SystemTask<Result>, done: (result: Result) => void): SystemTask {
+  done(yield* task);
+}
+
+function errorOf(end: ProcessEnd): Error {
+  const parts = end.reason === 'exit' ? undefined : end.parts;
+  const [problem, ...frames] = (parts ? parts.problem + parts.frames : end.detail).split(/\n +at /);
+  if (end.reason === 'unsupported-module') return new BadSystem(MISUSE.realIo(problem, frames));
+  return new GuestError(end.reason === 'unhandled-rejection' ? `${problem} (unhandled rejection)` : problem, frames);
+}

@@ -1,0 +1,134 @@
+/**
+ * Could this check fail? After a pass, some runs are made again, and each property and the model get corrupted copies of what they saw.
+ * This is mutation testing of the checks' inputs. It runs after the verdict, so a property with a memory cannot change that.
+ */
+
+import { groupBy } from '../../../core/group-by.ts';
+import { randomStream } from '../../../core/random/random-stream.ts';
+import { checkCalls } from '../history.ts';
+import { watchingGlobals } from '../host/user-code.ts';
+import { fewestNodes } from '../layout.ts';
+import { OCCURRENCES } from '../messages.ts';
+import { copyOf } from '../plain-data.ts';
+import { isReached, PROPERTY_GROUPS } from '../properties.ts';
+import { SteppedRun } from '../schedule/stepped-run.ts';
+import { ChunkSearch, type SystemSearchOptions } from '../search/search-chunk.ts';
+import type { SystemCall, SystemDefinition } from '../system.ts';
+import { DataCorrupter, type DataSlot, slotsOf } from './corrupt-data.ts';
+
+/** Most checks object in the first run. The others may need a rare state. */
+const CORRUPTED_RUNS_MAX = 100;
+/** For each check and run. */
+const TRIES = 200;
+
+/** Throws if the work takes too long: a loop of a property need not end on corrupted data. */
+export type TimeLimit = (work: () => boolean) => boolean;
+
+/** What the simulator fixes in the view of a property. */
+const FIXED = /^\.(?:\.nodes(?:\.(?:\.(?:id|role))?)?)?$/;
+
+class ExaminedCheck {
+  /** False once it has objected, or if it cannot be examined. */
+  isSilent = true;
+  wasCalled = false;
+  private sample: unknown[] | undefined;
+  private calls = 0;
+  private readonly holds: (...given: never[]) => unknown;
+  private readonly slotsIn: (given: unknown[]) => DataSlot[];
+  private readonly corrupter: DataCorrupter;
+  private readonly random = randomStream(0, 'systems/corruption');
+
+  constructor(holds: ExaminedCheck['holds'], slotsIn: ExaminedCheck['slotsIn'], invents: boolean) {
+    this.holds = holds;
+    this.slotsIn = slotsIn;
+    this.corrupter = new DataCorrupter(this.random, invents);
+  }
+
+  /** Keeps a copy of the arguments of one call of each run, chosen uniformly. */
+  see(given: unknown[]): void {
+    if (!this.isSilent || this.random() * ++this.calls >= 1) return;
+    try {
+      this.sample = copyOf(given);
+    } catch {
+      this.isSilent = false;
+    }
+  }
+
+  examine(limit: TimeLimit): void {
+    const { sample } = this;
+    this.sample = undefined;
+    this.calls = 0;
+    if (sample === undefined || !this.isSilent) return;
+    this.wasCalled = true;
+    try {
+      this.isSilent = !limit(() => this.objectsTo(sample));
+    } catch {
+      // A copy has no #private fields.
+      this.isSilent = false;
+    }
+  }
+
+  private objectsTo(sample: unknown[]): boolean {
+    const objects = (): boolean => this.holds(...(sample as never[])) !== true;
+    const slots = this.slotsIn(sample);
+    const hasHiddenData = slots.some(({ value }) => typeof value === 'function');
+    if (hasHiddenData || objects()) return true;
+    this.corrupter.learn(slots);
+    const groups = [...groupBy(slots, ({ path }) => path).values()];
+    for (let i = 0; i < TRIES && groups.length > 0; i++) if (this.corrupter.corrupt(groups, objects)) return true;
+    return false;
+  }
+}
+
+/** A call gets the answer of another call of its kind. An invented answer would also offend a model that sees no writes. */
+function answersOf(calls: SystemCall[]): DataSlot[] {
+  return calls.flatMap((call) => {
+    if (call.endedBefore === undefined) return [];
+    const { f } = call.operation as { f: string };
+    return slotsOf(call, f).filter(({ path }) => path === `${f}.status` || path.startsWith(`${f}.result`));
+  });
+}
+
+/** Pauses before each run. Returns the gaps in words. */
+export function* silentChecks(
+  system: SystemDefinition,
+  options: SystemSearchOptions & { readonly runs: number },
+  limit: TimeLimit,
+): Generator<void, string[]> {
+  const checks = new Map<string, ExaminedCheck>();
+  const groups = PROPERTY_GROUPS.filter((group) => group !== 'sometimes').map((group) => {
+    const getsView = group !== 'everyStep' && group !== 'durable';
+    const slotsIn = (given: unknown[]): DataSlot[] =>
+      slotsOf(given, '').filter(({ path }) => !(getsView && FIXED.test(path)));
+    const properties = Object.entries(system[group] ?? {}).map(([name, property]) => {
+      const check = new ExaminedCheck(property, slotsIn, true);
+      checks.set(OCCURRENCES.objection(name), check);
+      const watched = (...given: unknown[]): unknown => {
+        check.see(given);
+        return property(...given);
+      };
+      return [name, watched];
+    });
+    return [group, Object.fromEntries(properties)];
+  });
+  const fitsModel = (...calls: SystemCall[]): boolean => checkCalls(system, calls) === undefined;
+  const model = new ExaminedCheck(fitsModel, (calls) => answersOf(calls as SystemCall[]), false);
+  if (system.model !== undefined) checks.set(OCCURRENCES.objectionOfModel, model);
+  const search = new ChunkSearch({ ...system, ...Object.fromEntries(groups) }, options, 0);
+  const silent = (): [string, ExaminedCheck][] => [...checks].filter(([, { isSilent }]) => isSilent);
+  for (let run = 0; run < Math.min(options.runs, CORRUPTED_RUNS_MAX) && silent().length > 0; run++) {
+    yield;
+    watchingGlobals(() => search.attempt(run));
+    model.see([...search.lastCalls]);
+    for (const check of checks.values()) check.examine(limit);
+  }
+  return [...silent().flatMap(([gap, { wasCalled }]) => (wasCalled ? gap : [])), ...reachedAtOnce(system)];
+}
+
+/** What `sometimes` must object to is a run in which nothing happens. */
+function reachedAtOnce(system: SystemDefinition): string[] {
+  const names = Object.keys(system.sometimes ?? {});
+  if (names.length === 0) return [];
+  const view = new SteppedRun(system, { nodes: fewestNodes(system), seed: 0 }).view();
+  return names.filter((name) => isReached(system, name, view)).map(OCCURRENCES.unreached);
+}

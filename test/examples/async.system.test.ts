@@ -1,0 +1,1 @@
+import '../../examples/async/election.test.ts';

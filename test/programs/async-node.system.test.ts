@@ -1,0 +1,105 @@
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { asyncNode } from '../../src/programs/async-node/async-node.ts';
+import { defineSystem } from '../../src/search/protocols/define-system.ts';
+import { checkSystem, exploreSystem, replaySystem } from '../../src/testing/index.ts';
+import { folderWith } from '../cli/fivenines.ts';
+
+/** `body` is that of the handler of a call, on line 4. `members` replace those of the process. */
+async function systemOf(body: string, { top = '', members = '', more = {} } = {}) {
+  const code = `import assert from 'node:assert'; ${top}
+const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+export default (env, { peers }) => ({ state: {}, async request(_, call) {
+${body};
+env.reply(call); }, ${members} });`;
+  const create = await asyncNode(join(folderWith({ 'node.mjs': code }), 'node.mjs'));
+  return defineSystem({ name: 'subject', nodes: { server: 2 }, operations: ['go'], create, ...more });
+}
+const check = async (...given: Parameters<typeof systemOf>) => checkSystem(await systemOf(...given), { runs: 30 });
+const PASSED = { verdict: 'passed' };
+
+beforeEach(() => {
+  vi.spyOn(console, 'warn').mockImplementation(() => {});
+  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+});
+afterEach(() => vi.restoreAllMocks());
+
+describe('an async node', () => {
+  it.each([
+    ['a module variable', 'let used;', 'used'],
+    ['a global', '', 'globalThis.used'],
+    ['a prototype', '', 'Map.prototype.used'],
+    ['the environment', '', 'process.env.used'],
+    ['a module of Node', "import util from 'node:util';", 'util.used'],
+    ['a lazy global', '', 'performance.used'],
+  ])('shares %s with no other node or incarnation', async (_, top, place) => {
+    const members = `start() { assert(!${place}); ${place} = 1; }`;
+    expect(await check('', { top, members })).toMatchObject(PASSED);
+  });
+
+  it('starts without the clocks, marks and immediates of an earlier process', async () => {
+    const members = `start() {
+      assert(performance.now() === 0 && performance.getEntries().length === 0 && +setTimeout(() => {}) === 1);
+      const { pid } = process;
+      performance.mark('start');
+      setImmediate(() => assert(pid === process.pid));
+    }`;
+    expect(await check('await sleep(5)', { members })).toMatchObject(PASSED);
+  });
+
+  it('fires its timers in order, and never early', async () => {
+    const body = `const order = []; const begin = Date.now();
+      setImmediate(() => order.push(0));
+      await Promise.all([30, 1, 20].map((ms) => sleep(ms).then(() => order.push(ms))));
+      assert(order.join() === '0,1,20,30' && Date.now() - begin >= 30)`;
+    expect(await check(body)).toMatchObject(PASSED);
+  });
+
+  const race = (wait: string) =>
+    `assert(!this.state.busy); this.state.busy = true; await ${wait}; this.state.busy = false`;
+
+  it.each([
+    'sleep(1)',
+    'new Promise(setImmediate)',
+    'env.persist(1)',
+    "env.ask(peers[0], { kind: 'ping' }, { timeout: 9 })",
+  ])('takes another call during await %s', async (wait) => {
+    const system = await systemOf(race(wait), { members: 'receive() {}' });
+    const { counterexample } = await checkSystem(system, { runs: 30 }).catch((error) => error.report);
+    expect(counterexample.steps).toHaveLength(2);
+    expect(() => replaySystem(system, counterexample.schedule)).toThrow('exception is violated');
+  });
+
+  it('takes none between microtasks', async () => {
+    expect(await check(race('Promise.resolve()'))).toMatchObject(PASSED);
+  });
+
+  it('keeps maps, sets and buffers in messages and states', async () => {
+    const body = `const reply = await env.ask(peers[0], { kind: 'echo', data: new Map([[1, new Set([Buffer.from('a')])]]) });
+      assert(reply.data instanceof Map && String([...reply.data.get(1)][0]) === 'a')`;
+    const members =
+      "state: new Map(), receive: (_, request) => env.respond(request, { kind: 'echoed', data: request.data })";
+    const always = { map: ({ nodes }: { nodes: { state: unknown }[] }) => nodes[0].state instanceof Map };
+    expect(await check(body, { members, more: { always } })).toMatchObject(PASSED);
+  });
+
+  it.each([
+    [
+      "sleep(1).then(() => { throw new Error('lost'); })",
+      /throws Error: lost \(unhandled rejection\)\s+at node\.mjs:4:/,
+    ],
+    ['for (;;) await null', /endless loop/],
+    ['process.exit(3)', /exited with code 3/],
+    ["try { await fetch('http://peer'); } catch {}", /^fetch is not simulated.*runs as a program.*node\.mjs:4/s],
+    ["(await import('node:net')).default.connect(1)", /^node:net \(connect\) is not simulated/],
+    ["try { env.send(peers[0], 'text'); } catch {}", /must be an object with a text as its kind/],
+    ['this.state.self = this.state', /contains itself/],
+  ])('reports %s', (body, message) => expect(check(body)).rejects.toThrow(message));
+
+  it('must not wait before it returns its process', () =>
+    expect(check('', { top: 'await new Promise(setImmediate);' })).rejects.toThrow('move that to async start()'));
+
+  it('cannot be explored', async () => {
+    await expect(exploreSystem(await systemOf(''), { operations: 1 })).rejects.toThrow('cannot copy or compare');
+  });
+});

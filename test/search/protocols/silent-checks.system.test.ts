@@ -1,0 +1,64 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { SystemDefinition } from '../../../src/search/protocols/system.ts';
+import { checkSystem } from '../../../src/testing/index.ts';
+
+type Operation = { f: string; key?: string; value?: number };
+type System = SystemDefinition<{ role: string; data: Map<unknown, unknown>; depth: number }, Operation>;
+
+/** Only the first node takes operations, and it then leads. */
+const STORE: System = {
+  name: 'store',
+  nodes: { primary: 1, spare: 1 },
+  entry: 'primary',
+  faults: [],
+  operations: [{ f: 'read' }, { f: 'write', value: 1 }],
+  create: (env) => ({
+    state: { role: 'follower', data: new Map(), depth: 0 },
+    request({ f, key, value }, call) {
+      this.state.role = 'leader';
+      if (f === 'write') this.state.data.set(key, value);
+      env.reply(call, this.state.data.get(key) ?? null);
+    },
+  }),
+};
+const gapsOf = async (more: Partial<System>) => (await checkSystem({ ...STORE, ...more }, { runs: 30 })).neverOccurred;
+const atMostOne = (role: string): Partial<System> => ({
+  always: { one: ({ nodes }) => nodes.filter(({ state }) => state.role === role).length <= 1 },
+});
+
+beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => {}));
+afterEach(() => vi.restoreAllMocks());
+
+it.each<[string, Partial<System>, string]>([
+  ['a misspelt value', atMostOne('Leader'), 'a failure of "one"'],
+  [
+    'a state that is compared with itself',
+    { everyStep: { grows: (_, after) => after.depth + 1 > after.depth } },
+    'a failure of "grows"',
+  ],
+  [
+    'a model without reads',
+    { model: 'register', operations: [1, 2].map((value) => ({ f: 'write', value })) },
+    'the model',
+  ],
+  ['keys that never repeat', { model: 'register', stamp: (each, call) => ({ ...each, key: `k${call}` }) }, 'the model'],
+  [
+    'a goal that needs no step',
+    { model: 'register', sometimes: { few: ({ history }) => history.length < 2 } },
+    'a run without "few"',
+  ],
+])('a pass names %s', async (_, more, gap) => expect(await gapsOf(more)).toEqual([expect.stringContaining(gap)]));
+
+it('is silent about checks that can fail', async () => {
+  expect(await gapsOf({ ...atMostOne('leader'), model: 'register' })).toEqual([]);
+});
+
+it('survives a property that never ends on corrupted data', async () => {
+  const always: System['always'] = {
+    ends({ nodes }) {
+      for (let left = nodes[0].state.depth; left !== 0; ) left--;
+      return true;
+    },
+  };
+  expect(await gapsOf({ always })).toEqual([]);
+});
