@@ -488,7 +488,8 @@ export function cases(quick) {
   const sections = [
     { title: 'Short commands', rows: shortCommandRows, ...WHOLE_COMMANDS },
     { title: 'Busy systems', rows: [busyTiersRow(quick)], ...WHOLE_COMMANDS },
-    { title: 'Protocol definitions', rows: [...checkSystemRows, ...asyncRaftRows], ...WHOLE_COMMANDS },
+    { title: 'Protocol definitions', rows: checkSystemRows, ...WHOLE_COMMANDS },
+    { title: 'Async code', rows: asyncRaftRows, rate: WHOLE_COMMANDS.rate },
     peers(share, simpy),
     { title: 'Hold model', rows: holdRows, rate: millions },
     {

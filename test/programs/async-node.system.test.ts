@@ -86,7 +86,7 @@ describe('an async node', () => {
   it.each([
     [
       "sleep(1).then(() => { throw new Error('lost'); })",
-      /throws Error: lost \(unhandled rejection\)\s+at node\.mjs:4:/,
+      /throws Error: lost \(unhandled rejection\)\s+in node\.mjs:4:/,
     ],
     ['for (;;) await null', /endless loop/],
     ['process.exit(3)', /exited with code 3/],
@@ -98,6 +98,20 @@ describe('an async node', () => {
 
   it('must not wait before it returns its process', () =>
     expect(check('', { top: 'await new Promise(setImmediate);' })).rejects.toThrow('move that to async start()'));
+
+  it('is audited for durability after its start has ended', async () => {
+    const members =
+      'async start({ records }) { await sleep(1); await env.persist(); this.state.kept = records.length; }, receive() {}';
+    const more = { durable: { saved: (_: unknown, { kept }: { kept: number }) => kept > 0 } };
+    const send = "env.send(peers[0], { kind: 'saved' })";
+    expect(await check(`await env.persist(1); ${send}`, { members, more })).toMatchObject(PASSED);
+    await expect(check(`env.persist(1); ${send}`, { members, more })).rejects.toThrow('saved is violated');
+  });
+
+  it('is called again after healing if a refusal has changed it', async () => {
+    const body = 'if (!this.state.isWarm) { this.state.isWarm = true; return env.refuse(call); }';
+    expect(await check(body, { more: { succeedsAfterHealing: true } })).toMatchObject(PASSED);
+  });
 
   it('cannot be explored', async () => {
     await expect(exploreSystem(await systemOf(''), { operations: 1 })).rejects.toThrow('cannot copy or compare');

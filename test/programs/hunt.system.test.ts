@@ -25,7 +25,7 @@ describe('the Raft example', () => {
 
   it('passes no check that was stopped before its first run', async () => {
     await expect(checkProgram({ plugin, signal: AbortSignal.abort() })).rejects.toThrow(/0 of 100 runs.* aborted/);
-    await expect(checkProgram({ plugin, seconds: 0, seed: 9 })).rejects.toThrow('it checked 0 runs of seed 9');
+    await expect(checkProgram({ plugin, seconds: 0, seed: 9 })).rejects.toThrow('no violation in 0 runs of seed 9');
   });
 
   it('gives the same result twice if its adapter calls Math.random, and restores that function', async () => {

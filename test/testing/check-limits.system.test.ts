@@ -24,11 +24,13 @@ describe.each([
 ])('%s', (_, check) => {
   it('passes when its time is up, and says how much it has checked', async () => {
     await check({ seconds: NO_TIME, runs: 300, seed: 4 });
-    expect(warnings()).toMatch(/passed; it checked 1 of 300 runs of seed 4 \(.*\) until its time was up/);
+    expect(warnings()).toMatch(/no violation in 1 of 300 runs of seed 4 \(.*\) until its time was up/);
   });
 
   it('fails when it is aborted', async () => {
-    await expect(check({ signal: AbortSignal.abort() })).rejects.toThrow(/inconclusive: it checked 1 of .* aborted/);
+    await expect(check({ signal: AbortSignal.abort() })).rejects.toThrow(
+      /inconclusive: no violation in 1 of .* aborted/,
+    );
   });
 
   it('takes its length and its seed from the environment', async () => {
@@ -37,9 +39,7 @@ describe.each([
     await check({ runs: 300 });
     await check({ seed: 'fresh' });
     await check({ seed: 5 });
-    expect(warnings().match(/checked 1 run of seed \d+/g)).toEqual(
-      [77, 77, 5].map((seed) => `checked 1 run of seed ${seed}`),
-    );
+    expect(warnings().match(/in 1 run of seed \d+/g)).toEqual([77, 77, 5].map((seed) => `in 1 run of seed ${seed}`));
   });
 
   it.each([
@@ -70,7 +70,7 @@ it('an abort stops a search that is in progress', async () => {
   const controller = new AbortController();
   const check = checkSystem(relay(), { runs: 1e9, signal: controller.signal });
   controller.abort();
-  await expect(check).rejects.toThrow('it checked 20 of 1,000,000,000 runs');
+  await expect(check).rejects.toThrow('no violation in 20 of 1,000,000,000 runs');
 });
 
 it.each([

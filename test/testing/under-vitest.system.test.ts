@@ -108,7 +108,7 @@ describe('under vitest', () => {
 
   it('a check that is not awaited fails its test', () => {
     expect(output).toMatch(
-      /FAIL .* is not awaited\nError: checkSystem returns a promise that the test does not await[\s\S]*?❯ checks\.test\.ts:8:/,
+      /FAIL .* is not awaited\nError: checkSystem returns a promise that the test does not await[\s\S]*?❯ checks\.test\.ts:7:/,
     );
     expect(output).toMatch(
       /FAIL .* ends before its test\nError: exploreSystem returns a promise that the test does not await/,

@@ -3,8 +3,8 @@
 import { basename } from 'node:path';
 import { types } from 'node:util';
 import { demand, isMapping } from '../../search/protocols/define-system.ts';
+import { type AsyncMembers, IS_STARTING, RELEASE } from '../../search/protocols/host/async-process.ts';
 import { checkProcess } from '../../search/protocols/host/check-process.ts';
-import { RELEASE, type Releasable } from '../../search/protocols/host/release.ts';
 import { runUnwatched } from '../../search/protocols/host/user-code.ts';
 import { GuestError } from '../../search/protocols/host/user-stack.ts';
 import { MISUSE } from '../../search/protocols/messages.ts';
@@ -28,8 +28,12 @@ type CreateInGuest = (environment: AsyncEnvironment, place: NodePlace) => unknow
 const ASYNC_HANDLERS = ['start', 'request', 'receive', 'disconnected'] as const;
 
 /** Follows the user's module in its bundle. TypeScript's CommonJS output nests the default export. */
-const MAIN =
-  '__modules.owner().adopt(await __modules.owner().create(entry.default?.default ?? entry.default, globalThis));';
+const MAIN = `
+const owner = __modules.owner();
+owner.adopt(await owner.create(entry.default?.default ?? entry.default, globalThis), async (work, done) => done(await work));`;
+
+/** It must be a function of the guest: a callback of the host would wait in the host's queue of microtasks. */
+type AwaitInGuest = (work: unknown, done: () => void) => void;
 
 export const bundleNode = (file: string): Promise<ProgramCode> => bundleProgram(file, MAIN);
 
@@ -38,7 +42,7 @@ export const createAsyncProcess = (code: ProgramCode, node: SystemEnvironment, p
   new AsyncIncarnation(code, node, place).process;
 
 class AsyncIncarnation {
-  readonly process: { -readonly [Key in keyof SystemProcess]: SystemProcess[Key] } & Releasable = {
+  readonly process: { -readonly [Key in keyof SystemProcess]: SystemProcess[Key] } & AsyncMembers = {
     // In a simulation, a node that halts crashes within its step.
     [RELEASE]: () => void (this.isInStep || this.guest.release()),
     state: undefined,
@@ -65,7 +69,7 @@ class AsyncIncarnation {
         this.realm = realm;
         return create(this.environment(), copyInto(realm, place));
       }),
-      adopt: this.guarded((own: AsyncProcess) => this.adopt(own)),
+      adopt: this.guarded(this.adopt.bind(this)),
     };
     const options: SteppedGuestOptions = {
       hostname: `${place.role}-${node.self}`,
@@ -79,7 +83,7 @@ class AsyncIncarnation {
     demand(this.own, MISUSE.waitsInCreate(this.file));
   }
 
-  private adopt(own: AsyncProcess): void {
+  private adopt(own: AsyncProcess, awaitInGuest: AwaitInGuest): void {
     demand(isMapping(own), MISUSE.expected(`the process of ${this.file}`, 'an object with state and handlers'));
     checkProcess(this.file, own);
     this.own = own;
@@ -91,7 +95,14 @@ class AsyncIncarnation {
         MISUSE.expected(`${name} of ${this.file}`, 'an async function, not a generator'),
       );
       this.process[name] = (...given: unknown[]) =>
-        this.enter(() => Reflect.apply(handler, own, copyInto(this.realm, given)));
+        this.enter(() => {
+          const work = Reflect.apply(handler, own, copyInto(this.realm, given));
+          if (name !== 'start') return;
+          this.process[IS_STARTING] = true;
+          awaitInGuest(work, () => {
+            this.process[IS_STARTING] = false;
+          });
+        });
     }
   }
 

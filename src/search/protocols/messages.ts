@@ -10,7 +10,7 @@ import type { SystemReport } from './search/search-system.ts';
 import type { SystemCall, SystemDefinition } from './system.ts';
 
 const USE_ASYNC_NODE =
-  'For code with async/await and timers, write create: await asyncNode(file) (docs/guides/testing-a-protocol.md)';
+  'For a node with async/await and timers, write create: await asyncNode(file) (docs/guides/testing-a-protocol.md)';
 
 export const MISUSE = {
   expected: (where: string, what: string): string => `${where} must be ${what}`,
@@ -31,7 +31,7 @@ export const MISUSE = {
   asynchronous: (node: string): string =>
     `a handler of ${node} returns a promise; handlers must do their work before they return. ${USE_ASYNC_NODE}`,
   promisedWork: (who: string): string =>
-    `${who} creates a promise, and the work that it leaves to that promise would never be checked; handlers must do their work before they return. ${USE_ASYNC_NODE}`,
+    `${who} creates a promise, and the work that it leaves to that promise would never be checked; handlers and properties must do their work before they return. ${USE_ASYNC_NODE}`,
   realIo: (problem: string, frames: readonly string[]): string =>
     [
       `${problem}. An async node has only the network and the disk of env; code with sockets or files runs as a program (docs/guides/testing-your-own-code.md)`,

@@ -32,7 +32,8 @@ export const promiseOf: PromiseOf<RaftMessage, RaftState> = (sent, sender, to) =
   return {
     what: `its log up to entry ${index} in term ${term}`,
     about: { terms: [term], indexes: [index] },
-    // Without its term, the follower would let an earlier leader replace these entries.
-    isKept: (restarted) => restarted.term > term || (restarted.term === term && hasEntries(restarted)),
+    // A leader counts only entries of its own term. Without that term, the follower would let an earlier leader replace them.
+    isKept: (restarted) =>
+      restarted.term > term || ((restarted.term === term || entryTerm !== term) && hasEntries(restarted)),
   };
 };

@@ -25,6 +25,7 @@ export class CheckBudget {
   private readonly name: string;
   private readonly begin = performance.now();
   private readonly whenTimeIsUp: StopReason;
+  private hasAnnounced = false;
   private progressDue = PROGRESS_SECONDS.first;
 
   /** `name`: that of the subject. Throws a RangeError for a bad limit. */
@@ -66,6 +67,8 @@ export class CheckBudget {
   }
 
   announce(property: string, run: number): void {
+    if (this.hasAnnounced) return;
+    this.hasAnnounced = true;
     this.print(violationFound(property, run));
     this.progressDue = this.secondsPassed + PROGRESS_SECONDS.first;
   }

@@ -87,7 +87,10 @@ async function huntProgram(options: ProgramCheckOptions, random: RandomSearch, b
     runs,
     seconds: budget.seconds - budget.secondsPassed,
     signal: budget.signal,
-    onProgress: (progress) => progress.shrinking || budget.showProgress(() => runsText(progress.runs, runs)),
+    onProgress: (progress) =>
+      progress.shrinking
+        ? budget.announce('a property', progress.runs)
+        : budget.showProgress(() => runsText(progress.runs, runs)),
     stopAfter: 1,
     jobs: 1,
     threads: INLINE_THREAD,

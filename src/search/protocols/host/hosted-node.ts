@@ -30,8 +30,8 @@ import {
   type SystemTimer,
   type TaskEnvironment,
 } from '../system.ts';
+import { RELEASE, releaseProcess } from './async-process.ts';
 import { HANDLERS } from './check-process.ts';
-import { RELEASE, releaseProcess } from './release.ts';
 import { createProcess, stateAfterRestart } from './restarted-copy.ts';
 import { isTaskReply, isWaitTimer, type TaskHost, Tasks } from './tasks.ts';
 import { RoleUsage } from './usage.ts';

@@ -2,16 +2,18 @@
 
 import { ignore, inertEnvironment } from '../../../algorithms/inert-environment.ts';
 import { defaultValues } from '../../../core/parameters.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { RoleNode } from '../layout.ts';
 import { MISUSE } from '../messages.ts';
 import { copyOf } from '../plain-data.ts';
 import { BadSystem, type SystemDefinition, type SystemEnvironment, type SystemProcess } from '../system.ts';
+import type { SystemTimer } from '../system-names.ts';
+import { type AsyncMembers, IS_STARTING, releaseProcess } from './async-process.ts';
 import { checkProcess } from './check-process.ts';
-import { releaseProcess } from './release.ts';
-import { Tasks } from './tasks.ts';
+import { type TaskHost, Tasks } from './tasks.ts';
 
 /** Its tasks run up to their first wait. */
-const inertTasks = (name: string): Tasks =>
+const inertTasks = (name: string, sync: TaskHost['sync'] = ignore): Tasks =>
   new Tasks({
     name,
     origin: '0',
@@ -20,7 +22,7 @@ const inertTasks = (name: string): Tasks =>
     cancelTimer: ignore,
     append: ignore,
     hasUnsyncedWrites: () => true,
-    sync: ignore,
+    sync,
   });
 
 const inertHost = (self: number, incarnation: number, tasks: Tasks): SystemEnvironment =>
@@ -48,6 +50,9 @@ export function createProcess(
   return process;
 }
 
+/** An async `start` that waits more often is taken for the node's main loop, and counts up to its first wait. */
+const START_WAITS_MAX = 20;
+
 /** The state that the node would have if it restarted with these records. */
 export function stateAfterRestart(
   system: SystemDefinition,
@@ -56,11 +61,27 @@ export function stateAfterRestart(
   records: readonly unknown[],
   wasChecked: boolean,
 ): unknown {
-  const tasks = inertTasks(place.name);
-  const copy = createProcess(system, inertHost(place.id, incarnation, tasks), place, wasChecked);
+  let now = 0;
+  /** When each timer and sync is due. */
+  const waits = new Map<SystemTimer | (() => void), Micros>();
+  const tasks = inertTasks(place.name, (done) => waits.set(done, now));
+  const environment = Object.assign(inertHost(place.id, incarnation, tasks), {
+    now: () => now,
+    setTimer: (timer: SystemTimer, delay: Micros) => waits.set(timer, now + delay),
+    cancelTimer: (timer: SystemTimer) => waits.delete(timer),
+  });
+  const copy: SystemProcess & AsyncMembers = createProcess(system, environment, place, wasChecked);
   tasks.finishStep(copy.start?.({ records: copyOf(records), integrity: 'clean' }));
+  const { state: first } = copy;
+  for (let count = 0; copy[IS_STARTING] && waits.size > 0 && count < START_WAITS_MAX; count++) {
+    const [[next, due]] = [...waits].sort((a, b) => a[1] - b[1]);
+    waits.delete(next);
+    now = due;
+    if (typeof next === 'function') next();
+    else copy.timeout?.(next);
+  }
   releaseProcess(copy);
-  return copy.state;
+  return copy[IS_STARTING] ? first : copy.state;
 }
 
 /** The nodes that take operations. Throws BadSystem if the system has operations and no such node. */

@@ -5,14 +5,14 @@ import type { TracedViolation } from '../../explore/exploration.ts';
 import { THROWN } from '../../explore/properties/failures.ts';
 import { type RunConditions, withBrokenAssumptions } from '../assumptions.ts';
 import { userFrames } from '../host/user-stack.ts';
-import { shorten, show, withoutNumbers } from '../plain-data.ts';
+import { shorten, show } from '../plain-data.ts';
 import { withoutLiveness } from '../properties.ts';
 import type { SystemDefinition } from '../system.ts';
 import { findCycle } from './find-cycle.ts';
 import { heal, isLiveness } from './heal.ts';
 import { RunNarrator } from './narrator.ts';
 import { FAULTS_OF_STEPS, type StepSchedule, type StoredSchedule, storeSchedule } from './schedule.ts';
-import { abridged, printedValue } from './state-changes.ts';
+import { abridged, type PrintedValue, printedValue, stateChanges } from './state-changes.ts';
 import { SteppedRun } from './stepped-run.ts';
 import { walkthroughOf } from './walkthrough-of.ts';
 
@@ -32,6 +32,8 @@ export interface ScheduleReplay {
 }
 
 const HEALED_STEPS_SHOWN = 30;
+/** States may grow with each step, so the cycle of a longer run is found by its messages. */
+const COMPARED_STATES_MAX = 20_000;
 const STATE_LENGTH_MAX = 500;
 
 /** `declared`: the definition that `system` was narrowed from, if the violation must name its broken assumptions. */
@@ -43,9 +45,7 @@ export function explainSchedule(
   // The clocks of an exploration jump, so it says nothing about liveness.
   const checked = schedule.seed === null ? withoutLiveness(system) : system;
   const sentKinds = new Set<string>();
-  const effects: string[] = [];
   const { run, skipped, healedAt } = replay(checked, schedule, ({ last }) => {
-    effects.push(withoutNumbers(show(last.sent.map(({ message }) => message))));
     for (const { message } of last.sent) sentKinds.add(message.kind);
   });
   if (run.violation === undefined) return { skipped, sentKinds };
@@ -54,7 +54,9 @@ export function explainSchedule(
   const isOfLiveness = isLiveness(system, violation.property);
   const isLong = run.length > healedAt + HEALED_STEPS_SHOWN;
   const recurring =
-    isOfLiveness && isLong && !isIdle(run) ? findCycle(steps.slice(healedAt), effects.slice(healedAt + 1)) : undefined;
+    isOfLiveness && isLong && !isIdle(run)
+      ? findCycle(steps.slice(healedAt), effectsOf(checked, schedule, run.length).slice(healedAt))
+      : undefined;
   const ofCycle = recurring?.positions.map((position) => healedAt + position + 1) ?? [];
   const stepCount = recurring ? healedAt + recurring.start : run.length;
   const shownUntil = Math.min(stepCount, healedAt + HEALED_STEPS_SHOWN);
@@ -91,6 +93,22 @@ function replay(system: SystemDefinition, schedule: StepSchedule, observe: (run:
   const healedAt = run.length;
   heal(run);
   return { run, skipped, healedAt };
+}
+
+/** What each step has sent and changed. */
+function effectsOf(system: SystemDefinition, schedule: StepSchedule, length: number): string[] {
+  const effects: string[] = [];
+  let states: PrintedValue[] = [];
+  replay(system, schedule, ({ last: { step, sent }, nodes }) => {
+    if (step === undefined) {
+      states = nodes.map((node) => printedValue(node.view().state));
+      return;
+    }
+    const before = states[step.node];
+    if (length <= COMPARED_STATES_MAX) states[step.node] = printedValue(nodes[step.node].view().state, before);
+    effects.push(`${show(sent.map(({ message }) => message))} ${stateChanges(before, states[step.node])}`);
+  });
+  return effects;
 }
 
 /** Steps count from 1, and 0 is the start. One row stands for those after `shownUntil`, up to `stepCount`. */

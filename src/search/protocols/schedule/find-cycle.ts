@@ -1,6 +1,6 @@
 /**
- * Finds what a run keeps doing while it fails to recover. States seldom repeat, since terms and counters grow, so steps are compared by
- * their nodes and their kinds of messages.
+ * Finds what a run keeps doing while it fails to recover. States seldom repeat, since terms and counters grow, so steps may be equal
+ * only in their nodes and their kinds of messages.
  */
 import { withoutNumbers } from '../plain-data.ts';
 import type { ScheduleStep } from './schedule.ts';
@@ -27,26 +27,23 @@ function kindOf(step: ScheduleStep): string {
   return `${step.node} ${step.type} ${step.type === 'timeout' ? withoutNumbers(detail) : detail}`;
 }
 
-/** `steps`: those after the faults have healed. `effects`: what each has done, without numbers. Undefined if too few of them recur. */
+/** `steps`: those after the faults have healed. `effects`: what each has done. Undefined if too few of them recur. */
 export function findCycle(steps: readonly ScheduleStep[], effects: readonly string[]): RecurringSteps | undefined {
   const kinds = steps.map(kindOf);
   const half = Math.floor(kinds.length / 2);
-  let ofKindsAlone: RecurringSteps | undefined;
-  for (let period = 1; period <= STEPS_MAX && REPEATS_MIN * period <= half; period++) {
-    const periodicFrom = (texts: readonly string[]): number =>
-      texts.findLastIndex((text, i) => i + period < texts.length && text !== texts[i + period]) + 1;
-    const ofKinds = periodicFrom(kinds);
-    if (ofKinds > half) continue;
-    const ofEffects = periodicFrom(effects);
-    const settling = ofEffects > half ? 0 : Math.max(0, ofEffects - ofKinds);
-    const start = ofKinds + period * Math.ceil(settling / period);
-    // An early period may still do things that happen once. The messages of the very last one have not arrived.
-    const late = start + period * (Math.floor((kinds.length - start) / period) - 2);
-    const cycle = { start, positions: range(late, period), isPeriodic: true };
-    if (ofEffects <= half) return cycle;
-    ofKindsAlone ??= cycle;
+  // The strictest comparison that has a period. Early periods of a looser one have steps that happen only once.
+  const exact = kinds.map((kind, i) => `${kind} ${effects[i]}`);
+  const butForNumbers = kinds.map((kind, i) => `${kind} ${withoutNumbers(effects[i])}`);
+  for (const texts of [exact, butForNumbers, kinds]) {
+    const period = range(1, STEPS_MAX).find(
+      (length) => REPEATS_MIN * length <= half && periodicFrom(texts, length) <= half,
+    );
+    if (period === undefined) continue;
+    const first = periodicFrom(kinds, period);
+    const periodFrom = (position: number): number => first + period * Math.ceil((position - first) / period);
+    const start = periodFrom(periodicFrom(texts, period));
+    return { start, positions: range(texts === kinds ? periodFrom(half) : start, period), isPeriodic: true };
   }
-  if (ofKindsAlone !== undefined) return ofKindsAlone;
   const late = kinds.slice(half);
   const recurring = new Set(late.filter((kind, i) => late.indexOf(kind) < i));
   if (late.length < REPEATS_MIN * recurring.size || recurring.size === 0) return undefined;
@@ -64,5 +61,8 @@ export function findCycle(steps: readonly ScheduleStep[], effects: readonly stri
   );
   return { start, positions: range(best.from, best.length), isPeriodic: false };
 }
+
+const periodicFrom = (texts: readonly string[], period: number): number =>
+  texts.findLastIndex((text, i) => i + period < texts.length && text !== texts[i + period]) + 1;
 
 const range = (from: number, length: number): number[] => Array.from({ length }, (_, i) => from + i);

@@ -2,10 +2,12 @@
  * The end of a run: the nodes resume and restart, except after a permanent crash, messages and syncs complete at once and in order, and timers fire on time. A *round* is one
  * timeout with all that follows from it. Clocks keep their skew and drift. The liveness properties are checked one group after the other.
  */
+
 import type { Micros } from '../../../core/time.ts';
 import type { StateViolation } from '../../explore/properties/invariants.ts';
 import { UNRECOVERED } from '../messages.ts';
 import { probeOperations } from '../operations.ts';
+import { show } from '../plain-data.ts';
 import { firstFalse, livenessOf, SUCCEEDS_AFTER_HEALING } from '../properties.ts';
 import type { SystemDefinition } from '../system.ts';
 import type { SteppedRun } from './stepped-run.ts';
@@ -19,6 +21,8 @@ const ROUND_STEPS = 200;
 const STABLE_ROUNDS = 50;
 /** A new call without an answer is repeated after so many rounds. Unanswered calls make a history expensive to check. */
 const PROBE_ROUNDS = 100;
+/** How often all nodes are called in a round, as by the clients of a walk. */
+const PROBE_PASSES = 6;
 
 export const isLiveness = (system: SystemDefinition, property: string): boolean =>
   livenessOf(system).includes(property);
@@ -114,7 +118,8 @@ class Healing {
     /** By node: its last call, and the round of that call. */
     const latest = new Map<number, { readonly call: number; readonly round: number }>();
     let round = 0;
-    this.waitUntil(() => {
+    const progress = (): string => `${run.length - calls.length} ${show(run.view().nodes.map(({ state }) => state))}`;
+    const callEach = (): void => {
       for (const node of entries) {
         const last = latest.get(node);
         if (hasSucceeded()) break;
@@ -122,6 +127,15 @@ class Healing {
         const call = calls.length;
         if (run.perform({ type: 'call', node, operation })) latest.set(node, { call, round });
         this.drain();
+      }
+    };
+    this.waitUntil(() => {
+      // Without timers there is no next round, but a refusal may have changed something, such as a proposer's ballot.
+      for (let pass = 0, before = ''; pass < PROBE_PASSES && !hasSucceeded(); pass++) {
+        const now = run.timers().length === 0 ? progress() : '';
+        if (pass > 0 && (now === before || now === '')) break;
+        before = now;
+        callEach();
       }
       round++;
       return hasSucceeded()

@@ -21,14 +21,14 @@ const SEEN_MAX = 40;
 /** Beyond most limits that a property may set on a number, and on the length of a list. */
 const LARGE = { number: 1_000_000, length: 200 };
 
-/** All values within `data`, at any depth. */
+/** All values within `data`, at any depth. The empty path is that of a list of arguments, which play different parts. */
 export function slotsOf(data: unknown, path: string): DataSlot[] {
   if (!isObject(data) || data instanceof Set || ArrayBuffer.isView(data)) return [];
   const own: DataSlot[] =
     data instanceof Map
       ? [...data].map(([key, value]) => ({ path: `${path}.`, value, set: (other) => data.set(key, other) }))
       : Object.entries(data).map(([key, value]) => ({
-          path: `${path}.${withoutNumbers(key)}`,
+          path: `${path}.${path === '' ? key : withoutNumbers(key)}`,
           value,
           set: (other) => Reflect.set(data, key, other),
         }));
@@ -37,6 +37,8 @@ export function slotsOf(data: unknown, path: string): DataSlot[] {
 
 export class DataCorrupter {
   private readonly seen = new Map<string, unknown[]>();
+  /** A check may use them as keys. */
+  private readonly texts: string[] = [];
   private readonly random: RandomStream;
   private readonly invents: boolean;
 
@@ -50,6 +52,7 @@ export class DataCorrupter {
     for (const { path, value } of slots) {
       const values = getOrCreate(this.seen, path, (): unknown[] => []);
       if (values.includes(value)) continue;
+      if (typeof value === 'string' && this.texts.length < SEEN_MAX) this.texts.push(value);
       values[values.length < SEEN_MAX ? values.length : randomInteger(this.random, SEEN_MAX)] = value;
     }
   }
@@ -86,7 +89,13 @@ export class DataCorrupter {
     if (Array.isArray(value)) return this.otherList(value, () => member);
     if (value instanceof Set) return new Set(this.otherList([...value], (i) => i));
     if (value instanceof Map) return new Map(this.otherList([...value], (i) => [i, member]));
-    return Object.fromEntries(this.otherList(Object.entries(value), (i) => [String(i), member]));
+    // An object keeps its fields: even `a.term >= a.term` would object to a missing one.
+    const keys = this.otherList([], (i) => this.texts[i] ?? String(i));
+    return Object.assign(
+      Object.create(Object.getPrototypeOf(value)),
+      Object.fromEntries(keys.map((key) => [key, member])),
+      value,
+    );
   }
 
   private otherList<T>(list: readonly T[], memberAt: (index: number) => T): T[] {

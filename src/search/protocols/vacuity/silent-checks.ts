@@ -25,7 +25,7 @@ const TRIES = 200;
 export type TimeLimit = (work: () => boolean) => boolean;
 
 /** What the simulator fixes in the view of a property. */
-const FIXED = /^\.(?:\.nodes(?:\.(?:\.(?:id|role))?)?)?$/;
+const FIXED = /^\.0(?:\.nodes(?:\.(?:\.(?:id|role))?)?)?$/;
 
 class ExaminedCheck {
   /** False once it has objected, or if it cannot be examined. */
