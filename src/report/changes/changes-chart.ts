@@ -84,6 +84,7 @@ export function changesPicture(ranking: ChangeRanking): TablePicture {
     key: `${gain}: a longer bar to the right is better. Lines are 95 % intervals.`,
     caption:
       'Each change alone against the baseline, paired by seed. Losses that are larger than the largest gain are cut off.',
+    lengths: { title: gain, unit: ranking.unit },
     columns: [...(hasGoal(ranking) ? ['Goal'] : []), 'Cost added a year'],
     groups: [{ title: '', bars }],
   };

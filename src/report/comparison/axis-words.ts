@@ -60,11 +60,11 @@ export const axisTitle = (axis: Axis): string => capitalized(axisName(axis));
 
 /** Undefined if the values are not different quantities. */
 export function quantityOfAxis(axis: Axis): Quantity | undefined {
-  const numbers = axisQuantity(axis)?.numbers;
+  const { numbers, unit = 'number' } = axisQuantity(axis) ?? {};
   if (numbers === undefined || new Set(numbers).size < axis.values.length) return undefined;
   return {
     title: axisTitle(axis),
-    unit: 'number',
+    unit: unit === 'ppm' || unit === 'bytes per second' ? 'number' : unit,
     settings: numbers.map((number, i) => [number, valueText(axis, i)]),
   };
 }

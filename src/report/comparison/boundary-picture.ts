@@ -65,13 +65,15 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
       length,
     };
   });
-  const title = `${data.axes[boundaries.axis].title}: where the goal holds`;
+  const swept = data.axes[boundaries.axis];
+  const title = `${swept.title}: where the goal holds`;
   return {
     kind: 'table',
     name: 'boundary',
     title,
     key: `${title}. Goal: ${goalText(comparison)}.`,
     caption: '',
+    lengths: { title: `${swept.title} at the boundary of the goal`, unit: swept.quantity?.unit ?? 'number' },
     columns: ['Undecided', 'Fails at', 'Cost per year'],
     groups: [{ title: '', bars }],
   };

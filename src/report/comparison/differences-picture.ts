@@ -7,7 +7,7 @@ import { OUTCOME_COLOURS } from '../theme.ts';
 import type { ChartData, ChartMetric } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
 import { byMean } from './metric-picture.ts';
-import { arrange, labelOf, sentences, viewOfShape } from './picture-view.ts';
+import { arrange, labelOf, lowerCased, sentences, viewOfShape } from './picture-view.ts';
 import { spreadOf } from './sweep-picture.ts';
 
 type Tested = Omit<VariantStanding, 'place' | 'verdict'> & Partial<Pick<VariantStanding, 'verdict'>>;
@@ -101,6 +101,11 @@ export function differencesPicture(data: ChartData, index: number, base = -1): T
     title: `${metric.title}: differences`,
     key: sentences(`${metric.title}: differences, paired by seed. Lines are 95 % intervals.`, note),
     caption: '“+12 seeds” estimates how many more seeds would make a real difference of that size significant.',
+    lengths: {
+      title: `Difference in ${lowerCased(metric.title)}`,
+      unit: metric.unit,
+      unitName: metric.unit === 'share' ? 'percentage points' : metric.unitName,
+    },
     columns: [],
     groups: groups.filter(({ bars }) => bars.length > 0),
   };

@@ -95,9 +95,21 @@ export function byMean({ variants }: ChartData, { means, better }: ChartMetric):
   return (a, b) => tier(a) - tier(b) || score(a) - score(b) || a - b;
 }
 
+/** What a share lacks to 100 %: its title, and the word after a value. */
+function lackOf({ name, title }: ChartMetric): { title: string; word: string } {
+  if (name.startsWith('availability.requests')) return { title: 'Failed requests', word: 'failed' };
+  if (name.startsWith('availability.')) return { title: 'Downtime', word: 'down' };
+  return { title: `100 % − ${lowerCased(title)}`, word: 'missing' };
+}
+
+function lackText({ mean, ci95, runs }: Interval, word: string): string {
+  const lack: Interval = { mean: 1 - mean, ci95: ci95 && [1 - ci95[1], 1 - ci95[0]], runs };
+  return `${columnFormat('share', [lack]).mean(lack)} ${word}`;
+}
+
 export function tablePicture(data: ChartData, view: PictureView, columnsMax = COLUMNS_MAX.table): TablePicture {
   const metric = data.metrics[view.metric];
-  const { title, unit, better, means, notes } = metric;
+  const { title, unit, unitName, better, means, notes } = metric;
   const { series, panels, places, note } = arrange(data, view);
   const entries = entriesOf(
     data,
@@ -107,6 +119,7 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
   );
   const known = means.filter((value) => value !== null);
   const showsLack = unit === 'share' && better === 'higher' && known.every(({ mean }) => mean > NEAR_ONE && mean <= 1);
+  const lack = lackOf(metric);
   const lengthOf = (value: Interval): PictureBar['length'] => {
     const [mean, low, high] = spreadOf(value);
     return showsLack ? [1 - mean, 1 - high, 1 - low] : Number.isFinite(high) ? [mean, low, high] : null;
@@ -136,6 +149,7 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
         ...entry,
         style: isUnmet ? -1 : settings || series.length > SERIES_COLOURS.length || style < 0 ? NEUTRAL : style,
         length: value && lengthOf(value),
+        lengthText: showsLack && value ? lackText(value, lack.word) : undefined,
         isOpenEnded: entry.mark === TIMEOUTS,
       };
     });
@@ -147,7 +161,7 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
     name: 'comparison',
     title: `${title}${DIRECTIONS[better]}`,
     key: sentences(
-      showsLack ? `${title}. Bars show what is missing to 100 %: shorter is better.` : `${title}${direction}.`,
+      showsLack ? `${lack.title}: a shorter bar is better.` : `${title}${direction}.`,
       known.some(({ ci95 }) => ci95 !== null && ci95[0] < ci95[1]) && 'Lines are 95 % intervals.',
       entries.key,
       note,
@@ -156,6 +170,8 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
     ),
     caption: notes,
     labels: only?.title,
+    lengths: { title: showsLack ? lack.title : title, unit, unitName },
+    values: showsLack ? title : undefined,
     columns: entries.columns,
     groups,
   };

@@ -25,6 +25,8 @@ interface TableLayout {
 export const markedValue = ({ text: value, mark }: PictureEntry): string =>
   mark === '' ? value : `${value} · ${mark}`;
 
+const barLabel = (bar: PictureBar): string => markedValue({ ...bar, text: bar.lengthText ?? bar.text });
+
 export const emphasized = ({ emphasis }: PictureEntry, content: readonly Html[]): Html =>
   emphasis === 'bold'
     ? bold(content)
@@ -54,7 +56,7 @@ function layoutOf({ groups, columns: titles }: TablePicture, width: number): Tab
     );
   const labelWidth = isNarrow ? width : Math.min(0.32 * width, names + 1);
   const left = isNarrow ? 0 : indent + labelWidth + GAP;
-  let room = width - left - BOLDER * widest(bars.map(markedValue), SIZE.large) - 8;
+  let room = width - left - BOLDER * widest(bars.map(barLabel), SIZE.large) - 8;
   const fitting: { size: number; heading: string[] }[] = [];
   for (const [column, title] of isNarrow ? [] : titles.entries()) {
     const heading = wrapText(title, HEADING_MAX);
@@ -115,14 +117,25 @@ function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout
     bottom += LINE * lines.length;
     return html`<g font-size="${SIZE.small}">${drawn}</g>`;
   });
-  const words = [...text(label, indent, top + 13), ...text(markedValue(bar), Math.max(zero, mean, high) + 7, y + 13)];
+  const words = [...text(label, indent, top + 13), ...text(barLabel(bar), Math.max(zero, mean, high) + 7, y + 13)];
   return {
     content: entry(bar, html`${marks ?? false}${emphasized(bar, words)}${cells}`),
     height: bottom - top + (isNarrow ? 14 : 8),
   };
 }
 
-export function drawTable(picture: TablePicture, width: number): DrawnPart {
+/** A bar is labelled with what its length shows. A value that differs from it moves to the first column. */
+function withValueColumn(picture: TablePicture): TablePicture {
+  if (picture.values === undefined) return picture;
+  const groups = picture.groups.map(({ title, bars }) => ({
+    title,
+    bars: bars.map((bar) => ({ ...bar, cells: [{ text: bar.text }, ...bar.cells] })),
+  }));
+  return { ...picture, columns: [picture.values, ...picture.columns], groups };
+}
+
+export function drawTable(table: TablePicture, width: number): DrawnPart {
+  const picture = withValueColumn(table);
   const layout = layoutOf(picture, width);
   const ofLabels = wrapText(picture.labels ?? '', layout.isNarrow ? width : 0.45 * width);
   const head = LINE * Math.max(ofLabels.length, ...layout.columns.map(({ heading }) => heading.length));

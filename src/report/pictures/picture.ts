@@ -108,6 +108,8 @@ export interface PictureBar extends PictureEntry {
   readonly style: number | string;
   /** In any unit that all bars share. Null if it was not measured. */
   readonly length: MeanRange | null;
+  /** What its length shows, if that is not its value: `0.03 % failed`. */
+  readonly lengthText?: string;
   /** Its true length is unknown, so it reaches beyond all others and ends in a tip. */
   readonly isOpenEnded?: boolean;
 }
@@ -117,6 +119,10 @@ export interface TablePicture extends PictureBase {
   readonly kind: 'table';
   /** The heading of the labels. */
   readonly labels?: string;
+  /** What the lengths of the bars measure. */
+  readonly lengths: Quantity;
+  /** The heading of the values, which get a column if the bars have a `lengthText`. */
+  readonly values?: string;
   readonly columns: readonly string[];
   readonly groups: readonly { readonly title: string; readonly bars: readonly PictureBar[] }[];
 }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { chartData } from '../../../src/report/comparison/chart-data.ts';
 import { usualPicture } from '../../../src/report/comparison/comparison-pictures.ts';
 import { defaultTradeOff, tradeOffPoints } from '../../../src/report/comparison/trade-off-picture.ts';
+import { drawPicture } from '../../../src/report/pictures/draw-picture.ts';
 import type { GridPicture, LinePicture, Quantity, TablePicture } from '../../../src/report/pictures/picture.ts';
 import { quantityScale } from '../../../src/report/pictures/quantity-scale.ts';
 import { around, BALANCER, beside, compare, P99, QUEUE, RATE } from './invented-runs.ts';
@@ -91,7 +92,7 @@ describe('the first picture', () => {
   it.each([
     [P99, [1, 2, 3], 'a shorter bar is better', 'Random'],
     ['availability.requests', [0.1, 0.2, 0.3], 'a longer bar is better', 'Jump-hash'],
-    ['availability.requests', [0.991, 0.992, 0.993], 'shorter is better', 'Jump-hash'],
+    ['availability.requests', [0.991, 0.992, 0.993], 'a shorter bar is better', 'Jump-hash'],
   ])('says of %s at %j that %s', (metric, values, direction, best) => {
     const { key, groups } = pictureOf(
       values.map((value) => [{ [metric]: value }, { [metric]: value }]),
@@ -131,4 +132,13 @@ it.each<[Quantity['unit'], number[], string]>([
   const { ticks, at } = quantityScale({ title: '', unit }, values, [], 5);
   expect(ticks.map(([, text]) => text).join(', ')).toBe(texts);
   expect(ticks.every(([value], i) => i === 0 || at(value) > at(ticks[i - 1][0]))).toBe(true);
+});
+
+it.each([
+  ['availability.requests', 'failed'],
+  ['availability.time', 'down'],
+])('a bar of %s is labelled with the share that its length shows', (metric, word) => {
+  const runs = [0.9997, 0.98].map((value) => [{ [metric]: value }]);
+  const { html } = drawPicture(pictureOf(runs, { metrics: [metric] }), 900);
+  for (const text of [`0.03 % ${word}`, `2 % ${word}`, '99.97 %', '98 %']) expect(html).toContain(`>${text}</text>`);
 });
