@@ -2,7 +2,7 @@
 import type { Spec, View } from 'vega';
 import type { Config, TopLevelSpec } from 'vega-lite';
 import { type Chart, ROWS, type Row } from './chart.ts';
-import { FONT, VEGA_CONFIG } from './theme.ts';
+import { FONT, PRINT_CONFIG, VEGA_CONFIG } from './theme.ts';
 
 export interface CompiledChart {
   /** Without its rows: see `withRows`. */
@@ -38,12 +38,12 @@ export async function chartToVega(chart: Chart, config: Config = VEGA_CONFIG): P
   return { vega: spec, warnings };
 }
 
-/** The specification with the rows that it refers to by name. */
+/** The specification with the rows that it refers to by name, unless it has its own. */
 function withRows(vega: Spec, rows: readonly Row[]): Spec {
   return {
     ...vega,
     data: vega.data?.map((entry) =>
-      entry.name === ROWS ? { ...entry, values: rows.map((row) => ({ ...row })) } : entry,
+      entry.name === ROWS ? { values: rows.map((row) => ({ ...row })), ...entry } : entry,
     ),
   } as Spec;
 }
@@ -97,14 +97,9 @@ export async function chartToSvg(chart: Chart, { config, width, textWidth }: Svg
   }
 }
 
-/** The drawing that is exported: the chart's own, or else that of its specification. */
-export async function drawChart(
-  chart: Chart,
-  options: SvgOptions = {},
-): Promise<Omit<DrawnChart, keyof CompiledChart>> {
-  const svg = chart.draw?.(options.width);
-  return svg === undefined ? chartToSvg(chart, options) : { svg, ...sizeOf(svg) };
-}
+/** Draws the chart's Vega-Lite file, and nothing else of it. PDF and PNG files are made from this drawing. */
+export const drawFigure = (chart: Chart, options: Omit<SvgOptions, 'config'> = {}): Promise<DrawnChart> =>
+  chartToSvg({ ...chart, spec: chartToSpec(chart), rows: [] }, { ...options, config: {} });
 
 function sizeOf(svg: string): Pick<DrawnChart, 'width' | 'height'> {
   const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];
@@ -146,9 +141,9 @@ export interface PngOptions {
   readonly background?: string;
 }
 
-/** Draws a chart as a PNG: its SVG, rasterised by resvg with the fonts it is handed (without any, text would vanish). */
+/** Draws a chart as a PNG: its figure, rasterised by resvg with the fonts it is handed (without any, text would vanish). */
 export async function chartToPng(chart: Chart, options: PngOptions): Promise<Uint8Array> {
-  const [{ svg }, { Resvg }] = await Promise.all([drawChart(chart), import('@resvg/resvg-js')]);
+  const [{ svg }, { Resvg }] = await Promise.all([drawFigure(chart), import('@resvg/resvg-js')]);
   const drawing = new Resvg(svg, {
     background: options.background ?? '#ffffff',
     fitTo: { mode: 'zoom', value: options.scale ?? 2 },
@@ -169,8 +164,8 @@ export function chartToSpec(chart: Chart): TopLevelSpec {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
     description: chart.caption,
     ...chart.spec,
-    data: { name: ROWS, values },
-    config: VEGA_CONFIG,
+    data: { name: ROWS, values, ...chart.spec.data },
+    config: PRINT_CONFIG,
   } as TopLevelSpec;
 }
 

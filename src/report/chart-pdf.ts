@@ -1,13 +1,12 @@
 /** A chart as vector PDF with embedded fonts, at the exact width of one or two columns of a paper. The libraries load on first use. */
 import type { Chart } from './chart.ts';
-import { drawChart } from './chart-formats.ts';
-import { PRINT_CONFIG } from './theme.ts';
+import { drawFigure } from './chart-formats.ts';
 
 /** In points: 3.33 and 7 inches, as in the two-column templates of ACM and USENIX. */
 export const COLUMN_WIDTHS = { '1col': 240, '2col': 504 } as const;
 
-/** Labels become 8 points. They are 11 pixels high in the charts that Vega draws, and 12 in the others. */
-const pointsPerPixel = (chart: Chart): number => 8 / (chart.draw ? 12 : 11);
+/** Labels of 11 pixels become 8 points. */
+const POINTS_PER_PIXEL = 8 / 11;
 
 export interface PdfOptions {
   /** In points. */
@@ -50,8 +49,8 @@ export async function chartToPdf(chart: Chart, { width, fontFiles }: PdfOptions)
       .font(isBold(item) ? bold : regular)
       .fontSize(item.fontSize ?? 11)
       .widthOfString(text);
-  const pixels = width / pointsPerPixel(chart);
-  const drawn = await drawChart(chart.atWidth?.(pixels) ?? chart, { config: PRINT_CONFIG, width: pixels, textWidth });
+  const pixels = width / POINTS_PER_PIXEL;
+  const drawn = await drawFigure(chart.atWidth?.(pixels) ?? chart, { width: pixels, textWidth });
   // A chart whose labels leave no room for its plot stays wider than asked, and is scaled down.
   const scale = width / Math.max(pixels, drawn.width);
   document.addPage({ size: [width, Math.ceil(drawn.height * scale)], margin: 0 });

@@ -17,7 +17,7 @@ export interface Chart {
   readonly title: string;
   /** What it shows and how to read it, in one or two sentences. */
   readonly caption: string;
-  /** Refers to its data by the name `rows` and does not carry them: see `chartToSpec` for a file that stands alone. */
+  /** Its data have the name `rows`. Unless it carries their values, they are the chart's `rows`: see `chartToSpec`. */
   readonly spec: TopLevelSpec;
   readonly rows: readonly Row[];
   /** The fields of `rows` that a table shows, in its order. Those that `spec` reads must match `[A-Za-z0-9_]+`. */
@@ -26,7 +26,7 @@ export interface Chart {
   readonly opensTime?: true;
   /** The chart laid out for another total width, in pixels. Absent: only its plot is made narrower or wider. */
   atWidth?(width: number): Chart;
-  /** Its own drawing as SVG, at a total width in pixels. Absent: Vega draws `spec`. */
+  /** Its drawing for a page and an SVG file, at a total width in pixels. Absent: Vega draws `spec`. */
   draw?(width?: number): string;
 }
 

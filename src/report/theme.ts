@@ -111,10 +111,11 @@ export const VEGA_CONFIG: Config = {
   range: { category: [...CATEGORY_COLOURS] },
 };
 
-/** For paper: solid black text and axes, and no margin. */
+/** For paper: solid black text and axes, and hardly a margin. */
 export const PRINT_CONFIG: Config = {
   ...VEGA_CONFIG,
-  padding: 1,
+  background: 'white',
+  padding: 2,
   axis: {
     ...VEGA_CONFIG.axis,
     domainOpacity: 1,

@@ -8,7 +8,7 @@ import { metricInfo } from '../../engine/measure/metric-info.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { Result, RunResult } from '../../engine/measure/result.ts';
 import type { Chart } from '../../report/chart.ts';
-import { chartToCsv, chartToPng, chartToSpec, drawChart } from '../../report/chart-formats.ts';
+import { chartToCsv, chartToPng, chartToSpec, chartToSvg } from '../../report/chart-formats.ts';
 import { COLUMN_WIDTHS, chartToPdf } from '../../report/chart-pdf.ts';
 import { allCharts } from '../../report/charts/all-charts.ts';
 import { withFindings } from '../../report/findings/with-findings.ts';
@@ -132,7 +132,7 @@ export async function writeCharts(
 type ChartFiles = Readonly<Record<string, string | Uint8Array>>;
 
 const WRITERS: Readonly<Record<ChartFormat, (chart: Chart) => Promise<ChartFiles>>> = {
-  svg: async (chart) => ({ '.svg': (await drawChart(chart)).svg }),
+  svg: async (chart) => ({ '.svg': chart.draw?.() ?? (await chartToSvg(chart)).svg }),
   png: async (chart) => ({ '.png': await chartToPng(chart, { fontFiles: reportFontFiles() }) }),
   async pdf(chart) {
     const files: Record<string, Uint8Array> = {};

@@ -99,7 +99,7 @@ function pictureControls(view: PictureView, change: (view: PictureView) => void)
   const picture = metricPicture(data, view);
   const arranged = arrange(data, view);
   const coloured = stylesOfSeries(data, view, arranged).flatMap((style, i) => (style < 0 ? [] : i));
-  const isLog = picture.kind === 'lines' && lineLayout(picture, PICTURE_WIDTHS.wide).y.isLog === true;
+  const isLog = picture.kind === 'lines' && lineLayout(picture, PICTURE_WIDTHS.wide).y.mapping.type === 'log';
   return [
     menu('metric', 'metric', metricOptions, metric, (value) => change({ ...view, metric: value, isLog: undefined })),
     shapes.length > 1 &&

@@ -44,13 +44,14 @@ function boundOf({ baseline }: ChangeRanking, { value }: RankedChange): string {
   return value?.censored ? '≤ ' : '';
 }
 
-export function changesPicture(ranking: ChangeRanking): TablePicture {
+/** `isWhole`: no bar is cut off, as a figure with an axis needs. */
+export function changesPicture(ranking: ChangeRanking, isWhole = false): TablePicture {
   // One very harmful change must not shrink the gains to nothing.
   const most = Math.max(
     0,
     ...ranking.ranked.map((change) => (verdictOf(change) === 'better' && change.gain?.mean) || 0),
   );
-  const clipped = (gain: number): number => Math.max(gain, -most || -Infinity);
+  const clipped = (gain: number): number => (isWhole ? gain : Math.max(gain, -most || -Infinity));
   const bars = goalFirst(ranking.ranked, ranking).map((change): PictureBar => {
     const { name, variant, gain } = change;
     const [low, high] = gain?.ci95 ?? [gain?.mean ?? 0, gain?.mean ?? 0];
@@ -82,10 +83,10 @@ export function changesPicture(ranking: ChangeRanking): TablePicture {
     name: 'changes',
     title: `${gain}, and cost added`,
     key: `${gain}: a longer bar to the right is better. Lines are 95 % intervals.`,
-    caption:
-      'Each change alone against the baseline, paired by seed. Losses that are larger than the largest gain are cut off.',
+    caption: `Each change alone against the baseline, paired by seed.${isWhole ? '' : ' Losses that are larger than the largest gain are cut off.'}`,
     lengths: { title: gain, unit: ranking.unit },
     columns: [...(hasGoal(ranking) ? ['Goal'] : []), 'Cost added a year'],
+    printsColumns: true,
     groups: [{ title: '', bars }],
   };
 }
@@ -93,7 +94,7 @@ export function changesPicture(ranking: ChangeRanking): TablePicture {
 export function changesChart(ranking: ChangeRanking): Chart {
   const picture = changesPicture(ranking);
   const rows = picture.groups[0].bars.map(({ row }) => row);
-  return pictureChart(picture, { rows, fields: { mark: 'bar', x: 'change', y: ['gain', 'gain_low', 'gain_high'] } });
+  return pictureChart(picture, rows, changesPicture(ranking, true));
 }
 
 /** The rows of changes.csv, as a chart so that the CSV writer of charts can write them. */

@@ -72,7 +72,9 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
     name: 'boundary',
     title,
     key: `${title}. Goal: ${goalText(comparison)}.`,
-    caption: '',
+    caption: bars.some(({ length }) => length && length[1] < length[2])
+      ? 'Thin lines reach over undecided values.'
+      : '',
     lengths: { title: `${swept.title} at the boundary of the goal`, unit: swept.quantity?.unit ?? 'number' },
     columns: ['Undecided', 'Fails at', 'Cost per year'],
     groups: [{ title: '', bars }],
@@ -104,6 +106,7 @@ export function boundaryPicture(comparison: Comparison, data: ChartData): Pictur
           : line.met === undefined
             ? undefined
             : data.axes[boundaries.axis].values[data.variants[line.met].at[boundaries.axis]].text,
+      caveat: line.shape === 'everywhere' ? (direction === 'up to' ? '≥' : '≤') : undefined,
       detail: `${lineLabel(comparison, line)}: ${whereMet(comparison, line)}`,
     });
   }

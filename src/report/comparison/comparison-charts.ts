@@ -5,15 +5,16 @@ import { loadSweep, serviceOfLatency } from '../../simulation/compare/saturation
 import { changesChart } from '../changes/changes-chart.ts';
 import type { Chart, Row } from '../chart.ts';
 import type { LinePicture } from '../pictures/picture.ts';
-import { MEAN_FIELDS, pictureChart } from '../pictures/picture-chart.ts';
+import { pictureChart } from '../pictures/picture-chart.ts';
 import { seriesStyle } from '../pictures/series-style.ts';
 import { type ChartData, chartData } from './chart-data.ts';
 import { axisColumns } from './comparison-files.ts';
 import { comparisonPictures, namedByMetric, slug, usualPicture } from './comparison-pictures.ts';
 import { differencesPicture } from './differences-picture.ts';
+import { printedMetric } from './metric-picture.ts';
 import { arrange, type PictureView, viewOfShape, withFewLines } from './picture-view.ts';
 import { sweepPicture } from './sweep-picture.ts';
-import { defaultTradeOff, tradeOffPicture, tradeOffPoints } from './trade-off-picture.ts';
+import { defaultTradeOff, printedTradeOff, tradeOffPicture, tradeOffPoints } from './trade-off-picture.ts';
 
 /** The names of the metrics on the horizontal and on the vertical axis. */
 export type MetricPlot = readonly [x: string, y: string];
@@ -63,7 +64,7 @@ function metricChart(comparison: Comparison, data: ChartData, metric: number): C
     .filter((axis) => axis !== along)
     .sort((a, b) => Number(isNumeric(a)) - Number(isNumeric(b)) || axes[b].values.length - axes[a].values.length)
     .slice(0, 1);
-  const { panels, places } = arrange(data, { along, series, held: [] }, Infinity);
+  const { places } = arrange(data, { along, series, held: [] }, Infinity);
   const columnsOf = axisColumns(comparison);
   const rows = places.map((place): Row => {
     const { at } = variants[place.variant];
@@ -81,12 +82,9 @@ function metricChart(comparison: Comparison, data: ChartData, metric: number): C
       ...columnsOf(place.variant),
       ...(means.some((value) => value?.censored) && { censored: means[place.variant]?.censored === true }),
       ...(saturated && along === load && { saturated: saturated[place.variant] }),
-      draw_panel: panels[place.panel],
     };
   });
-  const [mark, x] = isNumeric(along) ? (['line', 'x'] as const) : (['bar', 'x_text'] as const);
-  const fields = { mark, x, y: MEAN_FIELDS, series: 'series', panel: 'draw_panel' };
-  return pictureChart(usualPicture(data, metric), { rows, fields });
+  return pictureChart(usualPicture(data, metric), rows, printedMetric(data, metric));
 }
 
 function differencesChart(comparison: Comparison, data: ChartData, metric: number): Chart[] {
@@ -95,7 +93,7 @@ function differencesChart(comparison: Comparison, data: ChartData, metric: numbe
   const { name, unit } = data.metrics[metric];
   const columnsOf = axisColumns(comparison);
   const ranked = viewOfShape(data, metric, 'table').series;
-  const rows = picture.groups.flatMap(({ title, bars }) =>
+  const rows = picture.groups.flatMap(({ bars }) =>
     bars.map(({ row, variant }) => ({
       ...row,
       variant: ranked
@@ -104,14 +102,11 @@ function differencesChart(comparison: Comparison, data: ChartData, metric: numbe
       metric: name,
       unit,
       ...columnsOf(variant),
-      draw_panel: title,
     })),
   );
-  const fields = { mark: 'bar', x: 'variant', y: ['difference', 'low', 'high'], panel: 'draw_panel' } as const;
-  return [pictureChart(namedByMetric(data, metric, picture), { rows, fields })];
+  // The caption explains marks that only the page has.
+  return [pictureChart(namedByMetric(data, metric, picture), rows, { ...picture, caption: '' })];
 }
-
-const XY_FIELDS = { x: 'x', y: ['y', 'y_low', 'y_high'] } as const;
 
 function tradeOffChart(data: ChartData): Chart[] {
   const usual = defaultTradeOff(data);
@@ -133,7 +128,7 @@ function tradeOffChart(data: ChartData): Chart[] {
     label_right: true,
     label_below: false,
   }));
-  return [pictureChart(picture, { rows, fields: { ...XY_FIELDS, mark: 'point', series: 'variant' } })];
+  return [pictureChart(picture, rows, printedTradeOff(data, usual, picture))];
 }
 
 export interface DrawnPlot {
@@ -176,9 +171,9 @@ export function metricPlots(comparison: Comparison, whole: ChartData, plots: rea
 function plotChart(comparison: Comparison, { picture, data, view, across }: DrawnPlot): Chart {
   const x = data.metrics[across];
   const y = data.metrics[view.metric];
-  const { series, panels, places } = arrange(data, view, Infinity);
+  const { places } = arrange(data, view, Infinity);
   const columnsOf = axisColumns(comparison);
-  const rows = places.map(({ variant, ...place }) => ({
+  const rows = places.map(({ variant }) => ({
     ...columnsOf(variant),
     x_metric: x.name,
     x_unit: x.unit,
@@ -187,13 +182,6 @@ function plotChart(comparison: Comparison, { picture, data, view, across }: Draw
     y_unit: y.unit,
     ...meanColumns('y', y.means[variant]),
     ...(y.saturated && { saturated: y.saturated[variant] }),
-    draw_series: series[place.series],
-    draw_panel: panels[place.panel],
-    draw_order: variant,
   }));
-  const mark = view.along < 0 ? 'point' : 'line';
-  return pictureChart(picture, {
-    rows,
-    fields: { ...XY_FIELDS, mark, series: 'draw_series', panel: 'draw_panel', order: 'draw_order' },
-  });
+  return pictureChart(picture, rows);
 }

@@ -91,5 +91,5 @@ function sweepTable(data: ChartData): TablePicture | undefined {
   const table = tablePicture(data, viewOfShape(data, data.pictured, 'table'));
   return table.columns.length === 0
     ? undefined
-    : { ...table, name: 'other-metrics', title: 'Each value with its other metrics' };
+    : { ...table, name: 'other-metrics', title: 'Each value with its other metrics', printsColumns: true };
 }

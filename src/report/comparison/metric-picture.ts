@@ -7,8 +7,8 @@ import { SERIES_COLOURS } from '../pictures/series-style.ts';
 import type { ChartData, ChartMetric } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
 import { markOf, TIMEOUTS } from './marks.ts';
-import { arrange, labelOf, lowerCased, type PictureView, sentences } from './picture-view.ts';
-import { DIRECTIONS, spreadOf, sweepPicture } from './sweep-picture.ts';
+import { arrange, defaultView, labelOf, lowerCased, type PictureView, sentences } from './picture-view.ts';
+import { DIRECTIONS, quantityOfMetric, spreadOf, sweepPicture } from './sweep-picture.ts';
 
 const COLUMNS_MAX = { table: 4, grid: 2 };
 /** A metric that was not requested gets a column if it differs by this share. */
@@ -221,6 +221,7 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
       note,
     ),
     caption: notes,
+    quantity: quantityOfMetric(metric),
     across: sideOf(across),
     down: sideOf(down),
     columns: entries.columns.map(lowerCased),
@@ -239,4 +240,22 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
 export function metricPicture(data: ChartData, view: PictureView): Picture {
   if (view.shape === 'grid') return gridPicture(data, view);
   return (view.shape === 'lines' && sweepPicture(data, view)) || tablePicture(data, { ...view, along: -1 });
+}
+
+/** The picture of a metric for print. A grid has no room for intervals, so it becomes groups of bars unless it is large. */
+export function printedMetric(data: ChartData, metric: number): Picture {
+  const usual = defaultView(data, metric);
+  const isSmallGrid = usual.shape === 'grid' && data.variants.length <= DETAILED_CELLS_MAX;
+  const picture = metricPicture(data, isSmallGrid ? { ...usual, shape: 'table' } : usual);
+  const overstated = data.metrics[metric].means.flatMap((value, variant) =>
+    value?.corrected ? labelOf(data, variant) : [],
+  );
+  return {
+    ...picture,
+    ...(picture.kind === 'grid' && { key: arrange(data, usual).note }),
+    caption: sentences(
+      picture.caption,
+      overstated.length > 0 && `Too high, because the runs missed failure states: ${overstated.join('; ')}.`,
+    ),
+  };
 }

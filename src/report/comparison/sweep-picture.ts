@@ -25,7 +25,8 @@ const GREY_NAMES_MAX = 8;
 export const spreadOf = ({ mean, ci95 }: Interval): MeanRange => [mean, ...(ci95 ?? ([mean, mean] as const))];
 
 export const quantityOfMetric = ({ title, unit, unitName, better }: ChartMetric): Quantity => ({
-  title: `${title}${DIRECTIONS[better]}`,
+  title,
+  direction: DIRECTIONS[better],
   unit,
   unitName,
 });
@@ -100,6 +101,7 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
       label:
         [isBound && (value?.censored ? format.mean(value) : '≥'), markAt(variant)].filter(Boolean).join(', ') ||
         undefined,
+      caveat: isBound ? '≥' : undefined,
       detail: value ? `${labelOf(data, variant)}: ${format.mean(value)} ${format.margin(value)}`.trimEnd() : '',
       isFaint: data.goal
         ? data.variants[variant].goal === 'missed'

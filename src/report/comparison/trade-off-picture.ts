@@ -1,6 +1,7 @@
 /** Two metrics of every variant, and the frontier: the variants that no other variant beats in both (Pareto). */
 import type { Interval } from '../../simulation/compare/comparison.ts';
 import type { LinePicture, PicturePoint } from '../pictures/picture.ts';
+import { SERIES_COLOURS } from '../pictures/series-style.ts';
 import type { ChartData, ChartMetric } from './chart-data.ts';
 import { arrange, choicesOf, lowerCased, sentences, variedOf } from './picture-view.ts';
 import { quantityOfMetric, spreadOf } from './sweep-picture.ts';
@@ -94,6 +95,7 @@ export function tradeOffPicture(data: ChartData, tradeOff: TradeOff): LinePictur
         all.length <= LABELS_MAX || point.isOnFrontier
           ? `${point.name}${point.x.censored || point.y.censored ? ' (≥)' : ''}`
           : '',
+      caveat: point.x.censored || point.y.censored ? '≥' : undefined,
       detail: point.name,
     }));
   const isJudged = all.some(({ isUnbeaten }) => isUnbeaten);
@@ -125,5 +127,23 @@ export function tradeOffPicture(data: ChartData, tradeOff: TradeOff): LinePictur
         })),
       },
     ],
+  };
+}
+
+/** For print, a legend names the points, since Vega-Lite cannot keep labels apart. The unbeaten variants get their styles first. */
+export function printedTradeOff(data: ChartData, { held }: TradeOff, picture: LinePicture): LinePicture {
+  const [unbeaten, beaten, frontier] = picture.lines;
+  const markers = [...unbeaten.points, ...beaten.points].map((point, i) => ({
+    ...beaten,
+    ...(i < SERIES_COLOURS.length ? { series: point.detail ?? '', style: i } : { style: -1 - SERIES_COLOURS.length }),
+    points: [point],
+  }));
+  return {
+    ...picture,
+    key: sentences(
+      data.requirements !== '' && `Required for the frontier: ${data.requirements}.`,
+      arrange(data, { along: -1, series: variedOf(data), held }).note,
+    ),
+    lines: [...markers, ...(frontier.points.length > 1 ? [{ ...frontier, series: 'Pareto frontier', style: -1 }] : [])],
   };
 }

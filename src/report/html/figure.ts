@@ -3,7 +3,7 @@ import type { Spec } from 'vega';
 import type { Chart } from '../chart.ts';
 import { chartToSvg, widthSignalOf } from '../chart-formats.ts';
 import { holdNumbers } from '../format.ts';
-import { VEGA_CONFIG } from '../theme.ts';
+import { PRINT_CONFIG } from '../theme.ts';
 import type { FigureData } from './figure-data.ts';
 import { type Html, html, trusted } from './html.ts';
 
@@ -31,7 +31,7 @@ export async function renderFigure(chart: Chart): Promise<Figure> {
       widthSignal: widthSignalOf(vega),
       opensTime: chart.opensTime,
       ...(zoomed ? { zoom: { signal: 'zoom_start', domain: [0, end] } } : {}),
-      spec: { $schema: 'https://vega.github.io/schema/vega-lite/v6.json', ...chart.spec, config: VEGA_CONFIG },
+      spec: { $schema: 'https://vega.github.io/schema/vega-lite/v6.json', ...chart.spec, config: PRINT_CONFIG },
     },
   };
 }

@@ -14,12 +14,18 @@ interface Placed extends Omit<PicturePoint, 'y'> {
 }
 
 /** Upwards, from above a marker. */
-const ARROW = 'M0,-7L0,-18M-3,-14L0,-18L3,-14';
+export const ARROW = 'M0,-7L0,-18M-3,-14L0,-18L3,-14';
 /** The radius of a marker, with some space. */
 const MARKER = 6;
 
 /** More bands would blur into one, and are drawn fainter. */
 const BANDS_MAX = 3;
+
+export const bandOpacity = ({ lines }: LinePicture, panel: number): number =>
+  lines.filter((line) => line.panel === panel && line.style >= 0).length > BANDS_MAX ? 0.05 : 0.15;
+
+export const hasMarkers = (along: LinePicture['along'], { only, style }: PictureLine): boolean =>
+  typeof along !== 'string' && only !== 'line' && (style >= 0 || only === 'markers');
 
 /** The pieces of a line between its interruptions. */
 function piecesOf({ points }: PictureLine, { x, y, width, height }: LineLayout): Placed[][] {
@@ -71,21 +77,20 @@ function drawMarker(line: PictureLine, point: Placed, { x, width }: LineLayout):
   return html`<g stroke="${colour}" fill="none"${isFaint && html` stroke-opacity="0.35"`}><title>${detail}</title>${bars !== '' && html`<path d="${bars}"/>`}<path pointer-events="all" transform="translate(${at} ${mean})" d="${marker}${hasArrow && ARROW}" stroke-width="1.5"/></g>`;
 }
 
-function drawLine({ along, lines }: LinePicture, line: PictureLine, layout: LineLayout): Html {
+function drawLine(picture: LinePicture, line: PictureLine, layout: LineLayout): Html {
+  const { along } = picture;
   const pieces = piecesOf(line, layout);
   if (along === 'rank') return drawRanks(line, pieces.flat(), layout);
   const { colour } = seriesStyle(line.style);
   const inSteps = along === 'time';
   const joined = line.only === 'markers' ? [] : pieces.filter((piece) => piece.length > 1);
   const path = stroke(line, joined.map((piece) => `M${through(piece, 'mean', inSteps)}`).join(''));
-  const isMarked = typeof along !== 'string' && line.only !== 'line' && (line.style >= 0 || line.only === 'markers');
-  if (isMarked) return html`${path}${pieces.flat().map((point) => drawMarker(line, point, layout))}`;
+  if (hasMarkers(along, line)) return html`${path}${pieces.flat().map((point) => drawMarker(line, point, layout))}`;
   const band = joined.map(
     (piece) => `M${through(piece, 'low', inSteps)} ${through(piece.toReversed(), 'high', inSteps)}Z`,
   );
-  const isCrowded = lines.filter(({ panel, style }) => panel === line.panel && style >= 0).length > BANDS_MAX;
   const lone = pieces.filter((piece) => piece.length === 1).flat();
-  return html`${line.style >= 0 && html`<path d="${band}" fill="${colour}" opacity="${isCrowded ? 0.05 : 0.15}" pointer-events="none"/>`}${path}${lone.map(({ at, mean }) => html`<circle cx="${at}" cy="${mean}" r="1.6" fill="${colour}"/>`)}`;
+  return html`${line.style >= 0 && html`<path d="${band}" fill="${colour}" opacity="${bandOpacity(picture, line.panel)}" pointer-events="none"/>`}${path}${lone.map(({ at, mean }) => html`<circle cx="${at}" cy="${mean}" r="1.6" fill="${colour}"/>`)}`;
 }
 
 type Box = readonly [left: number, right: number, top: number, bottom: number];

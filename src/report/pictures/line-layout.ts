@@ -1,6 +1,6 @@
 /** The scales of a picture of lines, the grid of its panels, and where its series are named. */
 import type { LinePicture, PictureLine } from './picture.ts';
-import { type PictureScale, quantityScale } from './quantity-scale.ts';
+import { ninesOf, type PictureScale, quantityScale, scaleOf } from './quantity-scale.ts';
 import { BOLDER, textWidth, widest } from './svg-text.ts';
 
 export interface LineLayout {
@@ -27,13 +27,17 @@ function horizontalScale({ along, lines }: LinePicture, width: number): PictureS
   const room = Math.max(3, Math.round(width / 75));
   if (along === 'rank') {
     const ticks = [1, most].map((rank) => [rank, String(rank)] as const);
-    return { title: 'Servers, from the highest value to the lowest', ticks, at: (rank) => (rank - 0.4) / (most + 0.2) };
+    const scale = scaleOf({ title: 'Server, by rank', unit: 'number' }, ticks, {
+      type: 'linear',
+      domain: [0.4, most + 0.6],
+    });
+    return { ...scale, title: 'Servers, from the highest value to the lowest' };
   }
   if (along === 'percentile') {
-    const nines = (share: number): number => -Math.log10(1 - share);
     const shares = [0.5, 0.9, 0.99, 0.999, 0.9999].filter((share) => share <= most);
     const ticks = shares.map((share) => [share, `${Number((100 * share).toPrecision(6))} %`] as const);
-    return { title: 'Percentile', ticks, at: (share) => nines(share) / nines(most) };
+    const scale = scaleOf({ title: 'Percentile', unit: 'share' }, ticks, { type: 'nines', domain: [0, ninesOf(most)] });
+    return { ...scale, title: 'Percentile' };
   }
   if (along !== 'time')
     return quantityScale(

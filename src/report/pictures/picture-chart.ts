@@ -1,77 +1,43 @@
-/** A picture as a chart for export. Its Vega-Lite file is a plain chart of the same data, as a start for changes of one's own. */
+/** A picture as a chart for export. Its SVG file is the drawing of the page; its PDF and PNG files are a Vega-Lite figure. */
 import type { TopLevelSpec } from 'vega-lite';
-import { type Chart, ROWS, type Row } from '../chart.ts';
+import { replaceHidden } from '../../core/sanitize-text.ts';
+import type { Chart, Row } from '../chart.ts';
 import { WIDTH } from '../charts/layout.ts';
 import { drawPicture, PICTURE_WIDTHS } from './draw-picture.ts';
-import { type Picture, rowsOfPicture, X_COLUMNS } from './picture.ts';
+import { linesFigure } from './lines-figure.ts';
+import { type Picture, rowsOfPicture } from './picture.ts';
+import { gridFigure, tableFigure } from './table-figure.ts';
 
-/** The rows of a chart's CSV file, and the fields that its Vega-Lite file draws. */
-export interface PictureData {
-  readonly rows: readonly Row[];
-  /** Fields of the rows that are no columns of the file begin with `draw_`. */
-  readonly fields: {
-    readonly mark: 'line' | 'bar' | 'point';
-    readonly x: string;
-    readonly y: readonly [mean: string, low: string, high: string];
-    readonly series?: string;
-    readonly panel?: string;
-    /** The position along a line. Default: `x`. */
-    readonly order?: string;
-  };
+/** Names come from scenario files, and neither XML nor Vega's expressions allow every character. */
+function withVisibleText<Value>(value: Value): Value {
+  if (typeof value === 'string') return replaceHidden(value, (hidden) => (/\s/.test(hidden) ? ' ' : '')) as Value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withVisibleText) as Value;
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, withVisibleText(part)])) as Value;
 }
 
-function plainSpec(picture: Picture, { rows, fields }: PictureData): TopLevelSpec {
-  const { mark, x, y, series, panel, order } = fields;
-  const isVaried = (field: string | undefined): boolean => new Set(rows.map((row) => row[field ?? ''])).size > 1;
-  const isNamed = rows.some((row) => typeof row[x] === 'string');
-  const [across, up] = isNamed ? ['y', 'x'] : ['x', 'y'];
-  const lines = picture.kind === 'lines' ? picture : undefined;
-  const value = (field: string): object => ({ field, type: 'quantitative', title: lines?.y.title ?? picture.title });
-  const bySeries = isVaried(series) && { field: series, type: 'nominal', title: null };
-  const title = typeof lines?.along === 'object' ? lines.along.title : isNamed ? null : x;
-  const unit = {
-    width: isVaried(panel) ? WIDTH / 3 : WIDTH,
-    encoding: {
-      [across]: { field: x, title, ...(isNamed ? { type: 'nominal', sort: null } : { type: 'quantitative' }) },
-      ...(bySeries && isNamed && { yOffset: bySeries }),
-    },
-    layer: [
-      {
-        mark,
-        encoding: {
-          [up]: value(y[0]),
-          ...(bySeries && { color: { ...bySeries, legend: { labelLimit: 0, direction: 'vertical' } } }),
-          ...(order && mark === 'line' && { order: { field: order, type: 'quantitative' } }),
-        },
-      },
-      ...(rows.some((row) => row[y[1]] !== null)
-        ? [{ mark: { type: 'rule', opacity: 0.4 }, encoding: { [up]: value(y[1]), [`${up}2`]: { field: y[2] } } }]
-        : []),
-    ],
-  };
-  const facet = { field: panel, type: 'nominal', title: null, sort: null, header: { labelLimit: 0 } };
-  return { data: { name: ROWS }, ...(isVaried(panel) ? { facet, columns: 3, spec: unit } : unit) } as TopLevelSpec;
+function figureOf(picture: Picture, width: number): object {
+  if (picture.kind === 'table') return tableFigure(picture, width);
+  return picture.kind === 'grid' ? gridFigure(picture, width) : linesFigure(picture, width);
 }
 
-export const MEAN_FIELDS = ['mean', 'low', 'high'] as const;
-
-function ownData(picture: Picture): PictureData {
-  const rows = rowsOfPicture(picture);
-  if (picture.kind !== 'lines') return { rows, fields: { mark: 'bar', x: 'variant', y: MEAN_FIELDS } };
-  const x = typeof picture.along === 'string' ? X_COLUMNS[picture.along] : 'x';
-  const mark = picture.along === 'rank' ? 'bar' : 'line';
-  return { rows, fields: { mark, x, y: MEAN_FIELDS, series: 'series', panel: 'panel' } };
-}
-
-export function pictureChart(picture: Picture, data = ownData(picture)): Chart {
-  const { name, title, caption } = picture;
-  return {
-    name,
-    title,
-    caption,
-    spec: plainSpec(picture, data),
-    rows: data.rows,
-    columns: Object.keys(data.rows[0] ?? {}).filter((column) => !column.startsWith('draw_')),
-    draw: (width = PICTURE_WIDTHS.wide) => drawPicture(picture, width).html,
-  };
+/** `rows`: those of its CSV file. `printed`: what the figure shows, where paper needs another arrangement than the page. */
+export function pictureChart(
+  picture: Picture,
+  rows: readonly Row[] = rowsOfPicture(picture),
+  printed = picture,
+): Chart {
+  const hasFaintBars =
+    printed.kind === 'table' && printed.groups.some(({ bars }) => bars.some(({ emphasis }) => emphasis === 'grey'));
+  const atWidth = (width: number): Chart => ({
+    name: picture.name,
+    title: picture.title,
+    caption: [printed.key, hasFaintBars && 'Faint bars are ruled out.', printed.caption].filter(Boolean).join(' '),
+    spec: figureOf(withVisibleText(printed), width) as TopLevelSpec,
+    rows,
+    columns: Object.keys(rows[0] ?? {}),
+    atWidth,
+    draw: (pixels = PICTURE_WIDTHS.wide) => drawPicture(picture, pixels).html,
+  });
+  return atWidth(WIDTH);
 }

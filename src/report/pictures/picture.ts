@@ -1,6 +1,6 @@
 /**
- * The pictures of comparisons as plain data. `draw-picture.ts` draws each of them, and the page, the lab and the exported files
- * all show that drawing.
+ * The pictures of comparisons as plain data. `draw-picture.ts` draws each of them, for the page, the lab and the SVG file.
+ * `picture-chart.ts` makes the figure for print.
  */
 import type { MetricMeaning } from '../../engine/measure/metric-meaning.ts';
 import type { MarkedFault } from '../../simulation/compare/profiles/profile.ts';
@@ -9,6 +9,8 @@ import type { Row } from '../chart.ts';
 export interface Quantity {
   /** In words, without the unit. */
   readonly title: string;
+  /** Follows the title on a screen: `, lower is better`. */
+  readonly direction?: string;
   readonly unit: MetricMeaning['unit'];
   /** Stands in the title, instead of a unit at each tick: `requests/s`, `nines`. */
   readonly unitName?: string;
@@ -26,7 +28,7 @@ interface PictureBase {
   /** Safe as the name of a file. */
   readonly name: string;
   readonly title: string;
-  /** DrawnPart above the picture: what a reader needs to read it alone. */
+  /** Drawn above the picture: what a reader needs to read it alone. */
   readonly key: string;
   /** Stands below the picture on a page, and in captions.txt. */
   readonly caption: string;
@@ -39,6 +41,8 @@ export interface PicturePoint {
   readonly y: MeanRange | null;
   /** Written beside the point, if there is room. */
   readonly label?: string;
+  /** The part of the label without which the point would mislead, such as `≥`. A figure for print has only this. */
+  readonly caveat?: string;
   /** Shown on pointing. */
   readonly detail?: string;
   readonly isFaint?: boolean;
@@ -124,6 +128,8 @@ export interface TablePicture extends PictureBase {
   /** The heading of the values, which get a column if the bars have a `lengthText`. */
   readonly values?: string;
   readonly columns: readonly string[];
+  /** The columns are its subject, so the figure for print has them too. */
+  readonly printsColumns?: true;
   readonly groups: readonly { readonly title: string; readonly bars: readonly PictureBar[] }[];
 }
 
@@ -142,6 +148,7 @@ export interface GridSide {
 
 export interface GridPicture extends PictureBase {
   readonly kind: 'grid';
+  readonly quantity: Quantity;
   readonly across: GridSide;
   readonly down: GridSide;
   readonly columns: readonly string[];
@@ -151,7 +158,7 @@ export interface GridPicture extends PictureBase {
 
 export type Picture = LinePicture | TablePicture | GridPicture;
 
-export const X_COLUMNS = { time: 'seconds', percentile: 'quantile', rank: 'rank' };
+const X_COLUMNS = { time: 'seconds', percentile: 'quantile', rank: 'rank' };
 
 /** The data of a picture. Lines that only guide the eye have none. */
 export function rowsOfPicture(picture: Picture): Row[] {

@@ -4,7 +4,13 @@ import type { Quantity } from './picture.ts';
 
 export interface PictureScale {
   readonly title: string;
-  readonly isLog?: boolean;
+  readonly quantity: Quantity;
+  /** `at` in the terms of Vega-Lite, which lacks the type `nines`. The domain of that type is in nines. */
+  readonly mapping: {
+    readonly type: 'linear' | 'log' | 'symlog' | 'nines';
+    readonly domain: readonly [low: number, high: number];
+    readonly constant?: number;
+  };
   /** In ascending order. */
   readonly ticks: readonly (readonly [value: number, text: string])[];
   /** Where a value lies, from 0 to 1. Values beyond the scale lie at its ends. */
@@ -48,9 +54,12 @@ const RATIO_FOR_LOG = 20;
 /** The room for markers at the ends, as a share of the scale. */
 const MARGIN = 0.05;
 
+export const displayUnits = ({ unit, unitName }: Quantity): readonly DisplayUnit[] =>
+  unitName === undefined || unit === 'share' ? DISPLAY_UNITS[unit] : LARGE_NUMBERS;
+
 /** The largest unit of which the value is at least `times` as much. */
-function unitFor({ unit, unitName }: Quantity, value: number, times: number): DisplayUnit {
-  const units = unitName === undefined || unit === 'share' ? DISPLAY_UNITS[unit] : LARGE_NUMBERS;
+function unitFor(quantity: Quantity, value: number, times: number): DisplayUnit {
+  const units = displayUnits(quantity);
   return units.find(([, size]) => value >= times * size) ?? units[units.length - 1];
 }
 
@@ -96,47 +105,63 @@ function extent(values: readonly number[]): [least: number, most: number] {
     : [finite.reduce((a, b) => Math.min(a, b)), finite.reduce((a, b) => Math.max(a, b))];
 }
 
-function scaleBetween(low: number, high: number, bend: (value: number) => number): PictureScale['at'] {
-  return (value) => (bend(Math.min(high, Math.max(low, value))) - bend(low)) / (bend(high) - bend(low) || 1);
+export const ninesOf = (share: number): number => -Math.log10(Math.max(0, 1 - share));
+
+const SCALE_NOTES = { linear: '', log: ', logarithmic', symlog: ', logarithmic', nines: ', in steps of one nine' };
+
+export function scaleOf(
+  quantity: Quantity,
+  ticks: PictureScale['ticks'],
+  mapping: PictureScale['mapping'],
+): PictureScale {
+  const { title, direction = '', unitName } = quantity;
+  const { type, domain, constant = 0 } = mapping;
+  const [low, high] = domain;
+  const bend = type === 'log' || type === 'symlog' ? (value: number): number => Math.log(value + constant) : Number;
+  return {
+    title: `${title}${direction}${unitName === undefined ? '' : ` (${unitName})`}${SCALE_NOTES[type]}`,
+    quantity,
+    mapping,
+    ticks,
+    at(value) {
+      const within = Math.min(high, Math.max(low, type === 'nines' ? ninesOf(value) : value));
+      return (bend(within) - bend(low)) / (bend(high) - bend(low) || 1);
+    },
+  };
 }
 
 /** Settings from 0 over several orders of magnitude need a scale that is linear near 0 and logarithmic beyond. */
-function settingsScale(title: string, ticks: PictureScale['ticks'], values: readonly number[]): PictureScale {
+function settingsScale(quantity: Quantity, ticks: PictureScale['ticks'], values: readonly number[]): PictureScale {
   const [least, most] = extent([...ticks.map(([value]) => value), ...values]);
   const [smallest] = extent(ticks.flatMap(([value]) => (value > 0 ? value : [])));
   const sorted = ticks.toSorted(([a], [b]) => a - b);
   // Evenly spaced settings stay so, however wide their range is.
   const isSkewed = sorted[(sorted.length - 1) >> 1][0] < (least + most) / 4;
   const isLog = least >= 0 && smallest > 0 && most >= RATIO_FOR_LOG * smallest && isSkewed;
-  const bend = isLog ? (value: number): number => Math.log(least > 0 ? value : value + smallest / 2) : Number;
-  const at = scaleBetween(least, most, bend);
-  return {
-    title: isLog ? `${title}, logarithmic` : title,
-    ticks: sorted,
-    at: (value) => MARGIN + (1 - 2 * MARGIN) * at(value),
-  };
+  const type = isLog ? (least > 0 ? 'log' : 'symlog') : 'linear';
+  const scale = scaleOf(quantity, sorted, {
+    type,
+    domain: [least, most],
+    ...(type === 'symlog' && { constant: smallest / 2 }),
+  });
+  return { ...scale, at: (value) => MARGIN + (1 - 2 * MARGIN) * scale.at(value) };
 }
 
 /** Losses this far below the largest would all lie on the line of 100 %. */
 const RATIO_FOR_NINES = 50;
 
 /** Each further nine takes the same height, and 100 % lies a step above the last. Undefined if a linear scale tells the means apart. */
-function ninesScale(title: string, means: readonly number[]): PictureScale | undefined {
+function ninesScale(quantity: Quantity, means: readonly number[]): PictureScale | undefined {
   const losses = [...new Set(means)].map((mean) => 1 - mean).sort((a, b) => a - b);
   const largest = losses[losses.length - 1];
   if (losses[0] < 0 || !(RATIO_FOR_NINES * losses[1] <= largest)) return undefined;
   const first = Math.max(0, Math.floor(-Math.log10(largest)));
   const last = Math.ceil(-Math.log10(losses[0] || losses[1]));
   const shares = Array.from({ length: last - first + 1 }, (_, i) => 1 - 10 ** -(first + i));
-  const at = scaleBetween(first, losses[0] === 0 ? last + 1 : last, Number);
-  return {
-    title: `${title}, in steps of one nine`,
-    ticks: [...shares, ...(losses[0] === 0 ? [1] : [])].map((share) => [
-      share,
-      `${Number((100 * share).toPrecision(14))} %`,
-    ]),
-    at: (share) => at(-Math.log10(Math.max(0, 1 - share))),
-  };
+  const ticks = [...shares, ...(losses[0] === 0 ? [1] : [])].map(
+    (share) => [share, `${Number((100 * share).toPrecision(14))} %`] as const,
+  );
+  return scaleOf(quantity, ticks, { type: 'nines', domain: [first, losses[0] === 0 ? last + 1 : last] });
 }
 
 /** `ends`: those of the intervals around the `means`. `room`: about how many ticks fit. `isExact`: it ends at the largest value. */
@@ -147,9 +172,8 @@ export function quantityScale(
   room: number,
   isExact = false,
 ): PictureScale {
-  const title = quantity.unitName === undefined ? quantity.title : `${quantity.title} (${quantity.unitName})`;
-  if (quantity.settings) return settingsScale(title, quantity.settings, means);
-  const inNines = quantity.isAvailability && quantity.isLog === undefined && ninesScale(title, means);
+  if (quantity.settings) return settingsScale(quantity, quantity.settings, means);
+  const inNines = quantity.isAvailability && quantity.isLog === undefined && ninesScale(quantity, means);
   if (inNines) return inNines;
   const [leastMean, mostMean] = extent(means);
   const [smallest] = extent(means.filter((mean) => mean > 0));
@@ -161,12 +185,10 @@ export function quantityScale(
     const low = least / 1.25;
     const high = most * 1.25;
     const ticks = logTicks(quantity, low, high, room);
-    return {
-      title: `${title}, logarithmic`,
-      isLog: true,
-      ticks: ticks.length > 1 ? ticks : linearTicks(quantity, low, high, room),
-      at: scaleBetween(low, high, Math.log),
-    };
+    return scaleOf(quantity, ticks.length > 1 ? ticks : linearTicks(quantity, low, high, room), {
+      type: 'log',
+      domain: [low, high],
+    });
   }
   // What matters of shares near 100 % is what they lack.
   const isNearOne = quantity.unit === 'share' && leastMean > 0.5 && mostMean <= 1;
@@ -175,7 +197,7 @@ export function quantityScale(
   const low = least === 0 ? 0 : least - spare;
   const finite = isNearOne ? Math.min(1, most + spare) : most + spare;
   const ticks = linearTicks(quantity, low, finite, room);
-  if (!means.includes(Infinity)) return { title, ticks, at: scaleBetween(low, finite, Number) };
+  if (!means.includes(Infinity)) return scaleOf(quantity, ticks, { type: 'linear', domain: [low, finite] });
   const high = finite + (finite - low) / room;
-  return { title, ticks: [...ticks, [high, '∞']], at: scaleBetween(low, high, Number) };
+  return scaleOf(quantity, [...ticks, [high, '∞']], { type: 'linear', domain: [low, high] });
 }

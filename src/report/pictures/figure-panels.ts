@@ -1,0 +1,22 @@
+import { FIGURE_TEXT } from './figure-axis.ts';
+import { wrapText } from './svg-text.ts';
+
+/** Repeats a view of Vega-Lite for each value of the field `panel`, unless there is only one without a title. `room`: for a line of a title. */
+export function inPanels<View extends { width: number }>(
+  view: View,
+  titles: readonly string[],
+  columns: number,
+  room = view.width,
+): object {
+  if (titles.join('') === '') return view;
+  const lines = titles.map((title) => wrapText(title, room, FIGURE_TEXT + 0.5));
+  const header = {
+    labelFontSize: 11,
+    labelLimit: 0,
+    labelPadding: 4,
+    ...(lines.some(({ length }) => length > 1) && {
+      labelExpr: `${JSON.stringify(lines)}[indexof(${JSON.stringify(titles)}, datum.value)]`,
+    }),
+  };
+  return { facet: { field: 'panel', title: null, sort: titles, header }, columns, spacing: 12, spec: view };
+}

@@ -1,0 +1,181 @@
+/** A picture of lines as a Vega-Lite figure: the same points on the same scales, without the winners and their marks. */
+import { ROWS, type Row } from '../chart.ts';
+import { INK } from '../theme.ts';
+import { ARROW, bandOpacity, hasMarkers } from './draw-series.ts';
+import { FIGURE_TEXT, type FigureAxis, figureAxis } from './figure-axis.ts';
+import { inPanels } from './figure-panels.ts';
+import { type LineLayout, lineLayout } from './line-layout.ts';
+import type { LinePicture, PictureLine } from './picture.ts';
+import { type SeriesStyle, seriesStyle } from './series-style.ts';
+import { widest, wrapText } from './svg-text.ts';
+
+/** In pixels: the line in a symbol of the legend, and the room for the vertical axis. */
+const SYMBOL = 24;
+const AXIS = 60;
+/** At this size, Vega draws the path of a symbol in pixels. */
+const UNSCALED = 4;
+
+const nameOf = ({ series, style }: PictureLine): string => series || (style < 0 ? 'Others' : 'Simulated');
+
+/** A row for each point, and one for each fault. JSON has no infinity, so that lies at the end of its scale. */
+function rowsOf({ along, lines, panels }: LinePicture, scales: LineLayout): Row[] {
+  const finite = (value: number, axis: 'x' | 'y'): number =>
+    value === Infinity ? scales[axis].mapping.domain[1] : value;
+  const points = lines.flatMap((line, index) =>
+    line.points.map(({ x, xSpread, y, caveat, isFaint, hasArrow }, order): Row => {
+      const [mean = null, low = null, high = null] = y?.map((value) => finite(value, 'y')) ?? [];
+      const isAlone = !line.points[order - 1]?.y && !line.points[order + 1]?.y;
+      return {
+        panel: panels[line.panel].title,
+        series: nameOf(line),
+        style: line.style,
+        ...(line.only !== 'markers' && { line: index, order }),
+        x: finite(x, 'x'),
+        ...(xSpread && { x_low: finite(xSpread[1], 'x'), x_high: finite(xSpread[2], 'x') }),
+        mean,
+        low,
+        high,
+        ...(y && (hasMarkers(along, line) || isAlone) && { marker: true }),
+        ...(isFaint && { faint: true }),
+        ...(hasArrow && { arrow: true }),
+        ...(caveat && { caveat }),
+      };
+    }),
+  );
+  const faults = panels.flatMap(({ title, faults = [] }) =>
+    faults.map(({ kind, startSeconds, endSeconds }) => ({
+      panel: title,
+      fault: kind,
+      x: startSeconds,
+      x_high: endSeconds,
+    })),
+  );
+  return [...points, ...faults];
+}
+
+/** Vega-Lite would dash the marker itself, so the symbol is one path of the dashes and the marker. */
+function legendSymbol({ along }: LinePicture, line: PictureLine): string {
+  const { dash, marker } = seriesStyle(line.style);
+  // The two moves draw nothing, and give all symbols the same bounds.
+  const path = [`M${-SYMBOL / 2},-5M${SYMBOL / 2},5`, hasMarkers(along, line) ? marker : ''];
+  const steps = dash.includes(0) ? [SYMBOL] : dash;
+  for (let i = 0, at = 0; at < SYMBOL && line.only !== 'markers'; at += steps[i++ % steps.length]) {
+    if (i % 2 === 0)
+      path.push(`M${(at - SYMBOL / 2).toFixed(1)},0h${Math.min(steps[i % steps.length], SYMBOL - at).toFixed(1)}`);
+  }
+  return path.join('');
+}
+
+function legendOf(picture: LinePicture, series: readonly PictureLine[], width: number): object | null {
+  if (series.length < 2) return null;
+  const room = width - AXIS;
+  const labels = series.map((line) => wrapText(nameOf(line), room - SYMBOL, FIGURE_TEXT));
+  const fitting = Math.max(1, Math.floor(room / (widest(labels.flat(), FIGURE_TEXT) + SYMBOL)));
+  return {
+    title: null,
+    columns: Math.ceil(series.length / Math.ceil(series.length / fitting)),
+    offset: 8,
+    rowPadding: 0,
+    ...(labels.some(({ length }) => length > 1) && { labelExpr: `${JSON.stringify(labels)}[datum.index]` }),
+    labelLimit: 0,
+    labelOffset: SYMBOL / 2 + 2,
+    symbolType: { expr: `${JSON.stringify(series.map((line) => legendSymbol(picture, line)))}[datum.index]` },
+    symbolSize: UNSCALED,
+    symbolStrokeWidth: 1.3,
+    symbolOpacity: 1,
+  };
+}
+
+/** A mark and its encoding, for the rows that have the field. */
+type Layer = readonly [field: string, mark: object, encoding: object];
+
+function layersOf(picture: LinePicture, x: FigureAxis, y: FigureAxis, width: number): Layer[] {
+  const { along, lines } = picture;
+  const series = [...new Map(lines.map((line) => [nameOf(line), line])).values()].sort(
+    (a, b) => Number(a.style < 0) - Number(b.style < 0),
+  );
+  const styles = [...new Set(lines.map(({ style }) => style))];
+  // Vega-Lite merges the legends of one field, even those that are turned off. So only the stroke reads the field `series`.
+  const byStyle = (part: keyof SeriesStyle) => ({
+    field: 'style',
+    scale: { domain: styles, range: styles.map((style) => seriesStyle(style)[part]) },
+    legend: null,
+  });
+  const point = { x: x.channel('x'), y: y.channel('mean') };
+  const interval = { ...point, y: y.channel('low'), y2: y.field('high') };
+  if (along === 'rank') {
+    const size = { expr: `0.8 * (scale('x', 2) - scale('x', 1))` };
+    return [
+      [
+        'mean',
+        { type: 'rule', strokeWidth: size, opacity: 0.6 },
+        { ...point, y2: { value: 'height' }, stroke: byStyle('colour') },
+      ],
+      ['mean', { type: 'rule', color: INK, strokeWidth: 0.7 }, interval],
+    ];
+  }
+  const stroke = {
+    field: 'series',
+    scale: { domain: series.map(nameOf), range: series.map(({ style }) => seriesStyle(style).colour) },
+    legend: legendOf(picture, series, width),
+  };
+  const opacity = { condition: { test: 'datum.faint', value: 0.45 }, value: 1 };
+  const path = { interpolate: along === 'time' ? 'step' : 'linear', invalid: 'break-paths-filter-domains' };
+  const detail = { field: 'line' };
+  const unlessContext = (value: number, ofContext: number) => ({
+    condition: { test: 'datum.style < 0', value: ofContext },
+    value,
+  });
+  const symbol = { type: 'point', size: UNSCALED, strokeWidth: 1.3 };
+  const intervals: Layer[] =
+    typeof along === 'string'
+      ? [
+          [
+            'line',
+            { type: 'area', ...path },
+            { ...interval, detail, fill: byStyle('colour'), opacity: unlessContext(bandOpacity(picture, 0), 0) },
+          ],
+        ]
+      : [
+          ['marker', { type: 'rule' }, { ...interval, stroke, opacity }],
+          ['x_low', { type: 'rule' }, { ...point, x: x.channel('x_low'), x2: x.field('x_high'), stroke, opacity }],
+        ];
+  return [
+    ['fault', { type: 'rect', fill: INK, stroke: INK, opacity: 0.08 }, { x: point.x, x2: x.field('x_high') }],
+    ...intervals,
+    [
+      'line',
+      { type: 'line', strokeJoin: 'round', ...path },
+      {
+        ...point,
+        stroke,
+        strokeDash: byStyle('dash'),
+        strokeWidth: unlessContext(1.5, 1),
+        detail,
+        order: { field: 'order', type: 'quantitative' },
+      },
+    ],
+    ['marker', symbol, { ...point, stroke, shape: byStyle('marker'), opacity }],
+    ['arrow', { ...symbol, shape: ARROW }, { ...point, stroke }],
+    ['caveat', { type: 'text', dy: -10 }, { ...point, text: { field: 'caveat' } }],
+  ];
+}
+
+/** `width`: of the whole figure, in pixels. */
+export function linesFigure(picture: LinePicture, width: number): object {
+  const layout = lineLayout(picture, width);
+  const isAlone = picture.panels.length === 1;
+  const plot = { width: Math.floor((width - AXIS) / layout.columns) - 12, height: isAlone ? 180 : 115 };
+  const x = figureAxis(layout.x, ['x'], plot.width);
+  const y = figureAxis(layout.y, ['mean', 'low', 'high'], plot.height + 20);
+  const values = rowsOf(picture, layout);
+  const layer = layersOf(picture, x, y, width)
+    .filter(([field]) => values.some((row) => field in row))
+    .map(([field, mark, encoding]) => ({ transform: [{ filter: `isValid(datum.${field})` }], mark, encoding }));
+  const titles = picture.panels.map(({ title }) => title);
+  return {
+    data: { name: ROWS, values },
+    transform: [...x.transform, ...y.transform],
+    ...inPanels({ ...plot, layer }, titles, layout.columns),
+  };
+}
