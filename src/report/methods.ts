@@ -139,12 +139,16 @@ function seedsInWords(seeds: readonly number[]): string {
 }
 
 function provenance({ version, engine, scenario, interrupted, isEarly }: Stored): string {
-  const { name, sha256, overrides, plugins = [] } = scenario;
+  const { name, sha256, overrides, plugins = [], warmupSeconds } = scenario;
   return paragraph(
     `We simulated the scenario “${name}” (SHA-256 ${sha256}) with the deterministic discrete-event simulator ` +
       `fivenines ${version}${engine === undefined ? '' : ` (engine ${engine})`}.`,
     overrides.length > 0 && `These values replaced those of the file: ${overrides.join(', ')}.`,
     plugins.length > 0 && `Plug-ins: ${plugins.map((each) => `${each.file} (SHA-256 ${each.sha256})`).join(', ')}.`,
+    warmupSeconds !== undefined &&
+      (warmupSeconds === 0
+        ? 'There was no warm-up.'
+        : `Measurements began after a warm-up of ${formatSeconds(warmupSeconds)}.`),
     interrupted && `The simulation was ${isEarly ? 'still running' : 'interrupted'}, so some planned runs are missing.`,
   );
 }

@@ -108,6 +108,7 @@ function assemble(
       ...(context.plugins === undefined ? {} : { plugins: context.plugins }),
       ...(assumptions && { assumptions }),
       durationSeconds: scenario.duration / 1e6,
+      warmupSeconds: scenario.warmup / 1e6,
       runs: scenario.runs,
       ...(isOneOff(scenario) ? { scripted: true } : {}),
       ...(probes.length === 0 ? {} : { probes }),

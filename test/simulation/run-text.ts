@@ -6,7 +6,7 @@ import type { Scenario } from '../../src/scenario/scenario.ts';
 import { assembleResult } from '../../src/simulation/assemble-result.ts';
 import { type RunOptions, runScenario } from '../../src/simulation/run-scenario.ts';
 
-function scenarioOf(text: string): Scenario {
+export function scenarioOf(text: string): Scenario {
   const parsed = parseScenario({ name: 'test', text, sha256: '' }, { force: true });
   if (!parsed.ok) throw new Error(parsed.problems.map(({ message }) => message).join('\n'));
   return parsed.scenario;

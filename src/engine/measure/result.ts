@@ -302,6 +302,8 @@ export interface ScenarioText {
   /** The plug-ins that were loaded. Absent if there were none. */
   readonly plugins?: readonly UsedPlugin[];
   readonly assumptions?: ScenarioAssumptions;
+  /** The simulated time before the measurement. Absent before version 0.7.0, and if the variants of a comparison differ in it. */
+  readonly warmupSeconds?: number;
 }
 
 /** The guesses and gaps of a scenario that has `assumed` or `leftOut`. */

@@ -272,11 +272,18 @@ function profilesOf(table: RunTable): Pick<Comparison, 'profiles'> {
   return profiles.some(Boolean) ? { profiles } : {};
 }
 
-function commonTo(scenarios: readonly Scenario[]): Pick<Comparison['scenario'], 'scripted' | 'targets'> {
+function commonTo(
+  scenarios: readonly Scenario[],
+): Pick<Comparison['scenario'], 'scripted' | 'targets' | 'warmupSeconds'> {
   const clients = scenarios.flatMap((each) => each.clients);
   const targets = new Map(clients.map(({ name, target }) => [name, target]));
   for (const { name, target } of clients) if (targets.get(name) !== target) targets.delete(name);
-  return { ...(scenarios.every(isOneOff) && { scripted: true }), targets: Object.fromEntries(targets) };
+  const isWarmupShared = new Set(scenarios.map(({ warmup }) => warmup)).size === 1;
+  return {
+    ...(scenarios.every(isOneOff) && { scripted: true }),
+    ...(isWarmupShared && { warmupSeconds: toSeconds(scenarios[0].warmup) }),
+    targets: Object.fromEntries(targets),
+  };
 }
 
 /** Those asked for, each once, then the others. */

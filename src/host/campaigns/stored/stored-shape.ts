@@ -68,7 +68,14 @@ const ASSUMPTIONS = record({
   unreached: list(text),
   loss: orAbsent(record({ share: number, first: list(record({ path: text, share: number })) })),
 });
-const SCENARIO = { name: text, sha256: text, text, overrides: list(text), assumptions: orAbsent(ASSUMPTIONS) };
+const SCENARIO = {
+  name: text,
+  sha256: text,
+  text,
+  overrides: list(text),
+  assumptions: orAbsent(ASSUMPTIONS),
+  warmupSeconds: orAbsent(number),
+};
 const INTERVAL = record({ mean: number, ci95: orNull(list(number, 2)), runs: number });
 
 const RESULT = record({
