@@ -2,6 +2,7 @@
 import type { Spec, View } from 'vega';
 import type { Config, TopLevelSpec } from 'vega-lite';
 import { type Chart, ROWS, type Row } from './chart.ts';
+import { sizeOfSvg } from './pictures/titled-drawing.ts';
 import { FONT, PRINT_CONFIG, VEGA_CONFIG } from './theme.ts';
 
 export interface CompiledChart {
@@ -90,7 +91,7 @@ export async function chartToSvg(chart: Chart, { config, width, textWidth }: Svg
   const view = new library.View(library.parse(withRows(vega, chart.rows)), { renderer: 'none', logger: listener });
   try {
     const svg = width === undefined ? await view.toSVG() : await fitted(view, vega, width);
-    return { vega, svg, ...sizeOf(svg), warnings: heard };
+    return { vega, svg, ...sizeOfSvg(svg), warnings: heard };
   } finally {
     textMetrics.width = estimate;
     view.finalize();
@@ -100,11 +101,6 @@ export async function chartToSvg(chart: Chart, { config, width, textWidth }: Svg
 /** Draws the chart's Vega-Lite file, and nothing else of it. PDF and PNG files are made from this drawing. */
 export const drawFigure = (chart: Chart, options: Omit<SvgOptions, 'config'> = {}): Promise<DrawnChart> =>
   chartToSvg({ ...chart, spec: chartToSpec(chart), rows: [] }, { ...options, config: {} });
-
-function sizeOf(svg: string): Pick<DrawnChart, 'width' | 'height'> {
-  const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? [];
-  return { width: Number(width), height: Number(height) };
-}
 
 /** A faceted chart has one width for each of its panels. */
 export const widthSignalOf = ({ signals = [] }: Spec): string =>
@@ -121,12 +117,12 @@ async function fitted(view: View, vega: Spec, total: number): Promise<string> {
   let svg = await view.toSVG();
   for (let pass = 0; pass < 4; pass++) {
     const plot = view.signal(signal) as number;
-    const { width } = sizeOf(svg);
+    const { width } = sizeOfSvg(svg);
     const next = Math.max(PLOT_WIDTH_MIN, plot + Math.floor((total - width) / columns));
     if (next === plot) break;
     const drawn = await drawAt(next);
     // A legend that is too wide does not shrink with the plot.
-    if (next < plot && sizeOf(drawn).width >= width) break;
+    if (next < plot && sizeOfSvg(drawn).width >= width) break;
     svg = drawn;
   }
   return svg;

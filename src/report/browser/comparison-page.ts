@@ -1,4 +1,4 @@
-/** The script of a comparison's page: its menus. They draw with the functions that drew the page and the exported files. */
+/** The script of a comparison's page: its menus. They draw with the functions that drew the page. */
 import { chartToCsv } from '../chart.ts';
 import type { ChartData } from '../comparison/chart-data.ts';
 import { differencesPicture } from '../comparison/differences-picture.ts';
@@ -17,8 +17,9 @@ import { drawPicture, PICTURE_WIDTHS } from '../pictures/draw-picture.ts';
 import { lineLayout } from '../pictures/line-layout.ts';
 import { type Picture, rowsOfPicture } from '../pictures/picture.ts';
 import { button, element, embeddedData, findElement, markReady } from './parts/dom.ts';
-import { download, downloadCsv } from './parts/download.ts';
+import { download, downloadCsv, imageButtons } from './parts/download.ts';
 import { checkbox, type MenuOption, menu, setControls } from './parts/menus.ts';
+import { startReportPage } from './parts/report-page.ts';
 
 const data = embeddedData<ChartData>('comparison');
 const { axes, metrics } = data;
@@ -46,7 +47,7 @@ function show(section: HTMLElement, picture: Picture | undefined): void {
   if (picture === undefined) return;
   const rows = rowsOfPicture(picture);
   part('.tools').append(
-    button('SVG', () => download(`${picture.name}.svg`, 'image/svg+xml', drawings[0])),
+    ...imageButtons(picture.name, picture.title, () => drawings[0]),
     button('CSV', () =>
       download(`${picture.name}.csv`, 'text/csv', chartToCsv({ columns: Object.keys(rows[0]), rows })),
     ),
@@ -183,4 +184,5 @@ function downloadMeans(): void {
 
 element('downloads').append(button('Means of all metrics (CSV)', downloadMeans));
 element('first').querySelector<HTMLElement>('.menus')!.hidden = false;
+startReportPage();
 markReady();

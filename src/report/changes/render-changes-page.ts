@@ -4,7 +4,7 @@ import type { ChangeRanking, Comparison } from '../../simulation/compare/compari
 import { chartData } from '../comparison/chart-data.ts';
 import { comparisonPictures } from '../comparison/comparison-pictures.ts';
 import { COMPARISON_STYLE } from '../comparison/comparison-style.ts';
-import { foldedPictures, foldedSection, openPictures, pictureFigure } from '../comparison/picture-sections.ts';
+import { foldedPictures, openPictures, pictureFigure } from '../comparison/picture-sections.ts';
 import {
   type ComparisonPageOptions,
   header,
@@ -15,7 +15,7 @@ import {
   warnings,
 } from '../comparison/render-comparison-page.ts';
 import { renderDocument } from '../html/document.ts';
-import { type Html, html, numbers, renderTable } from '../html/html.ts';
+import { foldedSection, type Html, html, numbers, renderTable } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
 import { baselineSentence, changeTable, methodNote } from './change-rows.ts';
 import { changesPicture } from './changes-chart.ts';
@@ -33,7 +33,7 @@ const settingsList = ({ ranked }: ChangeRanking): Html =>
 export function renderChangesPage(
   comparison: Comparison,
   ranking: ChangeRanking,
-  { command, beside, formats }: ComparisonPageOptions,
+  { assets, command, beside, formats }: ComparisonPageOptions,
 ): Promise<string> {
   const [[first, ...titles], ...rows] = changeTable(ranking, comparison);
   const usual = comparisonPictures(comparison, chartData(comparison));
@@ -51,12 +51,14 @@ ${warnings(comparison)}
 <section class="why"><h2>Ranking</h2><p>${baselineSentence(ranking)}</p>
 ${renderTable([{ title: first }, ...numbers(...titles)], rows)}</section>
 ${textSection(comparison)}
-${foldedSection('What each change sets', settingsList(ranking))}
+<div class="sections">${foldedSection('What each change sets', settingsList(ranking))}
 ${foldedSection(`The ${pictures.first === gains ? 'values' : 'gains'} with their intervals`, html`${pictureFigure(pictures.first === gains ? usual.first : gains, formats)}<p class="quiet">${methodNote(comparison)}</p>`)}
 ${foldedPictures(pictures, formats)}
 ${valuesSection(comparison, beside)}
 ${methodNotes(comparison)}
-${reproduce(comparison, command)}`,
+${reproduce(comparison, command)}</div>`,
     footer: `Written by fivenines ${comparison.version}. All times are simulated.`,
+    scripts: [assets.runScript],
+    data: { id: 'charts', value: [] },
   });
 }

@@ -1,5 +1,7 @@
 /** The style of a comparison's page, beside the style of every page. */
-export const COMPARISON_STYLE = `
+import { SECTION_STYLE } from '../html/section-style.ts';
+
+export const COMPARISON_STYLE = `${SECTION_STYLE}
 .controls { display: flex; flex-wrap: wrap; gap: 0.7rem 1.4rem; align-items: end; margin: 1.1rem 0 0; font-size: 0.875rem; }
 .controls:empty { display: none; }
 .menus { margin-top: 0.3rem; }
@@ -22,15 +24,11 @@ header p { margin-bottom: 0.3rem; }
 .why, .text-of-file { margin: 1.5rem 0; }
 .why h2, .text-of-file h2 { font-size: 1.0625rem; }
 .why figure { margin-top: 0; }
-.folded { margin-top: 0; }
-.folded > details { margin-top: 0.6rem; }
-.folded > details[open] { margin-bottom: 2rem; }
-.folded summary h2 { display: inline; font: inherit; letter-spacing: 0; }
-.folded section { margin-top: 1.2rem; }
+.section section section { margin-top: 1.2rem; }
+.section section h2 { font-size: 1.0625rem; }
 th.text { white-space: normal; min-width: 7rem; }
 .values th { white-space: normal; overflow-wrap: normal; min-width: 5rem; }
 .values td { padding-right: 0.9rem; }
-main { padding-top: clamp(1rem, 3vw, 2rem); }
 h1 { font-size: 1rem; line-height: 1.4; letter-spacing: 0; font-weight: 400; color: var(--quiet); text-wrap: wrap; }
 .first { margin-top: 0.8rem; }
 .first h3, .why h3 { display: none; }

@@ -1,19 +1,20 @@
 /** The pictures on the page of a comparison. They need no script. */
-import { type Html, html, type Part } from '../html/html.ts';
+import { foldedSection, type Html, html } from '../html/html.ts';
 import { drawPicture, PICTURE_WIDTHS } from '../pictures/draw-picture.ts';
 import type { Picture } from '../pictures/picture.ts';
 import type { ComparisonPictures } from './comparison-pictures.ts';
 
-/** A section that opens on request. */
-export const foldedSection = (title: string, content: Part, isOpen = false): Html =>
-  html`<section class="folded"><details${isOpen && html` open`}><summary><h2>${title}</h2></summary>${content}</details></section>`;
+const LINKS = [
+  { format: 'csv', ending: 'csv', label: 'CSV' },
+  { format: 'spec', ending: 'vl.json', label: 'Vega-Lite' },
+];
 
-/** `formats`: the endings of its files in charts/. */
+/** `formats`: those of its files in charts/. The script of the page adds buttons for SVG and PNG. */
 export const pictureFigure = (picture: Picture, formats: readonly string[] = []): Html =>
   html`<figure id="picture-${picture.name}"><h3>${picture.title}</h3>
 <div class="plot static" role="img" aria-label="${picture.title}">${Object.values(PICTURE_WIDTHS).map((width) => drawPicture(picture, width))}</div>
 <figcaption>${picture.caption}</figcaption>
-<div class="tools">${formats.map((format) => html`<a href="charts/${picture.name}.${format}" download>${format.toUpperCase()}</a>`)}</div></figure>`;
+<div class="tools">${LINKS.map(({ format, ending, label }) => formats.includes(format) && html`<a href="charts/${picture.name}.${ending}" download>${label}</a>`)}</div></figure>`;
 
 /** The picture of the answer with its `menus`, and the one that follows it. */
 export const openPictures = ({ first, second }: ComparisonPictures, formats?: readonly string[], menus?: Html): Html =>

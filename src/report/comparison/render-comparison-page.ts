@@ -7,7 +7,7 @@ import { isChoice } from '../../simulation/compare/axis-role.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { formatFigure, holdNumbers } from '../format.ts';
 import { methodsSection, type PageAssets, renderDocument } from '../html/document.ts';
-import { folded, type Html, html } from '../html/html.ts';
+import { folded, foldedSection, type Html, html } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
 import { scenarioText } from '../html/sections.ts';
 import { comparisonMethods } from '../methods.ts';
@@ -18,7 +18,7 @@ import { COMPARISON_STYLE } from './comparison-style.ts';
 import { differencesPicture } from './differences-picture.ts';
 import { answerOf, unfinishedText } from './headline.ts';
 import { answerNotes, continuationText, countVariants, statisticsSentences } from './messages.ts';
-import { foldedPictures, foldedSection, openPictures, pictureFigure } from './picture-sections.ts';
+import { foldedPictures, openPictures, pictureFigure } from './picture-sections.ts';
 import { defaultTradeOff, tradeOffPicture } from './trade-off-picture.ts';
 import { valuesTable } from './values-table.ts';
 
@@ -29,7 +29,7 @@ export interface ComparisonPageOptions {
   /** Files beside the page that it links to. */
   readonly beside?: readonly string[];
   readonly plots?: readonly MetricPlot[];
-  /** The endings of the files in charts/ that it links to. */
+  /** The formats of the files in charts/. */
   readonly formats?: readonly string[];
 }
 
@@ -71,13 +71,13 @@ export function renderComparisonPage(comparison: Comparison, options: Comparison
 ${openPictures(pictures, formats, html`<details class="menus" hidden><summary>Change the picture</summary>${MENUS}</details>`)}
 ${warnings(comparison)}
 ${textSection(comparison)}
-${foldedPictures(pictures, formats)}
+<div class="sections">${foldedPictures(pictures, formats)}
 ${plots.length > 0 && foldedSection('One metric against another', plots, Boolean(options.plots?.length))}
 ${tradeOff && foldedSection('Trade-off', html`<div id="trade-off">${MENUS}${pictureFigure(tradeOff, formats)}</div>`)}
 ${differences && foldedSection('Differences', html`<div id="differences">${MENUS}${pictureFigure(namedByMetric(data, data.pictured, differences), formats)}</div>`)}
 ${valuesSection(comparison, options.beside)}
 ${methodNotes(comparison)}
-${reproduce(comparison, options.command)}`,
+${reproduce(comparison, options.command)}</div>`,
     footer: `Written by fivenines ${comparison.version}. Times are simulated unless stated otherwise.`,
     scripts: [options.assets.comparisonScript],
     data: { id: 'comparison', value: pageData(comparison, data) },

@@ -9,7 +9,6 @@ const hiddenExamples = EXAMPLES.map(
 );
 
 export const FIRST_SCREEN_STYLE = `
-main { max-width: 76rem; padding-top: 1.1rem; }
 a { color: var(--accent); }
 a:focus-visible { outline: 2px solid var(--accent); border-radius: 3px; }
 header p { max-width: none; margin: 0 0 0.15rem; font-size: 0.9375rem; line-height: 1.4; }

@@ -132,3 +132,7 @@ export function renderItems<Item>(
 
 /** The id of the section with this heading. */
 export const anchorOf = (heading: string): string => `section-${heading.toLowerCase().replace(/[^a-z0-9]+/g, '-')}`;
+
+/** A section that opens on request. The sections of a page stand together in an element of the class `sections`. */
+export const foldedSection = (title: string, content: Part, isOpen = false): Html =>
+  html`<details class="section" id="${anchorOf(title)}"${isOpen && html` open`}><summary><h2>${title}</h2></summary><section>${content}</section></details>`;

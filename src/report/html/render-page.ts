@@ -26,7 +26,7 @@ import { type Figure, renderFigure } from './figure.ts';
 import { renderFirstScreen } from './first-screen.ts';
 import { FIRST_SCREEN_STYLE } from './first-screen-style.ts';
 import { renderHeader } from './header.ts';
-import { anchorOf, type Html, html, type Part, renderBlocks, trusted } from './html.ts';
+import { foldedSection, type Html, html, type Part, renderBlocks } from './html.ts';
 import { PAGE_STYLE } from './page-style.ts';
 import { SECTION_STYLE } from './section-style.ts';
 import { expectationsTable, incidentClasses, methodAndReproduction, violationsTable } from './sections.ts';
@@ -71,8 +71,7 @@ const titled = (heading: string | false, content: Part): Part =>
   !isEmpty(content) && html`${heading && html`<h3 class="part">${heading}</h3>`}${content}`;
 
 const section = (title: string, content: Part, isOpen = false): Part =>
-  !isEmpty(content) &&
-  html`<details class="section" id="${anchorOf(title)}"${isOpen && trusted(' open')}><summary><h2>${title}</h2></summary><section>${content}</section></details>`;
+  !isEmpty(content) && foldedSection(title, content, isOpen);
 
 export async function renderPage(input: PageInput): Promise<string> {
   const { result, version, assets } = input;

@@ -1,6 +1,9 @@
-/** The style of the folded sections of a run's report. */
+/** The style that the reports of runs and comparisons share: their width, their export links and their folded sections. */
 
 export const SECTION_STYLE = `
+main { max-width: 76rem; padding-top: 1.1rem; }
+.tools { align-items: baseline; }
+.tools a:not(:hover) { text-decoration: none; }
 .sections { display: flex; flex-wrap: wrap; gap: 0.2rem 1.4rem; margin-top: 1rem; padding-top: 0.7rem; border-top: 1px solid var(--line); }
 .section { margin: 0; min-width: 0; }
 .section[open] { flex: 0 0 100%; margin: 0.6rem 0 1.4rem; }

@@ -2,7 +2,7 @@
 import type { Comparison, RemedySearch, RemedyTrial } from '../../simulation/compare/comparison.ts';
 import { groupOf } from '../../simulation/compare/remedies/assemble-remedies.ts';
 import { COMPARISON_STYLE } from '../comparison/comparison-style.ts';
-import { foldedSection, pictureFigure } from '../comparison/picture-sections.ts';
+import { pictureFigure } from '../comparison/picture-sections.ts';
 import {
   type ComparisonPageOptions,
   header,
@@ -11,7 +11,7 @@ import {
   warnings,
 } from '../comparison/render-comparison-page.ts';
 import { renderDocument } from '../html/document.ts';
-import { type Html, html } from '../html/html.ts';
+import { foldedSection, type Html, html } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
 import { capitalized } from '../metric-title.ts';
 import { budgetSentences, harmText, remedyMethod, trialsForGoal } from './messages.ts';
@@ -26,7 +26,7 @@ const STYLE = `
 export function renderRemediesPage(
   comparison: Comparison,
   search: RemedySearch,
-  { command, beside }: ComparisonPageOptions,
+  { assets, command, beside }: ComparisonPageOptions,
 ): Promise<string> {
   const change = (trial: RemedyTrial): Html => {
     const harm = harmText(comparison, trial) || (trial.caveat ?? '');
@@ -41,13 +41,15 @@ export function renderRemediesPage(
 ${search.trials.length > 0 && html`<section class="first"><h2>Result</h2>${pictureFigure(remediesPicture(comparison, search))}</section>`}
 ${warnings(comparison)}
 ${remedies.length > 0 && html`<section class="why"><h2>The remedies, to merge into the scenario</h2>${remedies.map(change)}</section>`}
-${others.length > 0 && foldedSection('The other changes', others.map(change))}
+<div class="sections">${others.length > 0 && foldedSection('The other changes', others.map(change))}
 ${foldedSection(
   'The search and its statistics',
   [...budgetSentences(comparison, search), remedyMethod(comparison)].map((text) => html`<p class="quiet">${text}</p>`),
 )}
 ${valuesSection(comparison, beside)}
-${reproduce(comparison, command)}`,
+${reproduce(comparison, command)}</div>`,
     footer: `Written by fivenines ${comparison.version}. All times are simulated.`,
+    scripts: [assets.runScript],
+    data: { id: 'charts', value: [] },
   });
 }

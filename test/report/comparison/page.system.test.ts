@@ -62,7 +62,7 @@ describe.skipIf(!hasBrowser)(`the page of a comparison in a browser (${CHROMIUM}
     });
     await page.goto(address);
     if (scripts) await page.waitForSelector('html[data-ready]');
-    for (const summary of await page.locator('.folded > details > summary').all()) await summary.click();
+    for (const summary of await page.locator('.section > summary').all()) await summary.click();
     if (scripts) await page.click('.menus summary');
     return { page, trouble };
   }

@@ -70,7 +70,7 @@ export async function drawComparison(folder: string, comparison: Comparison, opt
     command,
     beside,
     plots,
-    formats: formats.filter((format) => format === 'csv' || format === 'svg'),
+    formats,
   };
   const { remedies } = comparison;
   const text = remedies

@@ -1,17 +1,14 @@
 import { html, type TemplateResult } from 'lit-html';
+import { download as saveFile } from '../../../report/browser/parts/download.ts';
 import { ignoreClosed } from '../engine-client.ts';
 
-/** A button that saves a text as the file `name`. */
+/** A button that saves its content as the file `name`. */
 export function download(
   label: string,
   name: string,
-  text: () => string | Promise<string>,
+  content: () => string | Promise<string | Blob>,
   isDisabled = false,
 ): TemplateResult {
-  const save = async (): Promise<void> => {
-    const href = URL.createObjectURL(new Blob([await text()]));
-    Object.assign(document.createElement('a'), { href, download: name }).click();
-    setTimeout(() => URL.revokeObjectURL(href), 10_000);
-  };
+  const save = async (): Promise<void> => saveFile(name, '', await content());
   return html`<button ?disabled=${isDisabled} @click=${() => save().catch(ignoreClosed)}>${label}</button>`;
 }

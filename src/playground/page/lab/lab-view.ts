@@ -4,10 +4,12 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
+import { svgToPng } from '../../../report/browser/parts/download.ts';
 import { chartToCsv } from '../../../report/chart.ts';
 import { holdNumbers } from '../../../report/format.ts';
 import { drawPicture, PICTURE_WIDTHS } from '../../../report/pictures/draw-picture.ts';
 import { type Picture, rowsOfPicture } from '../../../report/pictures/picture.ts';
+import { titledDrawing } from '../../../report/pictures/titled-drawing.ts';
 import type { LabPrediction } from '../../../scenario/compare-spec.ts';
 import type { LabResults } from '../../lab/lab-results.ts';
 import { SKIPPED } from '../../lab/lab-state.ts';
@@ -60,6 +62,7 @@ function figure(
     const variant = (event.target as Element).closest('[data-variant]')?.getAttribute('data-variant');
     if (variant) open(Number(variant));
   };
+  const svg = (): string => titledDrawing(picture.title, drawPicture(picture, PICTURE_WIDTHS.wide).html);
   const csv = (): string => {
     const rows = rowsOfPicture(picture);
     return chartToCsv({ columns: Object.keys(rows[0]), rows });
@@ -67,7 +70,8 @@ function figure(
   return html`<figure class=${menu ? 'mechanism' : 'first'}>${menu ?? nothing}
     <div class="plot" role="img" aria-label=${picture.title} @click=${click}>${guard([picture, width], () => unsafeHTML(drawPicture(picture, width).html))}</div>
     <figcaption>${picture.caption}</figcaption>
-    <div class="tools">${download('Picture (SVG)', `${picture.name}.svg`, () => drawPicture(picture, PICTURE_WIDTHS.wide).html, lab.isBusy)}
+    <div class="tools">${download('Picture (SVG)', `${picture.name}.svg`, svg, lab.isBusy)}
+    ${download('Picture (PNG)', `${picture.name}.png`, () => svgToPng(svg()), lab.isBusy)}
     ${download('Its data (CSV)', `${picture.name}.csv`, csv, lab.isBusy)}</div></figure>`;
 }
 

@@ -3,7 +3,7 @@ import type { View } from 'vega';
 import type { FigureData } from '../../html/figure-data.ts';
 import { createView, mountView } from './chart-view.ts';
 import { button, element, findElement, markReady, toolbar } from './dom.ts';
-import { download, downloadCsv, downloadSvg } from './download.ts';
+import { download, downloadCsv, imageButtons } from './download.ts';
 
 /** Draws the charts one after the other, shortly before they are seen: a phone takes a second for some of them. */
 export function drawChartsWhenNear(charts: readonly FigureData[]): void {
@@ -40,8 +40,8 @@ async function drawChart(chart: FigureData): Promise<void> {
   figure.append(
     toolbar([
       ...(zoom === undefined ? [] : zoomButtons(drawn.view, zoom)),
+      ...imageButtons(name, figure.querySelector('h3')!.textContent!, () => drawn.view.toSVG()),
       button('CSV', () => downloadCsv(name, columns, chart.rows)),
-      button('SVG', () => downloadSvg(name, drawn.view)),
       button('Vega-Lite', () => download(`${name}.vl.json`, 'application/json', vegaLite())),
     ]),
   );
