@@ -21,7 +21,7 @@ header .answer { font-size: clamp(1.15rem, 0.95rem + 0.8vw, 1.45rem); line-heigh
 .answer span { display: block; }
 .numbers { display: flex; flex-wrap: wrap; gap: 0.4rem 1.7rem; list-style: none; margin: 0.5rem 0 0.3rem; padding: 0; }
 .numbers b { display: block; font-size: 1.2rem; font-weight: 650; line-height: 1.3; }
-.numbers .harm { color: ${MEANING_COLOURS.loss}; }
+.numbers .harm { color: var(--bad); }
 .numbers span { display: block; font-size: 0.8125rem; line-height: 1.3; color: var(--quiet); }
 @media (max-width: 40rem) { .numbers { display: grid; grid-template-columns: 1fr 1fr; gap: 0.5rem 1rem; } .numbers b { font-size: 1.05rem; } }
 .answer small { font-size: 0.9375rem; font-weight: 400; letter-spacing: 0; }
