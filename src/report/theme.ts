@@ -132,3 +132,6 @@ export const PRINT_CONFIG: Config = {
     titlePadding: 5,
   },
 };
+
+/** An expression of Vega: whether the chart is drawn with `PRINT_CONFIG`. Pages have no background. */
+export const IS_PRINTED = "background === 'white'";

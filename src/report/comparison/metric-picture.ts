@@ -239,7 +239,9 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
 /** Lines without any value become a table, which says what is missing. */
 export function metricPicture(data: ChartData, view: PictureView): Picture {
   if (view.shape === 'grid') return gridPicture(data, view);
-  return (view.shape === 'lines' && sweepPicture(data, view)) || tablePicture(data, { ...view, along: -1 });
+  const picture = (view.shape === 'lines' && sweepPicture(data, view)) || tablePicture(data, { ...view, along: -1 });
+  const showsLack = picture.kind === 'table' && picture.values !== undefined;
+  return showsLack ? { ...picture, title: `${picture.lengths.title}${DIRECTIONS.lower}` } : picture;
 }
 
 /** The picture of a metric for print. A grid has no room for intervals, so it becomes groups of bars unless it is large. */

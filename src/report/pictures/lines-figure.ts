@@ -81,7 +81,7 @@ function legendOf(picture: LinePicture, series: readonly PictureLine[], width: n
     labelOffset: SYMBOL / 2 + 2,
     symbolType: { expr: `${JSON.stringify(series.map((line) => legendSymbol(picture, line)))}[datum.index]` },
     symbolSize: UNSCALED,
-    symbolStrokeWidth: 1.3,
+    symbolStrokeWidth: { expr: `datum.index < ${series.filter(({ style }) => style >= 0).length} ? 1.4 : 0.9` },
     symbolOpacity: 1,
   };
 }

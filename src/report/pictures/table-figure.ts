@@ -106,21 +106,22 @@ export function gridFigure({ across, down, panels, cells, quantity }: GridPictur
   const means = values.flatMap(({ mean }) => (typeof mean === 'number' ? mean : []));
   const plot = Math.max(BARS_MIN, Math.floor(width - widest(down.texts, FIGURE_TEXT) - 4 * GAP));
   const { axis, scale, ...mean } = figureAxis(quantityScale(quantity, means, [], 4), [], plot).channel('mean');
-  const side = (field: string, { title, texts }: GridSide) => ({
+  const side = (field: string, { title, texts }: GridSide, labelAngle = 0) => ({
     field,
     title,
     scale: { domain: texts },
-    axis: { labelLimit: 0 },
+    axis: { labelLimit: 0, labelAngle },
   });
   const fill = {
     ...mean,
     scale: { ...scale, scheme: 'blues' },
     legend: { ...axis, titleLimit: 0, gradientLength: Math.min(plot, 200) },
   };
+  const isCrowded = widest(across.texts, FIGURE_TEXT) + 2 > plot / across.texts.length;
   const view = {
     width: plot,
     height: { step: LINE + 3 },
-    encoding: { x: side('across', across), y: side('down', down) },
+    encoding: { x: side('across', across, isCrowded ? -90 : 0), y: side('down', down) },
     layer: [
       { mark: 'rect', encoding: { fill } },
       { mark: 'text', encoding: { text: { field: 'caveat' } } },

@@ -4,6 +4,7 @@ import { compile } from 'vega-lite';
 import { describe, expect, it } from 'vitest';
 import type { Chart, Row } from '../../../src/report/chart.ts';
 import { chartToPng, chartToSpec, drawFigure } from '../../../src/report/chart-formats.ts';
+import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { chartData } from '../../../src/report/comparison/chart-data.ts';
 import { comparisonCharts } from '../../../src/report/comparison/comparison-charts.ts';
 import { usualPicture } from '../../../src/report/comparison/comparison-pictures.ts';
@@ -12,6 +13,8 @@ import { defaultTradeOff, tradeOffPicture } from '../../../src/report/comparison
 import { lineLayout } from '../../../src/report/pictures/line-layout.ts';
 import type { LinePicture, Picture, Quantity } from '../../../src/report/pictures/picture.ts';
 import { pictureChart } from '../../../src/report/pictures/picture-chart.ts';
+import { MEANING_COLOURS } from '../../../src/report/theme.ts';
+import { pool, runText } from '../../engine/measure/overview/run-text.ts';
 import { around, BALANCER, compare, P99, QUEUE, RATE } from '../comparison/invented-runs.ts';
 import { SAMPLE_NAMES, sampleComparison } from '../comparison/sample-comparisons.ts';
 
@@ -155,6 +158,17 @@ describe('a figure', () => {
         await expect(chartToPng(chart, { fontFiles: [] })).resolves.toBeDefined();
       }
     }
+  });
+
+  it('of a run titles its time axis, and has an overload that is darker in greyscale than a load or a leader', async () => {
+    const { result, run } = runText(pool('instances: 1, serviceTime: 1s', 30, ''));
+    const { svg } = await drawFigure(named(allCharts(result, [run]), 'overview'));
+    // The luma of ITU-R BT.601, from 0 to 255.
+    const grey = (colour: string): number =>
+      [0.299, 0.587, 0.114].reduce((sum, weight, i) => sum + weight * Buffer.from(colour.slice(1), 'hex')[i], 0);
+    const fills = [...svg.matchAll(/<path [^>]*fill="(#\w{6})"/g)].map(([, colour]) => grey(colour));
+    expect(Math.min(...fills)).toBeLessThan(Math.min(grey(MEANING_COLOURS.leader), grey(MEANING_COLOURS.load)) - 40);
+    expect(textsOf(svg)).toContain('Time');
   });
 
   it('of a small grid has bars with intervals', () => {

@@ -1,6 +1,6 @@
 /** The looks of the marks that the picture and its key share, and the measures that depend on the width of the plot. */
 
-import { INK, MEANING_COLOURS } from '../../theme.ts';
+import { INK, IS_PRINTED, MEANING_COLOURS } from '../../theme.ts';
 import type { MarkType } from './overview-layout.ts';
 
 const { loss, load, leader, down, degraded } = MEANING_COLOURS;
@@ -32,9 +32,12 @@ const FILLS = {
 const part = (index: 0 | 1) =>
   byType(Object.fromEntries(Object.entries(FILLS).map(([type, fill]) => [type, fill[index]])));
 
+/** In greyscale, the red of a page is as dark as a leader or a full load. */
+const PRINTED_LOSS = '#6b1400';
+
 export const FILLED = {
   type: 'rect',
-  fill: part(0),
+  fill: { expr: `${IS_PRINTED} && ${part(0).expr} === '${loss}' ? '${PRINTED_LOSS}' : ${part(0).expr}` },
   fillOpacity: {
     expr: `datum.mark === 'load' ? 0.1 + 0.9 * datum.level : datum.level === 0 ? 0.35 : ${part(1).expr}`,
   },

@@ -1,6 +1,8 @@
 /** The ticks and labels of a time view's axis, in the unit that suits its length. */
 
 import type { SecondsSpan } from '../../../engine/measure/result.ts';
+import { IS_PRINTED } from '../../theme.ts';
+import { GUTTER } from './mark-styles.ts';
 
 const STEPS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800];
 const HOUR = 3600;
@@ -31,7 +33,12 @@ export function timeAxisOf({ startSeconds, endSeconds }: SecondsSpan, origin: nu
       labelExpr: `format(round((datum.value - ${origin}) * 1000) / 1000 / ${size}, '~f') + ' ${unit}'`,
       grid: false,
       domain: false,
-      title: null,
+      // The key is below the axis, so the title stands before its labels.
+      title: 'Time',
+      titleOpacity: { expr: `${IS_PRINTED} ? 1 : 0` },
+      titleAlign: 'left',
+      titleX: { expr: `-${GUTTER}` },
+      titleY: 5,
       labelOverlap: 'parity',
       labelSeparation: 6,
       labelFlush: true,
