@@ -79,7 +79,6 @@ export const VEGA_CONFIG: Config = {
   padding: 4,
   // One label for the whole chart instead of one for each mark: screen readers get the caption and the table.
   aria: false,
-  mark: { aria: false },
   view: { stroke: null },
   axis: {
     domainColor: INK,

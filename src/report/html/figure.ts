@@ -49,7 +49,9 @@ export async function renderStaticFigure(chart: Chart): Promise<Html> {
 <div class="plot static" role="img" aria-label="${chart.title}">${await inlineSvg(chart)}${await inlineSvg(narrow)}</div></figure>`;
 }
 
-const inline = (svg: string, { name }: Chart): Html => trusted(withOwnIds(rounded(svg), name));
+/** The element around a drawing has its label. Vega's groups of marks would be images without one. */
+const inline = (svg: string, { name }: Chart): Html =>
+  trusted(withOwnIds(rounded(svg), name).replace('>', ' aria-hidden="true">'));
 
 /** Clip paths are numbered through all drawings of a process; on a page their names must differ and stay the same. */
 function withOwnIds(svg: string, name: string): string {

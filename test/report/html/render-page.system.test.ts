@@ -57,8 +57,8 @@ describe('renderPage', () => {
 
   it('shows every chart before any script has run, with clip paths of its own', async () => {
     const text = await page('ordinary');
-    expect(text.match(/<svg /g)?.length).toBe(6);
     const [markup] = text.split('<script type="application/json"');
+    expect(markup.match(/<svg /g)?.length).toBe(6);
     const ids = [...markup.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (const [, id] of markup.matchAll(/url\(#([^)]+)\)/g)) expect(ids).toContain(id);

@@ -22,6 +22,7 @@ export async function createView(spec: Vega.Spec, rows: readonly Row[]): Promise
     tooltip: (_handler, event, _item, value) => showTooltip(event, value),
   });
   const holder = document.createElement('div');
+  holder.setAttribute('aria-hidden', 'true');
   view.initialize(holder);
   await view.runAsync();
   return { view, holder };
