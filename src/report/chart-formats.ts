@@ -99,7 +99,7 @@ export async function chartToSvg(chart: Chart, { config, width, textWidth }: Svg
 }
 
 /** Draws the chart's Vega-Lite file, and nothing else of it. PDF and PNG files are made from this drawing. */
-export const drawFigure = (chart: Chart, options: Omit<SvgOptions, 'config'> = {}): Promise<DrawnChart> =>
+export const drawSpecFile = (chart: Chart, options: Omit<SvgOptions, 'config'> = {}): Promise<DrawnChart> =>
   chartToSvg({ ...chart, spec: chartToSpec(chart), rows: [] }, { ...options, config: {} });
 
 /** A faceted chart has one width for each of its panels. */
@@ -137,9 +137,9 @@ export interface PngOptions {
   readonly background?: string;
 }
 
-/** Draws a chart as a PNG: its figure, rasterised by resvg with the fonts it is handed (without any, text would vanish). */
+/** Draws a chart as a PNG: its Vega-Lite file, rasterised by resvg with the fonts it is handed (without any, text would vanish). */
 export async function chartToPng(chart: Chart, options: PngOptions): Promise<Uint8Array> {
-  const [{ svg }, { Resvg }] = await Promise.all([drawFigure(chart), import('@resvg/resvg-js')]);
+  const [{ svg }, { Resvg }] = await Promise.all([drawSpecFile(chart), import('@resvg/resvg-js')]);
   const drawing = new Resvg(svg, {
     background: options.background ?? '#ffffff',
     fitTo: { mode: 'zoom', value: options.scale ?? 2 },

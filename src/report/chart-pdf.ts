@@ -1,6 +1,6 @@
 /** A chart as vector PDF with embedded fonts, at the exact width of one or two columns of a paper. The libraries load on first use. */
 import type { Chart } from './chart.ts';
-import { drawFigure } from './chart-formats.ts';
+import { drawSpecFile } from './chart-formats.ts';
 
 /** In points: 3.33 and 7 inches, as in the two-column templates of ACM and USENIX. */
 export const COLUMN_WIDTHS = { '1col': 240, '2col': 504 } as const;
@@ -50,7 +50,7 @@ export async function chartToPdf(chart: Chart, { width, fontFiles }: PdfOptions)
       .fontSize(item.fontSize ?? 11)
       .widthOfString(text);
   const pixels = width / POINTS_PER_PIXEL;
-  const drawn = await drawFigure(chart.atWidth?.(pixels) ?? chart, { width: pixels, textWidth });
+  const drawn = await drawSpecFile(chart.atWidth?.(pixels) ?? chart, { width: pixels, textWidth });
   // A chart whose labels leave no room for its plot stays wider than asked, and is scaled down.
   const scale = width / Math.max(pixels, drawn.width);
   document.addPage({ size: [width, Math.ceil(drawn.height * scale)], margin: 0 });

@@ -44,7 +44,7 @@ function boundOf({ baseline }: ChangeRanking, { value }: RankedChange): string {
   return value?.censored ? '≤ ' : '';
 }
 
-/** `isWhole`: no bar is cut off, as a figure with an axis needs. */
+/** `isWhole`: no bar is cut off, as a chart with an axis needs. */
 export function changesPicture(ranking: ChangeRanking, isWhole = false): TablePicture {
   // One very harmful change must not shrink the gains to nothing.
   const most = Math.max(

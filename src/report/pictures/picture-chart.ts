@@ -1,12 +1,12 @@
-/** A picture as a chart for export. Its SVG file is the drawing of the page; its PDF and PNG files are a Vega-Lite figure. */
+/** A picture as a chart for export. Its SVG file is the drawing of the page; its PDF and PNG files are a Vega-Lite chart. */
 import type { TopLevelSpec } from 'vega-lite';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 import type { Chart, Row } from '../chart.ts';
 import { WIDTH } from '../charts/layout.ts';
 import { drawPicture, PICTURE_WIDTHS } from './draw-picture.ts';
-import { linesFigure } from './lines-figure.ts';
+import { linesSpec } from './lines-spec.ts';
 import { type Picture, rowsOfPicture } from './picture.ts';
-import { gridFigure, tableFigure } from './table-figure.ts';
+import { gridSpec, tableSpec } from './table-spec.ts';
 
 /** Names come from scenario files, and neither XML nor Vega's expressions allow every character. */
 function withVisibleText<Value>(value: Value): Value {
@@ -16,12 +16,12 @@ function withVisibleText<Value>(value: Value): Value {
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, withVisibleText(part)])) as Value;
 }
 
-function figureOf(picture: Picture, width: number): object {
-  if (picture.kind === 'table') return tableFigure(picture, width);
-  return picture.kind === 'grid' ? gridFigure(picture, width) : linesFigure(picture, width);
+function specOf(picture: Picture, width: number): object {
+  if (picture.kind === 'table') return tableSpec(picture, width);
+  return picture.kind === 'grid' ? gridSpec(picture, width) : linesSpec(picture, width);
 }
 
-/** `rows`: those of its CSV file. `printed`: what the figure shows, where paper needs another arrangement than the page. */
+/** `rows`: those of its CSV file. `printed`: what the chart shows, where paper needs another arrangement than the page. */
 export function pictureChart(
   picture: Picture,
   rows: readonly Row[] = rowsOfPicture(picture),
@@ -33,7 +33,7 @@ export function pictureChart(
     name: picture.name,
     title: picture.title,
     caption: [printed.key, hasFaintBars && 'Faint bars are ruled out.', printed.caption].filter(Boolean).join(' '),
-    spec: figureOf(withVisibleText(printed), width) as TopLevelSpec,
+    spec: specOf(withVisibleText(printed), width) as TopLevelSpec,
     rows,
     columns: Object.keys(rows[0] ?? {}),
     atWidth,

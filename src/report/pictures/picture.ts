@@ -1,6 +1,6 @@
 /**
  * The pictures of comparisons as plain data. `draw-picture.ts` draws each of them, for the page, the lab and the SVG file.
- * `picture-chart.ts` makes the figure for print.
+ * `picture-chart.ts` makes the chart for print.
  */
 import type { MetricMeaning } from '../../engine/measure/metric-meaning.ts';
 import type { MarkedFault } from '../../simulation/compare/profiles/profile.ts';
@@ -41,7 +41,7 @@ export interface PicturePoint {
   readonly y: MeanRange | null;
   /** Written beside the point, if there is room. */
   readonly label?: string;
-  /** The part of the label without which the point would mislead, such as `≥`. A figure for print has only this. */
+  /** The part of the label without which the point would mislead, such as `≥`. A chart for print has only this. */
   readonly caveat?: string;
   /** Shown on pointing. */
   readonly detail?: string;
@@ -128,7 +128,7 @@ export interface TablePicture extends PictureBase {
   /** The heading of the values, which get a column if the bars have a `lengthText`. */
   readonly values?: string;
   readonly columns: readonly string[];
-  /** The columns are its subject, so the figure for print has them too. */
+  /** The columns are its subject, so the chart for print has them too. */
   readonly printsColumns?: true;
   readonly groups: readonly { readonly title: string; readonly bars: readonly PictureBar[] }[];
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadPageAssets, reportFontFiles } from '../../../src/host/files/write-report.ts';
 import type { Chart } from '../../../src/report/chart.ts';
-import { chartToPng, chartToSpec, chartToSvg, chartToVega, drawFigure } from '../../../src/report/chart-formats.ts';
+import { chartToPng, chartToSpec, chartToSvg, chartToVega, drawSpecFile } from '../../../src/report/chart-formats.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { EDGE_CASES, edgeCase } from '../fixture.ts';
 
@@ -183,7 +183,7 @@ describe('the drawing as PNG', () => {
 
   it('is a PNG of twice the size, and has its text', async () => {
     const png = await chartToPng(chart, { fontFiles: reportFontFiles() });
-    const { svg } = await drawFigure(chart);
+    const { svg } = await drawSpecFile(chart);
     const width = Number(/width="(\d+)"/.exec(svg)?.[1]);
     expect([...png.slice(0, 8)]).toEqual([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
     expect(Math.abs(new DataView(png.buffer, png.byteOffset).getUint32(16) - 2 * width)).toBeLessThanOrEqual(2);

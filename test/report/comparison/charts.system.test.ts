@@ -2,7 +2,7 @@ import Papa from 'papaparse';
 import { describe, expect, it } from 'vitest';
 import { reportFontFiles } from '../../../src/host/files/write-report.ts';
 import type { Chart } from '../../../src/report/chart.ts';
-import { chartToCsv, drawFigure } from '../../../src/report/chart-formats.ts';
+import { chartToCsv, drawSpecFile } from '../../../src/report/chart-formats.ts';
 import { COLUMN_WIDTHS, chartToPdf } from '../../../src/report/chart-pdf.ts';
 import { comparisonCharts } from '../../../src/report/comparison/comparison-charts.ts';
 import { meansToCsv, valuesToCsv } from '../../../src/report/comparison/comparison-files.ts';
@@ -21,7 +21,7 @@ const textsOf = (svg: string): string[] => [...svg.matchAll(/>([^<]+)<\/(?:text|
 describe('the charts of a comparison', () => {
   it.each(SAMPLE_NAMES)('%s: are drawn, and their Vega-Lite files compile without a warning', async (name) => {
     for (const chart of comparisonCharts(sampleComparison(name))) {
-      const { svg, warnings } = await drawFigure(chart);
+      const { svg, warnings } = await drawSpecFile(chart);
       expect(warnings, chart.name).toEqual([]);
       expect(svg, chart.name).toMatch(/class="mark-(rect|symbol|line|rule)[^"]*role-mark[^"]*"/);
       expect(svg + chart.draw!() + chart.draw!(350), chart.name).not.toMatch(/NaN|undefined|Infinity/);

@@ -26,7 +26,7 @@ function unfoldForPrinting(): void {
   });
 }
 
-/** For the figures of `pictureFigure`, whose first drawing is the wide one. */
+/** For the elements of `pictureFigure`, whose first drawing is the wide one. */
 function offerPictures(): void {
   for (const figure of document.querySelectorAll('figure[id^="picture-"]')) {
     const name = figure.id.replace('picture-', '');

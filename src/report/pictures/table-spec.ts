@@ -1,10 +1,10 @@
-/** A table or a grid as a Vega-Lite figure. Names stand on the axes, so colours need not tell variants apart. */
+/** A table or a grid as a Vega-Lite chart. Names stand on the axes, so colours need not tell variants apart. */
 import { ROWS, type Row } from '../chart.ts';
 import { INK } from '../theme.ts';
-import { FIGURE_TEXT, figureAxis } from './figure-axis.ts';
-import { inPanels } from './figure-panels.ts';
 import type { GridPicture, GridSide, TablePicture } from './picture.ts';
 import { quantityScale } from './quantity-scale.ts';
+import { PRINTED_TEXT, specAxis } from './spec-axis.ts';
+import { inPanels } from './spec-panels.ts';
 import { widest, wrapText } from './svg-text.ts';
 
 /** In pixels. */
@@ -35,7 +35,7 @@ const namesAxis = (title: readonly string[]): object => ({
 });
 
 /** Bars with their intervals. Their values, and any further columns, stand to their right. */
-export function tableFigure(
+export function tableSpec(
   { groups, lengths, labels = '', columns, printsColumns }: TablePicture,
   width: number,
 ): object {
@@ -43,35 +43,35 @@ export function tableFigure(
   let right = 0;
   const sides = ['', ...(printsColumns ? columns : [])].map((title, column) => {
     const texts = bars.map((bar) => (column === 0 ? (bar.lengthText ?? bar.text) : bar.cells[column - 1].text));
-    const heading = wrapText(title, HEADING_MAX, FIGURE_TEXT);
-    right += Math.round(GAP + widest([...heading, ...texts], FIGURE_TEXT));
+    const heading = wrapText(title, HEADING_MAX, PRINTED_TEXT);
+    right += Math.round(GAP + widest([...heading, ...texts], PRINTED_TEXT));
     return { field: `text_${column}`, texts, heading, dx: right };
   });
   const room = width - right - GAP;
   const longestWord = widest(
     bars.flatMap(({ label }) => label.split(' ')),
-    FIGURE_TEXT,
+    PRINTED_TEXT,
   );
   const nameRoom = Math.min(NAMES_MAX, Math.max(longestWord, room / 2));
-  const names = bars.map(({ label }) => wrapText(label, nameRoom, FIGURE_TEXT));
+  const names = bars.map(({ label }) => wrapText(label, nameRoom, PRINTED_TEXT));
   const values = bars.map(({ panel, length, emphasis }, i): Row => {
     const [mean = null, low = null, high = null] = length ?? [];
     const texts = Object.fromEntries(sides.map(({ field, texts }) => [field, texts[i]]));
     return { panel, name: names[i].join('\n'), mean, low, high, faint: emphasis === 'grey', ...texts };
   });
-  const y = namesAxis(wrapText(labels, Math.max(HEADING_MAX, LINE * groups[0].bars.length), FIGURE_TEXT));
+  const y = namesAxis(wrapText(labels, Math.max(HEADING_MAX, LINE * groups[0].bars.length), PRINTED_TEXT));
   const texts = sides.flatMap(({ field, heading, dx }) => {
     const mark = { type: 'text', x: 'width', dx, align: 'right', lineHeight: LINE };
     const above = { transform: ONCE, mark: { ...mark, y: 4 - LINE * heading.length, text: heading } };
     return [{ mark, encoding: { y, text: { field } } }, ...(heading.length === 0 ? [] : [above])];
   });
-  const plot = Math.max(BARS_MIN, Math.floor(room - widest(names.flat(), FIGURE_TEXT)));
+  const plot = Math.max(BARS_MIN, Math.floor(room - widest(names.flat(), PRINTED_TEXT)));
   // Titles are centred on the bars.
   const titleRoom = plot + 2 * Math.min(right, Math.max(GAP, room - plot));
   const ends = bars.flatMap(({ length }) => length ?? []);
   // Bars begin at 0.
   const scale = quantityScale({ ...lengths, isLog: false }, [0], ends, Math.max(3, Math.round(plot / 50)));
-  const x = figureAxis(scale, [], titleRoom);
+  const x = specAxis(scale, [], titleRoom);
   const opacity = { condition: { test: 'datum.faint', value: 0.35 }, value: 1 };
   const layer = [
     // These come first, so that a variant without a bar keeps its place among the names.
@@ -86,16 +86,16 @@ export function tableFigure(
   const step = 5 + LINE * Math.max(...names.map(({ length }) => length));
   const height = step * Math.max(...groups.map((group) => group.bars.length));
   const titles = groups.map(({ title }) => title);
-  const figure = inPanels({ width: plot, height, layer }, titles, 1, titleRoom);
+  const chart = inPanels({ width: plot, height, layer }, titles, 1, titleRoom);
   return {
     data: { name: ROWS, values },
-    ...figure,
-    ...('facet' in figure && { resolve: { scale: { y: 'independent' } } }),
+    ...chart,
+    ...('facet' in chart && { resolve: { scale: { y: 'independent' } } }),
   };
 }
 
 /** A heat map of the means, in one hue. */
-export function gridFigure({ across, down, panels, cells, quantity }: GridPicture, width: number): object {
+export function gridSpec({ across, down, panels, cells, quantity }: GridPicture, width: number): object {
   const values = cells.map((cell) => ({
     panel: panels[cell.panel],
     across: across.texts[cell.across],
@@ -104,8 +104,8 @@ export function gridFigure({ across, down, panels, cells, quantity }: GridPictur
     caveat: cell.row.censored ? '≥' : '',
   }));
   const means = values.flatMap(({ mean }) => (typeof mean === 'number' ? mean : []));
-  const plot = Math.max(BARS_MIN, Math.floor(width - widest(down.texts, FIGURE_TEXT) - 4 * GAP));
-  const { axis, scale, ...mean } = figureAxis(quantityScale(quantity, means, [], 4), [], plot).channel('mean');
+  const plot = Math.max(BARS_MIN, Math.floor(width - widest(down.texts, PRINTED_TEXT) - 4 * GAP));
+  const { axis, scale, ...mean } = specAxis(quantityScale(quantity, means, [], 4), [], plot).channel('mean');
   const side = (field: string, { title, texts }: GridSide, labelAngle = 0) => ({
     field,
     title,
@@ -117,7 +117,7 @@ export function gridFigure({ across, down, panels, cells, quantity }: GridPictur
     scale: { ...scale, scheme: 'blues' },
     legend: { ...axis, titleLimit: 0, gradientLength: Math.min(plot, 200) },
   };
-  const isCrowded = widest(across.texts, FIGURE_TEXT) + 2 > plot / across.texts.length;
+  const isCrowded = widest(across.texts, PRINTED_TEXT) + 2 > plot / across.texts.length;
   const view = {
     width: plot,
     height: { step: LINE + 3 },

@@ -1,9 +1,9 @@
-/** The figures for print, checked against the pictures of the page. */
+/** The charts for print, checked against the pictures of the page. */
 import { parse, View } from 'vega';
 import { compile } from 'vega-lite';
 import { describe, expect, it } from 'vitest';
 import type { Chart, Row } from '../../../src/report/chart.ts';
-import { chartToPng, chartToSpec, drawFigure } from '../../../src/report/chart-formats.ts';
+import { chartToPng, chartToSpec, drawSpecFile } from '../../../src/report/chart-formats.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { chartData } from '../../../src/report/comparison/chart-data.ts';
 import { comparisonCharts } from '../../../src/report/comparison/comparison-charts.ts';
@@ -47,7 +47,7 @@ const linesOf = (
   lines: [{ panel: 0, series: 'A', style: 0, points: means.map((mean, i) => ({ x: i + 1, y: [mean, mean, mean] })) }],
 });
 
-describe('a figure', () => {
+describe('a chart for print', () => {
   it.each(SAMPLE_NAMES)('of %s has the means and intervals of the page', (name) => {
     const charts = comparisonCharts(sampleComparison(name));
     const data = chartData(sampleComparison(name));
@@ -73,10 +73,10 @@ describe('a figure', () => {
     ['logarithmic', { title: 'Wait', unit: 'seconds' }, [0.01, 0.2, 10], ['Wait (ms, log scale)', '10,000']],
     ['nines', { title: 'Up', unit: 'share', isAvailability: true }, [0.95, 0.9995, 1], ['Up (%)', '99.9', '100']],
     ['infinite', { title: 'Up', unit: 'number', unitName: 'nines' }, [2, 3, Infinity], ['Up (nines)', '∞']],
-  ])('on a %s scale has its markers at the heights of the page', async (_, quantity, means, texts) => {
+  ])('on the scale "%s" has its markers at the heights of the page', async (_, quantity, means, texts) => {
     const picture = linesOf(quantity, means);
     const chart = pictureChart(picture);
-    const { svg } = await drawFigure(chart);
+    const { svg } = await drawSpecFile(chart);
     const markers = svg
       .slice(svg.indexOf('mark-symbol role-mark'))
       .matchAll(/<path transform="translate\([^,]+,([^)]+)\)/g);
@@ -97,12 +97,12 @@ describe('a figure', () => {
 
   it('is what Vega-Lite alone draws from the exported file', async () => {
     const view = new View(parse(compile(fileOf(reference)).spec), { renderer: 'none' });
-    expect((await drawFigure(reference)).svg).toBe(await view.toSVG());
+    expect((await drawSpecFile(reference)).svg).toBe(await view.toSVG());
   });
 
   it('has no words but the titles of its axes and its legend', async () => {
     expect(reference.draw!()).toContain('>tie<');
-    const words = textsOf((await drawFigure(reference)).svg).filter((text) => /[a-z]/i.test(text));
+    const words = textsOf((await drawSpecFile(reference)).svg).filter((text) => /[a-z]/i.test(text));
     expect(words).toEqual(['Offered load (1/s)', '99th-percentile latency (ms)', 'a', 'b', 'Theory (reference)']);
   });
 
@@ -110,7 +110,7 @@ describe('a figure', () => {
     const one = linesOf({ title: 'Wait', unit: 'seconds' }, [1, 2], 'time');
     const lines = [0, 1, 2].map((style) => ({ ...one.lines[0], style, series: `Series ${style}` }));
     for (const chart of [reference, pictureChart({ ...one, lines })]) {
-      const { svg } = await drawFigure(chart);
+      const { svg } = await drawSpecFile(chart);
       expect(svg.match(/role-legend"/g)).toHaveLength(1);
       const symbols = [...svg.matchAll(/role-legend-symbol.*? d="([^"]*)"/g)].map(([, path]) => path);
       expect(new Set(symbols).size).toBe(3);
@@ -130,7 +130,7 @@ describe('a figure', () => {
       },
     );
     const chart = named(comparisonCharts(grid), 'comparison');
-    const { svg, warnings } = await drawFigure(chart);
+    const { svg, warnings } = await drawSpecFile(chart);
     expect(warnings).toEqual([]);
     expect(textsOf(svg)).toContain('99th-percentile latency (s, log scale)');
     expect(fileOf(chart).data.values.map(({ mean }: Row) => mean)).toEqual(means);
@@ -154,7 +154,7 @@ describe('a figure', () => {
         { axes: [{ ...BALANCER, names }, second] },
       );
       for (const chart of comparisonCharts(odd)) {
-        expect((await drawFigure(chart)).svg).not.toMatch(/NaN|undefined/);
+        expect((await drawSpecFile(chart)).svg).not.toMatch(/NaN|undefined/);
         await expect(chartToPng(chart, { fontFiles: [] })).resolves.toBeDefined();
       }
     }
@@ -162,7 +162,7 @@ describe('a figure', () => {
 
   it('of a run titles its time axis, and has an overload that is darker in greyscale than a load or a leader', async () => {
     const { result, run } = runText(pool('instances: 1, serviceTime: 1s', 30, ''));
-    const { svg } = await drawFigure(named(allCharts(result, [run]), 'overview'));
+    const { svg } = await drawSpecFile(named(allCharts(result, [run]), 'overview'));
     // The luma of ITU-R BT.601, from 0 to 255.
     const grey = (colour: string): number =>
       [0.299, 0.587, 0.114].reduce((sum, weight, i) => sum + weight * Buffer.from(colour.slice(1), 'hex')[i], 0);

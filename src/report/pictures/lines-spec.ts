@@ -1,12 +1,12 @@
-/** A picture of lines as a Vega-Lite figure: the same points on the same scales, without the winners and their marks. */
+/** A picture of lines as a Vega-Lite chart: the same points on the same scales, without the winners and their marks. */
 import { ROWS, type Row } from '../chart.ts';
 import { INK } from '../theme.ts';
 import { ARROW, bandOpacity, hasMarkers } from './draw-series.ts';
-import { FIGURE_TEXT, type FigureAxis, figureAxis } from './figure-axis.ts';
-import { inPanels } from './figure-panels.ts';
 import { type LineLayout, lineLayout } from './line-layout.ts';
 import type { LinePicture, PictureLine } from './picture.ts';
 import { type SeriesStyle, seriesStyle } from './series-style.ts';
+import { PRINTED_TEXT, type SpecAxis, specAxis } from './spec-axis.ts';
+import { inPanels } from './spec-panels.ts';
 import { widest, wrapText } from './svg-text.ts';
 
 /** In pixels: the line in a symbol of the legend, and the room for the vertical axis. */
@@ -69,8 +69,8 @@ function legendSymbol({ along }: LinePicture, line: PictureLine): string {
 function legendOf(picture: LinePicture, series: readonly PictureLine[], width: number): object | null {
   if (series.length < 2) return null;
   const room = width - AXIS;
-  const labels = series.map((line) => wrapText(nameOf(line), room - SYMBOL, FIGURE_TEXT));
-  const fitting = Math.max(1, Math.floor(room / (widest(labels.flat(), FIGURE_TEXT) + SYMBOL)));
+  const labels = series.map((line) => wrapText(nameOf(line), room - SYMBOL, PRINTED_TEXT));
+  const fitting = Math.max(1, Math.floor(room / (widest(labels.flat(), PRINTED_TEXT) + SYMBOL)));
   return {
     title: null,
     columns: Math.ceil(series.length / Math.ceil(series.length / fitting)),
@@ -89,7 +89,7 @@ function legendOf(picture: LinePicture, series: readonly PictureLine[], width: n
 /** A mark and its encoding, for the rows that have the field. */
 type Layer = readonly [field: string, mark: object, encoding: object];
 
-function layersOf(picture: LinePicture, x: FigureAxis, y: FigureAxis, width: number): Layer[] {
+function layersOf(picture: LinePicture, x: SpecAxis, y: SpecAxis, width: number): Layer[] {
   const { along, lines } = picture;
   const series = [...new Map(lines.map((line) => [nameOf(line), line])).values()].sort(
     (a, b) => Number(a.style < 0) - Number(b.style < 0),
@@ -161,13 +161,13 @@ function layersOf(picture: LinePicture, x: FigureAxis, y: FigureAxis, width: num
   ];
 }
 
-/** `width`: of the whole figure, in pixels. */
-export function linesFigure(picture: LinePicture, width: number): object {
+/** `width`: of the whole chart, in pixels. */
+export function linesSpec(picture: LinePicture, width: number): object {
   const layout = lineLayout(picture, width);
   const isAlone = picture.panels.length === 1;
   const plot = { width: Math.floor((width - AXIS) / layout.columns) - 12, height: isAlone ? 180 : 115 };
-  const x = figureAxis(layout.x, ['x'], plot.width);
-  const y = figureAxis(layout.y, ['mean', 'low', 'high'], plot.height + 20);
+  const x = specAxis(layout.x, ['x'], plot.width);
+  const y = specAxis(layout.y, ['mean', 'low', 'high'], plot.height + 20);
   const values = rowsOf(picture, layout);
   const layer = layersOf(picture, x, y, width)
     .filter(([field]) => values.some((row) => field in row))

@@ -3,10 +3,10 @@ import type { Quantity } from './picture.ts';
 import { displayUnits, ninesOf, type PictureScale } from './quantity-scale.ts';
 import { wrapText } from './svg-text.ts';
 
-/** The size at which `textWidth`, which assumes a wide font, matches the 11 pixels of the figures' font. */
-export const FIGURE_TEXT = 10;
+/** The size at which `textWidth`, which assumes a wide font, matches the 11 pixels of the charts' font. */
+export const PRINTED_TEXT = 10;
 
-export interface FigureAxis {
+export interface SpecAxis {
   /** Derives the fields that `field` names, if they differ from those of the data. */
   readonly transform: readonly object[];
   /** The encoding of a field of the data. */
@@ -30,7 +30,7 @@ function unitOfTicks(quantity: Quantity, ticks: readonly number[]): { name: stri
 }
 
 /** `fields`: those that lie along the axis. `room`: for a line of its title, in pixels. */
-export function figureAxis(scale: PictureScale, fields: readonly string[], room: number): FigureAxis {
+export function specAxis(scale: PictureScale, fields: readonly string[], room: number): SpecAxis {
   const { quantity, ticks, mapping } = scale;
   const isInNines = mapping.type === 'nines';
   const infinite = ticks.find(([, text]) => text === '∞')?.[0];
@@ -50,8 +50,8 @@ export function figureAxis(scale: PictureScale, fields: readonly string[], room:
       : `${infinite === undefined ? '' : `datum.value == ${infinite} ? '∞' : `}format(datum.value / ${unit.size}, ',.12~r')`;
   const notes = [!isWritten && unit.name, mapping.type.endsWith('log') && 'log scale'].filter(Boolean).join(', ');
   const parts = notes === '' ? [quantity.title] : [quantity.title, `(${notes})`];
-  const whole = wrapText(parts.join(' '), room, FIGURE_TEXT);
-  const apart = parts.flatMap((part) => wrapText(part, room, FIGURE_TEXT));
+  const whole = wrapText(parts.join(' '), room, PRINTED_TEXT);
+  const apart = parts.flatMap((part) => wrapText(part, room, PRINTED_TEXT));
   const title = apart.length > whole.length ? whole : apart;
   const field = (name: string) => ({ field: isInNines ? `${name}_nines` : name });
   return {

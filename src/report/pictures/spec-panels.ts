@@ -1,4 +1,4 @@
-import { FIGURE_TEXT } from './figure-axis.ts';
+import { PRINTED_TEXT } from './spec-axis.ts';
 import { wrapText } from './svg-text.ts';
 
 /** Repeats a view of Vega-Lite for each value of the field `panel`, unless there is only one without a title. `room`: for a line of a title. */
@@ -9,7 +9,7 @@ export function inPanels<View extends { width: number }>(
   room = view.width,
 ): object {
   if (titles.join('') === '') return view;
-  const lines = titles.map((title) => wrapText(title, room, FIGURE_TEXT + 0.5));
+  const lines = titles.map((title) => wrapText(title, room, PRINTED_TEXT + 0.5));
   const header = {
     labelFontSize: 11,
     labelLimit: 0,
