@@ -99,14 +99,14 @@ export function plantedComparison(index: number, hasEffect: boolean): PlantedOut
     return {
       headline,
       isRight:
-        !isDecisive(findingsOf(comparison).standings) && /^(Undecided|Tied|The same|No metric differs)/.test(headline),
+        !isDecisive(findingsOf(comparison).standings) &&
+        /^(Undecided|The same|No metric differs)|may be chance| tied?\b/.test(headline),
     };
   // The answer names the best value, or it counts a tie that the picture shows to have no other value.
   const leaders = findingsOf(comparison).standings.flatMap(possibleBest);
   const hasBest = (variant: number): boolean =>
     axis.values[comparison.variants[variant].at[comparison.axes.indexOf(axis)]] === best;
   const isNamed =
-    headline.includes(valueLabel(axis, axis.values.indexOf(best))) ||
-    /^(Tied for best|No loss)[^:]*: (\d+ of|all but)/.test(headline);
+    headline.includes(valueLabel(axis, axis.values.indexOf(best), ' = ')) || /: \d+ of \d+ choices/.test(headline);
   return { headline, isRight: isNamed && leaders.length > 0 && leaders.every(hasBest) };
 }

@@ -1,8 +1,9 @@
 /** The period to which a report refers all its amounts. It is that of the headline: a year, or the mean run. */
+
 import { toSeconds, YEAR } from '../core/time.ts';
 import type { Result } from '../engine/measure/result.ts';
 import { availabilityOf } from './findings/availability-finding.ts';
-import { formatRate, formatSeconds } from './format.ts';
+import { formatRate, formatSeconds, formatWhole } from './format.ts';
 
 export interface DowntimeBasis {
   readonly isYearly: boolean;
@@ -17,7 +18,7 @@ export interface DowntimeBasis {
   /** Converts and formats the seconds of all runs. */
   format(seconds: number): string;
   /** Converts and formats a count of all runs. */
-  count(total: number, separator?: string): string;
+  count(total: number): string;
 }
 
 export function downtimeBasis(result: Result): DowntimeBasis {
@@ -34,6 +35,6 @@ export function downtimeBasis(result: Result): DowntimeBasis {
     scale,
     scaleMean: (mean) => (isYearly ? (mean * seconds) / durationSeconds : mean),
     format: (total) => formatSeconds(scale(total)),
-    count: (total, separator) => formatRate(scale(total), separator),
+    count: (total) => (isYearly ? formatRate : formatWhole)(scale(total)),
   };
 }

@@ -1,11 +1,14 @@
 /** The answers that a command gives before its end, and when one is worth printing after another. */
+
 import type { Result } from '../engine/measure/result.ts';
 import type { Comparison } from '../simulation/compare/comparison.ts';
 import { lossOf } from '../simulation/compare/remedies/judge-trial.ts';
 import { findingsOf } from './findings/findings.ts';
-import { answerSentences } from './findings/messages.ts';
-import { formatInterval } from './format.ts';
-import { earlySentences } from './messages.ts';
+import { intervalText } from './findings/key-numbers.ts';
+import { answerLine, NINES_FROM } from './findings/messages.ts';
+import { roughPercent, twoDigitAvailability } from './findings/rounding.ts';
+import { finishedRuns } from './messages.ts';
+import { ninesOf } from './pictures/quantity-scale.ts';
 
 export interface AnswerSize {
   /** Any answer of another kind is news. */
@@ -35,9 +38,19 @@ export function sizeOfComparison({ variants, metrics, remedies, isRough }: Compa
   return { kind: isRough ? 'rough' : 'runs', losses };
 }
 
+/** One short line. */
 export function earlyText(result: Result): string {
+  const { rough, interrupted, summary } = result;
   const findings = findingsOf(result);
-  const estimate = findings.availability && result.summary.availability[findings.availability.measure];
-  const interval = estimate?.ci95 ? `The 95 % interval is ${formatInterval(estimate).replace(' … ', ' to ')}.` : [];
-  return [answerSentences(findings, result), interval, earlySentences(result)].flat().join(' ');
+  const { measure = 'time', mean = 1 } = findings.availability ?? {};
+  const basis = rough ? 'unchecked' : interrupted ? finishedRuns(result) : 'causes follow';
+  if (findings.harms[0]?.kind !== 'unavailability') return `So far, ${basis}. ${answerLine(findings, result)}.`;
+  const range = rough?.isBound ? undefined : (rough?.range?.[measure] ?? summary.availability[measure]?.ci95);
+  const about = rough?.isBound ? (measure === 'time' ? 'at most' : 'at least') : 'about';
+  const ofTime =
+    ninesOf(mean) < NINES_FROM
+      ? `${twoDigitAvailability(mean)} available`
+      : `${(Math.floor(10 * ninesOf(mean)) / 10).toFixed(1)} nines`;
+  const notes = [range && intervalText(measure, mean, range), basis].filter(Boolean).join(', ');
+  return `So far: ${about} ${measure === 'time' ? ofTime : `${roughPercent(1 - mean)} of the requests fail`} (${notes}).`;
 }

@@ -41,7 +41,7 @@ export function boundSentence({
 function jobSentences(service: string, cluster: JobFastForward, virtualSeconds: number): string[] {
   const { extrapolatedSeconds, sampledJobs, simulatedBecause } = cluster;
   const [[reason, seconds] = ['', 0]] = Object.entries(simulatedBecause);
-  const estimate = `For ${formatShare(extrapolatedSeconds / virtualSeconds)} of the time, the metrics of ${service} are an estimate from ${formatCount(sampledJobs, ' ')} sampled jobs.`;
+  const estimate = `For ${formatShare(extrapolatedSeconds / virtualSeconds)} of the time, the metrics of ${service} are an estimate from ${formatCount(sampledJobs)} sampled jobs.`;
   const why = `Its jobs were simulated for ${formatShare(seconds / virtualSeconds)} of the time because ${reason}.`;
   if (extrapolatedSeconds === 0) return [`All jobs of ${service} were simulated, mostly because ${reason}.`];
   return seconds < MUCH_SIMULATED * virtualSeconds ? [estimate] : [estimate, why];
@@ -54,9 +54,9 @@ function requestSentences(fastForward: FastForwardSummary, virtualSeconds: numbe
   const why =
     share < MUCH_SIMULATED ? [] : [`${formatShare(share)} of the time was simulated in full because ${reason}.`];
   if (extrapolatedSeconds === 0) return why;
-  const failed = sampledFailures === 0 ? 'none' : formatCount(sampledFailures, ' ');
+  const failed = sampledFailures === 0 ? 'none' : formatCount(sampledFailures);
   return [
-    `Extrapolated time is an estimate from ${formatCount(sampledRequests, ' ')} sampled requests, of which ${failed} failed.`,
+    `Extrapolated time is an estimate from ${formatCount(sampledRequests)} sampled requests, of which ${failed} failed.`,
     `They cannot rule out a further unavailability of ${formatRare(backgroundBound)} between incidents; intervals include it.`,
     ...smallClientSentences(fastForward),
     ...why,
@@ -73,6 +73,6 @@ function smallClientSentences({ clients = {} }: FastForwardSummary): string[] {
     .slice(0, SMALL_CLIENTS.named)
     .map(
       ([name, { sampled, bound }]) =>
-        `${formatCount(sampled, ' ')} of them are requests of ${name}, whose failure rate may be up to ${formatRare(bound)} higher than estimated.`,
+        `${formatCount(sampled)} of them are requests of ${name}, whose failure rate may be up to ${formatRare(bound)} higher than estimated.`,
     );
 }

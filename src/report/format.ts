@@ -39,8 +39,8 @@ export function formatSeconds(seconds: number): string {
   return `${threeDigits(seconds)} s`;
 }
 
-/** A count with thin spaces between thousands (`1 234 567`), beyond ten million as `12.3 M`, `4.56 G`. */
-export function formatCount(count: number, separator = '\u202f'): string {
+/** A count such as `1,234,567`, beyond ten million as `12.3 M`, `4.56 G`. */
+export function formatCount(count: number): string {
   if (!Number.isFinite(count)) return '—';
   for (const [size, unit] of [
     [1e12, 'T'],
@@ -50,13 +50,16 @@ export function formatCount(count: number, separator = '\u202f'): string {
     if (Math.abs(count) >= size) return `${Number((count / (unit === 'M' ? 1e6 : size)).toPrecision(3))} ${unit}`;
   }
   const [whole, fraction] = String(Math.round(count * 100) / 100).split('.');
-  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, separator);
+  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ',');
   return fraction === undefined ? grouped : `${grouped}.${fraction}`;
 }
 
-/** A number per second, three significant digits: `0.02`, `31.4`, `1 250`. */
-export const formatRate = (perSecond: number, separator?: string): string =>
-  Math.abs(perSecond) >= 100 ? formatCount(Math.round(perSecond), separator) : String(Number(perSecond.toPrecision(3)));
+/** The mean of a count. No count has a fraction. */
+export const formatWhole = (mean: number): string => (mean > 0 && mean < 0.95 ? '< 1' : formatCount(Math.round(mean)));
+
+/** A number per second, three significant digits: `0.02`, `31.4`, `1,250`. */
+export const formatRate = (perSecond: number): string =>
+  Math.abs(perSecond) >= 100 ? formatCount(Math.round(perSecond)) : String(Number(perSecond.toPrecision(3)));
 
 /** Decimals that show two significant digits of 1 − `share`; at most 9. */
 function availabilityDecimals(share: number): number {
@@ -88,7 +91,7 @@ export const formatRare = (share: number): string =>
   !Number.isFinite(share) ? '—' : share === 0 ? '0' : share.toExponential(1);
 
 const fourDigits = (value: number): string =>
-  value >= 1000 ? formatCount(Math.round(value), ' ') : String(Number(value.toPrecision(4)));
+  value >= 1000 ? formatCount(Math.round(value)) : String(Number(value.toPrecision(4)));
 
 /** One unit, as on axes: two of them with two more behind ± are hard to read. */
 function formatTime(seconds: number): string {
@@ -99,7 +102,7 @@ function formatTime(seconds: number): string {
 }
 
 /**
- * A value of a comparison in its unit: `12.3 ms`, `99.987 %`, `$0.192`, `1 234`, `0.874`. Infinite and missing ones are
+ * A value of a comparison in its unit: `12.3 ms`, `99.987 %`, `$0.192`, `1,234`, `0.874`. Infinite and missing ones are
  * `—`.
  */
 export function formatFigure(unit: MetricInfo['unit'], value: number): string {
@@ -157,14 +160,14 @@ export function formatInterval({ mean, ci95, withheld }: AvailabilityEstimate): 
   if (ci95 === null) return NO_INTERVAL[withheld?.reason ?? 'few-incidents'];
   const [low, high] = ci95;
   const decimals = availabilityDecimals(mean < 1 ? mean : low);
-  return `${formatAvailability(low, decimals).replace(' %', '')} … ${formatAvailability(high, decimals)}`;
+  return `${formatAvailability(low, decimals).replace(' %', '')} to ${formatAvailability(high, decimals)}`;
 }
 
 /** The 95 % interval of an availability in nines. Undefined without an interval. */
 export function formatNinesInterval({ ci95 }: AvailabilityEstimate): string | undefined {
   if (ci95 === null || ci95[0] >= 1) return undefined;
   const [low, high] = ci95.map((end) => (end >= 1 ? undefined : Math.max(0, -log10(1 - end)).toFixed(2)));
-  return high === undefined ? `at least ${low}` : `${low} … ${high}`;
+  return high === undefined ? `at least ${low}` : `${low} to ${high}`;
 }
 
 /**
@@ -180,8 +183,8 @@ export const formatSpread = (unit: MetricInfo['unit'], value: number): string =>
 
 const NO_BREAK = '\u00a0';
 
-/** Where a line must not break: between thousands, before a unit, and after ±. */
-const WITHIN_NUMBERS = /(?<=\d) (?=\d{3}(?!\d))|(?<=\d) (?=(?:%|pp|y|d|h|min|m?s|µs|[TGM])(?![\p{L}\d]))|(?<=±) /gu;
+/** Where a line must not break: before a unit, and after a sign. */
+const WITHIN_NUMBERS = /(?<=\d) (?=(?:%|pp|y|d|h|min|m?s|µs|[TGM])(?![\p{L}\d]))|(?<=[±≥<×]) /gu;
 
 /** Text in which lines break between numbers and words, but not within numbers nor before their units. */
 export const holdNumbers = (text: string): string => text.replace(WITHIN_NUMBERS, NO_BREAK);

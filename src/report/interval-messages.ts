@@ -19,7 +19,7 @@ const MEASURE_NAMES = { time: 'by time', requests: 'by request', userUptime: 'by
 const STATES_MAX = 2;
 
 export const countOf = (count: number, noun: string): string =>
-  `${formatCount(count, ' ')} ${noun}${count === 1 ? '' : 's'}`;
+  `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Two digits: the number is a rough forecast. */
 const roughly = (count: number): number => (count < 100 ? count : Number(count.toPrecision(2)));
@@ -55,11 +55,20 @@ export function withheldSentences({ withheld, unvisitedStates = [], corrected }:
   return [`The measured availability is too high: the true one is ${about} ${value}.`, ...states, ...more];
 }
 
+export function missedStateText({
+  withheld,
+  unvisitedStates: [first] = [],
+  corrected,
+}: Shortcomings): string | undefined {
+  if (withheld?.reason !== 'unvisited-states' || first === undefined) return undefined;
+  return `${corrected ? 'Calculated, because too rare for these runs' : 'Too rare for these runs, and not counted'}: ${first.state}.`;
+}
+
 export interface IntervalNote {
   readonly text: string;
   /** Whether the measured availability itself may be far off. */
   readonly isWarning: boolean;
-  /** What a brief summary shows if it leaves the note out. Default: nothing. */
+  /** What a brief summary shows instead. Default: the text of a warning, and otherwise nothing. */
   readonly briefText?: string;
 }
 
@@ -90,10 +99,10 @@ function estimateNotes({ availability }: Summary, { measure, precision }: Incide
   const whole = Math.max(1, Math.round(nines));
   const [low, high] = ci95.map(ninesOf);
   const verdict = low >= whole ? 'reaches' : high < whole ? 'does not reach' : 'may or may not reach';
-  const margin = achieved === null ? ', with no upper bound' : ` ± ${Math.max(0.01, achieved).toFixed(2)}`;
+  const margin = achieved === null ? ', with no upper bound' : ` (${low.toFixed(2)} to ${high.toFixed(2)})`;
   const advice = isShort ? ` The samples did not reach ±${wanted}; --precision and --max-runs allow more.` : '';
   const text = `${basis}, the system ${verdict} ${countOf(whole, 'nine')} on average: it has ${nines.toFixed(2)}${margin}.${advice}`;
-  return [{ text, isWarning: isShort }];
+  return [{ text, isWarning: isShort, briefText: advice.trim() || undefined }];
 }
 
 function precisionNote({ wanted, achieved, reached, maxRuns }: PrecisionOutcome, runs: number): IntervalNote {
@@ -115,6 +124,7 @@ function withheldNotes({ availability }: Summary): IntervalNote[] {
     if (sentences.length === 0) return [];
     const names = alike.map((measure) => MEASURE_NAMES[measure]).join(', ');
     const prefix = alike.length === measures.length ? '' : `${names[0].toUpperCase()}${names.slice(1)}: `;
-    return [{ text: `${prefix}${sentences.join(' ')}`, isWarning: reason === 'unvisited-states' }];
+    const briefText = missedStateText(availability[alike[0]] ?? {});
+    return [{ text: `${prefix}${sentences.join(' ')}`, isWarning: reason === 'unvisited-states', briefText }];
   });
 }

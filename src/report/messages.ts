@@ -49,25 +49,19 @@ export function coverageSentence(result: Result): string {
 }
 
 /** Why the result is not the one that was asked for. Empty if it is. */
-export function stoppedSentences(result: Result): string[] {
+export function stoppedSentences(result: Result, isBrief = false): string[] {
   const { interrupted, isEarly, rough } = result;
-  if (rough !== undefined || isEarly)
-    return [[...earlySentences(result), ...(isEarly ? [STILL_RUNNING] : [])].join(' ')];
-  return interrupted ? [`Stopped early, after ${finishedRuns(result)}.`] : [];
+  if (rough !== undefined && isBrief)
+    return [`This rough answer is unchecked${rough.isBound ? ', and lacks some causes' : ''}.`];
+  const stopped = interrupted
+    ? [`${isEarly ? 'This is an early answer, from' : 'Stopped early, after'} ${finishedRuns(result)}.`]
+    : [];
+  const texts = [...(rough ? roughSentences(result) : stopped), ...(isEarly ? [STILL_RUNNING] : [])];
+  return texts.length === 0 ? [] : [texts.join(' ')];
 }
 
-const finishedRuns = ({ runs, scenario }: Result): string =>
+export const finishedRuns = ({ runs, scenario }: Result): string =>
   `${formatCount(runs.length)} of ${formatCount(scenario.runs)} runs`;
-
-/** What an answer before the end rests on. */
-export function earlySentences(result: Result): string[] {
-  if (result.rough) return roughSentences(result);
-  return [
-    result.interrupted
-      ? `This is an early answer, from ${finishedRuns(result)}.`
-      : 'The experiments on its causes follow.',
-  ];
-}
 
 export const STILL_RUNNING = 'The command was still running when it wrote this report.';
 
@@ -85,22 +79,14 @@ export function checkSentence({ checked }: IncidentEstimate): string | undefined
   return [incidents > 0 && chained, triggers > 0 && forced].filter(Boolean).join(' ') || undefined;
 }
 
-/** Follows `methodLine`. The counts of a year are far from those that the runs had, so they must not stand without their basis. */
-export const briefBasis = (result: Result): string => (downtimeBasis(result).isYearly ? ' Counts are per year.' : '');
-
 /** The method in a few words. */
-export function methodLine({ runs, scenario, summary, rough }: Result): string {
-  const { estimate, fastForward, skippedSeconds, virtualSeconds } = summary;
-  if (rough !== undefined) return `A rough answer, from ${ROUGH_BASES[rough.basis]}.`;
-  if (estimate !== undefined)
-    return `Estimated by incidents: ${formatCount(estimate.samples, ' ')} short runs of ${estimate.classes.length} ${estimate.classes.length === 1 ? 'class' : 'classes'}.`;
-  const first = runs[0]?.seed;
-  const last = runs.at(-1)?.seed;
-  const covered =
-    runs.length === 1 ? `One run (seed ${first})` : `${formatCount(runs.length, ' ')} runs (seeds ${first} to ${last})`;
-  const [seconds, how] = fastForward ? [fastForward.extrapolatedSeconds, 'extrapolated'] : [skippedSeconds, 'skipped'];
-  const saved = seconds > 0 ? `${formatShare(seconds / virtualSeconds)} of it ${how}` : 'simulated in full';
-  return `${covered} of ${formatSeconds(scenario.durationSeconds)}, ${saved}.`;
+export function methodLine({ runs, scenario, summary: { estimate, fastForward } }: Result): string {
+  if (estimate !== undefined) return `Estimated from ${formatCount(estimate.samples)} samples.`;
+  const length =
+    formatSeconds(scenario.durationSeconds) + (fastForward?.extrapolatedSeconds ? ', partly extrapolated' : '');
+  return runs.length === 1
+    ? `One run of ${length}, seed ${runs[0].seed}.`
+    : `${formatCount(runs.length)} runs of ${length}.`;
 }
 
 const MAX_ZONES = 3;
@@ -131,7 +117,7 @@ export function downtimeSentence(result: Result): string | undefined {
 
 const MAX_OPERATIONS = 3;
 
-/** `users write 120, users read 3, and 2 more`; undefined if all are 0. */
+/** `120 by users (write), 3 by probes, and 2 more`; undefined if all are 0. */
 function named(
   { latency }: Summary,
   countOf: (quantiles: Summary['latency'][string][string]) => number | undefined,
@@ -140,14 +126,14 @@ function named(
   const counts = Object.entries(latency)
     .flatMap(([client, operations]) =>
       withoutTotal(operations).map(([operation, of]) => ({
-        name: `${client} ${operation}`,
+        name: operation === 'call' ? client : `${client} (${operation})`,
         count: countOf(of) ?? 0,
       })),
     )
     .filter(({ count }) => count > 0)
     .sort((a, b) => b.count - a.count);
   if (counts.length === 0) return undefined;
-  const first = counts.slice(0, MAX_OPERATIONS).map(({ name, count }) => `${name} ${format(count, ' ')}`);
+  const first = counts.slice(0, MAX_OPERATIONS).map(({ name, count }) => `${format(count)} by ${name}`);
   const rest = counts.length - first.length;
   return `${first.join(', ')}${rest > 0 ? `, and ${rest} more` : ''}`;
 }
@@ -191,12 +177,12 @@ export function rareEventsSentences(rare: RareEventsSummary): string[] {
     .map(({ cause, unavailability }) => {
       const { varianceReduction, effectiveCycles, relativeError } = unavailability;
       const doubt = effectiveCycles < EFFECTIVE_CYCLES_MIN ? ', too few to trust the interval' : '';
-      const error = `±${Math.round((relativeError ?? 0) * 100)} % from ${formatCount(Math.round(effectiveCycles), ' ')} effective cycles${doubt}`;
+      const error = `±${Math.round((relativeError ?? 0) * 100)} % from ${formatCount(Math.round(effectiveCycles))} effective cycles${doubt}`;
       const factor = Number((varianceReduction ?? 0).toPrecision(2));
-      return `${cause}: ${error}, ${formatCount(factor, ' ')} times fewer events than plain simulation needs`;
+      return `${cause}: ${error}, ${formatCount(factor)} times fewer events than plain simulation needs`;
     });
   return [
-    `${formatCount(cycles, ' ')} cycles of ${formatSeconds(cycleSeconds)} on average, by failure biasing`,
+    `${formatCount(cycles)} cycles of ${formatSeconds(cycleSeconds)} on average, by failure biasing`,
     ...gains.slice(0, 2),
     ...warnings.map((warning) => WARNINGS[warning]),
   ];
@@ -207,7 +193,7 @@ export function lostRequestsSentence(result: Result): string {
   const { availability, errors } = result.summary;
   const { attempted = 0, failed = 0, unknown = 0 } = availability.requests ?? {};
   const basis = downtimeBasis(result);
-  const count = (total: number): string => basis.count(total, ' ');
+  const count = (total: number): string => basis.count(total);
   const all = `${count(attempted)} ${basis.title('requests')}`;
   if (failed + unknown === 0) return `None of ${all} was lost.`;
   const lost = `${count(failed + unknown)} of ${all} were lost`;

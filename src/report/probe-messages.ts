@@ -11,15 +11,25 @@ const listOf = (calls: readonly string[]): string =>
     ? calls.join(', ')
     : `${calls.slice(0, CALLS_MAX - 1).join(', ')} and ${calls.length - CALLS_MAX + 1} other calls`;
 
-function probeSentence({ client, target, hasPath, calls }: ProbeCoverage): string {
-  const always = calls.filter(({ share }) => share === 1).map(({ call }) => call);
-  const sometimes = calls.filter(({ share }) => share > 0 && share < 1);
-  const never = calls.filter(({ share }) => share === 0).map(({ call }) => call);
+const callsWith = ({ calls }: ProbeCoverage, applies: (share: number) => boolean): string =>
+  listOf(
+    calls
+      .filter(({ share }) => applies(share))
+      .map(({ call, share }) => (share % 1 === 0 ? call : `${call} (${formatShare(share)})`)),
+  );
+
+function partialSentence(probe: ProbeCoverage): string {
+  const some = callsWith(probe, (share) => share > 0 && share < 1);
+  return some && `Only some probes make these calls, unless you set their path: ${some}.`;
+}
+
+function probeSentence(probe: ProbeCoverage): string {
+  const [always, never] = [1, 0].map((wanted) => callsWith(probe, (share) => share === wanted));
   return [
-    `By time: each probe of "${client}" is one request to ${target}${always.length === 0 ? '' : ` that needs ${listOf(always)}`}.`,
-    sometimes.length > 0 &&
-      `Only some probes need ${listOf(sometimes.map(({ call, share }) => `${call} (${formatShare(share)})`))}, so an outage there counts only in part; set the probe's path to include them.`,
-    never.length > 0 && `It does not depend on ${listOf(never)}${hasPath ? '' : ' (optional)'}.`,
+    `Probes (${probe.client}) go to ${probe.target}.`,
+    always && `They need: ${always}.`,
+    partialSentence(probe),
+    never && `They do not need: ${never}.`,
   ]
     .filter(Boolean)
     .join(' ');
@@ -30,3 +40,7 @@ export const probeSentences = ({ scenario }: Result, onlyPartial = false): strin
   (scenario.probes ?? [])
     .filter(({ calls }) => !onlyPartial || calls.some(({ share }) => share < 1))
     .map(probeSentence);
+
+/** An outage of such a call counts only in part. */
+export const probeCaveats = ({ scenario }: Result): string[] =>
+  (scenario.probes ?? []).map(partialSentence).filter(Boolean).slice(0, 1);

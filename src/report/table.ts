@@ -2,13 +2,11 @@
 
 import type { MeanOverRuns, Quantiles, Result } from '../engine/measure/result.ts';
 import type { ChartMaker } from './chart.ts';
-import { formatCount, formatRate, quantileTexts, timeText } from './format.ts';
+import { formatRate, formatWhole, quantileTexts, timeText } from './format.ts';
 
 /** Where a report is shown, and how numbers are written there. A terminal has 80 columns, so it shows less than the page. */
 export interface Medium {
   readonly isPage: boolean;
-  /** Between thousands. */
-  readonly separator: string;
   count(value: number): string;
   rate(value: number): string;
   /** A mean over runs. The page adds its interval. */
@@ -17,21 +15,19 @@ export interface Medium {
 
 export const TERMINAL: Medium = {
   isPage: false,
-  separator: ' ',
-  count: (value) => formatCount(Math.round(value * 10) / 10, ' '),
-  rate: (value) => formatRate(value, ' '),
+  count: formatWhole,
+  rate: (value) => formatRate(value),
   estimate: ({ mean }, format) => format(mean),
 };
 
 export const PAGE: Medium = {
   isPage: true,
-  separator: '\u202f',
-  count: (value) => formatCount(value),
+  count: formatWhole,
   rate: (value) => formatRate(value),
   estimate: ({ mean, ci95 }, format) =>
     ci95 === null || format(ci95[0]) === format(ci95[1])
       ? format(mean)
-      : `${format(mean)} (${ci95.map((end) => format(end).replace(' %', '')).join('\u2009…\u2009')})`,
+      : `${format(mean)} (${ci95.map((end) => format(end).replace(' %', '')).join(' to ')})`,
 };
 
 /**

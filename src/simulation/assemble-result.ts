@@ -94,7 +94,7 @@ function assemble(
     (text) => `${text[0].toUpperCase()}${text.slice(1)}.`,
   );
   const probes = probeCoverage(scenario);
-  const overview = runs.find((run) => run.overview !== undefined)?.overview;
+  const { overview, finalState } = runs.find((run) => run.overview !== undefined) ?? {};
   const assumptions = assumptionsOf(scenario, summary.causes);
   return {
     schema: 1,
@@ -129,6 +129,7 @@ function assemble(
     })),
     summary,
     ...(overview && { overview }),
+    ...(finalState && { overviewFinalState: finalState }),
     ...(metricFamilies.length === 0 ? {} : { metricFamilies }),
     violations: runs.flatMap(({ violations }) => violations),
     expectations: evaluateAll(scenario.expect, summary),

@@ -5,7 +5,7 @@ import { findMetric } from '../../../src/engine/measure/metric-families.ts';
 import { metricsOf } from '../../../src/engine/measure/metrics.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
 import { keyNumbers } from '../../../src/report/findings/key-numbers.ts';
-import { answerSentences } from '../../../src/report/findings/messages.ts';
+import { answerLine } from '../../../src/report/findings/messages.ts';
 import type { Outcome } from '../simulate.ts';
 import { type Finding, unless } from './finding.ts';
 
@@ -15,8 +15,8 @@ export function answersWorstHarm({ run, result }: Outcome): Finding[] {
   const metrics = metricsOf(result.summary);
   const lostData = [...metrics].filter(([name, value]) => value > 0 && findMetric(name)?.metric.isLostData);
   const texts = [
-    ...answerSentences(findings, result),
-    ...keyNumbers(findings, result).map(({ value, label }) => `${value} ${label}`),
+    answerLine(findings, result),
+    ...keyNumbers(findings, result).map(({ value, label, note = '' }) => `${label} ${value} ${note}`),
   ].join(' ');
   const { failure, recoverySeconds = 0 } = run.finalState ?? {};
   const bins = (failure?.measure === 'time' && run.overview?.probes) || run.overview?.requests || [];

@@ -55,7 +55,7 @@ async function compare(args: CompareArguments): Promise<void> {
       if (args.json) return printParts(outputToJson(output));
       if (args.csv) return printParts(outputToCsv(output));
       const label = output.kind === 'class ranking' ? 'Ranking' : 'Report';
-      return printParts([renderOutput(output), path === undefined ? '' : `\n${label.padEnd(10)}${path}\n`]);
+      return printParts([renderOutput(output, !args.full), path === undefined ? '' : `${label.padEnd(10)}${path}\n`]);
     },
   });
 }
@@ -65,8 +65,8 @@ function outputToCsv(output: CompareOutput): Iterable<string> {
   return [output.kind === 'tipping map' ? tippingToCsv(output.map) : classRankingToCsv(output.ranking)];
 }
 
-function renderOutput(output: CompareOutput): string {
-  const style = { color: colorWanted(process.stdout), width: widthOf(process.stdout) };
+function renderOutput(output: CompareOutput, isBrief: boolean): string {
+  const style = { color: colorWanted(process.stdout), width: widthOf(process.stdout), isBrief };
   if (output.kind === 'comparison') return renderComparison(output.comparison, style);
   return output.kind === 'tipping map'
     ? renderTippingMap(output.map, style.width)

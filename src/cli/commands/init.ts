@@ -109,7 +109,7 @@ export const initCommand: CommandModule<object, InitArguments> = {
     const steps =
       from.length === 0 && template === 'algorithms'
         ? [next('compare', 'which algorithm is best, and why?'), next('play', 'the same as a lab in the browser')]
-        : [next('run', 'how available is it, and why not more?'), next('compare', 'which change buys the most?')];
+        : [next('run', 'how available is it, and why not more?'), next('compare', 'which change helps most?')];
     process.stdout.write(`\nEdit ${file}, and then:\n\n${steps.join('')}`);
   },
 };

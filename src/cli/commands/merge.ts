@@ -17,7 +17,7 @@ import { loadCommands } from '../load-commands.ts';
 const OPTIONS = {
   out: { string: true, describe: 'Output folder [the folder that the command uses without --shard]' },
   jobs: { string: true, describe: 'Number of worker threads for shrinking the findings of a hunt [all cores]' },
-  full: { boolean: true, describe: 'Print every table and note of the summary of a run' },
+  full: { boolean: true, describe: 'Print every table and note of the summary' },
   json: flag('Print the result as JSON to standard output'),
 } as const;
 

@@ -49,7 +49,6 @@ function printSummary(result: Result, { full }: RunArguments): void {
 function printNextSteps({ job, result, made, path }: JobReport): void {
   const print = (line: string) => process.stdout.write(`${line}\n`);
   const remedies = remediesCommand(job, result);
-  if (path || remedies) print('');
   if (path) print(`Report    ${path}`);
   if (remedies) print(`Remedies  ${remedies}`);
   const { determinism, repeats, traced } = made ?? {};

@@ -80,7 +80,7 @@ export function describeOne({ name, grade, page }: GradedSolution): string[] {
   const { report } = grade;
   if (report.verdict === 'passed') return [head, `${describeEffort(report)} ${NO_PROOF}`];
   if (report.verdict === 'inconclusive') return [head, describeEffort(report)];
-  return [head, '', ...describeTrace(report.counterexample), '', describeFinding(report), `Diagram: ${page}`];
+  return [head, '', ...describeTrace(report.counterexample), '', describeFinding(report), `Step through it: ${page}`];
 }
 
 /** For a teacher. */

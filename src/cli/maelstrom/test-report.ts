@@ -35,7 +35,7 @@ const COLUMNS = ['count', 'ok', 'fail', 'unknown', 'p50 ms', 'p95 ms', 'p99 ms',
 const STEPS_MAX = 30;
 const ISOLATION_PAGE = 'isolation.html';
 
-const counted = (count: number, noun: string): string => `${formatCount(count, ',')} ${noun}${count === 1 ? '' : 's'}`;
+const counted = (count: number, noun: string): string => `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
 const visible = (text: string): string =>
   replaceHidden(text, (character) => (/[\n\t]/.test(character) ? character : ''));
 const timeText = (time: Micros): string => `${toSeconds(time).toFixed(6).padStart(11)} s`;
@@ -45,7 +45,7 @@ const quantileCells = (of: LatencyQuantiles | undefined): string[] =>
 
 function tableRows({ operations, stableLatency }: TestResult): string[][] {
   const rows = Object.entries(operations).map(([type, { count, ok, fail, info, latency }]) => [
-    ...[type, ...[count, ok, fail, info].map((each) => formatCount(each, ','))],
+    ...[type, ...[count, ok, fail, info].map((each) => formatCount(each))],
     ...quantileCells(latency),
   ]);
   return stableLatency === undefined
@@ -56,9 +56,9 @@ function tableRows({ operations, stableLatency }: TestResult): string[][] {
 function metricLines({ availability, messages, counts = {} }: TestResult): string[] {
   const { servers, clients, serversPerOperation: each } = messages;
   const perOperation = each === undefined ? '' : ` (${each.toFixed(2)} per operation)`;
-  const checked = Object.entries(counts).map(([name, count]) => `${formatCount(count, ',')} ${name}`);
+  const checked = Object.entries(counts).map(([name, count]) => `${formatCount(count)} ${name}`);
   return [
-    `Messages: ${formatCount(servers, ',')} between servers${perOperation}, ${formatCount(clients, ',')} with clients`,
+    `Messages: ${formatCount(servers)} between servers${perOperation}, ${formatCount(clients)} with clients`,
     ...(availability === undefined ? [] : [`Availability: ${formatShare(availability)}`]),
     ...(checked.length === 0 ? [] : [`Values: ${checked.join(', ')}`]),
   ];

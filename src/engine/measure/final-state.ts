@@ -1,12 +1,14 @@
 /** Whether the requests of a run succeed again after its disturbances, and how soon. */
 
 import { firstIndex } from '../../core/first-index.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import { ANSWERED } from '../kernel/observations/observation-columns.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { mean, sum } from './aggregate-runs.ts';
 import { LATENCY_WINDOWS } from './latency.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
+import type { SecondsSpan } from './overview/overview-result.ts';
 import { RECOVERED_SHARE } from './recovery-time.ts';
 import type { RunResult, WindowLatency } from './result.ts';
 import { splitOver, type Windows, windowsOf } from './windows.ts';
@@ -30,6 +32,8 @@ export interface FinalState {
   readonly answered?: number;
   /** The longest time for which requests went on failing after a disturbance had ended. Absent if none ended, or nothing failed. */
   readonly recoverySeconds?: number;
+  /** The longest period in which the requests of users failed more than before the first disturbance. */
+  readonly longestIncident?: SecondsSpan;
   /** Present if it fails much more at the end than before its first disturbance. */
   readonly failure?: FinalFailure;
 }
@@ -64,6 +68,9 @@ const GOOD_IN_A_ROW = { most: 30, least: 3, chance: 0.05 };
 const ONSET = { share: 0.02, most: 10 * SECOND };
 /** If more of the failures follow no disturbance closely, one of them may have a late effect. */
 const UNEXPLAINED_MAX = 0.2;
+
+/** An extrapolated span may hold a few failures in hours, which is no incident. */
+const BACKGROUND_LOSS = 0.001;
 
 interface Failures {
   readonly start: Micros;
@@ -174,20 +181,50 @@ class Outcomes {
     return from;
   }
 
-  /** When the failures end that go on after `time`. */
-  recoveredAt(time: Micros, usual: number): Micros {
-    const { windows, rate, tick, failures } = this;
+  /** Failures with a longer pause between them are not of one incident. */
+  private longestPause(usual: number): Micros {
+    const { windows, rate, tick } = this;
     const inARow = Math.max(GOOD_IN_A_ROW.least, Math.min(GOOD_IN_A_ROW.most, GOOD_IN_A_ROW.chance / usual));
     const onset = usual > 0 ? 0 : Math.min(ONSET.most, ONSET.share * (windows.end - windows.start));
-    const gap = Math.max(inARow / rate, 2 * tick, onset);
+    return Math.max(inARow / rate, 2 * tick, onset);
+  }
+
+  private isUnusual({ start, end, count }: Failures, usual: number, least = this.tick): boolean {
+    const steady = usual * this.rate * Math.max(end - start, least);
+    return count > WORSE * steady + 3 * Math.sqrt(steady);
+  }
+
+  /** When the failures end that go on after `time`. */
+  recoveredAt(time: Micros, usual: number): Micros {
+    const { failures } = this;
+    const gap = this.longestPause(usual);
     let recovered = time;
     for (let i = firstIndex(failures, ({ end }) => end > time); i < failures.length; i++) {
-      const { start, end, count } = failures[i];
-      if (start > recovered + gap) break;
-      const steady = usual * rate * Math.max(end - start, tick);
-      if (count > WORSE * steady + 3 * Math.sqrt(steady)) recovered = end;
+      if (failures[i].start > recovered + gap) break;
+      if (this.isUnusual(failures[i], usual)) recovered = failures[i].end;
     }
     return recovered;
+  }
+
+  /** Undefined if many of the additional failures do not stand out from the steady ones. */
+  longestIncident(usual: number): SecondsSpan | undefined {
+    // Beside a steady loss, only a block of many requests shows a higher one.
+    const length = Math.max(this.tick, usual > 0 ? REQUESTS_PER_SHARE / this.rate : 0);
+    const pause = Math.max(this.longestPause(usual), 2 * length);
+    const blocks = [...groupBy(this.failures, ({ end }) => Math.floor(end / length)).values()]
+      .map((own) => ({ start: own[0].start, end: own[own.length - 1].end, count: sum(own.map(({ count }) => count)) }))
+      .filter((block) => this.isUnusual(block, Math.max(usual, BACKGROUND_LOSS), length));
+    let longest: Period = { start: 0, end: 0 };
+    let current: Period = { start: 0, end: -Infinity };
+    for (const { start, end } of blocks) {
+      current = { start: start > current.end + pause ? start : current.start, end };
+      if (end - current.start > longest.end - longest.start) longest = current;
+    }
+    const isClear =
+      sum(blocks.map(({ count }) => count)) >= (1 - UNEXPLAINED_MAX) * (sum(this.lost) - usual * sum(this.made));
+    return isClear && longest.end > 0
+      ? { startSeconds: toSeconds(longest.start), endSeconds: toSeconds(longest.end) }
+      : undefined;
   }
 
   /** The share of the failures that lie outside the periods, which are in the order of their starts, and are not steady ones. */
@@ -272,6 +309,7 @@ export function watchFinalState(
   return (answers, disturbances) => {
     trace.operations.flush();
     const all = disturbances.filter(({ start }) => start < period.end).sort((a, b) => a.start - b.start);
+    let longestIncident: SecondsSpan | undefined;
     const states = [ofUsers, ofProbes].flatMap((log) => {
       const own = answers.filter(({ client }) => probes.has(client) === (log === ofProbes));
       if (own.length + log.byEnd.size === 0) return [];
@@ -281,6 +319,7 @@ export function watchFinalState(
       const usual = outcomes.usualLoss(all[0].start);
       const failure = finalFailure(outcomes, all, usual);
       const measure = log === ofProbes ? ('time' as const) : ('requests' as const);
+      if (log === ofUsers) longestIncident = outcomes.longestIncident(usual);
       return { lastLoss, recoveries: recoveryTimes(outcomes, all, usual), failure: failure && { measure, ...failure } };
     });
     const lastLoss = states[0]?.lastLoss;
@@ -289,6 +328,7 @@ export function watchFinalState(
     const failure = failures.find(({ isLasting }) => isLasting) ?? failures.at(0);
     return {
       ...(lastLoss !== undefined && { answered: 1 - lastLoss }),
+      ...(longestIncident && { longestIncident }),
       ...(recoveries.length > 0 && { recoverySeconds: recoveries.reduce((a, b) => Math.max(a, b)) }),
       ...(failure && { failure }),
     };

@@ -368,6 +368,8 @@ export interface Result {
   readonly summary: Summary;
   /** The run that the report draws. In an estimate, a day without incidents. Absent in results of earlier releases. */
   readonly overview?: Overview;
+  /** That of the run in `overview`. Absent before version 0.7.0. */
+  readonly overviewFinalState?: FinalState;
   /** Absent without a loss, in an estimate, and in results of earlier releases. */
   readonly causes?: MeasuredCauses;
   /** The declarations of the sections that plug-ins added to the summary. Absent if there are none. */

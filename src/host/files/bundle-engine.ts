@@ -1,12 +1,14 @@
 /**
  * The playground's engine with plug-ins in it. A page loads no modules, so theirs are joined with the engine's by rolldown.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { parse, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { exportedKinds, hasDefaultExport, nameOfAlgorithm, scriptOf } from '../../algorithms/one-function/source.ts';
 import { programs } from '../../engine/service-runtime/programs.ts';
+import { asyncModules } from '../../search/protocols/registry.ts';
 import { packagePlace } from '../process/package-version.ts';
 
 /** The plug-ins cannot be put into a page. The message says why. */
@@ -64,6 +66,7 @@ interface Replacements {
 
 /** `entry`: the code of a module. Returns a classic script. Rejects with `BundleError`. */
 export async function bundleForPage(entry: string, { alias, modules }: Replacements): Promise<string> {
+  if (asyncModules.length > 0) throw new BundleError('an async node cannot run in a browser: use run, compare or hunt');
   const rolldown = await import('rolldown');
   const virtual = new Map(Object.entries({ ...modules, [ENTRY]: entry }));
   const importers = new Map<string, string | undefined>();

@@ -16,7 +16,7 @@ function wait<T>(start: (done: () => void) => Handle, value: T, { signal, ref }:
       timers.clearImmediate(timer);
       reject(abortError(signal?.reason));
     };
-    const timer = start(() => {
+    const timer = start(function sleep() {
       signal?.removeEventListener('abort', abort);
       resolve(value);
     });

@@ -38,7 +38,7 @@ export const formatGainInterval = (ranking: ChangeRanking, gain: Interval | null
   gain?.ci95?.map((end) => formatGain(ranking, end)).join(' to ') ?? '';
 
 /** Whole dollars. */
-export const formatDollars = (dollars: number): string => `$${formatCount(Math.round(Math.abs(dollars)), ',')}`;
+export const formatDollars = (dollars: number): string => `$${formatCount(Math.round(Math.abs(dollars)))}`;
 
 export function formatCostAdded({ costAddedPerYear: cost }: RankedChange): string {
   if (cost === null) return '—';
@@ -57,7 +57,7 @@ function significance(change: RankedChange): string {
   if (verdict === 'better') return 'yes';
   if (verdict === 'worse') return 'yes, worse';
   if (verdict !== 'not significant') return verdict;
-  return change.seedsNeeded === null ? 'no' : `no (+${formatCount(change.seedsNeeded, ',')} seeds)`;
+  return 'no';
 }
 
 const TIME_UNITS = [
@@ -82,7 +82,7 @@ const ninesOf = (availability: Interval | null): string =>
 export const hasGoal = ({ ranked }: ChangeRanking): boolean => ranked.some(({ goal }) => goal);
 
 export const goalCell = ({ toGoal }: ChangeRanking, { goal, variant }: RankedChange): string =>
-  goal === 'met' && toGoal?.met.includes(variant) === false ? 'met, with a catch' : (goal ?? '—');
+  goal === 'met' && toGoal?.met.includes(variant) === false ? 'met, with side effects' : (goal ?? '—');
 
 /** A header and a row for each change, in the order of `goalFirst`. */
 export function changeTable(ranking: ChangeRanking, { variants }: Pick<Comparison, 'variants'>): string[][] {
@@ -119,10 +119,8 @@ export function changeTable(ranking: ChangeRanking, { variants }: Pick<Compariso
 export function baselineSentence(ranking: ChangeRanking): string {
   const { unit, quantity, metric, baseline } = ranking;
   const value = formatFigure(unit, baseline.value.mean);
-  const has =
-    quantity === 'metric' ? `a ${metricWords(metric)} of ${value}` : `${value} of ${quantityName(ranking)} (${metric})`;
-  const costs = baseline.costPerYear === null ? '' : ` and costs ${formatDollars(baseline.costPerYear)} a year`;
-  return `The baseline has ${has}${costs}.`;
+  const has = quantity === 'metric' ? `${metricWords(metric)} ${value}` : `${value} of ${quantityName(ranking)}`;
+  return `Unchanged: ${has}${baseline.costPerYear === null ? '' : `, for ${formatDollars(baseline.costPerYear)} a year`}.`;
 }
 
 export const methodNote = ({ method }: Pick<Comparison, 'method'>): string =>
@@ -135,5 +133,4 @@ const BY_INCIDENTS_NOTE =
 
 const BY_SEEDS_NOTE =
   'Each change ran alone with the seeds of the baseline, and differences are paired by seed. The chance that even one change ' +
-  'is falsely called significant is at most 5 % (Holm); the intervals are not corrected. "+12 seeds" estimates how many more ' +
-  'seeds would show a difference of that size. Gains of several changes do not add up. Cost counts machines only.';
+  'is falsely called significant is at most 5 % (Holm); the intervals are not corrected. Gains of several changes do not add up. Cost counts machines only.';

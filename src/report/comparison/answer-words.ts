@@ -3,14 +3,12 @@ import { formatCount } from '../../core/units/format-quantity.ts';
 import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
 import { type TieMargin, USUAL_MARGINS } from '../../simulation/compare/findings/margins.ts';
-import type { ConditionStandings } from '../../simulation/compare/findings/standings.ts';
 import { plain } from '../text/typeset.ts';
-import { axisName, quoted, variantLabel } from './axis-words.ts';
+import { axisName, axisTitle, valueLabel } from './axis-words.ts';
 import { seriesAxes } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
 import { comparedMetric } from './compared-metric.ts';
 import { lowerCased } from './picture-view.ts';
-import { valueText } from './value-words.ts';
 
 export const TEXT_MAX = 160;
 
@@ -34,20 +32,19 @@ export function rangeOf(comparison: Comparison, metric: number, some: readonly n
   return [...new Set([values[0], values[values.length - 1]].map(format.mean))].join(' to ');
 }
 
-export const choiceName = (comparison: Comparison, variant: number): string =>
-  quoted(variantLabel(comparison, variant, seriesAxes(comparison)));
+/** For use after a colon: `CPU target = 30 %, Least-connections`. */
+export function choiceName(comparison: Comparison, variant: number, axes = seriesAxes(comparison)): string {
+  const names = axes.map((index) => {
+    const axis = comparison.axes[index];
+    const label = valueLabel(axis, comparison.variants[variant].at[index], ' = ');
+    // A plain word, such as `nothing`, would read as a part of the sentence.
+    return /^[a-z]+$|^\[/.test(label) && !comparison.changes ? `${axisTitle(axis)} = ${label}` : label;
+  });
+  return plain(names.join(', '), TEXT_MAX);
+}
 
 export const conditionAxes = (comparison: Comparison): number[] =>
   variedAxes(comparison.axes).filter((axis) => !seriesAxes(comparison).includes(axis));
-
-/** ` (outage: 25 s)`; empty if there are no conditions. */
-export function conditionText(comparison: Comparison, { at }: ConditionStandings): string {
-  const { axes } = comparison;
-  const settings = conditionAxes(comparison).map(
-    (axis) => `${axisName(axes[axis])}: ${valueText(axes[axis], at[axis])}`,
-  );
-  return settings.length === 0 ? '' : ` (${plain(settings.join(', '), TEXT_MAX)})`;
-}
 
 /** `10 %`, `0.1 nines`, `2 % of the loss`. */
 export function marginText({ share, of }: TieMargin): string {

@@ -70,7 +70,7 @@ export function quantityOfAxis(axis: Axis): Quantity | undefined {
 }
 
 /** A value that explains itself: `Multi-Paxos`, `3 regions`, `Pre-vote: yes`. */
-export function valueLabel(axis: Axis, index: number): string {
+export function valueLabel(axis: Axis, index: number, joiner = ': '): string {
   const text = valueText(axis, index);
   const label = axisName(axis);
   if (/^\d+$/.test(text) && /^([a-z]+ )?[a-z]+[^s]s$/.test(label))
@@ -85,7 +85,7 @@ export function valueLabel(axis: Axis, index: number): string {
   const needsAxis =
     axis.path !== CHANGES_PATH &&
     (isBare || isSwitch || (isUnnamedMapping(value) && /^[a-z]/.test(text) && !onlyGroups));
-  return needsAxis ? `${capitalized(label)}: ${text}` : text;
+  return needsAxis ? `${capitalized(label)}${text.includes(' = ') ? ': ' : joiner}${text}` : text;
 }
 
 /** The labels of its values on some axes. Default: on those that are varied. */

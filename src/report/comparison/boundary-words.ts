@@ -1,6 +1,5 @@
 /** The boundaries of a goal in words. */
 
-import { getOrCreate } from '../../core/get-or-create.ts';
 import { axisQuantity, variedAxes } from '../../simulation/compare/axes.ts';
 import { isChoice } from '../../simulation/compare/axis-role.ts';
 import type { Axis, Comparison } from '../../simulation/compare/comparison.ts';
@@ -9,14 +8,12 @@ import { directionOf } from '../../simulation/compare/findings/boundaries.ts';
 import { metricIndex } from '../../simulation/compare/findings/findings.ts';
 import type { GoalVerdict } from '../../simulation/compare/goal/goal.ts';
 import { plain } from '../text/typeset.ts';
-import { axisNames, rangeOf, TEXT_MAX } from './answer-words.ts';
-import { axisName, axisTitle, quoted, variantLabel } from './axis-words.ts';
+import { axisNames, choiceName, rangeOf, TEXT_MAX } from './answer-words.ts';
+import { axisName, axisTitle, variantLabel } from './axis-words.ts';
 import { goalText } from './compared-metric.ts';
 import { lowerCased } from './picture-view.ts';
 import { valueText } from './value-words.ts';
 
-/** More lines are left to the picture and the table. */
-const LINES_NAMED_MAX = 4;
 /** A goal about latency alone can be met by rejecting requests. That is said below this availability. */
 const AVAILABLE_MIN = 0.99;
 
@@ -63,7 +60,7 @@ function lineSentences(comparison: Comparison, axis: number, line: GoalBoundary)
   const title = plain(axisTitle(swept), TEXT_MAX);
   const setting = (variant: number): string => settingOf(comparison, axis, variant);
   const open = valuesWith(comparison, line, 'undecided');
-  const undecided = open === '' ? [] : [`It is undecided at ${open}.`];
+  const undecided = open === '' ? [] : [`Undecided: ${open}.`];
   const tried = `the ${variants.length} values tried from ${setting(variants[0])} to ${setting(variants[variants.length - 1])}`;
   if (shape === 'everywhere') return [`${title}: the goal is met at all of ${tried}.`];
   if (shape === 'nowhere')
@@ -80,28 +77,10 @@ function lineSentences(comparison: Comparison, axis: number, line: GoalBoundary)
   // An unfinished search may still find a better value.
   if (comparison.interrupted || !isChoice(swept))
     return [`${title}: the goal holds ${whereMet(comparison, line)}${fails && `, and ${fails}`}.`, ...undecided];
-  const others = [open && `is undecided at ${open}`, fails].filter(Boolean).join(', and ');
   return [
     `${boundaryTitle(swept, shape)}${swept.isSearched ? '' : ', of those listed'}: ${setting(met)}.`,
-    ...(others === '' ? [] : [`The goal ${others}.`]),
+    ...undecided,
   ];
-}
-
-/** `4 to 9 for “A”; 7 to 19 for “B”, depending on the offered load`. `bounded`: lines with a boundary, by ascending value. */
-function spansByChoice(comparison: Comparison, axis: number, bounded: readonly GoalBoundary[]): string {
-  const { axes } = comparison;
-  const others = variedAxes(axes).filter((other) => other !== axis);
-  const choice = others.find((other) => isChoice(axes[other]) && axes[other].values.length <= LINES_NAMED_MAX);
-  const byName = new Map<string, string[]>();
-  for (const { met = 0 } of bounded) {
-    const name = choice === undefined ? '' : ` for ${quoted(variantLabel(comparison, met, [choice]))}`;
-    getOrCreate(byName, name, () => []).push(settingOf(comparison, axis, met));
-  }
-  const spans = [...byName].map(([name, values]) => `${[...new Set([values[0], values.at(-1)])].join(' to ')}${name}`);
-  return `${spans.join('; ')}, depending on the ${axisNames(
-    comparison,
-    others.filter((other) => other !== choice),
-  )}`;
 }
 
 function gridSentences(comparison: Comparison, boundaries: GoalBoundaries): string[] {
@@ -119,14 +98,17 @@ function gridSentences(comparison: Comparison, boundaries: GoalBoundaries): stri
   const numberOf = ({ met = 0 }: GoalBoundary): number =>
     axisQuantity(axes[axis])?.numbers[variants[met].at[axis]] ?? 0;
   const bounded = lines.filter(({ met }) => met !== undefined).sort((a, b) => numberOf(a) - numberOf(b));
-  if (lines.length <= LINES_NAMED_MAX) {
-    const each = lines.map((line, i) => `${places[i]} for ${quoted(lineLabel(comparison, line))}`);
-    return [`${title}: the goal holds ${each.join('; ')}.`, ...undecided, ...unordered];
-  }
+  const ends = new Set(
+    [...bounded.slice(0, 1), ...bounded.slice(-1)].map(({ met = 0 }) => settingOf(comparison, axis, met)),
+  );
+  const others = axisNames(
+    comparison,
+    variedAxes(axes).filter((other) => other !== axis),
+  );
   const direction = directionOf(boundaries);
   return [
     direction
-      ? `${boundaryTitle(axes[axis], direction)}: ${spansByChoice(comparison, axis, bounded)}.`
+      ? `${boundaryTitle(axes[axis], direction)}: ${[...ends].join(' to ')}, depending on the ${others}.`
       : `${title}: the goal has no common boundary.`,
     ...countOf(({ shape }) => shape === 'nowhere', 'no value is confirmed to meet the goal'),
     ...countOf(({ shape }) => shape === 'everywhere', 'every value meets the goal'),
@@ -155,5 +137,5 @@ export function lossWithinGoal(comparison: Comparison): string | undefined {
     goal.variants[variant]?.verdict === 'met' ? (variants[variant].means[metric]?.mean ?? 1) : 1;
   const worst = [...variants.keys()].reduce((a, b) => (shareOf(b) < shareOf(a) ? b : a));
   if (shareOf(worst) >= AVAILABLE_MIN) return undefined;
-  return `${quoted(variantLabel(comparison, worst))} meets the goal, but only ${rangeOf(comparison, metric, [worst])} of its requests succeed.`;
+  return `Meets the goal, but answers only ${rangeOf(comparison, metric, [worst])} of the requests: ${choiceName(comparison, worst, variedAxes(comparison.axes))}.`;
 }

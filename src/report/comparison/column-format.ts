@@ -6,7 +6,7 @@ import { atLeast } from '../format.ts';
 export interface ColumnFormat {
   /** `316 ms`, `≥ 1.2 s`, `99.97 %`. */
   mean(value: Interval): string;
-  /** `± 12 ms`, or both ends where they lie unevenly around the mean. Empty without an interval, or if it has no width. */
+  /** `(304 to 328)`. Empty without an interval, or if it has no width. */
   margin(value: Interval): string;
   /** With its sign. Shares differ by percentage points. */
   difference(value: Interval): string;
@@ -58,13 +58,13 @@ function unitFor(unit: MetricInfo['unit'], magnitudes: readonly number[]): Colum
 /** The decimals that show the first digit of `value`. */
 const firstDecimal = (value: number): number => -Math.floor(Math.log10(value) + 1e-9);
 
-function withDecimals(value: number, decimals: number, separator: string): string {
+function withDecimals(value: number, decimals: number): string {
   const step = 10 ** -decimals;
   const text = Math.abs(decimals < 0 ? Math.round(value / step) * step : value).toFixed(
     Math.min(20, Math.max(0, decimals)),
   );
   const [whole, fraction] = text.split('.');
-  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, separator);
+  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ',');
   return `${value < 0 ? '−' : ''}${grouped}${fraction === undefined ? '' : `.${fraction}`}`;
 }
 
@@ -91,7 +91,7 @@ export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interva
     };
   }
   const range = Math.max(...means) - Math.min(...means);
-  const [prefix, separator] = unit === 'money' ? ['$', ','] : ['', ' '];
+  const prefix = unit === 'money' ? '$' : '';
   const decimalsOf = (value: Interval, isDifference: boolean): number => {
     const { mean } = value;
     if (unit === 'money' && Math.abs(mean) >= 100 && halfWidth(value) === 0) return 0;
@@ -109,29 +109,24 @@ export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interva
   const number = (value: number, of: Interval, isDifference = false): string => {
     if (value === Infinity) return '∞';
     if (value === 0 || (unit === 'share' && value === 1)) return String(value / size);
-    const text = withDecimals(value / size, decimalsOf(of, isDifference), separator);
-    return halfWidth(of) === 0 && text.includes('.') ? text.replace(/\.?0+$/, '') : text;
+    const text = withDecimals(value / size, decimalsOf(of, isDifference));
+    return halfWidth(of) === 0 && (unit !== 'money' || Number.isInteger(value)) && text.includes('.')
+      ? text.replace(/\.?0+$/, '')
+      : text;
   };
-  const spread = (value: Interval, isDifference: boolean): string => {
-    const half = halfWidth(value) / size;
-    return withDecimals(half, Math.max(decimalsOf(value, isDifference), firstDecimal(half)), separator);
+  const ends = (value: Interval, isDifference: boolean): string => {
+    if (value.ci95 === null || halfWidth(value) === 0) return '';
+    const isWhole = unit === 'share' && value.mean === 1 && !isDifference;
+    const like = isWhole ? { ...value, mean: value.ci95[0], ci95: null } : value;
+    const [low, high] = value.ci95.map((end) => number(end, like, isDifference));
+    return low === high ? '' : `(${low} to ${high})`;
   };
   const ofDifferences = unit === 'share' ? ' pp' : suffix;
   return {
     mean: (value) => atLeast(value.censored, `${prefix}${number(value.mean, value)}${suffix}`),
-    margin(value) {
-      if (value.ci95 === null || halfWidth(value) === 0) return '';
-      const [low, high] = value.ci95;
-      if (unit === 'share' && value.mean === 1 && low < 1) {
-        const least = { ...value, mean: low, ci95: null };
-        return `[${number(low, least)}, 100${suffix}]`;
-      }
-      if (Math.abs(low + high - 2 * value.mean) <= 1e-6 * (high - low))
-        return `± ${prefix}${spread(value, false)}${suffix}`;
-      return `[${prefix}${number(low, value)}, ${prefix}${number(high, value)}${suffix}]`;
-    },
+    margin: (value) => ends(value, false),
     difference: (value) =>
       `${value.mean > 0 ? '+' : value.mean < 0 ? '−' : ''}${prefix}${number(Math.abs(value.mean), value, true)}${ofDifferences}`,
-    differenceMargin: (value) => (halfWidth(value) === 0 ? '' : `± ${prefix}${spread(value, true)}${ofDifferences}`),
+    differenceMargin: (value) => ends(value, true),
   };
 }

@@ -1,6 +1,7 @@
 /** The notes that accompany the answer of a comparison. */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
+import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { isFixedPrice } from '../../simulation/compare/findings/against-reference.ts';
 import {
@@ -18,10 +19,9 @@ import { stageAfter } from '../../simulation/compare/seed-stages.ts';
 import { SEED_STAGES } from '../../simulation/compare/sequential.ts';
 import { assumptionSentences } from '../assumption-messages.ts';
 import { formatFigure } from '../format.ts';
-import { type IntervalNote, withheldSentences } from '../interval-messages.ts';
+import { type IntervalNote, missedStateText, withheldSentences } from '../interval-messages.ts';
 import { choiceName, marginText } from './answer-words.ts';
 import { quoted, titleOfMetric, variantLabel } from './axis-words.ts';
-import { NAMES_MAX } from './choice-names.ts';
 import { comparedMetric, goalText } from './compared-metric.ts';
 
 /** `4 variants, 3 seeds each`; after an interruption `4 variants, 2 to 3 seeds each`. */
@@ -54,8 +54,7 @@ export function continuationText(comparison: Comparison): string {
   if (changes || interrupted || seeds.length < 2 || !(hasOpenRank || goal?.variants.some(needsSeeds))) return '';
   // The note on the missed failure states has its own number of runs.
   if (variants.some(({ means }) => means[metric]?.unvisitedStates)) return '';
-  const repeatWith = (options: string): string =>
-    `To settle what is undecided, repeat the command with ${options} --resume.`;
+  const repeatWith = (options: string): string => `To decide the rest, add ${options} --resume.`;
   if (method?.name === 'incidents') return repeatWith('a smaller --precision and');
   if (!isStaged || !axes.some(({ isSearched }) => isSearched))
     return repeatWith(`--runs ${MORE_SEEDS * Math.max(SEED_STAGES[0], seeds.length)}`);
@@ -80,14 +79,19 @@ export function statisticsSentences(comparison: Comparison): string {
   return `Values are means per run. Each variant is tested against the best, at a level of ${level}. A tie is a gap known to be below ${[...margins].join(' or ')}.`;
 }
 
+const NAMES_MAX = 2;
+
+/** For use after a colon. */
 export function variantNames(comparison: Comparison, some: readonly number[]): string {
   if (some.length === comparison.variants.length) return 'every variant';
   const choices = new Set(some.map((variant) => choiceName(comparison, variant)));
   const alike = [...comparison.variants.keys()].filter((variant) => choices.has(choiceName(comparison, variant)));
   // What holds for a choice in every condition needs no conditions.
   const names =
-    alike.length === some.length ? [...choices] : some.map((variant) => quoted(variantLabel(comparison, variant)));
-  return names.length > NAMES_MAX ? `${some.length} of ${comparison.variants.length} variants` : names.join(', ');
+    alike.length === some.length
+      ? [...choices]
+      : some.map((variant) => choiceName(comparison, variant, variedAxes(comparison.axes)));
+  return names.length > NAMES_MAX ? `${some.length} of ${comparison.variants.length} variants` : names.join('; ');
 }
 
 /** The picture shows who misses a requirement, and the answer who violates an invariant. Most candidates for remedies miss what the scenario misses. */
@@ -95,10 +99,10 @@ const expectationNotes = (comparison: Comparison): IntervalNote[] =>
   (comparison.remedies || !answersByRank(comparison) ? [] : comparison.expectations).flatMap(
     ({ expression, missedBy, undecidedBy }) => [
       ...(missedBy.length > 0 && expression !== UNBROKEN.expression
-        ? [{ text: `${expression} is missed by ${variantNames(comparison, missedBy)}.`, isWarning: false }]
+        ? [{ text: `Misses ${expression}: ${variantNames(comparison, missedBy)}.`, isWarning: false }]
         : []),
       ...(undecidedBy
-        ? [{ text: `${expression} is undecided for ${variantNames(comparison, undecidedBy)}.`, isWarning: true }]
+        ? [{ text: `May miss ${expression}: ${variantNames(comparison, undecidedBy)}.`, isWarning: true }]
         : []),
     ],
   );
@@ -111,16 +115,16 @@ function goalNotes(comparison: Comparison): IntervalNote[] {
     const some = goal.variants.flatMap((each, variant) => (each && applies(each, variant) ? variant : []));
     return some.length === 0
       ? []
-      : [{ text: `The goal (${goalText(comparison)}) is ${text} ${variantNames(comparison, some)}.`, isWarning: true }];
+      : [{ text: `${text} the goal (${goalText(comparison)}): ${variantNames(comparison, some)}.`, isWarning: true }];
   };
-  const unmeasured = noteOn('not measured for', (each) => each.verdict === 'undecided' && !needsSeeds(each));
+  const unmeasured = noteOn('Not measured against', (each) => each.verdict === 'undecided' && !needsSeeds(each));
   if (findingsOf(comparison).boundaries) return unmeasured;
   const noted = expectations.flatMap(({ undecidedBy = [] }) => undecidedBy);
   const missed = expectations.flatMap(({ missedBy }) => missedBy);
   return [
     ...unmeasured,
-    ...noteOn('undecided for', (each, variant) => needsSeeds(each) && !noted.includes(variant)),
-    ...noteOn('missed by', ({ verdict }, variant) => verdict === 'missed' && !missed.includes(variant)),
+    ...noteOn('May miss', (each, variant) => needsSeeds(each) && !noted.includes(variant)),
+    ...noteOn('Misses', ({ verdict }, variant) => verdict === 'missed' && !missed.includes(variant)),
   ];
 }
 
@@ -160,7 +164,7 @@ const censoredNotes = (comparison: Comparison): IntervalNote[] =>
     const some = [...variants.keys()].filter((variant) => asked && variants[variant].means[metric]?.censored);
     if (some.length === 0) return [];
     const { title, whyCensored } = comparedMetric(comparison, metric);
-    const text = `${title} is a lower bound for ${variantNames(comparison, some)}, because ${whyCensored}. A lower bound is never ranked as better.`;
+    const text = `${title} is only a lower bound, because ${whyCensored}: ${variantNames(comparison, some)}.`;
     return [{ text, isWarning: false }];
   });
 
@@ -221,7 +225,21 @@ function withheldVariantNotes(comparison: Comparison): IntervalNote[] {
       some.length > 1 && reason !== 'no-incident' ? [`For example ${quoted(variantLabel(comparison, worst))}:`] : [];
     const reasons = [...example, ...withheldSentences(variants[worst].means[metric] ?? {})];
     const names = some.length === variants.length ? 'any variant' : variantNames(comparison, some);
-    const text = `${titleOfMetric({ metrics }, metrics[metric].name)} has no interval for ${names}.  ${reasons.join(' ')}`;
-    return [{ text, isWarning: reason === 'unvisited-states' }];
+    const text = `${titleOfMetric({ metrics }, metrics[metric].name)} has no interval for: ${names}. ${reasons.join(' ')}`;
+    return [
+      {
+        text,
+        isWarning: reason === 'unvisited-states',
+        briefText: missedStateText(variants[worst].means[metric] ?? {}),
+      },
+    ];
   });
+}
+
+/** Empty without `--until`. */
+export function untilSentence({ until, metrics }: Comparison): string {
+  if (until === undefined) return '';
+  const { unit } = metrics.find(({ name }) => name === until.metric)!;
+  const widest = until.widest === null ? '' : ` (widest: ± ${formatFigure(unit, until.widest)})`;
+  return `${until.reached ? 'Every' : 'Not every'} interval of ${until.metric} is at most ± ${formatFigure(unit, until.halfWidth)}${widest}.`;
 }

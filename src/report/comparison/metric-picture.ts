@@ -130,6 +130,7 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
     other === undefined && axis?.values.every(({ text, label }) => text !== label) && view.held[view.series[0]] < 0
       ? axis
       : undefined;
+  const free = view.series.filter((each) => !(view.held[each] >= 0));
   // A sweep keeps its own order, unless it is too long to be shown whole.
   const isSweep =
     other === undefined && (data.goal || (series.length >= SWEEP_VALUES_MIN && series.length <= BARS.most));
@@ -148,6 +149,7 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
       return {
         ...entry,
         style: isUnmet ? -1 : settings || series.length > SERIES_COLOURS.length || style < 0 ? NEUTRAL : style,
+        settings: free.map((each) => data.axes[each].values[data.variants[place.variant].at[each]].text),
         length: value && lengthOf(value),
         lengthText: showsLack && value ? lackText(value, lack.word) : undefined,
         isOpenEnded: entry.mark === TIMEOUTS,
@@ -170,6 +172,7 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
     ),
     caption: notes,
     labels: only?.title,
+    axes: free.length > 1 ? free.map((each) => data.axes[each].title) : undefined,
     lengths: { title: showsLack ? lack.title : title, unit, unitName },
     values: showsLack ? title : undefined,
     columns: entries.columns,

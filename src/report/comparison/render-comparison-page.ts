@@ -5,7 +5,7 @@
 
 import { isChoice } from '../../simulation/compare/axis-role.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { formatFigure, holdNumbers } from '../format.ts';
+import { holdNumbers } from '../format.ts';
 import { methodsSection, type PageAssets, renderDocument } from '../html/document.ts';
 import { folded, foldedSection, type Html, html } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
@@ -17,7 +17,7 @@ import { comparisonPictures, namedByMetric } from './comparison-pictures.ts';
 import { COMPARISON_STYLE } from './comparison-style.ts';
 import { differencesPicture } from './differences-picture.ts';
 import { answerOf, unfinishedText } from './headline.ts';
-import { answerNotes, continuationText, countVariants, statisticsSentences } from './messages.ts';
+import { answerNotes, continuationText, countVariants, statisticsSentences, untilSentence } from './messages.ts';
 import { foldedPictures, openPictures, pictureFigure } from './picture-sections.ts';
 import { defaultTradeOff, tradeOffPicture } from './trade-off-picture.ts';
 import { valuesTable } from './values-table.ts';
@@ -112,13 +112,11 @@ ${comparison.interrupted && html`<p class="bad">${unfinishedText(comparison)}</p
 }
 
 export function methodNotes(comparison: Comparison): Html {
-  const { until, metrics, changes, axes } = comparison;
-  const unit = metrics.find(({ name }) => name === until?.metric)?.unit ?? 'number';
+  const { changes, axes } = comparison;
   const mayVaryWorld = changes !== undefined || !axes.every(isChoice);
   const texts = [
     `${countVariants(comparison)}, with the same arrivals and faults${mayVaryWorld ? ', apart from what is varied' : ''}.`,
-    until &&
-      `${until.reached ? 'Every' : 'Not every'} interval of ${until.metric} is at most ± ${formatFigure(unit, until.halfWidth)}.`,
+    untilSentence(comparison),
     changes === undefined && statisticsSentences(comparison),
     ...answerNotes(comparison).flatMap(({ text, isWarning }) => (isWarning ? [] : text)),
   ];
@@ -146,7 +144,7 @@ const paragraphs = (text: string): Html[] =>
 export const valuesSection = (comparison: Comparison, beside: readonly string[] = []): Html =>
   foldedSection(
     'All values',
-    html`<p class="quiet">Means per run over the seeds, ± half of the 95 % interval, or with both ends where the interval reaches the limit of the metric.</p>
+    html`<p class="quiet">Means per run over the seeds, with their 95 % intervals.</p>
 <div class="tools" id="downloads">${beside.map((file) => html`<a href="${file}">${file}</a>`)}</div>
 ${valuesTable(comparison)}`,
   );

@@ -1,24 +1,17 @@
 /** The words for causes. A name from the scenario stands as a label, so that any name fits. */
 
-import type {
-  CauseForm,
-  CollapseCount,
-  Counterfactual,
-  LossMeasure,
-} from '../../engine/measure/causes/measured-causes.ts';
+import type { CauseForm, Counterfactual, LossMeasure } from '../../engine/measure/causes/measured-causes.ts';
 import type { Cause } from '../../engine/measure/incidents/causes.ts';
 import { isSaturation, traitsOfCause } from '../../engine/measure/incidents/causes.ts';
 import type { ServiceBalance } from '../../engine/measure/result.ts';
 import type { CauseFinding, SourceFinding } from './findings.ts';
 import { wordsOfMeasure } from './harm-messages.ts';
-import { roughAvailability } from './rounding.ts';
+import { digits, roughPercent } from './rounding.ts';
 
 /** The `effect` of a loss that needs no source. */
 export const NO_FAULT = 'no fault';
 /** The name of a harm of which nothing is known. */
 const NO_SOURCE_NAME = 'not measured';
-/** The second cause is named too if it has this part of the first one's share. */
-const CLOSE_SECOND = 0.6;
 const LABELS_MAX = 4;
 
 /** What a service is short of, by the way in which it loses requests without any source. Each completes "web …". */
@@ -49,7 +42,7 @@ export function wholePercent(share: number): string {
 }
 
 export const mechanismText = (service: string, mechanism: string): string =>
-  service === '' ? mechanism : `${service}: ${mechanism}`;
+  service === '' ? mechanism : `${service}: ${mechanism === 'dependency' ? 'calls to it fail' : mechanism}`;
 
 export function listOf(labels: readonly string[], conjunction: 'and' | 'or'): string {
   const shown =
@@ -100,7 +93,7 @@ export function causeName(
   balance?: ServiceBalance,
 ): string {
   const how = mechanismText(service, mechanism);
-  if (mechanism === '' && sets.length === 0) return form === 'design' ? 'the design, without a fault' : NO_SOURCE_NAME;
+  if (mechanism === '' && sets.length === 0) return form === 'design' ? 'normal operation' : NO_SOURCE_NAME;
   if (form === 'design')
     return SHORTAGES[mechanism] && service ? shortageOf(service, mechanism, balance) : `${how}, without a fault`;
   if (form === 'during') return sets.length === 0 ? how : `during ${listOf(sets[0], 'and')}`;
@@ -112,18 +105,9 @@ export function causeSentence(
   [first, second]: readonly Omit<CauseFinding, 'amount'>[],
   where = '',
 ): string | undefined {
-  if (first === undefined) return undefined;
-  const withShare = (cause: Omit<CauseFinding, 'amount'>): string => `${cause.name} (${wholePercent(cause.share)})`;
-  if (first.form === 'during' && second === undefined && first.name === NO_SOURCE_NAME)
-    return `No cause${where} was measured.`;
-  if (first.form === 'during') {
-    const loss = second !== undefined ? ' for the largest loss' : where === '' ? ' for the loss' : '';
-    return `No cause${where} was measured${loss}${first.sources?.length ? ',' : ':'} ${second === undefined ? first.name : withShare(first)}.`;
-  }
-  if (second === undefined) return `Cause${where}: ${first.name}.`;
-  return second.share >= CLOSE_SECOND * first.share && second.form !== 'during'
-    ? `Largest causes${where}: ${withShare(first)}; ${withShare(second)}.`
-    : `Largest cause${where}: ${withShare(first)}.`;
+  if (first === undefined || first.name === NO_SOURCE_NAME) return undefined;
+  const label = first.form === 'during' ? 'Untested cause' : second ? 'Largest cause' : 'Cause';
+  return `${label}${where}: ${first.name}${second ? ` (${wholePercent(first.share)})` : ''}.`;
 }
 
 export interface CounterfactualBasis {
@@ -132,74 +116,40 @@ export interface CounterfactualBasis {
   readonly isOneOfMany: boolean;
 }
 
-const seedText = ({ seed }: Counterfactual, { isOneOfMany }: CounterfactualBasis): string =>
-  isOneOfMany ? ` (seed ${seed})` : '';
-
-export function outcomeText(without: Counterfactual, basis: CounterfactualBasis): string {
-  const { availability, lossRatio } = without;
-  const { measure, isOneOfMany } = basis;
-  const withSeed = seedText(without, basis);
-  const { loss, none } = wordsOfMeasure(measure);
-  if (lossRatio === 0) return none + withSeed;
-  if (!isOneOfMany && (measure === 'time' || measure === 'requests'))
-    return `${roughAvailability(availability)} ${measure === 'time' ? 'available' : 'succeed'}`;
-  if (lossRatio >= 2) return `${Number(lossRatio.toPrecision(2))} times the ${loss}${withSeed}`;
-  if (lossRatio === 1) return `the same ${loss}${withSeed}`;
-  return `${wholePercent(Math.abs(1 - lossRatio))} ${lossRatio < 1 ? 'less' : 'more'} ${loss}${withSeed}`;
-}
-
-export const CLOSE = 'close: other seeds differ';
-
-/** `change`: such as "without it". */
-export const collapseText = ({ seeds, unchanged, changed }: CollapseCount, change: string, bound = ''): string =>
-  `it collapses in ${unchanged} of ${seeds} seeds, and in ${bound}${changed} ${change}`;
-
-/** What happens without a cause, as a clause that begins with "without". Empty if that was not measured. */
-export function withoutText(
-  { form, sources = [], without, isClose }: CauseFinding,
-  basis: CounterfactualBasis,
+/** What an experiment has shown. `bound` qualifies a gain that is only a bound. */
+export function outcomeText(
+  { availability, lossRatio, collapses }: Counterfactual,
+  { measure, isOneOfMany }: CounterfactualBasis,
+  bound: '' | 'at least ' | 'at most ' = '',
 ): string {
-  const subject =
-    form === 'either'
-      ? 'just one of them'
-      : form !== 'together'
-        ? 'it'
-        : sources[0].length === 2
-          ? 'either one'
-          : 'any one';
-  if (without?.collapses)
-    return collapseText(
-      without.collapses,
-      `without ${subject}`,
-      !without.isBound ? '' : form === 'either' ? 'at least ' : 'at most ',
-    );
-  const bound = !without?.isBound || without.lossRatio >= 1 ? '' : form === 'either' ? 'at most ' : 'at least ';
-  const outcome = without && `without ${subject}: ${bound}${outcomeText(without, basis)}`;
-  return [outcome, isClose && CLOSE].filter(Boolean).join('; ');
+  const { less, none } = wordsOfMeasure(measure);
+  const inverse = bound && (bound === 'at least ' ? 'at most ' : 'at least ');
+  if (collapses)
+    return `${inverse}${collapses.changed} of ${collapses.seeds} seeds collapse, instead of ${collapses.unchanged}`;
+  if (lossRatio === 0) return none;
+  if (lossRatio === 1) return 'no change';
+  if (!isOneOfMany && measure === 'requests')
+    return `${lossRatio < 1 ? inverse : ''}${roughPercent(1 - availability)} fail`;
+  if (lossRatio >= 2) return `${digits(lossRatio, 2)} times as bad`;
+  return lossRatio > 1 ? `${wholePercent(lossRatio - 1)} worse` : `${bound}${wholePercent(1 - lossRatio)} ${less}`;
 }
 
-/** What a source that is no cause did, and what happens without it. */
-export function sourceTexts(
-  { form, without, isClose, hasOtherHarm }: SourceFinding,
-  basis: CounterfactualBasis,
-): Record<'detail' | 'without', string> {
-  if (without.collapses)
-    return { detail: 'not needed for a collapse', without: collapseText(without.collapses, 'without it') };
-  if (form === 'never bad')
-    return { detail: `happened not to be bad${basis.isOneOfMany ? ` with seed ${without.seed}` : ''}`, without: '' };
-  const change = Math.abs(1 - without.lossRatio);
-  const isSame = form === 'no effect' && change < 0.05;
-  const same = change === 0 ? 'the same' : `the same, within ${Math.ceil(100 * change)} %`;
-  const loss = wordsOfMeasure(basis.measure).noun;
-  const effect = isSame ? 'no effect' : isClose ? 'no clear effect' : 'no effect beyond chance';
-  const verdict =
-    form === 'helped'
-      ? `helped${hasOtherHarm ? ` against ${loss}` : ''}`
-      : `${effect}${hasOtherHarm ? ` on ${loss}` : ''}`;
-  return {
-    detail: isClose ? `${verdict}; ${CLOSE}` : verdict,
-    without: `without it: ${isSame ? same + seedText(without, basis) : outcomeText(without, basis)}`,
-  };
+export const unlessClose = (text: string, isClose: boolean | undefined): string =>
+  [text, isClose && 'varies by seed'].filter(Boolean).join(', ');
+
+/** What happens without a cause. Empty if that was not measured. */
+export function withoutText({ form, without, isClose }: CauseFinding, basis: CounterfactualBasis): string {
+  if (without === undefined) return unlessClose('', isClose);
+  const outcome = outcomeText(without, basis, !without.isBound ? '' : form === 'either' ? 'at most ' : 'at least ');
+  return unlessClose(form === 'either' || form === 'together' ? `${outcome} if one is removed` : outcome, isClose);
+}
+
+/** What a source that is no cause did. */
+export function sourceEffect({ form, without, hasOtherHarm }: SourceFinding): string {
+  if (without.collapses) return 'not needed for a collapse';
+  if (form === 'never bad') return 'happened not to be bad';
+  if (form === 'helped') return hasOtherHarm ? 'helped against this harm' : 'helped';
+  return `${without.lossRatio === 1 ? 'no' : 'no clear'} effect${hasOtherHarm ? ' on this harm' : ''}`;
 }
 
 /** What a picture adds to the names of the sources that are clearly no cause. */

@@ -50,6 +50,7 @@ export interface WorkFinding {
   /** In the plural, such as `jobs`. */
   readonly name: string;
   readonly offered: number;
+  /** This includes work that arrived during the warm-up, as a throughput does. */
   readonly completed: number;
 }
 

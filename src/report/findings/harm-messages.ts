@@ -3,102 +3,94 @@
 import { FINAL_FAILURES, type LossMeasure } from '../../engine/measure/causes/measured-causes.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import type { Result } from '../../engine/measure/result.ts';
-import { formatOutcome, formatSeconds } from '../format.ts';
+import { formatCount, formatOutcome, formatSeconds, formatWhole } from '../format.ts';
 import { isYearly } from './availability-finding.ts';
 import type { HarmFinding } from './harm-findings.ts';
-import { roughCount, roughPercent, roughSeconds } from './rounding.ts';
+import type { KeyNumber } from './key-number.ts';
+import { digits, roughPercent, roughSeconds } from './rounding.ts';
 
-/** How a list of causes speaks of its measure. */
+/** How a table of causes speaks of its measure. */
 export interface MeasureWords {
+  /** The heading of the amounts. */
   readonly title: string;
-  /** Completes "no effect on …" and "the cause of …". */
-  readonly noun: string;
-  /** Completes "20 % less …". */
-  readonly loss: string;
+  /** Completes "20 % …". */
+  readonly less: string;
   /** A run that has none of it. */
   readonly none: string;
 }
 
 export function wordsOfMeasure(measure: LossMeasure): MeasureWords {
-  if (measure === 'time')
-    return { title: 'What causes the downtime', noun: 'the downtime', loss: 'downtime', none: 'no downtime' };
-  if (measure === 'requests')
-    return { title: 'What loses the requests', noun: 'the lost requests', loss: 'loss', none: 'nothing is lost' };
+  if (measure === 'time') return { title: 'Downtime', less: 'less downtime', none: 'no downtime' };
+  if (measure === 'requests') return { title: 'Failed', less: 'fewer failures', none: 'no failures' };
   if (measure === FINAL_FAILURES.time || measure === FINAL_FAILURES.requests)
-    return {
-      title: 'What causes the lasting failure',
-      noun: 'the lasting failure',
-      loss: 'loss at the end',
-      none: 'it recovers',
-    };
-  if (measure === 'violations')
-    return { title: 'What causes the violations', noun: 'the violations', loss: 'violations', none: 'no violation' };
+    return { title: 'Failed at the end', less: 'fewer failures at the end', none: 'ends healthy' };
+  if (measure === 'violations') return { title: 'Violations', less: 'fewer violations', none: 'no violation' };
   const declared = findMetric(measure)?.metric;
-  if (declared?.isLostData)
-    return { title: 'What loses the data', noun: 'the lost data', loss: 'lost data', none: 'no data is lost' };
+  if (declared?.isLostData) return { title: 'Lost data', less: 'less lost data', none: 'no lost data' };
   return declared !== undefined || measure === 'objective.badRequests'
-    ? {
-        title: 'What misses the objective',
-        noun: 'the missed objective',
-        loss: 'late or failed',
-        none: 'nothing misses it',
-      }
-    : { title: 'What misses the expectation', noun: 'the missed expectation', loss: 'excess', none: 'it is met' };
+    ? { title: 'Late or failed', less: 'fewer late or failed', none: 'none late or failed' }
+    : { title: 'Excess', less: 'less excess', none: 'expectation met' };
 }
 
-const inRuns = (count: number, { runs }: Result): string =>
-  runs.length <= 1 ? '' : ` in ${count === runs.length ? 'all' : `${count} of`} ${runs.length} runs`;
+export const inRuns = (count: number, { runs }: Result): string =>
+  runs.length <= 1 ? '' : ` in ${count} of ${runs.length} runs`;
 
 /** Empty if amounts are those of the only run. */
 export const periodText = (result: Result): string =>
-  isYearly(result) ? ' a year' : result.runs.length === 1 ? '' : ' in a run';
+  isYearly(result) ? ' a year' : result.runs.length === 1 ? '' : ' per run';
 
-function violationSentence(result: Result): string {
-  const [first] = result.violations;
-  if (first === undefined) return 'An invariant was violated.';
-  const seeds = new Set(result.violations.map(({ seed }) => seed));
-  const seed = result.runs.length === 1 ? '' : ` with seed ${first.seed}`;
-  return `${first.property} was violated${inRuns(seeds.size, result)}, first at ${formatSeconds(first.atSeconds)}${seed}.`;
+/** A count for the period. One that is rarer than that is given as `1 in 50 years`. */
+export function countPerPeriod(count: number, result: Result): string {
+  if (count >= 0.5 || count === 0) return formatCount(Math.round(count)) + periodText(result);
+  return `1 in ${formatWhole(digits(1 / count, 2))} ${isYearly(result) ? 'years' : 'runs'}`;
 }
 
-/** `114` and `acknowledged writes of db`, or a time and what it is of. */
-export function lostDataTexts({ metric, service, amount = 0 }: HarmFinding): { amount: string; what: string } {
-  const { unit, loses = 'item' } = findMetric(metric)?.metric ?? {};
-  if (unit === 'seconds') return { amount: roughSeconds(amount), what: `of the changes to ${service}` };
-  return { amount: roughCount(amount), what: `${loses}${roughCount(amount) === '1' ? '' : 's'} of ${service}` };
+function lostData({ metric, service, amount = 0 }: HarmFinding, result: Result): KeyNumber {
+  const { unit, loses = 'item', harmTitle = `Lost ${loses}s` } = findMetric(metric)?.metric ?? {};
+  return unit === 'seconds'
+    ? { label: `Lost in a restore (${service})`, value: `the last ${roughSeconds(amount)} of writes` }
+    : { label: `${harmTitle} (${service})`, value: countPerPeriod(amount, result) };
 }
 
-function lostDataSentence(harm: HarmFinding, result: Result): string {
-  const { amount, what } = lostDataTexts(harm);
-  if (findMetric(harm.metric)?.metric.unit === 'seconds') return `A restore loses the last ${amount} ${what}.`;
-  const period = periodText(result);
-  const verb = period === '' ? ['were', 'was'] : ['are', 'is'];
-  return `${period === '' ? '' : 'About '}${amount} ${what} ${verb[Number(amount === '1')]} lost${period}.`;
+/** A system cannot be expected to recover while the cause lasts. */
+function lastingFailure(result: Result): KeyNumber {
+  const { overview, summary } = result;
+  const { runs = 1, share = 0, measure } = summary.finalState?.failure ?? {};
+  const isDisturbed = overview?.disturbances.some(({ endSeconds }) => endSeconds >= overview.endSeconds);
+  const value = `${roughPercent(share)} of the ${measure === 'time' ? 'probes' : 'requests'}`;
+  const where = runs < result.runs.length ? `,${inRuns(runs, result)}` : '';
+  return isDisturbed
+    ? { label: 'Still failing at the end', value: value + where }
+    : { label: 'No recovery', value: `${value} still fail at the end${where}` };
 }
 
-function noRecoverySentence(result: Result): string {
-  const { runs = 1, share = 0, measure } = result.summary.finalState?.failure ?? {};
-  const what = measure === 'time' ? 'probes' : 'requests';
-  return `It did not recover${inRuns(runs, result)}: ${roughPercent(share)} of the ${what} still fail at the end.`;
-}
-
-/** What the events did that miss it, such as `of the requests took over 200 ms`. */
-export function missText({ service, objective }: HarmFinding, { summary }: Result): string {
-  const limit = objective?.withinSeconds === undefined ? undefined : formatSeconds(objective.withinSeconds);
-  if (service !== undefined) return `of the messages of ${service} were not done in ${limit ?? 'time'}`;
-  const { slow = 0, unanswered = 0 } = summary.objective ?? {};
-  const ways = [unanswered > 0 && 'failed', slow > 0 && `took over ${limit}`];
-  return `of the requests ${ways.filter(Boolean).join(' or ')}`;
+function missedObjective({ service, objective }: HarmFinding, { summary }: Result): KeyNumber | undefined {
+  if (objective === undefined) return undefined;
+  const { missed, allowed, withinSeconds } = objective;
+  const { slow = 1, unanswered = 1 } = (service === undefined && summary.objective) || {};
+  const ways = [unanswered > 0 && 'failed', slow > 0 && withinSeconds && `took over ${formatSeconds(withinSeconds)}`];
+  return {
+    label: service === undefined ? 'Missed objective' : `Missed objective (${service})`,
+    value: `${roughPercent(missed)} of the ${service === undefined ? 'requests' : 'messages'} ${ways.filter(Boolean).join(' or ')}`,
+    note: `${digits(100 * allowed, 6)} % allowed`,
+  };
 }
 
 /** Undefined for unavailability. */
-export function harmSentence(harm: HarmFinding, result: Result): string | undefined {
-  const { kind, objective, measure } = harm;
-  if (kind === 'violation') return violationSentence(result);
-  if (kind === 'lost data') return lostDataSentence(harm, result);
-  if (kind === 'no recovery') return noRecoverySentence(result);
-  if (objective !== undefined)
-    return `${roughPercent(objective.missed)} ${missText(harm, result)} (${Number((100 * objective.allowed).toPrecision(6))} % allowed).`;
-  const outcome = result.expectations.find(({ expression }) => expression === measure);
-  return outcome && `Expected ${outcome.expression}, but measured ${formatOutcome(outcome)}.`;
+export function harmNumber(harm: HarmFinding, result: Result): KeyNumber | undefined {
+  const { violations, expectations } = result;
+  if (harm.kind === 'lost data') return lostData(harm, result);
+  if (harm.kind === 'no recovery') return lastingFailure(result);
+  if (harm.kind === 'violation') {
+    const property = violations.at(0)?.property ?? 'an invariant';
+    const seeds = new Set(violations.flatMap((each) => (each.property === property ? each.seed : [])));
+    return { label: 'Violated', value: property + inRuns(seeds.size, result) };
+  }
+  const outcome = expectations.find(({ expression }) => expression === harm.measure);
+  const missed = outcome && {
+    label: 'Missed expectation',
+    value: outcome.expression,
+    note: `measured ${formatOutcome(outcome)}`,
+  };
+  return missedObjective(harm, result) ?? missed;
 }

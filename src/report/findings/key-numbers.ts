@@ -2,79 +2,59 @@
 
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
-import type { AvailabilityEstimate, Result } from '../../engine/measure/result.ts';
-import { formatCount, formatInterval, formatNinesInterval } from '../format.ts';
-import { countOf } from '../interval-messages.ts';
-import { formatChance } from '../sections/estimate.ts';
+import type { SecondsSpan } from '../../engine/measure/overview/overview-result.ts';
+import type { Result } from '../../engine/measure/result.ts';
+import { quantileTexts } from '../format.ts';
+import { ninesOf } from '../pictures/quantity-scale.ts';
+import { isYearly, periodSeconds } from './availability-finding.ts';
 import type { RunFindings } from './findings.ts';
-import { lostDataTexts, missText, periodText } from './harm-messages.ts';
-import { loadNumber } from './load-messages.ts';
+import { countPerPeriod, harmNumber, periodText } from './harm-messages.ts';
+import type { KeyNumber } from './key-number.ts';
+import { loadNumbers } from './load-messages.ts';
 import { NINES_FROM } from './messages.ts';
-import { roughAvailability, roughPercent, roughSeconds, twoDigitAvailability } from './rounding.ts';
+import { digits, roughAvailability, roughPercent, roughSeconds } from './rounding.ts';
 
-export interface KeyNumber {
-  readonly value: string;
-  /** It continues the value. */
-  readonly label: string;
-  /** It is a harm. */
-  readonly isBad?: boolean;
+type MaybeNumber = KeyNumber | undefined;
+
+/** In the terms of the answer. Empty if its ends read the same. */
+export function intervalText(measure: 'time' | 'requests', mean: number, [low, high]: readonly number[]): string {
+  const between = (from: string, to: string, what: string): string =>
+    from === to ? '' : `${from.replace(' %', '')} to ${to} ${what}`;
+  if (measure === 'requests') return between(roughPercent(1 - high), roughPercent(1 - low), 'failed');
+  if (ninesOf(mean) < NINES_FROM)
+    return between(roughAvailability(low, mean), roughAvailability(high, mean), 'available');
+  const least = (Math.floor(10 * ninesOf(low)) / 10).toFixed(1);
+  return high >= 1 ? `at least ${least} nines` : `${least} to ${(Math.ceil(10 * ninesOf(high)) / 10).toFixed(1)} nines`;
 }
 
-const AVAILABILITY_LABELS = { requests: 'of the requests succeed', time: 'of the time up, by the probes' } as const;
-
-function rangeOf(estimate: AvailabilityEstimate, [low, high]: readonly [number, number]): string {
-  const { mean, nines } = estimate;
-  const inNines = (nines ?? NINES_FROM) >= NINES_FROM ? formatNinesInterval(estimate) : undefined;
-  if (inNines !== undefined) return `${inNines.replace(' … ', ' to ')} nines`;
-  if (mean >= 0.99) return formatInterval(estimate).replace(' … ', ' to ');
-  return `${roughAvailability(low, mean).replace(' %', '')} to ${roughAvailability(Math.ceil(1000 * high) / 1000, mean)}`;
-}
-
-/** One run has no interval, and nor have runs without a loss. That needs no word. */
-function intervalNumber(estimate: AvailabilityEstimate, { summary, runs, rough }: Result): KeyNumber | undefined {
-  // The answer has the range.
-  if (rough?.range !== undefined) return undefined;
-  const basis = summary.estimate
-    ? `${formatCount(summary.estimate.samples, ' ')} samples`
-    : countOf(runs.length, 'run');
-  if (estimate.ci95 !== null)
-    return { value: rangeOf(estimate, estimate.ci95), label: `its 95 % interval, from ${basis}` };
-  if (runs.length === 1 || estimate.mean === 1) return undefined;
-  const why = estimate.withheld?.reason === 'few-incidents' ? ' with so few incidents' : '';
-  return { value: 'no interval', label: `from ${basis}${why}` };
-}
-
-/** The leading one is first, with its interval. If all clients are probes, the two are the same. */
-function availabilityNumbers({ availability, harms }: RunFindings, result: Result): (KeyNumber | undefined)[] {
+/** What the answer has not said. If all clients are probes, the two availabilities are the same. */
+function availabilityNumbers({ availability, harms }: RunFindings, result: Result): MaybeNumber[] {
   if (availability === undefined) return [];
-  const { summary } = result;
-  const { measure } = availability;
-  const numberOf = (of: 'time' | 'requests', isBad: boolean): KeyNumber | undefined => {
+  const { summary, rough } = result;
+  const { measure, mean, requests } = availability;
+  const numberOf = (of: 'time' | 'requests'): MaybeNumber => {
     const estimate = summary.availability[of];
-    const mean = (estimate?.corrected ?? estimate)?.mean;
-    const about = result.rough?.isBound ? 'at most ' : estimate?.corrected || result.rough ? 'about ' : '';
-    return mean === undefined
-      ? undefined
-      : {
-          value: about + (result.rough ? twoDigitAvailability : roughAvailability)(mean),
-          label: AVAILABILITY_LABELS[of],
-          isBad,
-        };
+    if (estimate === undefined) return undefined;
+    const loss = 1 - (estimate.corrected ?? estimate).mean;
+    const label = of === 'time' ? 'Downtime' : 'Failed requests';
+    if (loss === 0) return { label, value: rough?.isBound ? 'unknown' : 'none' };
+    const about = rough?.isBound ? 'at least ' : estimate.corrected || rough ? 'about ' : '';
+    const amount =
+      of === 'time'
+        ? roughSeconds(loss * periodSeconds(result)) + periodText(result)
+        : countPerPeriod(isYearly(result) ? digits(loss * requests, 2) : loss * requests, result);
+    return { label, value: about + amount, note: roughPercent(loss), isBad: ninesOf(1 - loss) < NINES_FROM };
   };
-  const estimate = summary.availability[measure];
+  const isAnswer = harms.length === 0 || harms[0].kind === 'unavailability';
+  const range = rough?.isBound ? undefined : (rough?.range?.[measure] ?? summary.availability[measure]?.ci95);
+  const interval =
+    range && mean < 1
+      ? { label: rough ? 'Likely range' : '95 % interval', value: intervalText(measure, mean, range) }
+      : undefined;
   const hasUsers = summary.system?.clients.some(({ probe }) => !probe) ?? true;
-  const [outlook] = summary.estimate?.outlook.filter((each) => each.measure === measure).slice(-1) ?? [];
   return [
-    // Without a harm, the answer has said it.
-    harms.length === 0
-      ? undefined
-      : numberOf(measure, harms.some((harm) => harm.measure === measure) && availability.mean < 0.999),
-    estimate && intervalNumber(estimate, result),
-    hasUsers ? numberOf(measure === 'time' ? 'requests' : 'time', false) : undefined,
-    outlook && {
-      value: formatChance(outlook.year),
-      label: `of the years reach ${Number((100 * outlook.target).toPrecision(12))} %`,
-    },
+    isAnswer ? interval : numberOf(measure),
+    hasUsers ? numberOf(measure === 'time' ? 'requests' : 'time') : undefined,
   ];
 }
 
@@ -82,62 +62,93 @@ function availabilityNumbers({ availability, harms }: RunFindings, result: Resul
 const RARE_ABOVE_RUNS = 2;
 
 /** The downtime that the runs were too short to show. */
-function rareEventsNumber({ summary: { rareEvents, availability } }: Result): KeyNumber | undefined {
+function rareEventsNumber({ summary: { rareEvents, availability } }: Result): MaybeNumber {
   const seconds = rareEvents?.downtimeSecondsPerYear ?? 0;
   const inRuns = (availability.time?.corrected ?? availability.time)?.downtimeSecondsPerYear ?? 0;
   if (seconds <= RARE_ABOVE_RUNS * inRuns) return undefined;
-  const label = 'of downtime a year, by the estimate of rare events';
-  return { value: `about ${roughSeconds(seconds)}`, label, isBad: true };
+  return { label: 'Downtime by rare events', value: `about ${roughSeconds(seconds)} a year`, isBad: true };
 }
 
-/** The answer has the first harm. If no data is lost, one number says so for the first kind of data that is counted. */
-function harmNumbers({ harms }: RunFindings, result: Result): KeyNumber[] {
-  const numbers = harms.slice(1).flatMap((harm): KeyNumber | [] => {
-    if (harm.objective !== undefined)
-      return { value: roughPercent(harm.objective.missed), label: missText(harm, result), isBad: true };
-    if (harm.kind !== 'lost data') return [];
-    const { amount, what } = lostDataTexts(harm);
-    const period = findMetric(harm.metric)?.metric.unit === 'seconds' ? ' in a restore' : periodText(result);
-    return { value: amount, label: `${what} lost${period}`, isBad: true };
-  });
+/** A row for each service that has the metric above 0. */
+const shareNumbers = ({ summary }: Result, metric: string, title: string): KeyNumber[] =>
+  [...metricsOf(summary)]
+    .filter(([name, share]) => name.endsWith(`.${metric}`) && share > 0)
+    .map(([name, share]) => ({ label: `${title} (${findMetric(name)?.service})`, value: roughPercent(share) }));
+
+/** The answer has the first harm, and expectations have their own lines. */
+function harmNumbers({ harms }: RunFindings, result: Result): MaybeNumber[] {
+  const metrics = [...metricsOf(result.summary)];
+  const others = harms.slice(1).flatMap((harm) => (!harm.isExpectation && harmNumber(harm, result)) || []);
   // A store that violates an invariant can have lost writes that no later one has revealed.
-  const isUndisturbed = result.runs.length === 1 && result.overview?.disturbances.length === 0;
-  if (result.rough?.isBound) return numbers;
-  if (isUndisturbed || harms.some(({ kind }) => kind === 'lost data' || kind === 'violation')) return numbers;
-  const counted = [...metricsOf(result.summary).keys()].flatMap((name) => findMetric(name)?.metric.loses ?? []);
-  const [plainest] = counted.filter((noun) => !counted.some((other) => noun.endsWith(` ${other}`)));
-  return plainest === undefined ? numbers : [{ value: '0', label: `${plainest}s lost` }, ...numbers];
+  const isDataSafe =
+    !result.rough?.isBound &&
+    result.overview?.disturbances.length !== 0 &&
+    metrics.some(([name]) => findMetric(name)?.metric.loses) &&
+    harms.every(({ kind }) => kind !== 'lost data' && kind !== 'violation');
+  return [
+    ...others.map((number) => ({ ...number, isBad: true })),
+    ...shareNumbers(result, 'staleReads', 'Stale reads'),
+    isDataSafe ? { label: 'Lost data', value: 'none' } : undefined,
+  ];
 }
 
 /** The objective that has used most of its budget, if none is missed. */
-function budgetNumber({ harms }: RunFindings, { summary }: Result): KeyNumber | undefined {
+function budgetNumber({ harms }: RunFindings, { summary }: Result): MaybeNumber {
   if (harms.some(({ objective }) => objective !== undefined)) return undefined;
   const budgets = [...metricsOf(summary)].filter(([name]) => name.endsWith('.budgetUsed'));
   const [most] = budgets.sort((a, b) => b[1] - a[1]);
-  const service = most && findMetric(most[0])?.service;
-  return most && { value: roughPercent(most[1]), label: `of the error budget${service ? ` of ${service}` : ''} used` };
+  return most && { label: 'Error budget', value: `${roughPercent(most[1])} used`, note: findMetric(most[0])?.service };
 }
 
-function recoveryNumber({ harms }: RunFindings, { summary, runs }: Result): KeyNumber | undefined {
-  const { failure, recoverySeconds } = summary.finalState ?? {};
-  if (harms[0]?.kind === 'no recovery') return undefined;
-  if (failure !== undefined) {
-    const where = runs.length > 1 ? ` of ${failure.runs} of ${runs.length} runs` : '';
-    const what = failure.measure === 'time' ? 'probes' : 'requests';
-    const label = `${roughPercent(failure.share)} of the ${what} fail at the end${where}`;
-    return { value: 'not recovered', label, isBad: true };
-  }
-  if (recoverySeconds === undefined) return undefined;
-  return { value: roughSeconds(recoverySeconds), label: 'longest recovery after a cause ended' };
+/** Requests that began during a fault still fail after it. A harm outlasts its cause only from this share of the incident on. */
+const OUTLASTING_SHARE = 0.2;
+
+/** Those of the run in the picture. */
+function incidentNumbers(
+  { availability }: RunFindings,
+  { runs, overview, overviewFinalState, summary }: Result,
+): MaybeNumber[] {
+  const run = runs.find(({ seed }) => seed === overview?.seed);
+  if (run === undefined || summary.estimate) return [];
+  const { longestIncident, recoverySeconds = 0, failure } = overviewFinalState ?? {};
+  const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
+  const ofProbes = run.incidents.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0);
+  const longest = availability?.measure === 'time' ? ofProbes : longestIncident;
+  if (longest === undefined) return [];
+  const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
+  const value = roughSeconds(lengthOf(longest)) + (isOpen ? ', until the run ends' : '');
+  const note = runs.length > 1 ? `seed ${run.seed}` : undefined;
+  const recovery = { label: 'Recovery', value: `${roughSeconds(recoverySeconds)} after the cause ended`, note };
+  return [
+    { label: 'Longest incident', value, note },
+    recoverySeconds > OUTLASTING_SHARE * lengthOf(longest) ? recovery : undefined,
+  ];
 }
 
-function repairNumber({ summary: { repair } }: Result): KeyNumber | undefined {
-  if (repair?.downtime === undefined) return undefined;
-  const { noticing, deciding, doing, otherwise } = repair.downtime;
-  const waited = noticing + deciding + doing;
-  return waited === 0
-    ? undefined
-    : { value: roughPercent(waited / (waited + otherwise)), label: 'of the downtime waits for repairs' };
+const RARE_KIND = 0.2;
+
+/** That of the slowest kind of request that is not rare, by users if there are any. */
+function latencyNumber({ summary: { latency, system } }: Result): MaybeNumber {
+  const users = Object.keys(latency).filter(
+    (client) => !system?.clients.some(({ name, probe }) => probe && name === client),
+  );
+  const clients = users.length > 0 ? users : Object.keys(latency);
+  const kinds = clients.flatMap((client) =>
+    Object.entries(latency[client]).map(([operation, times]) => ({ client, operation, times })),
+  );
+  const largest = Math.max(...kinds.map(({ times }) => times.count));
+  const [most] = kinds
+    .filter(({ times }) => times.count >= RARE_KIND * largest)
+    .sort((a, b) => b.times.p99 - a.times.p99);
+  if (!most?.times.count) return undefined;
+  const { client, operation, times } = most;
+  const subject = [clients.length > 1 && client, operation !== 'call' && operation].filter(Boolean).join(', ');
+  const [median, , p99] = quantileTexts(times);
+  return {
+    label: subject === '' ? 'Latency' : `Latency (${subject})`,
+    value: `median ${median}${p99 === '—' ? '' : `, p99 ${p99}`}`,
+    note: (times.unanswered ?? 0) > times.count / 1000 ? 'answered requests' : undefined,
+  };
 }
 
 export const keyNumbers = (findings: RunFindings, result: Result): KeyNumber[] =>
@@ -146,7 +157,8 @@ export const keyNumbers = (findings: RunFindings, result: Result): KeyNumber[] =
     rareEventsNumber(result),
     ...harmNumbers(findings, result),
     budgetNumber(findings, result),
-    recoveryNumber(findings, result),
-    repairNumber(result),
-    loadNumber(findings.load, result),
-  ].filter((number) => number !== undefined);
+    ...incidentNumbers(findings, result),
+    latencyNumber(result),
+    ...shareNumbers(result, 'hitRate', 'Hit rate'),
+    ...loadNumbers(findings.load, result),
+  ].filter((number): number is KeyNumber => Boolean(number?.value));

@@ -5,8 +5,11 @@ import { askFamilies } from '../../engine/measure/metric-families.ts';
 import { UNEVEN_RATIO } from '../../engine/measure/overview/find-uneven-period.ts';
 import type { LoadResource, Result, UnevenPeriod } from '../../engine/measure/result.ts';
 import { formatCount, formatRate } from '../format.ts';
+import { RESOURCES } from '../system/messages.ts';
 import { SATURATED, wholePercent } from './cause-messages.ts';
 import type { LoadFinding } from './findings.ts';
+import { inRuns } from './harm-messages.ts';
+import { type KeyNumber, valueWithNote } from './key-number.ts';
 import { spanText } from './messages.ts';
 import { roughSeconds } from './rounding.ts';
 
@@ -14,27 +17,23 @@ import { roughSeconds } from './rounding.ts';
 const MORE_THAN_SHARE = 1.2;
 /** A sentence says how long a window was from this length on, since it can then hide a whole incident. */
 const LONG_WINDOW_SECONDS = 3600;
-/** An overload is one period if the longest has this share of it. */
-const ONE_PERIOD = 0.8;
 /** A range is named from this share of the requests on. */
 const HOT_RANGE_SHARE = 0.25;
-/** Beside an uneven load, an overload of most servers is mentioned from this many windows on. */
-const LASTING_WINDOWS = 3;
+const ROWS_MAX = 2;
 const NAMES_MAX = 3;
 
-const rateText = (rate: number): string => formatRate(Number(rate.toPrecision(rate < 100 ? 2 : 3)), ' ');
+const rateText = (rate: number): string => formatRate(Number(rate.toPrecision(rate < 100 ? 2 : 3)));
 
-const waitingText = (requests: number): string => `${formatCount(Math.round(requests), ' ')} requests waiting`;
+const waitingText = (requests: number): string => `${formatCount(Math.round(requests))} requests waiting`;
 
 /** `73 %`, or `120/s` for requests. */
 export const useText = (resource: LoadResource, use: number): string =>
   resource === 'requests' ? `${rateText(use)}/s` : wholePercent(use >= 0.995 ? 1 : use);
 
-/** `owner`: `its` or `their`. */
-const withResource = (resource: LoadResource, use: number, owner = 'its'): string =>
+const withResource = (resource: LoadResource, use: number): string =>
   resource === 'requests'
     ? `${rateText(use)} request${rateText(use) === '1' ? '' : 's'}/s`
-    : `${useText(resource, use)} ${resource === 'slots' || resource === 'bandwidth' ? `of ${owner} ${resource}` : resource}`;
+    : `${useText(resource, use)} ${resource === 'CPU' ? resource : `${resource === 'slots' ? 'slot' : resource} use`}`;
 
 /** Why the server stands out, as far as that was counted. */
 export function reasonOf(
@@ -53,58 +52,68 @@ export function reasonOf(
     : `${server} gets no more requests than the others`;
 }
 
-/** `web-3 at 100 % CPU, the others average 40 %`. `queue` follows the use of the server. */
-function contrastOf({ resource }: LoadFinding, uneven: UnevenPeriod, queue = ''): string {
-  const { server, zone, hot, use, othersUse, peakWaiting = 0 } = uneven;
-  if (resource !== 'requests' && othersUse >= SATURATED && peakWaiting > 1)
-    return `all saturated, up to ${waitingText(peakWaiting)} at ${server}`;
-  const subject = zone !== undefined ? `zone ${zone}` : hot > 1 ? `${server} and ${hot - 1} more` : server;
-  return `${subject} at ${withResource(resource, use)}${queue}, the others average ${useText(resource, othersUse)}`;
+/** A light load is said to be even if it is, but it is never called uneven. */
+function spreadWords({ verdict, servers = 1, ready, imbalance, leaderShare = 1 }: LoadFinding): string {
+  if (verdict === 'idle') return ready[1] > 1 && imbalance < UNEVEN_RATIO ? 'even' : 'nearly idle';
+  if (verdict === 'leader') return `${leaderShare > 0.995 ? 'all' : wholePercent(leaderShare)} on the leader`;
+  if (verdict === 'single') return servers > 1 ? `1 of ${servers} servers ready` : 'one server';
+  return verdict === 'undecided' ? 'roughly even' : verdict;
 }
 
-function unevenClause(finding: LoadFinding, uneven: UnevenPeriod): string {
-  const { peakWaiting = 0, isThroughout } = uneven;
-  const contrast = contrastOf(finding, uneven, peakWaiting > 1 ? ` with up to ${waitingText(peakWaiting)}` : '');
-  const reason = reasonOf(uneven, finding);
-  return `uneven ${isThroughout ? 'throughout' : spanText(uneven)}: ${contrast}${reason ? `; ${reason}` : ''}`;
+function unevenNumber({ resource, runs }: LoadFinding, uneven: UnevenPeriod, result: Result): Omit<KeyNumber, 'label'> {
+  const { server, zone, hot, use, othersUse, peakWaiting = 0, isThroughout, startSeconds, endSeconds } = uneven;
+  const subject = zone !== undefined ? `zone ${zone}` : hot > 1 ? `${hot} servers` : server;
+  const isAllSaturated = resource !== 'requests' && othersUse >= SATURATED && peakWaiting > 1;
+  const length = isThroughout ? '' : ` for ${roughSeconds(endSeconds - startSeconds)}`;
+  return {
+    value: `uneven${length}${runs < result.runs.length ? inRuns(runs, result) : ''}`,
+    note: isAllSaturated
+      ? `all saturated, longest queue at ${server}`
+      : `${subject} at ${withResource(resource, use)}, the others at ${useText(resource, othersUse)}`,
+    isBad: true,
+  };
 }
 
-function overloadTime(overloaded: NonNullable<LoadFinding['overloaded']>): string {
-  const isOnce = overloaded.endSeconds - overloaded.startSeconds >= ONE_PERIOD * overloaded.totalSeconds;
-  return isOnce
-    ? spanText(overloaded)
-    : `for ${roughSeconds(overloaded.totalSeconds)} in all, longest ${spanText(overloaded)}`;
-}
-
-/** The verdict of a service in which no server stands out, with its use. */
-function levelClause(finding: LoadFinding): string {
-  const { verdict, resource, servers = 1, meanUse, leaderShare = 0, leaderUse, imbalance, windowSeconds } = finding;
-  if (verdict === 'idle') return 'idle';
-  if (verdict === 'leader') {
-    const share = leaderShare > 0.995 ? 'all' : `${wholePercent(leaderShare)} of the`;
-    const use = leaderUse === undefined || resource === 'requests' ? '' : ` at ${withResource(resource, leaderUse)}`;
-    return `its leader serves ${share} requests${use}`;
+function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
+  const { service, resource, verdict, ready, meanUse, leaderUse, peakUse = 0, uneven, overloaded } = finding;
+  const label = `Load on ${service}`;
+  if (uneven !== undefined) return { label, ...unevenNumber(finding, uneven, result) };
+  const { availability, system } = result.summary;
+  const { bottleneck, lostShare = 0 } = system?.services[service] ?? {};
+  // A server that sheds its excess has no long queue, so its losses show a longer overload than `overloaded` has.
+  const shedSeconds = bottleneck
+    ? lostShare * (1 - (availability.requests?.mean ?? 1)) * result.scenario.durationSeconds
+    : 0;
+  if (overloaded !== undefined && overloaded.totalSeconds >= shedSeconds / 2) {
+    const note = verdict === 'even' ? 'evenly' : spreadWords(finding);
+    return { label, value: `overloaded for ${roughSeconds(overloaded.totalSeconds)}`, note, isBad: true };
   }
-  if (verdict === 'single')
-    return `${servers > 1 ? `only one of ${servers} servers ready,` : 'one server'} at ${withResource(resource, meanUse)}`;
-  const use = `${withResource(resource, meanUse, 'their')}${resource === 'requests' ? ' a server' : ''}`;
-  if (verdict === 'undecided')
-    return `roughly even at ${use}; the busiest has ${imbalance.toFixed(1)} times that, maybe by chance`;
-  return `even at ${use}${windowSeconds >= LONG_WINDOW_SECONDS ? `, in periods of ${roughSeconds(windowSeconds)}` : ''}`;
+  const use = leaderUse ?? meanUse;
+  const each = leaderUse === undefined && ready[1] > 1 && resource === 'requests' ? ' each' : '';
+  const level = `${spreadWords(finding)}, ${withResource(resource, use)}${each}`;
+  if (bottleneck)
+    return { label, value: `limited by its ${RESOURCES[bottleneck]}`, note: `${level} on average`, isBad: true };
+  const hasPeak =
+    resource !== 'requests' && verdict !== 'idle' && peakUse > use && wholePercent(peakUse) !== wholePercent(use);
+  return { label, value: level, note: hasPeak ? `peak ${useText(resource, peakUse)}` : undefined };
 }
 
-/** What follows the name of a service: `even at 38 % CPU`. */
+/** For the full report: the row of a service, with its times and reasons. */
 export function loadClause(finding: LoadFinding, result: Result): string {
-  const { service, uneven, overloaded, seed, runs } = finding;
-  const overload = overloaded === undefined ? '' : `; overloaded ${overloadTime(overloaded)}`;
-  if (uneven === undefined) return `${levelClause(finding)}${overload}`;
-  const all = result.runs.length;
-  const some =
-    runs < all ? ` (in ${runs} of ${all} runs${seed === result.overview?.seed ? '' : `; seed ${seed}`})` : '';
+  const { service, uneven, overloaded, seed, windowSeconds } = finding;
   const range = askFamilies(result.summary, service, (family, measured) => family.hottestRange?.(measured)) ?? 0;
-  const hotRange = range >= HOT_RANGE_SHARE ? `; its busiest range gets ${wholePercent(range)} of the requests` : '';
-  const isLasting = (overloaded?.totalSeconds ?? 0) >= LASTING_WINDOWS * finding.windowSeconds;
-  return `${unevenClause(finding, uneven)}${hotRange}${isLasting ? overload : ''}${some}`;
+  return [
+    valueWithNote(loadNumber(finding, result)),
+    uneven && !uneven.isThroughout && spanText(uneven),
+    (uneven?.peakWaiting ?? 0) > 1 && `up to ${waitingText(uneven?.peakWaiting ?? 0)}`,
+    uneven && reasonOf(uneven, finding),
+    uneven && range >= HOT_RANGE_SHARE && `its busiest range gets ${wholePercent(range)} of the requests`,
+    overloaded && `longest overload ${spanText(overloaded)}`,
+    isNotable(finding) && result.runs.length > 1 && `seed ${seed}`,
+    windowSeconds >= LONG_WINDOW_SECONDS && `measured in periods of ${roughSeconds(windowSeconds)}`,
+  ]
+    .filter(Boolean)
+    .join('; ');
 }
 
 export const isNotable = ({ uneven, overloaded }: LoadFinding): boolean =>
@@ -114,36 +123,6 @@ export function namesOf(findings: readonly LoadFinding[]): string {
   const names = findings.map(({ service }) => service);
   if (names.length > NAMES_MAX) return `${names.length} services`;
   return listed(names);
-}
-
-/** One of the labelled numbers of a first screen. The label continues the value: `even`, `load; api at 35 % CPU, peak 100 %`. */
-export interface LoadNumber {
-  readonly value: string;
-  readonly label: string;
-  readonly isBad: boolean;
-}
-
-const VERDICT_WORDS: Readonly<Record<LoadFinding['verdict'], string>> = {
-  even: 'even',
-  uneven: 'uneven',
-  undecided: 'roughly even',
-  leader: 'on one leader',
-  single: 'on one server',
-  idle: 'idle',
-};
-
-/** A light load is said to be even if it is, but it is never called uneven. */
-function spreadWords({ verdict, servers = 1, ready, imbalance }: LoadFinding): string {
-  if (verdict === 'idle' && ready[1] > 1 && imbalance < UNEVEN_RATIO) return 'even, nearly idle';
-  return verdict === 'single' && servers > 1 ? `on 1 of ${servers} servers` : VERDICT_WORDS[verdict];
-}
-
-/** `api at 35 % CPU, peak 100 %`. */
-function useWithPeak({ service, resource, ready, meanUse, leaderUse, peakUse = 0 }: LoadFinding): string {
-  const use = leaderUse ?? meanUse;
-  const showsPeak = peakUse > use && useText(resource, peakUse) !== useText(resource, use);
-  const owner = leaderUse === undefined && ready[1] > 1 && resource === 'requests' ? ' a server' : '';
-  return `${service} at ${withResource(resource, use)}${owner}${showsPeak ? `, peak ${useText(resource, peakUse)}` : ''}`;
 }
 
 /**
@@ -166,31 +145,16 @@ export function unevenServices(load: readonly LoadFinding[], result: Result): Lo
   return load.filter(({ uneven, resource }) => uneven !== undefined && !(hasSaturated && resource === 'requests'));
 }
 
-/** The service of which the number says that it is overloaded. Undefined if there is none, or if one is uneven. */
-export const overloadedService = (load: readonly LoadFinding[], result: Result): LoadFinding | undefined =>
-  unevenServices(load, result).length > 0 ? undefined : load.find((finding) => isSaturated(finding, result));
-
-/** Whether the load was even, for all services together. `load` has the most notable first. Undefined if no service did any work. */
-export function loadNumber(load: readonly LoadFinding[], result: Result): LoadNumber | undefined {
-  if (load.length === 0) return undefined;
-  const subject = result.summary.estimate ? 'load without incidents' : 'load';
+/** The services that are uneven or saturated, with the work that they repeat; or else the busiest. `load` has the most notable first. */
+export function loadNumbers(load: readonly LoadFinding[], result: Result): KeyNumber[] {
   const unevenOnes = unevenServices(load, result);
-  const [first] = unevenOnes;
-  if (first?.uneven !== undefined) {
-    const { server, zone } = first.uneven;
-    const isNamed = unevenOnes.length === 1 && zone === undefined && server.startsWith(first.service);
-    const where = isNamed ? '' : ` in ${unevenOnes.length > 2 ? `${unevenOnes.length} services` : namesOf(unevenOnes)}`;
-    const when = first.uneven.isThroughout ? '' : ` ${spanText(first.uneven)}`;
-    return { value: 'uneven', label: `${subject}${where}${when}; ${contrastOf(first, first.uneven)}`, isBad: true };
-  }
-  const overloaded = overloadedService(load, result);
-  if (overloaded !== undefined) {
-    const value =
-      overloaded.verdict === 'even' || overloaded.verdict === 'uneven'
-        ? `${overloaded.verdict}, overloaded`
-        : 'overloaded';
-    return { value, label: `${subject}; ${useWithPeak(overloaded)}`, isBad: true };
-  }
-  const busiest = busiestOf(load);
-  return { value: spreadWords(busiest), label: `${subject}; ${useWithPeak(busiest)}`, isBad: false };
+  const notable = load.filter((each) => unevenOnes.includes(each) || isSaturated(each, result)).slice(0, ROWS_MAX);
+  return (notable.length > 0 || load.length === 0 ? notable : [busiestOf(load)]).flatMap((finding) => {
+    const { saturatingRetries, duplicateWork } = result.summary.system?.services[finding.service] ?? {};
+    const repeated = Object.entries({ Retries: saturatingRetries, Duplicates: duplicateWork?.share }).flatMap(
+      ([label, share]) =>
+        share === undefined ? [] : { label, value: `${wholePercent(share)} of the load on ${finding.service}` },
+    );
+    return [loadNumber(finding, result), ...repeated];
+  });
 }

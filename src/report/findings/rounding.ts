@@ -12,11 +12,13 @@ export function roughSeconds(seconds: number): string {
 }
 
 export const roughCount = (count: number): string =>
-  count < 1 ? String(digits(count, 2)) : formatCount(count < 10 ? digits(count, 2) : Math.round(count), ' ');
+  count < 1 ? String(digits(count, 2)) : formatCount(count < 10 ? digits(count, 2) : Math.round(count));
 
 /** A share to two digits, which is never rounded up to all. */
 export const roughPercent = (share: number): string =>
-  share >= 0.995 && share < 1 - 1e-9 ? '> 99 %' : `${digits(100 * share, 2)} %`;
+  share >= 0.995 && share < 1 - 1e-9
+    ? '> 99 %'
+    : `${digits(100 * share, 2).toLocaleString('en-US', { maximumSignificantDigits: 2 })} %`;
 
 /** `like`: the availability whose digits it has. */
 export const roughAvailability = (share: number, like = share): string =>

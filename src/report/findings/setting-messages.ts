@@ -4,8 +4,8 @@ import { METRIC_WORDS } from '../../algorithms/autoscaling/parts/metric.ts';
 import type { IdleAutoscaler, SettingCause } from '../../engine/measure/causes/measured-causes.ts';
 import { FINAL_FAILURES } from '../../engine/measure/causes/measured-causes.ts';
 import type { MechanismAction } from '../../engine/measure/causes/watch-mechanisms.ts';
-import { CLOSE, type CounterfactualBasis, collapseText, listOf, outcomeText } from './cause-messages.ts';
-import { roughAvailability } from './rounding.ts';
+import { type CounterfactualBasis, outcomeText, unlessClose } from './cause-messages.ts';
+import { roughPercent } from './rounding.ts';
 
 /** Each takes the name of the service or the rule. */
 const ACTIONS: Readonly<Partial<Record<MechanismAction, (subject: string) => string>>> = {
@@ -31,40 +31,28 @@ const shortValue = (value: string): string =>
 function changeText({ values, changedValues }: SettingCause): string {
   const changes = Object.entries(changedValues);
   if (changes.length === 1 && Object.hasOwn(values, changes[0][0])) return shortValue(changes[0][1]);
-  return [...new Set(changes.map(([path, value]) => `${path.split('.').at(-1)} = ${shortValue(value)}`))].join(' and ');
+  return [...new Set(changes.map(([path, value]) => `${path.split('.').at(-1)}: ${shortValue(value)}`))].join(', ');
 }
 
-/** A system that recovers, or keeps its data, may still lose many requests. */
-function remainingLossText({ relaxed, lowersAvailability }: SettingCause, { measure }: CounterfactualBasis): string {
-  if (!lowersAvailability && measure !== FINAL_FAILURES.requests) return '';
-  return `, ${lowersAvailability ? 'but only' : 'and'} ${roughAvailability(relaxed.availability)} succeed`;
-}
-
-export function settingTexts(
-  setting: SettingCause,
-  basis: CounterfactualBasis,
-): Record<'name' | 'detail' | 'without', string> {
-  const { values, activity, relaxed, isClose } = setting;
-  const change = changeText(setting);
-  const outcome = relaxed.collapses
-    ? collapseText(relaxed.collapses, `with ${change}`)
-    : `with ${change}: ${outcomeText(relaxed, basis)}${remainingLossText(setting, basis)}`;
-  return {
-    name: Object.entries(values)
-      .map(([key, value]) => `${key}: ${shortValue(value)}`)
-      .join(' and '),
-    detail: (activity && ACTIONS[activity.action]?.(activity.subject)) ?? '',
-    without: isClose ? `${outcome}; ${CLOSE}` : outcome,
-  };
-}
-
-/** A long value, and a setting on which seeds differ, stand only in their rows. */
-export function settingSentence(settings: readonly SettingCause[]): string | undefined {
-  const keys = settings
-    .flatMap(({ values, isClose }) => (isClose ? [] : Object.entries(values)))
-    .map(([key, value]) => (value.length > VALUE_LENGTH_MAX / 2 ? key : `${key} = ${value}`));
-  if (keys.length === 0) return undefined;
-  return `${keys.length === 1 ? 'Setting' : 'Settings'}: ${listOf(keys, 'and')}.`;
+/** Its keys and values, what it did, the values that were tried, and their result. */
+export function settingCells(setting: SettingCause, basis: CounterfactualBasis, isBrief: boolean): string[] {
+  const { values, activity, relaxed, isClose, lowersAvailability } = setting;
+  // A system that recovers, or keeps its data, may still lose many requests.
+  const hasRest = !relaxed.collapses && (lowersAvailability || basis.measure === FINAL_FAILURES.requests);
+  const rest = hasRest
+    ? `, ${lowersAvailability ? 'but ' : ''}${roughPercent(1 - relaxed.availability)} fail overall`
+    : '';
+  return [
+    Object.entries(values)
+      .map(
+        ([key, value]) =>
+          `${key.replace(/^(services|clients)\./, '')}${isBrief && value.length > VALUE_LENGTH_MAX / 3 ? '' : `: ${shortValue(value)}`}`,
+      )
+      .join(', '),
+    (!isBrief && activity && ACTIONS[activity.action]?.(activity.subject)) || '',
+    changeText(setting),
+    unlessClose(outcomeText(relaxed, basis) + rest, isClose),
+  ];
 }
 
 export function idleAutoscalerSentence({ service, metric, peak, target }: IdleAutoscaler): string {

@@ -35,7 +35,7 @@ export function explainHistory(checked: ExplainedHistory, options: { readonly co
   const paint = createPaint(options.color);
   const { file, model, operations, ignored = 0, verdict, initial, hinges = [] } = checked;
   const skipped = ignored === 0 ? '' : `; ${ignoredSentence(ignored)}`;
-  const count = `${formatCount(operations.length, ' ')} ${operations.length === 1 ? 'operation' : 'operations'}, model ${model.name}${startPhrase(initial)}${skipped}`;
+  const count = `${formatCount(operations.length)} ${operations.length === 1 ? 'operation' : 'operations'}, model ${model.name}${startPhrase(initial)}${skipped}`;
   const head = (style: 'green' | 'red' | 'yellow', word: string): string =>
     `${plain(file, 200)}: ${paint(style, word)} (${count})\n`;
   const notes = hinges.flatMap((hinge) => ['', ...wrapped(hingeSentence(hinge, verdict.verdict))]);
@@ -44,7 +44,7 @@ export function explainHistory(checked: ExplainedHistory, options: { readonly co
   if (verdict.verdict === 'unknown') {
     if (verdict.reason === 'no-answer') return `${head('yellow', 'unknown')}\n  ${STOP_REASONS[verdict.reason]}.\n`;
     const where = verdict.partition === '' ? '' : ` at ${plain(verdict.partition)}`;
-    return `${head('yellow', 'unknown')}\n  ${STOP_REASONS[verdict.reason]}${where}, after ${formatCount(verdict.steps, ' ')} ${verdict.steps === 1 ? 'step' : 'steps'}.\n`;
+    return `${head('yellow', 'unknown')}\n  ${STOP_REASONS[verdict.reason]}${where}, after ${formatCount(verdict.steps)} ${verdict.steps === 1 ? 'step' : 'steps'}.\n`;
   }
   return head('red', 'not linearizable') + noted + explain(verdict.counterexample, model, paint);
 }
@@ -98,7 +98,7 @@ function drawing(counterexample: Refutation, model: Model, paint: Paint): string
     const { placement } = rows[i];
     return placement === 'stuck' ? paint('red', line) : placement === 'placed' ? line : paint('dim', line);
   });
-  const left = omitted > 0 ? [paint('dim', `  ${formatCount(omitted, ' ')} more before these`)] : [];
+  const left = omitted > 0 ? [paint('dim', `  ${formatCount(omitted)} more before these`)] : [];
   const legend = paint('dim', '  order: place in the prefix; x cannot come next; ? need not have happened');
   return [paint('bold', `  ${first}`), ...painted.map((line) => `  ${line}`), ...left, legend];
 }
@@ -121,7 +121,7 @@ export const STOP_REASONS: Readonly<Record<StopReason | 'no-answer', string>> = 
 
 /** What is said about a history, in text and on the page alike. Without a full stop. */
 export const ignoredSentence = (lines: number): string =>
-  `${formatCount(lines, ' ')} ${lines === 1 ? 'line' : 'lines'} of the nemesis skipped`;
+  `${formatCount(lines)} ${lines === 1 ? 'line' : 'lines'} of the nemesis skipped`;
 
 /** `clip` bounds what comes from the history. */
 export function whereSentence(

@@ -36,7 +36,7 @@ export async function renderHistoryPage(checked: ExplainedHistory, version: stri
     content: html`<header><p class="eyebrow">fivenines ${version}, linearizability</p>
 <h1>${plain(file, 200)}</h1>
 <p class="verdict"><span class="${good}">${MARKS[verdict.verdict]}</span></p>
-<p class="quiet">${formatCount(operations.length, ' ')} operations, checked against the model ${model.name}${startPhrase(initial)}: ${model.summary}.${ignored > 0 && ` ${ignoredSentence(ignored)}.`}</p>
+<p class="quiet">${formatCount(operations.length)} operations, checked against the model ${model.name}${startPhrase(initial)}: ${model.summary}.${ignored > 0 && ` ${ignoredSentence(ignored)}.`}</p>
 ${hinges.map((hinge) => html`<p>${hingeSentence(hinge, verdict.verdict)}</p>`)}
 </header>
 ${verdict.verdict === 'unknown' ? html`<p>${STOP_REASONS[verdict.reason]}${verdict.partition === '' ? '' : ` at ${plain(verdict.partition)}`}.</p>` : undefined}
@@ -76,7 +76,7 @@ function table({ rows, omitted }: FailureTimeline, model: Model): Html {
       return html`<tr class="${placement}" data-row="${i}"><td class="number">${place ?? '–'}</td><td>p${operation.process}</td><td class="text"><code>${plain(model.describe(operation), TEXT_MAX)}</code></td><td>${outcome}</td><td class="number">${linesOfOperation(operation)}</td><td>${WORDS[placement]}</td></tr>
 `;
     })}</tbody></table></div>
-${omitted > 0 && html`<p class="quiet">${formatCount(omitted, ' ')} more before these</p>`}`;
+${omitted > 0 && html`<p class="quiet">${formatCount(omitted)} more before these</p>`}`;
 }
 
 /** The style of the timeline, beside the style of every page. */

@@ -19,12 +19,12 @@ header .warning { padding: 0.2rem 0.6rem; margin: 0.25rem 0 0; }
 .question .verdict.bad { font-size: 1rem; font-weight: 650; }
 header .answer { font-size: clamp(1.15rem, 0.95rem + 0.8vw, 1.45rem); line-height: 1.25; font-weight: 650; letter-spacing: -0.015em; margin: 0.15rem 0 0.3rem; }
 .answer span { display: block; }
-.numbers { display: flex; flex-wrap: wrap; gap: 0.4rem 1.7rem; list-style: none; margin: 0.5rem 0 0.3rem; padding: 0; }
+.numbers { display: grid; grid-template-columns: repeat(5, auto); justify-content: start; gap: 0.4rem 1.7rem; list-style: none; margin: 0.5rem 0 0.3rem; padding: 0; }
 .numbers b { display: block; font-size: 1.2rem; font-weight: 650; line-height: 1.3; }
 .numbers .harm { color: var(--bad); }
 .numbers span { display: block; font-size: 0.8125rem; line-height: 1.3; color: var(--quiet); }
-@media (max-width: 40rem) { .numbers { display: grid; grid-template-columns: 1fr 1fr; gap: 0.5rem 1rem; } .numbers b { font-size: 1.05rem; } }
-.answer small { font-size: 0.9375rem; font-weight: 400; letter-spacing: 0; }
+@media (max-width: 40rem) { .numbers { grid-template-columns: 1fr 1fr; gap: 0.5rem 1rem; } .numbers b { font-size: 1.05rem; } }
+.answer small { font-size: 1.0625rem; font-weight: 400; letter-spacing: 0; }
 a.button { float: right; margin-left: 0.8rem; padding: 0.25rem 0.8rem; border-radius: 7px; background: var(--accent); color: var(--card); text-decoration: none; font-size: 0.875rem; font-weight: 560; }
 a.button:focus-visible { outline-offset: 3px; }
 .first-screen { clear: both; }
@@ -56,16 +56,8 @@ ${hiddenExamples.join(', ')} { display: none; }
 .causes label:has(:focus-visible) { outline: 2px solid var(--accent); }
 .causes progress { grid-column: 1 / -1; margin-top: 0.2rem; }
 .columns > .measured { grid-column: 1 / -1; max-width: none; }
-.measured li { display: grid; grid-template-columns: 1fr auto; gap: 0.1rem 0.8rem; padding: 0.25rem 0; overflow-wrap: anywhere; }
-.measured li > * { grid-column: 1 / -1; }
-.measured li > b { grid-column: 1; }
-.measured li > .number { grid-area: 1 / 2; }
-.measured li.quiet b { font-weight: 400; }
-@media (min-width: 56rem) {
-  .measured ol { display: grid; grid-template-columns: auto auto auto minmax(5rem, 9rem) auto; gap: 0.35rem 1.2rem; align-items: center; justify-content: start; }
-  .measured li { display: contents; }
-  .bars.measured ol > li > * { grid-area: auto; }
-}
+.measured table { width: auto; margin-bottom: 0.6rem; }
+.measured :is(th, td):not(.number) { white-space: normal; }
 .servers ol { display: grid; grid-template-columns: auto 1fr auto; gap: 0 0.7rem; align-items: center; }
 .servers li { display: contents; }
 .servers .number { text-align: left; }

@@ -3,11 +3,20 @@
 import type { Result } from '../../engine/measure/result.ts';
 import { typicalChartName } from '../charts/overview/overview-charts.ts';
 import { wholePercent } from '../findings/cause-messages.ts';
+import {
+  amountTitle,
+  causeTables,
+  howOften,
+  type ListedCause,
+  leaderByRequests,
+  listedCauses,
+} from '../findings/cause-tables.ts';
 import type { LoadFinding, RunFindings } from '../findings/findings.ts';
 import { reasonOf, unevenServices, useText } from '../findings/load-messages.ts';
-import { causesTitle, type ListedCause, leaderByRequests, listedCauses, spanText } from '../findings/messages.ts';
+import { spanText } from '../findings/messages.ts';
+import { roughSeconds } from '../findings/rounding.ts';
 import { formatCount, holdNumbers } from '../format.ts';
-import { type Html, html, trusted } from './html.ts';
+import { type Html, html, renderTable, trusted } from './html.ts';
 import { playgroundOf } from './sections.ts';
 
 /** A chart with its caption. Undefined if the result has no such chart. */
@@ -15,14 +24,6 @@ export type FigureNamed = (name: string) => Html | undefined;
 
 const bar = (share: number, style = ''): Html =>
   html`<progress class="${style}" value="${Math.min(1, share).toFixed(3)}" aria-hidden="true"></progress>`;
-
-function causeTable(causes: readonly ListedCause[], title: string, basis: string): Html {
-  const items = causes.map(
-    ({ name, detail, without, amount, share, isSetting }) =>
-      html`<li class="${share === 0 && !isSetting && 'quiet'}"><b>${name}</b> <span class="how quiet">${holdNumbers(detail)}</span> <span class="number">${isSetting && 'setting'}${share > 0 && [amount, wholePercent(share)].filter(Boolean).join(' · ')}</span>${share === 0 ? html`<span></span>` : bar(share)} <span class="without">${holdNumbers(without)}</span></li>`,
-  );
-  return html`<div class="bars measured"><h2>${title} <small>${basis}</small></h2><ol>${items}</ol></div>`;
-}
 
 /** `hasExample`: whether a class has a typical incident to show. The first such row is chosen at first. */
 function causeList(
@@ -32,18 +33,19 @@ function causeList(
 ): Html | undefined {
   const causes = listedCauses(findings, result);
   if (causes.length === 0) return undefined;
-  const { title, basis } = causesTitle(findings, result);
-  if (result.summary.estimate === undefined) return causeTable(causes, title, basis);
+  if (result.summary.estimate === undefined)
+    return html`<div class="measured">${causeTables(findings, result, false).map(({ columns, rows }) => renderTable(columns, rows))}</div>`;
   const first = causes.find(hasExample);
   const items = causes.map((cause) => {
-    const { name, detail, amount, share, number } = cause;
-    const row = html`<span><b>${name}</b> <span class="quiet">${detail && holdNumbers(`(${detail})`)}</span></span> <span class="number">${amount} · ${wholePercent(share)}</span>${bar(share)}`;
+    const { name, incidents, amount, share } = cause;
+    const each = incidents && findings.causeMeasure === 'time' ? `, ${roughSeconds(incidents.downSeconds)} each` : '';
+    const row = html`<span><b>${name}</b> <span class="quiet">${incidents && holdNumbers(howOften(incidents.perYear, result) + each)}</span></span> <span class="number">${amount} · ${wholePercent(share)}</span>${bar(share)}`;
     return hasExample(cause)
-      ? html`<li><label><input type="radio" name="example" value="${number}"${cause === first && trusted(' checked')}>${row}</label></li>`
+      ? html`<li><label><input type="radio" name="example" value="${incidents?.number}"${cause === first && trusted(' checked')}>${row}</label></li>`
       : html`<li><div>${row}</div></li>`;
   });
   const remark = leaderByRequests(findings, result);
-  return html`<div class="bars causes"><h2>${title} <small>${basis}${first && '; choose a row to see an example'}</small></h2><ol>${items}</ol>${remark && html`<p class="quiet">${holdNumbers(remark)}</p>`}</div>`;
+  return html`<div class="bars causes"><h2>${amountTitle(findings, result)}, by cause <small>${first && 'choose a row to see an example'}</small></h2><ol>${items}</ol>${remark && html`<p class="quiet">${holdNumbers(remark)}</p>`}</div>`;
 }
 
 /** The servers of the least even service in its worst period. */
@@ -69,7 +71,8 @@ export function renderFirstScreen(
   isBesideIncidents: boolean,
 ): Html {
   const examples = new Map<number, Html>();
-  for (const { number } of listedCauses(findings, result)) {
+  for (const { incidents } of listedCauses(findings, result)) {
+    const number = incidents?.number;
     const example = number === undefined ? undefined : figure(typicalChartName(number));
     if (number === undefined || example === undefined) continue;
     const page = isBesideIncidents ? playgroundOf(result.summary.estimate?.classes[number - 1].replay) : undefined;
@@ -78,7 +81,7 @@ export function renderFirstScreen(
       html`<div class="example example-${number}">${page && html`<a class="button" href="${page}">▶ Play</a>`}${example}</div>`,
     );
   }
-  const causes = causeList(findings, result, ({ number }) => examples.has(number ?? 0));
+  const causes = causeList(findings, result, ({ incidents }) => examples.has(incidents?.number ?? 0));
   const beside = examples.size > 0 ? html`<div>${[...examples.values()]}</div>` : figure('costliest-incident');
   const [mostUneven] = unevenServices(findings.load, result);
   return html`<div class="first-screen">${figure('nines')}${figure('overview')}<div class="columns">${causes}${beside}${mostUneven && loadBars(mostUneven)}</div>${figure('quiet-day')}</div>`;

@@ -1,11 +1,10 @@
 import type { Result } from '../../engine/measure/result.ts';
+import { unmeasuredSentence } from '../findings/cause-tables.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
-import { isNotable, overloadedService } from '../findings/load-messages.ts';
-import { answerSentences, answerWarnings, onlyCauseDetail, unmeasuredSentence } from '../findings/messages.ts';
+import { answerLine, answerWarnings, causeLine } from '../findings/messages.ts';
 import { formatOutcome, holdNumbers } from '../format.ts';
 import { countOf } from '../interval-messages.ts';
-import { bottleneckSentences } from '../system/messages.ts';
 import { verdictOf } from '../verdict.ts';
 import { type Html, html } from './html.ts';
 
@@ -42,8 +41,8 @@ const missedExpectations = ({ harms }: RunFindings, { expectations, rough }: Res
 
 function numberRow(findings: RunFindings, result: Result): Html {
   const items = keyNumbers(findings, result).map(
-    ({ value, label, isBad }) =>
-      html`<li><b class="${isBad === true && 'harm'}">${holdNumbers(value)}</b> <span>${holdNumbers(label)}</span></li>`,
+    ({ label, value, note, isBad }) =>
+      html`<li><span>${label}</span> <b class="${isBad === true && 'harm'}">${holdNumbers(value)}</b>${note && html` <span>${holdNumbers(note)}</span>`}</li>`,
   );
   return html`<ul class="numbers">${items}</ul>`;
 }
@@ -55,19 +54,12 @@ export function renderHeader(
   play: string | undefined,
   ofSections: readonly string[] = [],
 ): Html {
-  const overloaded = overloadedService(findings.load, result);
-  const notable = findings.load.filter((each) => isNotable(each) || each === overloaded).map(({ service }) => service);
-  const warnings = [
-    ...answerWarnings(result, ofSections),
-    ...bottleneckSentences(result.summary, notable).slice(0, MISSED_MAX),
-  ];
+  const warnings = answerWarnings(result, ofSections);
   const unmeasured = unmeasuredSentence(findings, result);
-  const [answer, cause = '', more] = answerSentences(findings, result);
-  const detail = onlyCauseDetail(findings, result);
   const seed = result.overview?.seed ?? result.runs[0]?.seed;
   return html`<header>${play !== undefined && html`<a class="button" id="play" href="${play}" data-seed="${seed}">▶ Play this run</a>`}
 <div class="question"><h1>${result.scenario.name}</h1> ${verdictMark(result)}</div>
-<p class="answer"><span>${holdNumbers(answer)}</span> <span>${holdNumbers(cause)}${detail && html` <small>${holdNumbers(detail)}</small>`}</span>${more && html` <span>${holdNumbers(more)}</span>`}</p>
+<p class="answer"><span>${holdNumbers(answerLine(findings, result))}</span> <small>${holdNumbers(causeLine(findings, result) ?? '')}</small></p>
 ${missedExpectations(findings, result)}${numberRow(findings, result)}
 ${unmeasured && html`<p class="quiet">${holdNumbers(unmeasured)}</p>`}
 ${warnings.map((text) => html`<p class="warning">${holdNumbers(text)}</p>`)}</header>`;

@@ -11,7 +11,7 @@ import { formatCount } from '../format.ts';
 export const LISTED_MAX = 40;
 
 export const omittedPhrase = (all: readonly unknown[]): string | undefined =>
-  all.length > LISTED_MAX ? `… and ${formatCount(all.length - LISTED_MAX, ',')} more` : undefined;
+  all.length > LISTED_MAX ? `… and ${formatCount(all.length - LISTED_MAX)} more` : undefined;
 
 const MEANINGS: Readonly<Record<Exclude<AnomalyType, `${string}-${'process' | 'realtime'}`>, string>> = {
   'garbage-read': 'a read of a value that was never written',
@@ -52,18 +52,14 @@ export const verdictPhrase = ({ verdicts, models }: IsolationResult): string =>
 
 export function sizePhrase({ kind, transactions: { ok, fail, info } }: IsolationResult): string {
   const all = ok + fail + info;
-  const others = [
-    fail > 0 && `${formatCount(fail, ',')} aborted`,
-    info > 0 && `${formatCount(info, ',')} of unknown outcome`,
-  ];
-  return [
-    `${formatCount(all, ',')} ${kind} ${all === 1 ? 'transaction' : 'transactions'}`,
-    ...others.filter(Boolean),
-  ].join(', ');
+  const others = [fail > 0 && `${formatCount(fail)} aborted`, info > 0 && `${formatCount(info)} of unknown outcome`];
+  return [`${formatCount(all)} ${kind} ${all === 1 ? 'transaction' : 'transactions'}`, ...others.filter(Boolean)].join(
+    ', ',
+  );
 }
 
 export function breaksSentence({ breaks, count = 1 }: IsolationAnomaly): string {
-  const cases = count === 1 ? '' : ` This is one of ${formatCount(count, ',')} cases.`;
+  const cases = count === 1 ? '' : ` This is one of ${formatCount(count)} cases.`;
   return `The weakest ${breaks.length === 1 ? 'model that it breaks is' : 'models that it breaks are'} ${breaks.join(' and ')}.${cases}`;
 }
 

@@ -1,4 +1,5 @@
 /** Draws groups of bars with further columns. In a narrow picture each name stands above its bar, and the columns below it. */
+import { sum } from '../../engine/measure/aggregate-runs.ts';
 import { type Html, html } from '../html/html.ts';
 import type { PictureBar, PictureEntry, SideValue, TablePicture } from './picture.ts';
 import { seriesStyle } from './series-style.ts';
@@ -16,6 +17,8 @@ interface TableLayout {
   readonly width: number;
   readonly indent: number;
   readonly labelWidth: number;
+  /** The left edge of the column of each axis. Empty if the bars have single names, or the columns do not fit. */
+  readonly axisStarts: readonly number[];
   /** The right edges and the headings of the columns that fit. */
   readonly columns: readonly { readonly end: number; readonly heading: readonly string[] }[];
   /** Where a length ends. */
@@ -44,7 +47,7 @@ export const sideValue = ({ tone }: SideValue, content: readonly Html[]): Html =
 export const entry = ({ variant, label, text: value, margin }: PictureEntry, content: Html): Html =>
   html`<g data-variant="${variant}"><title>${`${label}: ${value} ${margin}`.trimEnd()}</title>${content}</g>`;
 
-function layoutOf({ groups, columns: titles }: TablePicture, width: number): TableLayout {
+function layoutOf({ groups, columns: titles, axes = [] }: TablePicture, width: number): TableLayout {
   const bars = groups.flatMap((group) => group.bars);
   const isNarrow = width < NARROW;
   const indent = groups.length > 1 && !isNarrow ? 12 : 0;
@@ -54,7 +57,21 @@ function layoutOf({ groups, columns: titles }: TablePicture, width: number): Tab
       bars.map(({ label }) => label),
       SIZE.large,
     );
-  const labelWidth = isNarrow ? width : Math.min(0.32 * width, names + 1);
+  const axisWidths = axes.map(
+    (title, i) =>
+      GAP +
+      Math.max(
+        widest([title]),
+        BOLDER *
+          widest(
+            bars.map(({ settings = [] }) => settings[i]),
+            SIZE.large,
+          ),
+      ),
+  );
+  const hasAxes = axes.length > 0 && sum(axisWidths) <= (isNarrow ? 1 : 0.45) * width;
+  const axisStarts = hasAxes ? axes.map((_, i) => rounded(indent + sum(axisWidths.slice(0, i)))) : [];
+  const labelWidth = isNarrow ? width : hasAxes ? sum(axisWidths) - GAP : Math.min(0.32 * width, names + 1);
   const left = isNarrow ? 0 : indent + labelWidth + GAP;
   let room = width - left - BOLDER * widest(bars.map(barLabel), SIZE.large) - 8;
   const fitting: { size: number; heading: string[] }[] = [];
@@ -90,13 +107,14 @@ function layoutOf({ groups, columns: titles }: TablePicture, width: number): Tab
   const end = Math.min(most + reach, longest);
   const place = (length: number): number =>
     rounded(left + (room * (Math.min(end, Math.max(start, length)) - start)) / (end - start || 1));
-  return { isNarrow, width, indent, labelWidth, columns, place };
+  return { isNarrow, width, indent, labelWidth, axisStarts, columns, place };
 }
 
 /** The columns that have no room follow as lines of text: all in a narrow picture, and otherwise only the bad values. */
 function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout: TableLayout): DrawnPart {
-  const { isNarrow, width, indent, labelWidth, columns, place } = layout;
-  const label = wrapText(bar.label, labelWidth / BOLDER, SIZE.large);
+  const { isNarrow, width, indent, labelWidth, axisStarts, columns, place } = layout;
+  const label =
+    axisStarts.length > 0 ? [bar.settings?.[0] ?? ''] : wrapText(bar.label, labelWidth / BOLDER, SIZE.large);
   const y = top + (isNarrow ? LINE * label.length + 2 : (LINE * (label.length - 1)) / 2);
   const [zero, mean, low, high] = [
     0,
@@ -117,7 +135,11 @@ function drawBar(bar: PictureBar, titles: readonly string[], top: number, layout
     bottom += LINE * lines.length;
     return html`<g font-size="${SIZE.small}">${drawn}</g>`;
   });
-  const words = [...text(label, indent, top + 13), ...text(barLabel(bar), Math.max(zero, mean, high) + 7, y + 13)];
+  const words = [
+    ...text(label, indent, top + 13),
+    ...axisStarts.slice(1).flatMap((x, i) => text(bar.settings?.[i + 1] ?? '', x, top + 13)),
+    ...text(barLabel(bar), Math.max(zero, mean, high) + 7, y + 13),
+  ];
   return {
     content: entry(bar, html`${marks ?? false}${emphasized(bar, words)}${cells}`),
     height: bottom - top + (isNarrow ? 14 : 8),
@@ -138,14 +160,21 @@ export function drawTable(table: TablePicture, width: number): DrawnPart {
   const picture = withValueColumn(table);
   const layout = layoutOf(picture, width);
   const ofLabels = wrapText(picture.labels ?? '', layout.isNarrow ? width : 0.45 * width);
-  const head = LINE * Math.max(ofLabels.length, ...layout.columns.map(({ heading }) => heading.length));
+  const head =
+    LINE *
+    Math.max(
+      ofLabels.length,
+      Math.sign(layout.axisStarts.length),
+      ...layout.columns.map(({ heading }) => heading.length),
+    );
   const baseline = (lines: readonly string[]): number => head - LINE * lines.length + 12;
   const headings = [
     ...text(ofLabels, 0, baseline(ofLabels)),
+    ...layout.axisStarts.flatMap((x, i) => text(picture.axes?.[i] ?? '', x, baseline(['']))),
     ...layout.columns.flatMap(({ heading, end }) => text(heading, end, baseline(heading), 'end')),
   ];
   // The title of the first group shares the last line of the headings, if that has room.
-  const isShared = Boolean(picture.groups[0]?.title) && ofLabels.length === 0;
+  const isShared = Boolean(picture.groups[0]?.title) && ofLabels.length + layout.axisStarts.length === 0;
   let bottom = Math.max(0, isShared ? head - LINE - 4 : head + 6);
   const groups = picture.groups.map(({ title, bars }, i) => {
     const lines = wrapText(title, (i === 0 && head > 0 ? 0.45 * width : width) / BOLDER, SIZE.large);

@@ -112,6 +112,7 @@ export interface PictureBar extends PictureEntry {
   readonly style: number | string;
   /** In any unit that all bars share. Null if it was not measured. */
   readonly length: MeanRange | null;
+  readonly settings?: readonly string[];
   /** What its length shows, if that is not its value: `0.03 % failed`. */
   readonly lengthText?: string;
   /** Its true length is unknown, so it reaches beyond all others and ends in a tip. */
@@ -123,6 +124,8 @@ export interface TablePicture extends PictureBase {
   readonly kind: 'table';
   /** The heading of the labels. */
   readonly labels?: string;
+  /** With several axes: their headings. Each bar then has a value for each in `settings`. */
+  readonly axes?: readonly string[];
   /** What the lengths of the bars measure. */
   readonly lengths: Quantity;
   /** The heading of the values, which get a column if the bars have a `lengthText`. */

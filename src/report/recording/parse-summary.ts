@@ -5,7 +5,7 @@ import { dateFromDays } from '../../scenario/files/recording/parse-date.ts';
 import type { Recording, Understood } from '../../scenario/files/recording/read-recording.ts';
 import { formatCount } from '../format.ts';
 
-const count = (value: number): string => formatCount(value, ' ');
+const count = (value: number): string => formatCount(value);
 const two = (value: number): string => String(value).padStart(2, '0');
 
 /** `2026-03-02 09:30:00`. */

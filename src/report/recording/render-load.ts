@@ -30,7 +30,7 @@ export const renderLoad = (
   const { seconds, requests, meanPerSecond, peakPerSecond, peakAtSeconds } = summary;
   const what = recording.jobs === undefined ? 'Requests' : 'Jobs';
   const lines: (readonly [string, string])[] = [
-    [what, `${formatCount(Math.round(requests), ' ')}, ${formatLoad(meanPerSecond)} on average`],
+    [what, `${formatCount(Math.round(requests))}, ${formatLoad(meanPerSecond)} on average`],
     [
       'Peak',
       `${formatLoad(peakPerSecond)}, ${peakAtSeconds === 0 ? 'at' : `${formatDuration(peakAtSeconds * SECOND)} after`} the start`,
@@ -92,5 +92,5 @@ const formatLoad = (perSecond: number): string => {
         : perSecond >= 1 / 3600
           ? [3600, 'h']
           : [86_400, 'd'];
-  return `${formatRate(perSecond * factor, ' ')}/${unit}`;
+  return `${formatRate(perSecond * factor)}/${unit}`;
 };

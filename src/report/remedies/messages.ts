@@ -1,11 +1,12 @@
 /** The outcome of a search for remedies in words, as the terminal, the page and the JSON have it. */
 
+import { ANSWERED_AT_END } from '../../engine/measure/final-state.ts';
 import type { Comparison, RemedySearch, RemedyTrial } from '../../simulation/compare/comparison.ts';
 import { isComparedByIncidents } from '../../simulation/compare/estimated-runs.ts';
 import { groupOf, removedShare, type TrialGroup } from '../../simulation/compare/remedies/assemble-remedies.ts';
 import { lossOf } from '../../simulation/compare/remedies/judge-trial.ts';
 import { formatDollars } from '../changes/change-rows.ts';
-import { cheapestPhrase, goalDetails, goalStatus, UNDECIDED_NAMED_MAX } from '../changes/goal-words.ts';
+import { cheapestSentence, goalDetails, goalStatus, UNDECIDED_NAMED_MAX } from '../changes/goal-words.ts';
 import { quoted, titleOfMetric } from '../comparison/axis-words.ts';
 import { columnFormat } from '../comparison/column-format.ts';
 import { comparedMetric } from '../comparison/compared-metric.ts';
@@ -13,6 +14,7 @@ import { lowerCased, sentences } from '../comparison/picture-view.ts';
 import { causeSentence } from '../findings/cause-messages.ts';
 import { wordsOfMeasure } from '../findings/harm-messages.ts';
 import { measuredFindings } from '../findings/largest-causes.ts';
+import { capitalized } from '../metric-title.ts';
 import { plain } from '../text/typeset.ts';
 
 type ShownGroup = TrialGroup | 'meets goal';
@@ -88,32 +90,22 @@ export function harmText(comparison: Comparison, { harms, disables }: RemedyTria
   return hasLosses(harms) ? `lowers ${metricWords(comparison, harms)}` : `adds to ${metricWords(comparison, harms)}`;
 }
 
-function costPhrase({ costAddedPerYear: cost }: RemedyTrial): string {
-  if (cost === null) return '';
-  return Math.abs(cost) < 0.5
-    ? ', at no added cost'
-    : `, for ${formatDollars(cost)} ${cost > 0 ? 'more' : 'less'} a year`;
+function effectOf(comparison: Comparison, search: RemedySearch, trial: RemedyTrial): string {
+  const [before, after] = beforeAndAfter(comparison, trial);
+  return `${capitalized(metricWords(comparison, search.metric))}: ${after} instead of ${before}.`;
 }
 
-function effectOf(comparison: Comparison, search: RemedySearch, trial: RemedyTrial, withCost = true): string {
-  const [before, after] = beforeAndAfter(comparison, trial);
-  const part = hasLosses(search.metric) ? ` and removes ${gainText(trial)} of the losses` : '';
-  return `takes ${metricWords(comparison, search.metric)} from ${before} to ${after}${part}${withCost ? costPhrase(trial) : ''}`;
-}
+const nameOf = ({ name }: RemedyTrial): string => plain(name, 200);
 
 /** While the search goes on. The first trial is the best so far. */
 export const firstRemedySentence = (comparison: Comparison, search: RemedySearch): string =>
-  plain(
-    `A first remedy is ${quoted(search.trials[0].name)}: it ${effectOf(comparison, search, search.trials[0])}.`,
-    600,
-  );
+  `A first remedy: ${nameOf(search.trials[0])}. ${effectOf(comparison, search, search.trials[0])}`;
 
 export function remedyHeadline(comparison: Comparison, search: RemedySearch): string {
   const cheapest = cheapestOf(comparison, search);
-  if (cheapest === undefined) return sentences(goalStatus(comparison), gainHeadline(comparison, search));
-  const [before, after] = beforeAndAfter(comparison, cheapest);
-  const effect = `: it takes ${metricWords(comparison, search.metric)} from ${before} to ${after}`;
-  return `${cheapestPhrase(comparison, cheapest.name)}${cheapest.verdict === 'no gain' ? '' : effect}${costPhrase(cheapest)}.`;
+  return cheapest
+    ? cheapestSentence(comparison, cheapest.name)
+    : sentences(goalStatus(comparison), gainHeadline(comparison, search));
 }
 
 /** The parts of the goal that a search by incidents cannot pursue. */
@@ -129,17 +121,14 @@ function gainHeadline(comparison: Comparison, search: RemedySearch): string {
   const { trials, untried, metric } = search;
   const first = trials.find(({ verdict, caveat }) => !(caveat && verdict === 'unconfirmed'));
   const group = first && groupOf(first);
-  if (first && group === 'remedy')
-    return `The best remedy is ${quoted(first.name)}: it ${effectOf(comparison, search, first)}.`;
-  if (first && group === 'unconfirmed')
-    return `No remedy was confirmed. ${quoted(first.name)} ${effectOf(comparison, search, first)}, but that may be chance.`;
+  if (first && group === 'remedy') return `Best remedy: ${nameOf(first)}.`;
+  if (first && group === 'unconfirmed') return `No remedy was confirmed. Most promising: ${nameOf(first)}.`;
   const value = comparison.variants[0].means[0];
   if (value === null || (metric === 'violations' && value.mean === 0))
     return 'The scenario measures no availability: name a metric to improve with --metrics.';
   const state = `${metricWords(comparison, metric)} is ${comparedMetric(comparison, 0).format.mean(value)}`;
   if (lossOf(metric, value.mean) === 0) return `There is nothing to remedy: ${state}.`;
-  if (first?.caveat !== undefined && group === first.caveat)
-    return `No remedy was found: ${state}. ${quoted(first.name)} gains, but ${first.caveat}.`;
+  if (first?.caveat !== undefined && group === first.caveat) return `No remedy was found: ${state}.`;
   if (trials.length > 0 && comparison.isEarly) return `No remedy has been found yet: ${state}.`;
   if (trials.some(({ verdict }) => verdict === 'unconfirmed')) return `No remedy was found: ${state}.`;
   if (first !== undefined) return `No remedy was found: ${state}, and no change that was tried improves it.`;
@@ -150,9 +139,10 @@ function gainHeadline(comparison: Comparison, search: RemedySearch): string {
 
 /** In the words of `fivenines run`. A search of an earlier release has only the ways in which requests were lost. */
 function causeOfSearch({ causes, classes, classMeasure, losses, metric }: RemedySearch): string | undefined {
-  const where = metric.startsWith('availability.')
-    ? ''
-    : ` of ${wordsOfMeasure(causes?.measure ?? classMeasure ?? 'requests').noun}`;
+  const where =
+    metric.startsWith('availability.') || metric === ANSWERED_AT_END
+      ? ''
+      : ` (${lowerCased(wordsOfMeasure(causes?.measure ?? classMeasure ?? 'requests').title)})`;
   const named = causes === undefined ? classes : measuredFindings(causes, 1);
   if (named !== undefined || losses.length === 0) return causeSentence(named ?? [], where);
   const [{ service, cause }] = losses;
@@ -161,12 +151,12 @@ function causeOfSearch({ causes, classes, classMeasure, losses, metric }: Remedy
   return `${percent(share)} of the losses are ${quoted(`${service}: ${cause}`)}.`;
 }
 
-/** The goal, the largest cause, the best remedy that costs nothing, and the changes to avoid. */
+/** The effect of the answer, the goal and the largest cause. */
 export function remedyDetails(comparison: Comparison, search: RemedySearch): string[] {
   const { trials } = search;
   const cause = causeOfSearch(search);
   const isAnswered = cheapestOf(comparison, search) !== undefined;
-  const free = trials.find((trial) => groupOf(trial) === 'remedy' && (trial.costAddedPerYear ?? 0) < 0.5);
+  const best = cheapestOf(comparison, search) ?? trials.find((trial) => groupOf(trial) === 'remedy');
   // A violation or lost data hides the remedies for the availability.
   const isStuck =
     !isAnswered &&
@@ -178,19 +168,13 @@ export function remedyDetails(comparison: Comparison, search: RemedySearch): str
     !comparison.interrupted &&
     comparison.goal?.variants[0]?.verdict === 'missed' &&
     trials.filter((trial) => groupOf(trial) === 'remedy').length > 1;
-  const harmful = trials.filter(({ verdict }) => verdict === 'harm').map(({ name }) => quoted(name));
   return [
+    ...(best && best.verdict !== 'no gain' ? [effectOf(comparison, search, best)] : []),
     ...goalDetails(comparison),
     ...(needsSeveral ? ['Several remedies together may meet it: apply one and compare again.'] : []),
     ...estimateLimits(comparison),
     ...(cause === undefined ? [] : [plain(cause, 400)]),
-    ...(free && !isAnswered && free !== trials[0]
-      ? [
-          `The best that adds no cost is ${quoted(free.name)}: it ${effectOf(comparison, search, free, (free.costAddedPerYear ?? 0) <= -0.5)}.`,
-        ]
-      : []),
     ...(isStuck ? ['To improve another metric, name it with --metrics.'] : []),
-    ...(harmful.length > 0 ? [`Harm came from ${harmful.join(', ')}.`] : []),
   ];
 }
 

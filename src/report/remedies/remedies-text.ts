@@ -17,9 +17,10 @@ import {
 } from './messages.ts';
 
 const NAME_WIDTH = 34;
+const BRIEF_ROWS = 2;
 
-function table(comparison: Comparison, search: RemedySearch, paint: Paint): string[] {
-  const hasSeeds = comparison.method?.name !== 'incidents';
+function table(comparison: Comparison, search: RemedySearch, paint: Paint, isBrief: boolean): string[] {
+  const hasSeeds = comparison.method?.name !== 'incidents' && !isBrief;
   const last = (seeds: string, goal: string): string[] => [
     ...(hasSeeds ? [seeds] : []),
     ...(comparison.goal ? [goal] : []),
@@ -29,7 +30,13 @@ function table(comparison: Comparison, search: RemedySearch, paint: Paint): stri
     const [first, ...more] = wrapName(harm === '' ? trial.name : `${trial.name} (${harm})`, NAME_WIDTH);
     const seeds = String(trial.gain.runs);
     return [
-      [`  ${first}`, gainText(trial), gainInterval(trial), costText(trial), ...last(seeds, trial.goal ?? '')],
+      [
+        `  ${first}`,
+        gainText(trial),
+        isBrief && comparison.goal ? '' : gainInterval(trial),
+        costText(trial),
+        ...last(seeds, trial.goal ?? ''),
+      ],
       ...more.map((line) => [`    ${line}`]),
     ];
   };
@@ -38,31 +45,43 @@ function table(comparison: Comparison, search: RemedySearch, paint: Paint): stri
     const own = goalFirst(search.trials, comparison.changes).filter(
       (trial) => shownGroupOf(comparison, trial) === group,
     );
-    return own.length === 0 ? [] : [[title], ...own.flatMap(rowsOf)];
+    const shown = isBrief ? own.slice(0, group === 'no gain' ? 0 : BRIEF_ROWS) : own;
+    return shown.length === 0 ? [] : [[title], ...shown.flatMap(rowsOf)];
   });
+  if (rows.length === 0) return [];
   const heading = [
     ['', first, '', 'cost'],
-    ['', second, '95 % interval', 'a year', ...last('seeds', 'goal')],
+    ['', second, isBrief && comparison.goal ? '' : '95 % interval', 'a year', ...last('seeds', 'goal')],
   ];
   return align([...heading, ...rows], ['left', 'right', 'right', 'right', 'right', 'right']).map((line, i) =>
     i < heading.length ? paint('dim', line) : line.startsWith(' ') ? line : paint('bold', line),
   );
 }
 
-export function remedySections(comparison: Comparison, search: RemedySearch, paint: Paint, width: number): string[][] {
+export function remedySections(
+  comparison: Comparison,
+  search: RemedySearch,
+  paint: Paint,
+  width: number,
+  isBrief = false,
+): string[][] {
   const { trials, untried } = search;
   if (trials.length + untried.length === 0) return [];
   const gaining = trials.filter(
     ({ verdict, caveat }) =>
       verdict === 'remedy' || (verdict === 'unconfirmed' && !caveat && groupOf(trials[0]) !== 'remedy'),
   );
-  const pasted = (trialsForGoal(comparison, search) ?? gaining).map(({ name, caveat, yaml }) => [
-    paint('dim', `# ${plain(name, 200)}${caveat ? ` (${caveat})` : ''}`),
-    ...yaml.split('\n').map((line) => plain(line, Infinity)),
-  ]);
-  const closing = [...budgetSentences(comparison, search), remedyMethod(comparison)].join(' ');
+  const pasted = (trialsForGoal(comparison, search) ?? gaining)
+    .slice(0, isBrief ? 1 : undefined)
+    .map(({ name, caveat, yaml }) => [
+      paint('dim', `# ${plain(name, 200)}${caveat ? ` (${caveat})` : ''}`),
+      ...yaml.split('\n').map((line) => plain(line, Infinity)),
+    ]);
+  const closing = isBrief
+    ? `${trials.length} of ${trials.length + untried.length} changes tried. --full shows more.`
+    : [...budgetSentences(comparison, search), remedyMethod(comparison)].join(' ');
   return [
-    trials.length > 0 ? table(comparison, search, paint) : [],
+    trials.length > 0 ? table(comparison, search, paint, isBrief) : [],
     pasted.length > 0 ? [paint('bold', 'To try one, merge its keys into the scenario:')] : [],
     ...pasted,
     wrap(plain(closing, 8000), width).map((line) => paint('dim', line)),

@@ -20,13 +20,18 @@ export const changesSection: ReportSection = {
       ['Changes', 'change', ({ what }) => what],
       // A change that is not over would have taken longer.
       ['took', 'took', ({ outcomes, seconds }) => atLeast('not over' in outcomes, formatSeconds(seconds.mean))],
-      ['lost requests', 'lost requests', ({ lostRequests }) => medium.rate(scaleMean(lostRequests.mean))],
+      ['lost requests', 'lost requests', ({ lostRequests }) => medium.count(scaleMean(lostRequests.mean))],
       [
         'downtime',
         'downtime',
         ({ downSeconds }) => (downSeconds === undefined ? '' : formatSeconds(scaleMean(downSeconds.mean))),
       ],
-      ['machine hours', 'machine hours', ({ machineHours }) => medium.rate(scaleMean(machineHours.mean)), 'optional'],
+      [
+        'machine time',
+        'machine time',
+        ({ machineHours }) => formatSeconds(3600 * scaleMean(machineHours.mean)),
+        'optional',
+      ],
     ];
     const table = tableOf(medium, changes, columns, { nameWidth: 26, rowsMax: ROWS_MAX });
     const undone = undoneNotes(result);

@@ -3,7 +3,7 @@
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { isUndecided, type ObjectiveSummary } from '../../engine/measure/objective/objective.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
-import { formatAvailability, formatCount, formatRate, formatSeconds } from '../format.ts';
+import { formatAvailability, formatCount, formatSeconds, formatWhole } from '../format.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 import { formatChance } from './estimate.ts';
 
@@ -31,14 +31,14 @@ export const objectiveSection: ReportSection = {
       ['Objective', 'objective', () => target],
       ['attained', 'attained', ({ attained }) => formatAvailability(attained)],
       ['budget', 'budget', ({ budgetRequests }) => medium.rate(budgetRequests)],
-      ['bad requests', 'bad requests', ({ unanswered, slow }) => medium.rate(unanswered + slow)],
+      ['bad requests', 'bad requests', ({ unanswered, slow }) => medium.count(unanswered + slow)],
       ['budget used', 'budget used', ({ budgetUsed }) => formatShare(budgetUsed)],
     ];
     return [
       tableOf(medium, [objective], columns),
       // An objective that is missed on the whole is among the findings.
       note(
-        objectiveSentence(objective, medium.separator),
+        objectiveSentence(objective),
         runsMet < runs && objective.budgetUsed <= 1 ? 'warning' : isUndecided(objective) ? 'notice' : undefined,
       ),
       medium.isPage &&
@@ -50,17 +50,17 @@ export const objectiveSection: ReportSection = {
   },
 };
 
-export const objectiveSentence = (objective: ObjectiveSummary, separator?: string): string =>
-  [verdictSentence(objective, separator), ...estimateSentence(objective, separator)].join(' ');
+export const objectiveSentence = (objective: ObjectiveSummary): string =>
+  [verdictSentence(objective), ...estimateSentence(objective)].join(' ');
 
 /** Empty if every request was simulated, or if the error of the sample is a negligible part of the budget. */
-function estimateSentence(objective: ObjectiveSummary, separator?: string): string[] {
+function estimateSentence(objective: ObjectiveSummary): string[] {
   if (objective.estimate === undefined) return [];
   const {
     sampled,
     budgetUsed: [low, high],
   } = objective.estimate;
-  const estimate = `The estimate rests on ${formatCount(sampled, separator)} simulated requests, which allow ${formatShare(low)} to ${formatShare(high)} of the budget.`;
+  const estimate = `The estimate rests on ${formatCount(sampled)} simulated requests, which allow ${formatShare(low)} to ${formatShare(high)} of the budget.`;
   if (isUndecided(objective))
     return [
       estimate,
@@ -69,7 +69,7 @@ function estimateSentence(objective: ObjectiveSummary, separator?: string): stri
   return high - low < NEGLIGIBLE ? [] : [estimate];
 }
 
-function verdictSentence(objective: ObjectiveSummary, separator?: string): string {
+function verdictSentence(objective: ObjectiveSummary): string {
   const { runs, runsMet, worstBudgetUsed, withinSeconds, unanswered, slow } = objective;
   const verdict = objective.isExpected
     ? `The chance that a run meets the objective is ${formatChance(runsMet / runs)}.`
@@ -77,5 +77,5 @@ function verdictSentence(objective: ObjectiveSummary, separator?: string): strin
       ? `The objective was ${runsMet === 1 ? 'met' : 'missed'}.`
       : `The objective was met in ${runsMet} of ${runs} runs; the worst used ${formatShare(worstBudgetUsed)} of its budget.`;
   if (withinSeconds === undefined || unanswered + slow === 0) return verdict;
-  return `${verdict} Of the bad requests, ${formatRate(unanswered, separator)} were not answered and ${formatRate(slow, separator)} were too slow.`;
+  return `${verdict} Of the bad requests, ${formatWhole(unanswered)} were not answered and ${formatWhole(slow)} were too slow.`;
 }

@@ -10,7 +10,7 @@ const CAUSES_MAX = 3;
 const COLUMNS: readonly TableColumn<RareDowntime & { readonly cause: string }>[] = [
   ['Rare events', 'estimate', ({ cause }) => cause],
   ['unavailable', 'unavailable', ({ unavailability }) => formatRare(unavailability.mean)],
-  ['95 % interval', '95 % interval', ({ unavailability }) => unavailability.ci95.map(formatRare).join(' … ')],
+  ['95 % interval', '95 % interval', ({ unavailability }) => unavailability.ci95.map(formatRare).join(' to ')],
   ['nines', 'nines', ({ nines }) => nines?.toFixed(2) ?? ''],
   ['downtime a year', 'downtime a year', ({ downtimeSecondsPerYear }) => formatSeconds(downtimeSecondsPerYear)],
 ];

@@ -2,8 +2,8 @@
 
 import type { RepairPhases, RepairSummary } from '../../engine/measure/result.ts';
 import { type DowntimeBasis, downtimeBasis } from '../downtime-basis.ts';
-import { atLeast, formatSeconds } from '../format.ts';
-import { type Medium, note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
+import { atLeast, formatSeconds, formatWhole } from '../format.ts';
+import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
 const time = (seconds: number): string => (seconds === 0 ? '' : formatSeconds(seconds));
 
@@ -52,20 +52,20 @@ export const repairSection: ReportSection = {
     ];
     return [
       tableOf(medium, waits, COLUMNS),
-      note(actionsSentence(repair, basis, medium), repair.unrepaired.mean > 0 ? 'notice' : undefined),
+      note(actionsSentence(repair, basis), repair.unrepaired.mean > 0 ? 'notice' : undefined),
       medium.isPage && waits.length > 0 && note(LEGEND, 'quiet'),
     ];
   },
 };
 
 /** The number of actions, and how many of them were applied to healthy machines. */
-function actionsSentence({ actions, unrepaired }: RepairSummary, basis: DowntimeBasis, { rate }: Medium): string {
-  const count = (mean: number): string => rate(basis.scaleMean(mean));
+function actionsSentence({ actions, unrepaired }: RepairSummary, basis: DowntimeBasis): string {
+  const count = (mean: number): string => formatWhole(basis.scaleMean(mean));
   const done = Object.entries(actions).map(([action, { needed, needless }]) => {
     const all = needed.mean + needless.mean;
     const vain = needless.mean > 0 ? ` (${count(needless.mean)} unnecessary: the machine was healthy)` : '';
     return `${count(all)} × ${action}${vain}`;
   });
-  const left = unrepaired.mean > 0 ? `; ${rate(unrepaired.mean)} broken at the end` : '';
+  const left = unrepaired.mean > 0 ? `; ${formatWhole(unrepaired.mean)} broken at the end` : '';
   return `Mean ${basis.isYearly ? 'per year' : 'per run'}: ${done.length === 0 ? 'nothing was repaired' : done.join(', ')}${left}.`;
 }

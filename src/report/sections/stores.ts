@@ -31,7 +31,7 @@ export const storesSection: ServiceSection = {
             store: stores.length > 1 ? store : '',
             title,
             mean: atLeast(isCensored(summary, `stores.${store}.${name}`), format(mean)),
-            interval: ci95?.map(format).join(' … ') ?? '',
+            interval: ci95?.map(format).join(' to ') ?? '',
           };
         }),
     );

@@ -35,7 +35,7 @@ export const timesSection: ReportSection = {
     const { count } = downtimeBasis(result);
     const columns: TableColumn<Row>[] = [
       [rows.length === 0 ? 'Times  none' : 'Times', null, ([name]) => name],
-      ['count', null, ([, times]) => count(times.count, medium.separator)],
+      ['count', null, ([, times]) => count(times.count)],
       ...['p50', 'p90', 'p99', 'p99.9', 'max'].map(
         (title, i): TableColumn<Row> => [title, null, ([, times]) => quantileTexts(times)[i]],
       ),

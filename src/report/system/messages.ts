@@ -62,27 +62,16 @@ export function byServiceAndCause({ rows }: CauseTable): ServiceCause[] {
 export const hasSeveralCalledServices = ({ system }: Summary): boolean =>
   Object.values(system?.services ?? {}).filter(({ availability }) => availability !== undefined).length > 1;
 
-/** `known`: the services that are already said to be overloaded. They have a sentence only if it adds a reason. */
-export const bottleneckSentences = ({ system }: Summary, known: readonly string[] = []): string[] =>
-  Object.entries(system?.services ?? {}).flatMap(([name, service]) =>
-    service.bottleneck === undefined || (known.includes(name) && reasonsOf(service).length === 0)
+/** For the full report. The rows on load have the first of these. */
+export const bottleneckSentences = ({ system }: Summary): string[] =>
+  Object.entries(system?.services ?? {}).flatMap(([name, service]) => {
+    const { bottleneck, bandwidthUtilization = 0 } = service;
+    const use =
+      bottleneck === 'bandwidth' ? `${roughShare(bandwidthUtilization)} at its busiest node` : describeUse(service);
+    return bottleneck === undefined
       ? []
-      : [bottleneckSentence(name, service, service.bottleneck)],
-  );
-
-function bottleneckSentence(name: string, service: ServiceSummary, bottleneck: Bottleneck): string {
-  const isNetwork = bottleneck === 'bandwidth';
-  const use = isNetwork ? `${roughShare(service.bandwidthUtilization ?? 0)} at its busiest node` : describeUse(service);
-  const mean = use === '' ? '' : ` (mean use: ${use})`;
-  return [`Bottleneck: the ${RESOURCES[bottleneck]} of ${name}${mean}.`, ...reasonsOf(service)].join(' ');
-}
-
-/** What was counted besides a lack of capacity. The load of each service has its own sentence. */
-const reasonsOf = ({ saturatingRetries, duplicateWork }: ServiceSummary): string[] =>
-  [
-    duplicateWork && `Duplicates from ${duplicateWork.queue} are ${roughShare(duplicateWork.share)} of its work.`,
-    saturatingRetries !== undefined && `Retries are ${roughShare(saturatingRetries)} of its load.`,
-  ].filter((text) => typeof text === 'string');
+      : `Bottleneck (${name}): ${RESOURCES[bottleneck]}.${use && ` Mean use: ${use}.`}`;
+  });
 
 /** A share to two digits. */
 export const roughShare = (share: number): string =>

@@ -7,9 +7,9 @@ import type { Incident, Result, Summary } from '../../engine/measure/result.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
 import { formatAvailability } from '../format.ts';
 import { downtimeSentence } from '../messages.ts';
-import { bottleneckSentences, byServiceAndCause, hasSeveralCalledServices, roughShare } from '../system/messages.ts';
+import { byServiceAndCause, hasSeveralCalledServices, roughShare } from '../system/messages.ts';
 import { lostRequests } from '../verdict.ts';
-import { noteLines, type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
+import { noteLines, type Paint, plain, type Section, tableSection } from './typeset.ts';
 
 const ROWS_MAX = 5;
 const GROUPS_MAX = 4;
@@ -115,7 +115,7 @@ export function downtimeSection(result: Result, paint: Paint, width: number): Se
       ['Downtime', counts ? 'incidents' : '', per === 'in the run' ? 'total' : per, 'share'],
       rows,
       'causes',
-      (of) => [counts ? count(incidentCount(of), ' ') : '', format(amountOf(of))],
+      (of) => [counts ? count(incidentCount(of)) : '', format(amountOf(of))],
     ),
     ...[...notes, downtimeSentence(result)].flatMap((text) => noteLines(text, paint, width)),
   ];
@@ -141,15 +141,10 @@ export function lostRequestsSection(result: Result, paint: Paint, width: number)
   const heading = ['Lost requests', per === 'in the run' ? 'requests' : per, 'share'];
   const [rows, rest] = isTiered ? [byServiceAndCause(table), 'causes'] : [errors, 'reasons'];
   return [
-    ...shareTable(paint, heading, rows, rest, (of) => [count(amountOf(of), ' ')]),
+    ...shareTable(paint, heading, rows, rest, (of) => [count(amountOf(of))]),
     ...notes.flatMap((text) => noteLines(text, paint, width)),
   ];
 }
-
-export const bottleneckLines = (summary: Summary, paint: Paint, width: number): Section =>
-  bottleneckSentences(summary)
-    .slice(0, GROUPS_MAX)
-    .flatMap((text) => wrap(plain(text, 400), width).map((line) => paint('yellow', line)));
 
 /** A table of the services if there are several. */
 export function servicesSection(summary: Summary, paint: Paint): Section {

@@ -1,43 +1,23 @@
-/** The findings of a result in a terminal, in the order of the page: the answer, the key numbers, the losses over time, their causes, and the load. */
+/** The findings of a result in a terminal: the key numbers, the losses over time, and the load. */
 
 import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
-import { wholePercent } from '../findings/cause-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
+import { valueWithNote } from '../findings/key-number.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
-import { isNotable, loadClause } from '../findings/load-messages.ts';
-import {
-  answerSentences,
-  causesTitle,
-  leaderByRequests,
-  listedCauses,
-  onlyCauseDetail,
-  unmeasuredSentence,
-} from '../findings/messages.ts';
+import { loadClause } from '../findings/load-messages.ts';
+import { roughPercent } from '../findings/rounding.ts';
 import { formatSeconds } from '../format.ts';
-import { roughShare } from '../system/messages.ts';
-import { align, noteLines, type Paint, plain, type Section, wrap, wrapName } from './typeset.ts';
+import { fittedTable, type Paint, plain, type Section, wrap } from './typeset.ts';
 
 const STRIP_WIDTH = 60;
 const BLOCKS = '▁▂▃▄▅▆▇█';
-const NAME_WIDTH = 52;
-const SERVICES_MAX = 4;
-
-export const answerSection = (findings: RunFindings, result: Result, paint: Paint, width: number): Section => [
-  ...answerSentences(findings, result).flatMap((text) =>
-    wrap(plain(text, 400), width).map((line) => paint('bold', line)),
-  ),
-  ...noteLines(onlyCauseDetail(findings, result) || undefined, paint, width),
-  ...noteLines(unmeasuredSentence(findings, result), paint, width),
-];
 
 export function numbersSection(findings: RunFindings, result: Result, paint: Paint, width: number): Section {
   const numbers = keyNumbers(findings, result);
-  const column = Math.max(0, ...numbers.map(({ value }) => value.length));
-  return numbers.flatMap(({ value, label, isBad }) =>
-    wrap(plain(label, 400), Math.max(20, width - column - 4)).map((line, i) => {
-      const own = (i === 0 ? value : '').padStart(column);
-      return `  ${paint(isBad ? 'red' : 'bold', own)}  ${line}`;
-    }),
+  const column = { title: '', kind: 'text' } as const;
+  const rows = numbers.map((number) => [number.label, valueWithNote(number)]);
+  return fittedTable({ columns: [column, column], rows }, paint, width, (row, i) =>
+    i === 1 && numbers[row].isBad ? 'red' : undefined,
   );
 }
 
@@ -49,10 +29,10 @@ interface Course {
 /** The harm of the answer over time, or else the lost requests. */
 function courseOf({ harms, availability }: RunFindings, overview: Overview): Course {
   const row = overview.harms?.find(({ metric }) => metric === harms[0]?.measure);
-  if (row !== undefined) return row;
+  if (row !== undefined) return { title: harms[0].kind === 'lost data' ? 'lost' : 'missed', bins: row.bins };
   const ofProbes = availability?.measure === 'time' ? overview.probes : undefined;
   return {
-    title: `Lost ${ofProbes || overview.countsProbes ? 'probes' : 'requests'}`,
+    title: 'failed',
     bins: (ofProbes ?? overview.requests).map(({ lost, ended, ...span }) => ({ ...span, amount: lost, of: ended })),
   };
 }
@@ -81,56 +61,26 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   const faults = byColumn(disturbances).map(({ length }) => (length > 0 ? '━' : ' '));
   const end = formatSeconds(endSeconds);
   const scale = [
-    lossy[0].of !== undefined && `up to ${roughShare(most).replace('< ', '')}`,
+    lossy[0].of !== undefined && `${BLOCKS.at(-1)} = ${roughPercent(most)}`,
     runs.length > 1 && `seed ${seed}`,
-  ].filter(Boolean);
+  ]
+    .filter(Boolean)
+    .join(', ');
+  const axis = `0${scale.padStart(Math.floor((columns + scale.length) / 2))} `;
   return [
-    paint('bold', `${title} over time`) + (scale.length > 0 ? `  ${paint('dim', scale.join(', '))}` : ''),
-    `  lost    ${paint('red', blocks.join(''))}`,
-    ...(disturbances.length === 0 ? [] : [`  faults  ${faults.join('').trimEnd()}`]),
-    paint('dim', `          0${end.padStart(columns - 1)}`),
+    `  ${title.padEnd(8)}${paint('red', blocks.join(''))}`,
+    ...(disturbances.length === 0 ? [] : [`  events  ${faults.join('').trimEnd()}`]),
+    paint('dim', `          ${axis}${end.padStart(columns - axis.length)}`),
   ];
 }
 
-export function causesSection(findings: RunFindings, result: Result, paint: Paint, width: number): Section {
-  const causes = listedCauses(findings, result);
-  if (causes.length === 0) return [];
-  const { title, basis } = causesTitle(findings, result);
-  const numbers = align(
-    causes.map(({ share, amount }) => (share === 0 ? ['—', causes[0].amount && '—'] : [wholePercent(share), amount])),
-    ['right', 'right'],
+/** A line for each service. */
+export function loadSection({ load }: RunFindings, result: Result, paint: Paint, width: number): Section {
+  if (load.length === 0) return [];
+  const lines = load.flatMap((finding) =>
+    wrap(`${plain(finding.service, 30)}: ${plain(loadClause(finding, result), 400)}`, width - 4).map(
+      (line, i) => (i === 0 ? '  ' : '    ') + line,
+    ),
   );
-  const heads = causes.map(({ isSetting }, i) => (isSetting ? 'Setting' : numbers[i]));
-  const headWidth = Math.max(...heads.map(({ length }) => length));
-  const indent = ' '.repeat(headWidth + 4);
-  const lines = causes.flatMap(({ name, detail, without, number }, i) => {
-    const label = `${number === undefined ? '' : `${number}. `}${plain(name, 4 * NAME_WIDTH)}`;
-    const [first, ...more] = wrapName(detail === '' ? label : `${label} (${detail})`, width - indent.length);
-    const outcome = without === '' ? [] : wrap(without, width - indent.length).map((line) => paint('dim', line));
-    return [`  ${heads[i].padEnd(headWidth)}  ${first}`, ...[...more, ...outcome].map((line) => indent + line)];
-  });
-  return [
-    `${paint('bold', title)}  ${paint('dim', basis)}`,
-    ...lines,
-    ...noteLines(leaderByRequests(findings, result), paint, width),
-  ];
-}
-
-/** A line for each service. `isBrief`: only for the first ones that are uneven or overloaded, since a key number speaks for all. */
-export function loadSection(
-  { load }: RunFindings,
-  result: Result,
-  paint: Paint,
-  width: number,
-  isBrief: boolean,
-): Section {
-  const shown = isBrief ? load.filter(isNotable).slice(0, SERVICES_MAX) : load;
-  if (shown.length === 0) return [];
-  const lines = shown.flatMap((finding) =>
-    wrap(`${plain(finding.service, 30)}: ${plain(loadClause(finding, result), 400)}`, width - 4)
-      .map((line, i) => (i === 0 ? '  ' : '    ') + line)
-      .map((line) => (isNotable(finding) ? paint('yellow', line) : line)),
-  );
-  const heading = paint('bold', 'Load') + (result.summary.estimate ? `  ${paint('dim', 'without incidents')}` : '');
-  return [heading, ...lines];
+  return [paint('bold', 'Load') + (result.summary.estimate ? `  ${paint('dim', 'without incidents')}` : ''), ...lines];
 }

@@ -7,8 +7,9 @@ import type {
   Result,
 } from '../../engine/measure/result.ts';
 import { isYearly } from '../findings/availability-finding.ts';
+import { causeTables, unmeasuredSentence } from '../findings/cause-tables.ts';
 import { findingsOf } from '../findings/findings.ts';
-import { answerWarnings } from '../findings/messages.ts';
+import { answerLine, answerWarnings } from '../findings/messages.ts';
 import {
   formatAvailability,
   formatCount,
@@ -19,8 +20,8 @@ import {
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { serviceSections } from '../kind-report.ts';
-import { briefBasis, coverageSentence, lostRequestsSentence, methodLine } from '../messages.ts';
-import { probeSentences } from '../probe-messages.ts';
+import { coverageSentence, lostRequestsSentence, methodLine } from '../messages.ts';
+import { probeCaveats, probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
@@ -30,13 +31,16 @@ import { objectiveSection } from '../sections/objective.ts';
 import { rareEventsSection } from '../sections/rare-events.ts';
 import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
-import { isWarningNote, type ReportSection, TERMINAL } from '../table.ts';
-import { uncheckedProperties, undecidedHistories, verdictOf } from '../verdict.ts';
-import { bottleneckLines, downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
-import { answerSection, causesSection, loadSection, lossStrip, numbersSection } from './finding-sections.ts';
+import { bottleneckSentences } from '../system/messages.ts';
+import { isWarningNote, type ReportBlock, type ReportSection, TERMINAL } from '../table.ts';
+import { uncheckedProperties, undecidedHistories } from '../verdict.ts';
+import { downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
+import { loadSection, lossStrip, numbersSection } from './finding-sections.ts';
 import {
   align,
   createPaint,
+  fittedTable,
+  joinSections,
   noteLines,
   type Paint,
   plain,
@@ -51,14 +55,15 @@ export interface SummaryOptions {
   readonly color: boolean;
   /** Columns of the terminal, to which sentences are wrapped; the tables need 80 at most. */
   readonly width: number;
-  /** Leaves out the sections that do not fit in about 30 lines, and names them. Default: false. */
+  /** Only the findings, their caveats and the expectations. Default: false. */
   readonly isBrief?: boolean;
 }
 
-/** A brief summary takes further sections while it stays within this length. */
-const BRIEF_LINES = 34;
+/** A brief summary takes further tables while it stays within this size. The command adds the paths of its files. */
+const BRIEF = { lines: 27, words: 85 };
 
 const MAX_EXPECTATIONS = 6;
+const MET_LISTED_MAX = 2;
 const MAX_VIOLATIONS = 3;
 
 const left = (shown: number, all: number): string[][] => (all > shown ? [[`… ${all - shown} more`]] : []);
@@ -99,15 +104,13 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
   return [...lines, ...wrap(lostRequestsSentence(result), width - 2).map((line) => `  ${line}`)];
 }
 
-function expectationSection(result: Result, paint: Paint): Section {
-  const ordered = [
-    ...result.expectations.filter((expectation) => !expectation.pass),
-    ...result.expectations.filter((expectation) => expectation.pass),
-  ];
-  if (ordered.length === 0) return [];
+function expectationSection(result: Result, paint: Paint, isBrief: boolean): Section {
+  const met = result.expectations.filter(({ pass }) => pass);
+  const isCounted = isBrief && met.length > MET_LISTED_MAX;
+  const ordered = [...result.expectations.filter((expectation) => !expectation.pass), ...(isCounted ? [] : met)];
   const mark = ({ pass, undecided }: ExpectationOutcome): string =>
     pass ? paint('green', '✓') : undecided ? paint('yellow', '?') : paint('red', '✗');
-  const shown = ordered.slice(0, MAX_EXPECTATIONS);
+  const shown = ordered.slice(0, isBrief ? MAX_EXPECTATIONS : undefined);
   const lines = align(
     shown.map((expectation) => [
       plain(expectation.expression, 48),
@@ -116,157 +119,106 @@ function expectationSection(result: Result, paint: Paint): Section {
     ['left', 'left'],
   );
   return [
-    paint('bold', 'Expectations'),
     ...shown.map((expectation, i) => `  ${mark(expectation)} ${lines[i]}`),
-    ...left(MAX_EXPECTATIONS, ordered.length).map(([text]) => `  ${text}`),
+    ...left(shown.length, ordered.length).map(([text]) => `  ${text}`),
+    ...(isCounted ? [`  ${mark(met[0])} ${met.length} expectations met`] : []),
   ];
 }
 
-function violationSection(result: Result, paint: Paint, width: number): Section {
+function violationSection(result: Result, paint: Paint, width: number, isBrief: boolean): Section {
   const count = result.summary.violations;
   const undecided = undecidedHistories(result).map(
     ({ seed, model, operations, undecided = 'the budget is spent' }) =>
-      `  ${model ?? 'linearizability'}, seed ${seed}: not decided for ${formatCount(operations, ' ')} operations (${undecided})`,
+      `  ${model ?? 'linearizability'}, seed ${seed}: not decided for ${formatCount(operations)} operations (${undecided})`,
   );
   const open = [
     ...undecided.slice(0, MAX_VIOLATIONS),
     ...left(MAX_VIOLATIONS, undecided.length).map(([text]) => `  ${text}`),
     ...uncheckedProperties(result).map((text) => `  ${plain(text, Number.MAX_SAFE_INTEGER)}`),
   ];
+  if (count + open.length === 0 && isBrief) return [];
   if (count === 0) return [`${paint('bold', 'Violations')}  ${open.length === 0 ? 'none' : 'none found'}`, ...open];
   return [
-    `${paint('bold', 'Violations')}  ${paint('red', formatCount(count, ' '))}`,
-    ...result.violations.slice(0, MAX_VIOLATIONS).flatMap(({ property, seed, atSeconds, detail }) =>
+    `${paint('bold', 'Violations')}  ${paint('red', formatCount(count))}`,
+    ...result.violations.slice(0, isBrief ? 1 : MAX_VIOLATIONS).flatMap(({ property, seed, atSeconds, detail }) =>
       `${property}, seed ${seed}, at ${formatSeconds(atSeconds)}: ${detail}`
         .split('\n')
         .flatMap((line) => wrap(plain(line, Number.MAX_SAFE_INTEGER), width - 4))
         .map((line, i) => (i === 0 ? '  ' : '    ') + line),
     ),
-    ...left(MAX_VIOLATIONS, Math.max(count, result.violations.length)).map(([text]) => `  ${text}`),
+    ...left(isBrief ? 1 : MAX_VIOLATIONS, Math.max(count, result.violations.length)).map(([text]) => `  ${text}`),
     ...open,
   ];
 }
 
-/** The rank of a part that the brief form never has. */
-const NEVER = Number.POSITIVE_INFINITY;
-
-interface SummaryPart {
-  readonly heading: string;
-  readonly sections: readonly Section[];
-  /** The brief form adds the parts with the lowest ranks first. Absent: it always has this part. */
-  readonly rank?: number;
-  /** What the brief form shows of the part if it leaves it out. */
-  readonly warnings?: Section;
-  /** It shows that something went wrong, so it follows the findings and is never left out. */
-  readonly isWrong?: boolean;
-}
-
-function partsOf(result: Result, paint: Paint, width: number, isBrief: boolean): SummaryPart[] {
-  const { summary } = result;
-  const verdict = verdictOf(result);
-  const label = verdict === 'measured' && result.rough !== undefined ? 'rough' : verdict;
-  const colour = label === 'failed' ? 'red' : label === 'undecided' || label === 'rough' ? 'yellow' : 'green';
-  const always = (...sections: Section[]): SummaryPart => ({ heading: '', sections });
-  /** They stand with the answer, and not below their tables. */
-  const ofSections: string[] = [];
-  const ranked = (rank: number, { heading, blocks: blocksOf }: ReportSection): SummaryPart => {
-    const blocks = blocksOf(result, TERMINAL);
-    const warnings = blocks
-      .flatMap((block) => (block && 'text' in block && block.tone === 'notice' ? block : []))
-      .flatMap(({ text, subject = heading }) => wrap(plain(`${subject}: ${text}`, 800), width))
-      .map((line) => paint('yellow', line));
-    const isWrong = blocks.some(isWarningNote);
-    ofSections.push(...blocks.filter(isWarningNote).map(({ text }) => text));
-    return {
-      heading,
-      rank: isWrong ? undefined : rank,
-      sections: typesetBlocks(
-        blocks.filter((block) => !isWarningNote(block)),
-        paint,
-        width,
-      ),
-      warnings,
-      isWrong,
-    };
-  };
-  const findings = findingsOf(result);
-  const warn = (texts: readonly string[]): Section =>
-    texts.flatMap((text) => wrap(plain(text, Number.MAX_SAFE_INTEGER), width)).map((line) => paint('yellow', line));
-  /** The findings already have the main facts of these tables. */
-  const detailed = (heading: string, ...sections: Section[]): SummaryPart => ({ heading, sections, rank: NEVER });
-  const parts: SummaryPart[] = [
-    always([...loadSection(findings, result, paint, width, isBrief), ...bottleneckLines(summary, paint, width)]),
-    ranked(4, repairSection),
-    detailed('Availability', availabilitySection(result, paint, width)),
-    detailed(classesSection.heading, ...typesetBlocks(classesSection.blocks(result, TERMINAL), paint, width)),
-    ranked(0, clientsSection),
-    { ...ranked(NEVER, estimatedLoadSection), heading: 'Load in incidents' },
-    ranked(1, outlookSection),
-    ranked(4, sensitivitySection),
-    { ...ranked(0, objectiveSection), rank: undefined },
-    { heading: 'Services', rank: 5, sections: [servicesSection(summary, paint)] },
-    detailed('Downtime', downtimeSection(result, paint, width)),
-    ranked(4, alertsSection),
-    ranked(4, changesSection),
-    detailed('Lost requests', lostRequestsSection(result, paint, width)),
-    always(...typesetBlocks(rareEventsSection.blocks(result, TERMINAL), paint, width)),
-    ranked(2, timesSection),
-    ...serviceSections().map((section) => ranked(3, section)),
-    ...declaredSections({ isBrief }).map((section) => ranked(1, section)),
-  ];
-  const expectations = expectationSection(result, paint);
-  const violations = violationSection(result, paint, width);
-  const isMissed = result.expectations.some(({ pass, undecided }) => !pass && !undecided);
-  const isViolated = summary.violations > 0;
-  return [
-    always(
-      [`${paint('bold', plain(result.scenario.name, width - 12))}  ${paint(colour, label)}`],
-      answerSection(findings, result, paint, width),
-      isViolated ? violations : [],
-      isMissed ? expectations : [],
-      numbersSection(findings, result, paint, width),
-      warn(answerWarnings(result, ofSections)),
-      lossStrip(findings, result, paint, width),
-      causesSection(findings, result, paint, width),
-    ),
-    ...parts.filter(({ isWrong }) => isWrong),
-    ...parts.filter(({ isWrong }) => !isWrong),
-    always(isMissed ? [] : expectations, isViolated ? [] : violations),
-  ];
-}
-
-const linesOf = (sections: readonly Section[]): string[] =>
-  sections.filter(({ length }) => length > 0).flatMap((section, i) => (i === 0 ? section : ['', ...section]));
-
-/** The method. A brief summary has a line for it, and what else limits its answer. */
-function closingLines(result: Result, paint: Paint, width: number, isBrief: boolean): Section {
-  const bounds = intervalNotes(result).flatMap(({ briefText }) => briefText ?? []);
-  const limits = [...probeSentences(result, true).slice(0, 1), ...bounds];
-  const texts = isBrief ? [...limits, methodLine(result) + briefBasis(result)] : [coverageSentence(result)];
-  return texts
-    .flatMap((text) => wrap(plain(text.replaceAll('\u202f', ' '), 800), width))
-    .map((line) => paint('dim', line));
-}
+const wordCount = (text: string): number => text.split(/\s+/).filter((word) => /\p{L}{2}/u.test(word)).length;
 
 /** Ends with a line feed. */
 export function renderSummary(result: Result, { color, width, isBrief = false }: SummaryOptions): string {
+  const { summary, scenario, rough } = result;
   const paint = createPaint(color);
-  const parts = partsOf(result, paint, width, isBrief).filter(({ sections }) =>
-    sections.some(({ length }) => length > 0),
+  const findings = findingsOf(result);
+  const painted = (style: Parameters<Paint>[0], ...texts: readonly string[]): Section =>
+    texts.flatMap((text) => wrap(plain(text, Infinity), width)).map((line) => paint(style, line));
+  const blocksOf = (...sections: ReportSection[]): ReportBlock[] =>
+    sections.flatMap(({ blocks }) => blocks(result, TERMINAL));
+  const tables = (blocks: readonly ReportBlock[]): Section[] =>
+    typesetBlocks(
+      blocks.filter((block) => !isWarningNote(block)),
+      paint,
+      width,
+    );
+  const ofPlugins = blocksOf(...declaredSections({ isBrief }));
+  const ofServices = blocksOf(alertsSection, changesSection, repairSection, rareEventsSection, ...serviceSections());
+  const ofClients = blocksOf(
+    classesSection,
+    clientsSection,
+    estimatedLoadSection,
+    outlookSection,
+    sensitivitySection,
+    objectiveSection,
+    timesSection,
   );
-  const closing = closingLines(result, paint, width, isBrief);
-  const without = (omitted: readonly SummaryPart[]): string[] => {
-    const names = omitted.map(({ heading }) => heading.toLowerCase()).join('; ');
-    const hint = names === '' ? [] : wrap(`--full and the report also show ${names}.`, width);
-    return linesOf([
-      ...parts.flatMap((part) => (omitted.includes(part) ? [part.warnings ?? []] : part.sections)),
-      [...hint.map((line) => paint('dim', line)), ...closing],
+  const notes = [...ofClients, ...ofServices, ...ofPlugins].flatMap((block) =>
+    block && 'text' in block && (block.tone === 'warning' || (isBrief && block.tone === 'notice'))
+      ? [block.subject, block.text].filter(Boolean).join(': ')
+      : [],
+  );
+  const causes = causeTables(findings, result, isBrief).map((table) => fittedTable(table, paint, width));
+  const numbers = numbersSection(findings, result, paint, width);
+  const { verdict } = findings;
+  const mark =
+    verdict === 'failed' ? paint('red', '  failed') : verdict === 'undecided' ? paint('yellow', '  undecided') : '';
+  const head = [
+    [plain(scenario.name, width - 12) + mark],
+    painted('bold', answerLine(findings, result)),
+    summary.violations > 0 ? violationSection(result, paint, width, isBrief) : [],
+    ...(summary.estimate ? [numbers, ...causes] : [...causes, lossStrip(findings, result, paint, width), numbers]),
+    painted('yellow', ...answerWarnings(result, notes, isBrief), ...(isBrief && !rough ? probeCaveats(result) : [])),
+  ];
+  const method = isBrief ? `${methodLine(result)} --full shows more.` : coverageSentence(result);
+  const foot = [
+    expectationSection(result, paint, isBrief),
+    summary.violations > 0 ? [] : violationSection(result, paint, width, isBrief),
+    painted('dim', `${method} ${unmeasuredSentence(findings, result) ?? ''}`.trimEnd()),
+  ];
+  if (!isBrief)
+    return joinSections([
+      ...head,
+      [...loadSection(findings, result, paint, width), ...painted('yellow', ...bottleneckSentences(summary))],
+      availabilitySection(result, paint, width),
+      servicesSection(summary, paint),
+      downtimeSection(result, paint, width),
+      lostRequestsSection(result, paint, width),
+      ...tables([...ofClients, ...ofServices, ...ofPlugins]),
+      ...foot,
     ]);
-  };
-  let omitted = parts.filter(({ rank }) => isBrief && rank !== undefined);
-  for (const part of omitted.filter(({ rank }) => rank !== NEVER).sort((a, b) => Number(a.rank) - Number(b.rank))) {
-    const fewer = omitted.filter((other) => other !== part);
-    if (without(fewer).length <= BRIEF_LINES) omitted = fewer;
+  // Without a harm, what the services did is the point of the scenario.
+  const ofWork = findings.availability ? blocksOf(alertsSection, changesSection) : ofServices;
+  const further = causes.length === 0 ? [...ofPlugins, ...ofWork] : [];
+  for (const table of tables(further.filter((block) => block && 'rows' in block))) {
+    const longer = joinSections([...head, table, ...foot]);
+    if (longer.trimEnd().split('\n').length <= BRIEF.lines && wordCount(longer) <= BRIEF.words) head.push(table);
   }
-  return `${without(omitted).join('\n')}\n`;
+  return joinSections([...head, ...foot]);
 }

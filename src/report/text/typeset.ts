@@ -72,6 +72,54 @@ export function align(rows: readonly (readonly string[])[], alignments: readonly
   );
 }
 
+/** A narrower column would have a word in each line. */
+const COLUMN_MIN = 12;
+
+/**
+ * An indented table within `width`: headings wrap first, and then the widest cells of text. `styleOf` colours a cell of the body.
+ */
+export function fittedTable(
+  { columns, rows }: ReportTable,
+  paint: Paint,
+  width: number,
+  styleOf?: (row: number, column: number) => Parameters<Paint>[0] | undefined,
+): string[] {
+  const titles = columns.map(({ title }) => plain(title, NOTE_WIDTH));
+  const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map((text) => stringWidth(text)));
+  const ofBody = columns.map((_, i) =>
+    widest([...titles[i].split(' '), ...rows.map((row) => plain(row[i], NOTE_WIDTH))]),
+  );
+  const widths = ofBody.map((own, i) => Math.max(own, stringWidth(titles[i])));
+  const ofText = ofBody.map((own, i) => (columns[i].kind === 'text' ? Math.min(own, COLUMN_MIN) : own));
+  for (const least of [ofBody, ofText]) {
+    while (widths.reduce((sum, each) => sum + each + SEPARATOR.length, 0) > width) {
+      const spare = widths.map((each, i) => each - least[i]);
+      if (Math.max(...spare) <= 0) break;
+      widths[spare.indexOf(Math.max(...spare))]--;
+    }
+  }
+  const lines = [titles, ...rows].flatMap((cells, row) => {
+    const wrapped = cells.map((cell, i) => (cell === '' ? [] : wrapName(cell, widths[i])));
+    const depth = Math.max(...wrapped.map(({ length }) => length));
+    return Array.from({ length: depth }, (_, line) =>
+      wrapped.map((own, i) => {
+        // Headings end in one line, and cells begin in one.
+        const text = own[row === 0 ? line - depth + own.length : line] ?? '';
+        const style = row === 0 ? 'dim' : styleOf?.(row - 1, i);
+        return style && text ? paint(style, text) : text;
+      }),
+    );
+  });
+  return align(
+    lines,
+    columns.map(({ kind }) => (kind === 'text' ? 'left' : 'right')),
+  ).map((line) => `  ${line}`);
+}
+
+/** Ends with a line feed. */
+export const joinSections = (sections: readonly Section[]): string =>
+  `${sections.flatMap((section) => (section.length > 0 ? section.join('\n') : [])).join('\n\n')}\n`;
+
 /** A heading line and rows, aligned under it. */
 export type Section = readonly string[];
 
@@ -127,10 +175,13 @@ function withShortNames(rows: ReportTable['rows'], width = NAME_WIDTH): string[]
 export const wrapName = (name: string, width: number): string[] =>
   wrap(plain(name, NOTE_WIDTH), width).flatMap((line) => inPieces(line, width));
 
-/** Breaks a word that is wider than `width` columns. */
+/** Breaks a word that is wider than `width` columns, after its dots if it is the path of a setting. */
 function inPieces(word: string, width: number): string[] {
   const pieces = [''];
-  for (const { segment } of SEEN.segment(word)) {
+  const parts = word
+    .split(/(?<=\.)(?=\D)/)
+    .flatMap((part) => (stringWidth(part) <= width ? part : Array.from(SEEN.segment(part), ({ segment }) => segment)));
+  for (const segment of parts) {
     if (stringWidth(pieces[pieces.length - 1] + segment) > width) pieces.push('');
     pieces[pieces.length - 1] += segment;
   }

@@ -251,7 +251,7 @@ export const describeWidened = ({ protocol, bounds, system, states }: Exploratio
 const describeCycle = (found: TracedViolation): string => `${describeRecurrence(found)}:`;
 
 export function describeRecurrence({ steps, cycle }: TracedViolation): string {
-  if (!cycle?.isPeriodic) return 'Steps like these, from late in the run, then recur in a varying order';
+  if (!cycle?.isPeriodic) return 'Steps like these then repeat in a varying order';
   const length = steps.length - cycle.from;
   return `${length === 1 ? 'This step then repeats' : `These ${length} steps then repeat`} to the end of the run`;
 }
@@ -259,5 +259,5 @@ export function describeRecurrence({ steps, cycle }: TracedViolation): string {
 export function describeBroken({ property, steps, stepCount = steps.length, cycle }: TracedViolation): string {
   const length = counted(stepCount, 'step');
   if (cycle === undefined) return `broken: ${property} is violated in ${length}`;
-  return `broken: ${property} is violated by a cycle ${stepCount === 0 ? 'from the start' : `after ${length}`}`;
+  return `broken: ${property} is violated in an endless loop${stepCount === 0 ? '' : ` after ${length}`}`;
 }

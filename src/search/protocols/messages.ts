@@ -265,7 +265,7 @@ export function describeSystemReplay(name: string, { found, skipped, nearbyRuns 
 export const UNRECOVERED = {
   despiteHealing: (detail: string, when: string, stopped: readonly string[]): string =>
     `${detail} although ${stopped.length === 0 ? 'all faults have healed' : `the only fault left is the crash of ${stopped.join(' and ')}`}, ${when}`,
-  stuck: 'and no message, sync or timer is left',
+  stuck: 'and nothing more can happen',
   late: (rounds: number): string => `after ${counted(rounds, 'round')} of messages and timeouts`,
   unstable: (detail: string): string => `it does not stay true: ${detail}`,
   noSuccess: (operation: unknown): string => `no new call of ${show(operation)} succeeds`,

@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { SecondsSpan } from '../../../src/engine/measure/result.ts';
+import { listedCauses } from '../../../src/report/findings/cause-tables.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
 import { keyNumbers } from '../../../src/report/findings/key-numbers.ts';
-import { answerSentences, listedCauses } from '../../../src/report/findings/messages.ts';
+import { answerSentences } from '../../../src/report/findings/messages.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { findCauses } from '../../../src/simulation/compare/find-causes.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';

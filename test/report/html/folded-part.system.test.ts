@@ -106,7 +106,7 @@ describe('the folded part of a report', () => {
     const [name] = Object.keys(SCENARIOS);
     for (const count of [2, 6]) {
       const { result } = copiesOf(name, count);
-      const lost = formatRate(findingsOf(result).availability!.lostRequests, ' ');
+      const lost = formatRate(findingsOf(result).availability!.lostRequests);
       const text = renderSummary(result, { color: false, width: 80 });
       expect(text).toMatch(new RegExp(`Lost requests +per run[^]*?\\n +all +${lost} +100 %`));
       expect(text).toMatch(new RegExp(`${lost} of [\\d ]+ requests per run were lost`));
@@ -130,7 +130,7 @@ describe('the folded part of a report', () => {
     const { result } = edgeCase('ordinary');
     const { per, lostRequests } = findingsOf(result).availability!;
     expect(per).toBe('year');
-    expect(lostRequestsSentence(result)).toMatch(new RegExp(`^${formatRate(lostRequests, ' ')} of .* requests a year`));
+    expect(lostRequestsSentence(result)).toMatch(new RegExp(`^${formatRate(lostRequests)} of .* requests a year`));
   });
 
   it('is closed, except for violations, and for the services if there are no clients', async () => {

@@ -30,6 +30,11 @@ beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => {}));
 afterEach(() => vi.restoreAllMocks());
 
 it.each<[string, Partial<System>, string]>([
+  [
+    'a comparison by reference',
+    { always: { apart: ({ nodes: [a, b] }) => a.state.data !== b.state.data } },
+    'a failure of "apart"',
+  ],
   ['a misspelt value', atMostOne('Leader'), 'a failure of "one"'],
   [
     'a state that is compared with itself',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listedCauses } from '../../../src/report/findings/messages.ts';
+import { listedCauses } from '../../../src/report/findings/cause-tables.ts';
 import { causesOf, web } from './causes-of.ts';
 
 describe('causes that depend on chance', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { answerSentences, listedCauses } from '../../../src/report/findings/messages.ts';
+import { listedCauses } from '../../../src/report/findings/cause-tables.ts';
+import { answerSentences } from '../../../src/report/findings/messages.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { causesOf, chain, store, web } from './causes-of.ts';
 

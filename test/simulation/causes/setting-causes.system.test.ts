@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { answerSentences, answerWarnings, listedCauses } from '../../../src/report/findings/messages.ts';
+import { listedCauses } from '../../../src/report/findings/cause-tables.ts';
+import { answerSentences, answerWarnings } from '../../../src/report/findings/messages.ts';
 import { causesOf, chain, web } from './causes-of.ts';
 
 function settingsOf(text: string, budget = 1) {

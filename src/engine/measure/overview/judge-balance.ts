@@ -13,6 +13,8 @@ import { largest, largestSum, mean, Peers, READY_MIN } from './server-peers.ts';
 import type { ServiceUse } from './server-use.ts';
 
 const WORST_PART = 20;
+/** Servers enter and leave a common overload at different times. That is no uneven load if the overload is so much longer. */
+const OVERLOAD_DOMINATES = 4;
 
 /** The largest ratio of a server in any range of `length` windows in all of which it is compared. */
 function worstRatio(peers: Peers, length: number): number {
@@ -107,7 +109,7 @@ export function judgeBalance(use: ServiceUse, context: BalanceContext): ServiceB
     return { ...measured, verdict: 'leader', leaderShare, ...ofLeader };
   }
   const worst = findUnevenPeriod(peers, context.sampledRequests);
-  if (worst !== undefined)
+  if (worst !== undefined && (worst.to - worst.from) * OVERLOAD_DOMINATES >= overloaded.sum)
     return { ...measured, verdict: 'uneven', uneven: describeUnevenPeriod(peers, worst, context) };
   return { ...measured, verdict: imbalance >= UNEVEN_RATIO ? 'undecided' : 'even' };
 }

@@ -1,6 +1,6 @@
 /** The answers of a comparison before its end. */
 
-import { answerSentence, unfinishedText } from '../../../report/comparison/headline.ts';
+import { answerOf } from '../../../report/comparison/headline.ts';
 import { sizeOfComparison } from '../../../report/early-answers.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
 import { writeComparison } from '../../campaigns/compare/write-comparison.ts';
@@ -14,7 +14,7 @@ export function earlyComparison({ args, folder }: CompareCall, given: Comparison
   const options = { command: commandLine(), page: args.page, formats: [], isBrief: true };
   return {
     ...sizeOfComparison(comparison),
-    describe: () => `${answerSentence(comparison)} ${unfinishedText(comparison, false)}`,
+    describe: () => `So far${comparison.isRough ? ', unchecked' : ''}. ${answerOf(comparison).headline}`,
     ...(args.report && { write: () => writeComparison(folder, comparison, options) }),
   };
 }

@@ -96,8 +96,7 @@ export class EarlyReports {
     const path = answer.write && (await this.paced('report', answer.write));
     if (!isPrinted) return;
     this.printed = answer;
-    const rest = path ? `The command goes on and renews ${path}; Ctrl-C keeps the answer.` : 'The command goes on.';
-    sayAside(`${this.label}: ${answer.describe()} ${rest}`);
+    sayAside(`${this.label}: ${answer.describe()}${path ? ` Ctrl-C keeps it in ${path}` : ''}`);
   }
 
   private async paced<Value>(step: 'answer' | 'report', make: () => Value | Promise<Value>): Promise<Value> {

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import type { Result } from '../../../engine/measure/result.ts';
 import { answerOf } from '../../../report/comparison/headline.ts';
 import { findingsOf } from '../../../report/findings/findings.ts';
+import { valueWithNote } from '../../../report/findings/key-number.ts';
 import { keyNumbers } from '../../../report/findings/key-numbers.ts';
-import { answerSentences } from '../../../report/findings/messages.ts';
+import { answerLine } from '../../../report/findings/messages.ts';
 import type { TippingMap } from '../../../simulation/compare/tipping-map.ts';
 import { explain } from '../../files/input.ts';
 import { compare, run } from '../../library/functions.ts';
@@ -26,9 +27,9 @@ function tippingAnswer({ panels, load, triggerSeconds }: TippingMap): string {
 /** If the runs lost nothing, the answer also has the first key number that is a harm. */
 function runAnswer(result: Result): string {
   const findings = findingsOf(result);
-  const [answer] = answerSentences(findings, result);
+  const answer = `${answerLine(findings, result)}.`;
   const number = findings.harms.length === 0 ? keyNumbers(findings, result).find(({ isBad }) => isBad) : undefined;
-  return number === undefined ? answer : `${answer} Also: ${number.value} ${number.label}.`;
+  return number === undefined ? answer : `${answer} ${number.label}: ${valueWithNote(number)}.`;
 }
 
 /** `out` gets a folder for the runs of each scenario. After `signal` has aborted, the answer may rest on only some runs. */

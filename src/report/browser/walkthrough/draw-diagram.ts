@@ -137,7 +137,7 @@ export function drawKey(walk: Walkthrough): TemplateResult {
     [
       fates.has('copy') || messages.some(({ arrivals }) => arrivals.length === 0),
       svg`<g class="walk-arrow">${line('is-dashed')}</g>`,
-      fates.has('copy') ? 'duplicate, or no arrival shown' : 'no arrival shown',
+      fates.has('copy') ? 'duplicate, or still in flight' : 'still in flight',
     ],
     [
       calls.some(({ outcomes }) => outcomes.every(({ status }) => status === 'unknown')),

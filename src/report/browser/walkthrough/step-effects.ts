@@ -30,7 +30,7 @@ function ruleCall({ values }: ShownStep, { type, fields }: WalkthroughReport): T
   const { given, returns } = Object.fromEntries(values.fields(fields) ?? []);
   const parameters = [...(values.fields(given) ?? [])];
   return section(
-    `${type}(${parameters.map(([name]) => name).join(', ')}) returns ${values.text(returns)} for`,
+    `${type}(${parameters.map(([name]) => name).join(', ')}) → ${values.text(returns)}`,
     parameters.map(([name, value]) => html`<b>${name}</b> = ${values.text(value)}`),
   );
 }

@@ -1,9 +1,10 @@
 /** Observes a run, and describes each step in the words of the user's system: its messages, events and changes of state. */
+
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import type { NodeSnapshot } from '../../../report/walkthrough/walkthrough.ts';
 import { counted } from '../../explore/messages.ts';
 import { show, showMessage, showTagged } from '../plain-data.ts';
-import type { SystemCall, SystemNodeView } from '../system.ts';
+import type { ReportedEvent, SystemCall, SystemNodeView } from '../system.ts';
 import type { ScheduleStep } from './schedule.ts';
 import { type PrintedValue, printedValue, stateChanges } from './state-changes.ts';
 import type { NodeMessage, StepEffects, SteppedRun } from './stepped-run.ts';
@@ -157,6 +158,14 @@ function causeOf(
   }
 }
 
+/** A lab reports each call of the student's rule with these two fields. */
+const eventText = ({ type, ...fields }: ReportedEvent): string =>
+  'given' in fields && 'returns' in fields
+    ? `calls ${type}(${Object.values(Object(fields.given))
+        .map((each) => show(each))
+        .join(', ')}) → ${show(fields.returns)}`
+    : `reports ${showTagged(type, fields)}`;
+
 function effectsOf({ nodes, last }: SteppedRun, id: number, before: ObservedNode, after: ObservedNode): string[] {
   const changes = stateChanges(before.state, after.state);
   const sent = last.sent.filter(({ from }) => from === id);
@@ -165,7 +174,7 @@ function effectsOf({ nodes, last }: SteppedRun, id: number, before: ObservedNode
   const answers = last.step?.node === id ? last.facts.filter((fact) => fact.type === 'answered') : [];
   return [
     ...(changes.length === 0 ? [] : [`sets ${changes.join(', ')}`]),
-    ...nodes[id].events.slice(before.events).map(({ type, ...fields }) => `reports ${showTagged(type, fields)}`),
+    ...nodes[id].events.slice(before.events).map(eventText),
     ...(after.unsynced > before.unsynced ? ['writes to its disk'] : []),
     ...[...new Set(sent.map(({ message }) => message.kind))].map(
       (kind) => `sends ${kind} to ${receivers(kind).join(', ')}`,

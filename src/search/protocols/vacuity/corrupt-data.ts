@@ -65,7 +65,7 @@ export class DataCorrupter {
       const slot = oneOf(random, group);
       return { slots: oneOf(random, [[slot], [slot], group]), value: this.otherValue(slot) };
     });
-    for (const { slots, value } of changes) for (const slot of slots) slot.set(value);
+    for (const { slots, value } of changes) for (const slot of slots) slot.set(copyOf(value));
     try {
       return judge();
     } catch {
@@ -82,7 +82,8 @@ export class DataCorrupter {
     if (!this.invents || random() < 0.5) return seenAt(path);
     if (typeof value === 'boolean') return !value;
     if (typeof value === 'string') return `${value}?`;
-    if (typeof value === 'number') return oneOf(random, [value + 1, value - 1, -1, 2 * value + LARGE.number]);
+    if (typeof value === 'number')
+      return oneOf(random, [value + 1, value - 1, value + 0.5, -1, 2 * value + LARGE.number]);
     if (typeof value === 'bigint') return oneOf(random, [value + 1n, -1n]);
     if (!isObject(value)) return oneOf(random, [1, 2]);
     const member = seenAt(`${path}.`);

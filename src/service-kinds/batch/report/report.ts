@@ -22,13 +22,13 @@ import { jobResponseChart } from './job-response.ts';
 type NamedBatch = BatchSummary & { readonly name: string };
 
 function clusterTable(batches: readonly NamedBatch[], medium: Medium, basis: DowntimeBasis): ReportBlock {
-  const count = (mean: number): string => medium.rate(basis.scaleMean(mean));
+  const count = (mean: number): string => medium.count(basis.scaleMean(mean));
   const columns: TableColumn<NamedBatch>[] = [
     ['Batch clusters', 'cluster', ({ name }) => name],
     ['jobs', 'jobs submitted', ({ submitted }) => count(submitted.mean)],
     ['finished', 'of them finished', ({ finished }) => count(finished.mean)],
     ['failed', 'failed', ({ failed }) => count(failed.mean), 'optional'],
-    [null, 'unfinished at the end', ({ unfinished }) => medium.rate(unfinished.mean), 'optional'],
+    [null, 'unfinished at the end', ({ unfinished }) => medium.count(unfinished.mean), 'optional'],
     ['late', 'late', ({ late }) => count(late.mean), 'optional'],
     ['cores', 'cores allocated', ({ cores }) => formatShare(cores.mean)],
     ['memory', 'memory allocated', ({ memory }) => formatShare(memory.mean)],
@@ -69,7 +69,7 @@ function classTable(batches: readonly NamedBatch[], medium: Medium, basis: Downt
   type Column = TableColumn<(typeof classes)[number]>;
   const columns: Column[] = [
     ['Jobs', null, ({ name, jobClass }) => (several ? `${plain(name, 6)} ${plain(jobClass, 6)}` : plain(jobClass, 10))],
-    [countHeading, null, ({ times }) => basis.count(times.count, medium.separator)],
+    [countHeading, null, ({ times }) => basis.count(times.count)],
     ['wait p50', null, ({ wait }) => (wait === undefined ? '' : timeText(wait, 'p50'))],
     ...(['p50', 'p90', 'p99', 'max'] as const).map((at): Column => [at, null, ({ times }) => timeText(times, at)]),
   ];

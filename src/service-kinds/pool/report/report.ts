@@ -2,7 +2,7 @@
 
 import { formatShare } from '../../../core/units/format-quantity.ts';
 import { downtimeBasis } from '../../../report/downtime-basis.ts';
-import { formatRate, timeText } from '../../../report/format.ts';
+import { formatRate, formatWhole, timeText } from '../../../report/format.ts';
 import type { KindReport } from '../../../report/kind-report.ts';
 import { named, note, quantileTable, type TableColumn, tableOf } from '../../../report/table.ts';
 import { degradedShare } from '../measure/pool-metrics.ts';
@@ -58,7 +58,7 @@ export const poolReport: KindReport = {
 /** Notes on a pool, as sentences without a full stop and with plain spaces. `scale` puts the mean of a run on the report's basis. */
 function poolSentences(pool: PoolSummary, scale: (mean: number) => number): string[] {
   const { counts, lateShare, cost, serverHours, scalingDecisions, keysMoved, affinity } = pool;
-  const count = (value: number): string => formatRate(scale(value), ' ');
+  const count = (value: number): string => formatRate(scale(value));
   const list = (...entries: readonly (readonly [value: number, text: string])[]): string =>
     entries
       .filter(([value]) => value > 0)
@@ -73,7 +73,7 @@ function poolSentences(pool: PoolSummary, scale: (mean: number) => number): stri
       [counts.lost, 'lost with their server'],
       [counts.noBackend, 'without an available server'],
     ),
-    counts.unfinished > 0 ? `${formatRate(counts.unfinished, ' ')} still at a server at the end` : '',
+    counts.unfinished > 0 ? `${formatWhole(counts.unfinished)} still at a server at the end` : '',
     counts.degraded === undefined
       ? ''
       : `${count(counts.degraded)} responses (${formatShare(degradedShare(counts))}) were degraded by a failed optional call`,

@@ -70,7 +70,12 @@ export const electionFamily: MetricFamily<RunElection, ElectionSummary> = {
     },
     writes: means('count', 'higher'),
     refusedWrites: means('count', 'neither'),
-    staleWrites: { ...means('count', 'lower'), ranks: true },
+    staleWrites: {
+      ...means('count', 'lower'),
+      ranks: true,
+      isLostData: true,
+      harmTitle: 'Overwrites by a deposed leader',
+    },
     takeover: { ...TIMES, title: 'takeover time' },
   },
 };

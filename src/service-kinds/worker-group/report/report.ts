@@ -15,7 +15,7 @@ export const workerGroupReport: KindReport = {
       const groups = named(result.summary.elections);
       if (groups.length === 0) return [];
       const { scaleMean } = downtimeBasis(result);
-      const count = (mean: number): string => medium.rate(scaleMean(mean));
+      const count = (mean: number): string => medium.count(scaleMean(mean));
       const columns: TableColumn<(typeof groups)[number]>[] = [
         ['Leaders', 'group', ({ name }) => name],
         ['elected', 'elections', ({ elections }) => count(elections.mean)],
@@ -34,8 +34,7 @@ export const workerGroupReport: KindReport = {
         quantileTable(medium, 'time', takeovers),
         medium.isPage &&
           note('A write is stale if it took effect after one of a later leader, which it overwrote.', 'quiet'),
-        ...groups.flatMap(({ name, staleWrites, takeover }) => [
-          staleWrites.mean > 0 && note(`A former leader of ${name} overwrote writes of its successor.`, 'warning'),
+        ...groups.flatMap(({ name, takeover }) => [
           takeover.censored !== undefined && note(`${name} had no leader at the end of a run.`, 'warning'),
         ]),
       ];

@@ -113,24 +113,3 @@ export function catchesOf(
     checked: checked.map((i) => metrics[i].name),
   };
 }
-
-/** The first metric in which even the best of the `tied` variants is clearly worse than one of the `rivals`. Harms are said apart. */
-export function catchOfTie(
-  comparison: Comparison,
-  metric: number,
-  tied: readonly number[],
-  rivals: readonly number[],
-): MetricCatch | undefined {
-  const { metrics, variants } = comparison;
-  for (const side of sideMetrics(comparison)) {
-    const { name, better } = metrics[side];
-    const isRanked = side !== metric && better !== 'neither' && !isHarmMetric(metrics[side]);
-    if (!isRanked || tied.some((variant) => variants[variant].means[side] === null)) continue;
-    const badness = (variant: number): number =>
-      (better === 'higher' ? -1 : 1) * (variants[variant].means[side]?.mean ?? 0);
-    const best = tied.reduce((a, b) => (badness(b) < badness(a) ? b : a));
-    const rival = betterRival(comparison, side, best, rivals);
-    if (rival !== undefined) return { metric: name, rival };
-  }
-  return undefined;
-}

@@ -193,11 +193,7 @@ export const choiceKey = ({ variants }: Comparison, { at }: ConditionStandings, 
   variants[variant].at.filter((_, axis) => at[axis] < 0).join();
 
 /** The best variant of one condition, with its catches. Undefined unless all others are worse. */
-export function winnerIn(
-  comparison: Comparison,
-  metric: number,
-  { order }: ConditionStandings,
-): ComparisonWinner | undefined {
+function winnerIn(comparison: Comparison, metric: number, { order }: ConditionStandings): ComparisonWinner | undefined {
   const [{ variant, verdict }, ...others] = order;
   if (verdict !== 'best' || !hasBest(comparison, metric)) return undefined;
   const rivals = others.flatMap((other) => (other.verdict === 'ruled out' ? [] : other.variant));

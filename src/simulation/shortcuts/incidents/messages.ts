@@ -40,7 +40,7 @@ export const reasons = {
   asked: 'it was asked for',
   long: 'the scenario is long, and steady between its incidents',
   short: 'the scenario is shorter than four weeks',
-  idle: 'its idle time can be skipped',
+  idle: 'the system is mostly idle',
   slowSkipping: 'sequential runs could skip too little idle time',
   undisturbed: 'nothing disturbs the system',
   undeclared: (service: string) => `the kind of ${service} does not declare how it fails`,

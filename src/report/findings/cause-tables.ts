@@ -1,0 +1,165 @@
+/** The causes and the settings of a harm as tables, with the same columns in a terminal and on a page. */
+
+import { toSeconds, YEAR } from '../../core/time.ts';
+import { findMetric } from '../../engine/measure/metric-families.ts';
+import type { Result } from '../../engine/measure/result.ts';
+import { formatWhole } from '../format.ts';
+import { classRows } from '../sections/estimate.ts';
+import type { ReportTable } from '../table.ts';
+import { periodSeconds } from './availability-finding.ts';
+import {
+  type CounterfactualBasis,
+  listOf,
+  mechanismText,
+  NO_FAULT,
+  outcomeText,
+  sourceEffect,
+  unlessClose,
+  wholePercent,
+  withoutText,
+} from './cause-messages.ts';
+import type { CauseFinding, RunFindings } from './findings.ts';
+import { countPerPeriod, periodText, wordsOfMeasure } from './harm-messages.ts';
+import { spanText } from './messages.ts';
+import { digits, roughCount, roughSeconds } from './rounding.ts';
+import { settingCells } from './setting-messages.ts';
+
+/** The causes that are listed: at most so many, each with this share. */
+const LISTED = { causes: 4, share: 0.005 };
+
+/** A brief table with longer rows, in characters, leaves out the effects. */
+const BRIEF_ROW = 90;
+
+export interface ListedCause extends Pick<CauseFinding, 'name' | 'share' | 'incidents'> {
+  readonly amount: string;
+  readonly effect?: string;
+  readonly when?: string;
+  readonly without?: string;
+}
+
+const basisOf = ({ causeMeasure = 'requests' }: RunFindings, { runs }: Result): CounterfactualBasis => ({
+  measure: causeMeasure,
+  isOneOfMany: runs.length > 1,
+});
+
+export const howOften = (perYear: number, result: Result): string => {
+  const count = (perYear * periodSeconds(result)) / toSeconds(YEAR);
+  return count < 0.5 ? countPerPeriod(count, result) : roughCount(digits(count, 2)) + periodText(result);
+};
+
+function effectOf({ effect = '', phases, during }: CauseFinding): string {
+  const how = phases?.map(({ service, mechanism }, i) =>
+    mechanismText(service === phases[i - 1]?.service ? '' : service, mechanism),
+  );
+  return [how?.join(', then ') ?? (effect !== NO_FAULT && effect), during && `during ${listOf(during, 'and')}`]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** The largest causes, and one row for all others. Times are those of the run in the picture. */
+export function listedCauses(findings: RunFindings, result: Result): ListedCause[] {
+  const { causes, causeMeasure = '' } = findings;
+  const isTime = causeMeasure === 'time' || findMetric(causeMeasure)?.metric.unit === 'seconds';
+  const amountText = (amount: number): string =>
+    amount === 0 ? '' : isTime ? roughSeconds(amount) : formatWhole(amount);
+  const notable = causes.filter(({ share }, i) => i === 0 || (i < LISTED.causes && share >= LISTED.share));
+  const shown = causes.length === notable.length + 1 ? causes : notable;
+  const rest = causes.slice(shown.length);
+  const total = (of: 'share' | 'amount'): number => rest.reduce((sum, cause) => sum + cause[of], 0);
+  const whenOf = ({ when }: CauseFinding): string | undefined =>
+    when && when.seed === result.overview?.seed
+      ? `${when.periods > 1 ? `${when.periods} times, worst ` : ''}${spanText(when)}`
+      : undefined;
+  return [
+    ...shown.map((cause) => ({
+      ...cause,
+      name: (cause.form === 'together' && cause.sources?.[0].join(' + ')) || cause.name,
+      effect: effectOf(cause),
+      when: whenOf(cause),
+      without: cause.form === 'during' ? 'not tested' : withoutText(cause, basisOf(findings, result)),
+      amount: amountText(cause.amount),
+    })),
+    ...(rest.length === 0
+      ? []
+      : [{ name: `${rest.length} others`, amount: amountText(total('amount')), share: total('share') }]),
+  ];
+}
+
+export const amountTitle = ({ causeMeasure = '' }: RunFindings, result: Result): string =>
+  wordsOfMeasure(causeMeasure).title + periodText(result);
+
+/** Leaves out the columns without any cell. */
+function filledTable(columns: ReportTable['columns'], rows: ReportTable['rows']): ReportTable[] {
+  const isFilled = (_: unknown, column: number): boolean => rows.some((row) => row[column]);
+  return rows.length === 0
+    ? []
+    : [{ columns: columns.filter(isFilled), rows: rows.map((row) => row.filter(isFilled)) }];
+}
+
+const titled = (kind: 'text' | 'number', ...titles: string[]): ReportTable['columns'] =>
+  titles.map((title) => ({ title, kind }));
+
+/** `isBrief`: without times, without what settings did, and without the sources that had no effect. */
+export function causeTables(findings: RunFindings, result: Result, isBrief: boolean): ReportTable[] {
+  const { causeMeasure, harms, otherSources, settings } = findings;
+  const basis = basisOf(findings, result);
+  const causes = listedCauses(findings, result);
+  const hasShares = causes.length > 1 || causeMeasure !== harms[0]?.measure;
+  const others = otherSources
+    .filter(({ form }) => !isBrief || form !== 'no effect')
+    .map(
+      (source): ListedCause => ({
+        name: source.name,
+        effect: sourceEffect(source),
+        without: source.form === 'never bad' ? '' : unlessClose(outcomeText(source.without, basis), source.isClose),
+        amount: '',
+        share: 0,
+      }),
+    );
+  const hasEffects =
+    !isBrief || causes.every(({ name, effect = '', without = '' }) => (name + effect + without).length <= BRIEF_ROW);
+  const rows = [...causes, ...others].map(
+    ({ name, effect = '', when = '', incidents, amount, share, without = '' }) => [
+      name,
+      hasEffects ? effect : '',
+      isBrief ? '' : when,
+      incidents ? howOften(incidents.perYear, result) : '',
+      incidents && causeMeasure === 'time' ? roughSeconds(incidents.downSeconds) : '',
+      hasShares && (!isBrief || result.summary.estimate || causeMeasure !== harms[0]?.measure) ? amount : '',
+      hasShares && share > 0 ? wholePercent(share) : '',
+      without,
+    ],
+  );
+  const ofOneSeed = basis.isOneOfMany && !isBrief ? ', in one seed' : '';
+  return [
+    ...filledTable(
+      [
+        ...titled('text', 'Cause', 'Effect', 'When'),
+        ...titled('number', 'How often', 'Each', amountTitle(findings, result), 'Share'),
+        ...titled('text', `Without it${ofOneSeed}`),
+      ],
+      rows,
+    ),
+    ...filledTable(
+      titled('text', 'Setting', 'Effect', 'Changed to', `Result${ofOneSeed}`),
+      settings.map((setting) => settingCells(setting, basis, isBrief)),
+    ),
+  ];
+}
+
+export const unmeasuredSentence = ({ causes }: RunFindings, result: Result): string | undefined =>
+  result.causes?.experiments.isCutShort &&
+  causes.some(({ form, during, share }) => share >= LISTED.share && (form === 'during' || during))
+    ? '--cause-budget tests more causes.'
+    : undefined;
+
+/** In an estimate, what loses the most requests, if that is not what causes the most downtime. */
+export function leaderByRequests(
+  { causes, causeMeasure }: RunFindings,
+  { summary: { estimate } }: Result,
+): string | undefined {
+  if (estimate === undefined || causeMeasure !== 'time') return undefined;
+  const [first] = classRows(estimate).sort((a, b) => (b.requestShare ?? 0) - (a.requestShare ?? 0));
+  if (!first?.requestShare || first.name === causes[0]?.name) return undefined;
+  return `By request, the largest is ${first.name} (${wholePercent(first.requestShare)}).`;
+}

@@ -1,0 +1,107 @@
+/** The variants of a comparison in a terminal: a column for each axis, the metric that answers, and what it costs. */
+
+import stringWidth from 'string-width';
+import type { Comparison } from '../../simulation/compare/comparison.ts';
+import { boundaryTable } from '../comparison/boundary-picture.ts';
+import { chartData } from '../comparison/chart-data.ts';
+import { comparedMetric } from '../comparison/compared-metric.ts';
+import { tablePicture } from '../comparison/metric-picture.ts';
+import { variedOf, viewOfShape } from '../comparison/picture-view.ts';
+import type { PictureBar, SideValue, TablePicture } from '../pictures/picture.ts';
+import { fittedTable, type Paint, type Section } from './typeset.ts';
+
+const ROWS_MAX = { brief: 18, full: 60 };
+/** Further metrics follow in tables of their own. */
+const SIDE_COLUMNS = 3;
+
+/** Each condition keeps its best variants and its worst. A sweep is in its own order, so it keeps those near its answer. */
+function shownBars({ groups }: TablePicture, edges: readonly number[], most: number): PictureBar[][] {
+  const each = Math.max(2, Math.floor(most / groups.length));
+  return groups.slice(0, Math.floor(most / each)).map(({ bars }) => {
+    const answer = bars.findIndex(({ variant, emphasis }) =>
+      edges.length > 0 ? edges.includes(variant) : emphasis === 'bold',
+    );
+    const from = Math.max(0, Math.min(bars.length - each, answer - Math.floor((each - 1) / 2)));
+    return bars.filter((_, i) => (i >= from && i < from + each - 1) || i === bars.length - 1);
+  });
+}
+
+export function variantTables(
+  comparison: Comparison,
+  paint: Paint,
+  width: number,
+  isBrief: boolean,
+): { tables: Section[]; notes: string[] } {
+  const data = chartData(comparison);
+  const boundaries = boundaryTable(comparison, data);
+  const view = viewOfShape(data, data.pictured, 'table');
+  const picture = boundaries ?? tablePicture(data, view, Infinity);
+  const bars = shownBars(picture, data.goal?.edges ?? [], ROWS_MAX[isBrief ? 'brief' : 'full']).flat();
+  const swept = boundaries && data.goal?.axis;
+  const axes = variedOf(data)
+    .filter((axis) => axis !== swept)
+    .sort((a, b) => Number(view.series.includes(a)) - Number(view.series.includes(b)));
+  const column = (title: string, kind: 'text' | 'number', cellOf: (bar: PictureBar) => SideValue | string) => ({
+    title,
+    kind,
+    cells: bars.map(cellOf).map((cell): SideValue => (typeof cell === 'string' ? { text: cell } : cell)),
+  });
+  const names = axes.map((axis) =>
+    column(
+      data.axes[axis].title,
+      'text',
+      ({ variant }) => data.axes[axis].values[data.variants[variant].at[axis]].text,
+    ),
+  );
+  const { title, bad } = data.metrics[data.pictured];
+  const answer = [
+    column(
+      swept === undefined ? title : `${data.axes[swept].title} within the goal`,
+      'number',
+      ({ text, variant }) => ({ text, tone: !boundaries && bad.includes(variant) ? 'bad' : undefined }),
+    ),
+    column('95 % interval', 'number', ({ margin, variant }) =>
+      !isBrief || data.variants[variant].goal === 'undecided' ? margin.slice(1, -1) : '',
+    ),
+    column('', 'text', ({ mark }) => mark),
+  ];
+  const unitOf = (heading: string) => data.metrics.find((each) => each.title === heading)?.unit;
+  // A goodput that the user has not asked for follows from the availability.
+  const sides = picture.columns
+    .map((heading, i) => column(heading, 'number', ({ cells }) => cells[i]))
+    .filter((side) => !(isBrief && data.hasDefaultMetrics && unitOf(side.title) === 'per second'))
+    .sort((a, b) => Number(unitOf(b.title) === 'money') - Number(unitOf(a.title) === 'money'));
+  const render = (some: typeof sides): Section => {
+    const columns = [
+      ...names,
+      ...some.filter(({ cells }) => cells.some(({ text }) => !['', '—', '$0'].includes(text))),
+    ];
+    const rows = bars.map((_, row) => columns.map(({ cells }) => cells[row].text));
+    return fittedTable({ columns, rows }, paint, width, (row, i) =>
+      columns[i].cells[row].tone === 'bad' ? 'red' : undefined,
+    );
+  };
+  const parts = [answer];
+  for (const side of sides) {
+    const last = parts[parts.length - 1];
+    if (
+      render([...last, side]).every((line) => stringWidth(line) <= width) &&
+      (isBrief || last.length < SIDE_COLUMNS + 2)
+    )
+      last.push(side);
+    else if (!isBrief || side.cells.some(({ tone }) => tone)) parts.push([side]);
+  }
+  const left = (boundaries ? picture.groups[0].bars : data.variants).length - bars.length;
+  const bounded = data.metrics.findIndex(
+    (each) => [title, ...picture.columns].includes(each.title) && each.means.some((mean) => mean?.censored),
+  );
+  const ofBounds = bounded < 0 || boundaries ? '' : `≥ means that ${comparedMetric(comparison, bounded).whyCensored}.`;
+  return {
+    tables: parts.map(render),
+    notes: [
+      left > 0 ? `${left} more rows are in the report.` : '',
+      data.requirements && `Required: ${data.requirements}.`,
+      isBrief ? ofBounds : picture.caption,
+    ],
+  };
+}
