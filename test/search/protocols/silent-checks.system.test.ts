@@ -67,3 +67,21 @@ it('survives a property that never ends on corrupted data', async () => {
   };
   expect(await gapsOf({ always })).toEqual([]);
 });
+
+it('tells a status that only occurs before healing from one that never does', async () => {
+  const create: System['create'] = (env) => ({
+    state: { role: '', data: new Map(), depth: 0 },
+    *request(_, call) {
+      yield* env.persist(1);
+      env.reply(call);
+    },
+  });
+  const noneIs = (status: string) =>
+    gapsOf({
+      create,
+      faults: ['crash'],
+      eventually: { answered: ({ history }) => history.every((call) => call.status !== status) },
+    });
+  expect(await noneIs('pending')).toEqual([]);
+  expect(await noneIs('waiting')).toEqual([expect.stringContaining('"answered"')]);
+});

@@ -10,10 +10,10 @@ import { watchingGlobals } from '../host/user-code.ts';
 import { fewestNodes } from '../layout.ts';
 import { OCCURRENCES } from '../messages.ts';
 import { copyOf } from '../plain-data.ts';
-import { isReached, PROPERTY_GROUPS } from '../properties.ts';
+import { isReached, livenessOf, PROPERTY_GROUPS } from '../properties.ts';
 import { SteppedRun } from '../schedule/stepped-run.ts';
 import { ChunkSearch, type SystemSearchOptions } from '../search/search-chunk.ts';
-import type { SystemCall, SystemDefinition } from '../system.ts';
+import type { SystemCall, SystemDefinition, SystemView } from '../system.ts';
 import { DataCorrupter, type DataSlot, slotsOf } from './corrupt-data.ts';
 
 /** Most checks object in the first run. The others may need a rare state. */
@@ -114,7 +114,18 @@ export function* silentChecks(
   const fitsModel = (...calls: SystemCall[]): boolean => checkCalls(system, calls) === undefined;
   const model = new ExaminedCheck(fitsModel, (calls) => answersOf(calls as SystemCall[]), false);
   if (system.model !== undefined) checks.set(OCCURRENCES.objectionOfModel, model);
-  const search = new ChunkSearch({ ...system, ...Object.fromEntries(groups) }, options, 0);
+  const watchedSystem: SystemDefinition = { ...system, ...Object.fromEntries(groups) };
+  // A healed system has no pending call or the like, so properties of liveness also get the states during the faults.
+  const ofLiveness = livenessOf(system).flatMap((name) => checks.get(OCCURRENCES.objection(name)) ?? []);
+  const showEachState = (view: SystemView): boolean => {
+    for (const check of ofLiveness) check.see([view]);
+    return true;
+  };
+  const search = new ChunkSearch(
+    { ...watchedSystem, always: { ...watchedSystem.always, '': showEachState } },
+    options,
+    0,
+  );
   const silent = (): [string, ExaminedCheck][] => [...checks].filter(([, { isSilent }]) => isSilent);
   for (let run = 0; run < Math.min(options.runs, CORRUPTED_RUNS_MAX) && silent().length > 0; run++) {
     yield;
