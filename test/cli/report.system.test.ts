@@ -33,7 +33,7 @@ describe.each(['first-release', 'second-release'])('fivenines report, with resul
     expect(fivenines(['report', '.', '--charts', 'csv'], { cwd })).toMatchObject({ status: 0, stderr: '' });
     const page = read(cwd, 'report/index.html');
     expect(page.slice(0, page.indexOf('</main>'))).not.toMatch(/NaN|undefined/);
-    expect(page).toContain('% · tie</text>');
+    expect(page).toContain('5 % down · tie</text>');
     expect(read(cwd, 'report/means.csv')).toContain('preVote=true,true,availability.time,share,0.95,');
   });
 });

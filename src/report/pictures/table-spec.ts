@@ -1,4 +1,4 @@
-/** A table or a grid as a Vega-Lite chart. Names stand on the axes, so colours need not tell variants apart. */
+/** A table or a grid as a Vega-Lite chart. Names stand on the axes, so variants need no colours. */
 import { ROWS, type Row } from '../chart.ts';
 import { INK } from '../theme.ts';
 import type { GridPicture, GridSide, TablePicture } from './picture.ts';
