@@ -14,6 +14,8 @@ const SYMBOL = 24;
 const AXIS = 60;
 /** At this size, Vega draws the path of a symbol in pixels. */
 const UNSCALED = 4;
+/** Without a canvas, Vega overestimates the width of text, so more columns would reach beyond the plot. */
+const LEGEND_COLUMNS_MAX = 3;
 
 const nameOf = ({ series, style }: PictureLine): string => series || (style < 0 ? 'Others' : 'Simulated');
 
@@ -73,7 +75,7 @@ function legendOf(picture: LinePicture, series: readonly PictureLine[], width: n
   const fitting = Math.max(1, Math.floor(room / (widest(labels.flat(), PRINTED_TEXT) + SYMBOL)));
   return {
     title: null,
-    columns: Math.ceil(series.length / Math.ceil(series.length / fitting)),
+    columns: Math.ceil(series.length / Math.ceil(series.length / Math.min(fitting, LEGEND_COLUMNS_MAX))),
     offset: 8,
     rowPadding: 0,
     ...(labels.some(({ length }) => length > 1) && { labelExpr: `${JSON.stringify(labels)}[datum.index]` }),
