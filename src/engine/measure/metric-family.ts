@@ -40,8 +40,8 @@ export interface DeclaredMetric<Run = never, Summarized = never> extends MetricM
   readonly isLostData?: boolean;
   /** What a count of lost data counts, in the singular: `block`. */
   readonly loses?: string;
-  /** The label of a harm that is no count of lost items. */
-  readonly harmTitle?: string;
+  /** A value above 0 gets a row with this label in the summary of a run. */
+  readonly summaryLabel?: string;
   /** It is a time that rises when the service saturates. */
   readonly risesWithLoad?: boolean;
   /** There is one for each class or user of the service's jobs: `<name>.<class>`. */

@@ -18,7 +18,7 @@ export function verdictOf({ gain, significant }: RankedChange): ChangeVerdict {
 const metricWords = (metric: string): string => lowerCased(metricTitle(metric, []));
 
 const periodOf = (quantity: ChangeRanking['quantity']): string =>
-  quantity === 'downtime per year' ? 'a year' : 'a run';
+  quantity === 'downtime per year' ? 'a year' : 'per run';
 
 /** `downtime a year`, or the metric in words. */
 export const quantityName = ({ quantity, metric }: ChangeRanking): string =>
@@ -91,11 +91,11 @@ export function changeTable(ranking: ChangeRanking, { variants }: Pick<Compariso
   const changes = goalFirst(ranking.ranked, ranking);
   const prices = changes.map((change) => costPerHourSaved(ranking, change));
   const hasPrices = prices.some((price) => price !== null);
-  const saved = ranking.quantity === 'metric' ? 'gain' : 'saved';
+  const saved = ranking.quantity === 'metric' ? 'gain' : 'downtime saved';
   return [
     [
       'change',
-      'cost a year',
+      'added cost a year',
       saved,
       '95 % interval',
       'significant',

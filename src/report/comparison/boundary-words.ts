@@ -108,7 +108,7 @@ function gridSentences(comparison: Comparison, boundaries: GoalBoundaries): stri
   const direction = directionOf(boundaries);
   return [
     direction
-      ? `${boundaryTitle(axes[axis], direction)}: ${[...ends].join(' to ')}, depending on the ${others}.`
+      ? `${boundaryTitle(axes[axis], direction)}${axes[axis].isSearched ? '' : ', of those listed'}: ${[...ends].join(' to ')}, depending on the ${others}.`
       : `${title}: the goal has no common boundary.`,
     ...countOf(({ shape }) => shape === 'nowhere', 'no value is confirmed to meet the goal'),
     ...countOf(({ shape }) => shape === 'everywhere', 'every value meets the goal'),

@@ -51,7 +51,7 @@ export function comparedMetric(
       metrics.map((each) => each.name),
     ),
     counts: whatCounts(name),
-    whyCensored: isCensoredByTimeouts(name) ? 'requests timed out' : 'a run ended first',
+    whyCensored: isCensoredByTimeouts(name) ? 'requests timed out' : 'some had not finished when the run ended',
     format: columnFormat(
       unit,
       variants.map(({ means }) => means[metric]),

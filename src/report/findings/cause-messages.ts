@@ -41,8 +41,14 @@ export function wholePercent(share: number): string {
   return share >= 0.995 && share < 1 - 1e-9 ? '> 99 %' : `${Math.round(100 * share)} %`;
 }
 
+/** Metrics keep the names of these causes. */
+const PLAIN_MECHANISMS: Readonly<Record<string, string | undefined>> = {
+  dependency: 'calls to it fail',
+  'too few replicas': 'too few servers up',
+} satisfies Partial<Record<Cause, string>>;
+
 export const mechanismText = (service: string, mechanism: string): string =>
-  service === '' ? mechanism : `${service}: ${mechanism === 'dependency' ? 'calls to it fail' : mechanism}`;
+  service === '' ? mechanism : `${service}: ${PLAIN_MECHANISMS[mechanism] ?? mechanism}`;
 
 export function listOf(labels: readonly string[], conjunction: 'and' | 'or'): string {
   const shown =

@@ -2,9 +2,11 @@
 
 import { FINAL_FAILURES, type LossMeasure } from '../../engine/measure/causes/measured-causes.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
+import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { Result } from '../../engine/measure/result.ts';
 import { formatCount, formatOutcome, formatSeconds, formatWhole } from '../format.ts';
-import { isYearly } from './availability-finding.ts';
+import { isYearly, periodSeconds } from './availability-finding.ts';
+import type { RunFindings, WorkFinding } from './findings.ts';
 import type { HarmFinding } from './harm-findings.ts';
 import type { KeyNumber } from './key-number.ts';
 import { digits, roughPercent, roughSeconds } from './rounding.ts';
@@ -46,10 +48,10 @@ export function countPerPeriod(count: number, result: Result): string {
 }
 
 function lostData({ metric, service, amount = 0 }: HarmFinding, result: Result): KeyNumber {
-  const { unit, loses = 'item', harmTitle = `Lost ${loses}s` } = findMetric(metric)?.metric ?? {};
+  const { unit, loses = 'item', summaryLabel = `Lost ${loses}s` } = findMetric(metric)?.metric ?? {};
   return unit === 'seconds'
     ? { label: `Lost in a restore (${service})`, value: `the last ${roughSeconds(amount)} of writes` }
-    : { label: `${harmTitle} (${service})`, value: countPerPeriod(amount, result) };
+    : { label: `${summaryLabel} (${service})`, value: countPerPeriod(amount, result) };
 }
 
 /** A system cannot be expected to recover while the cause lasts. */
@@ -71,7 +73,7 @@ function missedObjective({ service, objective }: HarmFinding, { summary }: Resul
   const ways = [unanswered > 0 && 'failed', slow > 0 && withinSeconds && `took over ${formatSeconds(withinSeconds)}`];
   return {
     label: service === undefined ? 'Missed objective' : `Missed objective (${service})`,
-    value: `${roughPercent(missed)} of the ${service === undefined ? 'requests' : 'messages'} ${ways.filter(Boolean).join(' or ')}`,
+    value: `${roughPercent(missed)} ${ways.filter(Boolean).join(' or ')}`,
     note: `${digits(100 * allowed, 6)} % allowed`,
   };
 }
@@ -93,4 +95,35 @@ export function harmNumber(harm: HarmFinding, result: Result): KeyNumber | undef
     note: `measured ${formatOutcome(outcome)}`,
   };
   return missedObjective(harm, result) ?? missed;
+}
+
+/** The metrics that declare a `summaryLabel`, apart from lost data. `isBad`: less would be better. */
+export const declaredNumbers = (result: Result): KeyNumber[] =>
+  [...metricsOf(result.summary)].flatMap(([name, mean]) => {
+    const { service, metric } = findMetric(name) ?? {};
+    if (metric?.summaryLabel === undefined || metric.isLostData || !(mean > 0)) return [];
+    const amount = (mean * periodSeconds(result)) / result.scenario.durationSeconds;
+    const ofPeriod =
+      metric.unit === 'seconds' ? roughSeconds(amount) + periodText(result) : countPerPeriod(amount, result);
+    return {
+      label: `${metric.summaryLabel} (${service})`,
+      value: metric.unit === 'share' ? roughPercent(mean) : ofPeriod,
+      isBad: metric.better === 'lower',
+    };
+  });
+
+/** It counts the jobs that arrived in the measured period, as the table of the cluster does. */
+export function workNumber({ service, name, offered, completed }: WorkFinding, result: Result): KeyNumber {
+  const finished = [...metricsOf(result.summary)].find(([metric]) => metric.endsWith(`.${service}.finished`));
+  return {
+    label: `Finished ${name} (${service})`,
+    value: `${formatWhole(finished?.[1] ?? completed)} of ${formatWhole(offered)}${result.runs.length > 1 ? ' per run' : ''}`,
+  };
+}
+
+/** The row that is the answer. Undefined if the availability is. */
+export function answerNumber({ harms, availability, work }: RunFindings, result: Result): KeyNumber | undefined {
+  if (harms.length > 0) return harmNumber(harms[0], result);
+  if (availability !== undefined) return undefined;
+  return declaredNumbers(result).find(({ isBad }) => isBad) ?? (work[0] && workNumber(work[0], result));
 }

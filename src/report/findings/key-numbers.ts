@@ -1,5 +1,6 @@
 /** The labelled numbers below the answer: both availabilities, lost data, objectives, recovery and load. The page and the terminal show the same. */
 
+import { groupBy } from '../../core/group-by.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { SecondsSpan } from '../../engine/measure/overview/overview-result.ts';
@@ -8,10 +9,10 @@ import { quantileTexts } from '../format.ts';
 import { ninesOf } from '../pictures/quantity-scale.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
 import type { RunFindings } from './findings.ts';
-import { countPerPeriod, harmNumber, periodText } from './harm-messages.ts';
+import { answerNumber, countPerPeriod, declaredNumbers, harmNumber, periodText, workNumber } from './harm-messages.ts';
 import type { KeyNumber } from './key-number.ts';
 import { loadNumbers } from './load-messages.ts';
-import { NINES_FROM } from './messages.ts';
+import { NINES_FROM, spanText } from './messages.ts';
 import { digits, roughAvailability, roughPercent, roughSeconds } from './rounding.ts';
 
 type MaybeNumber = KeyNumber | undefined;
@@ -28,7 +29,10 @@ export function intervalText(measure: 'time' | 'requests', mean: number, [low, h
 }
 
 /** What the answer has not said. If all clients are probes, the two availabilities are the same. */
-function availabilityNumbers({ availability, harms }: RunFindings, result: Result): MaybeNumber[] {
+function availabilityNumbers(
+  { availability, availabilityCauses, causes, harms }: RunFindings,
+  result: Result,
+): MaybeNumber[] {
   if (availability === undefined) return [];
   const { summary, rough } = result;
   const { measure, mean, requests } = availability;
@@ -51,9 +55,15 @@ function availabilityNumbers({ availability, harms }: RunFindings, result: Resul
     range && mean < 1
       ? { label: rough ? 'Likely range' : '95 % interval', value: intervalText(measure, mean, range) }
       : undefined;
+  const [largest] = availabilityCauses;
+  const hasOwnCause =
+    !isAnswer &&
+    largest?.form === 'during' &&
+    largest.sources?.flat().some((label) => !causes.some(({ sources }) => sources?.flat().includes(label)));
   const hasUsers = summary.system?.clients.some(({ probe }) => !probe) ?? true;
   return [
     isAnswer ? interval : numberOf(measure),
+    hasOwnCause ? { label: 'Failures occurred', value: largest.name } : undefined,
     hasUsers ? numberOf(measure === 'time' ? 'requests' : 'time') : undefined,
   ];
 }
@@ -69,12 +79,6 @@ function rareEventsNumber({ summary: { rareEvents, availability } }: Result): Ma
   return { label: 'Downtime by rare events', value: `about ${roughSeconds(seconds)} a year`, isBad: true };
 }
 
-/** A row for each service that has the metric above 0. */
-const shareNumbers = ({ summary }: Result, metric: string, title: string): KeyNumber[] =>
-  [...metricsOf(summary)]
-    .filter(([name, share]) => name.endsWith(`.${metric}`) && share > 0)
-    .map(([name, share]) => ({ label: `${title} (${findMetric(name)?.service})`, value: roughPercent(share) }));
-
 /** The answer has the first harm, and expectations have their own lines. */
 function harmNumbers({ harms }: RunFindings, result: Result): MaybeNumber[] {
   const metrics = [...metricsOf(result.summary)];
@@ -87,7 +91,7 @@ function harmNumbers({ harms }: RunFindings, result: Result): MaybeNumber[] {
     harms.every(({ kind }) => kind !== 'lost data' && kind !== 'violation');
   return [
     ...others.map((number) => ({ ...number, isBad: true })),
-    ...shareNumbers(result, 'staleReads', 'Stale reads'),
+
     isDataSafe ? { label: 'Lost data', value: 'none' } : undefined,
   ];
 }
@@ -103,24 +107,66 @@ function budgetNumber({ harms }: RunFindings, { summary }: Result): MaybeNumber 
 /** Requests that began during a fault still fail after it. A harm outlasts its cause only from this share of the incident on. */
 const OUTLASTING_SHARE = 0.2;
 
+const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
+
+const longestOf = <Span extends SecondsSpan>(spans: readonly Span[]): Span | undefined =>
+  spans.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0);
+
+const lengthText = (span: SecondsSpan, isOpen = false): string =>
+  roughSeconds(lengthOf(span)) + (isOpen ? ', until the run ends' : '');
+
+/** Joins the bins that at most one bin parts. */
+function joinedBins(bins: readonly SecondsSpan[]): SecondsSpan[] {
+  const periods: SecondsSpan[] = [];
+  for (const bin of bins) {
+    const continues = bin.startSeconds - (periods.at(-1)?.endSeconds ?? -Infinity) < 1.5 * lengthOf(bin);
+    periods.push({ ...((continues && periods.pop()) || bin), endSeconds: bin.endSeconds });
+  }
+  return periods;
+}
+
+const BINS_MIN = 4;
+const EVENTS_MAX = 2;
+
+/** Without a table of causes, these say what the system went through. */
+function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): KeyNumber[] {
+  if (causes.length > 0 || overview === undefined || summary.estimate) return [];
+  return [...groupBy(overview.disturbances, ({ name, category = name }) => category)]
+    .slice(0, EVENTS_MAX)
+    .map(([value, [first, ...more]]) => ({
+      label: 'Event',
+      value,
+      note: more.length > 0 ? 'repeatedly' : spanText(first),
+    }));
+}
+
 /** Those of the run in the picture. */
 function incidentNumbers(
-  { availability }: RunFindings,
+  { availability, harms }: RunFindings,
   { runs, overview, overviewFinalState, summary }: Result,
 ): MaybeNumber[] {
   const run = runs.find(({ seed }) => seed === overview?.seed);
   if (run === undefined || summary.estimate) return [];
+  const note = runs.length > 1 ? `seed ${run.seed}` : undefined;
+  const [worst] = harms;
+  if (overview !== undefined && worst?.objective !== undefined) {
+    const { allowed } = worst.objective;
+    const { bins = [] } = overview.harms?.find(({ metric }) => metric === worst.measure) ?? {};
+    const missed = longestOf(joinedBins(bins.filter(({ amount, of = 1 }) => amount / of > allowed)));
+    // Within a few bins, the length is not known.
+    if (missed && lengthOf(missed) > BINS_MIN * lengthOf(bins[0]))
+      return [{ label: 'Longest incident', value: lengthText(missed, missed.endSeconds >= overview.endSeconds), note }];
+  }
+  const isOfWorst = worst?.kind !== 'lost data' && worst?.kind !== 'violation' && worst?.service === undefined;
   const { longestIncident, recoverySeconds = 0, failure } = overviewFinalState ?? {};
-  const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
-  const ofProbes = run.incidents.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0);
+  const ofProbes = longestOf(run.incidents);
   const longest = availability?.measure === 'time' ? ofProbes : longestIncident;
   if (longest === undefined) return [];
   const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
-  const value = roughSeconds(lengthOf(longest)) + (isOpen ? ', until the run ends' : '');
-  const note = runs.length > 1 ? `seed ${run.seed}` : undefined;
+  const value = lengthText(longest, isOpen);
   const recovery = { label: 'Recovery', value: `${roughSeconds(recoverySeconds)} after the cause ended`, note };
   return [
-    { label: 'Longest incident', value, note },
+    { label: isOfWorst ? 'Longest incident' : 'Longest outage', value, note },
     recoverySeconds > OUTLASTING_SHARE * lengthOf(longest) ? recovery : undefined,
   ];
 }
@@ -156,9 +202,12 @@ export const keyNumbers = (findings: RunFindings, result: Result): KeyNumber[] =
     ...availabilityNumbers(findings, result),
     rareEventsNumber(result),
     ...harmNumbers(findings, result),
+    ...[...declaredNumbers(result), ...findings.work.map((each) => workNumber(each, result))].filter(
+      ({ label }) => label !== answerNumber(findings, result)?.label,
+    ),
     budgetNumber(findings, result),
+    ...eventNumbers(findings, result),
     ...incidentNumbers(findings, result),
     latencyNumber(result),
-    ...shareNumbers(result, 'hitRate', 'Hit rate'),
     ...loadNumbers(findings.load, result),
   ].filter((number): number is KeyNumber => Boolean(number?.value));

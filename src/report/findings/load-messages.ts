@@ -33,7 +33,7 @@ export const useText = (resource: LoadResource, use: number): string =>
 const withResource = (resource: LoadResource, use: number): string =>
   resource === 'requests'
     ? `${rateText(use)} request${rateText(use) === '1' ? '' : 's'}/s`
-    : `${useText(resource, use)} ${resource === 'CPU' ? resource : `${resource === 'slots' ? 'slot' : resource} use`}`;
+    : `${useText(resource, use)} ${resource === 'CPU' ? resource : resource === 'slots' ? 'of max concurrency' : `${resource} use`}`;
 
 /** Why the server stands out, as far as that was counted. */
 export function reasonOf(
@@ -54,7 +54,8 @@ export function reasonOf(
 
 /** A light load is said to be even if it is, but it is never called uneven. */
 function spreadWords({ verdict, servers = 1, ready, imbalance, leaderShare = 1 }: LoadFinding): string {
-  if (verdict === 'idle') return ready[1] > 1 && imbalance < UNEVEN_RATIO ? 'even' : 'nearly idle';
+  if (verdict === 'idle')
+    return ready[1] > 1 && imbalance < UNEVEN_RATIO ? 'even' : ready[1] > 1 ? 'all nearly idle' : 'one server';
   if (verdict === 'leader') return `${leaderShare > 0.995 ? 'all' : wholePercent(leaderShare)} on the leader`;
   if (verdict === 'single') return servers > 1 ? `1 of ${servers} servers ready` : 'one server';
   return verdict === 'undecided' ? 'roughly even' : verdict;
@@ -93,6 +94,8 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
   const level = `${spreadWords(finding)}, ${withResource(resource, use)}${each}`;
   if (bottleneck)
     return { label, value: `limited by its ${RESOURCES[bottleneck]}`, note: `${level} on average`, isBad: true };
+  if (isSaturated(finding, result))
+    return { label, value: 'overloaded at times', note: `${level} on average`, isBad: true };
   const hasPeak =
     resource !== 'requests' && verdict !== 'idle' && peakUse > use && wholePercent(peakUse) !== wholePercent(use);
   return { label, value: level, note: hasPeak ? `peak ${useText(resource, peakUse)}` : undefined };
@@ -136,8 +139,10 @@ function busiestOf(load: readonly LoadFinding[]): LoadFinding {
 }
 
 /** It has a long queue, or has lost requests for lack of capacity. */
-const isSaturated = (finding: LoadFinding, { summary }: Result): boolean =>
-  finding.overloaded !== undefined || summary.system?.services[finding.service]?.bottleneck !== undefined;
+const isSaturated = (finding: LoadFinding, { summary, causes }: Result): boolean =>
+  causes?.causes.some(({ service, mechanism }) => service === finding.service && mechanism === 'overload') ||
+  finding.overloaded !== undefined ||
+  summary.system?.services[finding.service]?.bottleneck !== undefined;
 
 /** The uneven services that are worth a word. One whose resources are hardly used is not, beside one that is saturated. */
 export function unevenServices(load: readonly LoadFinding[], result: Result): LoadFinding[] {

@@ -1,14 +1,13 @@
 /** The answer and its warnings. A name from the scenario stands as a label, so that any name fits. */
 
-import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { Result, SecondsSpan } from '../../engine/measure/result.ts';
 import { assumptionSentences, partialReachSentence } from '../assumption-messages.ts';
 import { formatSeconds, formatWhole } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { stoppedSentences } from '../messages.ts';
 import { causeSentence } from './cause-messages.ts';
-import type { AvailabilityFinding, RunFindings, WorkFinding } from './findings.ts';
-import { countPerPeriod, harmNumber, periodText } from './harm-messages.ts';
+import type { AvailabilityFinding, RunFindings } from './findings.ts';
+import { answerNumber, countPerPeriod, periodText } from './harm-messages.ts';
 import { valueWithNote } from './key-number.ts';
 import { digits, roughAvailability, roughPercent, roughSeconds, twoDigitAvailability } from './rounding.ts';
 import { idleAutoscalerSentence } from './setting-messages.ts';
@@ -46,22 +45,13 @@ function availabilitySentence(availability: AvailabilityFinding, result: Result)
   return `${about}${(rough ? twoDigitAvailability : roughAvailability)(mean)} available${ninesText(nines)}: down for ${precision}${roughSeconds(downSeconds)} ${period}`;
 }
 
-/** It counts the jobs that arrived in the measured period, as the table of the cluster does. */
-function workSentence({ service, name, offered, completed }: WorkFinding, result: Result): string {
-  const finished = [...metricsOf(result.summary)].find(([metric]) => metric.endsWith(`.${service}.finished`));
-  return `Finished ${name} (${service}): ${formatWhole(finished?.[1] ?? completed)} of ${formatWhole(offered)}${periodText(result)}`;
-}
-
 /** The one line that answers: the worst harm. */
-export function answerLine({ harms, availability, work }: RunFindings, result: Result): string {
+export function answerLine(findings: RunFindings, result: Result): string {
   const { rough, scenario } = result;
-  const harm = harms[0] && harmNumber(harms[0], result);
+  const { availability } = findings;
+  const harm = answerNumber(findings, result);
   if (harm) return `${harm.label}: ${rough?.isBound ? 'at least ' : rough ? 'roughly ' : ''}${valueWithNote(harm)}`;
-  if (availability === undefined)
-    return (
-      work.map((each) => workSentence(each, result)).join('; ') ||
-      'Availability is not measured: no client made a request'
-    );
+  if (availability === undefined) return 'Availability is not measured: no client made a request';
   const partial = partialReachSentence(scenario.assumptions);
   return partial === undefined
     ? availabilitySentence(availability, result)

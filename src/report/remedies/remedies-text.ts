@@ -50,7 +50,7 @@ function table(comparison: Comparison, search: RemedySearch, paint: Paint, isBri
   });
   if (rows.length === 0) return [];
   const heading = [
-    ['', first, '', 'cost'],
+    ['', first, '', 'added cost'],
     ['', second, isBrief && comparison.goal ? '' : '95 % interval', 'a year', ...last('seeds', 'goal')],
   ];
   return align([...heading, ...rows], ['left', 'right', 'right', 'right', 'right', 'right']).map((line, i) =>

@@ -59,8 +59,8 @@ function pageTables(rows: readonly Row[]): ReportTable[] {
   return [tableOf(PAGE, services, [[null, 'name', (service) => service], ...columns])];
 }
 
-const notesOf = (family: MetricFamily, service: string, summary: unknown): string[] => [
-  ...(family.notes?.(service, summary) ?? []),
+const notesOf = (family: MetricFamily, service: string, summary: unknown, isBrief: boolean): string[] => [
+  ...((!isBrief && family.notes?.(service, summary)) || []),
   ...(WITHOUT_TOTALS in (summary as object)
     ? [`${service}: totals are left out, because time was skipped; --no-skip measures them.`]
     : []),
@@ -76,7 +76,7 @@ const sectionOfFamily = (family: MetricFamily, heading: string, isBrief: boolean
     const rows = (omitsHealthy ? warned : [...warned, ...healthy])
       .flatMap((each) => rowsOf(result, family, ...each))
       .filter(({ value }) => !isBrief || value !== '0');
-    const notes = services.flatMap((each) => notesOf(family, ...each)).map((text) => note(text, 'notice'));
+    const notes = services.flatMap((each) => notesOf(family, ...each, isBrief)).map((text) => note(text, 'notice'));
     const warnings = services.flatMap((each) => family.warnings?.(...each) ?? []).map((text) => note(text, 'warning'));
     if (rows.length + notes.length === 0) return [];
     if (medium.isPage) return [...pageTables(rows), ...warnings, ...notes];

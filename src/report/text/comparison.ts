@@ -54,7 +54,7 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
   const hasValues = changes === undefined || (!isBrief && metrics.filter(({ asked }) => asked).length > 2);
   const values = hasValues ? variantTables(comparison, paint, width, isBrief) : { tables: [], notes: [] };
   const method = isBrief
-    ? ['--full shows more.']
+    ? [comparison.seeds.length > 1 && 'Confidence level: 95 %.', '--full shows more.']
     : [
         changes ? methodNote(comparison) : statisticsSentences(comparison),
         ...notes.map(({ text, isWarning }) => !isWarning && text),

@@ -72,6 +72,10 @@ export function align(rows: readonly (readonly string[])[], alignments: readonly
   );
 }
 
+/** The parts of a combination each begin a line. */
+const wrapCell = (cell: string, width: number): string[] =>
+  (stringWidth(cell) > width ? cell.split(/ (?=\+ )/) : [cell]).flatMap((part) => wrapName(part, width));
+
 /** A narrower column would have a word in each line. */
 const COLUMN_MIN = 12;
 
@@ -99,7 +103,7 @@ export function fittedTable(
     }
   }
   const lines = [titles, ...rows].flatMap((cells, row) => {
-    const wrapped = cells.map((cell, i) => (cell === '' ? [] : wrapName(cell, widths[i])));
+    const wrapped = cells.map((cell, i) => (cell === '' ? [] : wrapCell(cell, widths[i])));
     const depth = Math.max(...wrapped.map(({ length }) => length));
     return Array.from({ length: depth }, (_, line) =>
       wrapped.map((own, i) => {

@@ -2,11 +2,13 @@
 
 import stringWidth from 'string-width';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
+import { COST_METRIC } from '../../simulation/compare/rank-changes.ts';
 import { boundaryTable } from '../comparison/boundary-picture.ts';
 import { chartData } from '../comparison/chart-data.ts';
 import { comparedMetric } from '../comparison/compared-metric.ts';
 import { tablePicture } from '../comparison/metric-picture.ts';
-import { variedOf, viewOfShape } from '../comparison/picture-view.ts';
+import { lowerCased, variedOf, viewOfShape } from '../comparison/picture-view.ts';
+import { formatFigure } from '../format.ts';
 import type { PictureBar, SideValue, TablePicture } from '../pictures/picture.ts';
 import { fittedTable, type Paint, type Section } from './typeset.ts';
 
@@ -56,7 +58,7 @@ export function variantTables(
   const { title, bad } = data.metrics[data.pictured];
   const answer = [
     column(
-      swept === undefined ? title : `${data.axes[swept].title} within the goal`,
+      swept === undefined ? title : `Goal met (${lowerCased(data.axes[swept].title)})`,
       'number',
       ({ text, variant }) => ({ text, tone: !boundaries && bad.includes(variant) ? 'bad' : undefined }),
     ),
@@ -91,6 +93,10 @@ export function variantTables(
       last.push(side);
     else if (!isBrief || side.cells.some(({ tone }) => tone)) parts.push([side]);
   }
+  const costs = new Set(
+    data.metrics.find(({ name }) => name === COST_METRIC)?.means.map((value) => value && Math.round(value.mean)),
+  );
+  const [cost] = costs;
   const left = (boundaries ? picture.groups[0].bars : data.variants).length - bars.length;
   const bounded = data.metrics.findIndex(
     (each) => [title, ...picture.columns].includes(each.title) && each.means.some((mean) => mean?.censored),
@@ -100,6 +106,7 @@ export function variantTables(
     tables: parts.map(render),
     notes: [
       left > 0 ? `${left} more rows are in the report.` : '',
+      costs.size === 1 && cost ? `Cost per year: ${formatFigure('money', cost)} for every variant.` : '',
       data.requirements && `Required: ${data.requirements}.`,
       isBrief ? ofBounds : picture.caption,
     ],

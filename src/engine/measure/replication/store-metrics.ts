@@ -16,7 +16,11 @@ const COPY_METRICS = {
     ...titled('lag of a replica in a snapshot loop', 'count', 'lower'),
     of: (run: { readonly snapshotLag?: number }): number => run.snapshotLag ?? 0,
   },
-  staleReads: { ...titled('reads that missed an acknowledged write', 'share', 'lower'), perKey: true },
+  staleReads: {
+    ...titled('reads that missed an acknowledged write', 'share', 'lower'),
+    summaryLabel: 'Stale reads',
+    perKey: true,
+  },
   versionsBehind: titled('most writes that a read missed', 'count', 'lower'),
   secondsBehind: titled('largest staleness of a read', 'seconds', 'lower'),
   singleCopySeconds: titled('time with one copy at most', 'seconds', 'lower'),

@@ -68,7 +68,7 @@ export function addLatency(layout: OverviewLayout, course: LatencyCourse): void 
   if (!varies(windows)) {
     const values = overall && `: median ${formatSeconds(overall.p50)}, p99 ${formatSeconds(overall.p99)}`;
     const hasLosses = layout.view.requests.some(({ lost }) => lost > 0);
-    layout.addLine('Latency', `steady${hasLosses ? ' for the answers' : ''}${values ?? ''}`);
+    layout.addLine('Latency', `steady${hasLosses ? ' answers' : ''}${values ?? ''}`);
     return;
   }
   const most = roundUp(Math.max(1e-6, ...windows.map(({ p99 }) => p99)));

@@ -130,9 +130,9 @@ export function addLosses(layout: OverviewLayout, isByTime: boolean): void {
   const { requests, countsProbes, probes = [] } = layout.view;
   if (requests.length === 0) return;
   const rows = [
-    ...(isByTime && probesDiffer(layout.view) ? [{ mark: 'harm', title: 'Lost probes', bins: probes } as const] : []),
+    ...(isByTime && probesDiffer(layout.view) ? [{ mark: 'harm', title: 'Failed probes', bins: probes } as const] : []),
     // The exported marks `lost` add up to the requests that the result counts as lost.
-    { mark: 'lost', title: countsProbes ? 'Lost probes' : 'Lost requests', bins: requests } as const,
+    { mark: 'lost', title: countsProbes ? 'Failed probes' : 'Failed requests', bins: requests } as const,
   ];
   for (const [i, { mark, title, bins }] of rows.entries()) {
     const lossy = bins.flatMap(({ lost, ended, ...span }, j) => {

@@ -14,9 +14,9 @@ export const batchFamily: MetricFamily<RunBatch, BatchSummary> = {
   metrics: {
     submitted: means('count', 'neither'),
     finished: means('count', 'higher'),
-    failed: means('count', 'lower'),
+    failed: { ...means('count', 'lower'), summaryLabel: 'Failed jobs' },
     unfinished: { ...means('count', 'lower'), of: ({ submitted, finished, failed }) => submitted - finished - failed },
-    late: means('count', 'lower'),
+    late: { ...means('count', 'lower'), summaryLabel: 'Late jobs' },
     preemptions: means('count', 'lower'),
     copies: means('count', 'neither'),
     taskFailures: means('count', 'lower'),

@@ -28,7 +28,7 @@ export interface RunCache {
 }
 
 const METRICS = {
-  hitRate: titled('hit rate', 'share', 'higher'),
+  hitRate: { ...titled('hit rate', 'share', 'higher'), summaryLabel: 'Hit rate' },
   offload: titled('kept from the origin', 'share', 'higher'),
   readRate: titled('reads', 'per second', 'neither'),
   originRate: titled('origin load', 'per second', 'lower'),
@@ -36,7 +36,7 @@ const METRICS = {
   evictionRate: titled('evictions', 'per second', 'lower'),
   coalesced: titled('coalesced misses', 'share', 'neither'),
   expiredReads: titled('served after expiry', 'share', 'neither'),
-  staleReads: titled('stale reads', 'share', 'lower'),
+  staleReads: { ...titled('stale reads', 'share', 'lower'), summaryLabel: 'Stale reads' },
   staleAge: titled('staleness, mean', 'seconds', 'lower'),
   maxStaleAge: titled('staleness, worst', 'seconds', 'lower'),
   coldStarts: titled('cold starts', 'count', 'lower'),

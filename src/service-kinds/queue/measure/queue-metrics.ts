@@ -179,9 +179,9 @@ const CAUSES_SHOWN = 5;
 function notes(queue: string, { misses = [] }: QueueSummary): string[] {
   const causes = misses.slice(0, CAUSES_SHOWN).map(({ service, cause, source, sourceKind, count }) => {
     const share = Number(((100 * count) / total(misses)).toPrecision(3));
-    return `${share} % ${service}, ${cause}${sourceKind === 'none' ? '' : ` (during ${source})`}`;
+    return `${share} % by ${cause} at ${service}${sourceKind === 'none' ? '' : `, during ${source}`}`;
   });
-  return causes.length === 0 ? [] : [`Why messages of ${queue} missed the objective: ${causes.join('; ')}.`];
+  return causes.length === 0 ? [] : [`Late or failed messages (${queue}): ${causes.join('; ')}.`];
 }
 
 const meanOf = (summary: QueueSummary, metric: string): number =>

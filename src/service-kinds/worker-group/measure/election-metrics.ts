@@ -61,11 +61,13 @@ export const electionFamily: MetricFamily<RunElection, ElectionSummary> = {
     elections: means('count', 'lower'),
     leaderless: {
       ...titled('time without a leader', 'seconds', 'lower'),
+      summaryLabel: 'Time without a leader',
       ranks: true,
       of: ({ leaderlessSeconds }) => leaderlessSeconds,
     },
     twoLeaders: {
       ...titled('time with two leaders', 'seconds', 'lower'),
+      summaryLabel: 'Time with two leaders',
       of: ({ twoLeadersSeconds }) => twoLeadersSeconds,
     },
     writes: means('count', 'higher'),
@@ -74,7 +76,7 @@ export const electionFamily: MetricFamily<RunElection, ElectionSummary> = {
       ...means('count', 'lower'),
       ranks: true,
       isLostData: true,
-      harmTitle: 'Overwrites by a deposed leader',
+      summaryLabel: 'Overwrites by a deposed leader',
     },
     takeover: { ...TIMES, title: 'takeover time' },
   },

@@ -19,9 +19,9 @@ export const workerGroupReport: KindReport = {
       const columns: TableColumn<(typeof groups)[number]>[] = [
         ['Leaders', 'group', ({ name }) => name],
         ['elected', 'elections', ({ elections }) => count(elections.mean)],
-        ['none', 'without a leader', ({ leaderless }) => formatSeconds(scaleMean(leaderless.mean))],
-        ['two', 'two leaders', ({ twoLeaders }) => formatSeconds(scaleMean(twoLeaders.mean)), 'optional'],
-        ['after crash', null, ({ takeover }) => (takeover.count === 0 ? '' : timeText(takeover, 'mean'))],
+        ['no leader', 'without a leader', ({ leaderless }) => formatSeconds(scaleMean(leaderless.mean))],
+        ['two leaders', 'two leaders', ({ twoLeaders }) => formatSeconds(scaleMean(twoLeaders.mean)), 'optional'],
+        ['takeover', null, ({ takeover }) => (takeover.count === 0 ? '' : timeText(takeover, 'mean'))],
         ['writes', 'writes', ({ writes }) => count(writes.mean)],
         ['refused', 'rejected by fencing', ({ refusedWrites }) => count(refusedWrites.mean), 'optional'],
         ['stale', 'stale writes', ({ staleWrites }) => count(staleWrites.mean)],
