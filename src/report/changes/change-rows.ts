@@ -1,10 +1,9 @@
 /** The ranking of named changes in words, as the terminal, the page and the chart show it. */
 
-import { nines } from '../../core/statistics/nines.ts';
 import type { ChangeRanking, Comparison, Interval, RankedChange } from '../../simulation/compare/comparison.ts';
 import { goalFirst } from '../../simulation/compare/goal/cheapest-changes.ts';
 import { lowerCased } from '../comparison/picture-view.ts';
-import { formatCount, formatFigure, formatSpread } from '../format.ts';
+import { formatAvailability, formatCount, formatFigure, formatSpread } from '../format.ts';
 import { metricTitle } from '../metric-title.ts';
 
 export type ChangeVerdict = 'better' | 'worse' | 'not significant' | 'no effect seen' | 'not measured';
@@ -76,8 +75,7 @@ function commonFormat(ranking: ChangeRanking): (gain: number) => string {
   return (gain) => `${gain < 0 ? '−' : ''}${Number(Number(Math.abs(gain / size).toPrecision(3)).toFixed(4))} ${name}`;
 }
 
-const ninesOf = (availability: Interval | null): string =>
-  availability === null ? '—' : availability.mean >= 1 ? '∞' : nines(availability.mean).toFixed(2);
+const availabilityText = (value: Interval | null): string => (value === null ? '—' : formatAvailability(value.mean));
 
 export const hasGoal = ({ ranked }: ChangeRanking): boolean => ranked.some(({ goal }) => goal);
 
@@ -85,21 +83,25 @@ export const goalCell = ({ toGoal }: ChangeRanking, { goal, variant }: RankedCha
   goal === 'met' && toGoal?.met.includes(variant) === false ? 'met, with side effects' : (goal ?? '—');
 
 /** A header and a row for each change, in the order of `goalFirst`. */
-export function changeTable(ranking: ChangeRanking, { variants }: Pick<Comparison, 'variants'>): string[][] {
+export function changeTable(
+  ranking: ChangeRanking,
+  { variants }: Pick<Comparison, 'variants'>,
+  isBrief = false,
+): string[][] {
   const format = commonFormat(ranking);
-  const hasNines = ranking.quantity !== 'metric';
+  const hasAvailability = ranking.quantity !== 'metric';
   const changes = goalFirst(ranking.ranked, ranking);
   const prices = changes.map((change) => costPerHourSaved(ranking, change));
-  const hasPrices = prices.some((price) => price !== null);
+  const hasPrices = !isBrief && prices.some((price) => price !== null);
   const saved = ranking.quantity === 'metric' ? 'gain' : 'downtime saved';
   return [
     [
       'change',
       'added cost a year',
       saved,
-      '95 % interval',
+      ...(isBrief ? [] : ['95 % interval']),
       'significant',
-      ...(hasNines ? ['nines'] : []),
+      ...(hasAvailability ? ['availability'] : []),
       ...(hasPrices ? ['per hour saved'] : []),
       ...(hasGoal(ranking) ? ['goal'] : []),
     ],
@@ -107,9 +109,9 @@ export function changeTable(ranking: ChangeRanking, { variants }: Pick<Compariso
       change.name,
       formatCostAdded(change),
       change.gain === null ? '—' : format(change.gain.mean),
-      change.gain?.ci95?.map(format).join(' to ') ?? '',
+      ...(isBrief ? [] : [change.gain?.ci95?.map(format).join(' to ') ?? '']),
       significance(change),
-      ...(hasNines ? [ninesOf(variants[change.variant].means[0])] : []),
+      ...(hasAvailability ? [availabilityText(variants[change.variant].means[0])] : []),
       ...(hasPrices ? [prices[i] === null ? '' : formatDollars(prices[i])] : []),
       ...(hasGoal(ranking) ? [goalCell(ranking, change)] : []),
     ]),

@@ -142,6 +142,7 @@ export function chartData(comparison: Comparison): ChartData {
         )
       : expectations.flatMap(({ requirement }) => (requirement?.metric === name ? requirement.unmetBy : []));
   const names = metrics.map(({ name }) => name);
+  const labelled = names.flatMap((name, metric) => (findMetric(name)?.metric.summaryLabel ? metric : []));
   const styles = stylesOf(comparison, standings);
   const isRanked =
     changes === undefined && goal === undefined && hasBest(comparison, metricIndex(comparison, pictured));
@@ -184,7 +185,7 @@ export function chartData(comparison: Comparison): ChartData {
     metrics: metrics.map(describe),
     pictured: metricIndex(comparison, pictured),
     hasDefaultMetrics: comparison.hasDefaultMetrics,
-    sides: sideMetrics(comparison),
+    sides: [...new Set([...sideMetrics(comparison), ...(comparison.hasDefaultMetrics ? labelled : [])])],
     requirements: unmet.size > 0 ? requirementsText(comparison) : '',
     goal: goal &&
       boundaries && {

@@ -96,8 +96,12 @@ function sideEffects(comparison: Comparison): string[] {
     const [own, other] = valuesOf(comparison, metric, [winner.variant, rival]);
     return `Side effect on ${lowerCased(titleOf(comparison, metric))}: ${own} instead of ${other}.`;
   });
-  const missed = winner.missed.filter((expression) => remedies || expression !== UNBROKEN.expression);
-  return [...missed.map((expression) => `It misses: ${plain(expression, TEXT_MAX)}.`), ...effects];
+  const missed = winner.missed.filter((expression) =>
+    expression === UNBROKEN.expression
+      ? remedies
+      : !comparison.goal?.parts.some((part) => part.expression === expression),
+  );
+  return [...missed.map((expression) => `Still missed: ${plain(expression, TEXT_MAX)}.`), ...effects];
 }
 
 /** The candidates for remedies mostly have the harms of the scenario, so only those of the best one are said. */

@@ -18,7 +18,7 @@ const LABELS_MAX = 4;
 const SHORTAGES: Readonly<Record<string, string | undefined>> = {
   overload: 'is overloaded',
   'bandwidth saturated': 'has too little bandwidth',
-  'all slots busy': 'has too few request slots',
+  'all slots busy': 'has no free request slot',
   'queue full': 'has too short a queue',
   'queue timeout': 'makes requests wait for longer than its queue timeout',
   'rate limit': 'has too low a rate limit',
@@ -146,8 +146,11 @@ export const unlessClose = (text: string, isClose: boolean | undefined): string 
 /** What happens without a cause. Empty if that was not measured. */
 export function withoutText({ form, without, isClose }: CauseFinding, basis: CounterfactualBasis): string {
   if (without === undefined) return unlessClose('', isClose);
-  const outcome = outcomeText(without, basis, !without.isBound ? '' : form === 'either' ? 'at most ' : 'at least ');
-  return unlessClose(form === 'either' || form === 'together' ? `${outcome} if one is removed` : outcome, isClose);
+  if (form === 'either' && !without.collapses) return unlessClose('each alone is enough', isClose);
+  return unlessClose(
+    outcomeText(without, basis, !without.isBound ? '' : form === 'either' ? 'at most ' : 'at least '),
+    isClose,
+  );
 }
 
 /** What a source that is no cause did. */

@@ -103,7 +103,8 @@ const titled = (kind: 'text' | 'number', ...titles: string[]): ReportTable['colu
 export function causeTables(findings: RunFindings, result: Result, isBrief: boolean): ReportTable[] {
   const { causeMeasure, harms, otherSources, settings } = findings;
   const basis = basisOf(findings, result);
-  const causes = listedCauses(findings, result);
+  const causes = listedCauses(findings, result).filter(({ share }) => !isBrief || share >= LISTED.share);
+  const hasCombination = findings.causes.some(({ form, share }) => form === 'together' && share >= LISTED.share);
   const hasShares = causes.length > 1 || causeMeasure !== harms[0]?.measure;
   const others = otherSources
     .filter(({ form }) => !isBrief || form !== 'no effect')
@@ -136,7 +137,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
       [
         ...titled('text', 'Cause', 'Effect', 'When'),
         ...titled('number', 'How often', 'Each', amountTitle(findings, result), 'Share'),
-        ...titled('text', `Without it${ofOneSeed}`),
+        ...titled('text', `Without ${hasCombination ? 'any one of them' : 'it'}${ofOneSeed}`),
       ],
       rows,
     ),

@@ -30,7 +30,7 @@ export function wordsOfMeasure(measure: LossMeasure): MeasureWords {
   const declared = findMetric(measure)?.metric;
   if (declared?.isLostData) return { title: 'Lost data', less: 'less lost data', none: 'no lost data' };
   return declared !== undefined || measure === 'objective.badRequests'
-    ? { title: 'Late or failed', less: 'fewer late or failed', none: 'none late or failed' }
+    ? { title: 'Late or failed', less: 'fewer late or failed', none: 'objective met' }
     : { title: 'Excess', less: 'less excess', none: 'expectation met' };
 }
 

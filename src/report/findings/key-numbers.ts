@@ -8,6 +8,7 @@ import type { Result } from '../../engine/measure/result.ts';
 import { quantileTexts } from '../format.ts';
 import { ninesOf } from '../pictures/quantity-scale.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
+import { wholePercent } from './cause-messages.ts';
 import type { RunFindings } from './findings.ts';
 import { answerNumber, countPerPeriod, declaredNumbers, harmNumber, periodText, workNumber } from './harm-messages.ts';
 import type { KeyNumber } from './key-number.ts';
@@ -63,7 +64,13 @@ function availabilityNumbers(
   const hasUsers = summary.system?.clients.some(({ probe }) => !probe) ?? true;
   return [
     isAnswer ? interval : numberOf(measure),
-    hasOwnCause ? { label: 'Failures occurred', value: largest.name } : undefined,
+    hasOwnCause
+      ? {
+          label: 'Failures occurred',
+          value: largest.name,
+          note: availabilityCauses.length > 1 ? `${wholePercent(largest.share)} of them` : undefined,
+        }
+      : undefined,
     hasUsers ? numberOf(measure === 'time' ? 'requests' : 'time') : undefined,
   ];
 }
@@ -208,6 +215,7 @@ export const keyNumbers = (findings: RunFindings, result: Result): KeyNumber[] =
     budgetNumber(findings, result),
     ...eventNumbers(findings, result),
     ...incidentNumbers(findings, result),
-    latencyNumber(result),
+    // The time to enqueue a message would be taken for that of the objective.
+    findings.harms[0]?.objective && findings.harms[0].service ? undefined : latencyNumber(result),
     ...loadNumbers(findings.load, result),
   ].filter((number): number is KeyNumber => Boolean(number?.value));

@@ -40,7 +40,7 @@ export function settingCells(setting: SettingCause, basis: CounterfactualBasis, 
   // A system that recovers, or keeps its data, may still lose many requests.
   const hasRest = !relaxed.collapses && (lowersAvailability || basis.measure === FINAL_FAILURES.requests);
   const rest = hasRest
-    ? `, ${lowersAvailability ? 'but ' : ''}${roughPercent(1 - relaxed.availability)} fail overall`
+    ? `, ${lowersAvailability ? 'but failures rise to' : 'total failures'} ${roughPercent(1 - relaxed.availability)}`
     : '';
   return [
     Object.entries(values)

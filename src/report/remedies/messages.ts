@@ -23,7 +23,7 @@ export const GROUP_TITLES: Readonly<Record<ShownGroup, string>> = {
   'meets goal': 'Meet the goal, cheapest first',
   remedy: 'Remedies',
   unconfirmed: 'Gains that may be chance',
-  'redefines success': 'Gains that redefine success',
+  'redefines success': 'Gains by accepting worse answers',
   'assumes faster people': 'Gains that assume faster people',
   'no gain': 'No gain',
   harm: 'Harm',

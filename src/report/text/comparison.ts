@@ -1,6 +1,7 @@
 /** A comparison in a terminal: the answer of its page, and the values of its first picture as a table. */
 
-import type { ChangeRanking, Comparison } from '../../simulation/compare/comparison.ts';
+import { findMetric } from '../../engine/measure/metric-families.ts';
+import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { baselineSentence, changeTable, methodNote } from '../changes/change-rows.ts';
 import { answerOf, unfinishedText } from '../comparison/headline.ts';
 import {
@@ -51,7 +52,15 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
   ];
   if (remedies !== undefined)
     return joinSections([...head, ...remedySections(comparison, remedies, paint, width, isBrief)]);
-  const hasValues = changes === undefined || (!isBrief && metrics.filter(({ asked }) => asked).length > 2);
+  // A default metric may hide what the changes are for, such as late jobs.
+  const hasOtherHarm =
+    comparison.hasDefaultMetrics &&
+    metrics.some(
+      ({ name, better }, i) =>
+        better === 'lower' && findMetric(name)?.metric.summaryLabel && comparison.variants[0].means[i]?.mean,
+    );
+  const hasValues =
+    changes === undefined || hasOtherHarm || (!isBrief && metrics.filter(({ asked }) => asked).length > 2);
   const values = hasValues ? variantTables(comparison, paint, width, isBrief) : { tables: [], notes: [] };
   const method = isBrief
     ? [comparison.seeds.length > 1 && 'Confidence level: 95 %.', '--full shows more.']
@@ -61,7 +70,7 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
       ];
   return joinSections([
     ...head,
-    changes ? changeSection(changes, comparison, paint, width) : [],
+    changes ? changeSection(changeTable(changes, comparison, isBrief), paint, width) : [],
     ...values.tables,
     painted(
       'dim',
@@ -73,8 +82,7 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
   ]);
 }
 
-function changeSection(ranking: ChangeRanking, comparison: Comparison, paint: Paint, width: number): string[] {
-  const [titles, ...rows] = changeTable(ranking, comparison);
+function changeSection([titles, ...rows]: string[][], paint: Paint, width: number): string[] {
   const columns = titles.map((title, i) => ({ title: capitalized(title), kind: i === 0 ? 'text' : 'number' }) as const);
   return fittedTable({ columns, rows }, paint, width);
 }
