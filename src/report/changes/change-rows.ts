@@ -97,7 +97,7 @@ export function changeTable(
   return [
     [
       'change',
-      'added cost a year',
+      'added yearly cost',
       saved,
       ...(isBrief ? [] : ['95 % interval']),
       'significant',

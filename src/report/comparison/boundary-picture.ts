@@ -76,7 +76,7 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
       ? 'Thin lines reach over undecided values.'
       : '',
     lengths: { title: `${swept.title} at the boundary of the goal`, unit: swept.quantity?.unit ?? 'number' },
-    columns: ['Undecided', 'Goal missed at', 'Cost per year'],
+    columns: ['Undecided', 'Values that fail', 'Cost per year'],
     groups: [{ title: '', bars }],
   };
 }

@@ -137,7 +137,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
       [
         ...titled('text', 'Cause', 'Effect', 'When'),
         ...titled('number', 'How often', 'Each', amountTitle(findings, result), 'Share'),
-        ...titled('text', `Without ${hasCombination ? 'any one of them' : 'it'}${ofOneSeed}`),
+        ...titled('text', `${hasCombination ? 'With one removed' : 'Without it'}${ofOneSeed}`),
       ],
       rows,
     ),

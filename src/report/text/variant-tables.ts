@@ -7,7 +7,7 @@ import { boundaryTable } from '../comparison/boundary-picture.ts';
 import { chartData } from '../comparison/chart-data.ts';
 import { comparedMetric } from '../comparison/compared-metric.ts';
 import { tablePicture } from '../comparison/metric-picture.ts';
-import { lowerCased, variedOf, viewOfShape } from '../comparison/picture-view.ts';
+import { variedOf, viewOfShape } from '../comparison/picture-view.ts';
 import { formatFigure } from '../format.ts';
 import type { PictureBar, SideValue, TablePicture } from '../pictures/picture.ts';
 import { fittedTable, type Paint, type Section } from './typeset.ts';
@@ -57,11 +57,10 @@ export function variantTables(
   );
   const { title, bad } = data.metrics[data.pictured];
   const answer = [
-    column(
-      swept === undefined ? title : `Goal met (${lowerCased(data.axes[swept].title)})`,
-      'number',
-      ({ text, variant }) => ({ text, tone: !boundaries && bad.includes(variant) ? 'bad' : undefined }),
-    ),
+    column(swept === undefined ? title : data.axes[swept].title, 'number', ({ text, variant }) => ({
+      text,
+      tone: !boundaries && bad.includes(variant) ? 'bad' : undefined,
+    })),
     column('95 % interval', 'number', ({ margin, variant }) =>
       !isBrief || data.variants[variant].goal === 'undecided' ? margin.slice(1, -1) : '',
     ),

@@ -95,7 +95,7 @@ const metrics: MetricFamily<RunQueue, QueueSummary>['metrics'] = {
   rejected: counted('rejected', 'calls failed while full', 'lower'),
   rebalances: counted('rebalances', 'rebalances', 'lower'),
   attained: {
-    ...titled('objective attained', 'share', 'higher'),
+    ...titled('messages done in time', 'share', 'higher'),
     most: 1,
     ranks: true,
     estimated: { sum: 'missed', of: (missed, { judged }) => 1 - missed / judged },
