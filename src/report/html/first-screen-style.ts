@@ -57,6 +57,7 @@ ${hiddenExamples.join(', ')} { display: none; }
 .causes progress { grid-column: 1 / -1; margin-top: 0.2rem; }
 .columns > .measured { grid-column: 1 / -1; max-width: none; }
 .measured table { width: auto; margin-bottom: 0.6rem; }
+.measured :is(th, td) { padding-block: 0.2rem; line-height: 1.3; }
 .measured :is(th, td):not(.number) { white-space: normal; }
 .servers ol { display: grid; grid-template-columns: auto 1fr auto; gap: 0 0.7rem; align-items: center; }
 .servers li { display: contents; }
