@@ -66,10 +66,11 @@ export function listedCauses(findings: RunFindings, result: Result): ListedCause
   const shown = causes.length === notable.length + 1 ? causes : notable;
   const rest = causes.slice(shown.length);
   const total = (of: 'share' | 'amount'): number => rest.reduce((sum, cause) => sum + cause[of], 0);
-  const whenOf = ({ when }: CauseFinding): string | undefined =>
-    when && when.seed === result.overview?.seed
-      ? `${when.periods > 1 ? `${when.periods} times, worst ` : ''}${spanText(when)}`
-      : undefined;
+  const whenOf = ({ when, phases }: CauseFinding): string | undefined => {
+    if (when === undefined || when.seed !== result.overview?.seed) return undefined;
+    if (phases) return phases.map(spanText).join(', then ');
+    return `${when.periods > 1 ? `${when.periods} times, worst ` : ''}${spanText(when)}`;
+  };
   return [
     ...shown.map((cause) => ({
       ...cause,

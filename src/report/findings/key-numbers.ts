@@ -114,6 +114,9 @@ function budgetNumber({ harms }: RunFindings, { summary }: Result): MaybeNumber 
 /** Requests that began during a fault still fail after it. A harm outlasts its cause only from this share of the incident on. */
 const OUTLASTING_SHARE = 0.2;
 
+/** Probes see a partial outage as many short ones. The incident of the users counts if it is this many times as long. */
+const PARTIAL_OUTAGE = 2;
+
 const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
 
 const longestOf = <Span extends SecondsSpan>(spans: readonly Span[]): Span | undefined =>
@@ -167,7 +170,8 @@ function incidentNumbers(
   const isOfWorst = worst?.kind !== 'lost data' && worst?.kind !== 'violation' && worst?.service === undefined;
   const { longestIncident, recoverySeconds = 0, failure } = overviewFinalState ?? {};
   const ofProbes = longestOf(run.incidents);
-  const longest = availability?.measure === 'time' ? ofProbes : longestIncident;
+  const isPartial = ofProbes && longestIncident && lengthOf(longestIncident) > PARTIAL_OUTAGE * lengthOf(ofProbes);
+  const longest = availability?.measure === 'time' && !isPartial ? ofProbes : longestIncident;
   if (longest === undefined) return [];
   const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
   const value = lengthText(longest, isOpen);

@@ -64,7 +64,8 @@ export function causeLine(
   { rough, isEarly }: Result,
 ): string | undefined {
   const isOpen = rough?.isBound || (isEarly && causes[0]?.form === 'during');
-  return isOpen ? undefined : causeSentence(causes, causeMeasure === harms[0]?.measure ? '' : ' of failed requests');
+  const loss = causeMeasure === 'time' ? ' of downtime' : ' of failed requests';
+  return isOpen ? undefined : causeSentence(causes, causeMeasure === harms[0]?.measure ? '' : loss);
 }
 
 /** The warnings that follow the key numbers. `ofSections`: those of the tables further down. */

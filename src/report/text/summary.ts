@@ -7,7 +7,7 @@ import type {
   Result,
 } from '../../engine/measure/result.ts';
 import { isYearly } from '../findings/availability-finding.ts';
-import { causeTables, unmeasuredSentence } from '../findings/cause-tables.ts';
+import { causeTables, leaderByRequests, unmeasuredSentence } from '../findings/cause-tables.ts';
 import { findingsOf } from '../findings/findings.ts';
 import { answerLine, answerWarnings } from '../findings/messages.ts';
 import {
@@ -202,9 +202,11 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
     summary.violations > 0 ? [] : violationSection(result, paint, width, isBrief),
     painted('dim', `${method} ${unmeasuredSentence(findings, result) ?? ''}`.trimEnd()),
   ];
+  const byRequests = leaderByRequests(findings, result);
   if (!isBrief)
     return joinSections([
       ...head,
+      byRequests ? wrap(plain(byRequests, Infinity), width) : [],
       [...loadSection(findings, result, paint, width), ...painted('yellow', ...bottleneckSentences(summary))],
       availabilitySection(result, paint, width),
       servicesSection(summary, paint),
