@@ -72,7 +72,7 @@ describe('formatAvailability', () => {
 describe('the other formats', () => {
   it('group thousands and abbreviate millions', () => {
     expect(formatCount(999)).toBe('999');
-    expect(formatCount(1_234_567)).toBe('1 234 567');
+    expect(formatCount(1_234_567)).toBe('1,234,567');
     expect(formatCount(12_345_678)).toBe('12.3 M');
     expect(formatCount(1.56e9)).toBe('1.56 G');
     expect(formatCount(2.5)).toBe('2.5');

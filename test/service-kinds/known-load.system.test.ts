@@ -7,7 +7,7 @@ import type { LoadResource } from '../../src/engine/measure/result.ts';
 import { serviceKinds } from '../../src/engine/service-runtime/registry.ts';
 import { loadPlugins } from '../../src/host/plugins/load-plugins.ts';
 import { findingsOf, type LoadFinding } from '../../src/report/findings/findings.ts';
-import { loadClause, loadNumber } from '../../src/report/findings/load-messages.ts';
+import { loadClause, loadNumbers } from '../../src/report/findings/load-messages.ts';
 import '../../src/service-kinds/registry.ts';
 import type { RunOptions } from '../../src/simulation/run-scenario.ts';
 import { runText } from '../engine/measure/overview/run-text.ts';
@@ -22,7 +22,13 @@ function measure(text: string, seed = 1, options: RunOptions = {}) {
   const { load } = findingsOf(result);
   const finding = load.find(({ service }) => service === 's') as LoadFinding;
   const metric = (name: string): number => lookUpMetric(result.summary, name) as number;
-  return { run, metric, finding, clause: finding && loadClause(finding, result), number: loadNumber(load, result) };
+  return {
+    run,
+    metric,
+    finding,
+    clause: finding && loadClause(finding, result),
+    number: loadNumbers(load, result).at(0),
+  };
 }
 
 /** The use that the findings state for the servers that do the work. */
@@ -340,7 +346,7 @@ clients:
     const { number } = measure(`duration: 30s
 services: {s: {${RAFT}, instances: 3, cpu: {message: 20ms}, options: {maxEntriesPerMessage: 1}}}
 ${users('arrivals: {constant: 100/s}, mix: {write: 100%}')}`);
-    expect(number?.value).toMatch(/overloaded$/);
+    expect(number?.value).toBe('overloaded for 30 s');
   });
 });
 
@@ -352,12 +358,12 @@ ${users('arrivals: {constant: 10/s}')}
 faults: [{crash: s-2, ${time}}]`);
 
   it('is even if one server was down for a while', () => {
-    expect(withCrash('at: 20s, for: 30s').clause).toMatch(/^even at 2\d % CPU$/);
+    expect(withCrash('at: 20s, for: 30s').clause).toMatch(/^even, 2\d % CPU \(peak 40 %\)$/);
   });
 
   it('is not one server if the other was down throughout', () => {
     const { clause, number } = withCrash('at: 0s');
-    expect(clause).toMatch(/^only one of 2 servers ready, at (39|40) % CPU$/);
-    expect(number?.value).toBe('on 1 of 2 servers');
+    expect(clause).toMatch(/^1 of 2 servers ready, (39|40) % CPU( \(peak 40 %\))?$/);
+    expect(number?.value).toMatch(/^1 of 2 servers ready/);
   });
 });

@@ -83,7 +83,7 @@ clients:
     expect(service.bottleneck).toBe('bandwidth');
     expect(causes.lostRequests.rows[0]).toMatchObject({ service: 's', cause: 'bandwidth saturated' });
     expect(causes.lostRequests.rows[0].share).toBeGreaterThan(0.9);
-    expect(load).toMatch(/% of (its|their) bandwidth/);
+    expect(load).toMatch(/% bandwidth use/);
   });
 
   it.each(SYSTEMS)('has its use extrapolated for %s', (_, services, client) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findingsOf } from '../../src/report/findings/findings.ts';
-import { answerSentences } from '../../src/report/findings/messages.ts';
+import { answerLine } from '../../src/report/findings/messages.ts';
 import { renderHeader } from '../../src/report/html/header.ts';
 import { renderSummary } from '../../src/report/text/summary.ts';
 import { assembleResult } from '../../src/simulation/assemble-result.ts';
@@ -52,7 +52,7 @@ it('names the values to replace first, the gaps and the error budget in the term
   for (const text of [renderSummary(result, { color: false, width: 300, isBrief: true }), page]) {
     expect(text).toMatch(/Replace first: services.vendor.outages \(60.%\), faults.1.for \(30.%\), faults.kernel.for/);
     expect(text).toMatch(/No request reaches idle.*Left out: .*search/s);
-    expect(text).toMatch(/budget used/);
+    expect(text).toMatch(/Error budget.*\d+\s% used/);
   }
   expect(page).not.toContain('<b>');
 });
@@ -68,7 +68,7 @@ it('does not give nines as the answer if users reach less than half of the servi
       [{ result: run, wallSeconds: 0 }],
       about,
     );
-    return answerSentences(findingsOf(result), result)[0];
+    return answerLine(findingsOf(result), result);
   };
   expect(answerWith(1)).not.toContain('Users reach');
   expect(answerWith(2)).toMatch(

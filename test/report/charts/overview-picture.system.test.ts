@@ -132,7 +132,7 @@ services:
   web: {kind: pool, instances: 2, node: {cores: 1}, serviceTime: {constant: 20ms}}
 clients: {users: {target: api, arrivals: {constant: 30/s}}}`);
   expect(marksOf(result, 'heading').map(({ row, text }) => `${row}: ${text}`)).toEqual([
-    'Lost requests: none',
+    'Failed requests: none',
     expect.stringMatching(/^Latency: steady: median 2\d.* ms, p99 /),
     expect.stringMatching(/^api: 3 servers up, CPU /),
     'web: CPU of each server',
@@ -157,7 +157,7 @@ describe('the measure of the answer', () => {
       { metric: 'late', title: 'Late messages', bins: [{ startSeconds: 5, endSeconds: 6, amount: 30, of: 40 }] },
     ];
     const harmed = withOverview(result, { harms });
-    expect(textsOf(harmed, 'title').slice(0, 3)).toEqual(['Lost writes', 'Late messages', 'Lost probes']);
+    expect(textsOf(harmed, 'title').slice(0, 3)).toEqual(['Lost writes', 'Late messages', 'Failed probes']);
     expect(spansOf(harmed, 'amount')).toEqual([['Lost writes', '114', 20, 20]]);
     expect(textsOf(harmed, 'harm')).toEqual(['114', expect.stringMatching(/^75.* % \(30 of 40\)$/)]);
   });
@@ -179,9 +179,9 @@ clients:
   probes: {kind: probe, target: a, every: 1s, retry: none}
   users: {target: b, arrivals: {constant: 10/s}, retry: none}`).result,
         'title',
-      ).filter((title) => title?.startsWith('Lost'));
-    expect(titlesWith('{at: 40s, for: 2s}')).toEqual(['Lost probes', 'Lost requests']);
-    expect(titlesWith('{at: 10s, for: 19s}')).toEqual(['Lost requests']);
+      ).filter((title) => title?.startsWith('Failed'));
+    expect(titlesWith('{at: 40s, for: 2s}')).toEqual(['Failed probes', 'Failed requests']);
+    expect(titlesWith('{at: 10s, for: 19s}')).toEqual(['Failed requests']);
   });
 });
 

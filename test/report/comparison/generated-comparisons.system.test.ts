@@ -58,7 +58,7 @@ it('marks exactly the best choices of each condition, and says whether one of th
         (a) => leaders.filter((b) => keyOf(a, true) === keyOf(b, true)).length === conditions.size,
       );
       const { headline } = answerOf(comparison);
-      expect(headline.includes('winner changes')).toBe(leaders.length > 0 && !leadsInAll);
+      expect(headline.includes('The best choice depends on')).toBe(leaders.length > 0 && !leadsInAll);
       const texts = [900, 350].map((width) => drawPicture(picture, width).html);
       expect(texts + renderComparison(comparison, { color: false, width: 80 })).not.toMatch(
         /NaN|undefined|Infinity|="-\d[^"]*" height/,

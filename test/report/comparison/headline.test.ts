@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { answerOf, answerSentence } from '../../../src/report/comparison/headline.ts';
 import { around, BALANCER, beside, compare, P99, QUEUE, RATE } from './invented-runs.ts';
+import { tableText } from './table-text.ts';
 
 const answer = (...of: Parameters<typeof compare>): string => answerSentence(compare(...of));
+const table = (...of: Parameters<typeof compare>): string => tableText(compare(...of));
+const LOWEST = 'Lowest 99th-percentile latency';
 const [slow, quick, quickToo] = [around(0.2), around(0.1, 1), around(0.1, 2)];
 const AVAILABLE = {
   expression: 'availability.requests >= 99%',
@@ -13,13 +16,15 @@ const AVAILABLE = {
 
 describe('the answer with one choice', () => {
   it('names the best, against the worst', () => {
-    expect(answer([slow, quick, around(0.15)])).toMatch(
-      /^Best: “Maglev”\. 99th-percentile latency: 10\d ms, against 20\d ms for “Random”\.$/,
-    );
+    const rows = [slow, quick, around(0.15)];
+    expect(answer(rows)).toBe(`${LOWEST}: Maglev.`);
+    expect(table(rows)).toMatch(/\nMaglev \| 10\d ms \| best\nJump-hash \| 15\d ms\nRandom \| 20\d ms$/);
   });
 
   it('calls a significant lead within the margin a tie', () => {
-    expect(answer([slow, quick, around(0.103, 1)])).toMatch(/^Tied for best within 10 %: “Maglev” and/);
+    const rows = [slow, quick, around(0.103, 1)];
+    expect(answer(rows)).toBe(`${LOWEST}: 2 of 3 choices tie.`);
+    expect(table(rows)).toMatch(/\nMaglev .* tie\nJump-hash .* tie\n/);
   });
 
   it('calls a tie a tie, and says how its variants differ in another metric', () => {
@@ -28,27 +33,23 @@ describe('the answer with one choice', () => {
       beside(quick, { 'cost.perYear': 1 }),
       beside(quickToo, { 'cost.perYear': 9 }),
     ];
-    expect(answer(rows, { metrics: [P99, 'cost.perYear'] })).toMatch(
-      /^Tied for best within 10 %: “(Maglev|Jump-hash)” and “(Maglev|Jump-hash)”\. .* Cost per year: \$1 for “Maglev”, against \$9 for “Jump-hash”\.$/,
-    );
+    const text = table(rows, { metrics: [P99, 'cost.perYear'] });
+    expect(text).toMatch(/^Maglev .* tie \| \$1$/m);
+    expect(text).toMatch(/^Jump-hash .* tie \| \$9$/m);
   });
 
   it('finds no difference where there is none, and states that of a later metric as a fact', () => {
     const rows = [beside(quick, { 'cost.perYear': 1000 }), beside(quickToo, { 'cost.perYear': 2000 })];
-    expect(answer(rows, { axes: [BALANCER] })).toMatch(
-      /^Tied for best within 10 %: “b” and “a”\. 99th-percentile latency: 100 ms to 101 ms\.$/,
-    );
+    expect(answer(rows, { axes: [BALANCER] })).toBe(`${LOWEST}: all 2 choices tie.`);
     expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toBe(
-      '99th-percentile latency: the same within 10 % (100 ms to 101 ms). Cost per year: $1,000 for “a”, against $2,000 for “b”.',
+      '99th-percentile latency: the same within 10 % (100 ms to 101 ms). Lowest cost per year: Balancer = a.',
     );
   });
 
   it.each([2, 3, 5])('names a winner that is ahead by the same large amount with each of %i seeds', (count) => {
     const axes = [{ path: 'services.web.balancer', values: ['a', 'b', 'c', 'd', 'e', 'f'] }];
     const rows = [0.97, 0.77, 0.57, 0.37, 0.27, 0.17].map((time) => Array(count).fill({ 'availability.time': time }));
-    expect(answer(rows, { axes, metrics: ['availability.time'] })).toBe(
-      'Best: “a”. Availability by time: 97 %, against 17 % for “f”.',
-    );
+    expect(answer(rows, { axes, metrics: ['availability.time'] })).toBe('Highest availability by time: Balancer = a.');
   });
 
   it.each([
@@ -57,19 +58,18 @@ describe('the answer with one choice', () => {
       '{attempts: 3, budget: 10%}',
       '{attempts: 1}',
       'Retry: attempts = 3, budget = 10 %',
-      'Retry: attempts = 1',
+      'attempts = 1',
     ],
     ['services.web.balancer', '{ring-hash: {virtualNodes: 8}}', 'random', 'Ring-hash (virtual nodes = 8)', 'Random'],
-    ['services.web.healthChecks.every', '500ms', '8s', 'Health-check interval: 500 ms', '8 s'],
+    ['services.web.healthChecks.every', '500ms', '8s', 'Health-check interval = 500 ms', '8 s'],
   ])('puts the values of %s into words', (path, first, second, best, worst) => {
-    expect(answer([quick, slow], { axes: [{ path, values: [first, second] }] }).match(/(?<=“).*?(?=”)/g)).toEqual([
-      best,
-      worst,
-    ]);
+    const axes = [{ path, values: [first, second] }];
+    expect(answer([quick, slow], { axes })).toBe(`${LOWEST}: ${best}.`);
+    expect(table([quick, slow], { axes })).toContain(`\n${worst} | 200 ms`);
   });
 
   it.each([
-    [P99, /^Best: “b”.*; with “a”, it lies among the timeouts\.$/],
+    [P99, /^Lowest .*: Balancer = b\.$/],
     ['latency.web.call.mean', /^The variants cannot be ranked/],
   ])('does not let a short timeout win by %s', (metric, expected) => {
     const measured = compare(
@@ -79,6 +79,7 @@ describe('the answer with one choice', () => {
     const [first, second] = measured.variants;
     const variants = [{ ...first, means: [{ ...first.means[0]!, censored: true as const }] }, second];
     expect(answerSentence({ ...measured, variants })).toMatch(expected);
+    expect(tableText({ ...measured, variants })).toMatch(/^a \| ≥/m);
   });
 
   it('ranks nothing if nothing differs, or with one seed', () => {
@@ -89,59 +90,68 @@ describe('the answer with one choice', () => {
   it('calls nothing best where neither direction is better, nor among conditions', () => {
     const load = (of: readonly number[]): Record<string, number>[] => of.map((each) => ({ 'load.web.mean': each }));
     expect(answer([load(slow), load(quick)], { metrics: ['load.web.mean'], axes: [BALANCER] })).toMatch(
-      /: from 0\.\d+ for “b” to 0\.\d+ for “a”\.$/,
+      /^Mean requests per node: 0\.10\d to 0\.20\d\.$/,
     );
-    expect(answer([quick, slow], { axes: [RATE] })).toMatch(
-      /^99th-percentile latency: from 10\d ms for “Offered load: 1\/s” to/,
-    );
-    expect(answer([quick, slow], { axes: [{ ...RATE, role: 'choice' }] })).toMatch(/^Best: “Offered load: 1\/s”/);
+    expect(answer([quick, slow], { axes: [RATE] })).toMatch(/^99th-percentile latency: 10\d ms to 20\d ms\.$/);
+    expect(answer([quick, slow], { axes: [{ ...RATE, role: 'choice' }] })).toBe(`${LOWEST}: Offered load = 1/s.`);
   });
 });
 
 describe('the answer with several axes', () => {
+  const winners = (text: string) => text.match(/^\S+ \| \S+(?=.* best$)/gm);
+
   it('says that the winner changes with a condition, in either order of the axes', () => {
-    const expected = '99th-percentile latency: the winner changes with the offered load. Best: “b” at 1/s; “a” at 9/s.';
-    expect(answer([slow, around(1), quick, around(2)], { axes: [BALANCER, RATE] })).toContain(expected);
-    expect(answer([slow, quick, around(1), around(2)], { axes: [RATE, BALANCER] })).toContain(expected);
+    for (const comparison of [
+      compare([slow, around(1), quick, around(2)], { axes: [BALANCER, RATE] }),
+      compare([slow, quick, around(1), around(2)], { axes: [RATE, BALANCER] }),
+    ]) {
+      expect(answerSentence(comparison)).toBe('The best choice depends on: offered load.');
+      expect(winners(tableText(comparison))).toEqual(['1/s | b', '9/s | a']);
+    }
   });
 
-  it('gives the range of each winner along a sweep', () => {
+  it('marks each winner along a sweep', () => {
     const axes = [BALANCER, { ...RATE, values: ['9/s', '1/s', '5/s'] }];
-    expect(
-      answer(
-        [9, 1, 2, 7, 2, 3].map((mean) => around(mean)),
-        { axes },
-      ),
-    ).toContain('Best: “a” at 1/s to 5/s; “b” at 9/s.');
+    const rows = [9, 1, 2, 7, 2, 3].map((mean) => around(mean));
+    expect(winners(table(rows, { axes }))).toEqual(['9/s | b', '1/s | a', '5/s | a']);
   });
 
   it.each(['waitTime', 'endpoints.get.errors', 'availability', 'serviceTime.exponential'])(
     'takes %s for a condition',
     (key) => {
       const axes = [BALANCER, { path: `services.web.${key}`, values: ['1', '2'] }];
-      expect(answer([slow, around(2), quick, around(1)], { axes })).toMatch(/^Best in every case/);
+      expect(answer([slow, around(2), quick, around(1)], { axes })).toBe(`${LOWEST}: Balancer = b, in every case.`);
     },
   );
 
-  it('names a choice that leads everywhere, with the condition in which that matters most', () => {
+  it('names a choice that leads everywhere', () => {
     const axes = [BALANCER, RATE];
-    expect(answer([slow, around(3), quick, around(1.5)], { axes })).toMatch(
-      /^Best in every case: “b”\. .* \(offered load: 9\/s\): 1\.5\d s, against 3\.0\d s for “a”\.$/,
+    expect(answer([slow, around(3), quick, around(1.5)], { axes })).toBe(`${LOWEST}: Balancer = b, in every case.`);
+    expect(answer([quickToo, around(2), quick, around(1)], { axes })).toBe(
+      `${LOWEST}: Balancer = b, alone or tied, in every case.`,
     );
-    expect(answer([quickToo, around(2), quick, around(1)], { axes })).toMatch(/^Best or tied in every case: “b”/);
   });
 
   it('names the best combination of two choices, or what a tie has in common', () => {
     const axes = [BALANCER, QUEUE];
-    expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toMatch(/^Best: “b \+ LIFO”/);
-    expect(answer([slow, quick, slow, quickToo], { axes })).toMatch(/^Best: “LIFO”, with any setting of “Balancer”/);
-    expect(answer([slow, quick, quick, quickToo], { axes })).toMatch(/^Tied for best within 10 %: all but “a \+ FIFO”/);
+    expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toBe(`${LOWEST}: Balancer = b, LIFO.`);
+    expect(answer([slow, quick, slow, quickToo], { axes })).toBe(`${LOWEST}: LIFO.`);
+    expect(answer([slow, quick, quick, quickToo], { axes })).toBe(`${LOWEST}: 3 of 4 choices tie.`);
   });
 
-  it('moves its numbers out of a headline that would be too long', () => {
-    const long = { ...BALANCER, names: ['a'.repeat(40), 'b'.repeat(40)] };
-    const { headline, details } = answerOf(compare([slow, around(2), quick, around(1)], { axes: [long, RATE] }));
-    expect([headline.length < 80, details]).toEqual([true, [expect.stringContaining('against')]]);
+  it('has a column for each axis, with the conditions first', () => {
+    const rows = [1, 2, 3, 4, 5, 6, 7, 8].map((seconds) => [seconds, seconds, seconds]);
+    expect(table(rows, { axes: [BALANCER, QUEUE, RATE] }).split('\n')).toEqual([
+      'Offered load | Balancer | Queue | 99th-percentile latency',
+      '1/s | a | FIFO | 1 s | best',
+      '1/s | a | LIFO | 3 s',
+      '1/s | b | FIFO | 5 s',
+      '1/s | b | LIFO | 7 s',
+      '9/s | a | FIFO | 2 s | best',
+      '9/s | a | LIFO | 4 s',
+      '9/s | b | FIFO | 6 s',
+      '9/s | b | LIFO | 8 s',
+    ]);
   });
 });
 
@@ -153,9 +163,9 @@ describe('requirements and harms', () => {
 
   it('keep a variant that misses a requirement from being the best, unless the expectation is none', () => {
     const lossy = rows({ 'availability.requests': 0.9 });
-    expect(answer(lossy, { expect: [AVAILABLE] })).toMatch(/^Best within the requirements: “Maglev”/);
-    expect(answer(lossy, { expect: [AVAILABLE], disqualify: false })).toMatch(/^Best: “Random”/);
-    expect(answer(lossy, { expect: [{ ...AVAILABLE, operator: '<' }] })).toMatch(/^Best: “Random”/);
+    expect(answer(lossy, { expect: [AVAILABLE] })).toBe(`${LOWEST} within the requirements: Maglev.`);
+    expect(answer(lossy, { expect: [AVAILABLE], disqualify: false })).toBe(`${LOWEST}: Random.`);
+    expect(answer(lossy, { expect: [{ ...AVAILABLE, operator: '<' }] })).toBe(`${LOWEST}: Random.`);
     expect(
       answer(lossy, {
         expect: [{ ...AVAILABLE, expression: 'availability.requests > 100%', operator: '>', value: 1 }],
@@ -164,17 +174,19 @@ describe('requirements and harms', () => {
   });
 
   it('name a variant that would be better but is ruled out', () => {
-    const { details } = answerOf(compare(rows({ 'availability.requests': 0.9 }), { expect: [AVAILABLE] }));
-    expect(details.at(-1)).toMatch(/^“Random” has 10\d ms, but is ruled out: availability by request 90 %\.$/);
+    expect(table(rows({ 'availability.requests': 0.9 }), { expect: [AVAILABLE] })).toMatch(
+      /^Random \| 10\d ms \| ruled out \| 90 %$/m,
+    );
   });
 
   it('always show violations and lost writes', () => {
-    expect(answer(rows({ violations: 1 }), { disqualify: false })).toMatch(
-      /^Best within the requirements: “Maglev”.* An invariant is violated by “Random”\.$/,
+    expect(answer(rows({ violations: 1 }), { disqualify: false })).toBe(
+      `${LOWEST} within the requirements: Maglev. Violates an invariant: Random.`,
     );
-    expect(answer(rows({ 'stores.store.lostWrites': 2 }))).toMatch(
-      /^Best, but with lost data: “Random”.* for “Maglev”, which lost no data\. Acknowledged writes lost: 2 per run with “Random”\.$/,
+    expect(answer(rows({ 'stores.store.lostWrites': 2 }))).toBe(
+      `${LOWEST}: Random, but with lost data. Loses data: Random.`,
     );
+    expect(table(rows({ 'stores.store.lostWrites': 2 }))).toMatch(/writes lost.*\nRandom .* \| 2\nMaglev .* \| 0\n/);
   });
 
   it('name a choice once if it loses writes in every condition', () => {
@@ -184,9 +196,7 @@ describe('requirements and harms', () => {
       { ...BALANCER, values: ['random', 'maglev'] },
       { ...RATE, values: ['10/s', '20/s'] },
     ];
-    expect(answerOf(compare([lossy, lossy, safe, safe], { axes })).caveat).toBe(
-      'Acknowledged writes lost: 2 per run with “Random”.',
-    );
+    expect(answerOf(compare([lossy, lossy, safe, safe], { axes })).caveat).toBe('Loses data: Random.');
   });
 
   it('have the price of a choice that wins only in the conditions with the smaller gap', () => {
@@ -196,37 +206,32 @@ describe('requirements and harms', () => {
       { ...BALANCER, values: ['random', 'maglev'] },
       { ...RATE, values: ['10/s', '20/s'] },
     ];
-    expect(answerOf(compare(runs, { axes })).caveat).toMatch(
-      /^The catch of “Random” \(.*10\/s\): cost per year \$3,000, against \$1,000/,
-    );
+    expect(table(runs, { axes })).toMatch(/^10\/s \| Random .* best \| \$3,000\n10\/s \| Maglev .* \$1,000$/m);
   });
 
   it('have the price that all variants of a tie share', () => {
     const [dear, cheap] = [{ 'cost.perYear': 3000 }, { 'cost.perYear': 1000 }];
-    const caveatWith = (second: typeof dear): string =>
-      answerOf(compare([beside(quick, dear), beside(quickToo, second), beside(slow, cheap)])).caveat;
-    expect(caveatWith(dear)).toMatch(/^The catch of the best: cost per year \$3,000, against \$1,000 for /);
-    expect(caveatWith(cheap)).toBe('');
+    expect(table([beside(quick, dear), beside(quickToo, dear), beside(slow, cheap)])).toMatch(
+      /Cost per year(\n.* tie \| \$3,000){2}\nJump-hash .* \$1,000$/,
+    );
   });
 
-  it('give the gain and the catch against the same variant', () => {
+  it('give the value and the price of a variant in one row', () => {
     const priced = [
       [quick, 3000],
       [around(0.15), 1000],
       [slow, 2000],
     ] as const;
-    const { headline, caveat } = answerOf(
-      compare(priced.map(([runs, cost]) => beside(runs, { 'cost.perYear': cost }))),
+    expect(table(priced.map(([runs, cost]) => beside(runs, { 'cost.perYear': cost })))).toMatch(
+      /^Maglev \| 15\d ms \| \$1,000$/m,
     );
-    expect(headline).toMatch(/against 15\d ms for “Maglev”\.$/);
-    expect(caveat).toMatch(/against \$1,000 for “Maglev”\.$/);
   });
 
-  it('have the catch in availability or cost, although neither was requested', () => {
-    expect(answerOf(compare(rows({ 'availability.requests': 0.74 }))).caveat).toBe(
-      'The catch of “Random”: availability by request 74 %, against 100 % for “Maglev”.',
+  it('have a column for availability or cost, although neither was requested', () => {
+    expect(table(rows({ 'availability.requests': 0.74 }))).toMatch(
+      /Availability by request\nRandom .* 74 %\nMaglev .* 100 %\n/,
     );
-    expect(answerOf(compare(rows({ 'cost.perYear': 2000 }))).caveat).toContain('cost per year $2,000, against $1,000');
-    expect(answerOf(compare(rows({ 'cost.perYear': 500 }))).caveat).toBe('');
+    expect(table(rows({ 'cost.perYear': 2000 }))).toMatch(/Cost per year\nRandom .* \$2,000\nMaglev .* \$1,000\n/);
+    expect(table(rows({}))).not.toMatch(/Availability|Cost/);
   });
 });

@@ -73,7 +73,7 @@ describe('renderComparisonPage', () => {
 
   it('begins with its answer', async () => {
     const [header] = (await page('names by availability')).split('</header>');
-    expect(header).toMatch(/<p class="answer">Best: “raft with pre-vote”. Availability by time: 99.999\d+\s%/);
+    expect(header).toMatch(/<p class="answer">Highest availability by time: raft with pre-vote\./);
     expect(await page('one seed')).toContain('<p class="answer">One seed cannot rank the variants.');
   });
 

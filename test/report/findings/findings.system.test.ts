@@ -4,7 +4,7 @@ import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { causeName, wholePercent } from '../../../src/report/findings/cause-messages.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
 import { loadClause } from '../../../src/report/findings/load-messages.ts';
-import { answerSentences, spanText } from '../../../src/report/findings/messages.ts';
+import { answerLine, causeLine, spanText } from '../../../src/report/findings/messages.ts';
 import { roughSeconds } from '../../../src/report/findings/rounding.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { pool, runText } from '../../engine/measure/overview/run-text.ts';
@@ -23,11 +23,10 @@ describe('the findings of a run', () => {
 
   it("answer with the availability, and with the scenario's own fault that costs most", () => {
     const { time } = result.summary.availability;
-    const [availability, cause] = answerSentences(findings, result);
-    expect(availability).toBe(
-      `${(Math.floor(1000 * time!.mean + 1e-6) / 10).toFixed(1)} % available: down for ${roughSeconds((1 - time!.mean) * 100)} of 1 min 40 s.`,
+    expect(answerLine(findings, result)).toBe(
+      `${(Math.floor(1000 * time!.mean + 1e-6) / 10).toFixed(1)} % available: down for ${roughSeconds((1 - time!.mean) * 100)} in 1 min 40 s`,
     );
-    expect(cause).toMatch(/^(Largest c|C)ause: noisy neighbour/);
+    expect(causeLine(findings, result)).toMatch(/^(Largest c|C)ause: noisy neighbour/);
     expect(findings.causes[0].when?.startSeconds).toBeCloseTo(10, -1);
     expect(findings.causes.reduce((sum, { amount }) => sum + amount, 0)).toBeCloseTo(
       findings.availability!.downSeconds,
@@ -36,43 +35,45 @@ describe('the findings of a run', () => {
 
   it('say where and when the load was uneven', () => {
     expect(loadClause(findings.load[0], result)).toMatch(
-      /^uneven from \d+ s to .*: web-2 at (99|100) % CPU with up to \d+ requests waiting/,
+      /^uneven for .* \(web-2 at (99|100) % CPU, .*\); from \d+ s to .*; up to \d+ requests waiting/,
     );
   });
 
   it('stand in the terminal in the order of the page, with the method last', () => {
     const text = renderSummary(result, { color: false, width: 80, isBrief: true });
     expect(text).toMatch(
-      /% available.*noisy neighbour.*of the time up.*Lost probes over time.*\n {2}lost {4}·+[▁-█].*\nLoad\n {2}web: uneven/s,
+      /% available.*noisy neighbour.*\n {2}failed +·+[▁-█].*Failed requests.*\n {2}Load on web +uneven/s,
     );
-    expect(text).toMatch(/\nOne run \(seed 1\) of 1 min 40 s, simulated in full.\n$/);
+    expect(text).toMatch(/\nOne run of 1 min 40 s, seed 1\. --full shows more\.\n$/);
   });
 
   it('are drawn on one time axis without a warning of Vega', async () => {
     const [chart] = allCharts(result, [run]);
     const { svg, warnings } = await chartToSvg(chart);
     expect(warnings).toEqual([]);
-    for (const text of ['noisy neighbour', 'Lost requests', 'Latency', 'web-2', 'waiting']) expect(svg).toContain(text);
+    for (const text of ['noisy neighbour', 'Failed requests', 'Latency', 'web-2', 'waiting'])
+      expect(svg).toContain(text);
   });
 
   it('speak of requests without a probe, and name the service if no fault is behind a loss', () => {
     const overloaded = runText(pool(SERVERS, 80)).result;
-    expect(answerSentences(findingsOf(overloaded), overloaded)).toEqual([
-      expect.stringMatching(/^[\d.]+ % of the requests succeed: [\d ]+ of [\d ]+ are lost\.$/),
-      'Cause: web has too little capacity.',
-    ]);
+    expect(answerLine(findingsOf(overloaded), overloaded)).toMatch(
+      /^[\d.]+ % of the requests failed: [\d,]+ of [\d,]+$/,
+    );
+    expect(causeLine(findingsOf(overloaded), overloaded)).toBe('Cause: web has too little capacity.');
   });
 
   it('do not say that a service lacks capacity if only one of its servers does', () => {
     const settings =
       'instances: 4, node: {cores: 1}, serviceTime: 10ms, balancer: weighted-random, weights: [4, 1, 1, 1]';
     const skewed = runText(pool(settings, 200)).result;
-    expect(answerSentences(findingsOf(skewed), skewed)[1]).toBe('Cause: uneven load overloads web-1.');
+    expect(causeLine(findingsOf(skewed), skewed)).toBe('Cause: uneven load overloads web-1.');
   });
 
   it('draw a run of one second on one server', async () => {
     const tiny = runText(pool('instances: 1, serviceTime: 1ms', 5).replace('100s', '1s'));
-    expect(answerSentences(findingsOf(tiny.result), tiny.result)).toEqual(['No request was lost in 1 s.']);
+    expect(answerLine(findingsOf(tiny.result), tiny.result)).toBe('No request failed');
+    expect(causeLine(findingsOf(tiny.result), tiny.result)).toBeUndefined();
     expect((await chartToSvg(allCharts(tiny.result, [tiny.run])[0])).svg).not.toContain('NaN');
   });
 });
@@ -82,11 +83,16 @@ it('keeps two periods of one cause apart, by request and by time', () => {
   for (const each of [text, withProbe(text)]) expect(causesOf(each).findings.causes[0].when?.periods).toBe(2);
 });
 
-it('answers for a batch cluster with its jobs', () => {
-  const { result } = runText(`duration: 100s
+// Three jobs of 30 s end in the run. After a warm-up, two of them are its backlog, and do not count.
+it.each([
+  ['0s', '105s', 3],
+  ['30s', '100s', 1],
+])('answers for a batch cluster with its jobs, after a warm-up of %s', (warmup, duration, finished) => {
+  const { result } = runText(`duration: ${duration}
+warmup: ${warmup}
 services: {grid: {kind: batch, scheduler: first-come-first-served, instances: 1, node: {cores: 1}}}
 jobs: {builds: {target: grid, arrivals: {constant: 6/min}, tasks: 1, runtime: 30s}}`);
-  expect(answerSentences(findingsOf(result), result)).toEqual(['grid finishes 3 jobs in 1 min 40 s, while 10 arrive.']);
+  expect(answerLine(findingsOf(result), result)).toBe(`Finished jobs (grid): ${finished} of 10`);
 });
 
 it('draws the traffic only if it varies', () => {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
-import { loadClause, loadNumber } from '../../../src/report/findings/load-messages.ts';
+import { loadClause, loadNumbers } from '../../../src/report/findings/load-messages.ts';
 import { pool, runText } from '../../engine/measure/overview/run-text.ts';
 
 function wordsOf(text: string) {
   const { result } = runText(text);
   const { load } = findingsOf(result);
   const clauses = Object.fromEntries(load.map((finding) => [finding.service, loadClause(finding, result)]));
-  return { ...loadNumber(load, result)!, clauses };
+  return { ...loadNumbers(load, result)[0], clauses };
 }
 
 const SLOW = 'faults: [{slow-cpu: web-3, factor: 2, at: 0s}]';
@@ -23,39 +23,38 @@ ${rest}`;
 describe('the labelled number of the load', () => {
   it('names the busiest service if all are even', () => {
     const { value, label, isBad } = wordsOf(tiers());
-    expect({ value, isBad }).toEqual({ value: 'even', isBad: false });
-    expect(label).toMatch(/^load; web at 30 % CPU(, peak 3\d %)?$/);
+    expect({ label, value, isBad }).toEqual({ label: 'Load on web', value: 'even, 30 % CPU', isBad: undefined });
   });
 
   it('names the server that stands out in any service', () => {
     expect(wordsOf(tiers(SLOW))).toMatchObject({
       value: 'uneven',
-      label: 'load; web-3 at 60 % CPU, the others average 30 %',
+      note: 'web-3 at 60 % CPU, the others at 30 %',
       isBad: true,
     });
   });
 
   it('prefers an overload to the hot shard of a store that is hardly used', () => {
-    const { value, label, clauses } = wordsOf(`duration: 40s
+    const { value, label, note, clauses } = wordsOf(`duration: 40s
 services:
   web: {kind: pool, instances: 2, node: {cores: 1}, serviceTime: 50ms, concurrency: 4, queue: {limit: 10}, calls: [{target: db}]}
   db: {kind: sharded-store, instances: 3, ranges: 3}
 clients: {users: {target: web, arrivals: {poisson: 60/s}, keys: {uniform: 1}, retry: none}}`);
     expect(clauses.db).toMatch(/^uneven/);
-    expect([value, label]).toEqual(['even, overloaded', expect.stringContaining('web at')]);
+    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(evenly\)$/);
   });
 
   it('says that an overload was even', () => {
-    const { value, label } = wordsOf(pool('instances: 3, serviceTime: 50ms, balancer: round-robin', 70));
-    expect(value).toBe('even, overloaded');
-    expect(label).toMatch(/^load; web at \d+ % CPU/);
+    const { value, label, note } = wordsOf(pool('instances: 3, serviceTime: 50ms, balancer: round-robin', 70));
+    expect(value).toMatch(/^overloaded for /);
+    expect([label, note]).toEqual(['Load on web', 'evenly']);
   });
 
   it('calls a store with hardly any requests idle, although one shard gets them all', () => {
     const { value } = wordsOf(`duration: 20min
 services: {db: {kind: replicated-store, consensus: raft, instances: 3, shards: 3}}
 clients: {users: {target: db, arrivals: {constant: 0.5/s}, keys: {uniform: 1}}}`);
-    expect(value).toBe('idle');
+    expect(value).toMatch(/^all nearly idle, /);
   });
 
   it.each([42, 43, 44, 45])('finds the load of a leader although nearly all windows are skipped, seed %d', (seed) => {
@@ -70,11 +69,12 @@ services:
     const { load } = findingsOf(result);
     // One of three servers has all requests.
     expect(load[0].imbalance).toBeCloseTo(3, 1);
-    expect(loadNumber(load, result)?.value).toBe('on one leader');
+    expect(loadNumbers(load, result)[0].value).toMatch(/^all on the leader, /);
   });
 
   it('calls an idle service idle, however its servers differ', () => {
     const { value, isBad, clauses } = wordsOf(pool('instances: 4, serviceTime: 100us', 80, SLOW));
-    expect({ value, isBad, clauses }).toEqual({ value: 'idle', isBad: false, clauses: { web: 'idle' } });
+    expect(value).toMatch(/^all nearly idle, /);
+    expect({ isBad, clauses }).toEqual({ isBad: undefined, clauses: { web: value } });
   });
 });

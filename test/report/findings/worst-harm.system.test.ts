@@ -2,10 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { SecondsSpan } from '../../../src/engine/measure/result.ts';
-import { listedCauses } from '../../../src/report/findings/cause-tables.ts';
+import { causeTables, listedCauses } from '../../../src/report/findings/cause-tables.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
+import { valueWithNote } from '../../../src/report/findings/key-number.ts';
 import { keyNumbers } from '../../../src/report/findings/key-numbers.ts';
-import { answerSentences } from '../../../src/report/findings/messages.ts';
+import { answerLine, causeLine } from '../../../src/report/findings/messages.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { findCauses } from '../../../src/simulation/compare/find-causes.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
@@ -15,11 +16,11 @@ import { causesOf, store, web } from '../../simulation/causes/causes-of.ts';
 function reportOf(text: string, options = {}) {
   const found = causesOf(text, options);
   const { findings, result } = found;
-  const [answer, cause] = answerSentences(findings, result);
-  const numbers = keyNumbers(findings, result).map(({ value, label }) => `${value} ${label}`);
+  const answer = answerLine(findings, result);
+  const numbers = keyNumbers(findings, result).map((number) => `${number.label}: ${valueWithNote(number)}`);
   const [row] = result.overview?.harms ?? [];
   const drawn = row?.bins.reduce((sum, { amount }) => sum + amount, 0);
-  return { ...found, answer, cause, numbers, row, drawn, when: findings.causes[0]?.when as SecondsSpan };
+  return { ...found, answer, numbers, row, drawn, when: findings.causes[0]?.when as SecondsSpan };
 }
 
 const splitBrain = (faults = '') => `duration: 1min
@@ -45,7 +46,7 @@ describe('lost data', () => {
     const { answer, named, result, findings, when, row, drawn } = reportOf(splitBrain());
     const lost = result.summary.stores!.db.lostWrites!.mean;
     expect(lost).toBeGreaterThan(50);
-    expect(answer).toBe(`${lost} acknowledged writes of db were lost.`);
+    expect(answer).toBe(`Lost acknowledged writes (db): ${lost}`);
     expect(named).toEqual(['cut']);
     expect(findings.causes[0].effect).toBe('db: two primaries');
     expect(when.startSeconds).toBeGreaterThan(10);
@@ -58,14 +59,14 @@ describe('lost data', () => {
       splitBrain('  - {name: outage, crash: web-1, at: 15s, for: 30s}'),
     );
     expect(named).toEqual(['cut']);
-    expect(listedCauses(findings, result)[1]).toMatchObject({ name: 'outage', detail: 'no effect on the lost data' });
-    expect(numbers[0]).toMatch(/^(4[5-9]|5[0-2])\.\d % of the requests succeed/);
+    expect(causeTables(findings, result, false)[0].rows[1].slice(0, 2)).toEqual(['outage', 'no effect on this harm']);
+    expect(numbers[0]).toMatch(/^Failed requests: \d+ \((4[89]|5[0-5]) %\)$/);
   });
 
   it('is that of the mean run', () => {
     const { answer, result } = reportOf(splitBrain(), { runs: 3 });
     const lost = Math.round(result.summary.stores!.db.lostWrites!.mean);
-    expect(answer).toBe(`About ${lost} acknowledged writes of db are lost in a run.`);
+    expect(answer).toBe(`Lost acknowledged writes (db): ${lost} per run`);
   });
 
   it('needs all three disks if each block has three copies', () => {
@@ -74,13 +75,13 @@ describe('lost data', () => {
 services: {fs: {kind: file-system, instances: 9, blocks: 2520, placement: random}}
 faults: [${wipes}]`);
     // 2520 ÷ C(9, 3) = 30
-    expect(Number(/^(\d+) blocks of fs were lost\.$/.exec(answer)![1])).toBeCloseTo(30, -1.4);
+    expect(Number(/^Lost blocks \(fs\): (\d+)$/.exec(answer)![1])).toBeCloseTo(30, -1.4);
     expect(named).toEqual(['disk 1, disk 2 and disk 3 together']);
     expect(when.startSeconds).toBeCloseTo(30, 0);
   });
 
   it('is a number of zero where a store loses none', () => {
-    expect(reportOf(store('{crash: leader of db, at: 20s, for: 10s}')).numbers).toContain('0 acknowledged writes lost');
+    expect(reportOf(store('{crash: leader of db, at: 20s, for: 10s}')).numbers).toContain('Lost data: none');
   });
 });
 
@@ -92,7 +93,7 @@ describe('a missed objective', () => {
       queue(`${STALL}, {name: blip, pause: workers-1, at: 110s, for: 1s}`),
     );
     // 600 messages wait, and drain at 20 a second. Those of 30 − 5 s, and of 30 − 10 s after that, wait more than 5 s: 50 s of 120 s.
-    const [, late] = /^(\d+) % of the messages of jobs were not done in 5 s \(1 % allowed\)\.$/.exec(answer)!;
+    const [, late] = /^Missed objective \(jobs\): (\d+) % failed or took over 5 s \(1 % allowed\)$/.exec(answer)!;
     expect(Number(late)).toBeCloseTo(42, -1.1);
     expect(named).toEqual(['stall']);
     expect(others).toEqual(['blip: no effect']);
@@ -102,15 +103,15 @@ describe('a missed objective', () => {
 
   it('that is met is a number', () => {
     const { answer, numbers } = reportOf(queue(STALL, '10%'));
-    expect(answer).toMatch(/^No request was lost/);
-    expect(numbers.join()).toMatch(/% of the error budget of jobs used/);
+    expect(answer).toBe('No request failed');
+    expect(numbers.join()).toMatch(/Error budget: \d+ % used \(jobs\)/);
   });
 
   it('of the scenario counts slow requests', () => {
     const faults =
       'objective: {share: 99%, within: 500ms}\nfaults: [{name: slow, slow-cpu: all nodes, factor: 6, at: 60s, for: 30s}]';
     const { answer, named, when } = reportOf(web('{constant: 1/s}', faults).replace('100ms', '{constant: 100ms}'));
-    expect(answer).toBe('25 % of the requests took over 500 ms (1 % allowed).');
+    expect(answer).toBe('Missed objective: 25 % took over 500 ms (1 % allowed)');
     expect(named).toEqual(['slow']);
     expect([when.startSeconds, when.endSeconds].map((time) => Math.round(time / 10))).toEqual([6, 9]);
   });
@@ -121,9 +122,9 @@ expect: [latency.users.call.p99 < 300ms]`;
     const { answer, named, findings, result } = reportOf(
       web('{constant: 1/s}', rest).replace('100ms', '{constant: 100ms}'),
     );
-    expect(answer).toMatch(/^Expected latency.users.call.p99 < 300ms, but measured 60\d ms/);
+    expect(answer).toMatch(/^Missed expectation: latency.users.call.p99 < 300ms \(measured 60\d ms/);
     expect(named).toEqual(['slow']);
-    expect(listedCauses(findings, result)[0].without).toBe('without it: it is met');
+    expect(listedCauses(findings, result)[0].without).toBe('expectation met');
   });
 });
 
@@ -138,7 +139,7 @@ it('needs every source without which an invariant holds', () => {
 
 it('is no harm if an expectation wanted a worse value', () => {
   const { answer } = reportOf(web('{constant: 1/s}', 'expect: [latency.users.call.p99 > 10s]'));
-  expect(answer).toMatch(/^No request was lost/);
+  expect(answer).toBe('No request failed');
 });
 
 describe('recovery', () => {
@@ -149,7 +150,7 @@ describe('recovery', () => {
   - {name: blackout, crash: all nodes, at: 20s, for: 40s}
   - {name: dead, crash: web-1, at: 90s}`;
     const { answer, named, when } = reportOf(web('{constant: 8/s}', faults, ROUND_ROBIN));
-    expect(answer).toMatch(/^It did not recover: 2[4-6] % of the requests still fail at the end\.$/);
+    expect(answer).toMatch(/^Still failing at the end: 2[4-6] % of the requests$/);
     expect(named).toEqual(['dead']);
     expect(when.endSeconds).toBeGreaterThan(118);
   });
@@ -157,7 +158,7 @@ describe('recovery', () => {
   it('is not promised without a fault if the system would collapse anyway', () => {
     const faults = 'warmup: 0s\nfaults: [{name: blip, pause: web-1, at: 15s, for: 100ms}]';
     const { answer, named } = reportOf(web('{poisson: 43/s}', faults).replace('timeout: 1s', 'timeout: 4s'));
-    expect(answer).toMatch(/^It did not recover/);
+    expect(answer).toMatch(/^No recovery/);
     expect(named).toEqual(['web has too little capacity']);
   });
 
@@ -168,14 +169,14 @@ describe('recovery', () => {
 
   it('is not expected of a system that has always failed', () => {
     const { answer, result } = reportOf(web('{poisson: 60/s}', 'faults: [{pause: web-1, at: 60s, for: 1s}]'));
-    expect(answer).toMatch(/of the requests succeed/);
+    expect(answer).toMatch(/of the requests failed/);
     expect(result.summary.finalState?.failure).toBeUndefined();
   });
 
   it('that the end of the run cuts off is only a number', () => {
     const { answer, numbers } = reportOf(web('{constant: 20/s}', 'faults: [{crash: all nodes, at: 112s}]'));
-    expect(answer).toMatch(/of the requests succeed/);
-    expect(numbers).toContain('not recovered 100 % of the requests fail at the end');
+    expect(answer).toMatch(/of the requests failed/);
+    expect(numbers.join('\n')).toMatch(/^Longest incident: (7\.\d|8) s, until the run ends$/m);
   });
 
   it('from a fault of one instant includes failures that begin a little later', () => {
@@ -214,20 +215,20 @@ clients:
 faults: [{crash: web-1, at: 48s, for: 3s}]`);
 
   it('lead with the worse one', () => {
-    expect(answer).toMatch(/^4\d\.\d % of the requests succeed/);
+    expect(answer).toMatch(/^5\d % of the requests failed/);
     expect(named).toEqual(['outage of bank']);
-    expect(numbers[1]).toMatch(/^9\d\.\d % of the time up/);
+    expect(numbers[0]).toMatch(/^Downtime: .* \(\d(\.\d+)? %\)$/);
   });
 
-  it('stand in the terminal after the answer, and before any table', () => {
+  it('stand in the terminal as the answer and as a row', () => {
     const lines = renderSummary(result, { color: false, width: 100, isBrief: true }).split('\n');
     expect(lines[2]).toBe(answer);
-    expect(lines[5].trim().replace(/ +/g, ' ')).toBe(numbers[0]);
+    expect(lines.map((line) => line.trim().replace(/ {2,}/, ': '))).toContain(numbers[0]);
   });
 });
 
 it('gives the causes of the availability, and says so, for a result without those of its harm', () => {
   const { result } = causesOf(splitBrain('  - {name: outage, crash: web-1, at: 15s, for: 30s}'));
   const earlier = { ...result, causes: undefined };
-  expect(answerSentences(findingsOf(earlier), earlier)[1]).toMatch(/of the lost requests/);
+  expect(causeLine(findingsOf(earlier), earlier)).toMatch(/of failed requests/);
 });

@@ -19,7 +19,7 @@ describe('the gallery', () => {
     expect(text.match(/<li id=/g)).toHaveLength(entries.length);
     expect(text.match(/class="thumbnail"[^>]*><svg /g)).toHaveLength(entries.length);
     expect(text).toContain('<a href="two-quantities/index.html">Timeouts and heartbeats</a>');
-    expect(text).toContain('Best: “raft with pre-vote”');
+    expect(text).toContain('Highest availability by time: raft with pre-vote');
     expect(text).toContain('What to look at: the slowest hundredth');
     expect(text).not.toContain('Literature: M. Mitzenmacher');
     expect(text).toContain('54 variants, 8 seeds each');

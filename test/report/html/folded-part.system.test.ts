@@ -109,13 +109,13 @@ describe('the folded part of a report', () => {
       const lost = formatRate(findingsOf(result).availability!.lostRequests);
       const text = renderSummary(result, { color: false, width: 80 });
       expect(text).toMatch(new RegExp(`Lost requests +per run[^]*?\\n +all +${lost} +100 %`));
-      expect(text).toMatch(new RegExp(`${lost} of [\\d ]+ requests per run were lost`));
+      expect(text).toMatch(new RegExp(`${lost} of [\\d,]+ requests per run were lost`));
     }
   });
 
   it('gives an idle service no measure of imbalance', async () => {
     const text = textOf(await foldedPart(reportOf('a pool, a cache and a store'), false));
-    expect(text).toMatch(/\|cache\|+idle\|+[^|\d]/);
+    expect(text).toMatch(/\|cache\|+even, &lt;\s1\s% CPU\|+[^|\d]/);
   });
 
   it('states one share of skipped time', async () => {

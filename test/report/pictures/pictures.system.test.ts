@@ -264,7 +264,7 @@ it('ranks changes with their nines, in one unit, and gives a fixed cost no inter
   );
   const comparison = assembleComparison(runs, { ...CONTEXT, axes: [axisOfChanges(changes)], changes, metrics: [] });
   expect(changeTable(comparison.changes!, comparison).map((row) => `${row[2]}, ${row[5]}`)).toEqual([
-    'saved, nines',
+    'downtime saved, nines',
     '7.88 h, 4.00',
     '0.0876 h, 3.00',
   ]);

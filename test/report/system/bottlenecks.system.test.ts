@@ -1,7 +1,7 @@
 /** A result states what it observed about a bottleneck, and gives no advice. A change of what it names reduces the losses. */
 import { describe, expect, it } from 'vitest';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
-import { loadClause } from '../../../src/report/findings/load-messages.ts';
+import { loadClause, loadNumbers } from '../../../src/report/findings/load-messages.ts';
 import { probeSentences } from '../../../src/report/probe-messages.ts';
 import { bottleneckSentences } from '../../../src/report/system/messages.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -18,6 +18,7 @@ function run(text: string) {
   const printed = [
     ...bottleneckSentences(summary),
     ...findingsOf(whole).load.map((finding) => loadClause(finding, whole)),
+    ...loadNumbers(findingsOf(whole).load, whole).map(({ label, value }) => `${label}: ${value}`),
     ...parsed.warnings.map(({ expected }) => expected),
   ].join('\n');
   return { scenario: parsed.scenario, result, summary, printed, lost: summary.causes?.lostRequests.total ?? 0 };
@@ -41,7 +42,7 @@ const CASES: readonly Case[] = [
       15,
       'bank: {kind: external, latency: 200ms}',
     ),
-    ['the slots of app', 'concurrency well above'],
+    ['Bottleneck (app): slots', 'concurrency well above'],
     [
       ['concurrency: 2', 'concurrency: 8'],
       ['instances: 1', 'instances: 3'],
@@ -50,7 +51,7 @@ const CASES: readonly Case[] = [
   [
     'fewer slots than cores',
     system('kind: pool, instances: 1, node: {cores: 4}, concurrency: 1, serviceTime: 100ms', 15),
-    ['the slots of app'],
+    ['Bottleneck (app): slots'],
     [
       ['concurrency: 1', 'concurrency: 4'],
       ['instances: 1', 'instances: 3'],
@@ -59,7 +60,7 @@ const CASES: readonly Case[] = [
   [
     'the CPU of a pool',
     system('kind: pool, instances: 1, node: {cores: 1}, serviceTime: 100ms', 15),
-    ['the CPU of app', 'less load, a shorter serviceTime or more machines'],
+    ['Bottleneck (app): CPU', 'less load, a shorter serviceTime or more machines'],
     [
       ['instances: 1', 'instances: 3'],
       ['100ms', '30ms'],
@@ -70,7 +71,7 @@ const CASES: readonly Case[] = [
     (kind): Case => [
       `the CPU of a ${kind}`,
       system(`kind: ${kind}, instances: 3, node: {cores: 1}, cpu: {request: 100ms}`, 15),
-      ['the CPU of app'],
+      ['Bottleneck (app): CPU'],
       [
         ['cores: 1', 'cores: 4'],
         ['100ms', '20ms'],
@@ -102,7 +103,7 @@ clients: {users: {target: app, arrivals: {poisson: 30/s}, keys: {hot-set: {count
   [
     'a short queue',
     system('kind: pool, instances: 1, node: {cores: 8}, concurrency: 2, queue: 0, serviceTime: 50ms', 15),
-    ['the queue of app'],
+    ['Bottleneck (app): queue'],
     [
       ['queue: 0', 'queue: 10'],
       ['concurrency: 2', 'concurrency: 8'],
@@ -115,7 +116,7 @@ services: {app: {kind: pool, instances: 1, node: {cores: 1}, serviceTime: 200ms}
 clients:
   users: {target: app, arrivals: {poisson: 3/s}, timeout: 9s, attemptTimeout: 3s, retry: {attempts: 3, backoff: 10ms..10ms, budget: unlimited}}
 faults: [{pause: app-1, at: 5s, for: 8s}]`,
-    ['the CPU of app', 'Retries are'],
+    ['Bottleneck (app): CPU', 'Retries: '],
     [
       ['budget: unlimited', 'budget: {share: 10%, minimum: 0/s}'],
       ['attempts: 3', 'attempts: 1'],
@@ -134,7 +135,7 @@ describe('the sentences on a bottleneck', () => {
     const text = `duration: 3min
 services: {jobs: {kind: queue, instances: 1, ackTimeout: 3s}, app: {kind: pool, instances: 2, concurrency: 2, waitTime: 5s, consumes: jobs}}
 clients: {users: {target: jobs, arrivals: {constant: 0.6/s}}}`;
-    expect(run(text).printed).toMatch(/Duplicates from jobs are/);
+    expect(run(text).printed).toMatch(/Duplicates: \d+ % of the load on app/);
     expect(run(text.replace('3s', '9s')).printed).not.toContain('Bottleneck');
   });
 
@@ -143,7 +144,7 @@ clients: {users: {target: jobs, arrivals: {constant: 0.6/s}}}`;
     const { printed } = run(
       text.replace('retry: none', 'attemptTimeout: 300ms, retry: {attempts: 3, budget: unlimited}'),
     );
-    expect(printed).toContain('the CPU of app');
+    expect(printed).toContain('Bottleneck (app): CPU');
     expect(printed).not.toContain('Retries');
   });
 });
@@ -157,7 +158,7 @@ clients: {probes: {kind: probe, target: app, every: 1s, retry: none, ${path}}}`;
   const { scenario, result, summary } = run(text(''));
   const context = { version: '', interrupted: false, text: '', overrides: [] };
   const notes = probeSentences(assembleResult(scenario, [{ result, wallSeconds: 0 }], context));
-  expect(notes.join()).toContain("set the probe's path");
+  expect(notes.join()).toContain('unless you set their path: bank (20 %)');
   expect(summary.availability.time?.mean).toBeGreaterThan(0.75);
   expect(run(text('path: bank')).summary.availability.time?.mean).toBeCloseTo(0.5, 1);
 });

@@ -134,7 +134,7 @@ describe('the tables of causes', () => {
     expect(text).toMatch(/web: too few replicas \(during crash of the node… +1 +10 s +100 %/);
     expect(text).toMatch(/edge: all slots busy +\d+/);
     expect(text).toMatch(/By service: .*\n.*By cause: .*\n.*By source at the time: /);
-    expect(text).toContain('Bottleneck: the slots of edge');
+    expect(text).toContain('Bottleneck (edge): slots');
     expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
   });
 

@@ -32,7 +32,7 @@ describe('a comparison as text', () => {
     );
     const context = { ...CONTEXT, axes: [{ path: 'clients.web.retry', values }] };
     const text = renderComparison(assembleComparison(runsOf(P99.slice(0, 2)), context), STYLE);
-    expect(text).toMatch(/ {2}attempts = 3, budget = 20 %, +13.4 ms.*\n {4}backoff = 2 s, jitter = false\n/);
+    expect(text).toMatch(/ {2}attempts = 3, budget = 20 %, backoff = +13.4 ms.*\n +2 s, jitter = false\n/);
   });
 
   it('has the answer of the page, and the rows of its table in the order of their means', () => {
@@ -63,9 +63,7 @@ describe('a comparison as text', () => {
       runsOf(P99).filter(({ seed }) => seed === 0),
       CONTEXT,
     );
-    expect(renderComparison(one, STYLE)).toMatch(
-      /one seed\n[\s\S]*\sOne\sseed\scannot\sshow\swhich\sdifferences\sare\sreal/,
-    );
+    expect(renderComparison(one, STYLE)).toMatch(/one seed\.\sOne\sseed\scannot\sshow\swhich\sdifferences\sare\sreal/);
   });
 
   it('has a group for each condition, and says how many variants it left out', () => {
@@ -75,8 +73,8 @@ describe('a comparison as text', () => {
     ];
     const rows = Array.from({ length: 80 }, (_, i) => [i, i + 1, i + 3, i + 7]);
     const text = renderComparison(assembleComparison(runsOf(rows), { ...CONTEXT, axes }), STYLE);
-    expect(text.match(/^Offered load: .*\n {2}Random/gm)).toHaveLength(15);
-    expect(text).toContain('20 more variants are in means.csv.');
+    expect(text.match(/^ {2}\d+\/s +Random .* best$/gm)).toHaveLength(20);
+    expect(text).toContain('20 more rows are in the report.');
   });
 
   it('says how many seeds there are when it was interrupted', () => {
@@ -88,7 +86,7 @@ describe('a comparison as text', () => {
     const axes = [{ path: 'services.web.balancer', values: ['a', 'b', 'c'] }];
     const runs = runsOf(rows).filter(({ variant, seed }) => seed < 4 - variant);
     const text = renderComparison(assembleComparison(runs, { ...CONTEXT, axes, interrupted: true }), STYLE);
-    expect(text).toContain('\n3 variants, 2 to 4 seeds each\n');
+    expect(text).toContain('\n3 variants, 2 to 4 seeds each.');
   });
 
   it('aligns names by what they take in a terminal, and leaves them whole', () => {
@@ -97,7 +95,7 @@ describe('a comparison as text', () => {
     const rows = [1, 2, 3, 4].map((value) => [value, value, value, value + 1]);
     const lines = renderComparison(assembleComparison(runsOf(rows), { ...CONTEXT, axes }), STYLE)
       .split('\n')
-      .filter((line) => /^ {2}.* s +[±[]/.test(line));
+      .filter((line) => /^ {2}.* s +[\d.]+ to /.test(line));
     expect(lines).toHaveLength(4);
     expect(lines[0]).toContain(`  ${family}  `);
     expect(lines[1]).toContain('می\u200cخواهم');

@@ -38,7 +38,7 @@ describe('renderSummary', () => {
     const runs = [{ ...first, histories: [history] }, ...others];
     const text = renderSummary({ ...result, runs }, { color: false, width: 80 });
     expect(text).toContain('Violations  none found\n');
-    expect(text).toContain(`linearizability, seed ${first.seed}: not decided for 1 200 operations (key k1: steps)`);
+    expect(text).toContain(`linearizability, seed ${first.seed}: not decided for 1,200 operations (key k1: steps)`);
     expect(summary('ordinary')).toContain('Violations  none\n');
   });
 
@@ -85,15 +85,20 @@ describe('renderSummary', () => {
     );
   });
 
-  it('keeps the answer, the warnings and the expectations in its brief form, and names what it leaves out', () => {
+  it('keeps the answer, the warnings and the expectations in its brief form, and points to the full one', () => {
     const { result } = edgeCase('pools and jobs');
     const stores = { db: { lostWrites: { mean: 2, ci95: null } } };
     const lossy = { ...result, summary: { ...result.summary, stores } } as typeof result;
     const brief = renderSummary(lossy, { color: false, width: 80, isBrief: true });
     expect(summary('pools and jobs').split('\n').length).toBeGreaterThan(36);
     expect(brief.split('\n').length).toBeLessThanOrEqual(35);
-    for (const text of ['2 acknowledged writes of db are lost', '100 %  of the time up', 'Expectations', '--full'])
-      expect(brief).toContain(text);
+    for (const text of [
+      /Lost acknowledged writes \(db\): 2 per run/,
+      /Downtime +none/,
+      /✓ 3 expectations met/,
+      /--full/,
+    ])
+      expect(brief).toMatch(text);
   });
 
   it('shows missed expectations first', () => {

@@ -12,10 +12,10 @@ const run = (services: string, rest: string): Result =>
 
 const STORE = 's: {kind: replicated-store, instances: 3, consensus: raft}';
 
-/** What stands before the picture over time, and before the first table of a kind of service. */
+/** What stands before the first table of a kind of service. */
 const top = (result: Result): string =>
   brief(result)
-    .split(/\n(?:.* over time|Times|Queues|Backups|Jobs)\b/)[0]
+    .split(/\n(?:Times|Queues|Backups|Jobs)\b/)[0]
     .replace(/\s+/g, ' ');
 
 describe('the brief summary', () => {
@@ -39,12 +39,12 @@ expect: [violations == 0]`);
 
   it.each([
     [
-      'of the messages of s were not done in 1 s',
+      'Missed objective (s): 100 % failed or took over 1 s',
       's: {kind: queue, instances: 1, objective: 99% within 1s}, w: {kind: pool, instances: 1, waitTime: 5s, consumes: s}',
       '',
     ],
     [
-      '5 blocks of s lost',
+      'Lost blocks (s) 5',
       's: {kind: file-system, instances: 3, blocks: 5}',
       'faults: [{wipe: nodes of s, at: 5s, for: 1s}]',
     ],
@@ -82,7 +82,7 @@ expect: [violations == 0]`);
       `s: {kind: replicated-store, instances: 3, replication: ${scheme}}`,
       'faults: [{crash: nodes of s, at: 5s}]\nverify: {liveness: {after: 6s, within: 20s}}',
     );
-    expect(brief(result).split('\n')[2]).toMatch(/^liveness was violated/);
+    expect(brief(result).split('\n')[2]).toBe('Violated: liveness');
   });
 
   it('leaves out healthy queues if another has a warning', () => {
@@ -91,8 +91,8 @@ expect: [violations == 0]`);
   s: {kind: queue, instances: 1, objective: 99% within 1s}, w: {kind: pool, instances: 1, waitTime: 5s, consumes: s}`,
       '',
     );
-    expect(brief(result)).not.toContain('healthy time to drain');
-    expect(brief(result)).toContain('--full also shows healthy.');
+    expect(brief(result)).not.toContain('healthy');
+    expect(brief(result)).toContain('The backlog of s had not drained');
     expect(renderSummary(result, { color: false, width: 80 })).toMatch(/ s time to drain.*healthy time to drain/s);
   });
 

@@ -47,8 +47,8 @@ it('does not count the steps of a cycle', async () => {
     entry: undefined,
     eventually: { never: () => false },
   });
-  await expect(checkSystem(ticking)).rejects.toThrow('never is violated by a cycle from the start');
+  await expect(checkSystem(ticking)).rejects.toThrow('never is violated in an endless loop');
   await expect(exploreSystem(ticking, { timeouts: 1 })).rejects.toThrow(
-    /never is violated by a cycle (from the start|after 1 step)/,
+    /never is violated in an endless loop( after 1 step|(?! after))/,
   );
 });

@@ -55,7 +55,7 @@ describe.each([
 
   it('shows the cycle of a failure of liveness, also if it begins late', async () => {
     const { message } = await failureOf(test(looping as SystemDefinition));
-    expect(message).toMatch(/done is violated by a cycle after 4\d steps/);
+    expect(message).toMatch(/done is violated in an endless loop after 4\d steps/);
     expect(message).toContain('These 4 steps then repeat to the end of the run:');
     const kinds = [...message.matchAll(/↻ +\w+ receives (\w+)/g)].map(([, kind]) => kind);
     expect(kinds).toEqual(['snapshot', 'installed', 'append', 'reject']);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listedCauses } from '../../../src/report/findings/cause-tables.ts';
+import { causeTables } from '../../../src/report/findings/cause-tables.ts';
 import { causesOf, web } from './causes-of.ts';
 
 describe('causes that depend on chance', () => {
@@ -41,10 +41,11 @@ faults:
       causesOf(scenario, { seed: 42, runs: 10, budget: 0 }).result.summary.finalState?.failure?.runs;
     const { named, findings, result } = causesOf(text, { seed: 42, runs: 5 });
     expect(named).toEqual(['traffic × 1.4 and gc together']);
-    expect(listedCauses(findings, result)[1]).toMatchObject({
-      name: 'neighbour',
-      without: `it collapses in ${collapsesOf(text)} of 10 seeds, and in ${collapsesOf(text.replace(/.*neighbour.*\n/, ''))} without it`,
-    });
+    const [, row] = causeTables(findings, result, true)[0].rows;
+    expect([row[0], row.at(-1)]).toEqual([
+      'neighbour',
+      `${collapsesOf(text.replace(/.*neighbour.*\n/, ''))} of 10 seeds collapse, instead of ${collapsesOf(text)}`,
+    ]);
   });
 
   it('do not call releases harmless that happened not to be bad', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listedCauses } from '../../../src/report/findings/cause-tables.ts';
-import { answerSentences } from '../../../src/report/findings/messages.ts';
+import { causeTables } from '../../../src/report/findings/cause-tables.ts';
+import { causeLine } from '../../../src/report/findings/messages.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { causesOf, chain, store, web } from './causes-of.ts';
 
@@ -12,9 +12,9 @@ describe('the forms of causes', () => {
     const { named, others, findings, result } = causesOf(web(RUSH, HARMLESS));
     expect(named).toEqual(['traffic × 8']);
     expect(others).toEqual(['old fan: no effect']);
-    expect(listedCauses(findings, result)).toMatchObject([
-      { detail: expect.stringMatching(/^web: overload, from 4\d s/), without: 'without it: nothing is lost' },
-      { detail: 'no effect', without: expect.stringMatching(/^without it: the same/) },
+    expect(causeTables(findings, result, false)[0].rows).toEqual([
+      ['traffic × 8', 'web: overload', expect.stringMatching(/^from 4\d s/), 'no failures'],
+      ['old fan', 'no clear effect', '', expect.stringMatching(/^\d+ % fail$/)],
     ]);
     expect(result.overview?.disturbances).toContainEqual({
       name: 'traffic × 8',
@@ -29,7 +29,7 @@ describe('the forms of causes', () => {
       store('{name: dead member, crash: db-1, at: 0s}, {name: panic, crash: db-2, at: 30s, for: 30s}'),
     );
     expect(named).toEqual(['dead member and panic together']);
-    expect(answerSentences(findings, result)[1]).toContain('dead member and panic together');
+    expect(causeLine(findings, result)).toContain('dead member and panic together');
     expect(findings.causes[0]).toMatchObject({ form: 'together', effect: 'db: loss of quorum' });
   });
 
@@ -139,7 +139,7 @@ faults:
       web('{poisson: 25/s}', faults, ', startUp: {readiness: 1s, length: 40s, slowdown: 3}'),
     );
     expect(Object.fromEntries(findings.causes.map(({ name, effect }) => [name, effect]))).toMatchObject({
-      'all down': 'web: too few replicas',
+      'all down': 'web: too few servers up',
       'cold servers of web and all down together': 'web: overload',
     });
   });
@@ -188,15 +188,13 @@ describe('the cost of causes', () => {
     expect(experiments?.work).toBeLessThanOrEqual(25_000);
     expect(findings.causes).toMatchObject([{ form: 'during', name: 'during traffic × 8' }]);
     const text = renderSummary(result, { color: false, width: 200, isBrief: true });
-    expect(text).not.toMatch(/Cause:|Largest cause/);
+    expect(text).toMatch(/during traffic × 8 .* not tested/);
     expect(text).toContain('--cause-budget');
   });
 
   it('words the attribution of an earlier release as during', () => {
     const { causes: _, ...earlier } = causesOf(web(RUSH, HARMLESS), { budget: 0 }).result;
-    expect(renderSummary(earlier, { color: false, width: 200, isBrief: true })).toContain(
-      'No cause was measured for the loss, during old fan.',
-    );
+    expect(renderSummary(earlier, { color: false, width: 200, isBrief: true })).toMatch(/during old fan .* not tested/);
   });
 });
 

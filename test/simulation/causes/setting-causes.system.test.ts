@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listedCauses } from '../../../src/report/findings/cause-tables.ts';
-import { answerSentences, answerWarnings } from '../../../src/report/findings/messages.ts';
+import { causeTables, listedCauses } from '../../../src/report/findings/cause-tables.ts';
+import { answerWarnings } from '../../../src/report/findings/messages.ts';
 import { causesOf, chain, web } from './causes-of.ts';
 
 function settingsOf(text: string, budget = 1) {
@@ -25,9 +25,9 @@ describe('the settings among the causes', () => {
   it('include the maximum of an autoscaler only if the load needs more servers', () => {
     const { values, findings, result } = settingsOf(rush(4));
     expect(values).toEqual({ 'services.web.scaling.max': '4' });
-    expect(answerSentences(findings, result).slice(1)).toEqual([
-      'Cause: traffic × 6.',
-      'Setting: services.web.scaling.max = 4.',
+    expect(causeTables(findings, result, true).map(({ rows }) => rows.map(([name]) => name))).toEqual([
+      ['traffic × 6'],
+      ['web.scaling.max: 4'],
     ]);
     expect(Object.keys(settingsOf(rush(20)).values)).not.toContain('services.web.scaling.max');
   });
@@ -89,9 +89,10 @@ clients:
 faults:
   - {name: front outage, stop: nodes of front, at: 1min, for: 7min}`);
     expect(values['services.back.autoscaler.horizontal.downWindow']).toBe('5min');
-    expect(listedCauses(findings, result)[0].detail).toMatch(
-      /^front: too few replicas, from 1 min to 8 min.*; back: overload, from 8 min/,
-    );
+    expect(listedCauses(findings, result)[0]).toMatchObject({
+      effect: 'front: too few servers up, then back: overload',
+      when: expect.stringMatching(/^from 1 min to 8 min.*, then from 8 min/),
+    });
   });
 
   it.each([
@@ -136,7 +137,10 @@ services: {web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: ap
 clients: {users: {target: web, arrivals: {poisson: 30/s}, timeout: 2s, retry: none}}
 expect: [latency.users.call.p99 < 300ms]`);
     // 1 − exp(−2.5) is 92 %.
-    expect(listedCauses(findings, result)[1].without).toMatch(/^with 250ms: it is met, but only 9[0-3]/);
+    expect(causeTables(findings, result, true)[1].rows[0].slice(1)).toEqual([
+      '250ms',
+      expect.stringMatching(/^expectation met, but [6-9](\.\d)? % fail overall/),
+    ]);
   });
 
   it('include a timeout that a slower CPU exceeds, which is no overload', () => {

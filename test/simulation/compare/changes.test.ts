@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { baselineSentence } from '../../../src/report/changes/change-rows.ts';
 import { answerSentence } from '../../../src/report/comparison/headline.ts';
 import type { CompareChange } from '../../../src/scenario/compare-spec.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { assembleComparison } from '../../../src/simulation/compare/assemble-comparison.ts';
 import { axisOfChanges, mergeChanges } from '../../../src/simulation/compare/changes.ts';
+import { tableText } from '../../report/comparison/table-text.ts';
 
 const HOURS_A_YEAR = 8760;
 
@@ -51,22 +53,22 @@ describe('the ranking of changes', () => {
     expect(ranked[2].gain?.mean).toBeCloseTo(-5 * 3600);
   });
 
-  it('names the best change and the best one that is free', () => {
-    expect(answerSentence(compared(variants))).toBe(
-      '“replica” buys the most: it saves 6 h of downtime a year (95 % interval 4.7 h to 7.3 h) for $600 more a year. ' +
-        '“free” saves 60 min at no added cost.',
-    );
+  it('names the best change, and has the gain and the price of each', () => {
+    expect(answerSentence(compared(variants))).toBe('Best change: replica.');
+    expect(tableText(compared(variants))).toContain('replica | +$600 | 6 h | 4.7 h to 7.3 h | yes');
+    expect(tableText(compared(variants))).toContain('free | $0 | 1 h |');
   });
 
   it('ranks by the first metric that was asked for', () => {
-    expect(answerSentence(compared(variants, ['failover.p99']))).toContain(
-      'it lowers 99th-percentile failover time by 6 s',
-    );
+    const comparison = compared(variants, ['failover.p99']);
+    expect(baselineSentence(comparison.changes!)).toContain('99th-percentile failover time');
+    expect(tableText(comparison)).toContain('replica | +$600 | 6 s |');
   });
 
   it('names no winner without a significant gain', () => {
     const comparison = compared({ baseline: [1, [10, 20, 30]], noisy: [2, [12, 5, 31]] });
-    expect(answerSentence(comparison)).toMatch(/^No change significantly lowers downtime; “noisy” saves 4 h/);
+    expect(answerSentence(comparison)).toBe('No change clearly improves the downtime a year.');
+    expect(tableText(comparison)).toMatch(/^noisy \| \+\$1 \| 4 h .* no /m);
   });
 
   it('keeps a change last that an interruption left without runs', () => {

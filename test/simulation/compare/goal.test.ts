@@ -7,6 +7,7 @@ import { rangeEnds, valuesOfRange } from '../../../src/scenario/search-range.ts'
 import { type TriedValue, valuesToConfirm, valuesToLocate } from '../../../src/simulation/compare/goal/bisection.ts';
 import { goalOf, type JudgedGoal, limitOf } from '../../../src/simulation/compare/goal/goal.ts';
 import { around, BALANCER, beside, compare, P99, RATE } from '../../report/comparison/invented-runs.ts';
+import { tableText } from '../../report/comparison/table-text.ts';
 
 const GOAL = { expression: `${P99} < 2s`, metric: P99, operator: '<', value: 2 } as const;
 const SERVERS = { path: 'services.web.instances', values: ['1', '2', '3', '4'] };
@@ -18,23 +19,26 @@ const sweep = (means: number[], axes = [SERVERS]) =>
 
 describe('a sweep with a goal', () => {
   it.each([
-    [
-      [9, 4, 2, 1],
-      'Fewest instances that meet the goal, of those listed: 4. The goal is undecided at 3, and fails up to 2.',
-    ],
-    [[1, 1, 3, 9], 'Most instances that meet the goal, of those listed: 2. The goal fails from 3.'],
+    [[9, 4, 2, 1], 'Fewest instances that meet the goal, of those listed: 4. Undecided: 3.'],
+    [[1, 1, 3, 9], 'Most instances that meet the goal, of those listed: 2.'],
     [[9, 1, 1, 9], 'the goal holds at 2 to 3, and fails at 1, 4. The verdicts are not monotonic'],
     [[9, 8, 7, 6], 'the goal is met at none of the 4 values tried from 1 to 4.'],
-    [[9, 8, 7, 2], 'the goal is confirmed at none of the 4 values tried from 1 to 4. It is undecided at 4.'],
+    [[9, 8, 7, 2], 'the goal is confirmed at none of the 4 values tried from 1 to 4. Undecided: 4.'],
     [[1, 1, 1, 0.5], 'the goal is met at all of the 4 values'],
   ])('answers %j with its boundary', (means, text) => {
     expect(answerSentence(sweep(means))).toContain(text);
   });
 
+  it('marks the values that miss the goal, and those that are undecided', () => {
+    expect(tableText(sweep([9, 4, 2, 1]))).toMatch(/\n2 .* fails\n3 .* undecided\n4 .* meets goal$/);
+    expect(tableText(sweep([1, 1, 3, 9]))).toMatch(/\n2 .* meets goal\n3 .* fails\n4 .* fails$/);
+  });
+
   it('has a boundary for each other choice', () => {
-    expect(answerSentence(sweep([9, 9, 9, 1, 9, 1, 1, 1], [BALANCER, SERVERS]))).toContain(
-      'from 4 for “a”; from 2 for “b”',
-    );
+    const comparison = sweep([9, 9, 9, 1, 9, 1, 1, 1], [BALANCER, SERVERS]);
+    expect(answerSentence(comparison)).toContain('2 to 4, depending on the balancer');
+    expect(tableText(comparison)).toMatch(/^a \| from 4/m);
+    expect(tableText(comparison)).toMatch(/^b \| from 2/m);
   });
 
   it('draws the servers against the load, and the goal as a line', () => {
@@ -54,7 +58,7 @@ describe('a sweep with a goal', () => {
       beside(around(i < 1 ? 9 : 1), { 'availability.requests': share }),
     );
     expect(answerSentence(compare(rows, { axes: [SERVERS], expect: [GOAL] }))).toContain(
-      '“2 instances” meets the goal, but only 60 %',
+      'Meets the goal, but answers only 60 % of the requests: 2 instances.',
     );
   });
 

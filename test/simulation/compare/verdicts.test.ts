@@ -7,6 +7,7 @@ import { quantityScale } from '../../../src/report/pictures/quantity-scale.ts';
 import { findingsOf } from '../../../src/simulation/compare/findings/findings.ts';
 import { nextStage, STAGE_BUDGET } from '../../../src/simulation/compare/seed-stages.ts';
 import { around, BALANCER, beside, compare, P99, RATE } from '../../report/comparison/invented-runs.ts';
+import { tableText } from '../../report/comparison/table-text.ts';
 
 const SHARE = 'availability.requests';
 const pair = (metric: string, rows: number[][], context = {}) =>
@@ -77,7 +78,10 @@ describe('the verdicts of two variants', () => {
       [4, 4, 4],
       [5, 3, 7],
     ]);
-    expect(answerSentence(comparison)).toMatch(/^Undecided after 3 seeds: “a” leads.* by \+1.0 s ± 5.0 s/);
+    expect(answerSentence(comparison)).toMatch(/: Balancer = a, but that may be chance\.$/);
+    expect(tableText(comparison, { isBrief: false })).toMatch(
+      /\na \| 4(\.0)? s \| leads\nb \| 5(\.0)? s \| 0(\.0)? to 10(\.0)? \| undecided$/,
+    );
     expect(continuationText(comparison)).toContain('--runs 20 --resume');
   });
 });
@@ -96,7 +100,7 @@ it('lets nothing win against a variant without the metric', () => {
 it('says that the winner changes only if each choice is worse somewhere', () => {
   const rows = [around(1), [5, 3, 7, 2, 4, 5, 3, 5], around(2), around(4)];
   expect(answerSentence(compare(rows, { axes: [BALANCER, RATE] }))).toMatch(
-    /^Best in 1 of 2 cases, and undecided in 1: “a”/,
+    /: Balancer = a, for sure in 1 of 2 cases\.$/,
   );
 });
 
@@ -110,7 +114,7 @@ it.each([
   ];
   const comparison = compare(rows, { axes: [BALANCER], metrics: [] });
   const { first, second } = comparisonPictures(comparison, chartData(comparison));
-  expect(answerSentence(comparison)).toMatch(new RegExp(`^(Best|Cheapest): “a”. ${title}`));
+  expect(answerSentence(comparison)).toMatch(new RegExp(`^Lowest ${title.toLowerCase()}: Balancer = a`));
   expect([first.title, second]).toEqual([expect.stringContaining(title), undefined]);
 });
 
@@ -167,7 +171,9 @@ it('answers by a default metric that one variant lacks', () => {
     beside(around(2), { [SHARE]: 1 }),
     around(1).map(() => ({ [SHARE]: 1 })),
   ];
-  expect(answerSentence(compare(rows, { metrics: [] }))).toMatch(/^First among .*“Random”.*Not ranked.*“Jump-hash”/);
+  expect(answerSentence(compare(rows, { metrics: [] }))).toMatch(
+    /: Random, among those measured.*Not ranked.*Jump-hash/,
+  );
 });
 
 it('asks for no more seeds for a goal whose metric a variant lacks', () => {
@@ -187,7 +193,8 @@ it('lets another default metric name the winner of a condition that the first le
     [1, 1],
     [9, 0.5],
   ].map(([latency, share]) => beside(around(latency), { [SHARE]: share }));
-  expect(answerSentence(compare(rows, { axes: [BALANCER, RATE], metrics: [] }))).toMatch(
-    /^The winner changes with the offered load.*9\/s\): 100 % for “a”.*1\/s\): 1.0\d s for “b”/,
-  );
+  const comparison = compare(rows, { axes: [BALANCER, RATE], metrics: [] });
+  expect(answerSentence(comparison)).toBe('The best choice depends on: offered load.');
+  expect(tableText(comparison)).toMatch(/^9\/s \| a \| 100 %/m);
+  expect(tableText(comparison)).toMatch(/^1\/s \| b .* 1\.0\d s/m);
 });

@@ -56,7 +56,7 @@ describe('a pool whose latency is 1 s divided by its servers', () => {
     const { comparison, winner, headline } = sizedFor(`${LATENCY} < ${limit}ms`);
     const name = `${servers} servers of web`;
     expect(winner).toMatchObject({ name, goal: 'met', costAddedPerYear: 100 * (servers - 6) });
-    expect(headline).toContain(`The cheapest change that meets the goal is “${name}”`);
+    expect(headline).toContain(`Cheapest change that meets the goal: ${name}.`);
     expect(comparison.remedies.trials.find((each) => each.name === `${servers - 1} servers of web`)?.goal).toBe(
       'missed',
     );
@@ -132,7 +132,7 @@ describe('a faster repair', () => {
   it('never wins, although it meets the goal', () => {
     const comparison = withLatencies(0.1, 0.1, 0.1);
     expect(findingsOf(comparison).winner).toBeUndefined();
-    expect(answerOf(comparison).headline).toMatch(/^Only changes with a catch meet the goal\./);
+    expect(answerOf(comparison).headline).toMatch(/^Only changes with side effects meet the goal\./);
   });
 
   it('is not advised if its gain may be chance', () => {
@@ -175,12 +175,12 @@ it('named changes lead with the cheapest harmless one that meets the goal, and t
     expect: scenario.expect,
   });
   expect(findingsOf(comparison).winner?.variant).toBe(2);
-  expect(answerOf(comparison).details).toContain('Cheaper, but undecided: “close”.');
+  expect(answerOf(comparison).details).toContain('Cheaper, but undecided: close.');
   expect(changeTable(comparison.changes!, comparison).map((row) => `${row[0]}: ${row.at(-1)}`)).toEqual([
     'change: goal',
     'cheap: met',
     'dear: met',
-    'shedding: met, with a catch',
+    'shedding: met, with side effects',
     'close: undecided',
   ]);
   expect(changesTable(comparison.changes!).rows.map(({ change }) => change)).toEqual([

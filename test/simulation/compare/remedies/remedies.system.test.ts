@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { answerSentence } from '../../../../src/report/comparison/headline.ts';
+import { renderComparison } from '../../../../src/report/text/comparison.ts';
 import { judgeTrial } from '../../../../src/simulation/compare/remedies/judge-trial.ts';
 import { IncidentSearch } from '../../../../src/simulation/compare/remedies/search-by-incidents.ts';
 import {
@@ -95,9 +96,10 @@ describe('the search for remedies by runs', { timeout: 60_000 }, () => {
       ),
     );
     expect(comparison.remedies.trials.find(({ name }) => name === 'a longer queue at web')?.verdict).toBe('harm');
-    expect(answerSentence(comparison)).toMatch(
-      /^The best remedy is “.* servers of web”.* for \$1,682 more a year\..* Harm came from .*“a longer queue at web”/,
-    );
+    expect(answerSentence(comparison)).toMatch(/^Best remedy: .* servers of web\./);
+    const text = renderComparison(comparison, { color: false, width: 80, isBrief: true });
+    expect(text).toMatch(/servers of web .* \+\$1,682/);
+    expect(text).toMatch(/^Harm.*(\n .*)*\n {2}a longer queue at web/m);
     expect(comparison.changes?.ranked.map(({ name }) => name)).toEqual(
       comparison.remedies.trials.map(({ name }) => name),
     );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { answerSentences } from '../../../../src/report/findings/messages.ts';
+import { causeLine } from '../../../../src/report/findings/messages.ts';
 import { remedyDetails } from '../../../../src/report/remedies/messages.ts';
 import { causesOf, web } from '../../causes/causes-of.ts';
 import { candidatesOf, searched, system } from './search.ts';
@@ -13,7 +13,7 @@ it('a search for remedies names the causes that a run names, and derives its can
   const { result, findings } = causesOf(RUSH, { runs: 2 });
   const comparison = searched(`name: a\n${RUSH}`, 1);
   expect(comparison.remedies.causes).toEqual(result.causes);
-  expect(remedyDetails(comparison, comparison.remedies)[0]).toBe(answerSentences(findings, result)[1]);
+  expect(remedyDetails(comparison, comparison.remedies)[0]).toBe(causeLine(findings, result));
   expect(new Set(comparison.remedies.losses.map(({ source }) => source))).toEqual(new Set(['traffic × 8']));
 });
 

@@ -1,6 +1,7 @@
 /** Whole searches: what they improve, which cures they find, and what they refuse to call a remedy. */
 import { describe, expect, it } from 'vitest';
 import { answerSentence } from '../../../../src/report/comparison/headline.ts';
+import { renderComparison } from '../../../../src/report/text/comparison.ts';
 import { groupOf } from '../../../../src/simulation/compare/remedies/assemble-remedies.ts';
 import { IncidentSearch } from '../../../../src/simulation/compare/remedies/search-by-incidents.ts';
 import { followPlan, USUAL_GOAL } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
@@ -114,9 +115,9 @@ describe('the search for remedies', { timeout: 60_000 }, () => {
       ),
     );
     expect(comparison.remedies.trials[0]).toMatchObject({ verdict: 'remedy', caveat: 'redefines success' });
-    expect(answerSentence(comparison)).toMatch(
-      /^No remedy was found: .* “degraded responses without pay” gains, but redefines success\./,
-    );
+    expect(answerSentence(comparison)).toMatch(/^No remedy was found: /);
+    const text = renderComparison(comparison, { color: false, width: 80, isBrief: true });
+    expect(text).toMatch(/redefines? success.*\n {2}degraded responses without pay/i);
     const { trials } = searched(
       system(
         'web: {kind: pool, instances: 1, serviceTime: 1ms}',

@@ -293,7 +293,7 @@ describe('an estimate', () => {
     );
   });
 
-  it('shows the leading class by requests in the short summary, steady time in the full one, and nothing negative', () => {
+  it('shows the classes in the short summary, the leading one by requests and steady time in the full one, and nothing negative', () => {
     const services = { web: WEB, api: { kind: 'external', availability: '95%', meanOutage: '1h', errors: '1%' } };
     const faults = [1, 2, 3, 4, 5, 6].map((i) => ({
       kill: 'web-1',
@@ -305,7 +305,8 @@ describe('an estimate', () => {
     );
     const result = resultOf(estimation);
     const text = renderSummary(result, { color: false, width: 80, isBrief: true });
-    expect(text).toMatch(/available[\s\S]*What causes the downtime[\s\S]*By request, the largest is outage of api/);
+    expect(text).toMatch(/available[\s\S]*Cause .* Downtime a year/);
+    expect(renderSummary(result, { color: false, width: 80 })).toContain('By request, the largest is outage of api');
     expect(renderSummary(result, { color: false, width: 80 })).toContain('steady time, between');
     const classes = result.summary.estimate?.classes ?? [];
     expect(Math.min(...classes.map(({ downSeconds }) => downSeconds))).toBe(0);

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import type { Result } from '../../../../src/engine/measure/result.ts';
 import { earlyText } from '../../../../src/report/early-answers.ts';
+import { renderSummary } from '../../../../src/report/text/summary.ts';
 import { verdictOf } from '../../../../src/report/verdict.ts';
 import { assembleRough } from '../../../../src/simulation/assemble-rough.ts';
 import { afterObstacle, chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
@@ -169,8 +170,9 @@ it('a sample that was cut short counts only what it has measured, and makes the 
   const [{ outcome }] = estimation.strata.find(({ name }) => name.startsWith('crash'))?.samples ?? [];
   expect(outcome.isCut).toBe(true);
   expect(outcome.amounts.seconds).toBeLessThan(10_000);
-  expect(earlyText(result)).toMatch(
-    /^At most [\d.]+ % .*: at least [\d\s]+ are lost a year\. This is .*"crash of web-1".* not fully measured/,
+  expect(earlyText(result)).toMatch(/^So far: at least [\d.]+ % of the requests fail \(unchecked\)\.$/);
+  expect(renderSummary(result, { color: false, width: 500 })).toMatch(
+    /\nAt least [\d.]+ % of the requests failed.*: [\d,]+ a year\n.*"crash of web-1".* not fully measured/s,
   );
   expect(1 - (result.summary.availability.requests?.mean ?? 0)).toBeLessThan(1 / 3 / 365);
   expect(result.expectations.map(({ pass, undecided }) => (undecided ? 'undecided' : pass))).toEqual([
@@ -191,5 +193,8 @@ it('an unchecked estimate passes no expectation, however far it is from failing'
   const scenario = system({ expect: ['availability.time >= 1%'] });
   const result = roughOf(roundsOf(scenario, Infinity).at(-1) as Estimation);
   expect(verdictOf(result)).toBe('undecided');
-  expect(earlyText(result)).toMatch(/^Roughly 99\.8\d % available: down for about 12 h a year \([\d.]+ h to \d+ h\)\./);
+  expect(earlyText(result)).toMatch(
+    /^So far: about 99\.8\d % available \([\d.]+ to [\d.]+ % available, unchecked\)\.$/,
+  );
+  expect(renderSummary(result, { color: false, width: 80 })).toContain('down for about 12 h a year');
 });

@@ -48,8 +48,8 @@ describe('rare events in a run', () => {
     const result = assembleResult(scenario, [{ result: run, wallSeconds: 0 }], context);
     expect(result.summary.availability.time?.mean).toBe(1);
     const [{ value, label }] = keyNumbers(findingsOf(result), result);
-    expect(value).toBe(`about ${roughSeconds(result.summary.rareEvents!.downtimeSecondsPerYear)}`);
-    expect(label).toBe('of downtime a year, by the estimate of rare events');
+    expect(value).toBe(`about ${roughSeconds(result.summary.rareEvents!.downtimeSecondsPerYear)} a year`);
+    expect(label).toBe('Downtime by rare events');
     expect(rareEventsSection.blocks(result, PAGE)[0]).toMatchObject({ rows: [expect.arrayContaining(['by time'])] });
   });
 
