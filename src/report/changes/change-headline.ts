@@ -1,7 +1,7 @@
 /** Which change is the cheapest that meets the goal, or else gains the most. It calls a change better only if its paired difference is significant. */
 
 import type { ChangeRanking, Comparison } from '../../simulation/compare/comparison.ts';
-import { TEXT_MAX } from '../comparison/answer-words.ts';
+import { losesData, TEXT_MAX } from '../comparison/answer-words.ts';
 import { plain } from '../text/typeset.ts';
 import { quantityName, verdictOf } from './change-rows.ts';
 import { cheapestSentence, goalDetails, goalStatus } from './goal-words.ts';
@@ -9,14 +9,19 @@ import { cheapestSentence, goalDetails, goalStatus } from './goal-words.ts';
 /** The table has the gains and the costs. */
 function gainSentences(comparison: Comparison, ranking: ChangeRanking): string[] {
   const [best, ...others] = ranking.ranked.filter((change) => verdictOf(change) === 'better');
-  if (best === undefined) return [`No change clearly improves the ${quantityName(ranking)}.`];
+  if (best === undefined)
+    return [
+      `No change clearly improves the ${quantityName(ranking)}.`,
+      ...(ranking.ranked[0]?.seedsNeeded ? ['More seeds may show a gain: add --runs.'] : []),
+    ];
   const pairs = comparison.rankings.find(({ metric }) => metric === ranking.metric)?.pairs ?? [];
   const close = others.find(({ variant }) =>
     pairs.some(({ a, b, distinguishable }) => a === best.variant && b === variant && !distinguishable),
   );
+  const name = plain(best.name, TEXT_MAX);
   const rank = best === ranking.ranked[0] ? 'Best change' : 'Best confirmed change';
   return [
-    `${rank}: ${plain(best.name, TEXT_MAX)}.`,
+    losesData(comparison, best.variant) ? `Largest gain, but with lost data: ${name}.` : `${rank}: ${name}.`,
     ...(close ? [`Maybe as good: ${plain(close.name, TEXT_MAX)}.`] : []),
   ];
 }

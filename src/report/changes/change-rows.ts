@@ -122,7 +122,7 @@ export function baselineSentence(ranking: ChangeRanking): string {
   const { unit, quantity, metric, baseline } = ranking;
   const value = formatFigure(unit, baseline.value.mean);
   const has = quantity === 'metric' ? `${metricWords(metric)} ${value}` : `${value} of ${quantityName(ranking)}`;
-  return `Unchanged: ${has}${baseline.costPerYear === null ? '' : `, for ${formatDollars(baseline.costPerYear)} a year`}.`;
+  return `Baseline: ${has}${baseline.costPerYear === null ? '' : `, for ${formatDollars(baseline.costPerYear)} a year`}.`;
 }
 
 export const methodNote = ({ method }: Pick<Comparison, 'method'>): string =>

@@ -2,6 +2,7 @@ import { listed } from '../../core/list-text.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison, Interval } from '../../simulation/compare/comparison.ts';
+import { isHarmMetric } from '../../simulation/compare/findings/catches.ts';
 import { type TieMargin, USUAL_MARGINS } from '../../simulation/compare/findings/margins.ts';
 import { plain } from '../text/typeset.ts';
 import { axisName, axisTitle, valueLabel } from './axis-words.ts';
@@ -58,3 +59,8 @@ export const evidenceText = ({ method, seeds }: Comparison): string =>
 
 export const axisNames = ({ axes }: Comparison, some: readonly number[]): string =>
   listed(some.map((axis) => plain(lowerCased(axisName(axes[axis])), TEXT_MAX)));
+
+export const losesData = ({ metrics, variants }: Comparison, variant: number): boolean =>
+  metrics.some(
+    (info, metric) => isHarmMetric(info) && info.name !== 'violations' && variants[variant].means[metric]?.mean,
+  );

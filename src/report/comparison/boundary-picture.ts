@@ -18,6 +18,8 @@ import type { ChartData } from './chart-data.ts';
 import { goalText } from './compared-metric.ts';
 import { lowerCased, sentences, variedOf } from './picture-view.ts';
 
+export const FAILING_VALUES = 'Values that fail';
+
 /** Undefined unless there are several lines. */
 function gridBoundaries(comparison: Comparison): GoalBoundaries | undefined {
   const { boundaries } = findingsOf(comparison);
@@ -76,7 +78,7 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
       ? 'Thin lines reach over undecided values.'
       : '',
     lengths: { title: `${swept.title} at the boundary of the goal`, unit: swept.quantity?.unit ?? 'number' },
-    columns: ['Undecided', 'Values that fail', 'Cost per year'],
+    columns: ['Undecided', FAILING_VALUES, 'Cost per year'],
     groups: [{ title: '', bars }],
   };
 }

@@ -1,7 +1,6 @@
 /** The standings of a comparison in one line, from a few fixed forms. */
 
 import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { isHarmMetric } from '../../simulation/compare/findings/catches.ts';
 import {
   choiceKey,
   findingsOf,
@@ -21,7 +20,7 @@ import {
 import { tieBreakOf } from '../../simulation/compare/findings/tie-break.ts';
 import { isLeading, type VariantVerdict } from '../../simulation/compare/findings/verdicts.ts';
 import { capitalized } from '../metric-title.ts';
-import { axisNames, conditionAxes, evidenceText, marginText, rangeOf, titleOf } from './answer-words.ts';
+import { axisNames, conditionAxes, evidenceText, losesData, marginText, rangeOf, titleOf } from './answer-words.ts';
 import { commonChoice, sharedChoice } from './choice-names.ts';
 import { comparedMetric, requirementsText } from './compared-metric.ts';
 import { lowerCased } from './picture-view.ts';
@@ -180,8 +179,3 @@ function verdictOf(comparison: Comparison, metric: number, leaders: readonly num
   const shared = new Set(led.map((each) => sharedChoice(comparison, possibleBest(each))));
   return say(shared.size === 1 && !shared.has('') ? [...shared][0] + everywhere : `${names}, but that may be chance`);
 }
-
-const losesData = ({ metrics, variants }: Comparison, variant: number): boolean =>
-  metrics.some(
-    (info, metric) => isHarmMetric(info) && info.name !== 'violations' && variants[variant].means[metric]?.mean,
-  );

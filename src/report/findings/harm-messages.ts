@@ -114,10 +114,13 @@ export const declaredNumbers = (result: Result): KeyNumber[] =>
 
 /** It counts the jobs that arrived in the measured period, as the table of the cluster does. */
 export function workNumber({ service, name, offered, completed }: WorkFinding, result: Result): KeyNumber {
-  const finished = [...metricsOf(result.summary)].find(([metric]) => metric.endsWith(`.${service}.finished`));
+  const [finished = completed, unfinished] = ['finished', 'unfinished'].map(
+    (count) => [...metricsOf(result.summary)].find(([metric]) => metric.endsWith(`.${service}.${count}`))?.[1],
+  );
   return {
     label: `Finished ${name} (${service})`,
-    value: `${formatWhole(finished?.[1] ?? completed)} of ${formatWhole(offered)}${result.runs.length > 1 ? ' per run' : ''}`,
+    value: `${formatWhole(finished)} of ${formatWhole(offered)}${result.runs.length > 1 ? ' per run' : ''}`,
+    note: unfinished ? `${formatWhole(unfinished)} still running or waiting` : undefined,
   };
 }
 

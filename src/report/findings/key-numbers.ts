@@ -5,9 +5,10 @@ import { findMetric } from '../../engine/measure/metric-families.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { SecondsSpan } from '../../engine/measure/overview/overview-result.ts';
 import type { Result } from '../../engine/measure/result.ts';
-import { quantileTexts } from '../format.ts';
+import { formatWhole, quantileTexts } from '../format.ts';
 import { ninesOf } from '../pictures/quantity-scale.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
+import { largestBacklog } from './backlog.ts';
 import { wholePercent } from './cause-messages.ts';
 import type { RunFindings } from './findings.ts';
 import { answerNumber, countPerPeriod, declaredNumbers, harmNumber, periodText, workNumber } from './harm-messages.ts';
@@ -144,7 +145,7 @@ function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): K
   return [...groupBy(overview.disturbances, ({ name, category = name }) => category)]
     .slice(0, EVENTS_MAX)
     .map(([value, [first, ...more]]) => ({
-      label: 'Event',
+      label: 'Disturbance',
       value,
       note: more.length > 0 ? 'repeatedly' : spanText(first),
     }));
@@ -180,6 +181,17 @@ function incidentNumbers(
     { label: isOfWorst ? 'Longest incident' : 'Longest outage', value, note },
     recoverySeconds > OUTLASTING_SHARE * lengthOf(longest) ? recovery : undefined,
   ];
+}
+
+function backlogNumber({ overview, runs, summary }: Result): MaybeNumber {
+  const backlog = overview && !summary.estimate && largestBacklog(overview);
+  if (!backlog) return undefined;
+  const longest = longestOf(joinedBins(backlog.bins)) as SecondsSpan;
+  return {
+    label: `Backlog (${backlog.service})`,
+    value: `peaks near ${formatWhole(digits(backlog.peak, 2))}, lasts about ${lengthText(longest, longest.endSeconds >= overview.endSeconds)}`,
+    note: runs.length > 1 ? `seed ${overview.seed}` : undefined,
+  };
 }
 
 const RARE_KIND = 0.2;
@@ -219,6 +231,7 @@ export const keyNumbers = (findings: RunFindings, result: Result): KeyNumber[] =
     budgetNumber(findings, result),
     ...eventNumbers(findings, result),
     ...incidentNumbers(findings, result),
+    backlogNumber(result),
     // The time to enqueue a message would be taken for that of the objective.
     findings.harms[0]?.objective && findings.harms[0].service ? undefined : latencyNumber(result),
     ...loadNumbers(findings.load, result),

@@ -5,7 +5,6 @@ import { askFamilies } from '../../engine/measure/metric-families.ts';
 import { UNEVEN_RATIO } from '../../engine/measure/overview/find-uneven-period.ts';
 import type { LoadResource, Result, UnevenPeriod } from '../../engine/measure/result.ts';
 import { formatCount, formatRate } from '../format.ts';
-import { RESOURCES } from '../system/messages.ts';
 import { SATURATED, wholePercent } from './cause-messages.ts';
 import type { LoadFinding } from './findings.ts';
 import { inRuns } from './harm-messages.ts';
@@ -81,21 +80,26 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
   if (uneven !== undefined) return { label, ...unevenNumber(finding, uneven, result) };
   const { availability, system } = result.summary;
   const { bottleneck, lostShare = 0 } = system?.services[service] ?? {};
+  const note = verdict === 'even' ? 'on all servers' : spreadWords(finding);
   // A server that sheds its excess has no long queue, so its losses show a longer overload than `overloaded` has.
   const shedSeconds = bottleneck
     ? lostShare * (1 - (availability.requests?.mean ?? 1)) * result.scenario.durationSeconds
     : 0;
   if (overloaded !== undefined && overloaded.totalSeconds >= shedSeconds / 2) {
-    const note = verdict === 'even' ? 'evenly' : spreadWords(finding);
     return { label, value: `overloaded for ${roughSeconds(overloaded.totalSeconds)}`, note, isBad: true };
   }
   const use = leaderUse ?? meanUse;
   const each = leaderUse === undefined && ready[1] > 1 && resource === 'requests' ? ' each' : '';
   const level = `${spreadWords(finding)}, ${withResource(resource, use)}${each}`;
-  if (bottleneck)
-    return { label, value: `limited by its ${RESOURCES[bottleneck]}`, note: `${level} on average`, isBad: true };
-  if (isSaturated(finding, result))
-    return { label, value: 'overloaded at times', note: `${level} on average`, isBad: true };
+  if (isSaturated(finding, result)) {
+    const value =
+      bottleneck === 'bandwidth'
+        ? 'limited by its bandwidth'
+        : meanUse >= SATURATED && resource !== 'requests'
+          ? 'overloaded'
+          : 'overloaded at times';
+    return { label, value, note, isBad: true };
+  }
   const hasPeak =
     resource !== 'requests' && verdict !== 'idle' && peakUse > use && wholePercent(peakUse) !== wholePercent(use);
   return { label, value: level, note: hasPeak ? `peak ${useText(resource, peakUse)}` : undefined };
@@ -150,11 +154,14 @@ export function unevenServices(load: readonly LoadFinding[], result: Result): Lo
   return load.filter(({ uneven, resource }) => uneven !== undefined && !(hasSaturated && resource === 'requests'));
 }
 
-/** The services that are uneven or saturated, with the work that they repeat; or else the busiest. `load` has the most notable first. */
+/** The services that are uneven or saturated, with the work that they repeat; or else the one that failed, or the busiest. `load` has the most notable first. */
 export function loadNumbers(load: readonly LoadFinding[], result: Result): KeyNumber[] {
   const unevenOnes = unevenServices(load, result);
+  const blamed = load.find(
+    ({ service, verdict }) => service === result.causes?.causes[0]?.service && verdict !== 'idle',
+  );
   const notable = load.filter((each) => unevenOnes.includes(each) || isSaturated(each, result)).slice(0, ROWS_MAX);
-  return (notable.length > 0 || load.length === 0 ? notable : [busiestOf(load)]).flatMap((finding) => {
+  return (notable.length > 0 || load.length === 0 ? notable : [blamed ?? busiestOf(load)]).flatMap((finding) => {
     const { saturatingRetries, duplicateWork } = result.summary.system?.services[finding.service] ?? {};
     const repeated = Object.entries({ Retries: saturatingRetries, Duplicates: duplicateWork?.share }).flatMap(
       ([label, share]) =>

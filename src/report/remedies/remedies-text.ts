@@ -78,7 +78,7 @@ export function remedySections(
       ...yaml.split('\n').map((line) => plain(line, Infinity)),
     ]);
   const closing = isBrief
-    ? `${trials.length} of ${trials.length + untried.length} changes tried. Confidence level: 95 %. --full shows more.`
+    ? `Confidence level: 95 %. --full shows all ${trials.length} changes${untried.length > 0 ? `, and ${untried.length} untried` : ''}.`
     : [...budgetSentences(comparison, search), remedyMethod(comparison)].join(' ');
   return [
     trials.length > 0 ? table(comparison, search, paint, isBrief) : [],

@@ -3,6 +3,7 @@
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { baselineSentence, changeTable, methodNote } from '../changes/change-rows.ts';
+import { losesData } from '../comparison/answer-words.ts';
 import { answerOf, unfinishedText } from '../comparison/headline.ts';
 import {
   answerNotes,
@@ -59,8 +60,12 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
       ({ name, better }, i) =>
         better === 'lower' && findMetric(name)?.metric.summaryLabel && comparison.variants[0].means[i]?.mean,
     );
+  const hasLostData = comparison.variants.some((_, variant) => losesData(comparison, variant));
   const hasValues =
-    changes === undefined || hasOtherHarm || (!isBrief && metrics.filter(({ asked }) => asked).length > 2);
+    changes === undefined ||
+    hasOtherHarm ||
+    hasLostData ||
+    (!isBrief && metrics.filter(({ asked }) => asked).length > 2);
   const values = hasValues ? variantTables(comparison, paint, width, isBrief) : { tables: [], notes: [] };
   const method = isBrief
     ? [comparison.seeds.length > 1 && 'Confidence level: 95 %.', '--full shows more.']

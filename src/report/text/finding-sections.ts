@@ -1,6 +1,7 @@
 /** The findings of a result in a terminal: the key numbers, the losses over time, and the load. */
 
 import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
+import { largestBacklog } from '../findings/backlog.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { valueWithNote } from '../findings/key-number.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
@@ -30,6 +31,8 @@ interface Course {
 function courseOf({ harms, availability }: RunFindings, overview: Overview): Course {
   const row = overview.harms?.find(({ metric }) => metric === harms[0]?.measure);
   if (row !== undefined) return { title: harms[0].kind === 'lost data' ? 'lost' : 'missed', bins: row.bins };
+  const backlog = harms.length === 0 && largestBacklog(overview);
+  if (backlog) return { title: 'backlog', bins: backlog.bins };
   const ofProbes = availability?.measure === 'time' ? overview.probes : undefined;
   return {
     title: 'failed',

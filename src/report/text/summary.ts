@@ -9,6 +9,7 @@ import type {
 import { isYearly } from '../findings/availability-finding.ts';
 import { causeTables, leaderByRequests, unmeasuredSentence } from '../findings/cause-tables.ts';
 import { findingsOf } from '../findings/findings.ts';
+import { answerNumber } from '../findings/harm-messages.ts';
 import { answerLine, answerWarnings } from '../findings/messages.ts';
 import {
   formatAvailability,
@@ -217,7 +218,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
     ]);
   // Without a harm, what the services did is the point of the scenario.
   const ofWork = findings.availability ? blocksOf(alertsSection, changesSection) : ofServices;
-  const further = causes.length === 0 ? [...ofPlugins, ...ofWork] : [];
+  const further = causes.length === 0 && !answerNumber(findings, result)?.isBad ? [...ofPlugins, ...ofWork] : [];
   for (const table of tables(further.filter((block) => block && 'rows' in block))) {
     const longer = joinSections([...head, table, ...foot]);
     if (longer.trimEnd().split('\n').length <= BRIEF.lines && wordCount(longer) <= BRIEF.words) head.push(table);

@@ -3,7 +3,7 @@
 import stringWidth from 'string-width';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { COST_METRIC } from '../../simulation/compare/rank-changes.ts';
-import { boundaryTable } from '../comparison/boundary-picture.ts';
+import { boundaryTable, FAILING_VALUES } from '../comparison/boundary-picture.ts';
 import { chartData } from '../comparison/chart-data.ts';
 import { comparedMetric } from '../comparison/compared-metric.ts';
 import { tablePicture } from '../comparison/metric-picture.ts';
@@ -70,6 +70,7 @@ export function variantTables(
   // A goodput that the user has not asked for follows from the availability.
   const sides = picture.columns
     .map((heading, i) => column(heading, 'number', ({ cells }) => cells[i]))
+    .filter((side) => !(isBrief && boundaries && side.title === FAILING_VALUES))
     .filter((side) => !(isBrief && data.hasDefaultMetrics && unitOf(side.title) === 'per second'))
     .sort((a, b) => Number(unitOf(b.title) === 'money') - Number(unitOf(a.title) === 'money'));
   const render = (some: typeof sides): Section => {

@@ -80,6 +80,8 @@ export interface ServerRow {
 export interface ServiceSeries {
   readonly title: string;
   readonly unit: 'count' | 'share';
+  /** It counts work that waits. Absent before version 0.7.0. */
+  readonly isBacklog?: true;
   readonly values: readonly (number | null)[];
 }
 

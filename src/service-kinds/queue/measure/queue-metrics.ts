@@ -89,8 +89,13 @@ const metrics: MetricFamily<RunQueue, QueueSummary>['metrics'] = {
   drainTime: { ...titled('time to drain', 'seconds', 'lower'), whenCensored: 'not drained' },
   redeliveries: counted('redeliveries', 'redeliveries', 'lower'),
   duplicates: counted('duplicates', 'duplicates', 'lower'),
-  deadLetters: counted('deadLetters', 'dead letters', 'lower'),
-  expired: { ...counted('expired', 'expired messages', 'lower'), isLostData: true, loses: 'expired message' },
+  deadLetters: { ...counted('deadLetters', 'dead letters', 'lower'), summaryLabel: 'Dead letters' },
+  expired: {
+    ...counted('expired', 'expired messages', 'lower'),
+    isLostData: true,
+    loses: 'expired message',
+    summaryLabel: 'Expired messages',
+  },
   lost: { ...counted('lost', 'lost messages', 'lower'), isLostData: true, loses: 'message' },
   rejected: counted('rejected', 'calls failed while full', 'lower'),
   rebalances: counted('rebalances', 'rebalances', 'lower'),
@@ -194,7 +199,6 @@ function warnings(queue: string, summary: QueueSummary): string[] {
   return [
     ...(isStalled ? [`No message of ${queue} was processed.`] : []),
     ...(undrainedRuns > 0 ? [`The backlog of ${queue} had not drained at the end of ${runs}.`] : []),
-    ...(meanOf(summary, 'deadLetters') > 0 ? [`Messages of ${queue} became dead letters.`] : []),
     // Such a call was refused, or has timed out while the queue blocked it.
     ...(meanOf(summary, 'rejected') > 0 ? [`Calls to ${queue} failed because it was full.`] : []),
   ];

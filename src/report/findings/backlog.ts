@@ -1,0 +1,23 @@
+/** The largest backlog of a queue or a batch cluster in the run that is drawn. */
+import type { HarmRow, Overview } from '../../engine/measure/result.ts';
+
+/** A smaller peak is ordinary queueing. Below this share of its peak, a backlog counts as cleared. */
+const NOTABLE = { peak: 5, share: 0.1 };
+
+/** `bins`: the windows in which it was not cleared. */
+export function largestBacklog({
+  services,
+  startSeconds,
+  endSeconds,
+}: Overview): { service: string; peak: number; bins: HarmRow['bins'] } | undefined {
+  const backlogs = services.flatMap(({ name, series }) => {
+    const values = series?.isBacklog ? series.values.map((value) => value ?? 0) : [];
+    const peak = Math.max(0, ...values);
+    const timeAt = (window: number): number => startSeconds + ((endSeconds - startSeconds) * window) / values.length;
+    const bins = values.flatMap((amount, i) =>
+      amount >= NOTABLE.share * peak ? { startSeconds: timeAt(i), endSeconds: timeAt(i + 1), amount } : [],
+    );
+    return peak >= NOTABLE.peak ? { service: name, peak, bins } : [];
+  });
+  return backlogs.sort((a, b) => b.peak - a.peak).at(0);
+}
