@@ -15,6 +15,8 @@ import { pluginWords } from '../speed/cases/long-scenario.mjs';
 
 const SHOP = join(ROOT, 'scenarios/shop.yaml');
 const CPU_REPORTER = new URL('../speed/report-cpu.mjs', import.meta.url).href;
+/** An answer from unchecked samples or from some of the runs, unless it is a bound. */
+const EARLY_ANSWER = /: So far(?!.*at (most|least)).*(unchecked|of [\d,]+ runs).*\n/i;
 
 const out = mkdtempSync(join(tmpdir(), 'fivenines-first-answer-'));
 process.once('exit', () => rmSync(out, { recursive: true, force: true }));
@@ -31,7 +33,7 @@ function run(file, stopsEarly, root = ROOT) {
   let used = '';
   child.stderr.on('data', (text) => {
     said += text;
-    if (stopsEarly && /: Roughly|This is an early answer/.test(said) && !child.killed) child.kill('SIGINT');
+    if (stopsEarly && EARLY_ANSWER.test(said) && !child.killed) child.kill('SIGINT');
   });
   child.stdio[3].on('data', (text) => {
     used += text;
