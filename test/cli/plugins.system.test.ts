@@ -1,4 +1,5 @@
 /** What `--plugin` names is known to every command, in every thread, whether it is JavaScript or TypeScript. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Comparison } from '../../src/simulation/compare/comparison.ts';
@@ -62,6 +63,38 @@ it('checks a history against a model', () => {
     status: 1,
     stdout: expect.stringContaining('No order of the operations explains pop → 1 by process 0 (line 8)'),
   });
+});
+
+it('runs an async node behind a pool across a crash, and refuses to put it into a page', () => {
+  const cwd = folderWith({
+    'async.yaml': `name: async
+duration: 10s
+warmup: 2s
+runs: 1
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: db, write: true}]}
+  db: {kind: async-raft, instances: 3}
+clients: {users: {target: web, arrivals: {constant: 5/s}, timeout: 1s, retry: none}}
+faults: [{crash: leader of db, at: 2s, for: 2s}]
+`,
+  });
+  const words = ['async.yaml', '--plugin', join(PROJECT, 'examples/async/raft.mjs')];
+  const { status, stdout, stderr } = fivenines(['run', ...words, '--json', '--no-report', '--cause-budget', '0'], {
+    cwd,
+  });
+  expect(status, stderr).toBe(0);
+  const { summary, violations } = JSON.parse(stdout);
+  expect(violations).toEqual([]);
+  expect(summary.failover.count).toBeGreaterThan(0);
+  // Only a fifth of the requests come before the crash.
+  expect(summary.availability.requests.mean).toBeGreaterThan(0.5);
+
+  expect(fivenines(['play', ...words], { cwd })).toEqual({
+    status: 2,
+    stdout: '',
+    stderr: 'fivenines: an async node cannot run in a browser: use run, compare or hunt\n',
+  });
+  expect(existsSync(join(cwd, 'reports/play/async/index.html'))).toBe(false);
 });
 
 it('takes one that cannot be loaded as wrong usage', () => {
