@@ -19,8 +19,8 @@ describe('the causes of fivenines run', () => {
   const read = (name: string): string => readFileSync(join(cwd, 'reports/swap', name), 'utf8');
 
   it('are the same in the terminal, on the page and in result.json, on any threads and after --resume', () => {
-    expect(run('--jobs', '1', '--page').stdout).toContain('disk <swap> and kernel panic together');
-    expect(read('index.html')).toContain('disk &lt;swap&gt; and kernel panic together');
+    expect(run('--jobs', '1', '--page').stdout).toMatch(/disk <swap> \+ kernel panic .* no downtime if one is removed/);
+    expect(read('index.html')).toContain('disk &lt;swap&gt; + kernel panic');
     const { causes, findings } = JSON.parse(read('result.json'));
     expect(findings.causes[0]).toMatchObject({ form: 'together', sources: [['disk <swap>', 'kernel panic']] });
     const journal = read('causes.jsonl');
@@ -31,7 +31,7 @@ describe('the causes of fivenines run', () => {
 
   it('are not claimed without experiments', () => {
     const { stdout } = run('--cause-budget', '0', '--no-report');
-    expect(stdout).toMatch(/No cause was measured.*during disk <swap> and\s+kernel panic/s);
+    expect(stdout).toMatch(/during disk <swap> and kernel panic .* not tested/);
     expect(run('--cause-budget', 'much').status).toBe(2);
   });
 });

@@ -40,7 +40,7 @@ describe('fivenines compare with named changes', () => {
       page: true,
     });
     expect(status).toBe(0);
-    expect(stdout).toContain('“faster repair” buys the most');
+    expect(stdout).toContain('Best change: faster repair.');
     const { changes, variants } = JSON.parse(written(cwd, 'comparison.json')) as Comparison;
     expect(variants).toHaveLength(4);
     expect(changes?.baseline.costPerYear).toBeCloseTo(8760);

@@ -21,11 +21,13 @@ describe('fivenines compare with nothing named to compare', () => {
     const cwd = folder();
     const { status, stdout } = fivenines(['compare', 'a.yaml', '--jobs', '1'], { cwd, page: true });
     expect(status).toBe(0);
-    expect(stdout).toMatch(/^A <b>crash<\/b>\nThe best remedy is “/);
-    expect(stdout).toContain(
+    expect(stdout).toMatch(/^A <b>crash<\/b>\n\nBest remedy: retries of calls to web\./);
+    expect(stdout).toContain('# retries of calls to web\nclients:\n  users:\n    retry: {attempts: 3}\n');
+    const full = fivenines(['compare', 'a.yaml', '--resume', '--full'], { cwd, page: true }).stdout;
+    expect(full).toContain(
       '# health checks for web\nservices:\n  web:\n    healthChecks: {every: 1s, unhealthyAfter: 2}\n',
     );
-    expect(stdout.replaceAll('\n', ' ')).toContain('within a budget of 8');
+    expect(full.replaceAll('\n', ' ')).toContain('within a budget of 8');
     const page = readFileSync(join(cwd, 'reports/compare/a/index.html'), 'utf8');
     expect(page).toContain('healthChecks: {every: 1s, unhealthyAfter: 2}</pre>');
     expect(page).not.toContain('<b>crash');
@@ -55,7 +57,7 @@ describe('fivenines compare with nothing named to compare', () => {
       cwd: folder(),
       page: true,
     });
-    expect([status, stdout.split('\n')[1]]).toEqual([
+    expect([status, stdout.split('\n')[2]]).toEqual([
       0,
       'There is nothing to remedy: availability by request is 100 %.',
     ]);

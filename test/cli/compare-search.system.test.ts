@@ -25,8 +25,11 @@ it('finds the servers for each load, whatever the threads, and again from its jo
   const { stdout, status } = call(cwd, '--jobs', '1');
   expect([status, JSON.parse(stdout).answer]).toEqual([
     0,
-    expect.stringMatching(/from 3 for .*25\/s”; from 7 for .*65\/s”/),
+    expect.stringContaining('that meet the goal: 3 to 7, depending on the offered load.'),
   ]);
+  expect(fivenines(['compare', 'a.yaml', '--out', 'out', '--resume'], { cwd }).stdout).toMatch(
+    /25\/s +from 3 .*\n +65\/s +from 7 /,
+  );
   expect(call(cwd, '--jobs', '2').stdout).toBe(stdout);
   expect(call(cwd, '--resume').stdout).toBe(stdout);
   expect(fivenines(['report', 'out'], { cwd }).status).toBe(0);
@@ -51,11 +54,9 @@ clients: {probes: {kind: probe, target: web, every: 10s}}
 faults: [{kill: each node of web, mtbf: {exponential: 990min}, repair: 10min}]
 expect: [availability.time.nines >= 3]
 `;
-  const { answer, method } = resultOf(text, '--vary', 'services.web.instances=1..3', '--method', 'incidents');
-  expect([method.name, answer]).toEqual([
-    'incidents',
-    expect.stringContaining('that meet the goal: 2. The goal fails up to 1.'),
-  ]);
+  const { answer, method, goal } = resultOf(text, '--vary', 'services.web.instances=1..3', '--method', 'incidents');
+  expect([method.name, answer]).toEqual(['incidents', expect.stringContaining('that meet the goal: 2.')]);
+  expect(goal.variants.slice(0, 2)).toMatchObject([{ verdict: 'missed' }, { verdict: 'met' }]);
 });
 
 it.each([

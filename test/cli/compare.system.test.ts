@@ -32,9 +32,10 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
     const { status, stdout, stderr } = fivenines(['compare', 'small.yaml', ...TIMES, ...VARY], { cwd, page: true });
     expect(stderr).toBe('');
     expect(status).toBe(0);
-    expect(stdout).toMatch(/^small\nBest: “Election timeout: 1s\.\.2s”.*\n(.+\n)*4 variants, 3 seeds each\n/);
-    expect(stdout).toContain('write latency is a lower bound for every variant');
-    expect(stdout).toMatch(/\nAvailability by time, higher is better\n.+\n +Election timeout: 1s\.\.2s \+ Raft .* tie/);
+    expect(stdout).toMatch(
+      /^small\n\nHighest availability by time: Election timeout = 1s\.\.2s\.\n.*\n4 variants, 3 seeds each\./s,
+    );
+    expect(stdout).toMatch(/\n +Election timeout +Consensus +Availability by time\n +1s\.\.2s +Raft .* tie/);
     expect(stdout).toContain(`Report    ${FOLDER}/index.html`);
     expect(readdirSync(join(cwd, FOLDER))).toEqual(
       expect.arrayContaining(['comparison.json', 'index.html', 'runs.jsonl', 'values.csv']),
@@ -54,6 +55,8 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
     const [{ order }] = rankings;
     expect(variants[order[0].variant].at[0]).toBe(0);
     expect(written(cwd, 'values.csv').split('\n')).toHaveLength(1 + 4 * 3 * metrics.length + 1);
+    const full = fivenines(['compare', 'small.yaml', ...TIMES, ...VARY, '--resume', '--full'], { cwd }).stdout;
+    expect(full.replaceAll('\n', ' ')).toMatch(/write latency is only a lower bound, because [^:]+: every variant/);
 
     // They are the figures that `run` has.
     const third = ['--set', 'services.store.options.electionTimeout=2s..3s', '--runs', '1'];
@@ -158,7 +161,7 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
     const narrow = fivenines([...call, '--until', 'availability.time ± 1ppm', '--max-runs', '12', '--resume'], { cwd });
     expect(narrow.status).toBe(3);
     expect(narrow.stdout).toMatch(
-      /Intervals of availability\.time are not ± 0\.0001 % yet: the widest is ± .*\nafter 12 seeds\./,
+      /Not every interval of availability\.time is at most ± 0\.0001 % \(widest:\s± .*\n2 variants, 12 seeds each\./,
     );
     const { until, seeds } = comparisonIn(cwd);
     expect(seeds).toHaveLength(12);

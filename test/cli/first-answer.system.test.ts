@@ -28,11 +28,10 @@ it('says its method and a rough answer, writes the report at once, and Ctrl-C ke
   expect(started.said()).toContain(join('reports', 'slow', 'index.html'));
   const { status, stdout, stderr } = await started.ended;
   expect(stderr).toMatch(/slow: making sequential runs of every event, because the persistent /);
-  expect(stderr).toMatch(
-    /slow: Roughly 99\.86 % of the requests succeed.* from a chained run\. It assumes that nothing happens/,
-  );
+  expect(stderr).toMatch(/slow: So far: about 0\.14 % of the requests fail \(.*, unchecked\)/);
+  expect(page).toContain('from a chained run. It assumes that nothing happens');
   expect(status).toBe(130);
-  expect(stdout).toMatch(/undecided[\s\S]*This is a rough answer/);
+  expect(stdout).toMatch(/undecided[\s\S]*This rough answer is unchecked/);
   expect(stdout).toMatch(/\? availability\S* .*%, not checked$/m);
   const result = JSON.parse(readFileSync(join(cwd, 'reports/slow/result.json'), 'utf8'));
   expect(result).toMatchObject({ interrupted: true, rough: { basis: 'chained run' } });
@@ -71,7 +70,7 @@ it.each([
 ])('a comparison %s writes a rough report while it goes on, and Ctrl-C keeps it', async (_, text, words) => {
   const cwd = folderWith({ 'costly.yaml': text });
   const started = start(['compare', 'costly.yaml', '--jobs', '1', ...words], cwd);
-  await until(() => started.said().includes('Ctrl-C keeps the answer.') || started.process.exitCode !== null);
+  await until(() => started.said().includes('Ctrl-C keeps it') || started.process.exitCode !== null);
   const read = (name: string) => readFileSync(join(cwd, 'reports/compare/costly', name), 'utf8');
   const [early, page] = [read('comparison.json'), read('index.html')];
   started.process.kill('SIGINT');
@@ -80,6 +79,6 @@ it.each([
   expect(page).toContain('This is a rough answer');
   expect(status).toBe(130);
   expect(stdout).toContain('This is a rough answer');
-  expect(started.said() + stdout).not.toContain('No clear difference');
+  expect(started.said() + stdout).not.toMatch(/undecided after|the same within|No metric differs/i);
   expect(JSON.parse(read('comparison.json')).isEarly).toBeUndefined();
 });

@@ -41,7 +41,7 @@ describe('fivenines grade', () => {
     expect(broken.stdout).toMatch(
       /^mine\.js: broken: one-holder is violated in 2 steps\.\n\n {3}1 {2}server gets call/,
     );
-    expect(broken.stdout).toContain(`Diagram: ${page}`);
+    expect(broken.stdout).toContain(`Step through it: ${page}`);
     expect([broken.status, existsSync(join(cwd, page))]).toEqual([1, true]);
     writeFileSync(join(cwd, 'mine.js'), RIGHT);
     const passed = grade(cwd, 'mine.js');

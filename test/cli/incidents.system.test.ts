@@ -33,7 +33,7 @@ describe('a long scenario with random faults', () => {
 
   it('has a report that can be drawn again, and incidents that can be replayed', () => {
     expect(run('--resume', '--full').stdout).toMatch(
-      /crash of a node \(12 times a year, down for 60 min each\)[\s\S]*does not reach 3 nines/,
+      /crash of a node +12 a year +60 min\n[\s\S]*does not reach 3 nines/,
     );
     const { overview, summary, findings } = JSON.parse(readFileSync(join(cwd, 'reports/year/result.json'), 'utf8'));
     expect(overview.endSeconds).toBe(86_400);

@@ -76,7 +76,7 @@ describe('fivenines linearizable', () => {
     const { status, stdout } = fivenines(args, { input });
     expect(status).toBe(3);
     expect(stdout).toMatch(
-      /: unknown \(401 operations, model queue\)\n\n {2}The time limit was reached, after [\d ]+ steps\.\n/,
+      /: unknown \(401 operations, model queue\)\n\n {2}The time limit was reached, after [\d,]+ steps\.\n/,
     );
   });
 

@@ -113,7 +113,7 @@ const CASES: Readonly<Record<string, Case>> = {
     shows: /extrapolat|fast-forward/i,
   }),
   'run: estimate': run('year.yaml --precision 1', { ctrlC: 3, shows: ESTIMATED }),
-  'run: rare events': run('rare.yaml --rare-events 2', { shows: /cycles/ }),
+  'run: rare events': run('rare.yaml --rare-events 2', { shows: /Downtime by rare/ }),
   'run: a plug-in that writes': run('pool.yaml --plugin noisy.mjs --plugin logs.mjs --set services.web.balancer=logs', {
     result: undefined,
     shows: /logs\.mjs: picks.*warning/,

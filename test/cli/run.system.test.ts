@@ -26,7 +26,7 @@ describe('fivenines run', () => {
     const { status, stdout, stderr } = fivenines(['run', 'small.yaml'], { cwd, page: true });
     expect(stderr).toBe('');
     expect(status).toBe(0);
-    expect(stdout).toMatch(/availability/i);
+    expect(stdout).toMatch(/^small\n\n[\d.]+ % available: down for /);
     expect(stdout).toContain('reports/small');
     expect(readdirSync(join(cwd, 'reports/small')).sort()).toEqual([
       'index.html',

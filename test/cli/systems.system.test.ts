@@ -110,7 +110,7 @@ describe('a system as a plug-in', () => {
   it.each([
     ['explore --crashes 1', 1, 'counts is violated in 3 steps'],
     ['run --no-report', 1, 'counts'],
-    ['run --no-report --set faults=[]', 0, 'No request was lost'],
+    ['run --no-report --set faults=[]', 0, 'No request failed'],
     ['run --set topology.nodes=4', 2, 'counter cannot run on 4 nodes'],
     ['hunt --runs 20 --faults none', 3, 'no run reached restarted'],
     ['hunt --runs 20 --ignore counts', 0, 'no violations found'],

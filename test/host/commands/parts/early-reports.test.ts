@@ -32,7 +32,7 @@ it('prints an answer again once it has changed by half or is of another kind, an
   await reports.withdraw();
   await reports.end();
   stderr.mockRestore();
-  const rest = 'The command goes on and renews result.json; Ctrl-C keeps the answer.';
+  const rest = 'Ctrl-C keeps it in result.json';
   expect(said).toEqual([
     ...['bound 10', 'rough 10', 'rough 16', 'rough 10', 'remedy 10'].map((answer) => `year: ${answer}. ${rest}`),
     'year: the early answer is withdrawn',
