@@ -257,16 +257,16 @@ describe('a reference curve', () => {
   });
 });
 
-it('ranks changes with their nines, in one unit, and gives a fixed cost no interval', () => {
+it('ranks changes with their availability, in one unit, and gives a fixed cost no interval', () => {
   const changes = ['large', 'small'].map((name) => ({ name, settings: [['a', name] as const] }));
   const runs = [0.999, 0.9999, 0.99901].flatMap((share, variant) =>
     [1, 2].map((seed) => ({ variant, seed, metrics: { 'availability.time': share } })),
   );
   const comparison = assembleComparison(runs, { ...CONTEXT, axes: [axisOfChanges(changes)], changes, metrics: [] });
   expect(changeTable(comparison.changes!, comparison).map((row) => `${row[2]}, ${row[5]}`)).toEqual([
-    'downtime saved, nines',
-    '7.88 h, 4.00',
-    '0.0876 h, 3.00',
+    'downtime saved, availability',
+    '7.88 h, 99.990 %',
+    '0.0876 h, 99.901 %',
   ]);
 });
 

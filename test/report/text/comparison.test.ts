@@ -38,22 +38,20 @@ describe('a comparison as text', () => {
   it('has the answer of the page, and the rows of its table in the order of their means', () => {
     expect(renderComparison(assembleComparison(runsOf(P99), CONTEXT), STYLE)).toMatchInlineSnapshot(`
       "Four balancers
-      Tied for best within 10 %: “Power-of-two” and “Round-robin”. 99th-percentile
-      latency: 13.2 ms to 13.4 ms, against 92 ms for “Random”.
-      Not ranked, because no run measured 99th-percentile latency: “Maglev”.
-      4 variants, 4 seeds each
 
-      99th-percentile latency, lower is better
-                          mean  95 %
-        Power-of-two   13.2 ms  ± 1.6 ms  tie
-        Round-robin    13.4 ms  ± 1.2 ms  tie
-        Random           92 ms  ± 3 ms
-        Maglev        no value
+      Lowest 99th-percentile latency: 2 of 4 choices tie.
+      Not ranked, because no run measured 99th-percentile latency: Maglev.
+
+        Balancer      99th-percentile latency  95 % interval
+        Power-of-two                  13.2 ms   11.6 to 14.8  tie
+        Round-robin                   13.4 ms   12.2 to 14.6  tie
+        Random                          92 ms       89 to 95
+        Maglev                       no value
 
       Latencies are computed per run; a request that timed out counts as the slowest,
-      and one with an error reply does not count. Values are means per run. Each
-      variant is tested against the best, at a level of 5 %. A tie is a gap known to
-      be below 10 %.
+      and one with an error reply does not count.
+      4 variants, 4 seeds each. Values are means per run. Each variant is tested
+      against the best, at a level of 5 %. A tie is a gap known to be below 10 %.
       "
     `);
   });

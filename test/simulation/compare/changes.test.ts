@@ -55,8 +55,8 @@ describe('the ranking of changes', () => {
 
   it('names the best change, and has the gain and the price of each', () => {
     expect(answerSentence(compared(variants))).toBe('Best change: replica.');
-    expect(tableText(compared(variants))).toContain('replica | +$600 | 6 h | 4.7 h to 7.3 h | yes');
-    expect(tableText(compared(variants))).toContain('free | $0 | 1 h |');
+    expect(tableText(compared(variants), { isBrief: false })).toContain('replica | +$600 | 6 h | 4.7 h to 7.3 h | yes');
+    expect(tableText(compared(variants), { isBrief: false })).toContain('free | $0 | 1 h |');
   });
 
   it('ranks by the first metric that was asked for', () => {

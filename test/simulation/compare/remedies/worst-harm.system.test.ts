@@ -117,7 +117,7 @@ describe('the search for remedies', { timeout: 60_000 }, () => {
     expect(comparison.remedies.trials[0]).toMatchObject({ verdict: 'remedy', caveat: 'redefines success' });
     expect(answerSentence(comparison)).toMatch(/^No remedy was found: /);
     const text = renderComparison(comparison, { color: false, width: 80, isBrief: true });
-    expect(text).toMatch(/redefines? success.*\n {2}degraded responses without pay/i);
+    expect(text).toMatch(/Gains by accepting worse answers\n {2}degraded responses without pay/);
     const { trials } = searched(
       system(
         'web: {kind: pool, instances: 1, serviceTime: 1ms}',
