@@ -156,7 +156,7 @@ function verdictOf(comparison: Comparison, metric: number, leaders: readonly num
   const choice = commonChoice(comparison, leaders, widest);
   const names =
     choice ??
-    `${leaders.length === widest.order.length ? 'all' : `${leaders.length} of`} ${widest.order.length} choices`;
+    (leaders.length === widest.order.length ? 'all choices' : `${leaders.length} of ${widest.order.length} choices`);
   if (standings.length === 1 && all.slice(1).every((verdict) => verdict === 'ruled out'))
     return `Only choice that meets the requirements: ${names}.`;
 

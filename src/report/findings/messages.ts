@@ -30,7 +30,8 @@ const ninesText = (nines: number | null): string =>
 function availabilitySentence(availability: AvailabilityFinding, result: Result): string {
   const { scenario, runs, rough } = result;
   const { measure, mean, nines, per, downSeconds, requests, isCorrected } = availability;
-  if (mean === 1) return measure === 'time' ? 'No downtime' : 'No request failed';
+  const seen = result.summary.rareEvents?.downtimeSecondsPerYear ? ' in these runs' : '';
+  if (mean === 1) return (measure === 'time' ? 'No downtime' : 'No request failed') + seen;
   const about = rough?.isBound ? (measure === 'time' ? 'At most ' : 'At least ') : rough || isCorrected ? 'About ' : '';
   if (measure === 'requests') {
     const failed = (1 - mean) * requests;

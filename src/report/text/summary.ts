@@ -6,7 +6,7 @@ import type {
   ExpectationOutcome,
   Result,
 } from '../../engine/measure/result.ts';
-import { isYearly } from '../findings/availability-finding.ts';
+import { availabilityOf, isYearly } from '../findings/availability-finding.ts';
 import { causeTables, leaderByRequests, unmeasuredSentence } from '../findings/cause-tables.ts';
 import { findingsOf } from '../findings/findings.ts';
 import { answerNumber } from '../findings/harm-messages.ts';
@@ -137,7 +137,8 @@ function violationSection(result: Result, paint: Paint, width: number, isBrief: 
     ...left(MAX_VIOLATIONS, undecided.length).map(([text]) => `  ${text}`),
     ...uncheckedProperties(result).map((text) => `  ${plain(text, Number.MAX_SAFE_INTEGER)}`),
   ];
-  if (count + open.length === 0 && isBrief) return [];
+  // A run without an availability, such as the replay of a finding, is about its violations.
+  if (count + open.length === 0 && isBrief && availabilityOf(result)) return [];
   if (count === 0) return [`${paint('bold', 'Violations')}  ${open.length === 0 ? 'none' : 'none found'}`, ...open];
   return [
     `${paint('bold', 'Violations')}  ${paint('red', formatCount(count))}`,

@@ -83,6 +83,15 @@ export function variantTables(
       columns[i].cells[row].tone === 'bad' ? 'red' : undefined,
     );
   };
+  const gap = column('Gap to the best', 'number', ({ variant }) => {
+    const { verdict, difference } = data.metrics[data.pictured].standings?.[variant] ?? {};
+    const { format } = comparedMetric(comparison, data.pictured);
+    const isOpen = verdict === 'undecided' && data.isRanked && !data.metrics[data.pictured].means[variant]?.censored;
+    return isOpen && difference
+      ? `${format.difference(difference)} ${format.differenceMargin(difference)}`.trimEnd()
+      : '';
+  });
+  if (!isBrief && gap.cells.some(({ text }) => text)) sides.unshift(gap);
   const parts = [answer];
   for (const side of sides) {
     const last = parts[parts.length - 1];
