@@ -26,10 +26,19 @@ function gainSentences(comparison: Comparison, ranking: ChangeRanking): string[]
   ];
 }
 
+/** Lost data is worse than the downtime by which changes are ranked, unless the user has named a metric. */
+function dataSentences(comparison: Comparison, { ranked }: ChangeRanking): string[] | undefined {
+  if (!comparison.hasDefaultMetrics || !losesData(comparison, 0)) return undefined;
+  const [cheapest] = ranked
+    .filter(({ variant, gain }) => gain !== null && !losesData(comparison, variant))
+    .sort((a, b) => (a.costAddedPerYear?.mean ?? 0) - (b.costAddedPerYear?.mean ?? 0));
+  return cheapest && [`Cheapest change that lost no data: ${plain(cheapest.name, TEXT_MAX)}.`];
+}
+
 export function changeSentences(comparison: Comparison, ranking: ChangeRanking): string[] {
   const cheapest = ranking.ranked.find(({ variant }) => variant === ranking.toGoal?.met[0]);
   if (cheapest !== undefined) return [cheapestSentence(comparison, cheapest.name), ...goalDetails(comparison)];
-  const gains = gainSentences(comparison, ranking);
+  const gains = dataSentences(comparison, ranking) ?? gainSentences(comparison, ranking);
   const status = goalStatus(comparison);
   return ranking.toGoal ? [status, ...gains, ...goalDetails(comparison)] : [...gains, status].filter(Boolean);
 }

@@ -107,11 +107,10 @@ function gridSentences(comparison: Comparison, boundaries: GoalBoundaries): stri
   );
   const direction = directionOf(boundaries);
   return [
-    direction
+    direction && bounded.length === lines.length
       ? `${boundaryTitle(axes[axis], direction)}${axes[axis].isSearched ? '' : ', of those listed'}: ${[...ends].join(' to ')}, depending on the ${others}.`
-      : `${title}: the goal has no common boundary.`,
+      : `${title}: where the goal holds depends on the ${others}.`,
     ...countOf(({ shape }) => shape === 'nowhere', 'no value is confirmed to meet the goal'),
-    ...countOf(({ shape }) => shape === 'everywhere', 'every value meets the goal'),
     ...undecided,
     ...unordered,
   ];

@@ -75,7 +75,7 @@ function likeness(comparison: Comparison, metric: number, standings: readonly Co
 }
 
 const losslessText = (comparison: Comparison, metric: number): string =>
-  `${comparison.metrics[metric].better === 'higher' ? 'no loss' : `zero ${lowerCased(titleOf(comparison, metric))}`} in ${evidenceText(comparison)}`;
+  `${comparison.metrics[metric].better === 'higher' ? 'no loss' : `no ${lowerCased(titleOf(comparison, metric))}`} in ${evidenceText(comparison)}`;
 
 /** The metrics before the one that answers: the user's first, or the default ones that may still differ. */
 function earlierMetrics(comparison: Comparison): string[] {

@@ -91,7 +91,7 @@ export function variantNames(comparison: Comparison, some: readonly number[]): s
     alike.length === some.length
       ? [...choices]
       : some.map((variant) => choiceName(comparison, variant, variedAxes(comparison.axes)));
-  return names.length > NAMES_MAX ? `${some.length} of ${comparison.variants.length} variants` : names.join(' and ');
+  return names.length > NAMES_MAX ? `${some.length} of ${comparison.variants.length} variants` : names.join('; ');
 }
 
 /** The picture shows who misses a requirement, and the answer who violates an invariant. Most candidates for remedies miss what the scenario misses. */

@@ -141,7 +141,7 @@ export function outcomeText(
 }
 
 export const unlessClose = (text: string, isClose: boolean | undefined): string =>
-  [text, isClose && 'varies by seed'].filter(Boolean).join(', ');
+  [text, isClose && 'not in every seed'].filter(Boolean).join(', ');
 
 /** What happens without a cause. Empty if that was not measured. */
 export function withoutText({ form, without, isClose }: CauseFinding, basis: CounterfactualBasis): string {

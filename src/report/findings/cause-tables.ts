@@ -126,7 +126,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
       hasEffects ? effect : '',
       isBrief ? '' : when,
       incidents ? howOften(incidents.perYear, result) : '',
-      incidents && causeMeasure === 'time' ? roughSeconds(incidents.downSeconds) : '',
+      incidents?.downSeconds ? roughSeconds(incidents.downSeconds) : '',
       hasShares && (!isBrief || result.summary.estimate || causeMeasure !== harms[0]?.measure) ? amount : '',
       hasShares && share > 0 ? wholePercent(share) : '',
       without,
@@ -137,7 +137,13 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
     ...filledTable(
       [
         ...titled('text', 'Cause', 'Effect', 'When'),
-        ...titled('number', 'How often', 'Each', amountTitle(findings, result), 'Share'),
+        ...titled(
+          'number',
+          'How often',
+          causeMeasure === 'time' ? 'Each' : 'Down for',
+          amountTitle(findings, result),
+          'Share',
+        ),
         ...titled('text', `${hasCombination ? 'With one removed' : 'Without it'}${ofOneSeed}`),
       ],
       rows,

@@ -73,7 +73,7 @@ function missedObjective({ service, objective }: HarmFinding, { summary }: Resul
   const ways = [unanswered > 0 && 'failed', slow > 0 && withinSeconds && `took over ${formatSeconds(withinSeconds)}`];
   return {
     label: service === undefined ? 'Missed objective' : `Missed objective (${service})`,
-    value: `${roughPercent(missed)} ${ways.filter(Boolean).join(' or ')}`,
+    value: `${roughPercent(missed)} ${service === undefined ? '' : 'of messages '}${ways.filter(Boolean).join(' or ')}`,
     note: `${digits(100 * allowed, 6)} % allowed`,
   };
 }

@@ -97,7 +97,7 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
         ? 'limited by its bandwidth'
         : meanUse >= SATURATED && resource !== 'requests'
           ? 'overloaded'
-          : 'overloaded at times';
+          : 'temporarily overloaded';
     return { label, value, note, isBad: true };
   }
   const hasPeak =

@@ -40,7 +40,7 @@ describe('the answer with one choice', () => {
 
   it('finds no difference where there is none, and states that of a later metric as a fact', () => {
     const rows = [beside(quick, { 'cost.perYear': 1000 }), beside(quickToo, { 'cost.perYear': 2000 })];
-    expect(answer(rows, { axes: [BALANCER] })).toBe(`${LOWEST}: all 2 choices tie.`);
+    expect(answer(rows, { axes: [BALANCER] })).toBe(`${LOWEST}: all choices tie.`);
     expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toBe(
       '99th-percentile latency: the same within 10 % (100 ms to 101 ms). Lowest cost per year: Balancer = a.',
     );

@@ -41,13 +41,13 @@ services:
   db: {kind: sharded-store, instances: 3, ranges: 3}
 clients: {users: {target: web, arrivals: {poisson: 60/s}, keys: {uniform: 1}, retry: none}}`);
     expect(clauses.db).toMatch(/^uneven/);
-    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(evenly\)$/);
+    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(on all servers\)$/);
   });
 
   it('says that an overload was even', () => {
     const { value, label, note } = wordsOf(pool('instances: 3, serviceTime: 50ms, balancer: round-robin', 70));
     expect(value).toMatch(/^overloaded for /);
-    expect([label, note]).toEqual(['Load on web', 'evenly']);
+    expect([label, note]).toEqual(['Load on web', 'on all servers']);
   });
 
   it('calls a store with hardly any requests idle, although one shard gets them all', () => {

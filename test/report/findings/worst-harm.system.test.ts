@@ -93,7 +93,9 @@ describe('a missed objective', () => {
       queue(`${STALL}, {name: blip, pause: workers-1, at: 110s, for: 1s}`),
     );
     // 600 messages wait, and drain at 20 a second. Those of 30 − 5 s, and of 30 − 10 s after that, wait more than 5 s: 50 s of 120 s.
-    const [, late] = /^Missed objective \(jobs\): (\d+) % failed or took over 5 s \(1 % allowed\)$/.exec(answer)!;
+    const [, late] = /^Missed objective \(jobs\): (\d+) % of messages failed or took over 5 s \(1 % allowed\)$/.exec(
+      answer,
+    )!;
     expect(Number(late)).toBeCloseTo(42, -1.1);
     expect(named).toEqual(['stall']);
     expect(others).toEqual(['blip: no effect']);

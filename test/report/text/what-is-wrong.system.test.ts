@@ -39,7 +39,7 @@ expect: [violations == 0]`);
 
   it.each([
     [
-      'Missed objective (s): 100 % failed or took over 1 s',
+      'Missed objective (s): 100 % of messages failed or took over 1 s',
       's: {kind: queue, instances: 1, objective: 99% within 1s}, w: {kind: pool, instances: 1, waitTime: 5s, consumes: s}',
       '',
     ],
