@@ -25,7 +25,11 @@ export function intervalText(measure: 'time' | 'requests', mean: number, [low, h
     from === to ? '' : `${from.replace(' %', '')} to ${to} ${what}`;
   if (measure === 'requests') return between(roughPercent(1 - high), roughPercent(1 - low), 'failed');
   if (ninesOf(mean) < NINES_FROM)
-    return between(roughAvailability(low, mean), roughAvailability(high, mean), 'available');
+    return between(
+      roughAvailability(low, mean),
+      roughAvailability(mean < 0.99 && high > low ? Math.ceil(1000 * high) / 1000 : high, mean),
+      'available',
+    );
   const least = (Math.floor(10 * ninesOf(low)) / 10).toFixed(1);
   return high >= 1 ? `at least ${least} nines` : `${least} to ${(Math.ceil(10 * ninesOf(high)) / 10).toFixed(1)} nines`;
 }
@@ -117,6 +121,8 @@ const OUTLASTING_SHARE = 0.2;
 
 /** Probes see a partial outage as many short ones. The incident of the users counts if it is this many times as long. */
 const PARTIAL_OUTAGE = 2;
+/** With less downtime than this share of its length, an incident has spared some zones or probes. */
+const WHOLE_OUTAGE = 0.75;
 
 const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
 
@@ -174,8 +180,9 @@ function incidentNumbers(
   const isPartial = ofProbes && longestIncident && lengthOf(longestIncident) > PARTIAL_OUTAGE * lengthOf(ofProbes);
   const longest = availability?.measure === 'time' && !isPartial ? ofProbes : longestIncident;
   if (longest === undefined) return [];
+  const isLocal = longest === ofProbes && ofProbes.downSeconds < WHOLE_OUTAGE * lengthOf(ofProbes);
   const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
-  const value = lengthText(longest, isOpen);
+  const value = lengthText(longest, isOpen) + (isLocal ? ', for some clients' : '');
   const recovery = { label: 'Recovery', value: `${roughSeconds(recoverySeconds)} after the cause ended`, note };
   return [
     { label: isOfWorst ? 'Longest incident' : 'Longest outage', value, note },

@@ -20,10 +20,10 @@ header .warning { padding: 0.2rem 0.6rem; margin: 0.25rem 0 0; }
 header .answer { font-size: clamp(1.15rem, 0.95rem + 0.8vw, 1.45rem); line-height: 1.25; font-weight: 650; letter-spacing: -0.015em; margin: 0.15rem 0 0.3rem; }
 .answer span { display: block; }
 .numbers { display: grid; grid-template-columns: repeat(5, auto); justify-content: start; gap: 0.4rem 1.7rem; list-style: none; margin: 0.5rem 0 0.3rem; padding: 0; }
-.numbers b { display: block; font-size: 1.2rem; font-weight: 650; line-height: 1.3; }
+.numbers b { display: block; font-size: 1rem; font-weight: 650; line-height: 1.3; }
 .numbers .harm { color: var(--bad); }
 .numbers span { display: block; font-size: 0.8125rem; line-height: 1.3; color: var(--quiet); }
-@media (max-width: 40rem) { .numbers { grid-template-columns: 1fr 1fr; gap: 0.5rem 1rem; } .numbers b { font-size: 1.05rem; } }
+@media (max-width: 40rem) { .numbers { grid-template-columns: 1fr 1fr; gap: 0.5rem 1rem; } }
 .answer small { font-size: 1.0625rem; font-weight: 400; letter-spacing: 0; }
 a.button { float: right; margin-left: 0.8rem; padding: 0.25rem 0.8rem; border-radius: 7px; background: var(--accent); color: var(--card); text-decoration: none; font-size: 0.875rem; font-weight: 560; }
 a.button:focus-visible { outline-offset: 3px; }

@@ -67,7 +67,9 @@ describe('the ranking of changes', () => {
 
   it('names no winner without a significant gain', () => {
     const comparison = compared({ baseline: [1, [10, 20, 30]], noisy: [2, [12, 5, 31]] });
-    expect(answerSentence(comparison)).toBe('No change clearly improves the downtime a year.');
+    expect(answerSentence(comparison)).toBe(
+      'No change clearly improves the downtime a year. More seeds may show a gain: add --runs.',
+    );
     expect(tableText(comparison)).toMatch(/^noisy \| \+\$1 \| 4 h .* no /m);
   });
 
@@ -144,4 +146,31 @@ compare:
       problemsOf('x: {services.web.nodes: [n4], topology.nodes: 4, services.b: {kind: pool, serviceTime: 1ms}}'),
     ).toEqual([]);
   });
+});
+
+it('answers with the cheapest change that keeps the data, although none saves downtime', () => {
+  const changes = ['dear', 'free', 'futile'].map((name): CompareChange => ({ name, settings: [['a', name]] }));
+  const runs = [
+    [100, 5],
+    [200, 0],
+    [100, 0],
+    [50, 5],
+  ].flatMap(([cost, lost], variant) =>
+    [1, 2, 3].map((seed) => ({
+      variant,
+      seed,
+      metrics: { 'availability.time': 1, 'cost.perYear': cost, 'stores.db.lostWrites': lost },
+    })),
+  );
+  const scenario = { name: 'a', description: '', sha256: '', text: '', overrides: [], plugins: [] };
+  const context = {
+    version: '1',
+    scenario,
+    text: '',
+    axes: [axisOfChanges(changes)],
+    changes,
+    metrics: [],
+    interrupted: false,
+  };
+  expect(answerSentence(assembleComparison(runs, context))).toMatch(/^Cheapest change that lost no data: free\./);
 });

@@ -80,7 +80,7 @@ describe('the verdicts of two variants', () => {
     ]);
     expect(answerSentence(comparison)).toMatch(/: Balancer = a, but that may be chance\.$/);
     expect(tableText(comparison, { isBrief: false })).toMatch(
-      /\na \| 4(\.0)? s \| leads\nb \| 5(\.0)? s \| 0(\.0)? to 10(\.0)? \| undecided$/,
+      /\na \| 4(\.0)? s \| leads\nb \| 5(\.0)? s \| 0(\.0)? to 10(\.0)? \| undecided \| \+1\.0 s \(−4\.0 to 6\.0\)$/,
     );
     expect(continuationText(comparison)).toContain('--runs 20 --resume');
   });

@@ -93,7 +93,7 @@ class QueueLog implements MessageWatcher {
     this.noteAge(sentAt);
     if (fate === 'lost' || fate === 'expired') {
       const { name: service } = this.queue.spec;
-      const cause = fate === 'lost' ? LAST_COPY : 'waited past its TTL';
+      const cause = fate === 'lost' ? LAST_COPY : 'messages expired';
       this.harms?.of(`queues.${service}.${fate}`).add(this.now, 1, { service, cause });
     }
     if (fate === 'processed') this.latency.record(toSeconds(this.now - sentAt));
