@@ -34,6 +34,8 @@ export interface ExplorationControl {
 }
 
 const PROGRESS_MS = 200;
+/** A widening search uses all its time, so the test of its checks may take this share more. */
+const OVERTIME = 0.1;
 
 /** Rejects with CannotExplore. */
 export async function runExploration(
@@ -55,7 +57,8 @@ export async function runExploration(
   for (let step = advance(); ; step = advance(reasonToStop())) {
     if (step.done) {
       if (step.value.verdict !== 'holds' || subject.system === undefined) return step.value;
-      return withSilentChecks(step.value, subject.system, { runs: Infinity }, () => reasonToStop() !== undefined);
+      const mustEnd = (): boolean => signal?.aborted || performance.now() >= end + 1000 * seconds * OVERTIME;
+      return withSilentChecks(step.value, subject.system, { runs: Infinity }, mustEnd);
     }
     const at = performance.now();
     const { states } = step.value;
