@@ -37,6 +37,11 @@ describe('an async node', () => {
     expect(await check('', { top, members })).toMatchObject(PASSED);
   });
 
+  it('starts with the default limit of listeners', async () => {
+    const members = 'start() { assert(events.defaultMaxListeners++ === 10); }';
+    expect(await check('', { top: "import events from 'node:events';", members })).toMatchObject(PASSED);
+  });
+
   it('starts without the clocks, marks and immediates of an earlier process', async () => {
     const members = `start() {
       assert(performance.now() === 0 && performance.getEntries().length === 0 && +setTimeout(() => {}) === 1);

@@ -1,9 +1,14 @@
 /** `node:events`: the npm package `events`, and what Node has added since. */
+
 import NpmEmitter from 'events';
 import { abortError } from './errors.ts';
 import { refuse } from './event-loop.ts';
+import { resets } from './host.ts';
 
 export const EventEmitter = NpmEmitter;
+
+const { defaultMaxListeners } = EventEmitter;
+resets.push(() => Object.assign(EventEmitter, { defaultMaxListeners }));
 
 type Source = NpmEmitter | EventTarget;
 type Listener = (...args: unknown[]) => void;

@@ -56,6 +56,9 @@ it.each<[string, Partial<System>, string]>([
 
 it('is silent about checks that can fail', async () => {
   expect(await gapsOf({ ...atMostOne('leader'), model: 'register' })).toEqual([]);
+  expect(
+    await gapsOf({ always: { answered: ({ history }) => history.every(({ status }) => status !== 'pending') } }),
+  ).toEqual([]);
 });
 
 it('survives a property that never ends on corrupted data', async () => {

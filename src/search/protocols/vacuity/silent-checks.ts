@@ -27,6 +27,9 @@ export type TimeLimit = (work: () => boolean) => boolean;
 /** What the simulator fixes in the view of a property. */
 const FIXED = /^\.0(?:\.nodes(?:\.(?:\.(?:id|role))?)?)?$/;
 
+/** A bug can give a call any of these, even if no correct run does. */
+const STATUSES: readonly SystemCall['status'][] = ['pending', 'ok', 'refused', 'unknown'];
+
 class ExaminedCheck {
   /** False once it has objected, or if it cannot be examined. */
   isSilent = true;
@@ -42,6 +45,11 @@ class ExaminedCheck {
     this.holds = holds;
     this.slotsIn = slotsIn;
     this.corrupter = new DataCorrupter(this.random, invents);
+    this.corrupter.learn(
+      slotsOf([{ history: STATUSES.map((status) => ({ status })) }], '').filter(
+        ({ value }) => typeof value === 'string',
+      ),
+    );
   }
 
   /** Keeps a copy of the arguments of one call of each run, chosen uniformly. */
