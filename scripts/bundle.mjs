@@ -121,15 +121,6 @@ const withoutRemedies = {
   },
 };
 
-/** A browser has no contexts with their own queue of microtasks. */
-const withoutAsyncNodes = {
-  name: 'without-async-nodes',
-  load: {
-    filter: { id: /async-node\.ts$/ },
-    handler: () => "export function asyncNode() { throw new Error('an async node cannot run in a browser'); }",
-  },
-};
-
 /** Browsers load pages from the file system, so these are classic scripts that import nothing. */
 const scripts = await Promise.all(
   Object.entries(BROWSER_SCRIPTS).map(([name, { input, format = { format: 'iife' } }]) =>
@@ -146,7 +137,7 @@ const scripts = await Promise.all(
 const modules = await build({
   input: BROWSER_MODULES,
   platform: 'browser',
-  plugins: [withoutRemedies, withoutAsyncNodes],
+  plugins: [withoutRemedies],
   logLevel: 'warn',
   output: { dir: join(OUTPUT, 'browser'), format: 'esm', minify: true, chunkFileNames: 'chunk-[hash].js' },
 });

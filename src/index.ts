@@ -42,7 +42,6 @@ export type {
   ProgramRun,
   ProgramStart,
 } from './programs/adapter.ts';
-export { type AsyncEnvironment, type AsyncProcess, asyncNode } from './programs/async-node/async-node.ts';
 export type { ComparisonResult } from './report/comparison/comparison-files.ts';
 export type { RunFindings } from './report/findings/findings.ts';
 export {

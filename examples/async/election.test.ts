@@ -1,6 +1,6 @@
 /** `npx vitest run --root examples/async` */
-import { asyncNode, defineSystem } from 'fivenines';
-import { checkSystem } from 'fivenines/testing';
+import { defineSystem } from 'fivenines';
+import { asyncNode, checkSystem } from 'fivenines/testing';
 import { expect, it } from 'vitest';
 import type { State } from './elector-node.ts';
 

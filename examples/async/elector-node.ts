@@ -1,5 +1,6 @@
 /** Connects an elector to the simulated network and disk. */
-import type { AsyncEnvironment, AsyncProcess, NodePlace } from 'fivenines';
+import type { NodePlace } from 'fivenines';
+import type { AsyncEnvironment, AsyncProcess } from 'fivenines/testing';
 import { BrokenElector, Elector } from './elector.ts';
 
 export type State = Pick<Elector, 'votedIn' | 'termsWon'>;

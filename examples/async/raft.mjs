@@ -1,5 +1,6 @@
 // A Raft with classes and async/await as a protocol definition, and as a plug-in.
-import { asyncNode, defineSystem } from 'fivenines';
+import { defineSystem } from 'fivenines';
+import { asyncNode } from 'fivenines/testing';
 
 export const raft = defineSystem({
   name: 'async-raft',

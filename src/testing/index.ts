@@ -4,6 +4,7 @@ import '../service-kinds/registry.ts';
 
 export type { History } from '../engine/verify/linearizability/check-linearizable.ts';
 export { BrokenProgram, checkProgram, type ProgramCheckOptions } from '../host/campaigns/hunt/check-program.ts';
+export { type AsyncEnvironment, type AsyncProcess, asyncNode } from '../programs/async-node/async-node.ts';
 export type { ExplorationBounds } from '../search/explore/bounds.ts';
 export type { Exploration } from '../search/explore/exploration.ts';
 export type { ClusterPredicate, ClusterView, ExploredReplica } from '../search/explore/properties/cluster-view.ts';

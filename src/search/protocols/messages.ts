@@ -10,7 +10,7 @@ import type { SystemReport } from './search/search-system.ts';
 import type { SystemCall, SystemDefinition } from './system.ts';
 
 const USE_ASYNC_NODE =
-  'For a node with async/await and timers, write create: await asyncNode(file) (docs/guides/testing-a-protocol.md)';
+  'For a node with async/await and timers, write create: await asyncNode(file), from fivenines/testing (docs/guides/testing-a-protocol.md)';
 
 export const MISUSE = {
   expected: (where: string, what: string): string => `${where} must be ${what}`,
