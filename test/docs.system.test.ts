@@ -130,7 +130,7 @@ describe.each(PAGES.filter((page) => ownCommandsOf(page).length > 0))('%s', (pag
       /^.*: --resume reuses them\n|^.* in any run: it was never due\n|^.*warning: 7 d is after the end of the run.*\n.*\n.*\n+/gm;
     // A long scenario says its method first, and a rough answer if the machine is slow.
     const said = stderr.replace(
-      /^.*(: estimating by incidents|: making sequential runs|no rough answer|the remaining samples|The command goes on).*\n/gm,
+      /^.*(: estimating by incidents|: making sequential runs|no rough answer|the remaining samples|: So far|: A first remedy).*\n/gm,
       '',
     );
     const rest = finds ? said.replace(/^Seed \d+ fails with .*\nShrinking it.*\n/, '') : said;
