@@ -115,6 +115,9 @@ export function loadClause(finding: LoadFinding, result: Result): string {
     (uneven?.peakWaiting ?? 0) > 1 && `up to ${waitingText(uneven?.peakWaiting ?? 0)}`,
     uneven && reasonOf(uneven, finding),
     uneven && range >= HOT_RANGE_SHARE && `its busiest range gets ${wholePercent(range)} of the requests`,
+    !uneven &&
+      isSaturated(finding, result) &&
+      `${withResource(finding.resource, finding.leaderUse ?? finding.meanUse)} on average`,
     overloaded && `longest overload ${spanText(overloaded)}`,
     isNotable(finding) && result.runs.length > 1 && `seed ${seed}`,
     windowSeconds >= LONG_WINDOW_SECONDS && `measured in periods of ${roughSeconds(windowSeconds)}`,

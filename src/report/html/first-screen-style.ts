@@ -20,6 +20,7 @@ header .warning { padding: 0.2rem 0.6rem; margin: 0.25rem 0 0; }
 header .answer { font-size: clamp(1.15rem, 0.95rem + 0.8vw, 1.45rem); line-height: 1.25; font-weight: 650; letter-spacing: -0.015em; margin: 0.15rem 0 0.3rem; }
 .answer span { display: block; }
 .numbers { display: grid; grid-template-columns: repeat(5, auto); justify-content: start; gap: 0.4rem 1.7rem; list-style: none; margin: 0.5rem 0 0.3rem; padding: 0; }
+@media (min-width: 40.01rem) { .numbers li:nth-child(n + 6) { grid-column: span 2; } }
 .numbers b { display: block; font-size: 1rem; font-weight: 650; line-height: 1.3; }
 .numbers .harm { color: var(--bad); }
 .numbers span { display: block; font-size: 0.8125rem; line-height: 1.3; color: var(--quiet); }

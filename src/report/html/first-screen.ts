@@ -34,7 +34,12 @@ function causeList(
   const causes = listedCauses(findings, result);
   if (causes.length === 0) return undefined;
   if (result.summary.estimate === undefined)
-    return html`<div class="measured">${causeTables(findings, result, false).map(({ columns, rows }) => renderTable(columns, rows))}</div>`;
+    return html`<div class="measured">${causeTables(findings, result, false).map(({ columns, rows }) =>
+      renderTable(
+        columns,
+        rows.map((row) => row.map(holdNumbers)),
+      ),
+    )}</div>`;
   const first = causes.find(hasExample);
   const items = causes.map((cause) => {
     const { name, incidents, amount, share } = cause;

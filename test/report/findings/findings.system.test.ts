@@ -92,7 +92,9 @@ it.each([
 warmup: ${warmup}
 services: {grid: {kind: batch, scheduler: first-come-first-served, instances: 1, node: {cores: 1}}}
 jobs: {builds: {target: grid, arrivals: {constant: 6/min}, tasks: 1, runtime: 30s}}`);
-  expect(answerLine(findingsOf(result), result)).toBe(`Finished jobs (grid): ${finished} of 10`);
+  expect(answerLine(findingsOf(result), result)).toBe(
+    `Finished jobs (grid): ${finished} of 10 (${10 - finished} still running or waiting)`,
+  );
 });
 
 it('draws the traffic only if it varies', () => {
