@@ -1,7 +1,8 @@
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { asyncNode } from '../../src/programs/async-node/async-node.ts';
 import { defineSystem } from '../../src/search/protocols/define-system.ts';
+import { asyncModules } from '../../src/search/protocols/registry.ts';
 import { checkSystem, exploreSystem, replaySystem } from '../../src/testing/index.ts';
 import { folderWith } from '../cli/fivenines.ts';
 
@@ -23,6 +24,8 @@ beforeEach(() => {
   vi.spyOn(process.stderr, 'write').mockReturnValue(true);
 });
 afterEach(() => vi.restoreAllMocks());
+// Test files share their modules, and checks behave differently once an async node is loaded.
+afterAll(() => void asyncModules.splice(0));
 
 describe('an async node', () => {
   it.each([
