@@ -2,7 +2,9 @@
  * `npm run bench -- NAME [ARGUMENTS]` and `npm run validate -- NAME [ARGUMENTS]` build and run a program of the catalogue, and exit
  * with its code. Without a name they list their programs. An unknown name gives exit code 2.
  */
+
 import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { CATALOGUE } from './catalogue.mjs';
 
@@ -29,6 +31,9 @@ function build(file) {
     return file;
   }
   runOrExit(process.execPath, ['node_modules/typescript/bin/tsc', '-p', 'bench']);
+  // Async nodes need the guest runtime, which only the product's build bundles.
+  const guest = join(ROOT, 'dist/program/guest.js');
+  if (existsSync(guest)) cpSync(guest, join(ROOT, 'bench/dist/src/programs/guest.js'));
   return join('bench/dist', file.replace(/\.ts$/, '.js'));
 }
 

@@ -100,6 +100,7 @@ describe('an async node', () => {
     ['process.exit(3)', /exited with code 3/],
     ["try { await fetch('http://peer'); } catch {}", /^fetch is not simulated.*runs as a program.*node\.mjs:4/s],
     ["(await import('node:net')).default.connect(1)", /^node:net \(connect\) is not simulated/],
+    ["await (await import('node:fs/promises')).writeFile('/wal', '')", /^node:fs \(\/wal\) .* not simulated/],
     ["try { env.send(peers[0], 'text'); } catch {}", /must be an object with a text as its kind/],
     ['this.state.self = this.state', /contains itself/],
   ])('reports %s', (body, message) => expect(check(body)).rejects.toThrow(message));

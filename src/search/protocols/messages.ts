@@ -3,7 +3,7 @@
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { counted, describeBroken, describeNodes, describeTrace } from '../explore/messages.ts';
 import { rangesOf } from './layout.ts';
-import { show } from './plain-data.ts';
+import { show, showOperation } from './plain-data.ts';
 import type { SystemCounterexample } from './schedule/explain-schedule.ts';
 import type { StoredReplay } from './search/replay-stored.ts';
 import type { SystemReport } from './search/search-system.ts';
@@ -137,7 +137,8 @@ export function describeBadHistory(calls: readonly SystemCall[]): string {
   if (calls.length > CALLS_SHOWN)
     return `the model allows no order of the ${counted(calls.length, 'call')}; a hunt may find a short example`;
   const each = calls.map(
-    ({ operation, status, result }, i) => `#${i} ${show(operation)} → ${result === undefined ? status : show(result)}`,
+    ({ operation, status, result }, i) =>
+      `#${i} ${showOperation(operation)} → ${result === undefined ? status : show(result)}`,
   );
   return `the model allows no order of these calls: ${each.join('; ')}`;
 }
@@ -268,7 +269,7 @@ export const UNRECOVERED = {
   stuck: 'and nothing more can happen',
   late: (rounds: number): string => `after ${counted(rounds, 'round')} of messages and timeouts`,
   unstable: (detail: string): string => `it does not stay true: ${detail}`,
-  noSuccess: (operation: unknown): string => `no new call of ${show(operation)} succeeds`,
+  noSuccess: (operation: unknown): string => `the operation ${showOperation(operation)} never succeeds again`,
 } as const;
 
 export const HOW_TO_STEP = "For a page that steps through this run, add the option writeTo: 'counterexamples'.";

@@ -97,3 +97,10 @@ export const shorten = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
 
 export const withoutNumbers = (text: string | number): string => String(text).replace(/-?[\d.]*\d/g, '');
+
+/** An operation of a model reads as a call: `write(x, 1)`, `read()`. */
+export function showOperation(operation: unknown): string {
+  const { f, key, value, ...others } = Object(operation);
+  if (typeof f !== 'string' || Object.keys(others).length > 0) return show(operation);
+  return `${show(f)}(${[key, value].flatMap((each) => (each === undefined ? [] : show(each))).join(', ')})`;
+}

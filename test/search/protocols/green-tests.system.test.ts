@@ -80,7 +80,7 @@ describe.each([
       );
     await test(warmingUp(() => 1000));
     await expect(test(warmingUp((incarnation) => (incarnation === 0 ? 1000 : undefined)))).rejects.toThrow(
-      'succeeds-after-healing is violated: no new call of add succeeds',
+      'succeeds-after-healing is violated: the operation add never succeeds again',
     );
   });
 

@@ -10,8 +10,9 @@ const FIRST_DESCRIPTOR = 1 << 20;
 const opened = new Map<number, { readonly file: PackageFile; position: number }>();
 let nextDescriptor = FIRST_DESCRIPTOR;
 
-/** Maelstrom nodes and client machines have no disk. */
-const disk = (): FileCalls => host.files ?? refuse('a disk for node:fs on this kind of node');
+/** Maelstrom nodes, async nodes and client machines have no disk. An asynchronous call has lost its stack, so the path names it. */
+const disk = (path?: string | number): FileCalls =>
+  host.files ?? refuse(`node:fs${typeof path === 'string' ? ` (${path})` : ''} on this kind of node`);
 const isStandard = (fd: unknown): boolean => fd === 0 || fd === 1 || fd === 2;
 
 function fail(errorCode: string): never {
@@ -37,7 +38,7 @@ function statusOf(file: PackageFile): FileStatus {
 export const files: FileCalls = {
   open(path, mode) {
     const file = mode.truncate ? undefined : packageFile(path);
-    if (file === undefined) return disk().open(path, mode);
+    if (file === undefined) return disk(path).open(path, mode);
     if (mode.write) refuse(`changing ${path}, which is a file of the program,`);
     opened.set(nextDescriptor, { file, position: 0 });
     return nextDescriptor++;
@@ -63,18 +64,18 @@ export const files: FileCalls = {
   status(at) {
     if (isStandard(at)) return statusOf(new Uint8Array(0));
     const file = typeof at === 'number' ? opened.get(at)?.file : packageFile(at);
-    return file === undefined ? disk().status(at) : statusOf(file);
+    return file === undefined ? disk(at).status(at) : statusOf(file);
   },
   list(path) {
     const file = packageFile(path);
-    if (file === undefined) return disk().list(path);
+    if (file === undefined) return disk(path).list(path);
     return file instanceof Uint8Array ? fail('ENOTDIR') : file;
   },
   markForSync: (fd) => (isStandard(fd) ? fail('EINVAL') : disk().markForSync(fd)),
   truncate: (fd, size) => disk().truncate(fd, size),
-  makeDirectory: (path) => disk().makeDirectory(path),
-  removeDirectory: (path) => disk().removeDirectory(path),
-  unlink: (path) => disk().unlink(path),
-  rename: (from, to) => disk().rename(from, to),
+  makeDirectory: (path) => disk(path).makeDirectory(path),
+  removeDirectory: (path) => disk(path).removeDirectory(path),
+  unlink: (path) => disk(path).unlink(path),
+  rename: (from, to) => disk(from).rename(from, to),
   commit: (done) => disk().commit(done),
 };

@@ -22,12 +22,10 @@ export class GuestError extends Error {
 
   constructor(problem: string, frames: readonly string[]) {
     super(problem);
+    // The problem begins with the name of the user's error.
+    this.name = '';
     this.frames = frames;
     this.stack = [problem, ...frames].join('\n    at ');
-  }
-
-  override toString(): string {
-    return this.message;
   }
 }
 

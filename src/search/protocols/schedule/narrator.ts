@@ -3,7 +3,7 @@
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import type { NodeSnapshot } from '../../../report/walkthrough/walkthrough.ts';
 import { counted } from '../../explore/messages.ts';
-import { show, showMessage, showTagged } from '../plain-data.ts';
+import { show, showMessage, showOperation, showTagged } from '../plain-data.ts';
 import type { ReportedEvent, SystemCall, SystemNodeView } from '../system.ts';
 import type { ScheduleStep } from './schedule.ts';
 import { type PrintedValue, printedValue, stateChanges } from './state-changes.ts';
@@ -122,7 +122,7 @@ function causeOf(
 ): string {
   switch (step.type) {
     case 'call':
-      return `gets call #${history.calls.length - 1} ${show(history.calls.at(-1)?.operation)}`;
+      return `gets call #${history.calls.length - 1} ${showOperation(history.calls.at(-1)?.operation)}`;
     case 'timeout':
       return `times out (timer ${step.timer})`;
     case 'sync':

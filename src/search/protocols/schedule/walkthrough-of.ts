@@ -1,4 +1,5 @@
 /** An annotated trace of a system as the data of the page that steps through it. */
+
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type {
   CallOutcome,
@@ -11,7 +12,7 @@ import type {
 } from '../../../report/walkthrough/walkthrough.ts';
 import { describeRecurrence } from '../../explore/messages.ts';
 import { IS_FALSE, WAIT_TIMER } from '../messages.ts';
-import { show, showMessage } from '../plain-data.ts';
+import { show, showMessage, showOperation } from '../plain-data.ts';
 import type { SystemCounterexample } from './explain-schedule.ts';
 import type { ObservedNode, RunNarrator, TraceRow } from './narrator.ts';
 import { FAULTS_OF_STEPS, type ScheduleStep } from './schedule.ts';
@@ -100,7 +101,7 @@ function callsOf(rows: readonly TraceRow[]): WalkthroughCall[] {
   const calls = new Map<number, WalkthroughCall & { outcomes: CallOutcome[] }>();
   for (const [step, row] of rows.entries())
     for (const { number, node, operation, status, result } of row.calls) {
-      const begun = () => ({ number, node, operation: show(operation), began: step, outcomes: [] });
+      const begun = () => ({ number, node, operation: showOperation(operation), began: step, outcomes: [] });
       const { outcomes } = getOrCreate(calls, number, begun);
       if (status !== 'pending')
         outcomes.push({ step, status, result: result === undefined ? undefined : show(result) });
