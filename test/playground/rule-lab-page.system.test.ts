@@ -112,7 +112,7 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     }
     expect(await textOf('.output')).toBe('<b>');
     await write(RULES['raft-vote'].wrong.passive.text);
-    expect(await search()).toContain('is violated in an endless loop');
+    expect(await search()).toContain('is violated in a loop');
   });
 
   it('gives hints one at a time, and the whole protocol to read', async () => {

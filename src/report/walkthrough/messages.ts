@@ -6,7 +6,7 @@ const steps = (count: number): string => `${formatCount(count)} ${count === 1 ? 
 
 function describeLength({ stepCount, cycle }: Walkthrough): string {
   if (cycle === undefined) return stepCount === 0 ? 'from the start' : `in ${steps(stepCount)}`;
-  return stepCount === 0 ? 'in an endless loop' : `in an endless loop after ${steps(stepCount)}`;
+  return stepCount === 0 ? 'in a loop' : `in a loop after ${steps(stepCount)}`;
 }
 
 /** The properties that every protocol has. */

@@ -21,7 +21,7 @@ export interface TracedViolation extends StateViolation {
   /** Counts the steps that a long trace leaves out, too. Those of a cycle do not count. Default: the length of `steps`. */
   readonly stepCount?: number;
   /** For liveness: the `steps` from this index on recur to the end of the run, and with `isPeriodic` in that very order. */
-  readonly cycle?: { readonly from: number; readonly isPeriodic: boolean };
+  readonly cycle?: { readonly from: number; readonly isPeriodic: boolean; readonly valuesMayChange?: boolean };
   /** For an exception: the frames of the user's code, the innermost first. */
   readonly stack?: readonly string[];
 }

@@ -253,11 +253,11 @@ const describeCycle = (found: TracedViolation): string => `${describeRecurrence(
 export function describeRecurrence({ steps, cycle }: TracedViolation): string {
   if (!cycle?.isPeriodic) return 'Steps like these then repeat in a varying order';
   const length = steps.length - cycle.from;
-  return `${length === 1 ? 'This step then repeats' : `These ${length} steps then repeat`} to the end of the run`;
+  return `${length === 1 ? 'This step then repeats' : `These ${length} steps then repeat`} to the end of the run${cycle.valuesMayChange ? ', though their values may change' : ''}`;
 }
 
 export function describeBroken({ property, steps, stepCount = steps.length, cycle }: TracedViolation): string {
   const length = counted(stepCount, 'step');
   if (cycle === undefined) return `broken: ${property} is violated in ${length}`;
-  return `broken: ${property} is violated in an endless loop${stepCount === 0 ? '' : ` after ${length}`}`;
+  return `broken: ${property} is violated in a loop${stepCount === 0 ? '' : ` after ${length}`}`;
 }

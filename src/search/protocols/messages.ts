@@ -229,6 +229,7 @@ export const OCCURRENCES = {
     `a failure of "${property}", even on corrupted states and answers: check the names and values that it looks for`,
   objectionOfModel:
     'a failure of the model, even with swapped answers: check that reads and writes share keys, and that the values differ',
+  cutShort: (made: number, runs: number): string => ` (this test was cut short after ${made} of ${runs} runs)`,
   unreached: (property: string): string =>
     `a run without "${property}", which is true from the start: an invariant belongs under always`,
   more: (count: number): string => `and ${formatCount(count)} more`,

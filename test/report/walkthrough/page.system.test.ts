@@ -137,7 +137,7 @@ describe.skipIf(!hasBrowser)('the page of a counterexample', () => {
       }),
     };
     await visit(await pageOf((writeTo) => checkSystem(retries, { writeTo }), 'quiet'));
-    expect(await textOf('h1')).toBe('quiet is violated in an endless loop');
+    expect(await textOf('h1')).toBe('quiet is violated in a loop');
     expect(await step()).toBe('Step 1 of 2 in the cycle: replica0 times out (timer retry).');
     expect(await after('ArrowRight')).toMatch(/^Step 2 of 2 in the cycle/);
     expect(await after('ArrowRight')).toMatch(/^Step 1 of 2 in the cycle/);

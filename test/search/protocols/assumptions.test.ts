@@ -47,8 +47,8 @@ it('does not count the steps of a cycle', async () => {
     entry: undefined,
     eventually: { never: () => false },
   });
-  await expect(checkSystem(ticking)).rejects.toThrow('never is violated in an endless loop');
+  await expect(checkSystem(ticking)).rejects.toThrow('never is violated in a loop');
   await expect(exploreSystem(ticking, { timeouts: 1 })).rejects.toThrow(
-    /never is violated in an endless loop( after 1 step|(?! after))/,
+    /never is violated in a loop( after 1 step|(?! after))/,
   );
 });

@@ -55,8 +55,8 @@ describe.each([
 
   it('shows the cycle of a failure of liveness, also if it begins late', async () => {
     const { message } = await failureOf(test(looping as SystemDefinition));
-    expect(message).toMatch(/done is violated in an endless loop after 4\d steps/);
-    expect(message).toContain('These 4 steps then repeat to the end of the run:');
+    expect(message).toMatch(/done is violated in a loop after 4\d steps/);
+    expect(message).toContain('These 4 steps then repeat to the end of the run');
     const kinds = [...message.matchAll(/↻ +\w+ receives (\w+)/g)].map(([, kind]) => kind);
     expect(kinds).toEqual(['snapshot', 'installed', 'append', 'reject']);
   });
@@ -101,4 +101,23 @@ describe('the changes of a state', () => {
   ])('show %s', (_, before, after, changes) => {
     expect(stateChanges(printedValue({ log: before }), printedValue({ log: after }))).toEqual(changes);
   });
+});
+
+it('does not present a rising counter as an exact cycle', async () => {
+  const counting: SystemDefinition<{ slot: number }> = {
+    name: 'counting',
+    nodes: { server: 1 },
+    create: (env) => ({
+      state: { slot: 0 },
+      start: () => env.setTimer('next', 1000),
+      timeout() {
+        this.state.slot++;
+        env.setTimer('next', 1000);
+      },
+    }),
+    eventually: { done: ({ nodes }) => nodes[0].state.slot < 0 },
+  };
+  await expect(checkSystem(counting, { runs: 1 })).rejects.toThrow(
+    'to the end of the run, though their values may change:',
+  );
 });

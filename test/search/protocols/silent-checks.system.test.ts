@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { withSilentChecks } from '../../../src/host/campaigns/explore/conclude-system.ts';
+import { validSystem } from '../../../src/search/protocols/define-system.ts';
 import type { SystemDefinition } from '../../../src/search/protocols/system.ts';
 import { checkSystem } from '../../../src/testing/index.ts';
 
@@ -87,4 +89,17 @@ it('tells a status that only occurs before healing from one that never does', as
     });
   expect(await noneIs('pending')).toEqual([]);
   expect(await noneIs('waiting')).toEqual([expect.stringContaining('"answered"')]);
+});
+
+it('names a check that has been silent so far, if its test is cut short', async () => {
+  const system = validSystem({
+    name: 'idle',
+    nodes: { server: 1 },
+    create: () => ({ state: { count: 0 } }),
+    always: { empty: () => true },
+  });
+  let runs = 0;
+  expect(await withSilentChecks({}, system, { runs: 50 }, () => ++runs > 3)).toEqual({
+    neverOccurred: [expect.stringMatching(/"empty".*cut short after \d of 50 runs/)],
+  });
 });

@@ -33,7 +33,7 @@ export async function shrinkWithPauses(
   }
 }
 
-/** Adds the checks that never object to the gaps of a pass. It adds none if it is stopped, and never fails. */
+/** Adds the checks that never object to the gaps of a pass. It never fails. */
 export async function withSilentChecks<Passed extends { readonly neverOccurred?: readonly string[] }>(
   passed: Passed,
   system: SystemDefinition,
@@ -42,8 +42,8 @@ export async function withSilentChecks<Passed extends { readonly neverOccurred?:
 ): Promise<Passed> {
   const work = silentChecks(system, options, timeLimit);
   try {
-    while (!shouldStop()) {
-      const { done, value } = work.next();
+    for (;;) {
+      const { done, value } = work.next(shouldStop());
       if (done) return { ...passed, neverOccurred: [...value, ...(passed.neverOccurred ?? [])] };
       await setImmediate();
     }

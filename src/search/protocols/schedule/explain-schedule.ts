@@ -62,7 +62,11 @@ export function explainSchedule(
   const shownUntil = Math.min(stepCount, healedAt + HEALED_STEPS_SHOWN);
   const narrator = narrate(checked, schedule, { shownUntil, stepCount, ofCycle });
   const { rows } = narrator;
-  const cycle = recurring && { from: rows.length - 1 - ofCycle.length, isPeriodic: recurring.isPeriodic };
+  const cycle = recurring && {
+    from: rows.length - 1 - ofCycle.length,
+    isPeriodic: recurring.isPeriodic,
+    valuesMayChange: recurring.valuesMayChange || run.length > COMPARED_STATES_MAX,
+  };
   if (isOfLiveness && healedAt < shownUntil)
     rows[healedAt + 1] = { ...rows[healedAt + 1], text: `No faults from here on. ${rows[healedAt + 1].text}` };
   const stack = userFrames(violation[THROWN]);

@@ -12,6 +12,8 @@ export interface RecurringSteps {
   readonly positions: readonly number[];
   /** Whether these very steps repeat in this order. Otherwise they are an example, and their order varies. */
   readonly isPeriodic: boolean;
+  /** The messages or states differ between the periods. */
+  readonly valuesMayChange?: boolean;
 }
 
 /** Without a period of at most so many steps, the stretch of that length with the most kinds of steps is shown. */
@@ -42,7 +44,12 @@ export function findCycle(steps: readonly ScheduleStep[], effects: readonly stri
     const first = periodicFrom(kinds, period);
     const periodFrom = (position: number): number => first + period * Math.ceil((position - first) / period);
     const start = periodFrom(periodicFrom(texts, period));
-    return { start, positions: range(texts === kinds ? periodFrom(half) : start, period), isPeriodic: true };
+    return {
+      start,
+      positions: range(texts === kinds ? periodFrom(half) : start, period),
+      isPeriodic: true,
+      valuesMayChange: texts !== exact,
+    };
   }
   const late = kinds.slice(half);
   const recurring = new Set(late.filter((kind, i) => late.indexOf(kind) < i));

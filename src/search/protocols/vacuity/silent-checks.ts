@@ -97,12 +97,12 @@ function answersOf(calls: SystemCall[]): DataSlot[] {
   });
 }
 
-/** Pauses before each run. Returns the gaps in words. */
+/** Pauses before each run, and ends if it is then resumed with true. Returns the gaps in words. */
 export function* silentChecks(
   system: SystemDefinition,
   options: SystemSearchOptions & { readonly runs: number },
   limit: TimeLimit,
-): Generator<void, string[]> {
+): Generator<void, string[], boolean> {
   const checks = new Map<string, ExaminedCheck>();
   const groups = PROPERTY_GROUPS.filter((group) => group !== 'sometimes').map((group) => {
     const getsView = group !== 'everyStep' && group !== 'durable';
@@ -135,13 +135,16 @@ export function* silentChecks(
     0,
   );
   const silent = (): [string, ExaminedCheck][] => [...checks].filter(([, { isSilent }]) => isSilent);
-  for (let run = 0; run < Math.min(options.runs, CORRUPTED_RUNS_MAX) && silent().length > 0; run++) {
-    yield;
+  const runs = Math.min(options.runs, CORRUPTED_RUNS_MAX);
+  let run = 0;
+  for (; run < runs && silent().length > 0; run++) {
+    if (yield) break;
     watchingGlobals(() => search.attempt(run));
     model.see([...search.lastCalls]);
     for (const check of checks.values()) check.examine(limit);
   }
-  return [...silent().flatMap(([gap, { wasCalled }]) => (wasCalled ? gap : [])), ...reachedAtOnce(system)];
+  const caveat = run < runs ? OCCURRENCES.cutShort(run, runs) : '';
+  return [...silent().flatMap(([gap, { wasCalled }]) => (wasCalled ? gap + caveat : [])), ...reachedAtOnce(system)];
 }
 
 /** What `sometimes` must object to is a run in which nothing happens. */
