@@ -24,7 +24,7 @@ export function nextStep(operation, replies) {
     'operation.phase': "'query' at first, and 'store' once your rule has returned 'store'",
     'operation.replicas': 'the number of replicas, including the coordinator: 3, 4 or 5',
     replies:
-      "the version of each replica that has replied in this phase, as a number; the first is the coordinator's own",
+      "the version of each replica that has replied in this phase, as a number whose last digit names its writer; the first is the coordinator's own",
   },
   properties: {
     'fresh-reads': 'A read is never older than an operation that ended before it',

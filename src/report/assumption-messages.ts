@@ -6,7 +6,7 @@ const percent = (share: number): string => (share > 0 && share < 0.01 ? '< 1 %' 
 function valuesSentence({ values, loss }: ScenarioAssumptions, whose: string): string {
   const count = `The scenario has ${values} assumed ${values === 1 ? 'value' : 'values'}`;
   if (loss === undefined) return `${count}.`;
-  const basis = loss.basis === 'downtime' ? 'downtime rests' : 'lost requests rest';
+  const basis = loss.basis === 'downtime' ? 'downtime rests' : 'failed requests rest';
   const first = loss.first.map(({ path, share }) => `${path} (${percent(share)})`).join(', ');
   return `${count}, and ${percent(loss.share)} of ${whose} ${basis} on ${values === 1 ? 'it' : 'them'}.${first && ` Replace first: ${first}.`}`;
 }

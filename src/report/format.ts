@@ -133,7 +133,7 @@ export function formatMetric(expression: string, value: number | null): string {
   const bound = /[<>=!]=?\s*(.+)$/.exec(expression)?.[1] ?? '';
   if (bound.trim().endsWith('%'))
     return value > 1 ? `${Number((100 * value).toPrecision(4))} %` : formatAvailability(value);
-  if (/\d\s*(us|µs|ms|s|m|min|h|d|w|y)\s*$/.test(bound)) return formatSeconds(value);
+  if (/\d\s*(us|µs|ms|s|m|min|h|d|w|y)\s*$/.test(bound)) return formatTime(value);
   return Number.isInteger(value) ? formatCount(value) : String(Number(value.toPrecision(6)));
 }
 
@@ -184,7 +184,7 @@ export const formatSpread = (unit: MetricInfo['unit'], value: number): string =>
 const NO_BREAK = '\u00a0';
 
 /** Where a line must not break: before a unit, and after a sign. */
-const WITHIN_NUMBERS = /(?<=\d) (?=(?:%|pp|y|d|h|min|m?s|µs|[TGM])(?![\p{L}\d]))|(?<=[±≥<×]) /gu;
+const WITHIN_NUMBERS = /(?<=\d) (?=(?:%|pp|y|d|h|min|m?s|µs|[TGM]|requests\/s)(?![\p{L}\d]))|(?<=[±≥<×]|\(seed) /gu;
 
 /** Text in which lines break between numbers and words, but not within numbers nor before their units. */
 export const holdNumbers = (text: string): string => text.replace(WITHIN_NUMBERS, NO_BREAK);
@@ -194,7 +194,7 @@ export const releaseNumbers = (text: string): string => text.replaceAll(NO_BREAK
 
 /** One statistic of a sample of times; a dash for an empty sample. */
 export const timeText = (times: Quantiles, figure: TimeStatistic): string =>
-  times.count === 0 ? '—' : atLeast(times.censored?.includes(figure), formatSeconds(times[figure]));
+  times.count === 0 ? '—' : atLeast(times.censored?.includes(figure), formatTime(times[figure]));
 
 /** Marks a value that is only a lower bound. */
 export const atLeast = (isLowerBound: boolean | undefined, value: string): string =>

@@ -141,7 +141,7 @@ function named(
 /** Says which requests are missing from the latency table. Undefined if every request was answered. */
 export function unansweredSentence(result: Result): string | undefined {
   const missing = named(result.summary, ({ unanswered }) => unanswered, downtimeBasis(result).count);
-  return missing && `Requests that failed or timed out are not in these latencies: ${missing}.`;
+  return missing && `Failed requests are not in these latencies: ${missing}.`;
 }
 
 /**
@@ -195,13 +195,13 @@ export function lostRequestsSentence(result: Result): string {
   const basis = downtimeBasis(result);
   const count = (total: number): string => basis.count(total);
   const all = `${count(attempted)} ${basis.title('requests')}`;
-  if (failed + unknown === 0) return `None of ${all} was lost.`;
-  const lost = `${count(failed + unknown)} of ${all} were lost`;
+  if (failed + unknown === 0) return `None of ${all} failed.`;
+  const lost = `${count(failed + unknown)} of ${all} failed`;
   // As in the table of lost requests, the error decides. `failed` also counts reads that timed out, because they had no effect.
   const { timeout = 0, [UNANSWERED]: open = 0 } = errors;
   const others = Object.keys(errors).some((reason) => reason !== 'timeout' && reason !== UNANSWERED);
   const ways = Object.entries({
-    failed: others ? failed + unknown - timeout - open : 0,
+    'got an error': others ? failed + unknown - timeout - open : 0,
     'timed out': timeout,
     [`were ${UNANSWERED}`]: open,
   }).filter(([, requests]) => requests > 0);

@@ -21,7 +21,7 @@ function gainSentences(comparison: Comparison, ranking: ChangeRanking): string[]
   const name = plain(best.name, TEXT_MAX);
   const rank = best === ranking.ranked[0] ? 'Best change' : 'Best confirmed change';
   return [
-    losesData(comparison, best.variant) ? `Largest gain, but with lost data: ${name}.` : `${rank}: ${name}.`,
+    losesData(comparison, best.variant) ? `Largest gain: ${name}.` : `${rank}: ${name}.`,
     ...(close ? [`Maybe as good: ${plain(close.name, TEXT_MAX)}.`] : []),
   ];
 }

@@ -51,14 +51,6 @@ export function costPerHourSaved({ quantity }: ChangeRanking, change: RankedChan
   return cost === null || cost.mean < 0.5 ? null : cost.mean / (gain.mean / 3600);
 }
 
-function significance(change: RankedChange): string {
-  const verdict = verdictOf(change);
-  if (verdict === 'better') return 'yes';
-  if (verdict === 'worse') return 'yes, worse';
-  if (verdict !== 'not significant') return verdict;
-  return 'no';
-}
-
 const TIME_UNITS = [
   ['d', 86_400],
   ['h', 3600],
@@ -100,7 +92,7 @@ export function changeTable(
       'added yearly cost',
       saved,
       ...(isBrief ? [] : ['95 % interval']),
-      'significant',
+      'verdict',
       ...(hasAvailability ? ['availability'] : []),
       ...(hasPrices ? ['per hour saved'] : []),
       ...(hasGoal(ranking) ? ['goal'] : []),
@@ -110,7 +102,7 @@ export function changeTable(
       formatCostAdded(change),
       change.gain === null ? '—' : format(change.gain.mean),
       ...(isBrief ? [] : [change.gain?.ci95?.map(format).join(' to ') ?? '']),
-      significance(change),
+      verdictOf(change),
       ...(hasAvailability ? [availabilityText(variants[change.variant].means[0])] : []),
       ...(hasPrices ? [prices[i] === null ? '' : formatDollars(prices[i])] : []),
       ...(hasGoal(ranking) ? [goalCell(ranking, change)] : []),

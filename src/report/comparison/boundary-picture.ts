@@ -13,7 +13,7 @@ import type { MeanRange, Picture, PictureBar, PicturePoint, TablePicture } from 
 import { SERIES_COLOURS } from '../pictures/series-style.ts';
 import { rangeOf } from './answer-words.ts';
 import { variantLabel } from './axis-words.ts';
-import { boundaryTitle, lineLabel, valuesWith, whereMet } from './boundary-words.ts';
+import { boundaryTitle, lineLabel, valuesMet, valuesWith } from './boundary-words.ts';
 import type { ChartData } from './chart-data.ts';
 import { goalText } from './compared-metric.ts';
 import { lowerCased, sentences, variedOf } from './picture-view.ts';
@@ -57,7 +57,7 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
     return {
       variant: line.met ?? line.variants[0],
       label,
-      text: whereMet(comparison, line),
+      text: valuesMet(comparison, line),
       mark: '',
       margin: '',
       emphasis: 'plain',
@@ -109,7 +109,7 @@ export function boundaryPicture(comparison: Comparison, data: ChartData): Pictur
             ? undefined
             : data.axes[boundaries.axis].values[data.variants[line.met].at[boundaries.axis]].text,
       caveat: line.shape === 'everywhere' ? (direction === 'up to' ? '≥' : '≤') : undefined,
-      detail: `${lineLabel(comparison, line)}: ${whereMet(comparison, line)}`,
+      detail: `${lineLabel(comparison, line)}: ${valuesMet(comparison, line)}`,
     });
   }
   const swept = comparison.axes[boundaries.axis];

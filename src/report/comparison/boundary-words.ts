@@ -31,12 +31,21 @@ export function valuesWith(comparison: Comparison, { at, variants }: GoalBoundar
 }
 
 /** Where a line meets the goal: `from 9`, `up to 200/s`, `at 5 to 10`. */
-export function whereMet(comparison: Comparison, line: GoalBoundary): string {
+function whereMet(comparison: Comparison, line: GoalBoundary): string {
   const { shape, met, at } = line;
   if (met !== undefined && line.overBudget === undefined)
     return `${shape} ${settingOf(comparison, at.indexOf(-1), met)}`;
   if (shape !== 'nowhere') return `at ${valuesWith(comparison, line, 'met')}`;
   return valuesWith(comparison, line, 'undecided') === '' ? 'nowhere' : 'nowhere for sure';
+}
+
+/** The same for a cell: `9 or more`, `200/s or less`, `5 to 10`. */
+export function valuesMet(comparison: Comparison, line: GoalBoundary): string {
+  const { shape, met, at, overBudget } = line;
+  if (shape === 'nowhere')
+    return valuesWith(comparison, line, 'undecided') === '' ? 'none of those tried' : 'none confirmed';
+  if (met === undefined || overBudget !== undefined) return valuesWith(comparison, line, 'met');
+  return `${settingOf(comparison, at.indexOf(-1), met)} or ${shape === 'from' ? 'more' : 'less'}`;
 }
 
 export const lineLabel = (comparison: Comparison, { at, variants }: GoalBoundary): string =>
@@ -78,7 +87,7 @@ function lineSentences(comparison: Comparison, axis: number, line: GoalBoundary)
   if (comparison.interrupted || !isChoice(swept))
     return [`${title}: the goal holds ${whereMet(comparison, line)}${fails && `, and ${fails}`}.`, ...undecided];
   return [
-    `${boundaryTitle(swept, shape)}${swept.isSearched ? '' : ', of those listed'}: ${setting(met)}.`,
+    `${boundaryTitle(swept, shape)}: ${setting(met)}${swept.isSearched ? '' : ' (of those tried)'}.`,
     ...undecided,
   ];
 }
@@ -108,9 +117,9 @@ function gridSentences(comparison: Comparison, boundaries: GoalBoundaries): stri
   const direction = directionOf(boundaries);
   return [
     direction && bounded.length === lines.length
-      ? `${boundaryTitle(axes[axis], direction)}${axes[axis].isSearched ? '' : ', of those listed'}: ${[...ends].join(' to ')}, depending on the ${others}.`
-      : `${title}: where the goal holds depends on the ${others}.`,
-    ...countOf(({ shape }) => shape === 'nowhere', 'no value is confirmed to meet the goal'),
+      ? `${boundaryTitle(axes[axis], direction)}: ${[...ends].join(' to ')}${axes[axis].isSearched ? '' : ' (of those tried)'}, depending on the ${others}.`
+      : `The answer depends on the ${others}.`,
+    ...countOf(({ shape }) => shape === 'nowhere', 'the goal was not reached'),
     ...undecided,
     ...unordered,
   ];

@@ -20,7 +20,7 @@ import {
 import { tieBreakOf } from '../../simulation/compare/findings/tie-break.ts';
 import { isLeading, type VariantVerdict } from '../../simulation/compare/findings/verdicts.ts';
 import { capitalized } from '../metric-title.ts';
-import { axisNames, conditionAxes, evidenceText, losesData, marginText, rangeOf, titleOf } from './answer-words.ts';
+import { axisNames, conditionAxes, evidenceText, marginText, rangeOf, titleOf } from './answer-words.ts';
 import { commonChoice, sharedChoice } from './choice-names.ts';
 import { comparedMetric, requirementsText } from './compared-metric.ts';
 import { lowerCased } from './picture-view.ts';
@@ -161,9 +161,8 @@ function verdictOf(comparison: Comparison, metric: number, leaders: readonly num
     return `Only choice that meets the requirements: ${names}.`;
 
   const best = `${comparison.metrics[metric].better === 'higher' ? 'Highest' : 'Lowest'} ${lowerCased(titleOf(comparison, metric))}`;
-  const isLossy = led.some((each) => leadersOf(each).every((variant) => losesData(comparison, variant)));
   const say = (verdict: string, rank = best): string =>
-    `${rank}${all.includes('ruled out') ? ' within the requirements' : ''}: ${verdict}${isLossy ? ', but with lost data' : ''}.`;
+    `${rank}${all.includes('ruled out') ? ' within the requirements' : ''}: ${verdict}.`;
   const everywhere =
     standings.length === 1 ? '' : led.length < standings.length ? ', wherever there is a winner' : ', in every case';
   const own = leaders.flatMap((variant) => verdictsOfChoice(comparison, variant));

@@ -11,7 +11,7 @@ import { digits, roughPercent } from './rounding.ts';
 /** The `effect` of a loss that needs no source. */
 export const NO_FAULT = 'no fault';
 /** The name of a harm of which nothing is known. */
-const NO_SOURCE_NAME = 'not measured';
+export const NO_SOURCE_NAME = 'not measured';
 const LABELS_MAX = 4;
 
 /** What a service is short of, by the way in which it loses requests without any source. Each completes "web …". */
@@ -44,6 +44,7 @@ export function wholePercent(share: number): string {
 /** Metrics keep the names of these causes. */
 const PLAIN_MECHANISMS: Readonly<Record<string, string | undefined>> = {
   dependency: 'calls to it fail',
+  release: 'calls fail during the release',
   'too few replicas': 'too few servers up',
 } satisfies Partial<Record<Cause, string>>;
 
@@ -141,7 +142,7 @@ export function outcomeText(
 }
 
 export const unlessClose = (text: string, isClose: boolean | undefined): string =>
-  [text, isClose && 'not in every seed'].filter(Boolean).join(', ');
+  isClose ? `${text} (varies by seed)`.trimStart() : text;
 
 /** What happens without a cause. Empty if that was not measured. */
 export function withoutText({ form, without, isClose }: CauseFinding, basis: CounterfactualBasis): string {

@@ -12,6 +12,7 @@ import {
   listOf,
   mechanismText,
   NO_FAULT,
+  NO_SOURCE_NAME,
   outcomeText,
   sourceEffect,
   unlessClose,
@@ -27,8 +28,8 @@ import { settingCells } from './setting-messages.ts';
 /** The causes that are listed: at most so many, each with this share. */
 const LISTED = { causes: 4, share: 0.005 };
 
-/** A brief table with longer rows, in characters, leaves out the effects. */
-const BRIEF_ROW = 90;
+/** A brief table of several causes leaves out the effects if its columns of text would be wider, in characters. */
+const BRIEF_ROW = 67;
 
 export interface ListedCause extends Pick<CauseFinding, 'name' | 'share' | 'incidents'> {
   readonly amount: string;
@@ -74,7 +75,7 @@ export function listedCauses(findings: RunFindings, result: Result): ListedCause
   return [
     ...shown.map((cause) => ({
       ...cause,
-      name: (cause.form === 'together' && cause.sources?.[0].join(' + ')) || cause.name,
+      name: cause.form === 'together' && cause.sources ? `${cause.sources[0].join(' + ')}, combined` : cause.name,
       effect: effectOf(cause),
       when: whenOf(cause),
       without: cause.form === 'during' ? 'not tested' : withoutText(cause, basisOf(findings, result)),
@@ -100,26 +101,27 @@ function filledTable(columns: ReportTable['columns'], rows: ReportTable['rows'])
 const titled = (kind: 'text' | 'number', ...titles: string[]): ReportTable['columns'] =>
   titles.map((title) => ({ title, kind }));
 
-/** `isBrief`: without times, without what settings did, and without the sources that had no effect. */
+/** `isBrief`: without times, without what settings did, and without the sources that are no cause. */
 export function causeTables(findings: RunFindings, result: Result, isBrief: boolean): ReportTable[] {
   const { causeMeasure, harms, otherSources, settings } = findings;
   const basis = basisOf(findings, result);
-  const causes = listedCauses(findings, result).filter(({ share }) => !isBrief || share >= LISTED.share);
-  const hasCombination = findings.causes.some(({ form, share }) => form === 'together' && share >= LISTED.share);
+  const causes = listedCauses(findings, result).filter(
+    ({ share, name }) => !isBrief || (share >= LISTED.share && name !== NO_SOURCE_NAME),
+  );
   const hasShares = causes.length > 1 || causeMeasure !== harms[0]?.measure;
-  const others = otherSources
-    .filter(({ form }) => !isBrief || form !== 'no effect')
-    .map(
-      (source): ListedCause => ({
-        name: source.name,
-        effect: sourceEffect(source),
-        without: source.form === 'never bad' ? '' : unlessClose(outcomeText(source.without, basis), source.isClose),
-        amount: '',
-        share: 0,
-      }),
-    );
+  const others = (isBrief ? [] : otherSources).map(
+    (source): ListedCause => ({
+      name: source.name,
+      effect: sourceEffect(source),
+      without: source.form === 'never bad' ? '' : unlessClose(outcomeText(source.without, basis), source.isClose),
+      amount: '',
+      share: 0,
+    }),
+  );
+  const widthOf = (key: 'name' | 'effect' | 'without'): number =>
+    Math.max(...causes.map((cause) => cause[key]?.length ?? 0));
   const hasEffects =
-    !isBrief || causes.every(({ name, effect = '', without = '' }) => (name + effect + without).length <= BRIEF_ROW);
+    !isBrief || causes.length === 1 || widthOf('name') + widthOf('effect') + widthOf('without') <= BRIEF_ROW;
   const rows = [...causes, ...others].map(
     ({ name, effect = '', when = '', incidents, amount, share, without = '' }) => [
       name,
@@ -137,14 +139,8 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
     ...filledTable(
       [
         ...titled('text', 'Cause', 'Effect', 'When'),
-        ...titled(
-          'number',
-          'How often',
-          causeMeasure === 'time' ? 'Each' : 'Down for',
-          amountTitle(findings, result),
-          'Share',
-        ),
-        ...titled('text', `${hasCombination ? 'With one removed' : 'Without it'}${ofOneSeed}`),
+        ...titled('number', 'How often', 'Each outage', amountTitle(findings, result), 'Share'),
+        ...titled('text', `Without it${ofOneSeed}`),
       ],
       rows,
     ),

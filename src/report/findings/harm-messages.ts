@@ -25,7 +25,7 @@ export function wordsOfMeasure(measure: LossMeasure): MeasureWords {
   if (measure === 'time') return { title: 'Downtime', less: 'less downtime', none: 'no downtime' };
   if (measure === 'requests') return { title: 'Failed', less: 'fewer failures', none: 'no failures' };
   if (measure === FINAL_FAILURES.time || measure === FINAL_FAILURES.requests)
-    return { title: 'Failed at the end', less: 'fewer failures at the end', none: 'ends healthy' };
+    return { title: 'Failed at the end', less: 'fewer failures at the end', none: 'no failures at the end' };
   if (measure === 'violations') return { title: 'Violations', less: 'fewer violations', none: 'no violation' };
   const declared = findMetric(measure)?.metric;
   if (declared?.isLostData) return { title: 'Lost data', less: 'less lost data', none: 'no lost data' };

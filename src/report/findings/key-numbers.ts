@@ -9,7 +9,7 @@ import { formatWhole, quantileTexts } from '../format.ts';
 import { ninesOf } from '../pictures/quantity-scale.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
 import { largestBacklog } from './backlog.ts';
-import { wholePercent } from './cause-messages.ts';
+import { listOf, wholePercent } from './cause-messages.ts';
 import type { RunFindings } from './findings.ts';
 import { answerNumber, countPerPeriod, declaredNumbers, harmNumber, periodText, workNumber } from './harm-messages.ts';
 import type { KeyNumber } from './key-number.ts';
@@ -71,8 +71,8 @@ function availabilityNumbers(
     isAnswer ? interval : numberOf(measure),
     hasOwnCause
       ? {
-          label: 'Failures occurred',
-          value: largest.name,
+          label: 'Likely cause of failures',
+          value: listOf(largest.sources?.[0] ?? [], 'and'),
           note: availabilityCauses.length > 1 ? `${wholePercent(largest.share)} of them` : undefined,
         }
       : undefined,
@@ -150,9 +150,9 @@ function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): K
   if (causes.length > 0 || overview === undefined || summary.estimate) return [];
   return [...groupBy(overview.disturbances, ({ name, category = name }) => category)]
     .slice(0, EVENTS_MAX)
-    .map(([value, [first, ...more]]) => ({
+    .map(([category, [first, ...more]]) => ({
       label: 'Disturbance',
-      value,
+      value: more.length > 0 ? category : first.name,
       note: more.length > 0 ? 'repeatedly' : spanText(first),
     }));
 }
@@ -183,7 +183,11 @@ function incidentNumbers(
   const isLocal = longest === ofProbes && ofProbes.downSeconds < WHOLE_OUTAGE * lengthOf(ofProbes);
   const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
   const value = lengthText(longest, isOpen) + (isLocal ? ', for some clients' : '');
-  const recovery = { label: 'Recovery', value: `${roughSeconds(recoverySeconds)} after the cause ended`, note };
+  const recovery = {
+    label: 'Time to recover',
+    value: `${roughSeconds(recoverySeconds)}, once the cause was gone`,
+    note,
+  };
   return [
     { label: isOfWorst ? 'Longest incident' : 'Longest outage', value, note },
     recoverySeconds > OUTLASTING_SHARE * lengthOf(longest) ? recovery : undefined,

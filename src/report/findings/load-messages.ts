@@ -54,9 +54,9 @@ export function reasonOf(
 /** A light load is said to be even if it is, but it is never called uneven. */
 function spreadWords({ verdict, servers = 1, ready, imbalance, leaderShare = 1 }: LoadFinding): string {
   if (verdict === 'idle')
-    return ready[1] > 1 && imbalance < UNEVEN_RATIO ? 'even' : ready[1] > 1 ? 'all nearly idle' : 'one server';
+    return ready[1] > 1 && imbalance < UNEVEN_RATIO ? 'even' : ready[1] > 1 ? 'all nearly idle' : 'single server';
   if (verdict === 'leader') return `${leaderShare > 0.995 ? 'all' : wholePercent(leaderShare)} on the leader`;
-  if (verdict === 'single') return servers > 1 ? `1 of ${servers} servers ready` : 'one server';
+  if (verdict === 'single') return servers > 1 ? `1 of ${servers} servers ready` : 'single server';
   return verdict === 'undecided' ? 'roughly even' : verdict;
 }
 

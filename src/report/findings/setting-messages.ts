@@ -39,9 +39,12 @@ export function settingCells(setting: SettingCause, basis: CounterfactualBasis, 
   const { values, activity, relaxed, isClose, lowersAvailability } = setting;
   // A system that recovers, or keeps its data, may still lose many requests.
   const hasRest = !relaxed.collapses && (lowersAvailability || basis.measure === FINAL_FAILURES.requests);
-  const rest = hasRest
-    ? `, ${lowersAvailability ? 'but failures rise to' : 'total failures'} ${roughPercent(1 - relaxed.availability)}`
-    : '';
+  const failed = roughPercent(1 - relaxed.availability);
+  const rest = !hasRest
+    ? ''
+    : lowersAvailability
+      ? `, but failed requests rise to ${failed}`
+      : `; ${failed} of all requests fail`;
   return [
     Object.entries(values)
       .map(

@@ -56,7 +56,7 @@ const hasLosses = (metric: string): boolean => lossOf(metric, 1) === 0;
 
 /** The title of the gains, in the two lines of a table's heading. */
 export const gainHeading = ({ metric }: RemedySearch): [string, string] =>
-  hasLosses(metric) ? ['losses', 'removed'] : ['', 'improvement'];
+  hasLosses(metric) ? [metric === 'availability.time' ? 'downtime' : 'failures', 'avoided'] : ['', 'improvement'];
 
 export const gainTitle = (search: RemedySearch): string => gainHeading(search).join(' ').trim();
 

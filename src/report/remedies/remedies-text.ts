@@ -21,6 +21,7 @@ const BRIEF_ROWS = 2;
 
 function table(comparison: Comparison, search: RemedySearch, paint: Paint, isBrief: boolean): string[] {
   const hasSeeds = comparison.method?.name !== 'incidents' && !isBrief;
+  const hasIntervals = !isBrief || (!comparison.goal && gainInterval(search.trials[0]) !== '');
   const last = (seeds: string, goal: string): string[] => [
     ...(hasSeeds ? [seeds] : []),
     ...(comparison.goal ? [goal] : []),
@@ -33,7 +34,7 @@ function table(comparison: Comparison, search: RemedySearch, paint: Paint, isBri
       [
         `  ${first}`,
         gainText(trial),
-        isBrief && comparison.goal ? '' : gainInterval(trial),
+        hasIntervals ? gainInterval(trial) : '',
         costText(trial),
         ...last(seeds, trial.goal ?? ''),
       ],
@@ -45,13 +46,13 @@ function table(comparison: Comparison, search: RemedySearch, paint: Paint, isBri
     const own = goalFirst(search.trials, comparison.changes).filter(
       (trial) => shownGroupOf(comparison, trial) === group,
     );
-    const shown = isBrief ? own.slice(0, group === 'no gain' ? 0 : BRIEF_ROWS) : own;
+    const shown = isBrief ? own.slice(0, group === 'no gain' || group === 'harm' ? 0 : BRIEF_ROWS) : own;
     return shown.length === 0 ? [] : [[title], ...shown.flatMap(rowsOf)];
   });
   if (rows.length === 0) return [];
   const heading = [
     ['', first, '', 'added cost'],
-    ['', second, isBrief && comparison.goal ? '' : '95 % interval', 'a year', ...last('seeds', 'goal')],
+    ['', second, hasIntervals ? '95 % interval' : '', 'a year', ...last('seeds', 'goal')],
   ];
   return align([...heading, ...rows], ['left', 'right', 'right', 'right', 'right', 'right']).map((line, i) =>
     i < heading.length ? paint('dim', line) : line.startsWith(' ') ? line : paint('bold', line),

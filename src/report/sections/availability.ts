@@ -27,7 +27,7 @@ function clientTable(result: Result, medium: Medium): ReportBlock {
   return tableOf(medium, rows, [
     [null, 'client and operation', ({ name }) => name],
     [null, 'availability', ({ all, lost }) => formatAvailability(1 - lost / all)],
-    [null, title('lost requests'), ({ lost }) => count(lost)],
+    [null, title('failed requests'), ({ lost }) => count(lost)],
   ]);
 }
 

@@ -20,7 +20,7 @@ export const changesSection: ReportSection = {
       ['Changes', 'change', ({ what }) => what],
       // A change that is not over would have taken longer.
       ['took', 'took', ({ outcomes, seconds }) => atLeast('not over' in outcomes, formatSeconds(seconds.mean))],
-      ['lost requests', 'lost requests', ({ lostRequests }) => medium.count(scaleMean(lostRequests.mean))],
+      ['failed requests', 'failed requests', ({ lostRequests }) => medium.count(scaleMean(lostRequests.mean))],
       [
         'downtime',
         'downtime',

@@ -76,10 +76,10 @@ export function classColumns({ measure, steady }: IncidentEstimate, medium: Medi
     ['down each', 'down each', ({ downSeconds }) => ifKnown(downSeconds, formatSeconds)],
     [null, 'downtime a year', ({ downtimeSecondsPerYear }) => formatSeconds(downtimeSecondsPerYear)],
     [null, 'standard error', ({ standardErrorSecondsPerYear }) => ifKnown(standardErrorSecondsPerYear, formatSeconds)],
-    [isByTime ? 'time' : 'requests', isByTime ? null : 'of lost requests', ({ share }) => shareText(share)],
+    [isByTime ? 'time' : 'requests', isByTime ? null : 'of failed requests', ({ share }) => shareText(share)],
     [
       hasBoth ? 'requests' : null,
-      hasBoth ? 'of lost requests' : null,
+      hasBoth ? 'of failed requests' : null,
       ({ requestShare }) => ifKnown(requestShare, shareText),
     ],
     [null, 'samples', ({ samples }) => ifKnown(samples, String)],

@@ -80,7 +80,7 @@ export const lossesSection: ReportSection = {
       [null, 'service and symptom', ({ name }) => name],
       [null, 'during', sourcesText, 'text'],
       [null, hasAmounts ? title('downtime') : null, ({ seconds }) => format(seconds), 'optional'],
-      [null, hasAmounts ? title('lost requests') : null, ({ requests }) => count(requests), 'optional'],
+      [null, hasAmounts ? title('failed requests') : null, ({ requests }) => count(requests), 'optional'],
     ];
     return [tableOf(medium, withRest(losses), columns), note(errorsSentence(result.summary))];
   },

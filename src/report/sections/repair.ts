@@ -63,9 +63,9 @@ function actionsSentence({ actions, unrepaired }: RepairSummary, basis: Downtime
   const count = (mean: number): string => formatWhole(basis.scaleMean(mean));
   const done = Object.entries(actions).map(([action, { needed, needless }]) => {
     const all = needed.mean + needless.mean;
-    const vain = needless.mean > 0 ? ` (${count(needless.mean)} unnecessary: the machine was healthy)` : '';
+    const vain = needless.mean > 0 ? ` (${count(needless.mean)} on healthy machines)` : '';
     return `${count(all)} × ${action}${vain}`;
   });
-  const left = unrepaired.mean > 0 ? `; ${formatWhole(unrepaired.mean)} broken at the end` : '';
-  return `Mean ${basis.isYearly ? 'per year' : 'per run'}: ${done.length === 0 ? 'nothing was repaired' : done.join(', ')}${left}.`;
+  const left = unrepaired.mean > 0 ? `. Machines still broken at the end: ${formatWhole(unrepaired.mean)}` : '';
+  return `Repairs ${basis.isYearly ? 'per year' : 'per run'}: ${done.length === 0 ? 'none' : done.join(', ')}${left}.`;
 }

@@ -65,7 +65,7 @@ export const latencySection: ReportSection = {
     const hasUnanswered = unansweredSentence(result) !== undefined;
     return [
       quantileTable(medium, 'client and operation', latencyRows(result.summary), [title('answers'), count]),
-      hasUnanswered && note('Requests that failed or timed out are not in these latencies.', 'quiet'),
+      hasUnanswered && note('Failed requests are not in these latencies.', 'quiet'),
       simulatedSentence(result) !== undefined &&
         note('Some latencies are extrapolated from simulated requests.', 'quiet'),
     ];

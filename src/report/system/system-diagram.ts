@@ -41,7 +41,7 @@ type Loss = { readonly name: string; of(service: ServiceSummary): number } | und
 
 function lossOf({ causes }: Summary): Loss {
   if ((causes?.downtime.total ?? 0) > 0) return { name: 'downtime', of: ({ downtimeShare }) => downtimeShare };
-  if ((causes?.lostRequests.total ?? 0) > 0) return { name: 'lost requests', of: ({ lostShare }) => lostShare };
+  if ((causes?.lostRequests.total ?? 0) > 0) return { name: 'failed requests', of: ({ lostShare }) => lostShare };
   return undefined;
 }
 

@@ -138,7 +138,7 @@ export function lostRequestsSection(result: Result, paint: Paint, width: number)
   const ofOne =
     table === undefined ? [] : [grouping('cause', table.byCause), grouping('source at the time', sourcesOf(table))];
   const notes = isTiered ? [...groupings(table), grouping('error', errors)] : ofOne;
-  const heading = ['Lost requests', per === 'in the run' ? 'requests' : per, 'share'];
+  const heading = ['Failed requests', per === 'in the run' ? 'requests' : per, 'share'];
   const [rows, rest] = isTiered ? [byServiceAndCause(table), 'causes'] : [errors, 'reasons'];
   return [
     ...shareTable(paint, heading, rows, rest, (of) => [count(amountOf(of))]),
@@ -165,7 +165,7 @@ export function servicesSection(summary: Summary, paint: Paint): Section {
       share(service.lostShare),
     ]);
   if (services.length > SERVICES_MAX) rows.push([`… ${services.length - SERVICES_MAX} more`]);
-  const heading = ['Services', 'availability', 'CPU', 'slots', ...(isProbed ? ['downtime'] : []), 'lost requests'];
+  const heading = ['Services', 'availability', 'CPU', 'slots', ...(isProbed ? ['downtime'] : []), 'failed requests'];
   return [
     ...tableSection(paint, heading, rows),
     paint('dim', '  A loss counts against the service that caused it, and not its callers.'),

@@ -2,7 +2,7 @@
 
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { baselineSentence, changeTable, methodNote } from '../changes/change-rows.ts';
+import { baselineSentence, changeTable, methodNote, verdictOf } from '../changes/change-rows.ts';
 import { losesData } from '../comparison/answer-words.ts';
 import { answerOf, unfinishedText } from '../comparison/headline.ts';
 import {
@@ -41,11 +41,14 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
   const warnings = notes.flatMap(({ text, briefText = text, isWarning }) =>
     isWarning ? (isBrief ? briefText : text) : [],
   );
+  // Changes that are about another harm may all leave the ranked metric as it is.
+  const ranking =
+    isBrief && changes?.ranked.every((change) => verdictOf(change) === 'no effect seen') ? undefined : changes;
   const head = [
     [plain(scenario.name, width - (interrupted ? 13 : 0)) + (interrupted ? paint('yellow', '  interrupted') : '')],
     [
       ...painted('bold', headline),
-      ...[...details, ...(changes && !remedies ? [baselineSentence(changes)] : [])].flatMap((text) =>
+      ...[...details, ...(ranking && !remedies ? [baselineSentence(ranking)] : [])].flatMap((text) =>
         wrap(text, width),
       ),
       ...painted('yellow', caveat, comparison.isRough ? unfinishedText(comparison) : '', ...warnings),
@@ -62,7 +65,7 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
     );
   const hasLostData = comparison.variants.some((_, variant) => losesData(comparison, variant));
   const hasValues =
-    changes === undefined ||
+    ranking === undefined ||
     hasOtherHarm ||
     hasLostData ||
     (!isBrief && metrics.filter(({ asked }) => asked).length > 2);
@@ -75,7 +78,7 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
       ];
   return joinSections([
     ...head,
-    changes ? changeSection(changeTable(changes, comparison, isBrief), paint, width) : [],
+    ranking ? changeSection(changeTable(ranking, comparison, isBrief), paint, width) : [],
     ...values.tables,
     painted(
       'dim',

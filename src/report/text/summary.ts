@@ -1,5 +1,6 @@
 /** The result of a run in a terminal. The brief form has its findings, the warnings and the expectations; the full form adds all tables. */
 
+import stringWidth from 'string-width';
 import type {
   AvailabilityEstimate,
   AvailabilityValue,
@@ -40,12 +41,12 @@ import { loadSection, lossStrip, numbersSection } from './finding-sections.ts';
 import {
   align,
   createPaint,
-  fittedTable,
   joinSections,
   noteLines,
   type Paint,
   plain,
   type Section,
+  tableOrRecords,
   tableSection,
   typesetBlocks,
   wrap,
@@ -115,7 +116,9 @@ function expectationSection(result: Result, paint: Paint, isBrief: boolean): Sec
   const lines = align(
     shown.map((expectation) => [
       plain(expectation.expression, 48),
-      formatOutcome(expectation, result.rough !== undefined),
+      isBrief && expectation.pass && expectation.value === 0
+        ? ''
+        : formatOutcome(expectation, result.rough !== undefined),
     ]),
     ['left', 'left'],
   );
@@ -137,8 +140,9 @@ function violationSection(result: Result, paint: Paint, width: number, isBrief: 
     ...left(MAX_VIOLATIONS, undecided.length).map(([text]) => `  ${text}`),
     ...uncheckedProperties(result).map((text) => `  ${plain(text, Number.MAX_SAFE_INTEGER)}`),
   ];
-  // A run without an availability, such as the replay of a finding, is about its violations.
-  if (count + open.length === 0 && isBrief && availabilityOf(result)) return [];
+  // A run without an answer, such as the replay of a finding, is about its violations.
+  if (count + open.length === 0 && isBrief && (availabilityOf(result) || answerNumber(findingsOf(result), result)))
+    return [];
   if (count === 0) return [`${paint('bold', 'Violations')}  ${open.length === 0 ? 'none' : 'none found'}`, ...open];
   return [
     `${paint('bold', 'Violations')}  ${paint('red', formatCount(count))}`,
@@ -186,7 +190,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
       ? [block.subject, block.text].filter(Boolean).join(': ')
       : [],
   );
-  const causes = causeTables(findings, result, isBrief).map((table) => fittedTable(table, paint, width));
+  const causes = causeTables(findings, result, isBrief).map((table) => tableOrRecords(table, paint, width));
   const numbers = numbersSection(findings, result, paint, width);
   const { verdict } = findings;
   const mark =
@@ -222,6 +226,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
   const further = causes.length === 0 && !answerNumber(findings, result)?.isBad ? [...ofPlugins, ...ofWork] : [];
   for (const table of tables(further.filter((block) => block && 'rows' in block))) {
     const longer = joinSections([...head, table, ...foot]);
+    if (table.some((line) => stringWidth(line) > width)) continue;
     if (longer.trimEnd().split('\n').length <= BRIEF.lines && wordCount(longer) <= BRIEF.words) head.push(table);
   }
   return joinSections([...head, ...foot]);

@@ -72,9 +72,12 @@ export function align(rows: readonly (readonly string[])[], alignments: readonly
   );
 }
 
-/** The parts of a combination each begin a line. */
-const wrapCell = (cell: string, width: number): string[] =>
-  (stringWidth(cell) > width ? cell.split(/ (?=\+ )/) : [cell]).flatMap((part) => wrapName(part, width));
+/** Further lines are indented, or they would read as rows. The parts of a combination each begin a line. */
+function wrapCell(cell: string, width: number): string[] {
+  if (stringWidth(cell) <= width) return wrapName(cell, width);
+  const lines = cell.split(/ (?=\+ )/).flatMap((part) => wrapName(part, width - SEPARATOR.length));
+  return lines.map((line, i) => (i === 0 ? line : SEPARATOR + line));
+}
 
 /** A narrower column would have a word in each line. */
 const COLUMN_MIN = 12;
@@ -103,7 +106,9 @@ export function fittedTable(
     }
   }
   const lines = [titles, ...rows].flatMap((cells, row) => {
-    const wrapped = cells.map((cell, i) => (cell === '' ? [] : wrapCell(cell, widths[i])));
+    const wrapped = cells.map((cell, i) =>
+      cell === '' ? [] : row === 0 ? wrapName(cell, widths[i]) : wrapCell(cell, widths[i]),
+    );
     const depth = Math.max(...wrapped.map(({ length }) => length));
     return Array.from({ length: depth }, (_, line) =>
       wrapped.map((own, i) => {
@@ -118,6 +123,23 @@ export function fittedTable(
     lines,
     columns.map(({ kind }) => (kind === 'text' ? 'left' : 'right')),
   ).map((line) => `  ${line}`);
+}
+
+/** Labelled lines are easier to read than wrapped cells, and so are worth this many more lines. */
+const RECORD_EXTRA_LINES = 2;
+
+/** If the cells of a table would wrap, each of them gets a line with its heading as the label. */
+export function tableOrRecords(table: ReportTable, paint: Paint, width: number): string[] {
+  const fitted = fittedTable(table, paint, width);
+  if (fitted.length === table.rows.length + 1 && table.columns.length > 1) return fitted;
+  const labels = table.columns.map(({ title }, i) => (i === 0 ? title : SEPARATOR + title));
+  const labelWidth = Math.max(...labels.map(({ length }) => length)) + SEPARATOR.length;
+  const linesOf = (cell: string, i: number): string[] =>
+    (cell === '' ? [] : wrapName(cell, Math.max(COLUMN_MIN, width - labelWidth - 2))).map(
+      (text, line) => `  ${paint('dim', (line === 0 ? labels[i] : '').padEnd(labelWidth))}${text}`,
+    );
+  const records = table.rows.flatMap((row) => row.flatMap(linesOf));
+  return records.length <= fitted.length + RECORD_EXTRA_LINES ? records : fitted;
 }
 
 /** Ends with a line feed. */

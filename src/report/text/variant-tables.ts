@@ -15,6 +15,8 @@ import { fittedTable, type Paint, type Section } from './typeset.ts';
 const ROWS_MAX = { brief: 18, full: 60 };
 /** Further metrics follow in tables of their own. */
 const SIDE_COLUMNS = 3;
+/** A brief table takes no further metric for which its names or its headings would wrap beyond this. */
+const HEADING_LINES = 3;
 
 /** Each condition keeps its best variants and its worst. A sweep is in its own order, so it keeps those near its answer. */
 function shownBars({ groups }: TablePicture, edges: readonly number[], most: number): PictureBar[][] {
@@ -57,10 +59,14 @@ export function variantTables(
   );
   const { title, bad } = data.metrics[data.pictured];
   const answer = [
-    column(swept === undefined ? title : data.axes[swept].title, 'number', ({ text, variant }) => ({
-      text,
-      tone: !boundaries && bad.includes(variant) ? 'bad' : undefined,
-    })),
+    column(
+      swept === undefined ? title : `${data.axes[swept].title} meeting the goal`,
+      'number',
+      ({ text, variant }) => ({
+        text,
+        tone: !boundaries && bad.includes(variant) ? 'bad' : undefined,
+      }),
+    ),
     column('95 % interval', 'number', ({ margin, variant }) =>
       !isBrief || data.variants[variant].goal === 'undecided' ? margin.slice(1, -1) : '',
     ),
@@ -95,11 +101,11 @@ export function variantTables(
   const parts = [answer];
   for (const side of sides) {
     const last = parts[parts.length - 1];
-    if (
-      render([...last, side]).every((line) => stringWidth(line) <= width) &&
-      (isBrief || last.length < SIDE_COLUMNS + 2)
-    )
-      last.push(side);
+    const lines = render([...last, side]);
+    const hasRoom = isBrief
+      ? side === sides[0] || lines.length <= bars.length + HEADING_LINES
+      : last.length < SIDE_COLUMNS + 2;
+    if (hasRoom && lines.every((line) => stringWidth(line) <= width)) last.push(side);
     else if (!isBrief || side.cells.some(({ tone }) => tone)) parts.push([side]);
   }
   const costs = new Set(

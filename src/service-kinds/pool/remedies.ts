@@ -68,7 +68,7 @@ function capacityCandidates(spec: PoolSpec, context: RemedyContext): CandidateLi
       settings: withServers(spec, count, context),
     })),
   });
-  const roomy = { ...servers(headroom), name: `headroom: ${atLeast}${headroom} servers of ${name}` };
+  const roomy = servers(headroom);
   return [
     least === 1 && {
       ...servers(2),
@@ -87,7 +87,6 @@ function capacityCandidates(spec: PoolSpec, context: RemedyContext): CandidateLi
     },
     {
       ...servers(least + 1),
-      name: `a server more: ${atLeast}${least + 1} servers of ${name}`,
       against: [...SATURATION, ...SHORTAGE],
       promise: scaling ? 0.2 : 0.5,
     },

@@ -36,7 +36,7 @@ export interface VariantProblem {
 const PROBLEMS_MAX = 20;
 
 /** Sentences about one place that are listed in full. */
-const SENTENCES_MAX = 5;
+const SENTENCES_MAX = 2;
 
 /** What is said of one place for several variants is said once. */
 const together = (warnings: readonly Problem[]): Problem[] => {

@@ -183,9 +183,7 @@ describe('requirements and harms', () => {
     expect(answer(rows({ violations: 1 }), { disqualify: false })).toBe(
       `${LOWEST} within the requirements: Maglev. Violates an invariant: Random.`,
     );
-    expect(answer(rows({ 'stores.store.lostWrites': 2 }))).toBe(
-      `${LOWEST}: Random, but with lost data. Loses data: Random.`,
-    );
+    expect(answer(rows({ 'stores.store.lostWrites': 2 }))).toBe(`${LOWEST}: Random. Loses data: Random.`);
     expect(table(rows({ 'stores.store.lostWrites': 2 }))).toMatch(/writes lost.*\nRandom .* \| 2\nMaglev .* \| 0\n/);
   });
 

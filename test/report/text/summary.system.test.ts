@@ -79,9 +79,9 @@ describe('renderSummary', () => {
       const summary = { ...result.summary, errors, errorsByService: { store: errors } };
       return renderSummary({ ...result, summary }, { color: false, width: 80 });
     };
-    expect(withErrors({ timeout: 3, 'not-leader': 1 })).not.toContain('Lost requests');
+    expect(withErrors({ timeout: 3, 'not-leader': 1 })).not.toContain('Failed requests');
     expect(withErrors({ timeout: 1, overload: 3 })).toMatch(
-      /\nLost requests +a year +share\n +refused, too busy +12.2 +75 %\n +timed out +4.06 +25 %\n +all +16.2 +100 %\n/,
+      /\nFailed requests +a year +share\n +refused, too busy +12.2 +75 %\n +timed out +4.06 +25 %\n +all +16.2 +100 %\n/,
     );
   });
 

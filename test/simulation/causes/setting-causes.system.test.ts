@@ -139,7 +139,7 @@ expect: [latency.users.call.p99 < 300ms]`);
     // 1 − exp(−2.5) is 92 %.
     expect(causeTables(findings, result, true)[1].rows[0].slice(1)).toEqual([
       '250ms',
-      expect.stringMatching(/^expectation met, but failures rise to [6-9](\.\d)? %/),
+      expect.stringMatching(/^expectation met, but failed requests rise to [6-9](\.\d)? %/),
     ]);
   });
 

@@ -19,8 +19,8 @@ const sweep = (means: number[], axes = [SERVERS]) =>
 
 describe('a sweep with a goal', () => {
   it.each([
-    [[9, 4, 2, 1], 'Fewest instances that meet the goal, of those listed: 4. Undecided: 3.'],
-    [[1, 1, 3, 9], 'Most instances that meet the goal, of those listed: 2.'],
+    [[9, 4, 2, 1], 'Fewest instances that meet the goal: 4 (of those tried). Undecided: 3.'],
+    [[1, 1, 3, 9], 'Most instances that meet the goal: 2 (of those tried).'],
     [[9, 1, 1, 9], 'the goal holds at 2 to 3, and fails at 1, 4. The verdicts are not monotonic'],
     [[9, 8, 7, 6], 'the goal is met at none of the 4 values tried from 1 to 4.'],
     [[9, 8, 7, 2], 'the goal is confirmed at none of the 4 values tried from 1 to 4. Undecided: 4.'],
@@ -36,8 +36,8 @@ describe('a sweep with a goal', () => {
 
   it('has a boundary for each other choice', () => {
     const comparison = sweep([9, 9, 9, 1, 9, 1, 1, 1], [BALANCER, SERVERS]);
-    expect(answerSentence(comparison)).toContain('2 to 4, depending on the balancer');
-    expect(tableText(comparison)).toMatch(/^a \| from 4/m);
+    expect(answerSentence(comparison)).toContain('2 to 4 (of those tried), depending on the balancer');
+    expect(tableText(comparison)).toMatch(/^a \| 4 or more/m);
     expect(tableText(comparison)).toMatch(/^b \| from 2/m);
   });
 

@@ -14,7 +14,10 @@ export function earlyComparison({ args, folder }: CompareCall, given: Comparison
   const options = { command: commandLine(), page: args.page, formats: [], isBrief: true };
   return {
     ...sizeOfComparison(comparison),
-    describe: () => `So far${comparison.isRough ? ', unchecked' : ''}. ${answerOf(comparison).headline}`,
+    describe() {
+      const { headline, caveat } = answerOf(comparison);
+      return `So far${comparison.isRough ? ', unchecked' : ''}. ${headline} ${caveat}`.trimEnd();
+    },
     ...(args.report && { write: () => writeComparison(folder, comparison, options) }),
   };
 }

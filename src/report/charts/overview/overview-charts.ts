@@ -118,7 +118,7 @@ export function overviewCharts(result: Result): Chart[] {
   const isSkipped = run !== undefined && run.skippedSeconds > 0 && layout.marks.some(({ mark }) => mark === 'load');
   const whole = chartOf(layout, {
     name: 'overview',
-    title: 'Faults, lost requests, latency and servers over time',
+    title: 'Faults, failed requests, latency and servers over time',
     caption: [
       `Seed ${seed}${runs.length > 1 ? `, one of ${runs.length} runs` : ''}.`,
       latency &&

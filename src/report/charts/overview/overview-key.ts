@@ -31,7 +31,7 @@ function entriesOf(marks: readonly OverviewMark[], { resources, words }: KeyTerm
   const harms = new Set(marks.flatMap(({ mark, row }) => (mark === 'harm' && row !== null ? row.toLowerCase() : [])));
   const reds = [
     ...harms,
-    has('lost') && (harms.size > 0 ? 'lost requests' : 'lost'),
+    has('lost') && (harms.size > 0 ? 'failed requests' : 'failed'),
     has('overloaded') && 'overloaded',
   ];
   const red = (['lost', 'harm', 'overloaded'] as const).find((type) => has(type)) ?? 'lost';

@@ -26,7 +26,12 @@ export const poolReport: KindReport = {
         ['Pools', 'pool', ({ name }) => name],
         ['good/s', 'good/s', ({ goodput }) => rate(goodput.mean)],
         // The first release did not count them.
-        ['lost/s', 'lost/s', ({ unanswered }) => (unanswered === undefined ? '—' : rate(unanswered.mean)), 'optional'],
+        [
+          'failed/s',
+          'failed/s',
+          ({ unanswered }) => (unanswered === undefined ? '—' : rate(unanswered.mean)),
+          'optional',
+        ],
         [null, 'failed attempts/s', ({ failures }) => rate(failures.mean), 'optional'],
         ['retries', 'retries per attempt', ({ retryShare }) => formatShare(retryShare.mean), 'optional'],
         ['busy', 'cores busy', ({ utilization }) => formatShare(utilization.mean)],

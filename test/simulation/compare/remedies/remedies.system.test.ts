@@ -156,7 +156,7 @@ describe('the candidates', () => {
       'target: web, arrivals: {poisson: 1/s}',
       topology,
     );
-    expect(candidatesOf(text, ['overload']).get('a server more: 3 servers of web')).toEqual(settings);
+    expect(candidatesOf(text, ['overload']).get('3 servers of web')).toEqual(settings);
   });
 
   it.each([

@@ -11,7 +11,7 @@ const USERS = 'arrivals: {poisson: 20/s}, timeout: 1s, retry: none';
 
 const CURES: readonly (readonly [remedy: string, metric: string, scenario: string])[] = [
   [
-    'headroom: 2 servers of worker',
+    '2 servers of worker',
     'queues.jobs.attained',
     system(
       'jobs: {kind: queue, instances: 1, objective: 99% within 2s}, worker: {kind: pool, instances: 1, node: {cores: 1}, serviceTime: 45ms, consumes: jobs}',
