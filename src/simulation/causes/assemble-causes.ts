@@ -4,12 +4,13 @@
  */
 
 import { getOrCreate } from '../../core/get-or-create.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { sum } from '../../engine/measure/aggregate-runs.ts';
 import type { Attribution } from '../../engine/measure/causes/attribution.ts';
 import type { MeasuredCauses, SourceWithoutHarm } from '../../engine/measure/causes/measured-causes.ts';
 import { findActivity } from '../../engine/measure/causes/watch-mechanisms.ts';
 import { followsLoad } from '../../engine/measure/incidents/causes.ts';
-import { counterfactualOf, describeCause, type PlacedPart, splitByMechanism } from './describe-cause.ts';
+import { counterfactualOf, describeCause, mechanismKey, type PlacedPart, splitByMechanism } from './describe-cause.ts';
 import { type CauseEvidence, difference, isInDoubt, MATERIAL, stands, URGENCY } from './evidence.ts';
 import { candidatesOf, explainPeriod, type LossPart } from './explain-period.ts';
 import { type LossPeriod, lossesIn, lossIn, wholeRun } from './loss-periods.ts';
@@ -159,21 +160,22 @@ export class CauseAssembly {
   /** The losses of the runs whose periods are not explained. */
   private extrapolate(explained: readonly PlacedPart[], runs: readonly LossRecord[]): PlacedPart[] {
     const { sources } = this.evidence;
-    const weights = new Map<string, Map<PlacedPart, number>>();
-    for (const part of explained)
-      for (const loss of part.losses) {
-        const own = getOrCreate(weights, this.keyOf(loss), () => new Map<PlacedPart, number>());
-        own.set(part, (own.get(part) ?? 0) + (loss.amount * part.amount) / (part.period?.loss ?? 1));
-      }
-    const byKey = new Map<string, AttributedLoss[]>();
-    for (const [seed, losses] of this.setting.losses)
-      if (!runs.some((run) => run.seed === seed))
-        for (const loss of losses) getOrCreate(byKey, this.keyOf(loss), (): AttributedLoss[] => []).push(loss);
-    return [...byKey].flatMap(([key, losses]): PlacedPart[] => {
+    const wayOf = (loss: AttributedLoss): string => `${this.keyOf(loss)}\n${mechanismKey(loss)}`;
+    // Causes that share a period each keep their own ways of losing. Only a way that none of them has is divided as its periods are.
+    const byWay = weightsOf(
+      explained.flatMap((part) => splitByMechanism(part, this.evidence)),
+      wayOf,
+    );
+    const byKey = weightsOf(explained, (loss) => this.keyOf(loss));
+    const unexplained = [...this.setting.losses].flatMap(([seed, losses]) =>
+      runs.some((run) => run.seed === seed) ? [] : losses,
+    );
+    return [...groupBy(unexplained, wayOf)].flatMap(([way, losses]): PlacedPart[] => {
+      const key = this.keyOf(losses[0]);
       const amount = amountOf(losses);
       if (key === 'design') return [{ basis: key, sets: [], amount, losses }];
       if (key === 'experiment') return [{ basis: key, sets: [[0]], amount, losses }];
-      const like = [...(weights.get(key) ?? [])];
+      const like = [...((this.setting.isAttributed && byWay.get(way)) || byKey.get(key) || [])];
       const whole = sum(like.map(([, weight]) => weight));
       if (whole > 0)
         return like.map(([{ period: _, ...part }, weight]) => ({ ...part, losses, amount: (amount * weight) / whole }));
@@ -205,6 +207,22 @@ export class CauseAssembly {
       return [{ form, source, without, ...([help, harm].some(isInDoubt) && { isClose: true }) }];
     });
   }
+}
+
+/** How much of the losses with each key belongs to each part. */
+function weightsOf(
+  parts: readonly PlacedPart[],
+  keyOf: (loss: AttributedLoss) => string,
+): Map<string, Map<PlacedPart, number>> {
+  const weights = new Map<string, Map<PlacedPart, number>>();
+  for (const part of parts) {
+    const share = part.amount / amountOf(part.losses);
+    for (const loss of share > 0 ? part.losses : []) {
+      const own = getOrCreate(weights, keyOf(loss), () => new Map<PlacedPart, number>());
+      own.set(part, (own.get(part) ?? 0) + loss.amount * share);
+    }
+  }
+  return weights;
 }
 
 /** A source that helped is not named for a loss for which other sources suffice. */

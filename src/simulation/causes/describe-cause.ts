@@ -38,7 +38,9 @@ const SAME_LOSS = 0.01;
 /** A loss that no experiment repeats counts as smaller below this part of it, which the noise of a few dozen requests does not reach. */
 const CLEARLY_LESS = 0.7;
 
-const mechanismKey = ({ service, cause }: AttributedLoss): string => `${service}\n${cause}`;
+const ROUNDING = 1e-9;
+
+export const mechanismKey = ({ service, cause }: AttributedLoss): string => `${service}\n${cause}`;
 
 function byMechanism<Loss extends AttributedLoss>(losses: readonly Loss[]): Map<string, Loss[]> {
   const groups = new Map<string, Loss[]>();
@@ -48,7 +50,8 @@ function byMechanism<Loss extends AttributedLoss>(losses: readonly Loss[]): Map<
 
 /**
  * Divides a part by how it was lost. The design loses in the ways that remain without any source, and sources lose in the ways that
- * disappear without them. Where no experiment shows that, only the design has errors at a set rate.
+ * disappear without them. Where no experiment shows that, only the design has errors at a set rate, and what it loses beyond them is
+ * divided among the other ways.
  */
 export function splitByMechanism(part: PlacedPart, evidence: CauseEvidence): PlacedPart[] {
   const { period, basis, sets, losses } = part;
@@ -60,8 +63,15 @@ export function splitByMechanism(part: PlacedPart, evidence: CauseEvidence): Pla
       ? removals.map((removed) => evidence.known(period.run.seed, removed)).find(Boolean)
       : undefined;
   const left = period && other && byMechanism(lossesIn(period, other));
+  const atSetRate = amountOf(losses.filter((loss) => obviousBasis(loss) === 'design'));
+  const beyond = (period ? (part.amount * amountOf(losses)) / period.loss : part.amount) - atSetRate;
+  const ofOthers = beyond > ROUNDING * atSetRate ? Math.min(1, beyond / (amountOf(losses) - atSetRate)) : 0;
   const weightOf = (key: string, group: readonly AttributedLoss[]): number => {
-    if (left === undefined) return (obviousBasis(group[0]) === 'design') === (basis === 'design') ? amountOf(group) : 0;
+    if (left === undefined) {
+      const hasSetRate = obviousBasis(group[0]) === 'design';
+      if (basis !== 'design') return hasSetRate ? 0 : amountOf(group);
+      return (hasSetRate ? 1 : ofOthers) * amountOf(group);
+    }
     const remaining = Math.min(amountOf(group), amountOf(left.get(key) ?? []));
     return basis === 'design' ? remaining : amountOf(group) - remaining;
   };

@@ -41,7 +41,7 @@ faults:
       causesOf(scenario, { seed: 42, runs: 10, budget: 0 }).result.summary.finalState?.failure?.runs;
     const { named, findings, result } = causesOf(text, { seed: 42, runs: 5 });
     expect(named).toEqual(['traffic × 1.4 and gc together']);
-    const [, row] = causeTables(findings, result, true)[0].rows;
+    const [, row] = causeTables(findings, result, false)[0].rows;
     expect([row[0], row.at(-1)]).toEqual([
       'neighbour',
       `${collapsesOf(text.replace(/.*neighbour.*\n/, ''))} of 10 seeds collapse, instead of ${collapsesOf(text)}`,

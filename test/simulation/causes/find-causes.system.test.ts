@@ -115,9 +115,39 @@ faults:
       'b: {kind: pool, instances: 1, endpoints: {get: {serviceTime: 1ms, errors: 10%}},',
     );
     expect(causesOf(text.replace('{target: b}', '{target: b, retry: none}')).named.toSorted()).toEqual([
-      'b returns errors at its usual rate',
+      'b has a steady error rate',
       'stall',
     ]);
+  });
+
+  describe('keep their shares over several seeds', () => {
+    const sharesOf = (faults: string) => {
+      const text = `duration: 1min
+services:
+  web: {kind: pool, instances: 2, serviceTime: 1ms, concurrency: 4, queue: 8, calls: [{target: pay}]}
+  pay: {kind: external, latency: 200ms, errors: 10%}
+clients: {users: {target: web, arrivals: {poisson: 60/s}, timeout: 1s, retry: none}}
+faults: [${faults}]`;
+      const { causes } = causesOf(text, { runs: 5 }).findings;
+      return Object.fromEntries(causes.flatMap(({ name, share }) => (share < 0.005 ? [] : [[name, share]])));
+    };
+
+    it('if the design loses in two ways', () => {
+      // Eight slots serve 40 of 60 requests a second, and 4 of those get an error.
+      expect(sharesOf('')).toEqual({
+        'web has no free request slot': expect.closeTo(20 / 24, 1),
+        'pay has a steady error rate': expect.closeTo(4 / 24, 1),
+      });
+    });
+
+    it('if a fault shares its period with the design', () => {
+      const faults = '{name: stall, kill: nodes of web, at: 30s, for: 6s}, {clock-skew: web-1, by: 1ms, at: 5s}';
+      expect(Object.keys(sharesOf(faults)).toSorted()).toEqual([
+        'pay has a steady error rate',
+        'stall',
+        'web has no free request slot',
+      ]);
+    });
   });
 
   it('do not blame traffic for the requests that it brings to an outage', () => {
