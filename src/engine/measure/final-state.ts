@@ -68,6 +68,8 @@ const GOOD_IN_A_ROW = { most: 30, least: 3, chance: 0.05 };
 const ONSET = { share: 0.02, most: 10 * SECOND };
 /** If more of the failures follow no disturbance closely, one of them may have a late effect. */
 const UNEXPLAINED_MAX = 0.2;
+/** Failures have ended with another disturbance if they go on for this share of the time until its end. */
+const ENDS_WITH_OTHER = 0.9;
 
 /** An extrapolated span may hold a few failures in hours, which is no incident. */
 const BACKGROUND_LOSS = 0.001;
@@ -260,7 +262,7 @@ function recoveryTimes(outcomes: Outcomes, all: readonly DisturbedPeriod[], usua
     for (let later = i + 1; later < all.length && all[later].start <= recovered; later++)
       if (recovered > end && all[later].end > end) return [];
     const nextEnd = ends[firstIndex(ends, (other) => other > end)] ?? Infinity;
-    return nextEnd <= recovered ? [] : toSeconds(recovered - end);
+    return recovered - end >= ENDS_WITH_OTHER * (nextEnd - end) ? [] : toSeconds(recovered - end);
   });
 }
 

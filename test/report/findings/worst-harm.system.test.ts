@@ -192,6 +192,17 @@ faults: [{flush: nodes of cache, at: 20s}]`);
     expect(result.summary.finalState?.recoverySeconds).toBeCloseTo(when.endSeconds - 20, -0.5);
   });
 
+  it('does not count the time in which a second cause was still active', () => {
+    const { result, numbers } = reportOf(`duration: 1min
+services:
+  cache: {kind: cache, instances: 2, origin: db, capacity: 300}
+  db: {kind: external, latency: 1ms, outages: [{at: 10s, for: 30s}]}
+clients: {users: {target: cache, arrivals: {poisson: 50/s}, keys: {uniform: 20}, mix: {read: 100%}, retry: none}}
+faults: [{flush: nodes of cache, at: 20s}]`);
+    expect(result.summary.finalState?.recoverySeconds).toBeLessThan(1);
+    expect(numbers).toContain('Longest incident: 20 s');
+  });
+
   it('counts if it comes just before the end', () => {
     const { result } = reportOf(
       web('{constant: 2/s}', 'faults: [{crash: all nodes, at: 100s, for: 12s}]', ROUND_ROBIN),
