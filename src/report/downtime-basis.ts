@@ -3,7 +3,7 @@
 import { toSeconds, YEAR } from '../core/time.ts';
 import type { Result } from '../engine/measure/result.ts';
 import { availabilityOf } from './findings/availability-finding.ts';
-import { formatRate, formatSeconds, formatWhole } from './format.ts';
+import { formatMeasuredTime, formatRate, formatWhole } from './format.ts';
 
 export interface DowntimeBasis {
   readonly isYearly: boolean;
@@ -34,7 +34,7 @@ export function downtimeBasis(result: Result): DowntimeBasis {
     title: (amounts) => (per === 'in the run' ? amounts : `${amounts} ${per}`),
     scale,
     scaleMean: (mean) => (isYearly ? (mean * seconds) / durationSeconds : mean),
-    format: (total) => formatSeconds(scale(total)),
+    format: (total) => formatMeasuredTime(scale(total)),
     count: (total) => (isYearly ? formatRate : formatWhole)(scale(total)),
   };
 }

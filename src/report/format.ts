@@ -20,7 +20,7 @@ const LADDER = [
 
 const threeDigits = (value: number): string => String(Number(value.toPrecision(3)));
 
-/** A length of time as a person says it: `840 µs`, `2.41 s`, `5 min 15 s`, `12 d 4 h`. Not-a-number and infinities become `—`. */
+/** A point in time or a setting, as a person says it: `840 µs`, `2.41 s`, `5 min 15 s`, `12 d 4 h`. Not-a-number and infinities become `—`. */
 export function formatSeconds(seconds: number): string {
   if (!Number.isFinite(seconds)) return '—';
   if (seconds < 0) return `−${formatSeconds(-seconds)}`;
@@ -93,8 +93,8 @@ export const formatRare = (share: number): string =>
 const fourDigits = (value: number): string =>
   value >= 1000 ? formatCount(Math.round(value)) : String(Number(value.toPrecision(4)));
 
-/** One unit, as on axes: two of them with two more behind ± are hard to read. */
-function formatTime(seconds: number): string {
+/** A measured length of time has one unit: `95.8 s`, `6.35 min`. */
+export function formatMeasuredTime(seconds: number): string {
   if (seconds < 59.95) return formatSeconds(seconds);
   if (seconds < 120) return `${threeDigits(seconds)} s`;
   const [size, unit] = seconds < 7_200 ? [60, 'min'] : seconds < 172_800 ? [3_600, 'h'] : [86_400, 'd'];
@@ -110,7 +110,7 @@ export function formatFigure(unit: MetricInfo['unit'], value: number): string {
   if (value < 0) return `−${formatFigure(unit, -value)}`;
   switch (unit) {
     case 'seconds':
-      return formatTime(value);
+      return formatMeasuredTime(value);
     case 'share':
       return formatShare(value);
     case 'bytes':
@@ -133,7 +133,7 @@ export function formatMetric(expression: string, value: number | null): string {
   const bound = /[<>=!]=?\s*(.+)$/.exec(expression)?.[1] ?? '';
   if (bound.trim().endsWith('%'))
     return value > 1 ? `${Number((100 * value).toPrecision(4))} %` : formatAvailability(value);
-  if (/\d\s*(us|µs|ms|s|m|min|h|d|w|y)\s*$/.test(bound)) return formatTime(value);
+  if (/\d\s*(us|µs|ms|s|m|min|h|d|w|y)\s*$/.test(bound)) return formatMeasuredTime(value);
   return Number.isInteger(value) ? formatCount(value) : String(Number(value.toPrecision(6)));
 }
 
@@ -194,7 +194,7 @@ export const releaseNumbers = (text: string): string => text.replaceAll(NO_BREAK
 
 /** One statistic of a sample of times; a dash for an empty sample. */
 export const timeText = (times: Quantiles, figure: TimeStatistic): string =>
-  times.count === 0 ? '—' : atLeast(times.censored?.includes(figure), formatTime(times[figure]));
+  times.count === 0 ? '—' : atLeast(times.censored?.includes(figure), formatMeasuredTime(times[figure]));
 
 /** Marks a value that is only a lower bound. */
 export const atLeast = (isLowerBound: boolean | undefined, value: string): string =>

@@ -13,7 +13,7 @@ const QUANTILE = `(${Object.keys(QUANTILES).join('|')})`;
 
 const AVAILABILITIES: Readonly<Record<string, string>> = {
   time: 'availability by time',
-  requests: 'availability by request',
+  requests: 'success rate',
   userUptime: 'user uptime',
 };
 
@@ -113,7 +113,7 @@ const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string
   ],
   [/^changes\.(.+)\.time$/, ([change]) => `duration of the change (${change})`],
   [/^repair\.needless$/, () => 'needless repairs'],
-  [/^objective\.attained$/, () => 'attainment of the objective'],
+  [/^objective\.attained$/, () => 'SLO attainment'],
   [/^answeredAtEnd$/, () => 'availability in the last tenth of the run'],
   [/^cost\.perYear$/, () => 'cost per year'],
   [/^downtime\.seconds$/, () => 'downtime'],

@@ -57,10 +57,7 @@ describe('fivenines compare with nothing named to compare', () => {
       cwd: folder(),
       page: true,
     });
-    expect([status, stdout.split('\n')[2]]).toEqual([
-      0,
-      'There is nothing to remedy: availability by request is 100 %.',
-    ]);
+    expect([status, stdout.split('\n')[2]]).toEqual([0, 'There is nothing to remedy: success rate is 100 %.']);
   });
 
   it.each([

@@ -29,7 +29,8 @@ const isFixed = (target: Target): boolean => {
 /** A target before it has selected its machines: `a, b and c`, `the leader of db`, `a node of web`. */
 export function describeTarget(target: Target): string {
   if (target.type === 'union') return listed(target.parts.map(describeTarget));
-  if (target.type === 'leader' || target.type === 'replicas') return `the ${formatTarget(target)}`;
+  if (target.type === 'replicas') return `the ${target.service} nodes`;
+  if (target.type === 'leader') return `the ${formatTarget(target)}`;
   if (target.type !== 'each' && target.type !== 'random') return formatTarget(target);
   const count = target.type === 'each' ? 1 : target.count;
   return `${count > 1 ? `${count} ${target.level}s` : `a ${target.level}`}${formatScope(target.scope)}`;
@@ -67,7 +68,8 @@ export function describeGroupInGeneral(target: Target): string {
     case 'place':
       return `a ${target.level}`;
     case 'leader':
-      return `the ${formatTarget(target)}`;
+    case 'replicas':
+      return describeTarget(target);
     case 'random': {
       const { count, level, scope } = target;
       const members = count > 1 ? `${count} ${level}s` : `a ${level}`;

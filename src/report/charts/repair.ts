@@ -2,7 +2,7 @@
 
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { type ChartMaker, ROWS } from '../chart.ts';
-import { atLeast, formatSeconds } from '../format.ts';
+import { atLeast, formatMeasuredTime } from '../format.ts';
 import { CATEGORY_COLOURS } from '../theme.ts';
 import { nameAxis, tip } from './encodings.ts';
 import { WIDTH } from './layout.ts';
@@ -35,15 +35,15 @@ export const repairChart: ChartMaker = ({ summary: { repair } }) => {
       const share = seconds / all;
       return [
         {
-          of: `${of}, ${atLeast(isCensored && of === 'a repair', formatSeconds(all))}`,
+          of: `${of}, ${atLeast(isCensored && of === 'a repair', formatMeasuredTime(all))}`,
           phase: PHASES[i],
           seconds,
           share,
           start,
           end: before / all,
           middle: start + share / 2,
-          label: share < LABELLED ? '' : `${share < NAMED ? '' : `${PHASES[i]} `}${formatSeconds(seconds)}`,
-          time: `${formatSeconds(seconds)}, ${formatShare(share)}`,
+          label: share < LABELLED ? '' : `${share < NAMED ? '' : `${PHASES[i]} `}${formatMeasuredTime(seconds)}`,
+          time: `${formatMeasuredTime(seconds)}, ${formatShare(share)}`,
         },
       ];
     });

@@ -13,7 +13,7 @@ import type { MeanRange, Picture, PictureBar, PicturePoint, TablePicture } from 
 import { SERIES_COLOURS } from '../pictures/series-style.ts';
 import { rangeOf } from './answer-words.ts';
 import { variantLabel } from './axis-words.ts';
-import { boundaryTitle, lineLabel, valuesMet, valuesWith } from './boundary-words.ts';
+import { boundaryTitle, edgeOf, lineLabel, valuesMet, valuesWith } from './boundary-words.ts';
 import type { ChartData } from './chart-data.ts';
 import { goalText } from './compared-metric.ts';
 import { lowerCased, sentences, variedOf } from './picture-view.ts';
@@ -25,10 +25,6 @@ function gridBoundaries(comparison: Comparison): GoalBoundaries | undefined {
   const { boundaries } = findingsOf(comparison);
   return boundaries && boundaries.lines.length > 1 && !answersByRank(comparison) ? boundaries : undefined;
 }
-
-/** The last variant that meets the goal towards its boundary. If all do, it is the end of the range. */
-const edgeOf = (boundaries: GoalBoundaries, { shape, met, variants }: GoalBoundary): number | undefined =>
-  shape === 'everywhere' ? variants.at(directionOf(boundaries) === 'up to' ? -1 : 0) : met;
 
 /** The value at the edge, in a range that reaches over the undecided values. */
 function spanOf(data: ChartData, boundaries: GoalBoundaries, line: GoalBoundary): MeanRange | null {
@@ -57,7 +53,7 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
     return {
       variant: line.met ?? line.variants[0],
       label,
-      text: valuesMet(comparison, line),
+      text: valuesMet(comparison, boundaries, line),
       mark: '',
       margin: '',
       emphasis: 'plain',
@@ -109,7 +105,7 @@ export function boundaryPicture(comparison: Comparison, data: ChartData): Pictur
             ? undefined
             : data.axes[boundaries.axis].values[data.variants[line.met].at[boundaries.axis]].text,
       caveat: line.shape === 'everywhere' ? (direction === 'up to' ? '≥' : '≤') : undefined,
-      detail: `${lineLabel(comparison, line)}: ${valuesMet(comparison, line)}`,
+      detail: `${lineLabel(comparison, line)}: ${valuesMet(comparison, boundaries, line)}`,
     });
   }
   const swept = comparison.axes[boundaries.axis];

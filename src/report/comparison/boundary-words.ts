@@ -39,13 +39,20 @@ function whereMet(comparison: Comparison, line: GoalBoundary): string {
   return valuesWith(comparison, line, 'undecided') === '' ? 'nowhere' : 'nowhere for sure';
 }
 
-/** The same for a cell: `9 or more`, `200/s or less`, `5 to 10`. */
-export function valuesMet(comparison: Comparison, line: GoalBoundary): string {
-  const { shape, met, at, overBudget } = line;
+/** The last variant that meets the goal towards its boundary. If all do, it is the end of the range. */
+export const edgeOf = (boundaries: GoalBoundaries, { shape, met, variants }: GoalBoundary): number | undefined =>
+  shape === 'everywhere' ? variants.at(directionOf(boundaries) === 'up to' ? -1 : 0) : met;
+
+/** `whereMet` for a cell: `9 or more`, `200/s or less`, `5 to 10`. */
+export function valuesMet(comparison: Comparison, boundaries: GoalBoundaries, line: GoalBoundary): string {
+  const { shape, at, overBudget } = line;
+  const met = edgeOf(boundaries, line);
+  const direction = shape === 'everywhere' ? directionOf(boundaries) : shape;
   if (shape === 'nowhere')
     return valuesWith(comparison, line, 'undecided') === '' ? 'none of those tried' : 'none confirmed';
-  if (met === undefined || overBudget !== undefined) return valuesWith(comparison, line, 'met');
-  return `${settingOf(comparison, at.indexOf(-1), met)} or ${shape === 'from' ? 'more' : 'less'}`;
+  if (met === undefined || direction === undefined || overBudget !== undefined)
+    return valuesWith(comparison, line, 'met');
+  return `${settingOf(comparison, at.indexOf(-1), met)} or ${direction === 'from' ? 'more' : 'less'}`;
 }
 
 export const lineLabel = (comparison: Comparison, { at, variants }: GoalBoundary): string =>

@@ -25,7 +25,7 @@ const COUNTS: readonly (readonly [metrics: RegExp, sentence: string])[] = [
   [/^latency\..*\.(mean|p\d+|max)$/, LATENCY_COUNTS],
   [
     /^availability\.requests(\.nines)?$/,
-    'Availability by request is the share of the requests that succeeded within their timeout, after all retries.',
+    'The success rate is the share of the requests that succeeded within their timeout, after all retries.',
   ],
   [/^availability\.time(\.nines)?$/, 'Availability by time is the share of the time in which probes succeeded.'],
   [
@@ -51,7 +51,7 @@ export function comparedMetric(
       metrics.map((each) => each.name),
     ),
     counts: whatCounts(name),
-    whyCensored: isCensoredByTimeouts(name) ? 'requests timed out' : 'some had not finished when the run ended',
+    whyCensored: isCensoredByTimeouts(name) ? 'some requests timed out' : 'some had not finished when the run ended',
     format: columnFormat(
       unit,
       variants.map(({ means }) => means[metric]),
@@ -63,7 +63,7 @@ export const whatCounts = (metric: string): string => COUNTS.find(([pattern]) =>
 
 const OPERATORS: Readonly<Record<string, string>> = { '==': '=', '<=': '≤', '>=': '≥', '!=': '≠' };
 
-/** `false positives = 0; availability by request ≥ 99.9 %`. */
+/** `false positives = 0; success rate ≥ 99.9 %`. */
 export function expectationsText({ metrics }: Comparison, some: readonly Pick<Expectation, 'expression'>[]): string {
   const names = metrics.map(({ name }) => name);
   const texts = some.map(({ expression }) => {

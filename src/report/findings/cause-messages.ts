@@ -25,8 +25,8 @@ const SHORTAGES: Readonly<Record<string, string | undefined>> = {
   'too many connections': 'allows too few connections',
   'connection pool exhausted': 'is called through too few connections',
   'slow response': "is too slow for its callers' timeout",
-  'application error': 'returns errors at its usual rate',
-  dependency: 'returns errors at its usual rate',
+  'application error': 'has a steady error rate',
+  dependency: 'has a steady error rate',
   'access denied': 'denies its callers access',
   'disk full': 'has too small a disk',
   election: 'holds elections without a fault',
@@ -43,7 +43,7 @@ export function wholePercent(share: number): string {
 
 /** Metrics keep the names of these causes. */
 const PLAIN_MECHANISMS: Readonly<Record<string, string | undefined>> = {
-  dependency: 'calls to it fail',
+  dependency: 'calls fail',
   release: 'calls fail during the release',
   'too few replicas': 'too few servers up',
 } satisfies Partial<Record<Cause, string>>;
@@ -80,11 +80,11 @@ function alternatives(sets: readonly (readonly string[])[]): string {
 
 /** A service is said to lack capacity only if its `balance` shows that all its servers were saturated together. */
 function shortageOf(service: string, mechanism: string, balance: ServiceBalance | undefined): string {
-  const { server, hot = 1, isThroughout, peakWaiting, othersUse = 1 } = balance?.uneven ?? {};
+  const { server, hot = 1, isThroughout, peakWaiting, use = 0, othersUse = 1 } = balance?.uneven ?? {};
   const hasRoom = othersUse < SATURATED;
   // The balance of a service does not show the use of its bandwidth.
   const isInBalance = isSaturation(mechanism) && traitsOfCause(mechanism).bottleneck !== 'bandwidth';
-  if (isInBalance && hasRoom && isThroughout && peakWaiting !== undefined)
+  if (isInBalance && hasRoom && isThroughout && (peakWaiting !== undefined || use >= SATURATED))
     return `uneven load overloads ${server}${hot > 1 ? ` and ${hot - 1} more` : ''}`;
   const isFull = balance !== undefined && (balance.overloaded !== undefined || balance.meanUse >= SATURATED);
   if (mechanism === 'overload' && isFull && !hasRoom) return `${service} has too little capacity`;
@@ -114,7 +114,7 @@ export function causeSentence(
 ): string | undefined {
   if (first === undefined || first.name === NO_SOURCE_NAME) return undefined;
   const label = first.form === 'during' ? 'Untested cause' : second ? 'Largest cause' : 'Cause';
-  return `${label}${where}: ${first.name}${second ? ` (${wholePercent(first.share)})` : ''}.`;
+  return `${label}${where}${second ? ` (${wholePercent(first.share)})` : ''}: ${first.name}.`;
 }
 
 export interface CounterfactualBasis {

@@ -75,7 +75,10 @@ export function listedCauses(findings: RunFindings, result: Result): ListedCause
   return [
     ...shown.map((cause) => ({
       ...cause,
-      name: cause.form === 'together' && cause.sources ? `${cause.sources[0].join(' + ')}, combined` : cause.name,
+      name:
+        cause.form === 'together' && cause.sources
+          ? `${cause.sources[0].join(' + ')}, only in combination`
+          : cause.name,
       effect: effectOf(cause),
       when: whenOf(cause),
       without: cause.form === 'during' ? 'not tested' : withoutText(cause, basisOf(findings, result)),
@@ -122,6 +125,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
     Math.max(...causes.map((cause) => cause[key]?.length ?? 0));
   const hasEffects =
     !isBrief || causes.length === 1 || widthOf('name') + widthOf('effect') + widthOf('without') <= BRIEF_ROW;
+  const isObvious = isBrief && causes.length === 1 && causes[0].without === wordsOfMeasure(basis.measure).none;
   const rows = [...causes, ...others].map(
     ({ name, effect = '', when = '', incidents, amount, share, without = '' }) => [
       name,
@@ -131,16 +135,17 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
       incidents?.downSeconds ? roughSeconds(incidents.downSeconds) : '',
       hasShares && (!isBrief || result.summary.estimate || causeMeasure !== harms[0]?.measure) ? amount : '',
       hasShares && share > 0 ? wholePercent(share) : '',
-      without,
+      isObvious ? '' : without,
     ],
   );
+  const isCombination = rows.length === 1 && findings.causes[0]?.form === 'together';
   const ofOneSeed = basis.isOneOfMany && !isBrief ? ', in one seed' : '';
   return [
     ...filledTable(
       [
         ...titled('text', 'Cause', 'Effect', 'When'),
-        ...titled('number', 'How often', 'Each outage', amountTitle(findings, result), 'Share'),
-        ...titled('text', `Without it${ofOneSeed}`),
+        ...titled('number', 'How often', 'Mean downtime', amountTitle(findings, result), 'Share'),
+        ...titled('text', `Without ${isCombination ? 'one of them' : 'it'}${ofOneSeed}`),
       ],
       rows,
     ),

@@ -34,6 +34,10 @@ export function wordsOfMeasure(measure: LossMeasure): MeasureWords {
     : { title: 'Excess', less: 'less excess', none: 'expectation met' };
 }
 
+/** Follows the word "cause" where the answer is about another harm. */
+export const ofMeasure = (measure: LossMeasure): string =>
+  measure === 'time' ? ' of downtime' : measure === 'requests' ? ' of failed requests' : '';
+
 export const inRuns = (count: number, { runs }: Result): string =>
   runs.length <= 1 ? '' : ` in ${count} of ${runs.length} runs`;
 
@@ -50,7 +54,11 @@ export function countPerPeriod(count: number, result: Result): string {
 function lostData({ metric, service, amount = 0 }: HarmFinding, result: Result): KeyNumber {
   const { unit, loses = 'item', summaryLabel = `Lost ${loses}s` } = findMetric(metric)?.metric ?? {};
   return unit === 'seconds'
-    ? { label: `Lost in a restore (${service})`, value: `the last ${roughSeconds(amount)} of writes` }
+    ? {
+        label: `Lost data (${service})`,
+        value: `the last ${roughSeconds(amount)} of writes`,
+        note: 'not in the backup',
+      }
     : { label: `${summaryLabel} (${service})`, value: countPerPeriod(amount, result) };
 }
 

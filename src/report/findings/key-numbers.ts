@@ -71,7 +71,7 @@ function availabilityNumbers(
     isAnswer ? interval : numberOf(measure),
     hasOwnCause
       ? {
-          label: 'Likely cause of failures',
+          label: `Likely cause of ${measure === 'time' ? 'downtime' : 'failures'}`,
           value: listOf(largest.sources?.[0] ?? [], 'and'),
           note: availabilityCauses.length > 1 ? `${wholePercent(largest.share)} of them` : undefined,
         }
@@ -116,8 +116,8 @@ function budgetNumber({ harms }: RunFindings, { summary }: Result): MaybeNumber 
   return most && { label: 'Error budget', value: `${roughPercent(most[1])} used`, note: findMetric(most[0])?.service };
 }
 
-/** Requests that began during a fault still fail after it. A harm outlasts its cause only from this share of the incident on. */
-const OUTLASTING_SHARE = 0.2;
+/** Requests that began during a fault still fail after it. A harm outlasts its cause only from this share of the incident on. After a brief cause, the recovery is the incident. */
+const OUTLASTING_SHARE = { least: 0.2, most: 0.95 };
 
 /** Probes see a partial outage as many short ones. The incident of the users counts if it is this many times as long. */
 const PARTIAL_OUTAGE = 2;
@@ -152,8 +152,7 @@ function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): K
     .slice(0, EVENTS_MAX)
     .map(([category, [first, ...more]]) => ({
       label: 'Disturbance',
-      value: more.length > 0 ? category : first.name,
-      note: more.length > 0 ? 'repeatedly' : spanText(first),
+      value: more.length > 0 ? `${category}, repeatedly` : `${first.name}, ${spanText(first)}`,
     }));
 }
 
@@ -183,14 +182,15 @@ function incidentNumbers(
   const isLocal = longest === ofProbes && ofProbes.downSeconds < WHOLE_OUTAGE * lengthOf(ofProbes);
   const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
   const value = lengthText(longest, isOpen) + (isLocal ? ', for some clients' : '');
+  const outlasting = recoverySeconds / lengthOf(longest);
   const recovery = {
     label: 'Time to recover',
-    value: `${roughSeconds(recoverySeconds)}, once the cause was gone`,
+    value: `${roughSeconds(recoverySeconds)} after the cause ended`,
     note,
   };
   return [
     { label: isOfWorst ? 'Longest incident' : 'Longest outage', value, note },
-    recoverySeconds > OUTLASTING_SHARE * lengthOf(longest) ? recovery : undefined,
+    outlasting > OUTLASTING_SHARE.least && outlasting < OUTLASTING_SHARE.most ? recovery : undefined,
   ];
 }
 

@@ -89,7 +89,7 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
     return { label, value: `overloaded for ${roughSeconds(overloaded.totalSeconds)}`, note, isBad: true };
   }
   const use = leaderUse ?? meanUse;
-  const each = leaderUse === undefined && ready[1] > 1 && resource === 'requests' ? ' each' : '';
+  const each = leaderUse === undefined && ready[1] > 1 && resource === 'requests' ? ' on average' : '';
   const level = `${spreadWords(finding)}, ${withResource(resource, use)}${each}`;
   if (isSaturated(finding, result)) {
     const value =

@@ -7,7 +7,7 @@ import { intervalNotes } from '../interval-messages.ts';
 import { stoppedSentences } from '../messages.ts';
 import { causeSentence } from './cause-messages.ts';
 import type { AvailabilityFinding, RunFindings } from './findings.ts';
-import { answerNumber, countPerPeriod, periodText } from './harm-messages.ts';
+import { answerNumber, countPerPeriod, ofMeasure, periodText } from './harm-messages.ts';
 import { valueWithNote } from './key-number.ts';
 import { digits, roughAvailability, roughPercent, roughSeconds, twoDigitAvailability } from './rounding.ts';
 import { idleAutoscalerSentence } from './setting-messages.ts';
@@ -65,8 +65,9 @@ export function causeLine(
   { rough, isEarly }: Result,
 ): string | undefined {
   const isOpen = rough?.isBound || (isEarly && causes[0]?.form === 'during');
-  const loss = causeMeasure === 'time' ? ' of downtime' : ' of failed requests';
-  return isOpen ? undefined : causeSentence(causes, causeMeasure === harms[0]?.measure ? '' : loss);
+  return isOpen
+    ? undefined
+    : causeSentence(causes, causeMeasure === harms[0]?.measure ? '' : ofMeasure(causeMeasure ?? 'requests'));
 }
 
 /** The warnings that follow the key numbers. `ofSections`: those of the tables further down. */

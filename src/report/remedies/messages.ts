@@ -12,7 +12,7 @@ import { columnFormat } from '../comparison/column-format.ts';
 import { comparedMetric } from '../comparison/compared-metric.ts';
 import { lowerCased, sentences } from '../comparison/picture-view.ts';
 import { causeSentence } from '../findings/cause-messages.ts';
-import { wordsOfMeasure } from '../findings/harm-messages.ts';
+import { ofMeasure } from '../findings/harm-messages.ts';
 import { measuredFindings } from '../findings/largest-causes.ts';
 import { capitalized } from '../metric-title.ts';
 import { plain } from '../text/typeset.ts';
@@ -23,8 +23,8 @@ export const GROUP_TITLES: Readonly<Record<ShownGroup, string>> = {
   'meets goal': 'Meet the goal, cheapest first',
   remedy: 'Remedies',
   unconfirmed: 'Gains that may be chance',
-  'redefines success': 'Gains by accepting worse answers',
-  'assumes faster people': 'Gains that assume faster people',
+  'redefines success': 'Remedies that degrade responses',
+  'assumes faster people': 'If operators respond faster',
   'no gain': 'No gain',
   harm: 'Harm',
 };
@@ -49,7 +49,7 @@ const metricWords = (comparison: Comparison, metric: string): string =>
 
 /** A share in whole percent. Only the whole loss reads as 100 %. */
 const percent = (share: number): string =>
-  `${share < -0.005 ? '−' : ''}${share > 0.99 && share < 1 - 1e-9 ? 99 : Math.abs(Math.round(100 * share))} %`;
+  `${share < -0.005 ? '−' : ''}${share > 0.99 && share < 1 - 1e-9 ? '> 99' : Math.abs(Math.round(100 * share))} %`;
 
 /** An availability has losses, and any other metric only a value. */
 const hasLosses = (metric: string): boolean => lossOf(metric, 1) === 0;
@@ -139,10 +139,8 @@ function gainHeadline(comparison: Comparison, search: RemedySearch): string {
 
 /** In the words of `fivenines run`. A search of an earlier release has only the ways in which requests were lost. */
 function causeOfSearch({ causes, classes, classMeasure, losses, metric }: RemedySearch): string | undefined {
-  const where =
-    metric.startsWith('availability.') || metric === ANSWERED_AT_END
-      ? ''
-      : ` (${lowerCased(wordsOfMeasure(causes?.measure ?? classMeasure ?? 'requests').title)})`;
+  const isOfOtherHarm = !metric.startsWith('availability.') && metric !== ANSWERED_AT_END;
+  const where = isOfOtherHarm ? ofMeasure(causes?.measure ?? classMeasure ?? 'requests') : '';
   const named = causes === undefined ? classes : measuredFindings(causes, 1);
   if (named !== undefined || losses.length === 0) return causeSentence(named ?? [], where);
   const [{ service, cause }] = losses;

@@ -47,7 +47,12 @@ function table(comparison: Comparison, search: RemedySearch, paint: Paint, isBri
       (trial) => shownGroupOf(comparison, trial) === group,
     );
     const shown = isBrief ? own.slice(0, group === 'no gain' || group === 'harm' ? 0 : BRIEF_ROWS) : own;
-    return shown.length === 0 ? [] : [[title], ...shown.flatMap(rowsOf)];
+    return shown.length === 0
+      ? []
+      : [
+          [group === 'remedy' && trialsForGoal(comparison, search) ? 'Other remedies' : title],
+          ...shown.flatMap(rowsOf),
+        ];
   });
   if (rows.length === 0) return [];
   const heading = [

@@ -2,7 +2,7 @@
 
 import type { ChangeSummary, Result } from '../../engine/measure/result.ts';
 import { type DowntimeBasis, downtimeBasis } from '../downtime-basis.ts';
-import { atLeast, formatRate, formatSeconds } from '../format.ts';
+import { atLeast, formatMeasuredTime, formatRate } from '../format.ts';
 import { capitalized } from '../metric-title.ts';
 import { note, type ReportBlock, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
@@ -19,17 +19,17 @@ export const changesSection: ReportSection = {
     const columns: TableColumn<ChangeSummary>[] = [
       ['Changes', 'change', ({ what }) => what],
       // A change that is not over would have taken longer.
-      ['took', 'took', ({ outcomes, seconds }) => atLeast('not over' in outcomes, formatSeconds(seconds.mean))],
+      ['took', 'took', ({ outcomes, seconds }) => atLeast('not over' in outcomes, formatMeasuredTime(seconds.mean))],
       ['failed requests', 'failed requests', ({ lostRequests }) => medium.count(scaleMean(lostRequests.mean))],
       [
         'downtime',
         'downtime',
-        ({ downSeconds }) => (downSeconds === undefined ? '' : formatSeconds(scaleMean(downSeconds.mean))),
+        ({ downSeconds }) => (downSeconds === undefined ? '' : formatMeasuredTime(scaleMean(downSeconds.mean))),
       ],
       [
         'machine time',
         'machine time',
-        ({ machineHours }) => formatSeconds(3600 * scaleMean(machineHours.mean)),
+        ({ machineHours }) => formatMeasuredTime(3600 * scaleMean(machineHours.mean)),
         'optional',
       ],
     ];

@@ -8,7 +8,7 @@ import type {
   TargetOutlook,
 } from '../../engine/measure/result.ts';
 import { STEADY_TIME } from '../../simulation/shortcuts/incidents/summarize/describe-estimate.ts';
-import { formatAvailability, formatInterval, formatSeconds } from '../format.ts';
+import { formatAvailability, formatInterval, formatMeasuredTime } from '../format.ts';
 import { type Medium, named, note, type ReportSection, type ReportTable, type TableColumn, tableOf } from '../table.ts';
 
 const CLASSES_MAX = 8;
@@ -72,10 +72,14 @@ export function classColumns({ measure, steady }: IncidentEstimate, medium: Medi
       ({ name, number }) => (medium.isPage || !number ? name : `${number}. ${name}`),
     ],
     ['a year', 'a year', ({ perYear }) => ifKnown(perYear, (count) => often(count, medium))],
-    [hasBoth ? null : 'lasts', 'lasts', ({ lengthSeconds }) => ifKnown(lengthSeconds, formatSeconds)],
-    ['down each', 'down each', ({ downSeconds }) => ifKnown(downSeconds, formatSeconds)],
-    [null, 'downtime a year', ({ downtimeSecondsPerYear }) => formatSeconds(downtimeSecondsPerYear)],
-    [null, 'standard error', ({ standardErrorSecondsPerYear }) => ifKnown(standardErrorSecondsPerYear, formatSeconds)],
+    [hasBoth ? null : 'lasts', 'lasts', ({ lengthSeconds }) => ifKnown(lengthSeconds, formatMeasuredTime)],
+    ['down each', 'down each', ({ downSeconds }) => ifKnown(downSeconds, formatMeasuredTime)],
+    [null, 'downtime a year', ({ downtimeSecondsPerYear }) => formatMeasuredTime(downtimeSecondsPerYear)],
+    [
+      null,
+      'standard error',
+      ({ standardErrorSecondsPerYear }) => ifKnown(standardErrorSecondsPerYear, formatMeasuredTime),
+    ],
     [isByTime ? 'time' : 'requests', isByTime ? null : 'of failed requests', ({ share }) => shareText(share)],
     [
       hasBoth ? 'requests' : null,
@@ -94,12 +98,12 @@ export function classNotes(estimate: IncidentEstimate, medium: Medium): string[]
   const reduced = classes.filter(({ loadShare }) => loadShare !== undefined).length;
   return [
     steady.downtimeSecondsPerYear > 0
-      ? `Between incidents, ${formatSeconds(steady.downtimeSecondsPerYear)} a year are lost, by ${requests}.`
+      ? `Between incidents, ${formatMeasuredTime(steady.downtimeSecondsPerYear)} a year are lost, by ${requests}.`
       : `Between incidents, no loss was seen in ${requests}.`,
     schedules !== undefined &&
       `Incidents were counted in the schedules of ${medium.count(schedules.runs)} runs; ${schedules.unsampledShare > 0 ? shareText(schedules.unsampledShare) : 'none'} of them are overlaps of a kind that has no sample.`,
     unmeasured >= 0.001 &&
-      `Rarer overlaps and rare failures add at most ${formatSeconds(unmeasured)} a year, which the interval includes.`,
+      `Rarer overlaps and rare failures add at most ${formatMeasuredTime(unmeasured)} a year, which the interval includes.`,
     reduced > 0 && `${reduced} classes were simulated with a part of the load, since they stay far from saturation.`,
     measure === 'requests' && 'Without a probe, downtime is the time in which as many requests are made as were lost.',
     medium.isPage &&
@@ -143,7 +147,7 @@ export const clientsSection: ReportSection = {
         clients,
         [
           ['Clients', 'client', ({ name }) => name],
-          ['by request', 'availability by request', ({ mean }) => formatAvailability(mean)],
+          ['by request', 'success rate', ({ mean }) => formatAvailability(mean)],
           ['95 % interval', '95 % interval', formatInterval],
         ],
         { nameWidth: 30 },
@@ -198,7 +202,7 @@ export const sensitivitySection: ReportSection = {
       [
         'a year',
         'a year',
-        ({ elasticity, ifDoubled = elasticity }) => formatSeconds(Math.max(0, ifDoubled) * downtime),
+        ({ elasticity, ifDoubled = elasticity }) => formatMeasuredTime(Math.max(0, ifDoubled) * downtime),
       ],
     ];
     return [

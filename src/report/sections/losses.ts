@@ -5,7 +5,7 @@ import { type Attribution, NO_SOURCE } from '../../engine/measure/causes/attribu
 import type { Incident, Result, Summary } from '../../engine/measure/result.ts';
 import { LISTED_MAX } from '../charts/incidents.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
-import { atLeast, formatSeconds } from '../format.ts';
+import { atLeast, formatMeasuredTime, formatSeconds } from '../format.ts';
 import { roughShare } from '../system/messages.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 import { lostRequests } from '../verdict.ts';
@@ -105,7 +105,7 @@ function distinctIncidents({ runs }: Result): ListedIncident[] {
   return [...distinct.values()];
 }
 
-const phase = (seconds: number | undefined): string => (seconds === undefined ? '' : formatSeconds(seconds));
+const phase = (seconds: number | undefined): string => (seconds === undefined ? '' : formatMeasuredTime(seconds));
 
 export const incidentsSection: ReportSection = {
   heading: 'Longest incidents',
@@ -119,7 +119,7 @@ export const incidentsSection: ReportSection = {
     const columns: TableColumn<ListedIncident>[] = [
       [null, 'incident', ({ cause, trigger }) => (trigger === undefined ? cause : `${cause}, after ${trigger}`)],
       [null, 'began at', ({ startSeconds }) => formatSeconds(startSeconds)],
-      [null, 'downtime', ({ censored, downSeconds }) => atLeast(censored, formatSeconds(downSeconds))],
+      [null, 'downtime', ({ censored, downSeconds }) => atLeast(censored, formatMeasuredTime(downSeconds))],
       [null, 'detection', ({ detectionSeconds }) => phase(detectionSeconds)],
       [null, 'election', ({ electionSeconds }) => phase(electionSeconds)],
       [null, 'recovery', ({ recoverySeconds }) => phase(recoverySeconds)],

@@ -1,7 +1,7 @@
 /** The section on the estimate of rare events: all downtime, and its largest causes. */
 
 import type { RareDowntime } from '../../engine/measure/rare-events/rare-events-summary.ts';
-import { formatRare, formatSeconds } from '../format.ts';
+import { formatMeasuredTime, formatRare } from '../format.ts';
 import { rareEventsSentences, seenCauses } from '../messages.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
@@ -12,7 +12,7 @@ const COLUMNS: readonly TableColumn<RareDowntime & { readonly cause: string }>[]
   ['unavailable', 'unavailable', ({ unavailability }) => formatRare(unavailability.mean)],
   ['95 % interval', '95 % interval', ({ unavailability }) => unavailability.ci95.map(formatRare).join(' to ')],
   ['nines', 'nines', ({ nines }) => nines?.toFixed(2) ?? ''],
-  ['downtime a year', 'downtime a year', ({ downtimeSecondsPerYear }) => formatSeconds(downtimeSecondsPerYear)],
+  ['downtime a year', 'downtime a year', ({ downtimeSecondsPerYear }) => formatMeasuredTime(downtimeSecondsPerYear)],
 ];
 
 export const rareEventsSection: ReportSection = {

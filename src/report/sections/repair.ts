@@ -2,10 +2,10 @@
 
 import type { RepairPhases, RepairSummary } from '../../engine/measure/result.ts';
 import { type DowntimeBasis, downtimeBasis } from '../downtime-basis.ts';
-import { atLeast, formatSeconds, formatWhole } from '../format.ts';
+import { atLeast, formatMeasuredTime, formatWhole } from '../format.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
-const time = (seconds: number): string => (seconds === 0 ? '' : formatSeconds(seconds));
+const time = (seconds: number): string => (seconds === 0 ? '' : formatMeasuredTime(seconds));
 
 type Wait = RepairPhases & { readonly name: string; readonly otherwise: number; readonly isCensored?: boolean };
 
@@ -19,7 +19,7 @@ const COLUMNS: readonly TableColumn<Wait>[] = [
     'all',
     'all',
     ({ noticing, deciding, doing, otherwise, isCensored }) =>
-      atLeast(isCensored, formatSeconds(noticing + deciding + doing + otherwise)),
+      atLeast(isCensored, formatMeasuredTime(noticing + deciding + doing + otherwise)),
   ],
 ];
 

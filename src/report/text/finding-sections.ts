@@ -2,11 +2,11 @@
 
 import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
 import { largestBacklog } from '../findings/backlog.ts';
+import { wholePercent } from '../findings/cause-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { valueWithNote } from '../findings/key-number.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
 import { loadClause } from '../findings/load-messages.ts';
-import { roughPercent } from '../findings/rounding.ts';
 import { formatSeconds } from '../format.ts';
 import { fittedTable, type Paint, plain, type Section, wrap } from './typeset.ts';
 
@@ -48,7 +48,7 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   const lossy = bins.filter(({ amount }) => amount > 0);
   if (lossy.length === 0) return [];
   const { endSeconds, disturbances, seed } = overview;
-  const columns = Math.max(10, Math.min(STRIP_WIDTH, width - 12));
+  const columns = Math.max(10, Math.min(STRIP_WIDTH, width - 20));
   const byColumn = <Span extends { readonly startSeconds: number; readonly endSeconds: number }>(
     spans: readonly Span[],
   ): Span[][] =>
@@ -63,15 +63,16 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   const blocks = shares.map((share) => (share === 0 ? '·' : BLOCKS[Math.ceil((BLOCKS.length * share) / most) - 1]));
   const faults = byColumn(disturbances).map(({ length }) => (length > 0 ? '━' : ' '));
   const end = formatSeconds(endSeconds);
-  const scale = [
-    lossy[0].of !== undefined && `${BLOCKS.at(-1)} = ${roughPercent(most)}`,
-    runs.length > 1 && `seed ${seed}`,
-  ]
-    .filter(Boolean)
-    .join(', ');
-  const axis = `0${scale.padStart(Math.floor((columns + scale.length) / 2))} `;
+  // The share of a bin understates a harm that does not fill it.
+  const isResolved = lossy.some(
+    (bin, i) => lossy[i + 2]?.startSeconds - bin.endSeconds < 1.5 * (bin.endSeconds - bin.startSeconds),
+  );
+  const scale =
+    isResolved && lossy[0].of !== undefined ? paint('dim', ` max ${wholePercent(most < 0.995 ? most : 1)}`) : '';
+  const axisTitle = runs.length > 1 ? `one run (seed ${seed})` : '';
+  const axis = `0${axisTitle.padStart(Math.floor((columns + axisTitle.length) / 2))} `;
   return [
-    `  ${title.padEnd(8)}${paint('red', blocks.join(''))}`,
+    `  ${title.padEnd(8)}${paint('red', blocks.join(''))}${scale}`,
     ...(disturbances.length === 0 ? [] : [`  events  ${faults.join('').trimEnd()}`]),
     paint('dim', `          ${axis}${end.padStart(columns - axis.length)}`),
   ];

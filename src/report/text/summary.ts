@@ -16,6 +16,7 @@ import {
   formatAvailability,
   formatCount,
   formatInterval,
+  formatMeasuredTime,
   formatNines,
   formatOutcome,
   formatSeconds,
@@ -79,7 +80,7 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
       formatAvailability(value.mean),
       interval,
       formatNines(value.nines),
-      formatSeconds(value.downtimeSecondsPerYear),
+      formatMeasuredTime(value.downtimeSecondsPerYear),
     ].slice(0, columns);
   const row = (name: string, estimate: AvailabilityEstimate | undefined): string[][] => {
     if (estimate === undefined) return [];

@@ -127,6 +127,8 @@ export function fittedTable(
 
 /** Labelled lines are easier to read than wrapped cells, and so are worth this many more lines. */
 const RECORD_EXTRA_LINES = 2;
+/** A table with more lines for each row is harder to read than any list. */
+const ROW_LINES_MAX = 3;
 
 /** If the cells of a table would wrap, each of them gets a line with its heading as the label. */
 export function tableOrRecords(table: ReportTable, paint: Paint, width: number): string[] {
@@ -139,7 +141,8 @@ export function tableOrRecords(table: ReportTable, paint: Paint, width: number):
       (text, line) => `  ${paint('dim', (line === 0 ? labels[i] : '').padEnd(labelWidth))}${text}`,
     );
   const records = table.rows.flatMap((row) => row.flatMap(linesOf));
-  return records.length <= fitted.length + RECORD_EXTRA_LINES ? records : fitted;
+  const isCramped = fitted.length > ROW_LINES_MAX * table.rows.length;
+  return isCramped || records.length <= fitted.length + RECORD_EXTRA_LINES ? records : fitted;
 }
 
 /** Ends with a line feed. */

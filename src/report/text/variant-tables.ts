@@ -116,7 +116,10 @@ export function variantTables(
   const bounded = data.metrics.findIndex(
     (each) => [title, ...picture.columns].includes(each.title) && each.means.some((mean) => mean?.censored),
   );
-  const ofBounds = bounded < 0 || boundaries ? '' : `≥ means that ${comparedMetric(comparison, bounded).whyCensored}.`;
+  const ofBounds =
+    bounded < 0 || boundaries
+      ? ''
+      : `≥ marks a lower bound, because ${comparedMetric(comparison, bounded).whyCensored}.`;
   return {
     tables: parts.map(render),
     notes: [

@@ -64,7 +64,7 @@ function capacityCandidates(spec: PoolSpec, context: RemedyContext): CandidateLi
   const servers = (usual: number) => ({
     relaxes: { keys: [] },
     ...sized('machines', { current: least, usual }, (count) => ({
-      name: `${atLeast}${count} servers of ${name}`,
+      name: `${atLeast}${count} ${name} servers`,
       settings: withServers(spec, count, context),
     })),
   });

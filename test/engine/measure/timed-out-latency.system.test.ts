@@ -53,7 +53,10 @@ describe('a request that timed out', () => {
 
   it.each([
     ['500ms,5s', /Lowest median latency: Client timeout = 5 s\..* 500 ms +≥ 500 ms +times out/],
-    ['300ms,500ms', /cannot be ranked by median latency: values are only lower bounds, because requests timed out/],
+    [
+      '300ms,500ms',
+      /cannot be ranked by median latency: values are only lower bounds, because some requests timed out/,
+    ],
   ])('does not make a short timeout the faster variant (%s)', (values, answer) => {
     const compare = `compare: {vary: {clients.users.timeout: [${values}]}, metrics: [latency.users.call.p50]}`;
     const cwd = folderWith({ 's.yaml': scenario('', compare) });

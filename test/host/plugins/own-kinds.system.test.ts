@@ -182,7 +182,7 @@ describe('a kind of one’s own', () => {
     const run = runScenario(parsed(FILE), 1);
     expect(run.violations).toEqual([]);
     expect(summarize([run]).downtime).toMatchObject([{ cause: 'disk stall', incidents: 1 }]);
-    expect(run.incidents).toMatchObject([{ trigger: 'rebuild of the disks (×10000) of the nodes of store' }]);
+    expect(run.incidents).toMatchObject([{ trigger: 'rebuild of the disks (×10000) of the store nodes' }]);
   });
 
   it('explains histories', () => {

@@ -120,9 +120,7 @@ describe('a sweep of the load', () => {
   it('can be plotted in nines, where no failure is infinite', () => {
     const nines = chart('availability-requests-nines-against');
     expect(nines.rows.map(({ y }) => y).slice(0, 3)).toEqual([expect.closeTo(3), expect.closeTo(3), Infinity]);
-    expect(textsOf(nines.draw!())).toEqual(
-      expect.arrayContaining(['Availability by request, higher is better (nines)', '∞']),
-    );
+    expect(textsOf(nines.draw!())).toEqual(expect.arrayContaining(['Success rate, higher is better (nines)', '∞']));
   });
 
   it('has each point once in its CSV files, with numbers and units, and the released columns first', () => {

@@ -170,7 +170,7 @@ describe('requirements and harms', () => {
       answer(lossy, {
         expect: [{ ...AVAILABLE, expression: 'availability.requests > 100%', operator: '>', value: 1 }],
       }),
-    ).toBe('No variant meets the requirements: availability by request > 100 %.');
+    ).toBe('No variant meets the requirements: success rate > 100 %.');
   });
 
   it('name a variant that would be better but is ruled out', () => {
@@ -226,9 +226,7 @@ describe('requirements and harms', () => {
   });
 
   it('have a column for availability or cost, although neither was requested', () => {
-    expect(table(rows({ 'availability.requests': 0.74 }))).toMatch(
-      /Availability by request\nRandom .* 74 %\nMaglev .* 100 %\n/,
-    );
+    expect(table(rows({ 'availability.requests': 0.74 }))).toMatch(/Success rate\nRandom .* 74 %\nMaglev .* 100 %\n/);
     expect(table(rows({ 'cost.perYear': 2000 }))).toMatch(/Cost per year\nRandom .* \$2,000\nMaglev .* \$1,000\n/);
     expect(table(rows({}))).not.toMatch(/Availability|Cost/);
   });

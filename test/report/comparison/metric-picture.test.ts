@@ -81,7 +81,7 @@ describe('the first picture', () => {
       value: 0.99,
     } as const;
     const { key, groups } = pictureOf(rows, { expect: [expectation] }) as TablePicture;
-    expect(key).toContain('Required: availability by request ≥ 99 %.');
+    expect(key).toContain('Required: success rate ≥ 99 %.');
     expect(groups[0].bars.at(-1)).toMatchObject({
       label: 'Random',
       emphasis: 'grey',

@@ -113,8 +113,8 @@ describe.skipIf(!hasBrowser)(`the page of a comparison in a browser (${CHROMIUM}
     const { page, trouble } = await visit('names over quantities', 1280);
     await page.check('#log');
     expect(await words(page, 'first')).toContain('lower is better, logarithmic');
-    await page.selectOption('#metric', { label: 'Availability by request' });
-    expect(await words(page, 'first')).toContain('Availability by request, higher is better');
+    await page.selectOption('#metric', { label: 'Success rate' });
+    expect(await words(page, 'first')).toContain('Success rate, higher is better');
     await page.selectOption('#shape', { label: 'grid' });
     expect(await page.locator('#first svg:visible [data-variant]').count()).toBe(54);
     await page.selectOption('#shape', { label: 'table' });

@@ -26,7 +26,7 @@ describe('the findings of a run', () => {
     expect(answerLine(findings, result)).toBe(
       `${(Math.floor(1000 * time!.mean + 1e-6) / 10).toFixed(1)} % available: down for ${roughSeconds((1 - time!.mean) * 100)} in 1 min 40 s`,
     );
-    expect(causeLine(findings, result)).toMatch(/^(Largest c|C)ause: noisy neighbour/);
+    expect(causeLine(findings, result)).toMatch(/^Largest cause \(9\d %\): noisy neighbour/);
     expect(findings.causes[0].when?.startSeconds).toBeCloseTo(10, -1);
     expect(findings.causes.reduce((sum, { amount }) => sum + amount, 0)).toBeCloseTo(
       findings.availability!.downSeconds,

@@ -21,7 +21,7 @@ describe('the top of the page', () => {
     });
     expect(text).toContain('2 of 3 expectations missed');
     expect(text).toMatch(/class="answer"><span>Missed expectation: failover.p99\s&lt;\s1s \(measured 1.65\ss\)/);
-    expect(text).toContain('Largest cause of downtime: crash');
+    expect(text).toMatch(/Largest cause of downtime \(\d+\s%\): crash/);
     expect(text).toContain('<code>latency.web.read.p99 &lt; 1s</code> not measured');
     expect(text).not.toContain('<code>violations');
     expect(text.split('failover.p99')).toHaveLength(2);
@@ -33,7 +33,7 @@ describe('the top of the page', () => {
     const availability = { ...result.summary.availability, time: undefined };
     expect(
       withSummary({ availability, downtime: [], errors: { overload: 1, timeout: 3 }, errorsByService: undefined }),
-    ).toMatch(/requests failed.*Largest cause: timed out \(75\s%\)/);
+    ).toMatch(/requests failed.*Largest cause \(75\s%\): timed out/);
     expect(withSummary({ downtime: [], errors: {}, errorsByService: undefined })).not.toMatch(/cause/i);
   });
 });

@@ -20,7 +20,7 @@ describe('the downtime by zone', () => {
     expect(withZones({ a: 1, b: 0.4, c: 1 })).toContain(
       'mean over the 3 zones that send probes. Downtime per run by zone: b for 6 h, the other 2 never.',
     );
-    expect(withZones({ a: 0.9, b: 0.4 })).toContain('Downtime per run by zone: b for 6 h, a for 1 h.');
+    expect(withZones({ a: 0.9, b: 0.4 })).toContain('Downtime per run by zone: b for 6 h, a for 60 min.');
     expect(withZones({ a: 0.9 })).toBeUndefined();
   });
 

@@ -131,7 +131,7 @@ clients: {users: {target: lb, arrivals: {constant: 2/s}}}`);
 describe('the tables of causes', () => {
   it('name service, cause and source in the terminal, within 80 columns', () => {
     const text = renderSummary(result, { color: false, width: 80 });
-    expect(text).toMatch(/web: too few replicas \(during crash of the node… +1 +10 s +100 %/);
+    expect(text).toMatch(/web: too few replicas \(during crash of the web ?… +1 +10 s +100 %/);
     expect(text).toMatch(/edge: all slots busy +\d+/);
     expect(text).toMatch(/By service: .*\n.*By cause: .*\n.*By source at the time: /);
     expect(text).toContain('Bottleneck (edge): slots');

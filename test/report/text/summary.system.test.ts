@@ -69,7 +69,7 @@ describe('renderSummary', () => {
     const time = availability.time && { ...availability.time, byZone: { a: 1, b: 0.975, c: 1 } };
     const summary = { ...rest, virtualSeconds: 864_000, availability: { ...availability, time } };
     expect(renderSummary({ ...result, summary }, { color: false, width: 80 }).replace(/\s+/g, ' ')).toContain(
-      'Downtime is the mean over the 3 zones that send probes. Downtime a year by zone: b for 9 d 3 h, the other 2 never.',
+      'Downtime is the mean over the 3 zones that send probes. Downtime a year by zone: b for 9.13 d, the other 2 never.',
     );
   });
 
@@ -79,7 +79,7 @@ describe('renderSummary', () => {
       const summary = { ...result.summary, errors, errorsByService: { store: errors } };
       return renderSummary({ ...result, summary }, { color: false, width: 80 });
     };
-    expect(withErrors({ timeout: 3, 'not-leader': 1 })).not.toContain('Failed requests');
+    expect(withErrors({ timeout: 3, 'not-leader': 1 })).not.toContain('\nFailed requests');
     expect(withErrors({ timeout: 1, overload: 3 })).toMatch(
       /\nFailed requests +a year +share\n +refused, too busy +12.2 +75 %\n +timed out +4.06 +25 %\n +all +16.2 +100 %\n/,
     );

@@ -55,7 +55,9 @@ describe('the ranking of changes', () => {
 
   it('names the best change, and has the gain and the price of each', () => {
     expect(answerSentence(compared(variants))).toBe('Best change: replica.');
-    expect(tableText(compared(variants), { isBrief: false })).toContain('replica | +$600 | 6 h | 4.7 h to 7.3 h | yes');
+    expect(tableText(compared(variants), { isBrief: false })).toContain(
+      'replica | +$600 | 6 h | 4.7 h to 7.3 h | better',
+    );
     expect(tableText(compared(variants), { isBrief: false })).toContain('free | $0 | 1 h |');
   });
 
@@ -70,7 +72,7 @@ describe('the ranking of changes', () => {
     expect(answerSentence(comparison)).toBe(
       'No change clearly improves the downtime a year. More seeds may show a gain: add --runs.',
     );
-    expect(tableText(comparison)).toMatch(/^noisy \| \+\$1 \| 4 h .* no /m);
+    expect(tableText(comparison)).toMatch(/^noisy \| \+\$1 \| 4 h \| not significant /m);
   });
 
   it('keeps a change last that an interruption left without runs', () => {

@@ -38,7 +38,7 @@ describe('a sweep with a goal', () => {
     const comparison = sweep([9, 9, 9, 1, 9, 1, 1, 1], [BALANCER, SERVERS]);
     expect(answerSentence(comparison)).toContain('2 to 4 (of those tried), depending on the balancer');
     expect(tableText(comparison)).toMatch(/^a \| 4 or more/m);
-    expect(tableText(comparison)).toMatch(/^b \| from 2/m);
+    expect(tableText(comparison)).toMatch(/^b \| 2 or more/m);
   });
 
   it('draws the servers against the load, and the goal as a line', () => {
@@ -66,7 +66,7 @@ describe('a sweep with a goal', () => {
     const budget = { expression: 'cost.perYear < 3.5', metric: 'cost.perYear', operator: '<', value: 3.5 } as const;
     const rows = [9, 1, 1, 1].map((mean, i) => beside(around(mean), { 'cost.perYear': i + 1 }));
     expect(answerSentence(compare(rows, { axes: [SERVERS], expect: [GOAL, budget] }))).toMatch(
-      /^Fewest .*: 2\. .* budget is exceeded at 4/,
+      /^Fewest .*: 2 \(of those tried\)\. .* budget is exceeded at 4/,
     );
   });
 

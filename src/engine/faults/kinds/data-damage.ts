@@ -22,7 +22,7 @@ export const deleteData: FaultKind = {
   effects: { data: 'deleted' },
   parameters: damageParameters(10 * MINUTE),
   inject: damage(false),
-  describe: ([nodes]) => `deletion of data on ${nodes}`,
+  describe: ([nodes]) => `data deletion on ${nodes}`,
 };
 
 export const corruptData: FaultKind = {
@@ -33,5 +33,5 @@ export const corruptData: FaultKind = {
   effects: { data: 'corrupted' },
   parameters: damageParameters(DAY),
   inject: damage(true),
-  describe: ([nodes]) => `silent corruption of data on ${nodes}`,
+  describe: ([nodes]) => `silent data corruption on ${nodes}`,
 };

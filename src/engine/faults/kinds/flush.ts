@@ -16,5 +16,5 @@ export const flush: FaultKind = {
     flushCaches?.();
     return undefined;
   },
-  describe: ([nodes]) => `flush of the cache on ${nodes}`,
+  describe: ([nodes]) => `cache flush on ${nodes}`,
 };

@@ -29,5 +29,5 @@ export const slowCpu: FaultKind = {
   neutral: { factor: 1 },
   inject: ({ servers, cluster, parameters }) =>
     applyToEach(servers, (node) => cluster.slowCpu(node, 1 / read.number(parameters, 'factor'))),
-  describe: ([nodes], parameters) => `slow CPU (×${read.number(parameters, 'factor')}) of ${nodes}`,
+  describe: ([nodes], parameters) => `${read.number(parameters, 'factor')}× slower CPU on ${nodes}`,
 };

@@ -48,6 +48,6 @@ export const slowDisk: FaultKind = {
     ),
   describe([nodes], parameters) {
     const stall = read.number(parameters, 'stall');
-    return `slow disk (×${read.number(parameters, 'factor')}${stall > 0 ? `, stalls for ${formatDuration(stall)}` : ''}) of ${nodes}`;
+    return `${read.number(parameters, 'factor')}× slower disk${stall > 0 ? ` with stalls of ${formatDuration(stall)}` : ''} on ${nodes}`;
   },
 };

@@ -55,6 +55,7 @@ const METRICS = {
     over: 'sum',
     isLostData: true,
     loses: 'damaged data set',
+    summaryLabel: 'Unrecoverable data losses',
   },
   unresolved: titled('damage left at the end', 'count', 'lower'),
   restores: titled('restores', 'count', 'neither'),
@@ -127,14 +128,14 @@ function summarizeJobs(jobs: readonly RunBackupJob[]): BackupSummary {
 
 function warnings(
   store: string,
-  { damages, lostForGood = 0, unresolved = 0, lackedRoom = 0, completed }: BackupSummary,
+  { damages = 0, lostForGood = 0, unresolved = 0, lackedRoom = 0, completed }: BackupSummary,
 ): string[] {
   const reason =
     completed === undefined ? 'it has no backups' : 'no usable backup from before the damage was within the retention';
   const lost = `Data of ${store} was lost for good in ${lostForGood} of ${damages} cases: ${reason}.`;
   const open = `Data of ${store} was still damaged at the end of the run in ${unresolved} of ${damages} cases.`;
   const found = [
-    ...(lostForGood > 0 ? [`${lost} RPO and RTO leave these cases out.`] : []),
+    ...(lostForGood > 0 ? [lostForGood < damages ? `${lost} RPO and RTO leave these cases out.` : lost] : []),
     ...(unresolved > 0 ? [`${open} The RTO is a lower bound.`] : []),
   ];
   const full = `A restore of ${store} had to wait in ${lackedRoom} of ${damages} cases, because its disks were full or too small for the backup.`;

@@ -1,6 +1,6 @@
 /** Worker groups in reports: a row for each, and their writes to the storage in a Perfetto trace. */
 import { downtimeBasis } from '../../../report/downtime-basis.ts';
-import { formatSeconds, timeText } from '../../../report/format.ts';
+import { formatMeasuredTime, timeText } from '../../../report/format.ts';
 import type { KindReport } from '../../../report/kind-report.ts';
 import { named, note, quantileTable, type TableColumn, tableOf } from '../../../report/table.ts';
 import { pidOf } from '../../../report/trace/tracks.ts';
@@ -19,8 +19,8 @@ export const workerGroupReport: KindReport = {
       const columns: TableColumn<(typeof groups)[number]>[] = [
         ['Leaders', 'group', ({ name }) => name],
         ['elected', 'elections', ({ elections }) => count(elections.mean)],
-        ['no leader', 'without a leader', ({ leaderless }) => formatSeconds(scaleMean(leaderless.mean))],
-        ['two leaders', 'two leaders', ({ twoLeaders }) => formatSeconds(scaleMean(twoLeaders.mean)), 'optional'],
+        ['no leader', 'without a leader', ({ leaderless }) => formatMeasuredTime(scaleMean(leaderless.mean))],
+        ['two leaders', 'two leaders', ({ twoLeaders }) => formatMeasuredTime(scaleMean(twoLeaders.mean)), 'optional'],
         ['takeover', null, ({ takeover }) => (takeover.count === 0 ? '' : timeText(takeover, 'mean'))],
         ['writes', 'writes', ({ writes }) => count(writes.mean)],
         ['refused', 'rejected by fencing', ({ refusedWrites }) => count(refusedWrites.mean), 'optional'],

@@ -45,7 +45,7 @@ describe('a failure behind the first tier', () => {
   it.each<[string, Parts]>([
     ['db: leader crash (crash of n5)', { more: fault('crash: n5') }],
     ['db: loss of quorum (crash of n5 and n6)', { more: fault('crash: n5 and n6') }],
-    ['web: too few replicas (crash of the nodes of web)', { more: fault('crash: nodes of web') }],
+    ['web: too few replicas (crash of the web nodes)', { more: fault('crash: nodes of web') }],
     ['web: replica down (crash of n3)', { more: fault('crash: n3') }],
     ['web: release (bad release v1 of web)', { web: 'releases: [{at: 5s, bad: {errors: 100%}}]' }],
   ])('is charged to %s', (label, parts) => {
@@ -74,7 +74,7 @@ it('charges calls that a circuit breaker refuses to what opened it, also in the 
   const { lostRequests } = run(
     shop({ edge: 'concurrency: 50, circuitBreaker: {}', more: fault('crash: nodes of db') }),
   );
-  expect(labels(lostRequests)).toEqual(['db: loss of quorum (crash of the nodes of db)', 'db: election (no fault)']);
+  expect(labels(lostRequests)).toEqual(['db: loss of quorum (crash of the db nodes)', 'db: election (no fault)']);
 });
 
 it('does not charge those calls to a healthy service that the trial calls of the breaker wait for', () => {

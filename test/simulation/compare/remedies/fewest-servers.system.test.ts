@@ -16,6 +16,6 @@ expect: [latency.users.call.p99 < 200ms]`);
   const { trials, spent, budget } = comparison.remedies;
   const verdicts = [7, 8, 9].map((count) => trials.find(({ name }) => name.includes(`${count} servers`))?.goal);
   expect(verdicts).toEqual(['missed', 'undecided', 'met']);
-  expect(answerOf(comparison).headline).toContain('meets the goal: 9 servers of web');
+  expect(answerOf(comparison).headline).toContain('meets the goal: 9 web servers');
   expect(spent).toBeLessThanOrEqual(budget);
 }, 120_000);

@@ -54,19 +54,17 @@ describe('a pool whose latency is 1 s divided by its servers', () => {
     [24, 42],
   ])('needs for %i ms %i servers, and shows that one fewer misses', (limit, servers) => {
     const { comparison, winner, headline } = sizedFor(`${LATENCY} < ${limit}ms`);
-    const name = `${servers} servers of web`;
+    const name = `${servers} web servers`;
     expect(winner).toMatchObject({ name, goal: 'met', costAddedPerYear: 100 * (servers - 6) });
     expect(headline).toContain(`Cheapest change that meets the goal: ${name}.`);
-    expect(comparison.remedies.trials.find((each) => each.name === `${servers - 1} servers of web`)?.goal).toBe(
-      'missed',
-    );
+    expect(comparison.remedies.trials.find((each) => each.name === `${servers - 1} web servers`)?.goal).toBe('missed');
     const [table, , yaml] = remedySections(comparison, comparison.remedies, (_, text) => text, 80);
     expect(table[3]).toContain(name);
     expect(yaml).toContain(`    instances: ${servers}`);
   });
 
   it('finds the size between a latency and a budget', () => {
-    expect(sizedFor(`${LATENCY} < 105ms, cost.perYear < 1050`).winner?.name).toBe('10 servers of web');
+    expect(sizedFor(`${LATENCY} < 105ms, cost.perYear < 1050`).winner?.name).toBe('10 web servers');
   });
 
   it('says so if no size meets the goal, or the scenario already does', () => {
@@ -79,7 +77,7 @@ describe('a pool whose latency is 1 s divided by its servers', () => {
 it.each([
   ['5ms', 'web and cart (a combination)', 200],
   ['2ms', 'every service (a combination)', 300],
-  ['0.5ms', 'every service (a combination, with 3 servers of web)', 400],
+  ['0.5ms', 'every service (a combination, with 3 web servers)', 400],
 ])('a combination keeps only what %s need, however small its gain', (limit, name, cost) => {
   const one = 'kind: pool, instances: 1, serviceTime: 1ms';
   const services = `web: {${one}, calls: [{target: cart}, {target: ads}]}, cart: {${one}}, ads: {${one}}`;

@@ -96,9 +96,9 @@ describe('the search for remedies by runs', { timeout: 60_000 }, () => {
       ),
     );
     expect(comparison.remedies.trials.find(({ name }) => name === 'a longer queue at web')?.verdict).toBe('harm');
-    expect(answerSentence(comparison)).toMatch(/^Best remedy: .* servers of web\./);
-    const text = renderComparison(comparison, { color: false, width: 80, isBrief: true });
-    expect(text).toMatch(/servers of web .* \+\$1,682/);
+    expect(answerSentence(comparison)).toMatch(/^Best remedy: .* web servers\./);
+    const text = renderComparison(comparison, { color: false, width: 80 });
+    expect(text).toMatch(/web servers .* \+\$1,682/);
     expect(text).toMatch(/^Harm.*(\n .*)*\n {2}a longer queue at web/m);
     expect(comparison.changes?.ranked.map(({ name }) => name)).toEqual(
       comparison.remedies.trials.map(({ name }) => name),
@@ -118,7 +118,7 @@ describe('the search for remedies by runs', { timeout: 60_000 }, () => {
 
   it('tries nothing if nothing is lost', () => {
     const comparison = searched(CRASH.replace(/faults.*/, ''));
-    expect(answerSentence(comparison)).toBe('There is nothing to remedy: availability by request is 100 %.');
+    expect(answerSentence(comparison)).toBe('There is nothing to remedy: success rate is 100 %.');
   });
 
   it('improves the metric of an expectation that the scenario misses', () => {
@@ -156,7 +156,7 @@ describe('the candidates', () => {
       'target: web, arrivals: {poisson: 1/s}',
       topology,
     );
-    expect(candidatesOf(text, ['overload']).get('3 servers of web')).toEqual(settings);
+    expect(candidatesOf(text, ['overload']).get('3 web servers')).toEqual(settings);
   });
 
   it.each([

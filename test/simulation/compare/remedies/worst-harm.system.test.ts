@@ -11,7 +11,7 @@ const USERS = 'arrivals: {poisson: 20/s}, timeout: 1s, retry: none';
 
 const CURES: readonly (readonly [remedy: string, metric: string, scenario: string])[] = [
   [
-    '2 servers of worker',
+    '2 worker servers',
     'queues.jobs.attained',
     system(
       'jobs: {kind: queue, instances: 1, objective: 99% within 2s}, worker: {kind: pool, instances: 1, node: {cores: 1}, serviceTime: 45ms, consumes: jobs}',
@@ -75,7 +75,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
     ),
   ],
   [
-    'slow start for the new servers of web',
+    'slow start for the new web servers',
     'availability.requests',
     system(
       'web: {kind: pool, instances: 2, spares: 1, node: {cores: 1}, serviceTime: 50ms, startUp: {readiness: 0s, length: 20s, slowdown: 8}, operations: [{at: 2s, scale: 3}]}',
@@ -117,7 +117,7 @@ describe('the search for remedies', { timeout: 60_000 }, () => {
     expect(comparison.remedies.trials[0]).toMatchObject({ verdict: 'remedy', caveat: 'redefines success' });
     expect(answerSentence(comparison)).toMatch(/^No remedy was found: /);
     const text = renderComparison(comparison, { color: false, width: 80, isBrief: true });
-    expect(text).toMatch(/Gains by accepting worse answers\n {2}degraded responses without pay/);
+    expect(text).toMatch(/Remedies that degrade responses\n {2}degraded responses without pay/);
     const { trials } = searched(
       system(
         'web: {kind: pool, instances: 1, serviceTime: 1ms}',
