@@ -50,7 +50,10 @@ export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string 
   const name = settingName(steps);
   if (name === undefined) return steps.at(-1)?.isEntry ? `settings of ${label}` : label;
   // An entry is named if it is the setting itself, such as one of several faults, or if the label needs it to tell two axes apart.
-  const entry = steps.slice(-keysOf(label).length).find(({ isEntry, key }) => isEntry && key !== '*');
+  // A bare "latency" would read as a result.
+  const entry = steps
+    .slice(-Math.max(keysOf(label).length, name === 'latency' ? 2 : 1))
+    .find(({ isEntry, key }) => isEntry && key !== '*');
   if (entry === undefined) return name;
   const noun = entry === steps.at(-1) ? singular(name) : name;
   return isIndex(entry.key) ? `${noun} #${Number(entry.key) + 1}` : `${entry.key} ${noun}`;

@@ -44,6 +44,7 @@ export function wholePercent(share: number): string {
 /** Metrics keep the names of these causes. */
 const PLAIN_MECHANISMS: Readonly<Record<string, string | undefined>> = {
   dependency: 'calls fail',
+  'rate limit': 'rate limit exceeded',
   release: 'calls fail during the release',
   'too few replicas': 'too few servers up',
 } satisfies Partial<Record<Cause, string>>;
@@ -146,6 +147,7 @@ export const unlessClose = (text: string, isClose: boolean | undefined): string 
 
 /** What happens without a cause. Empty if that was not measured. */
 export function withoutText({ form, without, isClose }: CauseFinding, basis: CounterfactualBasis): string {
+  if (form === 'during') return 'not tested';
   if (without === undefined) return unlessClose('', isClose);
   if (form === 'either' && !without.collapses) return unlessClose('each alone is enough', isClose);
   return unlessClose(

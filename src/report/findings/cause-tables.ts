@@ -57,8 +57,21 @@ function effectOf({ effect = '', phases, during }: CauseFinding): string {
     .join(', ');
 }
 
+function nameAmong({ form, name, sources = [[]] }: CauseFinding, all: readonly CauseFinding[]): string {
+  if (form === 'together') return `${sources[0].join(' + ')}, only in combination`;
+  const isAlsoPartner = all.some((other) => other.form === 'together' && other.sources?.[0].includes(name));
+  return isAlsoPartner ? `${name} alone` : name;
+}
+
+/** The run without the cause clearly confirms its share, so a brief table need not show both. */
+const isSettled = ({ form, without, isClose, share }: CauseFinding): boolean =>
+  (form === 'cause' || form === 'together') &&
+  !isClose &&
+  !without?.collapses &&
+  1 - (without?.lossRatio ?? 0) > share / 2;
+
 /** The largest causes, and one row for all others. Times are those of the run in the picture. */
-export function listedCauses(findings: RunFindings, result: Result): ListedCause[] {
+export function listedCauses(findings: RunFindings, result: Result, isBrief = false): ListedCause[] {
   const { causes, causeMeasure = '' } = findings;
   const isTime = causeMeasure === 'time' || findMetric(causeMeasure)?.metric.unit === 'seconds';
   const amountText = (amount: number): string =>
@@ -75,13 +88,10 @@ export function listedCauses(findings: RunFindings, result: Result): ListedCause
   return [
     ...shown.map((cause) => ({
       ...cause,
-      name:
-        cause.form === 'together' && cause.sources
-          ? `${cause.sources[0].join(' + ')}, only in combination`
-          : cause.name,
+      name: nameAmong(cause, shown),
       effect: effectOf(cause),
       when: whenOf(cause),
-      without: cause.form === 'during' ? 'not tested' : withoutText(cause, basisOf(findings, result)),
+      without: isBrief && isSettled(cause) ? '' : withoutText(cause, basisOf(findings, result)),
       amount: amountText(cause.amount),
     })),
     ...(rest.length === 0
@@ -108,7 +118,7 @@ const titled = (kind: 'text' | 'number', ...titles: string[]): ReportTable['colu
 export function causeTables(findings: RunFindings, result: Result, isBrief: boolean): ReportTable[] {
   const { causeMeasure, harms, otherSources, settings } = findings;
   const basis = basisOf(findings, result);
-  const causes = listedCauses(findings, result).filter(
+  const causes = listedCauses(findings, result, isBrief).filter(
     ({ share, name }) => !isBrief || (share >= LISTED.share && name !== NO_SOURCE_NAME),
   );
   const hasShares = causes.length > 1 || causeMeasure !== harms[0]?.measure;
@@ -125,7 +135,6 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
     Math.max(...causes.map((cause) => cause[key]?.length ?? 0));
   const hasEffects =
     !isBrief || causes.length === 1 || widthOf('name') + widthOf('effect') + widthOf('without') <= BRIEF_ROW;
-  const isObvious = isBrief && causes.length === 1 && causes[0].without === wordsOfMeasure(basis.measure).none;
   const rows = [...causes, ...others].map(
     ({ name, effect = '', when = '', incidents, amount, share, without = '' }) => [
       name,
@@ -135,7 +144,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
       incidents?.downSeconds ? roughSeconds(incidents.downSeconds) : '',
       hasShares && (!isBrief || result.summary.estimate || causeMeasure !== harms[0]?.measure) ? amount : '',
       hasShares && share > 0 ? wholePercent(share) : '',
-      isObvious ? '' : without,
+      without,
     ],
   );
   const isCombination = rows.length === 1 && findings.causes[0]?.form === 'together';

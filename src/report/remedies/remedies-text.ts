@@ -84,7 +84,7 @@ export function remedySections(
       ...yaml.split('\n').map((line) => plain(line, Infinity)),
     ]);
   const closing = isBrief
-    ? `Confidence level: 95 %. --full shows all ${trials.length} changes${untried.length > 0 ? `, and ${untried.length} untried` : ''}.`
+    ? `Verdicts at 95 % confidence. --full shows all ${trials.length} changes${untried.length > 0 ? `, and ${untried.length} untried` : ''}.`
     : [...budgetSentences(comparison, search), remedyMethod(comparison)].join(' ');
   return [
     trials.length > 0 ? table(comparison, search, paint, isBrief) : [],

@@ -71,7 +71,7 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
     (!isBrief && metrics.filter(({ asked }) => asked).length > 2);
   const values = hasValues ? variantTables(comparison, paint, width, isBrief) : { tables: [], notes: [] };
   const method = isBrief
-    ? [comparison.seeds.length > 1 && 'Confidence level: 95 %.', '--full shows more.']
+    ? [comparison.seeds.length > 1 && 'Verdicts at 95 % confidence.', '--full shows more.']
     : [
         changes ? methodNote(comparison) : statisticsSentences(comparison),
         ...notes.map(({ text, isWarning }) => !isWarning && text),

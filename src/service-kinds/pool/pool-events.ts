@@ -6,8 +6,8 @@ import type { PoolSpec } from './pool.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 
 const READINESS_CALLS = [
-  { madeBy: 'healthChecks', kind: 'check-calls', noun: 'health checks' },
-  { madeBy: 'startUp', kind: 'start-calls', noun: 'starts' },
+  { madeBy: 'healthChecks', kind: 'check-calls', noun: 'health-check' },
+  { madeBy: 'startUp', kind: 'start-calls', noun: 'start-up' },
 ] as const;
 
 function releaseLabel({ name, releases }: PoolSpec, release: ReleaseSpec): string {
@@ -54,7 +54,7 @@ export function poolEvents(pool: PoolSpec): PlannedEvent<PoolSpec>[] {
     if (targets.length === 0) continue;
     events.push({
       kind,
-      label: `${noun} of ${name} that call ${targets.join(' and ')}`,
+      label: `${name}'s ${noun} calls to ${targets.join(' and ')}`,
       start: 0,
       blamedAs: [],
       without: (spec) => ({ ...spec, readinessCalls: spec.readinessCalls?.filter((call) => call.madeBy !== madeBy) }),

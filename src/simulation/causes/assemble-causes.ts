@@ -160,13 +160,12 @@ export class CauseAssembly {
   /** The losses of the runs whose periods are not explained. */
   private extrapolate(explained: readonly PlacedPart[], runs: readonly LossRecord[]): PlacedPart[] {
     const { sources } = this.evidence;
+    const { isAttributed } = this.setting;
     const wayOf = (loss: AttributedLoss): string => `${this.keyOf(loss)}\n${mechanismKey(loss)}`;
     // Causes that share a period each keep their own ways of losing. Only a way that none of them has is divided as its periods are.
-    const byWay = weightsOf(
-      explained.flatMap((part) => splitByMechanism(part, this.evidence)),
-      wayOf,
-    );
-    const byKey = weightsOf(explained, (loss) => this.keyOf(loss));
+    const split = explained.flatMap((part) => splitByMechanism(part, this.evidence));
+    const byWay = weightsOf(isAttributed ? split : [], wayOf);
+    const byKey = weightsOf(isAttributed ? explained : split, (loss) => this.keyOf(loss));
     const unexplained = [...this.setting.losses].flatMap(([seed, losses]) =>
       runs.some((run) => run.seed === seed) ? [] : losses,
     );
@@ -175,10 +174,14 @@ export class CauseAssembly {
       const amount = amountOf(losses);
       if (key === 'design') return [{ basis: key, sets: [], amount, losses }];
       if (key === 'experiment') return [{ basis: key, sets: [[0]], amount, losses }];
-      const like = [...((this.setting.isAttributed && byWay.get(way)) || byKey.get(key) || [])];
+      const like = [...(byWay.get(way) ?? byKey.get(key) ?? [])];
       const whole = sum(like.map(([, weight]) => weight));
       if (whole > 0)
-        return like.map(([{ period: _, ...part }, weight]) => ({ ...part, losses, amount: (amount * weight) / whole }));
+        return like.map(([{ period: _, ...part }, weight]) => ({
+          ...part,
+          ...(isAttributed && { losses }),
+          amount: (amount * weight) / whole,
+        }));
       const suspects = sourcesMeantBy(sources, losses[0]);
       return [{ basis: 'timing', sets: suspects.length === 0 ? [] : [suspects], amount, losses }];
     });

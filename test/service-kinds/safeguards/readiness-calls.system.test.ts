@@ -123,8 +123,8 @@ describe('both keys', () => {
   });
 
   it.each([
-    ['deep-health-check', 'health checks of web that call flags'],
-    ['registry-outage', 'starts of web that call registry'],
+    ['deep-health-check', "web's health-check calls to flags"],
+    ['registry-outage', "web's start-up calls to registry"],
   ])('are named in the cause of %s', async (name, calls) => {
     const { findings } = await runFile(join(PROJECT, `scenarios/mechanisms/${name}.yaml`), { jobs: 1 });
     expect(findings.causes[0].name).toContain(calls);

@@ -140,6 +140,15 @@ faults: [${faults}]`;
       });
     });
 
+    it('if only the drawn seed knows why messages are late', () => {
+      const text = `duration: 40s
+services:
+  jobs: {kind: queue, instances: 1, objective: 99% within 5s}
+  worker: {kind: pool, instances: 1, serviceTime: 250ms, node: {cores: 1}, consumes: jobs}
+clients: {users: {target: jobs, arrivals: {constant: 8/s}}}`;
+      expect(causesOf(text, { runs: 2 }).named).toEqual(['worker has too little capacity']);
+    });
+
     it('if a fault shares its period with the design', () => {
       const faults = '{name: stall, kill: nodes of web, at: 30s, for: 6s}, {clock-skew: web-1, by: 1ms, at: 5s}';
       expect(Object.keys(sharesOf(faults)).toSorted()).toEqual([

@@ -35,7 +35,7 @@ function balancerCandidates({ name, routing, startUp }: PoolSpec, context: Remed
   const staysConnected = callsTo(name, context).some(({ policy }) => policy.persistentConnections !== undefined);
   const balancer = (wanted: string, promise: number, against = SATURATION): RemedyCandidate | false =>
     wanted !== routing.balancer && {
-      name: `the balancer ${wanted} for ${name}`,
+      name: `${wanted} balancing for ${name}`,
       settings: [[routingPath(name, 'balancer', context), wanted]],
       against,
       promise,

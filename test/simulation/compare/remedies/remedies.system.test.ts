@@ -20,7 +20,7 @@ const CRASH = system(
 const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
   ['health checks for web', CRASH],
   [
-    'the balancer least-connections for web',
+    'least-connections balancing for web',
     system(
       'web: {kind: pool, instances: 4, node: {cores: 1}, serviceTime: 50ms}',
       'target: web, arrivals: {poisson: 40/s}, timeout: 1s, retry: none',
@@ -134,7 +134,7 @@ describe('the candidates', () => {
       .replace('50ms', '50ms, balancer: least-connections')
       .replace(/clients: .*/, 'clients: {p: {kind: probe, target: web}}');
     const candidates = candidatesOf(text, ['overload', 'replica down', 'slow response']);
-    expect([...candidates.keys()]).toContain('the balancer peak-ewma for web');
+    expect([...candidates.keys()]).toContain('peak-ewma balancing for web');
     expect([...candidates.values()].flat().join()).not.toMatch(/least-connections|clients\./);
   });
 
