@@ -39,6 +39,10 @@ export function describeTarget(target: Target): string {
 /** A side of a partition, in a phrase. */
 export const sideText = (group: string): string => (group === 'rest' ? 'the rest' : group);
 
+/** The links that a fault of the network acts on. */
+export const linksText = (groups: readonly string[]): string =>
+  groups.length > 1 ? `between ${groups.map(sideText).join(' and ')}` : `on ${groups[0]}`;
+
 /** Whether the descriptions of a target are in the plural. */
 export function isPlural(target: Target | undefined): boolean {
   if (target?.type === 'union') return target.parts.length > 1 || isPlural(target.parts[0]);

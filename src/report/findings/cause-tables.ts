@@ -29,7 +29,7 @@ import { settingCells } from './setting-messages.ts';
 const LISTED = { causes: 4, share: 0.005 };
 
 /** A brief table of several causes leaves out the effects if its columns of text would be wider, in characters. */
-const BRIEF_ROW = 67;
+const BRIEF_ROW = 59;
 
 export interface ListedCause extends Pick<CauseFinding, 'name' | 'share' | 'incidents'> {
   readonly amount: string;
@@ -58,7 +58,10 @@ function effectOf({ effect = '', phases, during }: CauseFinding): string {
 }
 
 function nameAmong({ form, name, sources = [[]] }: CauseFinding, all: readonly CauseFinding[]): string {
-  if (form === 'together') return `${sources[0].join(' + ')}, only in combination`;
+  if (form === 'together') {
+    const harmsAlone = all.some((other) => sources[0].includes(other.name));
+    return sources[0].join(' + ') + (harmsAlone ? ' together' : ', only in combination');
+  }
   const isAlsoPartner = all.some((other) => other.form === 'together' && other.sources?.[0].includes(name));
   return isAlsoPartner ? `${name} alone` : name;
 }
@@ -122,6 +125,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
     ({ share, name }) => !isBrief || (share >= LISTED.share && name !== NO_SOURCE_NAME),
   );
   const hasShares = causes.length > 1 || causeMeasure !== harms[0]?.measure;
+  const hasAmounts = hasShares && (!isBrief || result.summary.estimate || causeMeasure !== harms[0]?.measure);
   const others = (isBrief ? [] : otherSources).map(
     (source): ListedCause => ({
       name: source.name,
@@ -142,7 +146,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
       isBrief ? '' : when,
       incidents ? howOften(incidents.perYear, result) : '',
       incidents?.downSeconds ? roughSeconds(incidents.downSeconds) : '',
-      hasShares && (!isBrief || result.summary.estimate || causeMeasure !== harms[0]?.measure) ? amount : '',
+      hasAmounts ? amount : '',
       hasShares && share > 0 ? wholePercent(share) : '',
       without,
     ],
@@ -153,13 +157,19 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
     ...filledTable(
       [
         ...titled('text', 'Cause', 'Effect', 'When'),
-        ...titled('number', 'How often', 'Mean downtime', amountTitle(findings, result), 'Share'),
+        ...titled(
+          'number',
+          'How often',
+          'Mean downtime',
+          amountTitle(findings, result),
+          hasAmounts ? 'Share' : 'Share of harm',
+        ),
         ...titled('text', `Without ${isCombination ? 'one of them' : 'it'}${ofOneSeed}`),
       ],
       rows,
     ),
     ...filledTable(
-      titled('text', 'Setting', 'Effect', 'Changed to', `Result${ofOneSeed}`),
+      titled('text', 'Setting', 'Effect', 'Tested fix', `Result${ofOneSeed}`),
       settings.map((setting) => settingCells(setting, basis, isBrief)),
     ),
   ];

@@ -80,7 +80,7 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
   if (uneven !== undefined) return { label, ...unevenNumber(finding, uneven, result) };
   const { availability, system } = result.summary;
   const { bottleneck, lostShare = 0 } = system?.services[service] ?? {};
-  const note = verdict === 'even' ? 'on all servers' : spreadWords(finding);
+  const note = verdict === 'even' ? 'on all running servers' : spreadWords(finding);
   // A server that sheds its excess has no long queue, so its losses show a longer overload than `overloaded` has.
   const shedSeconds = bottleneck
     ? lostShare * (1 - (availability.requests?.mean ?? 1)) * result.scenario.durationSeconds
@@ -88,6 +88,8 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
   if (overloaded !== undefined && overloaded.totalSeconds >= shedSeconds / 2) {
     return { label, value: `overloaded for ${roughSeconds(overloaded.totalSeconds)}`, note, isBad: true };
   }
+  const isOnOne = verdict === 'idle' && ready[1] > 1 && finding.imbalance > 0.995 * ready[1];
+  if (isOnOne && !isSaturated(finding, result)) return { label, value: 'all on one server, which is nearly idle' };
   const use = leaderUse ?? meanUse;
   const each = leaderUse === undefined && ready[1] > 1 && resource === 'requests' ? ' on average' : '';
   const level = `${spreadWords(finding)}, ${withResource(resource, use)}${each}`;

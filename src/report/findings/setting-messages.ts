@@ -23,6 +23,8 @@ const ACTIONS: Readonly<Partial<Record<MechanismAction, (subject: string) => str
 
 /** A longer mapping is cut after its first keys. */
 const VALUE_LENGTH_MAX = 90;
+/** A brief table leaves out a longer value, and has a longer change in words. */
+const BRIEF_LENGTH_MAX = 30;
 
 const shortValue = (value: string): string =>
   value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX).replace(/, [^,]*$/, ',')} …` : value;
@@ -39,6 +41,7 @@ export function settingCells(setting: SettingCause, basis: CounterfactualBasis, 
   const { values, activity, relaxed, isClose, lowersAvailability } = setting;
   // A system that recovers, or keeps its data, may still lose many requests.
   const hasRest = !relaxed.collapses && (lowersAvailability || basis.measure === FINAL_FAILURES.requests);
+  const change = changeText(setting);
   const failed = roughPercent(1 - relaxed.availability);
   const rest = !hasRest
     ? ''
@@ -49,11 +52,11 @@ export function settingCells(setting: SettingCause, basis: CounterfactualBasis, 
     Object.entries(values)
       .map(
         ([key, value]) =>
-          `${key.replace(/^(services|clients)\./, '')}${isBrief && value.length > VALUE_LENGTH_MAX / 3 ? '' : `: ${shortValue(value)}`}`,
+          `${key.replace(/^(services|clients)\./, '')}${isBrief && value.length > BRIEF_LENGTH_MAX ? '' : `: ${shortValue(value)}`}`,
       )
       .join(', '),
     (!isBrief && activity && ACTIONS[activity.action]?.(activity.subject)) || '',
-    changeText(setting),
+    isBrief && change.length > BRIEF_LENGTH_MAX ? setting.change : change,
     unlessClose(outcomeText(relaxed, basis) + rest, isClose),
   ];
 }

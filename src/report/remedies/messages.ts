@@ -68,7 +68,7 @@ export function gainText(trial: RemedyTrial): string {
 export const gainInterval = ({ gain, loss }: RemedyTrial): string =>
   gain.ci95 === null || loss === 0 || gain.ci95[0] === gain.ci95[1]
     ? ''
-    : gain.ci95.map((end) => percent(Math.min(1, end / loss))).join(' to ');
+    : [...new Set(gain.ci95.map((end) => percent(Math.min(1, end / loss))))].join(' to ');
 
 export function costText({ costAddedPerYear: cost }: RemedyTrial): string {
   if (cost === null) return '—';

@@ -28,17 +28,19 @@ function table(comparison: Comparison, search: RemedySearch, paint: Paint, isBri
   ];
   const rowsOf = (trial: RemedyTrial): string[][] => {
     const harm = harmText(comparison, trial) || (trial.verdict === 'unconfirmed' && trial.caveat) || '';
-    const [first, ...more] = wrapName(harm === '' ? trial.name : `${trial.name} (${harm})`, NAME_WIDTH);
+    const lines = wrapName(harm === '' ? trial.name : `${trial.name} (${harm})`, NAME_WIDTH).map(
+      (line, i) => (i === 0 ? '  ' : '    ') + line,
+    );
     const seeds = String(trial.gain.runs);
     return [
+      ...lines.slice(0, -1).map((line) => [line]),
       [
-        `  ${first}`,
+        ...lines.slice(-1),
         gainText(trial),
         hasIntervals ? gainInterval(trial) : '',
         costText(trial),
         ...last(seeds, trial.goal ?? ''),
       ],
-      ...more.map((line) => [`    ${line}`]),
     ];
   };
   const [first, second] = gainHeading(search);

@@ -72,7 +72,7 @@ function capacityCandidates(spec: PoolSpec, context: RemedyContext): CandidateLi
   return [
     least === 1 && {
       ...servers(2),
-      name: `a second server of ${name}`,
+      name: `a second ${name} server`,
       companion: routing.healthChecks
         ? undefined
         : { name: 'health checks', settings: withKeys(context, `${path}.healthChecks`, FAST_CHECKS) },
@@ -109,7 +109,7 @@ function slotCandidates({ name, concurrency, calls, waitTime }: PoolSpec, contex
   const key = `services.${name}.${isBalancer ? 'maxConnections' : 'concurrency'}`;
   const relaxes = { defaults: { [key]: concurrency } };
   const more = sized('limit', { current: concurrency, usual: 4 * concurrency }, (count) => ({
-    name: `${count} request slots on each server of ${name}`,
+    name: `${count} request slots per ${name} server`,
     settings: [[key, String(count)]],
   }));
   return [

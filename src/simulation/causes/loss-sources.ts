@@ -109,7 +109,7 @@ const changeSources = ({ maintenance = [], configChanges = [], backups = [] }: S
       kind: 'config-change',
       name: change.name,
       target: change.target,
-      label: `${change.bad === undefined ? '' : 'bad '}configuration change ${change.name}`,
+      label: `${change.bad === undefined ? '' : 'bad '}configuration change “${change.name}”`,
       start: change.at,
       ...riskOf(`config/${change.name}`, change.bad),
       ...(change.recurrence && { recurs: 'irregularly' }),

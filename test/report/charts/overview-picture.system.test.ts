@@ -199,7 +199,7 @@ describe('a lane', () => {
   it('lasts as long as a bad configuration acted, however few requests it failed', () => {
     const change = 'flag: {target: web, at: 10s, propagation: 1s, bad: {errors: 0.1%, revertAfter: 60s}}';
     const { result } = runText(web(`configChanges: {${change}}`));
-    expect(spansOf(result, 'disturbance')).toEqual([['bad configuration change flag', null, 11, 72]]);
+    expect(spansOf(result, 'disturbance')).toEqual([['bad configuration change “flag”', null, 11, 72]]);
   });
 });
 

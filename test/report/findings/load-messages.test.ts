@@ -41,20 +41,20 @@ services:
   db: {kind: sharded-store, instances: 3, ranges: 3}
 clients: {users: {target: web, arrivals: {poisson: 60/s}, keys: {uniform: 1}, retry: none}}`);
     expect(clauses.db).toMatch(/^uneven/);
-    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(on all servers\)$/);
+    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(on all running servers\)$/);
   });
 
   it('says that an overload was even', () => {
     const { value, label, note } = wordsOf(pool('instances: 3, serviceTime: 50ms, balancer: round-robin', 70));
     expect(value).toMatch(/^overloaded for /);
-    expect([label, note]).toEqual(['Load on web', 'on all servers']);
+    expect([label, note]).toEqual(['Load on web', 'on all running servers']);
   });
 
   it('calls a store with hardly any requests idle, although one shard gets them all', () => {
     const { value } = wordsOf(`duration: 20min
 services: {db: {kind: replicated-store, consensus: raft, instances: 3, shards: 3}}
 clients: {users: {target: db, arrivals: {constant: 0.5/s}, keys: {uniform: 1}}}`);
-    expect(value).toMatch(/^all nearly idle, /);
+    expect(value).toMatch(/^all on one server, which is nearly idle/);
   });
 
   it.each([42, 43, 44, 45])('finds the load of a leader although nearly all windows are skipped, seed %d', (seed) => {

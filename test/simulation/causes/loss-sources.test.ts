@@ -16,7 +16,7 @@ it.each([
   ['bad release v1 of web', { web: ', releases: [{at: 5s, bad: {errors: 100%}}]' }],
   ['outage of pay', { pay: ', outages: [{at: 5s, for: 10s}]' }],
   ['outage of pay', { pay: ', availability: 50%, meanOutage: 5s' }],
-  ['bad configuration change flag', { rest: 'configChanges: {flag: {target: web, at: 5s, bad: {errors: 100%}}}' }],
+  ['bad configuration change “flag”', { rest: 'configChanges: {flag: {target: web, at: 5s, bad: {errors: 100%}}}' }],
   ['maintenance kernel', { rest: 'maintenance: {kernel: {nodes: nodes of web, at: 5s, takes: 5s, order: as-listed}}' }],
   [
     'expiry of certificates',

@@ -1,4 +1,5 @@
 /** A bandwidth cap: messages queue for the link. The smallest cap in force counts. */
+import { linksText } from '../describe-group.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
 import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
@@ -16,5 +17,5 @@ export const bandwidth: FaultKind = {
   },
   inject: (injection) =>
     impairRoutes(injection.cluster, linkRoutes(injection), { bandwidth: read.number(injection.parameters, 'rate') }),
-  describe: (groups) => `bandwidth cap on ${groups.join(' – ')}`,
+  describe: (groups) => `bandwidth cap ${linksText(groups)}`,
 };

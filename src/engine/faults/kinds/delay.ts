@@ -1,5 +1,7 @@
 /** A delay spike: a congested or re-routed path adds latency to every message. */
+
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { linksText } from '../describe-group.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
 import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
@@ -21,5 +23,5 @@ export const delay: FaultKind = {
   addedLatency: (parameters) => createDistribution(read.random(parameters, 'by')).quantile(0.99),
   inject: (injection) =>
     impairRoutes(injection.cluster, linkRoutes(injection), { extraLatency: read.random(injection.parameters, 'by') }),
-  describe: (groups) => `delay on ${groups.join(' – ')}`,
+  describe: (groups) => `delay ${linksText(groups)}`,
 };

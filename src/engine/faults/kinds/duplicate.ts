@@ -1,5 +1,7 @@
 /** Datagrams arrive twice: a retransmitting switch, a routing loop. Streams never show it. */
+
 import { formatShare } from '../../../core/units/format-quantity.ts';
+import { linksText } from '../describe-group.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
 import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
@@ -22,5 +24,5 @@ export const duplicate: FaultKind = {
   inject: (injection) =>
     impairRoutes(injection.cluster, linkRoutes(injection), { duplicate: read.number(injection.parameters, 'share') }),
   describe: (groups, parameters) =>
-    `duplication (${formatShare(read.number(parameters, 'share'))}) on ${groups.join(' – ')}`,
+    `duplication (${formatShare(read.number(parameters, 'share'))}) ${linksText(groups)}`,
 };

@@ -1,4 +1,5 @@
 /** A flapping link: down for a share of every period, up for the rest, until healed. It goes down at once. */
+import { linksText } from '../describe-group.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
 import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
@@ -35,5 +36,5 @@ export const flap: FaultKind = {
     goDown();
     return undos.undoAll;
   },
-  describe: (groups) => `flapping of ${groups.join(' – ')}`,
+  describe: (groups) => `flapping link ${linksText(groups)}`,
 };

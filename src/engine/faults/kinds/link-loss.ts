@@ -1,5 +1,7 @@
 /** Packets get lost: a bad cable, a full buffer. A stream feels it as retransmission delay. */
+
 import { formatShare } from '../../../core/units/format-quantity.ts';
+import { linksText } from '../describe-group.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
 import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
@@ -32,5 +34,5 @@ export const linkLoss: FaultKind = {
   inject: (injection) =>
     impairRoutes(injection.cluster, linkRoutes(injection), { loss: read.number(injection.parameters, 'share') }),
   describe: (groups, parameters) =>
-    `packet loss (${formatShare(read.number(parameters, 'share'))}) on ${groups.join(' – ')}`,
+    `packet loss (${formatShare(read.number(parameters, 'share'))}) ${linksText(groups)}`,
 };

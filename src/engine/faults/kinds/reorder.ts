@@ -1,5 +1,7 @@
 /** Datagrams overtake each other: several paths, several queues. Streams put them in order again. */
+
 import { formatShare } from '../../../core/units/format-quantity.ts';
+import { linksText } from '../describe-group.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
 import { impairRoutes, LINK_FAULT, linkRoutes, ONE_WAY } from '../routes.ts';
@@ -26,5 +28,5 @@ export const reorder: FaultKind = {
   inject: (injection) =>
     impairRoutes(injection.cluster, linkRoutes(injection), { reorder: read.number(injection.parameters, 'share') }),
   describe: (groups, parameters) =>
-    `reordering (${formatShare(read.number(parameters, 'share'))}) on ${groups.join(' – ')}`,
+    `reordering (${formatShare(read.number(parameters, 'share'))}) ${linksText(groups)}`,
 };

@@ -3,6 +3,7 @@
  * messages are lost, both sides are notified at once, and the next message opens a new connection. Datagrams are not
  * affected.
  */
+import { linksText } from '../describe-group.ts';
 import type { FaultKind } from '../fault-kind.ts';
 import { othersThan } from '../routes.ts';
 
@@ -22,5 +23,5 @@ export const reset: FaultKind = {
     cluster.resetConnections(first, second ?? [...first, ...othersThan(cluster, first)]);
     return undefined;
   },
-  describe: (groups) => `reset of the connections of ${groups.join(' – ')}`,
+  describe: (groups) => `connection reset ${linksText(groups)}`,
 };

@@ -75,7 +75,7 @@ export class ConfigRollout {
   constructor(world: ConfigWorld, spec: ConfigChangeSpec, service: Service, gate: RequestGate) {
     const { kernel, seed, end } = world;
     const { name, target, at, recurrence, bad } = spec;
-    const what = `configuration change ${name}`;
+    const what = `configuration change “${name}”`;
     this.world = world;
     this.spec = spec;
     this.service = service;
@@ -181,7 +181,7 @@ export class ConfigRollout {
   /** Replaces the change's rule at the gate. */
   private apply(change: BadChange): void {
     const { nodes, shows, defect, analysis } = change;
-    const description = `bad configuration change ${this.spec.name}`;
+    const description = `bad configuration change “${this.spec.name}”`;
     const state = nodes === undefined && defect.errors === 1 ? 'down' : 'degraded';
     const source = { kind: 'config-change', description };
     const health: Health = shows && defect.errors > 0 ? { state, cause: 'bad configuration', source } : SERVING;

@@ -85,7 +85,7 @@ function detectionCandidates({ name, routing }: PoolSpec, context: RemedyContext
       promise: 0.85,
     },
     (outlierEjection === undefined || ('maxShare' in outlierEjection && outlierEjection.maxShare < 0.5)) && {
-      name: `ejection of failing servers of ${name}`,
+      name: `ejecting failing ${name} servers`,
       settings: withKeys(context, `${path}.outlierEjection`, { maxShare: '50%' }),
       against: [...UNREACHABLE, ...ERROR_REPLIES, ...(context.lostTo('slow-cpu') > 0 ? SATURATION : [])],
       promise: 0.7,

@@ -308,7 +308,7 @@ function waitingCandidates(
       promise: optional.length > 0 ? 0.6 : 0.2,
     },
     {
-      name: `degraded responses without ${name}`,
+      name: `making calls to ${name} optional`,
       settings: edited(required, (call) => [
         [`${call.path}.required`, 'false'],
         ...withTimeout(call, Math.min(SECOND / 2, call.policy.timeout, call.deadline / 2), context),

@@ -68,7 +68,7 @@ export function configChangeCandidates(spec: BaseSpec, { scenario, written }: Re
     ];
     const settings = safeguards.filter(([path]) => written(path) === undefined);
     return {
-      name: `the change ${name} in stages, with automatic rollback`,
+      name: `a staged rollout of ${name} with automatic rollback`,
       settings,
       against: ['bad configuration'],
       relaxes: { defaults: Object.fromEntries(settings.map(([path]) => [path, 'none'])) },

@@ -65,7 +65,7 @@ describe('a bad configuration', () => {
     const run = runText(scenario('at: 60s, bad: {revertAfter: 20s}', { duration: '2min', service, client: PROBE }));
     expect(Math.abs(downtimeOf(run) - 30)).toBeLessThan(1.5);
     const causes = run.incidents.flatMap(({ segments }) => segments.map(({ cause, source }) => `${cause}: ${source}`));
-    expect(new Set(causes)).toEqual(new Set(['bad configuration: bad configuration change limits']));
+    expect(new Set(causes)).toEqual(new Set(['bad configuration: bad configuration change “limits”']));
     expect([run.failovers, run.violations]).toEqual([[], []]);
   });
 

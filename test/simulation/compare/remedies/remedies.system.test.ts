@@ -223,7 +223,7 @@ faults: [{crash: each node, mtbf: {exponential: 10d}, repair: 10min}]
     expect(followPlan(search.plan(USUAL_GOAL))).toBeUndefined();
     const { remedies } = assembled(search.outcome(), subject);
     expect(remedies.reusedSamples).toBeGreaterThan(0);
-    const name = 'a second server of web, with health checks';
+    const name = 'a second web server, with health checks';
     const trial = remedies.trials.find((each) => each.name === name);
     expect([trial?.verdict, Math.round(trial?.costAddedPerYear ?? 0)]).toEqual(['remedy', 1682]);
     const changed = search.outcome()?.trials.find(({ candidate }) => candidate.name === name)?.candidate.scenario;

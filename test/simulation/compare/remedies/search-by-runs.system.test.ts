@@ -27,7 +27,7 @@ services:
 clients: {users: {target: web, arrivals: {poisson: 10/s}, timeout: 2s, retry: none}}
 maintenance: {patching: {at: 1s, nodes: nodes of cart, takes: 5s}}`);
   expect(remedies.trials.filter(({ verdict }) => verdict === 'remedy').map(({ name }) => name)).toEqual([
-    'a second server of cart',
+    'a second cart server',
   ]);
 });
 

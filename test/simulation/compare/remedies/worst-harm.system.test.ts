@@ -58,7 +58,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
     ),
   ],
   [
-    '4 request slots on each server of web',
+    '4 request slots per web server',
     'availability.requests',
     system(
       'web: {kind: pool, instances: 2, serviceTime: 1ms, concurrency: 1, calls: [{target: db, write: true}]}, db: {kind: replicated-store, replication: primary-backup, instances: 2}',
@@ -117,7 +117,7 @@ describe('the search for remedies', { timeout: 60_000 }, () => {
     expect(comparison.remedies.trials[0]).toMatchObject({ verdict: 'remedy', caveat: 'redefines success' });
     expect(answerSentence(comparison)).toMatch(/^No remedy was found: /);
     const text = renderComparison(comparison, { color: false, width: 80, isBrief: true });
-    expect(text).toMatch(/Remedies that degrade responses\n {2}degraded responses without pay/);
+    expect(text).toMatch(/Remedies that degrade responses\n {2}making calls to pay optional/);
     const { trials } = searched(
       system(
         'web: {kind: pool, instances: 1, serviceTime: 1ms}',
