@@ -346,11 +346,16 @@ export function summarizeFinalStates(runs: readonly RunResult[]): FinalStateSumm
   const shown = unrecovered.length > 0 ? unrecovered : failing;
   const answered = runs.flatMap(({ finalState }) => finalState?.answered ?? []);
   if (answered.length + recoveries.length + shown.length === 0) return undefined;
+  // A run that collapsed before its first disturbance has no failure of its own, but has not recovered either.
+  const least = unrecovered.reduce((low, { share }) => Math.min(low, share), Infinity);
+  const collapsedEarly = runs.filter(
+    ({ finalState }) => !finalState?.failure && 1 - (finalState?.answered ?? 1) >= least,
+  );
   const failure = shown.length > 0 && {
     measure: shown[0].measure,
     share: mean(shown.map(({ share }) => share)),
     isLasting: unrecovered.length > 0,
-    runs: shown.length,
+    runs: shown.length + collapsedEarly.length,
   };
   return {
     ...(answered.length > 0 && { answered: mean(answered) }),

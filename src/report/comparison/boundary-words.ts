@@ -77,10 +77,9 @@ function lineSentences(comparison: Comparison, axis: number, line: GoalBoundary)
   const setting = (variant: number): string => settingOf(comparison, axis, variant);
   const open = valuesWith(comparison, line, 'undecided');
   const undecided = open === '' ? [] : [`Undecided: ${open}.`];
-  const tried = `the ${variants.length} values tried from ${setting(variants[0])} to ${setting(variants[variants.length - 1])}`;
-  if (shape === 'everywhere') return [`${title}: the goal is met at all of ${tried}.`];
-  if (shape === 'nowhere')
-    return [`${title}: the goal is ${open === '' ? 'met' : 'confirmed'} at none of ${tried}.`, ...undecided];
+  const tried = `${title} tried: ${setting(variants[0])} to ${setting(variants[variants.length - 1])}, ${variants.length} values.`;
+  if (shape === 'everywhere') return ['All variants meet the goal.', tried];
+  if (shape === 'nowhere') return [`No variant ${open === '' ? '' : 'clearly '}meets the goal.`, tried, ...undecided];
   if (shape === 'not monotonic' || met === undefined) {
     const where = `holds ${whereMet(comparison, line)}, and fails at ${valuesWith(comparison, line, 'missed')}`;
     return [

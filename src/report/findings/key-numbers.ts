@@ -64,6 +64,7 @@ function availabilityNumbers(
   const [largest] = availabilityCauses;
   const hasOwnCause =
     !isAnswer &&
+    harms[0].kind !== 'no recovery' &&
     largest?.form === 'during' &&
     largest.sources?.flat().some((label) => !causes.some(({ sources }) => sources?.flat().includes(label)));
   const hasUsers = summary.system?.clients.some(({ probe }) => !probe) ?? true;
@@ -73,7 +74,7 @@ function availabilityNumbers(
       ? {
           label: `Likely cause of ${measure === 'time' ? 'downtime' : 'failures'}`,
           value: listOf(largest.sources?.[0] ?? [], 'and'),
-          note: availabilityCauses.length > 1 ? `${wholePercent(largest.share)} of them` : undefined,
+          note: availabilityCauses.length > 1 ? `${wholePercent(largest.share)} of the total` : undefined,
         }
       : undefined,
     hasUsers ? numberOf(measure === 'time' ? 'requests' : 'time') : undefined,

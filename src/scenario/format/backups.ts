@@ -14,6 +14,7 @@ import { mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, printRecord, Resolved, record, required, withDefault } from '../decode/record.ts';
 import { text, trueOrFalse } from '../decode/scalars.ts';
+import { titled } from '../decode/setting.ts';
 import { type Decoded, type Located, located } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
@@ -97,8 +98,11 @@ const backupRecord = record('backups such as {size: 500GB, full: 1w, incremental
     DEFAULT.dailyChange,
     'the share of the data that changes in a day, which sets the size of incremental backups',
   ),
-  full: withDefault(period, DEFAULT.full, 'the time between two full backups'),
-  incremental: optionalPart(located(period), 'the time between two incremental backups; none by default'),
+  full: withDefault(titled('full-backup interval', period), DEFAULT.full, 'the time between two full backups'),
+  incremental: optionalPart(
+    located(titled('incremental-backup interval', period)),
+    'the time between two incremental backups; none by default',
+  ),
   retention: withDefault(period, DEFAULT.retention, 'a backup can be restored until it is this old'),
   to: optional(
     located(text('a place such as region us')),

@@ -62,7 +62,7 @@ export function trafficEvents(client: ClientSpec, loads: readonly ClientSpec[]):
   const { name, arrivals } = client;
   const isAlone = loads.every((other) => other === client || other.target !== client.target);
   if (arrivals.kind === 'rates' && arrivals.schedule !== undefined)
-    return stepEvents(arrivals.schedule, loads.length === 1 ? 'traffic' : `traffic of ${name}`);
+    return stepEvents(arrivals.schedule, loads.length === 1 ? 'traffic' : `${name} traffic`);
   if (arrivals.kind !== 'on-off') return [];
   const [on, off] = [arrivals.on, arrivals.off].map((phase) => createDistribution(phase).mean);
   const rate = isAlone ? (arrivals.rate * on) / (on + off) || 0 : 0;

@@ -203,6 +203,16 @@ faults: [{flush: nodes of cache, at: 20s}]`);
     expect(numbers).toContain('Longest incident: 20 s');
   });
 
+  it('is not claimed for a run that collapsed before its fault', () => {
+    const text = `duration: 4min
+services: {checkin: {kind: pool, instances: 2, serviceTime: 50ms, node: {cores: 1}}}
+clients:
+  users: {target: checkin, arrivals: {poisson: 30/s}, timeout: 1s, retry: {attempts: 3, budget: unlimited, backoff: 0s..0s}, attemptTimeout: 300ms}
+faults: [{slow-cpu: nodes of checkin, factor: 4, at: 1min, for: 15s}]`;
+    const { result } = reportOf(text, { seed: 42, runs: 3, budget: 0 });
+    expect(result.summary.finalState).toMatchObject({ answered: 0, failure: { runs: 3 } });
+  });
+
   it('counts if it comes just before the end', () => {
     const { result } = reportOf(
       web('{constant: 2/s}', 'faults: [{crash: all nodes, at: 100s, for: 12s}]', ROUND_ROBIN),
@@ -215,6 +225,15 @@ faults: [{flush: nodes of cache, at: 20s}]`);
     const { result } = reportOf(web('{constant: 20/s}', faults, `${ROUND_ROBIN}, startUp: {readiness: 15s}`));
     expect(result.summary.finalState?.recoverySeconds).toBeCloseTo(15, -0.5);
   });
+});
+
+it('has a row for responses that an optional call degraded', () => {
+  const { numbers } = reportOf(`duration: 1min
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: ads, required: false, timeout: 100ms}]}
+  ads: {kind: external, latency: 1ms, outages: [{at: 10s, for: 15s}]}
+clients: {users: {target: web, arrivals: {constant: 20/s}}}`);
+  expect(numbers).toContain('Degraded responses (web): 25 %');
 });
 
 describe('the two availabilities', () => {

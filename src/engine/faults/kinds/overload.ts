@@ -33,6 +33,5 @@ export const overload: FaultKind = {
   neutral: { share: 0 },
   inject: ({ servers, cluster, parameters }) =>
     applyToEach(servers, (node) => cluster.slowCpu(node, 1 - read.number(parameters, 'share'))),
-  describe: ([nodes], parameters) =>
-    `overload (${formatShare(read.number(parameters, 'share'))} of the CPU) of ${nodes}`,
+  describe: ([nodes], parameters) => `${formatShare(read.number(parameters, 'share'))} extra CPU load on ${nodes}`,
 };

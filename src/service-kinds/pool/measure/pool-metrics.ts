@@ -90,7 +90,11 @@ const METRICS: Readonly<Record<string, PoolMetric>> = {
       { ...COUNTS[name], from: ({ counts }) => counts[name] ?? 0 },
     ]),
   ),
-  degradedShare: { ...means('share', 'lower'), from: ({ counts }) => degradedShare(counts) },
+  degradedShare: {
+    ...means('share', 'lower'),
+    summaryLabel: 'Degraded responses',
+    from: ({ counts }) => degradedShare(counts),
+  },
   wait: { ...TIMES, title: 'waiting time', risesWithLoad: true },
   sojourn: { ...TIMES, title: 'time at the server', risesWithLoad: true },
 };

@@ -111,7 +111,7 @@ function retryBudget({ name }: BaseSpec, context: RemedyContext): RemedyCandidat
     .flatMap((each) => callsTo(each.name, context))
     .filter(({ policy }) => policy.retry.attempts > 1);
   return {
-    name: `a retry budget of 10 % on the way to ${name}`,
+    name: `a retry budget of 10 % for calls to ${name}`,
     settings: edited(calls, ({ path }) => withKeys(context, `${path}.retry`, { budget: '{share: 10%, minimum: 0/s}' })),
     against: ANY_CAUSE.filter(followsLoad),
     relaxes: {

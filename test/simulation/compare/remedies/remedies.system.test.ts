@@ -28,7 +28,7 @@ const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
     ),
   ],
   [
-    'a retry budget of 10 % on the way to web',
+    'a retry budget of 10 % for calls to web',
     system(
       'web: {kind: pool, instances: 2, node: {cores: 1}, serviceTime: 80ms}',
       'target: web, arrivals: {poisson: 12/s}, attemptTimeout: 1s, retry: {attempts: 4, budget: unlimited, limitLast: true}',

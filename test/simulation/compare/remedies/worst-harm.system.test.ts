@@ -49,7 +49,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
     ),
   ],
   [
-    'a retry budget of 10 % on the way to web',
+    'a retry budget of 10 % for calls to web',
     'answeredAtEnd',
     system(
       'web: {kind: pool, instances: 2, node: {cores: 1}, serviceTime: 80ms}',
