@@ -1,6 +1,8 @@
 /** A chart in every format that it is drawn or kept in: Vega, SVG, PNG, a Vega-Lite file. */
+
 import type { Spec, View } from 'vega';
 import type { Config, TopLevelSpec } from 'vega-lite';
+import { replaceHidden } from '../core/sanitize-text.ts';
 import { type Chart, ROWS, type Row } from './chart.ts';
 import { sizeOfSvg } from './pictures/titled-drawing.ts';
 import { FONT, PRINT_CONFIG, VEGA_CONFIG } from './theme.ts';
@@ -90,7 +92,9 @@ export async function chartToSvg(chart: Chart, { config, width, textWidth }: Svg
     textMetrics.width = (item, text) => Math.min(item.limit || Infinity, textWidth(item, String(text ?? '')));
   const view = new library.View(library.parse(withRows(vega, chart.rows)), { renderer: 'none', logger: listener });
   try {
-    const svg = width === undefined ? await view.toSVG() : await fitted(view, vega, width);
+    const drawn = width === undefined ? await view.toSVG() : await fitted(view, vega, width);
+    // XML forbids control characters, which a name may have.
+    const svg = replaceHidden(drawn, (character) => (character === '\n' ? character : ''));
     return { vega, svg, ...sizeOfSvg(svg), warnings: heard };
   } finally {
     textMetrics.width = estimate;

@@ -184,7 +184,8 @@ export const formatSpread = (unit: MetricInfo['unit'], value: number): string =>
 const NO_BREAK = '\u00a0';
 
 /** Where a line must not break: before a unit, and after a sign. */
-const WITHIN_NUMBERS = /(?<=\d) (?=(?:%|pp|y|d|h|min|m?s|µs|[TGM]|requests\/s)(?![\p{L}\d]))|(?<=[±≥<×]|\(seed) /gu;
+const WITHIN_NUMBERS =
+  /(?<=\d) (?=(?:%|pp|y|d|h|min|m?s|µs|[TGM]|requests\/s)(?![\p{L}\d]))|(?<=[±≥<×]|\(seed) |(?<=\d (?:d|h|min)) (?=\d+ (?:h|min|s)\b)/gu;
 
 /** Text in which lines break between numbers and words, but not within numbers nor before their units. */
 export const holdNumbers = (text: string): string => text.replace(WITHIN_NUMBERS, NO_BREAK);

@@ -28,7 +28,7 @@ it('finds the servers for each load, whatever the threads, and again from its jo
     expect.stringContaining('that meet the goal: 3 to 7, depending on the offered load.'),
   ]);
   expect(fivenines(['compare', 'a.yaml', '--out', 'out', '--resume'], { cwd }).stdout).toMatch(
-    /25\/s +from 3 .*\n +65\/s +from 7 /,
+    /25\/s +3 or more .*\n +65\/s +7 or more /,
   );
   expect(call(cwd, '--jobs', '2').stdout).toBe(stdout);
   expect(call(cwd, '--resume').stdout).toBe(stdout);

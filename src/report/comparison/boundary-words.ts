@@ -77,7 +77,7 @@ function lineSentences(comparison: Comparison, axis: number, line: GoalBoundary)
   const setting = (variant: number): string => settingOf(comparison, axis, variant);
   const open = valuesWith(comparison, line, 'undecided');
   const undecided = open === '' ? [] : [`Undecided: ${open}.`];
-  const tried = `${title} tried: ${setting(variants[0])} to ${setting(variants[variants.length - 1])}, ${variants.length} values.`;
+  const tried = `Range of ${lowerCased(title)}: ${setting(variants[0])} to ${setting(variants[variants.length - 1])}.`;
   if (shape === 'everywhere') return ['All variants meet the goal.', tried];
   if (shape === 'nowhere') return [`No variant ${open === '' ? '' : 'clearly '}meets the goal.`, tried, ...undecided];
   if (shape === 'not monotonic' || met === undefined) {
@@ -124,8 +124,8 @@ function gridSentences(comparison: Comparison, boundaries: GoalBoundaries): stri
   return [
     direction && bounded.length === lines.length
       ? `${boundaryTitle(axes[axis], direction)}: ${[...ends].join(' to ')}${axes[axis].isSearched ? '' : ' (of those tried)'}, depending on the ${others}.`
-      : `The answer depends on the ${others}.`,
-    ...countOf(({ shape }) => shape === 'nowhere', 'the goal was not reached'),
+      : `The answer depends on: ${others}.`,
+    ...countOf(({ shape }) => shape === 'nowhere', 'no value meets the goal'),
     ...undecided,
     ...unordered,
   ];

@@ -114,7 +114,10 @@ function budgetNumber({ harms }: RunFindings, { summary }: Result): MaybeNumber 
   if (harms.some(({ objective }) => objective !== undefined)) return undefined;
   const budgets = [...metricsOf(summary)].filter(([name]) => name.endsWith('.budgetUsed'));
   const [most] = budgets.sort((a, b) => b[1] - a[1]);
-  return most && { label: 'Error budget', value: `${roughPercent(most[1])} used`, note: findMetric(most[0])?.service };
+  const service = most && findMetric(most[0])?.service;
+  return (
+    most && { label: service ? `Error budget (${service})` : 'Error budget', value: `${roughPercent(most[1])} used` }
+  );
 }
 
 /** Requests that began during a fault still fail after it. A harm outlasts its cause only from this share of the incident on. After a brief cause, the recovery is the incident. */

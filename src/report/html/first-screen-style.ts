@@ -60,6 +60,7 @@ ${hiddenExamples.join(', ')} { display: none; }
 .measured table { width: auto; margin-bottom: 0.6rem; }
 .measured :is(th, td) { padding-block: 0.2rem; line-height: 1.3; }
 .measured :is(th, td):not(.number) { white-space: normal; }
+.measured td.text:first-child { min-width: 10rem; }
 .servers ol { display: grid; grid-template-columns: auto 1fr auto; gap: 0 0.7rem; align-items: center; }
 .servers li { display: contents; }
 .servers .number { text-align: left; }

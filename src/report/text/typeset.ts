@@ -134,7 +134,6 @@ const ROW_LINES_MAX = 3;
 export function tableOrRecords(table: ReportTable, paint: Paint, width: number): string[] {
   const fitted = fittedTable(table, paint, width);
   if (fitted.length === table.rows.length + 1 && table.columns.length > 1) return fitted;
-  if (table.columns.length === 2 && table.rows.length > 1) return fitted;
   const labels = table.columns.map(({ title }, i) => (i === 0 ? title : SEPARATOR + title));
   const labelWidth = Math.max(...labels.map(({ length }) => length)) + SEPARATOR.length;
   const linesOf = (cell: string, i: number): string[] =>

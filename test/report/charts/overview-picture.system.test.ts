@@ -210,7 +210,7 @@ describe('the drawing', () => {
   it('has a key of what occurs in it', async () => {
     const { svg, warnings } = await chartToSvg(chart);
     const words = [...svg.matchAll(/>([^<]+)<\/text>/g)].map(([, text]) => text);
-    expect(words.slice(-5)).toEqual(['lost', 'leader', 'follower', 'down', 'during a fault']);
+    expect(words.slice(-5)).toEqual(['failed', 'leader', 'follower', 'down', 'during a fault']);
     expect(words).not.toContain('up');
     expect(warnings).toEqual([]);
   });
@@ -218,4 +218,11 @@ describe('the drawing', () => {
   it('fits a phone', async () => {
     expect((await chartToSvg(chart, { width: 350 })).width).toBeLessThanOrEqual(350);
   });
+});
+
+it('leaves the control characters of a name out of the SVG', async () => {
+  const [chart] = overviewCharts(runText(store('name: "po\\0wer", crash: db-1')).result);
+  const { svg } = await chartToSvg(chart);
+  expect(svg).toContain('power');
+  expect(svg).not.toContain('\0');
 });

@@ -106,7 +106,7 @@ describe('a missed objective', () => {
   it('that is met is a number', () => {
     const { answer, numbers } = reportOf(queue(STALL, '10%'));
     expect(answer).toBe('No request failed');
-    expect(numbers.join()).toMatch(/Error budget: \d+ % used \(jobs\)/);
+    expect(numbers.join()).toMatch(/Error budget \(jobs\): \d+ % used/);
   });
 
   it('of the scenario counts slow requests', () => {

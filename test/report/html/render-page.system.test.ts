@@ -77,7 +77,7 @@ describe('renderPage', () => {
       expect(text).toContain(word);
     }
     for (const run of result.runs) expect(text).toContain(run.fingerprint);
-    expect(text).toMatch(/downtime a year<\/th>.*?>crash<.*?>3 min 2 s</);
+    expect(text).toMatch(/downtime a year<\/th>.*?>crash<.*?>3\.04 min</);
   });
 
   it('says so where nothing was measured or lost', async () => {

@@ -22,8 +22,8 @@ describe('a sweep with a goal', () => {
     [[9, 4, 2, 1], 'Fewest instances that meet the goal: 4 (of those tried). Undecided: 3.'],
     [[1, 1, 3, 9], 'Most instances that meet the goal: 2 (of those tried).'],
     [[9, 1, 1, 9], 'the goal holds at 2 to 3, and fails at 1, 4. The verdicts are not monotonic'],
-    [[9, 8, 7, 6], 'No variant meets the goal. Instances tried: 1 to 4, 4 values.'],
-    [[9, 8, 7, 2], 'No variant clearly meets the goal. Instances tried: 1 to 4, 4 values. Undecided: 4.'],
+    [[9, 8, 7, 6], 'No variant meets the goal. Range of instances: 1 to 4.'],
+    [[9, 8, 7, 2], 'No variant clearly meets the goal. Range of instances: 1 to 4. Undecided: 4.'],
     [[1, 1, 1, 0.5], 'All variants meet the goal.'],
   ])('answers %j with its boundary', (means, text) => {
     expect(answerSentence(sweep(means))).toContain(text);

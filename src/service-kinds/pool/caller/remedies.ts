@@ -45,7 +45,7 @@ function balancerCandidates({ name, routing, startUp }: PoolSpec, context: Remed
     balancer('peak-ewma', isUneven && !staysConnected ? 0.6 : 0.1),
     startUp.slowdown > 0 &&
       startUp.length > (routing.slowStart?.window ?? 0) && {
-        name: `slow start for the new servers of ${name}`,
+        name: `slow start for the new ${name} servers`,
         settings: withKeys(context, `services.${name}.slowStart`, { window: roundTime(startUp.length) }),
         against: [...SATURATION, 'release'],
         promise: 0.9,

@@ -14,7 +14,7 @@ clients:
   users: {target: web, arrivals: {poisson: 200/s}, timeout: 2s, retry: none}
 expect: [latency.users.call.p99 < 200ms]`);
   const { trials, spent, budget } = comparison.remedies;
-  const verdicts = [7, 8, 9].map((count) => trials.find(({ name }) => name.includes(`${count} servers`))?.goal);
+  const verdicts = [7, 8, 9].map((count) => trials.find(({ name }) => name.includes(`${count} web servers`))?.goal);
   expect(verdicts).toEqual(['missed', 'undecided', 'met']);
   expect(answerOf(comparison).headline).toContain('meets the goal: 9 web servers');
   expect(spent).toBeLessThanOrEqual(budget);
