@@ -42,9 +42,7 @@ function gridAnswer(comparison: Comparison): string[] {
   const { boundaries } = findingsOf(comparison);
   const ofGoal = boundaries ? boundarySentences(comparison, boundaries) : [];
   const ofRanks = answersByRank(comparison) ? generatedHeadline(comparison) : [];
-  if (comparison.hasDefaultMetrics) return [...ofGoal, ...ofRanks];
-  // The table of a ranked grid has a row for each variant, and no boundaries.
-  return ofRanks.length > 0 && boundaries?.lines.length !== 1 ? ofRanks : [...ofRanks, ...ofGoal];
+  return comparison.hasDefaultMetrics ? [...ofGoal, ...ofRanks] : [...ofRanks, ...ofGoal];
 }
 
 /** Why the comparison is not the one that was asked for. Empty if it is. */

@@ -1,6 +1,7 @@
 /** The findings of a result in a terminal: the key numbers, the losses over time, and the load. */
 
 import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
+import { isYearly } from '../findings/availability-finding.ts';
 import { largestBacklog } from '../findings/backlog.ts';
 import { wholePercent } from '../findings/cause-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
@@ -64,9 +65,9 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   const faults = byColumn(disturbances).map(({ length }) => (length > 0 ? '━' : ' '));
   const end = formatSeconds(endSeconds);
   // The share of a bin understates a harm that does not fill it.
-  const isResolved = lossy.some(
-    (bin, i) => lossy[i + 2]?.startSeconds - bin.endSeconds < 1.5 * (bin.endSeconds - bin.startSeconds),
-  );
+  const isResolved =
+    !isYearly(result) &&
+    lossy.some((bin, i) => lossy[i + 2]?.startSeconds - bin.endSeconds < 1.5 * (bin.endSeconds - bin.startSeconds));
   const scale =
     isResolved && lossy[0].of !== undefined ? paint('dim', ` max ${wholePercent(most < 0.995 ? most : 1)}`) : '';
   const axisTitle = runs.length > 1 ? `one run (seed ${seed})` : '';
