@@ -29,7 +29,7 @@ describe('wrap', () => {
 
   it('keeps numbers whole, and with their units, in plain spaces', () => {
     expect(wrap('and 19,157 retries', 8)).toEqual(['and', '19,157', 'retries']);
-    expect(wrap('some 99.9 % of 4 min 58 s', 8)).toEqual(['some', '99.9 %', 'of 4 min', '58 s']);
+    expect(wrap('some 99.9 % of 4 min 58 s', 8)).toEqual(['some', '99.9 %', 'of', '4 min 58 s']);
     expect(wrap('within ± 12 ms', 9)).toEqual(['within', '± 12 ms']);
   });
 

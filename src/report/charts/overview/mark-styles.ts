@@ -6,7 +6,7 @@ import type { MarkType } from './overview-layout.ts';
 const { loss, load, leader, down, degraded } = MEANING_COLOURS;
 
 /** The room for names left of the plot, in pixels. A phone has less. */
-export const GUTTER = 'clamp(0.2 * width, 104, 170)';
+export const GUTTER = 'clamp(0.2 * width, 112, 170)';
 
 export const byType = (values: Partial<Record<MarkType, string | number>>): { expr: string } => ({
   expr: `${JSON.stringify(values)}[datum.mark]`,

@@ -11,7 +11,7 @@ import { timeAxisOf } from './time-axis.ts';
 
 const TICKS_MAX = 10;
 /** A title of so many characters fits the narrowest gutter, although Vega's estimate says otherwise. */
-const TITLE_FITS = 13;
+const TITLE_FITS = 15;
 
 const pixels = (field: string) => ({ field, type: 'quantitative', scale: null, axis: null });
 const TEXT = { text: { field: 'text' }, y: pixels('middle') };
