@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { fivenines, folderWith, MAIN, PROJECT } from './fivenines.ts';
 
 const [, LOCK_LAB] = /```js\n(\/\/ lock-lab\.js\n.*?)```/s.exec(
-  readFileSync(join(PROJECT, 'docs/protocol-labs.md'), 'utf8'),
+  readFileSync(join(PROJECT, 'docs/teaching.md'), 'utf8'),
 ) as string[];
 const rule = (body: string): string => `export function mayGrant(server) {\n  ${body}\n}\n`;
 const RIGHT = rule('return !server.taken;');
