@@ -220,14 +220,26 @@ describe('the docs', () => {
     expect(replayed.status).toBe(1);
   });
 
-  it('show a property-based test in the README, with its shrunk failure and its fix', () => {
+  it('show a search for a goal in the README, with its output in comments', () => {
     const cwd = usersProject();
+    const [script] = blocks('README.md', 'js');
+    writeFileSync(join(cwd, 'size.js'), script);
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['size.js'], { cwd, encoding: 'utf8' });
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+    const comments = [...script.matchAll(/^console\.log.*?; \/\/ (.*)$/gm)].map(([, line]) => line);
+    expect(stdout.trim().split('\n')).toEqual(comments);
+  });
+
+  it('show a test of async code in the README, with its shrunk failure and its fix', () => {
+    const cwd = usersProject();
+    const files = Object.fromEntries(filesOf('README.md'));
+    writeFileSync(join(cwd, 'lock.test.js'), files['lock.test.js']);
     const test = (script: string) => {
-      writeFileSync(join(cwd, 'lock.test.js'), script);
+      writeFileSync(join(cwd, 'lock.js'), script);
       return spawnSync(process.execPath, ['--test', 'lock.test.js'], { cwd, encoding: 'utf8' });
     };
     const withoutIndents = (text: string): string => text.replace(/\s+/g, ' ');
-    const [script] = blocks('README.md', 'js');
+    const script = files['lock.js'];
     const broken = test(script);
     expect(withoutIndents(broken.stdout)).toContain(withoutIndents(blocks('README.md', 'console')[0]));
     expect(broken.status).toBe(1);
