@@ -1,5 +1,5 @@
 /** A command without a result of its own leaves no earlier one that looks current, and loses none. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { start, until } from './background.ts';
@@ -20,6 +20,7 @@ const FILES = {
 };
 const NODE = join(PROJECT, 'examples/maelstrom/broadcast.ts');
 const THROWS = '--plugin throws.mjs --set services.web.balancer=throws';
+const PICK = 'export const pick = (servers) => servers[0];';
 const VARY = '--vary services.web.serviceTime=10ms,20ms';
 
 const call = (command: string, cwd: string, page = false) => fivenines(command.split(' '), { cwd, page });
@@ -103,6 +104,39 @@ describe('the result of an earlier command', () => {
       true,
       before['result.json'],
     ]);
+    expect(call('run a.yaml --out o --runs 0', cwd).stderr).toContain('renamed it to result.partial.json');
+    expect(contentsOf(join(cwd, 'o'))).toMatchObject({
+      'result.previous.json': before['result.json'],
+      'result.partial.json': after['result.json'],
+    });
+    call('run a.yaml --out o', cwd);
+    expect(readdirSync(join(cwd, 'o')).filter((name) => name.endsWith('.json'))).toEqual(['result.json']);
+  });
+
+  it('is replaced by a file that ended before the interrupt', async () => {
+    const cwd = folderWith({ ...FILES, 'b.yaml': POOL.replace('runs: 2', 'runs: 1000000') });
+    call('run a.yaml --seed 1', cwd);
+    const endless = start('run a.yaml b.yaml --seed 7 --jobs 1 --no-page'.split(' '), cwd);
+    await until(() => existsSync(join(cwd, 'reports/b/runs.jsonl')));
+    endless.process.kill('SIGINT');
+    await endless.ended;
+    const { 'result.json': complete } = contentsOf(join(cwd, 'reports/a'));
+    call('run a.yaml --runs 0', cwd);
+    expect(contentsOf(join(cwd, 'reports/a'))['result.previous.json']).toBe(complete);
+  });
+
+  it('is kept if it is the ranking of a class', async () => {
+    const cwd = folderWith({ ...FILES, 'b.yaml': POOL, 'class/x.js': PICK, 'class/y.js': PICK });
+    const command = 'compare a.yaml b.yaml --algorithms class --out o';
+    call(command, cwd);
+    const ranking = readFileSync(join(cwd, 'o/ranking.csv'), 'utf8');
+    const endless = start(`${command} --runs 100000 --jobs 1`.split(' '), cwd);
+    await until(() => !existsSync(join(cwd, 'o/ranking.csv')));
+    endless.process.kill('SIGKILL');
+    await endless.ended;
+    expect(contentsOf(join(cwd, 'o'))).toEqual({ 'ranking.previous.csv': ranking });
+    call(command, cwd);
+    expect(contentsOf(join(cwd, 'o'))).toEqual({ 'ranking.csv': ranking });
   });
 
   it('is renamed by a merge that lacks a shard', () => {

@@ -15,22 +15,28 @@ export const previousName = (file: string): string => file.replace(/\.\w+$/, '.p
 
 export const hasResult = (folder: string, [result]: ResultFiles): boolean => existsSync(join(folder, result));
 
-function removePrevious(folder: string, files: ResultFiles): void {
+const partialName = (file: string): string => file.replace(/\.\w+$/, '.partial$&');
+
+/** The result goes last, so that a kill in between leaves nothing that the next command would overlook. */
+const pathsOf = (folder: string, files: ResultFiles): string[] => files.map((name) => join(folder, name)).reverse();
+
+function removeRenamed(folder: string, files: ResultFiles, rename: (file: string) => string): void {
+  if (!existsSync(join(folder, rename(files[0])))) return;
   checkGuards(join(folder, files[0]));
-  for (const name of files) rmSync(join(folder, previousName(name)), { force: true });
+  for (const file of pathsOf(folder, files)) rmSync(rename(file), { force: true });
 }
 
-/** Returns whether there was a result. Without one, a page in the folder is not known to belong to it, and stays. */
-export function setResultAside(folder: string, files: ResultFiles): boolean {
-  if (!hasResult(folder, files)) return false;
-  removePrevious(folder, files);
-  // The result goes last, so that a kill in between leaves nothing that the next command would overlook.
-  for (const file of files.map((name) => join(folder, name)).reverse())
-    if (existsSync(file)) renameFile(file, previousName(file));
-  return true;
+/** Returns the new name of the result, if there was one. Without one, a page in the folder is not known to belong to it, and stays. */
+export function setResultAside(folder: string, files: ResultFiles): string | undefined {
+  if (!hasResult(folder, files)) return undefined;
+  // A command that ends removes the previous result. If that is still there, the current one is from an interrupted command.
+  const rename = existsSync(join(folder, previousName(files[0]))) ? partialName : previousName;
+  removeRenamed(folder, files, rename);
+  for (const file of pathsOf(folder, files)) if (existsSync(file)) renameFile(file, rename(file));
+  return rename(files[0]);
 }
 
-/** Removes the previous result if the folder has a new one. */
+/** Removes the earlier results if the folder has a new one, which must be complete. */
 export function dropReplacedResult(folder: string, files: ResultFiles): void {
-  if (hasResult(folder, files) && existsSync(join(folder, previousName(files[0])))) removePrevious(folder, files);
+  if (hasResult(folder, files)) for (const rename of [previousName, partialName]) removeRenamed(folder, files, rename);
 }

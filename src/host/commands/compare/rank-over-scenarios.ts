@@ -1,10 +1,10 @@
 /** `compare A B --algorithms FOLDER`: a comparison for each scenario, and one ranking of the submissions over all of them. */
 
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { metricInfo } from '../../../engine/measure/metric-info.ts';
 import { classRankingToCsv } from '../../../report/text/class-ranking.ts';
 import { type ClassScenario, rankClass } from '../../../simulation/compare/class-ranking.ts';
+import { dropReplacedResult, setResultAside } from '../../files/previous-results.ts';
 import { writeFileWhole } from '../../files/write-file.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { EarlyReports } from '../parts/early-reports.ts';
@@ -12,7 +12,7 @@ import { EXIT, type ExitCode, explainFailure } from '../parts/exit.ts';
 import { announceMethod } from '../parts/method-option.ts';
 import { labelFiles } from '../parts/output-folders.ts';
 import { trackProgress } from '../parts/progress.ts';
-import { holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
+import { completeResult, holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
 import { warnOfUnusedInput } from '../parts/unused-input.ts';
 import type { CompareArguments } from './compare-arguments.ts';
 import type { CompareCaller } from './compare-output.ts';
@@ -20,6 +20,8 @@ import { conclude, writeFiles } from './conclude-comparison.ts';
 import type { HandInVariants } from './hand-ins.ts';
 import { type ComparisonPlan, loadCode, planComparison } from './plan-comparison.ts';
 import { type CompareCall, runVariants } from './run-variants.ts';
+
+const RANKING_FILE = 'ranking.csv';
 
 const messages = {
   needsAlgorithms: 'compare takes one scenario, unless --algorithms ranks a class over several',
@@ -74,9 +76,9 @@ export async function rankOverScenarios(
   const folders = labels.map((label) => join(out, label));
   const release = await holdResultFolders('compare', args.report ? folders : [], signal);
   try {
-    const file = args.report ? join(out, 'ranking.csv') : undefined;
+    const file = args.report ? join(out, RANKING_FILE) : undefined;
     // The ranking of an earlier command would not match the new comparisons.
-    if (file !== undefined) rmSync(file, { force: true });
+    if (file !== undefined) setResultAside(out, [RANKING_FILE]);
     const done = [];
     for (const [i, plan] of plans.entries()) {
       const label = labels[i];
@@ -94,10 +96,12 @@ export async function rankOverScenarios(
         progress,
       });
       if (ran.exitCode !== EXIT.ok && !EXIT_ORDER.includes(ran.exitCode)) return ran.exitCode;
+      if (args.report && !signal.aborted) completeResult('compare', folder);
       done.push(ran);
     }
     const ranking = rankClass(done);
     if (file !== undefined) writeFileWhole(file, classRankingToCsv(ranking));
+    if (file !== undefined && !signal.aborted) dropReplacedResult(out, [RANKING_FILE]);
     await caller.onAnswer({ kind: 'class ranking', ranking }, file);
     const codes = done.map(({ exitCode }) => exitCode);
     return EXIT_ORDER.find((code) => codes.includes(code)) ?? EXIT.ok;

@@ -1,13 +1,7 @@
 /** Where the commands with a verdict write their results, and what becomes of an earlier result there. */
 import { join } from 'node:path';
 import { lockFolder } from '../../files/folder-lock.ts';
-import {
-  dropReplacedResult,
-  hasResult,
-  previousName,
-  type ResultFiles,
-  setResultAside,
-} from '../../files/previous-results.ts';
+import { dropReplacedResult, hasResult, type ResultFiles, setResultAside } from '../../files/previous-results.ts';
 import { sayAside } from '../../process/line-aside.ts';
 import { commandLine } from './command-line.ts';
 import { EXIT, explainFailure } from './exit.ts';
@@ -35,7 +29,7 @@ const OUTPUTS = {
   grade: { usualFolder: (label) => join('reports', 'grades', label), results: [['verdicts.csv']] },
   maelstrom: {
     usualFolder: (workload) => join('reports', `maelstrom-${workload}`),
-    results: [['results.json', 'index.html']],
+    results: [['results.json', 'index.html', 'operations.jsonl', 'nodes.log', 'history.jsonl', 'isolation.html']],
   },
 } as const satisfies Record<string, CommandOutput>;
 
@@ -66,12 +60,13 @@ export async function holdResultFolders(
   const release = await holdFolders(folders, signal);
   const all = folders.flatMap((folder) => OUTPUTS[command].results.map((files) => ({ folder, files })));
   try {
-    const earlier = all.filter(({ folder, files }) => setResultAside(folder, files));
+    const earlier = all.map((each) => ({ ...each, renamed: setResultAside(each.folder, each.files) }));
     return () => {
       try {
         // A partial result does not replace a complete one.
-        if (!signal.aborted) for (const { folder, files } of all) dropReplacedResult(folder, files);
-        for (const { folder, files } of earlier) if (!hasResult(folder, files)) sayRenamed(folder, files);
+        if (!signal.aborted) for (const folder of folders) completeResult(command, folder);
+        for (const { folder, files, renamed } of earlier)
+          if (!hasResult(folder, files)) sayRenamed(folder, files, renamed);
       } finally {
         release();
       }
@@ -82,8 +77,15 @@ export async function holdResultFolders(
   }
 }
 
-const sayRenamed = (folder: string, [result]: ResultFiles): void =>
-  sayAside(`${join(folder, result)} was the result of an earlier command: renamed it to ${previousName(result)}`);
+/** A command with several folders calls this after each, so that a later interrupt does not make that result count as partial. */
+export function completeResult(command: JudgingCommand, folder: string): void {
+  for (const files of OUTPUTS[command].results) dropReplacedResult(folder, files);
+}
+
+function sayRenamed(folder: string, [result]: ResultFiles, renamed: string | undefined): void {
+  if (renamed !== undefined)
+    sayAside(`${join(folder, result)} was the result of an earlier command: renamed it to ${renamed}`);
+}
 
 /** What a command line says about its output, however wrong the rest of it is. */
 export interface OutputArguments {
@@ -125,7 +127,7 @@ async function setAsideIntended(command: JudgingCommand, args: OutputArguments):
     // The result in a locked folder belongs to the process that holds it.
     if (!lock.ok) continue;
     try {
-      for (const files of earlier) if (setResultAside(folder, files)) sayRenamed(folder, files);
+      for (const files of earlier) sayRenamed(folder, files, setResultAside(folder, files));
     } finally {
       lock.release();
     }

@@ -5,7 +5,7 @@ import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { CommandCaller } from '../parts/caller.ts';
 import { EXIT, type ExitCode } from '../parts/exit.ts';
 import { openQueue } from '../parts/queueing.ts';
-import { holdResultFolders } from '../parts/result-folders.ts';
+import { completeResult, holdResultFolders } from '../parts/result-folders.ts';
 import type { MadeRuns } from './make-runs.ts';
 import { type Job, planJobs } from './plan-jobs.ts';
 import { type RunArguments, readRunRequest } from './run-arguments.ts';
@@ -41,6 +41,7 @@ export async function runFiles(args: RunArguments, caller: RunCaller): Promise<{
       if (i > 0 && signal.aborted) break;
       const outcome = await runJob({ ...job, signal }, connection, request.seconds);
       if (outcome.result !== undefined) results.push(outcome.result);
+      if (args.report && !signal.aborted) completeResult('run', job.folder);
       exit = worse(exit, outcome.exit);
     }
   } finally {
