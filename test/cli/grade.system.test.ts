@@ -1,10 +1,21 @@
 /** `fivenines grade`, on a teacher's lab from the manual and on a shipped one. */
+
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, it } from 'vitest';
+import { start, until } from './background.ts';
 import { fivenines, folderWith, MAIN, PROJECT } from './fivenines.ts';
 
 const [, LOCK_LAB] = /```js\n(\/\/ lock-lab\.js\n.*?)```/s.exec(
@@ -32,6 +43,77 @@ const verdicts = (cwd: string): Record<string, string>[] =>
   Papa.parse<Record<string, string>>(readFileSync(join(cwd, 'reports/grades/lock-lab/verdicts.csv'), 'utf8').trim(), {
     header: true,
   }).data;
+
+const OUT = 'reports/grades/lock-lab';
+const marks = (cwd: string): string[] => verdicts(cwd).map(({ name, verdict }) => `${name} ${verdict}`);
+const written = (cwd: string, ending: string): string[] =>
+  readdirSync(join(cwd, OUT))
+    .filter((name) => name.endsWith(ending))
+    .sort();
+const read = (cwd: string, name: string): string => readFileSync(join(cwd, OUT, name), 'utf8');
+/** A rule that tells when it runs. */
+const audible = (name: string, text = RIGHT): string => `console.log('ran ${name}');\n${text}`;
+const ran = (stderr: string): string[] => [...new Set(stderr.match(/(?<=ran )\w+/g))].sort();
+
+describe('the table of a class', () => {
+  it('survives a kill, and a late submission costs only its own runs', async () => {
+    const slow = audible('c', rule('for (;;);'));
+    const cwd = project({ 'class/a.js': audible('a'), 'class/b.js': audible('b', WRONG), 'class/c.js': slow });
+    const killed = start('grade lock-lab.js class --runs 50 --jobs 1'.split(' '), cwd);
+    await until(() => existsSync(join(cwd, OUT, 'grades.jsonl')) && /"broken".*\n/.test(read(cwd, 'grades.jsonl')));
+    killed.process.kill('SIGKILL');
+    await killed.ended;
+    expect(ran(grade(cwd, 'class').stderr)).toEqual(['c']);
+    writeFileSync(join(cwd, 'class/d.js'), audible('d'));
+    expect(ran(grade(cwd, 'class').stderr)).toEqual(['d']);
+    expect(marks(cwd)).toEqual(['a.js passed', 'b.js broken', 'c.js failed', 'd.js passed']);
+    expect([written(cwd, '.csv'), written(cwd, '.html')]).toEqual([['verdicts.csv'], ['b.html']]);
+  });
+
+  it('reuses no verdict after a change of the file, the seed, the runs or the lab', () => {
+    const cwd = project({ 'class/a.js': audible('a') });
+    grade(cwd, 'class');
+    writeFileSync(join(cwd, 'class/a.js'), audible('a', WRONG));
+    for (const flags of [[], ['--seed', '2'], ['--runs', '60']])
+      expect(ran(grade(cwd, 'class', ...flags).stderr)).toEqual(['a']);
+    writeFileSync(join(cwd, 'lock-lab.js'), LOCK_LAB.replace('<= 1', '>= 0'));
+    expect(grade(cwd, 'class').status).toBe(0);
+  });
+
+  it('keeps its rows and names when one file is graded, and when its folder is renamed', () => {
+    const cwd = project({ 'class/ada/mine.js': WRONG, 'class/bob/mine.js': WRONG, 'class/cy/notes.txt': '' });
+    grade(cwd, 'class');
+    for (const name of ['ada', 'cy']) {
+      writeFileSync(join(cwd, `class/${name}/mine.js`), RIGHT);
+      expect(grade(cwd, `./class/${name}/mine.js`).status).toBe(0);
+    }
+    const expected = [['ada passed', 'bob broken', 'cy passed'], ['bob.html']];
+    expect([marks(cwd), written(cwd, '.html')]).toEqual(expected);
+    renameSync(join(cwd, 'class'), join(cwd, 'autumn'));
+    grade(cwd, 'autumn');
+    expect([marks(cwd), written(cwd, '.html')]).toEqual(expected);
+  });
+
+  it.each([
+    ['another seed', ['--seed', '2'], () => {}],
+    ['no journal, as in 0.6.0', [], (cwd: string) => rmSync(join(cwd, OUT, 'grades.jsonl'))],
+  ])('is kept as a copy if one file is graded with %s', (_, flags, prepare) => {
+    const cwd = project({ 'class/a.js': RIGHT, 'class/b.js': WRONG });
+    grade(cwd, 'class');
+    const table = read(cwd, 'verdicts.csv');
+    prepare(cwd);
+    expect(grade(cwd, 'class/a.js', ...flags).stderr).toContain('verdicts-1.csv');
+    expect([marks(cwd), read(cwd, 'verdicts-1.csv')]).toEqual([['a.js passed'], table]);
+  });
+
+  it('gives each student a page, in any script and over several commands', () => {
+    const names = ['Иван', '王伟', 'José A', 'jose-a', 'अनु'];
+    const cwd = project(Object.fromEntries(names.map((name) => [`${name}.js`, WRONG])));
+    for (const name of names) grade(cwd, `${name}.js`);
+    for (const [i, page] of ['Иван', '王伟', 'jose-a', 'jose-a-2', 'अनु'].entries())
+      expect(read(cwd, `${page}.html`)).toContain(`a counterexample of ${names[i]}.js`);
+  });
+});
 
 describe('fivenines grade', () => {
   it('prints the counterexample of one file, and removes its page once the file passes', () => {

@@ -1,11 +1,15 @@
 /** `fivenines grade LAB FILES`: the verdict of a protocol lab on students' rules, as its page gives it. */
+
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { exportsName } from '../../algorithms/one-function/source.ts';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
+import { ClassTable } from '../../host/campaigns/grade/class-table.ts';
+import { GradeJournal } from '../../host/campaigns/grade/grade-journal.ts';
 import { type Grade, gradeSolutions } from '../../host/campaigns/grade/grade-solutions.ts';
+import { currentBuild } from '../../host/commands/parts/command-line.ts';
 import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
 import {
   type ArgumentsOf,
@@ -21,9 +25,11 @@ import { findSolutions, type Solution } from '../../host/files/find-solutions.ts
 import { explain } from '../../host/files/input.ts';
 import { loopLimitSeconds } from '../../host/plugins/endless-loop.ts';
 import { loadLab, SHIPPED_LABS } from '../../host/plugins/load-lab.ts';
+import { sayAside } from '../../host/process/line-aside.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import { DEFAULT_LAB_RUNS, type ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
-import { describeClass, describeOne, withPages, writeGrades } from '../grade/report-grades.ts';
+import { describeClass, describeOne } from '../grade/report-grades.ts';
+import { updateTable } from '../grade/update-table.ts';
 import { interruptSignal } from '../interrupt.ts';
 import { createStatusLine } from '../terminal.ts';
 
@@ -33,7 +39,7 @@ const OPTIONS = {
   runs: { string: true, describe: 'Number of runs that a rule must survive [from the lab]' },
   seed: { string: true, describe: "Seed from which all runs are generated [1, as in the lab's page]" },
   jobs: { string: true, describe: 'Number of files that are judged at once; does not affect the verdicts [all cores]' },
-  out: { string: true, describe: 'Output folder [reports/grades/<lab>]' },
+  out: { string: true, describe: 'Output folder, with the table of one class [reports/grades/<lab>]' },
 } as const;
 
 type GradeArguments = ArgumentsOf<typeof OPTIONS> & { lab: string; solutions: string[] };
@@ -67,14 +73,12 @@ function solutionsAt(path: string, { rule }: ProtocolLab): Solution[] {
   }
 }
 
-/** Files of one name, such as `ada/mine.js` and `bob/mine.js`, are named by their paths. */
 function readSolutions(paths: readonly string[], lab: ProtocolLab): Solution[] {
   const all = [
     ...new Map(paths.flatMap((path) => solutionsAt(path, lab)).map((each) => [resolve(each.path), each])).values(),
   ];
   if (all.length === 0) throw new UsageError(`${replaceHidden(paths.join(', '))} has no .js or .ts file`);
-  const isShared = (name: string): boolean => all.filter((each) => each.name === name).length > 1;
-  return all.map((each) => (isShared(each.name) ? { ...each, name: replaceHidden(each.path) } : each));
+  return all;
 }
 
 function exitCodeOf(grades: readonly (Grade | undefined)[]): ExitCode {
@@ -101,24 +105,41 @@ function readOptions(args: GradeArguments) {
 }
 
 async function grade(args: GradeArguments): Promise<void> {
-  const { runs: given, seed, jobs, folder } = readOptions(args);
-  const { lab } = await loadLab(args.lab);
-  const runs = given ?? lab.runs ?? DEFAULT_LAB_RUNS;
-  const solutions = readSolutions(args.solutions, lab);
+  const { runs: wanted, seed, jobs, folder } = readOptions(args);
+  const { lab, file: labFile } = await loadLab(args.lab);
+  const runs = wanted ?? lab.runs ?? DEFAULT_LAB_RUNS;
+  const given = readSolutions(args.solutions, lab);
   const signal = interruptSignal();
   const release = await holdResultFolders('grade', [folder], signal);
   const line = createStatusLine();
   const onProgress = (finished: number, made: number): void =>
-    line.update(`${finished} of ${solutions.length} judged · ${formatCount(made)} runs in progress`);
+    line.update(`${finished} of ${given.length} judged · ${formatCount(made)} runs in progress`);
   try {
-    const grading = { lab: args.lab, loaded: lab, seed, runs, jobs, signal, onProgress };
-    const grades = await gradeSolutions(solutions, grading).finally(() => line.end());
-    const all = withPages(solutions, grades, folder);
-    await writeGrades(all, folder);
-    const isOneFile = all.length === 1 && all[0].path === args.solutions[0];
+    const journal = new GradeJournal(folder, { labFile, seed, runs, build: currentBuild() });
+    const table = new ClassTable(folder, journal.settings, journal.updates);
+    const named = table.withStudentNames(given, (path) =>
+      findSolutions(path, (text) => exportsName(text, lab.rule.name)),
+    );
+    const isOneFile = given.length === 1 && given[0].path === args.solutions[0];
+    // A student who repeats the command wants to see what the rule prints.
+    const resume = !isOneFile;
+    const known = resume ? named.filter((each) => journal.find(each)).length : 0;
+    if (known > 0) sayAside(`${journal.file} has the verdicts on ${known} of ${named.length} files`);
+    const grading = { lab: args.lab, loaded: lab, seed, runs, jobs, journal, resume, signal, onProgress };
+    const grades = await gradeSolutions(named, grading).finally(() => line.end());
+    const solutions = named.map((each, i) => ({ ...each, key: grades[i]?.key }));
+    const all = await updateTable({
+      folder,
+      journal,
+      table,
+      paths: args.solutions,
+      solutions,
+      isInterrupted: signal.aborted,
+    });
+    if (signal.aborted) sayAside('interrupted; repeat the command to continue');
     const lines = isOneFile ? describeOne(all[0]) : describeClass(all, lab, folder);
     process.stdout.write(`${lines.map((text) => replaceHidden(text)).join('\n')}\n`);
-    process.exitCode = exitCodeOf(grades);
+    process.exitCode = exitCodeOf(all.map((each) => each.grade));
   } catch (error) {
     throw explainFailure(error, folder);
   } finally {

@@ -1,7 +1,6 @@
 /** What `fivenines grade` writes and prints: a page for each counterexample, and the table of verdicts. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { nameOfAlgorithm } from '../../algorithms/one-function/source.ts';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 import type { Grade } from '../../host/campaigns/grade/grade-solutions.ts';
 import type { Solution } from '../../host/files/find-solutions.ts';
@@ -23,23 +22,8 @@ const REASON_WIDTH = 110;
 export interface GradedSolution extends Solution {
   /** Undefined after an interrupt. */
   readonly grade: Grade | undefined;
-  /** Where its counterexample goes. */
-  readonly page: string;
-}
-
-export function withPages(
-  solutions: readonly Solution[],
-  grades: readonly (Grade | undefined)[],
-  folder: string,
-): GradedSolution[] {
-  const used = new Set<string>();
-  return solutions.map((solution, i) => {
-    const own = nameOfAlgorithm(solution.name.replace(/\.m?[jt]s$/i, ''));
-    let stem = own;
-    for (let n = 2; used.has(stem); n++) stem = `${own}-${n}`;
-    used.add(stem);
-    return { ...solution, grade: grades[i], page: join(folder, `${stem}.html`) };
-  });
+  /** Where its counterexample goes. Undefined if no page is written. */
+  readonly page: string | undefined;
 }
 
 const verdictOf = (grade: Grade | undefined): string => grade?.verdict ?? 'not judged';
@@ -48,14 +32,18 @@ const reasonOf = (grade: Grade | undefined): string =>
   grade === undefined ? '' : grade.verdict === 'failed' ? grade.reason : describeVerdict(grade);
 
 /** The page of an earlier version of a rule is removed, so that it cannot contradict the verdict. */
-export async function writeGrades(all: readonly GradedSolution[], folder: string): Promise<void> {
+export async function writePages(all: readonly GradedSolution[]): Promise<void> {
   const script = readBuilt('walkthrough-page.js');
   for (const { name, grade, page } of all) {
+    if (page === undefined) continue;
     if (grade?.verdict === 'broken') {
       const origin = `a counterexample of ${name}`;
       writeFileWhole(page, await renderWalkthrough(grade.walkthrough, { version: packageVersion(), origin, script }));
     } else if (grade !== undefined) rmSync(page, { force: true });
   }
+}
+
+export function verdictsToCsv(all: readonly GradedSolution[]): string {
   const rows = all.map(({ name, path, grade, page }) => {
     const { runs = null, seed = null } = grade === undefined || grade.verdict === 'failed' ? {} : grade.report;
     const isBroken = grade?.verdict === 'broken';
@@ -63,14 +51,14 @@ export async function writeGrades(all: readonly GradedSolution[], folder: string
       name,
       file: replaceHidden(path),
       verdict: verdictOf(grade),
-      property: isBroken ? grade.walkthrough.property : null,
+      property: isBroken ? replaceHidden(grade.walkthrough.property) : null,
       runs,
       seed,
       reason: plain(reasonOf(grade), Number.POSITIVE_INFINITY),
-      page: isBroken ? page : null,
+      page: isBroken ? (page ?? null) : null,
     };
   });
-  writeFileWhole(join(folder, VERDICTS_FILE), chartToCsv({ columns: COLUMNS, rows }));
+  return chartToCsv({ columns: COLUMNS, rows });
 }
 
 /** For a student: the verdict with its whole counterexample. */
@@ -80,14 +68,21 @@ export function describeOne({ name, grade, page }: GradedSolution): string[] {
   const { report } = grade;
   if (report.verdict === 'passed') return [head, `${describeEffort(report)} ${NO_PROOF}`];
   if (report.verdict === 'inconclusive') return [head, describeEffort(report)];
-  return [head, '', ...describeTrace(report.counterexample), '', describeFinding(report), `Step through it: ${page}`];
+  return [
+    head,
+    '',
+    ...describeTrace(report.counterexample),
+    '',
+    describeFinding(report),
+    ...(page === undefined ? [] : [`Step through it: ${page}`]),
+  ];
 }
 
 /** For a teacher. */
 export function describeClass(all: readonly GradedSolution[], lab: ProtocolLab, folder: string): string[] {
   const rows = all.map(({ name, grade }) => [plain(name), verdictOf(grade), plain(reasonOf(grade), REASON_WIDTH)]);
   const passed = all.filter(({ grade }) => grade?.verdict === 'passed').length;
-  const hasPages = all.some(({ grade }) => grade?.verdict === 'broken');
+  const hasPages = all.some(({ grade, page }) => grade?.verdict === 'broken' && page !== undefined);
   return [
     `${lab.title} ${passed} of ${all.length} passed.`,
     '',

@@ -1,4 +1,5 @@
 /** Judges the rules of a class. Each has a thread of its own, so whatever goes wrong there is that student's failure. */
+
 import { resolve } from 'node:path';
 import type { RuleVerdict } from '../../../search/protocols/lab/judge-rule.ts';
 import { wantedRule } from '../../../search/protocols/lab/messages.ts';
@@ -10,6 +11,7 @@ import { compileOneFunction, OneFunctionError } from '../../plugins/one-function
 import { pluginFrames, shortPath } from '../../plugins/plugin-frames.ts';
 import { OutOfMemory } from '../../process/memory.ts';
 import { openWorkerPool, type TaskInFlight } from '../threads/worker-pool.ts';
+import type { GradeJournal, StoredGrade } from './grade-journal.ts';
 import type { GradeTask } from './grade-worker.ts';
 
 const WORKER = new URL('./grade-worker.js', import.meta.url);
@@ -29,6 +31,9 @@ export type Grade =
 export interface Grading extends Omit<GradeTask, 'file'> {
   /** What `lab` names. */
   readonly loaded: ProtocolLab;
+  readonly journal: GradeJournal;
+  /** Whether the journal's verdicts count. New ones are added to it in any case. */
+  readonly resume: boolean;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** `runs`: those that the searches in progress have made. */
@@ -108,9 +113,29 @@ async function grade(solution: Solution, grading: Grading, searches: Set<Watched
   }
 }
 
+async function gradeAndStore(
+  solution: Solution,
+  grading: Grading,
+  searches: Set<Watched>,
+): Promise<StoredGrade | undefined> {
+  const { journal, resume, signal } = grading;
+  const known = resume ? journal.find(solution) : undefined;
+  if (known !== undefined || signal.aborted) return known;
+  const key = journal.keyOf(solution);
+  const judged = await grade(solution, grading, searches);
+  if (judged === undefined) return undefined;
+  // If the file has changed meanwhile, the thread may have read either version.
+  return key === journal.keyOf(solution)
+    ? journal.add(solution, key, judged)
+    : gradeAndStore(solution, grading, searches);
+}
+
 /** By solution. After an interrupt, those that were not judged are undefined. */
-export async function gradeSolutions(solutions: readonly Solution[], grading: Grading): Promise<(Grade | undefined)[]> {
-  const grades = solutions.map((): Grade | undefined => undefined);
+export async function gradeSolutions(
+  solutions: readonly Solution[],
+  grading: Grading,
+): Promise<(StoredGrade | undefined)[]> {
+  const grades = solutions.map((): StoredGrade | undefined => undefined);
   const searches = new Set<Watched>();
   const waiting = [...solutions.keys()];
   const watchdog = watchSearches(searches, () => {
@@ -118,8 +143,8 @@ export async function gradeSolutions(solutions: readonly Solution[], grading: Gr
     grading.onProgress(grades.filter(Boolean).length, runs);
   });
   const work = async (): Promise<void> => {
-    for (let next = waiting.shift(); next !== undefined && !grading.signal.aborted; next = waiting.shift())
-      grades[next] = await grade(solutions[next], grading, searches);
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift())
+      grades[next] = await gradeAndStore(solutions[next], grading, searches);
   };
   try {
     await Promise.all(Array.from({ length: Math.min(grading.jobs, solutions.length) }, work));

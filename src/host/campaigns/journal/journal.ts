@@ -20,7 +20,7 @@ import { type Build, describeBuild, isSameBuild, type StoredBuild } from '../../
 const FORMAT = 4;
 
 export interface JournalHeader extends StoredBuild {
-  readonly fivenines: 'runs' | 'samples' | 'causes' | 'remedies' | 'compare' | 'hunt' | 'go test';
+  readonly fivenines: 'runs' | 'samples' | 'causes' | 'remedies' | 'compare' | 'hunt' | 'go test' | 'grade';
   /** Number of the format; absent in the oldest one. */
   readonly journal?: number;
   /** What else the command says of itself. */
