@@ -1,4 +1,4 @@
-/** The pages of docs/reference/: one per topic of `fivenines list`, one each for the command line and the library, and an index. */
+/** The pages of docs/reference/: one per topic of `fivenines list`, those on the command line, the library and exact rules, and an index. */
 import '../../dist/service-kinds/registry.js';
 
 import { describeValues } from '../../dist/cli/format-list.js';
@@ -8,6 +8,7 @@ import { commandsPage } from './commands-page.mjs';
 import { commonKeysPage } from './common-keys-page.mjs';
 import { EXAMPLES } from './examples.mjs';
 import { explainTerms } from './explain-terms.mjs';
+import { longRunsPage } from './long-runs-page.mjs';
 import { choicesLast, code, detailSections, fence, page, sentence, slug, table, text } from './markdown.mjs';
 
 const link = (topic) => `[${code(topic)}](${topic}.md)`;
@@ -177,9 +178,39 @@ const INTRODUCTION = [
     'algorithm, fault and metric. [Scenarios](../scenarios.md) explains how to write and run one.',
   'In a key path, `<name>` stands for a name that you choose and `<index>` for a position in a list. `--set` takes the same ' +
     'paths. The parentheses after a default name the product or paper that it is taken from, or the reason for it.',
-  'An unknown key or name is an error, reported with its position and the key or name that it probably stands for. For completion and checks in ' +
-    'an editor, save the JSON Schema with `fivenines schema > scenario.schema.json`.',
+  'An unknown key or name is an error, reported with its position and the key or name that it probably stands for. ' +
+    'An editor can [complete and check the keys](../scenarios.md#completion-in-an-editor) too.',
 ];
+
+/** The pages that have only the sections of their file in `details/`: the title, the contents, and the page of the manual that introduces them. */
+const RULE_PAGES = {
+  reports: [
+    'Reports',
+    'The exact rules behind the answer, the causes, the pictures and the intervals of `run`.',
+    '[Reading the report](../report.md)',
+  ],
+  comparisons: [
+    'Comparisons',
+    'The exact rules by which `compare` ranks variants, searches for a goal and finds remedies.',
+    '[Comparing](../comparing.md)',
+  ],
+  definitions: [
+    'Protocol definitions',
+    'The exact rules for the nodes of a protocol definition, and for its checks, explorations and runs.',
+    '[Define a protocol](../own-protocols.md)',
+  ],
+  contracts: [
+    'Contracts of plug-ins',
+    'What a balancer, a request policy, a fault or a kind of service gets and can declare.',
+    '[Plug-ins](../plugins.md)',
+  ],
+};
+
+const rulePages = () =>
+  Object.entries(RULE_PAGES).map(([name, [title, contents, manual]]) => [
+    `${name}.md`,
+    page(title, [`${contents} Start with ${manual}; see also the [index](index.md).`], detailSections(name)),
+  ]);
 
 const indexPage = (groups) =>
   page('Reference', INTRODUCTION, [
@@ -191,6 +222,19 @@ const indexPage = (groups) =>
     [
       'Common keys',
       '[Common keys](common-keys.md) shows how each kind of service says its size, the time of a request, its queue limit and its errors, and what `none` turns off.',
+    ],
+    [
+      'Exact rules',
+      table(
+        ['Page', 'Contents'],
+        [
+          [
+            '[Long runs](long-runs.md)',
+            'Which settings rule out skipped time, extrapolation or the estimate by incidents.',
+          ],
+          ...Object.entries(RULE_PAGES).map(([name, [title, contents]]) => [`[${title}](${name}.md)`, contents]),
+        ],
+      ),
     ],
     ...groups.map(({ title, topics }) => [
       title,
@@ -218,6 +262,8 @@ export async function referencePages() {
     'commands.md': await commandsPage(),
     'library.md': libraryPage(),
     'common-keys.md': commonKeysPage(),
+    'long-runs.md': longRunsPage(),
+    ...Object.fromEntries(rulePages()),
     ...Object.fromEntries(
       groups.flatMap((group) => group.topics.map((topic) => [`${topic}.md`, topicPage(topic, group)])),
     ),

@@ -29,7 +29,7 @@ interface Setting {
   readonly service: string | undefined;
 }
 
-function settingsOf(scenario: Scenario): Setting[] {
+export function settingsOf(scenario: Scenario): Setting[] {
   const all: Setting[] = [];
   const add = (table: DeclaredSettings, spec: object, name: string, service?: string): void => {
     for (const [key, declaration] of table) {
