@@ -70,6 +70,13 @@ describe('docs/scenarios.md', () => {
   });
 });
 
+describe('docs/systems.md', () => {
+  it.each(linesOf('systems', /^cross-/))('%s', (line) => {
+    const topology = { regions: { us: { zones: ['a', 'b'] }, eu: { zones: ['c'] } }, links: parse(line) };
+    expect(problemsOf({ topology, services: { web: WEB }, clients: { users: USERS } })).toEqual([]);
+  });
+});
+
 describe('docs/consensus.md', () => {
   it.each(linesOf('consensus', /^(?!consensus|phase)\w+: /))('%s', (line) => {
     const store = { kind: 'replicated-store', consensus: 'raft', options: parse(line) };

@@ -46,7 +46,7 @@ export const longRunsPage = () =>
     [
       [
         'What each setting allows',
-        'A scenario can use a shortcut only if none of its parts says *no*. *Between faults* means that no time is skipped while that fault is active. ' +
+        'A scenario can use a shortcut only if none of its parts says *no*, and even then [some time is simulated in full](#time-that-is-simulated-in-full). *Between faults* means that no time is skipped while that fault is active. ' +
           '*Full load* means that the samples which involve that part cannot have [a reduced load](#reduced-load), so their time grows with the request rate.',
         'The cells are computed from the declarations that the simulator itself reads, for a year of a small, busy system with that part. ' +
           'Algorithms have their default options, and faults those of their [examples](faults.md). What rules out a shortcut for a client of a store also does so for ' +
