@@ -30,7 +30,7 @@ export function chooseValue(promises, ownValue) {
   properties: {
     validity: 'Only values of clients are proposed',
     agreement: 'At most one value is chosen',
-    'succeeds-after-healing': 'A new call gets an answer after the faults end',
+    'succeeds-after-healing': 'A client gets an answer after the faults end',
   },
   hints: [
     'Look at the last call of your rule in the counterexample. One of the promises reported the chosen value. How does its vote differ from the others?',

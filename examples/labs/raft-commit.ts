@@ -43,7 +43,7 @@ export default defineLab<RaftRules['isCommitted']>({
   title: 'When is an entry committed?',
   description:
     'A Raft leader copies its log to the other servers, and answers a client once the entry is committed: from then on, every later leader must have it. ' +
-    'A candidate needs the votes of a majority of the 3 to 5 servers, and a server refuses a log whose last entry is from an older term than its own, or from the same term and shorter. A log is shown as the terms of its entries. ' +
+    'A candidate needs the votes of a majority of the 3 to 5 servers, and a server refuses a log whose last entry is from an older term than its own, or from the same term and shorter. ' +
     'Your rule decides whether the leader commits an entry, and with it all earlier ones, while messages are late or lost and one server may crash for good.',
   // No commit rule can break the properties of votes, so this lab leaves them out.
   system: (isCommitted) => ({
@@ -51,8 +51,8 @@ export default defineLab<RaftRules['isCommitted']>({
     always: { 'leader-completeness': leaderCompleteness, 'no-rival': noRival },
   }),
   rule: { name: 'isCommitted', parameters: ['entry', 'leader'], returns: [true, false] },
-  starter: `// Return true to commit this entry and all before it,
-// or false to wait.
+  starter: `// Return true to commit this entry and
+// all before it, or false to wait.
 export function isCommitted(entry, leader) {
   let copies = 1; // the leader's own
   for (const index of leader.matchIndex) {
@@ -76,6 +76,7 @@ export function isCommitted(entry, leader) {
     'leader-elected': 'A leader is elected after the faults end',
     'leader-commits': 'Writes are committed after the faults end',
   },
+  draws: { term: 'term', log: 'log', committed: 'commitIndex' },
   hints: [
     'A majority had the entry, and a server without it still won an election. Compare the last entries of the winner and its voter.',
     'A voter prefers the log whose last entry has the higher term. So copies of an old entry do not stop a candidate with a newer one. Which entries are newer than everything that a rival can have?',

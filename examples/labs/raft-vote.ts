@@ -11,7 +11,7 @@ export default defineLab<RaftRules['grantVote']>({
   title: 'Who may get your vote?',
   description:
     'In Raft, a candidate leads its term once a majority of the 3 to 5 servers has voted for it, and then replaces their logs with its own. ' +
-    'A leader commits an entry of its term once a majority has it, and no later leader may lack that entry. A log is shown as the terms of its entries. ' +
+    'A leader commits an entry of its term once a majority has it, and no later leader may lack that entry. ' +
     'Your rule decides whether a server grants its vote, while messages are late or lost and one server may crash for good.',
   system: (grantVote) => raft({ grantVote, isCommitted }),
   rule: { name: 'grantVote', parameters: ['me', 'request'], returns: [true, false] },
@@ -38,6 +38,7 @@ export function grantVote(me, request) {
     'leader-elected': 'A leader is elected after the faults end',
     'leader-commits': 'Writes are committed after the faults end',
   },
+  draws: { term: 'term', log: 'log', committed: 'commitIndex' },
   hints: [
     'Look at the log of the last leader in the counterexample. Could its voter have seen that an entry was missing?',
     'A committed entry is on a majority, so every winner needs the vote of a server that has it. That server must refuse a candidate whose log is behind its own. A longer log can be behind, if it ends with entries of a replaced leader.',

@@ -3,10 +3,10 @@
  * requests were there (by their root, so that a few are seen beside many); faults and what broke are marked.
  */
 import type { Micros } from '../core/time.ts';
+import { termColour } from '../report/term-colour.ts';
 import { FAULT_COLOUR } from '../report/theme.ts';
 import type { RunOverview } from './engine/run-overview.ts';
 import type { RunLayout } from './engine/trace-segment.ts';
-import { termColour } from './term-colour.ts';
 
 const WIDTH = 300;
 const HEIGHT = 56;

@@ -1,4 +1,6 @@
 /** What the playground adds to the style of every page. */
+import { LOG_CELL_STYLE } from '../report/term-colour.ts';
+
 export const PLAYGROUND_STYLE = `
 :root { --lit: rgb(255 200 40 / 0.42); }
 main { max-width: 82rem; padding-top: clamp(1rem, 2vw, 1.5rem); }
@@ -201,10 +203,7 @@ button[disabled] { opacity: 0.4; cursor: default; text-decoration: none; }
 .machines.playing .waits { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 .machines .selected { background: var(--wash); }
 .entries { display: flex; justify-content: flex-end; gap: 2px; overflow: hidden; height: 20px; }
-.cell { flex: none; }
-.cell rect { fill-opacity: 0; stroke-dasharray: 3 2; }
-.cell text { font-size: 10px; text-anchor: middle; fill: var(--ink); font-variant-numeric: tabular-nums; }
-.cell.committed rect { fill-opacity: 0.22; stroke-dasharray: none; }
+${LOG_CELL_STYLE}
 .paper { position: relative; overflow: hidden; margin: 0.3rem 0 0.7rem; background: var(--wash); border-radius: 8px; }
 .scenario .bad { font-size: 0.875rem; margin-bottom: 0.4rem; }
 .marks { position: absolute; top: calc(0.9rem + 1px); left: 0; width: 100%; pointer-events: none; }

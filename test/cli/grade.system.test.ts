@@ -121,7 +121,7 @@ describe('fivenines grade', () => {
     const page = join('reports', 'grades', 'lock-lab', 'mine.html');
     const broken = grade(cwd, 'mine.js');
     expect(broken.stdout).toMatch(
-      /^mine\.js: broken: one-holder is violated in 2 steps\.\n\n {3}1 {2}server gets call/,
+      /^mine\.js: broken: one-holder is violated in 2 steps\.\n\n {3}1 {2}server gets acquire from client #0.*◆ The violation needs/,
     );
     expect(broken.stdout).toContain(`Step through it: ${page}`);
     expect([broken.status, existsSync(join(cwd, page))]).toEqual([1, true]);

@@ -65,9 +65,26 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     const { stdout, status } = fivenines(['grade', name, 'mine.js'], { cwd, fresh: true });
     expect(stdout).toContain(`broken: ${verdict.replace('✗ ', '')}\n`);
     const steps = await page.locator('.walk-lines span').allTextContents();
-    expect(steps).toEqual([...stdout.matchAll(/^ +\d+ {2}(.*)$/gm)].map(([, text]) => text));
+    expect(steps).toEqual([...stdout.matchAll(/^ +\d+ {2}(.*)$/gm)].map(([, text]) => text.split('. ◆')[0]));
     expect(status).toBe(1);
     expect(await page.locator('.properties .bad').count()).toBe(1);
+  });
+
+  it('opens figure 8 where a leader commits an entry of an earlier term, with the logs in view', async () => {
+    await visit('raft-commit');
+    await search();
+    await page.waitForSelector('.walk-decision.is-needed');
+    const [, entryTerm, leaderTerm] =
+      /returns “true”.*entry = .*?term: (\d).*leader = \{term: (\d)/s.exec(await textOf('.walk-decision')) ?? [];
+    expect(Number(entryTerm)).toBeLessThan(Number(leaderTerm));
+    expect(await page.locator('.walk-track .is-needed').count()).toBe(1);
+    expect(await page.locator('.walk-term').allTextContents()).toContain(`term ${leaderTerm}`);
+    expect(await page.locator('.walk .cell.committed text').allTextContents()).toEqual([entryTerm]);
+    for (const part of ['.answer', '.walk-decision', '.walk-states']) {
+      const { y = -1, height = 0 } = (await page.locator(part).boundingBox()) ?? {};
+      expect(y >= 0 && y + height <= 800, part).toBe(true);
+    }
+    expect(await page.locator('.walk').textContent()).not.toMatch(/call #|leader-completeness|timer/);
   });
 
   it.each([390, 1280])(
@@ -75,10 +92,11 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     async (width) => {
       await visit('raft-vote', width);
       await search();
+      await page.keyboard.press('End');
       await page.keyboard.press('ArrowLeft');
       const step = await textOf('.walk-step');
-      expect(step).toMatch(/receives requestVote .* Your rule returns true\.$/);
-      expect(await textOf('.walk-effects')).toMatch(/me = \{term: \d/);
+      expect(step).toMatch(/receives requestVote/);
+      expect(await textOf('.walk-decision')).toMatch(/returns “true”.*me = \{term: \d/s);
       await page.getByRole('textbox', { name: 'Your rule' }).press('ArrowLeft');
       expect(await textOf('.walk-step')).toBe(step);
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);

@@ -1,4 +1,5 @@
 /** What `fivenines grade` writes and prints: a page for each counterexample, and the table of verdicts. */
+
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceHidden } from '../../core/sanitize-text.ts';
@@ -9,7 +10,10 @@ import { writeFileWhole } from '../../host/files/write-file.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { chartToCsv } from '../../report/chart.ts';
 import { align, plain } from '../../report/text/typeset.ts';
+import { describeNeeded, propertyName } from '../../report/walkthrough/messages.ts';
 import { renderWalkthrough } from '../../report/walkthrough/render-walkthrough.ts';
+import type { Walkthrough } from '../../report/walkthrough/walkthrough.ts';
+import type { TracedViolation } from '../../search/explore/exploration.ts';
 import { describeTrace } from '../../search/explore/messages.ts';
 import { describeEffort, describeFinding, describeVerdict, NO_PROOF } from '../../search/protocols/lab/messages.ts';
 import type { ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
@@ -61,17 +65,24 @@ export function verdictsToCsv(all: readonly GradedSolution[]): string {
   return chartToCsv({ columns: COLUMNS, rows });
 }
 
+/** In the words of the lab, with the decisions that the violation needs. */
+function traceOf(found: TracedViolation, walk: Walkthrough): string[] {
+  const steps = walk.steps.map(({ text }) => text);
+  for (const each of walk.needed ?? []) steps[each.step] += `. ◆ ${describeNeeded(each)}`;
+  return describeTrace({ ...found, property: propertyName(walk), steps: steps.slice(1) });
+}
+
 /** For a student: the verdict with its whole counterexample. */
 export function describeOne({ name, grade, page }: GradedSolution): string[] {
   const head = `${name}: ${verdictOf(grade)}${grade === undefined ? '' : `: ${reasonOf(grade)}`}`;
   if (grade === undefined || grade.verdict === 'failed') return [head];
   const { report } = grade;
   if (report.verdict === 'passed') return [head, `${describeEffort(report)} ${NO_PROOF}`];
-  if (report.verdict === 'inconclusive') return [head, describeEffort(report)];
+  if (report.verdict === 'inconclusive' || grade.verdict !== 'broken') return [head, describeEffort(report)];
   return [
     head,
     '',
-    ...describeTrace(report.counterexample),
+    ...traceOf(report.counterexample, grade.walkthrough),
     '',
     describeFinding(report),
     ...(page === undefined ? [] : [`Step through it: ${page}`]),

@@ -1,6 +1,7 @@
 /** Which colour stands for what: kinds of messages in the order in which a run has them. */
+
+import { QUIET_COLOURS } from '../../report/term-colour.ts';
 import type { TraceSegment } from '../engine/trace-segment.ts';
-import { QUIET_COLOURS } from '../term-colour.ts';
 
 /** From the other end: the first terms and the first kinds are not to be taken for each other. */
 const KIND_COLOURS = QUIET_COLOURS.toReversed();

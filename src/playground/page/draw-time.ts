@@ -5,11 +5,11 @@
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import type { Micros } from '../../core/time.ts';
+import { termColour } from '../../report/term-colour.ts';
 import { FAULT_COLOUR } from '../../report/theme.ts';
 import type { Lifespan } from '../engine/lifelines.ts';
 import type { LoadCurves } from '../engine/sample-loads.ts';
 import type { SentMessage } from '../engine/trace-segment.ts';
-import { termColour } from '../term-colour.ts';
 import { type Branch, divergenceOf } from './branch.ts';
 import { kindColour } from './colours.ts';
 import { formatTime } from './format-time.ts';

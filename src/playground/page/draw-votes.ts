@@ -1,7 +1,7 @@
 /** The votes of an election: an arrow from each voter to its candidate, in the colour of the term, and the count beside the candidate. */
 import { type SVGTemplateResult, svg } from 'lit-html';
+import { termColour } from '../../report/term-colour.ts';
 import type { CastVote } from '../lab/clip/clip.ts';
-import { termColour } from '../term-colour.ts';
 import { CENTRE } from './place-machines.ts';
 import type { Spot } from './place-tiers.ts';
 

@@ -3,8 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { formatTerm } from '../../algorithms/consensus/ballot.ts';
 import type { LogCell, ServiceStatus } from '../../engine/service-runtime/service-status.ts';
+import { logCell } from '../../report/browser/parts/log-cell.ts';
+import { termColour } from '../../report/term-colour.ts';
 import type { Frame } from '../frame-at.ts';
-import { termColour } from '../term-colour.ts';
 import { swatch } from './legend.ts';
 import type { Show } from './show.ts';
 
@@ -51,13 +52,9 @@ function log({ log: cells = [], committed = 0, keys, epoch }: ServiceStatus): Te
   if (keys !== undefined) return servedKeys(keys);
   return html`<span class="entries">${cells.slice(-8).map(({ index, term, text }: LogCell) => {
     const shown = text === '' ? '–' : text.slice(0, CELL_TEXT);
-    const width = 12 + 6 * shown.length;
     const safe = index <= committed ? 'committed' : 'not known to be committed';
     const label = `entry ${index} of ${epoch ?? 'term'} ${formatTerm(term, epoch)}, ${safe}${text === '' ? '' : `: ${text}`}`;
-    return html`<svg class="cell ${index <= committed ? 'committed' : ''}" width=${width} height="20" role="img" aria-label=${label}>
-      <title>${label}</title>
-      <rect x="1" y="1" width=${width - 2} height="18" rx="3" fill=${termColour(term)} stroke=${termColour(term)}></rect>
-      <text x=${width / 2} y="14">${shown}</text></svg>`;
+    return logCell(shown, term, index <= committed, label);
   })}</span>`;
 }
 

@@ -14,7 +14,9 @@ const CALL_LABEL_MAX = 44;
 export interface StatusSpan {
   readonly node: number;
   readonly status: NodeSnapshot['status'];
-  /** Steps. `to` is the first with another status, or the number of steps. */
+  /** Present for a leader, if the walkthrough draws terms. */
+  readonly term?: number;
+  /** Steps. `to` is the first with another status or term, or the number of steps. */
   readonly from: number;
   readonly to: number;
 }
@@ -47,16 +49,26 @@ export interface DiagramLayout {
   readonly bars: readonly CallBar[];
 }
 
-export function statusSpans({ nodes, steps }: Walkthrough): StatusSpan[] {
+function termOf({ values, draws }: Walkthrough, { state, status }: NodeSnapshot): number | undefined {
+  const value = values[state];
+  if (status !== 'leader' || typeof value === 'string' || !('fields' in value)) return undefined;
+  const term = Number(values[value.fields.find(([name]) => name === draws?.term)?.[1] ?? -1]);
+  return Number.isInteger(term) ? term : undefined;
+}
+
+export function statusSpans(walk: Walkthrough): StatusSpan[] {
+  const { nodes, steps } = walk;
   return nodes.flatMap((_, node) => {
-    const statusAt = (step: number): NodeSnapshot['status'] | undefined => steps[step]?.after[node].status;
-    const starts = [...steps.keys()].filter((step) => statusAt(step) !== statusAt(step - 1));
-    return starts.map((from, i) => ({
+    const all = steps.map(({ after }, from) => ({
       node,
-      status: steps[from].after[node].status,
       from,
-      to: starts[i + 1] ?? steps.length,
+      status: after[node].status,
+      term: termOf(walk, after[node]),
     }));
+    const starts = all.filter(
+      ({ status, term }, step) => status !== all[step - 1]?.status || term !== all[step - 1].term,
+    );
+    return starts.map((span, i) => ({ ...span, to: starts[i + 1]?.from ?? steps.length }));
   });
 }
 

@@ -1,6 +1,6 @@
 /** The sentences of a walkthrough. */
 import { formatCount } from '../../core/units/format-quantity.ts';
-import type { Walkthrough, WalkthroughCall, WalkthroughMessage } from './walkthrough.ts';
+import type { NeededDecision, Walkthrough, WalkthroughCall, WalkthroughMessage } from './walkthrough.ts';
 
 const steps = (count: number): string => `${formatCount(count)} ${count === 1 ? 'step' : 'steps'}`;
 
@@ -15,7 +15,8 @@ const FAILURES = new Map([
   ['halted', 'A node halts'],
 ]);
 
-const propertyName = ({ property, label }: Walkthrough): string => (label === undefined ? property : `“${label}”`);
+export const propertyName = ({ property, label }: Walkthrough): string =>
+  label === undefined ? property : `“${label}”`;
 
 export const describeViolation = (walk: Walkthrough): string =>
   `${FAILURES.get(walk.property) ?? `${propertyName(walk)} is violated`} ${describeLength(walk)}`;
@@ -48,11 +49,20 @@ export function stepTitle(walk: Walkthrough, step: number): string {
 export function stepCause(walk: Walkthrough, step: number): string {
   const { steps: all } = walk;
   if (followsJump(walk, step)) return `Much later, ${all[step].cause}.`;
-  if (step === 0) return 'The nodes start.';
+  if (step === 0) return 'The run starts.';
   return all[step].type === 'gap'
     ? 'They are left out. The table shows what they have changed.'
     : `${all[step].cause}.`;
 }
+
+export const describeNeeded = ({ instead }: NeededDecision): string =>
+  `The violation needs this decision. It does not occur if the rule returns “${instead}” here.`;
+
+/** In a lab, a call is one of the student's rule. */
+export const callWords = ({ rule }: Walkthrough) =>
+  rule === undefined
+    ? { lane: 'calls', open: 'call without an answer', list: 'Calls so far' }
+    : { lane: 'clients', open: 'client waits', list: 'Clients' };
 
 export const FATES: Readonly<Record<WalkthroughMessage['arrivals'][number]['fate'], string>> = {
   delivered: 'arrives in',

@@ -1,3 +1,5 @@
+import { LOG_CELL_STYLE } from '../term-colour.ts';
+
 /** What a walkthrough adds to the style of a page. A colour has one meaning, and a shape or a word repeats it. */
 export const WALKTHROUGH_STYLE = `
 .walk { --changed: color-mix(in srgb, #f2b705 34%, var(--paper)); font-size: 0.9375rem; line-height: 1.45; }
@@ -20,7 +22,19 @@ export const WALKTHROUGH_STYLE = `
 .walk-dot.is-timeout { fill: var(--paper); stroke: var(--ink); stroke-width: 1.5; }
 .walk-dot.is-timeout.is-now { stroke: var(--accent); stroke-width: 3; }
 .walk-rule { fill: var(--paper); stroke: var(--accent); stroke-width: 1.5; }
-.walk .is-up { stroke: var(--good); stroke-width: 4; opacity: 0.3; }
+${LOG_CELL_STYLE}
+.walk .cell { margin-right: 2px; vertical-align: middle; }
+.walk .cell rect { stroke-width: 1.5; }
+.walk .cell.committed rect { fill-opacity: 0.4; }
+.walk-rule.is-needed { fill: var(--bad); stroke: var(--paper); }
+.walk-track .walk-term { font-size: 10px; font-weight: 650; fill: var(--ink); stroke: none; }
+.walk-reign { stroke-width: 14; opacity: 0.45; }
+.walk-slider .walk-reign { stroke-width: 3; opacity: 1; }
+.walk-decision { margin: 0.2rem 0 0.4rem; padding: 0.3rem 0.6rem; border-left: 3px solid var(--accent); background: var(--wash); font-size: 0.8125rem; overflow-wrap: anywhere; }
+.walk-decision.is-needed { border-color: var(--bad); }
+.walk-decision ul { display: flex; flex-wrap: wrap; gap: 0 1.2rem; margin: 0; padding: 0; list-style: none; }
+.walk .walk-step:has(+ .walk-decision) { min-height: 0; }
+.walk .is-up { stroke: var(--quiet); stroke-width: 4; opacity: 0.3; }
 .walk .is-leader { stroke: var(--good); stroke-width: 10; }
 .walk .is-down { stroke: var(--quiet); stroke-width: 8; stroke-dasharray: 2 3; }
 .walk .is-paused { stroke: var(--open); stroke-width: 4; stroke-dasharray: 8 4; }
@@ -44,7 +58,6 @@ export const WALKTHROUGH_STYLE = `
 .walk .walk-slider :is(.is-leader, .is-down, .is-paused) { stroke-width: 3; }
 .walk-slider .is-fault { stroke: var(--bad); stroke-width: 2; }
 .walk .walk-step { min-height: 2.9em; }
-.walk-step code { font-weight: inherit; }
 .walk-body { display: flex; flex-wrap: wrap; gap: 0.6rem 2rem; align-items: start; }
 .walk-states { min-width: 0; max-width: 100%; }
 .walk-states .scroll { position: relative; margin: 0 0 0.4rem; }
@@ -60,7 +73,7 @@ export const WALKTHROUGH_STYLE = `
 .walk-value { margin: 0; padding: 0; list-style: none; }
 .walk-value .walk-value { padding-left: 0.7em; }
 .walk-value.is-list > li { margin-bottom: 2px; padding-left: 0.35em; border-left: 2px solid var(--line); }
-.walk-value button, .walk-effects button, .walk-lines button { min-width: 0; min-height: 0; padding: 0; text-align: left; }
+.walk-decision button, .walk-value button, .walk-effects button, .walk-lines button { min-width: 0; min-height: 0; padding: 0; text-align: left; }
 .walk-effects { flex: 1 1 17rem; min-width: 0; font-size: 0.8125rem; }
 .walk-effects h3 { margin-top: 0.45rem; font-size: inherit; font-weight: 500; color: var(--quiet); }
 .walk-effects ul { margin: 0; padding: 0; list-style: none; }

@@ -23,8 +23,27 @@ export interface Walkthrough {
   readonly healedFrom?: number;
   /** In a lab: the name of the student's function. A node reports each call under it, with the fields `given` and `returns`. */
   readonly rule?: string;
+  /** In a lab: in the order of their steps. */
+  readonly needed?: readonly NeededDecision[];
+  readonly draws?: DrawnFields;
   /** The steps from `from` to the last one recur. `text` says how. */
   readonly cycle?: { readonly from: number; readonly text: string };
+}
+
+/** The same run violates nothing if the rule returns `instead` in this step. That does not make the decision wrong. */
+export interface NeededDecision {
+  readonly step: number;
+  readonly instead: string;
+}
+
+/** The names of the fields of a node's state that the page draws. */
+export interface DrawnFields {
+  /** A number, for the bars of leaders. */
+  readonly term?: string;
+  /** A list with the term of each entry. */
+  readonly log?: string;
+  /** The number of committed entries. */
+  readonly committed?: string;
 }
 
 export type WalkthroughValue =

@@ -65,10 +65,7 @@ function reportOn(lab: ProtocolLab, text: string, search?: RuleSearch) {
 
 /** Searches half of the lab's runs, to keep a margin, and does not shrink. */
 function violatedBy(lab: ProtocolLab, text: string): string | undefined {
-  const search = new SerialSearch(
-    withRule(lab, fileOf(lab, text), () => {}),
-    {},
-  );
+  const search = new SerialSearch(withRule(lab, fileOf(lab, text), {}), {});
   while (search.runs < (lab.runs ?? DEFAULT_LAB_RUNS) / 2 && !search.hasFailed) search.advance();
   return search.chunk.failure?.property;
 }

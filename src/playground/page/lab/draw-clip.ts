@@ -2,9 +2,9 @@
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import type { Micros } from '../../../core/time.ts';
+import { termColour } from '../../../report/term-colour.ts';
 import type { CacheClip, Clip } from '../../lab/clip/clip.ts';
 import { binned, type ClipFrame, changeAt, timesUntil, valuesSpan } from '../../lab/clip/clip-frame.ts';
-import { termColour } from '../../term-colour.ts';
 import { drawCluster } from '../draw-cluster.ts';
 import { formatCount, formatLeft } from '../format-time.ts';
 import { legend } from '../legend.ts';

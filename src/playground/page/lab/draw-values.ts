@@ -1,9 +1,9 @@
 /** A space-time diagram of one key, which scrolls to the left: its writes, the version that each replica holds, and its reads. */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import type { Micros } from '../../../core/time.ts';
+import { termColour } from '../../../report/term-colour.ts';
 import type { Clip, KeyOperation, ValuesClip } from '../../lab/clip/clip.ts';
 import { changeAt } from '../../lab/clip/clip-frame.ts';
-import { termColour } from '../../term-colour.ts';
 import { formatLeft } from '../format-time.ts';
 import { WIDTH } from '../place-tiers.ts';
 

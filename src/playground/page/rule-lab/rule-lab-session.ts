@@ -93,7 +93,12 @@ export class RuleLabSession {
       const judged = await engine.ask('judge');
       if (judged.verdict === 'failed') this.fail(problemOf(judged.error, { text, script }), judged.error.given);
       else if (judged.verdict !== 'broken') this.enter({ state: 'judged', judged });
-      else this.enter({ state: 'judged', judged, view: new WalkthroughView(judged.walkthrough) });
+      else {
+        const view = new WalkthroughView(judged.walkthrough);
+        this.enter({ state: 'judged', judged, view });
+        // The diagram, the decision and the logs need the whole window. A student who is typing stays in place.
+        if (this.text === text) view.onFirstDraw = () => document.querySelector('.rule-verdict')?.scrollIntoView();
+      }
     } catch (error) {
       if (error instanceof OwnFailure) this.fail(error.problem);
       else ignoreClosed(error);

@@ -60,7 +60,7 @@ function propertyList({ lab, search }: RuleLabSession): TemplateResult {
   const item = ([name, label]: [string, string]): TemplateResult => {
     const isBroken = judged?.verdict === 'broken' && judged.walkthrough.property === name;
     const [tone, mark] = isBroken ? MARKS.broken : judged?.verdict === 'passed' ? MARKS.passed : ['', '○'];
-    return html`<li class=${tone} title=${name}><span>${mark}</span>${label}</li>`;
+    return html`<li class=${tone}><span>${mark}</span>${label}</li>`;
   };
   return html`<ul class="properties" aria-label="Properties">${Object.entries(lab.properties).map(item)}</ul>
     ${judged?.verdict === 'broken' ? html`<p class="hint">○ Undecided: the search ends at the first violation.</p>` : nothing}`;

@@ -1,9 +1,11 @@
-/** The space–time diagram of a walkthrough, with its key and its overview. */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { type CallBar, type DiagramLayout, statusSpans } from '../../walkthrough/layout.ts';
-import { stepNumber } from '../../walkthrough/messages.ts';
+import { termColour } from '../../term-colour.ts';
+import { type CallBar, type DiagramLayout, type StatusSpan, statusSpans } from '../../walkthrough/layout.ts';
+import { callWords, stepNumber } from '../../walkthrough/messages.ts';
 import type { Walkthrough, WalkthroughMessage } from '../../walkthrough/walkthrough.ts';
+import { neededAt, ruleCalls } from './decisions.ts';
 
+const TERM_LABEL_STEPS = 4;
 const NAME_LENGTH_MAX = 14;
 /** How much of its way a message goes that is lost, and one that is not delivered. */
 const SHARE = { lost: 0.85, undelivered: 0.45 };
@@ -14,15 +16,15 @@ type Point = readonly [x: number, y: number];
 const shortName = (name: string): string =>
   name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX - 4)}…${name.slice(-3)}` : name;
 
-export const namesWidth = ({ nodes }: Walkthrough): number =>
-  8 + 7.2 * Math.max('calls'.length, ...nodes.map(({ name }) => shortName(name).length));
+export const namesWidth = (walk: Walkthrough): number =>
+  8 + 7.2 * Math.max(callWords(walk).lane.length, ...walk.nodes.map(({ name }) => shortName(name).length));
 
 export function drawNames(walk: Walkthrough, { y, height, bars }: DiagramLayout, step: number): TemplateResult {
   const names = walk.nodes.map(
     ({ name }, node) =>
       svg`<text class=${walk.steps[step].node === node ? 'is-acting' : ''} y=${y(node) + 4}>${shortName(name)}</text>`,
   );
-  const calls = bars.length === 0 ? nothing : svg`<text y=${bars[0].y}>calls</text>`;
+  const calls = bars.length === 0 ? nothing : svg`<text y=${bars[0].y}>${callWords(walk).lane}</text>`;
   return html`<svg class="walk-names" width=${namesWidth(walk)} height=${height} aria-hidden="true">${names}${calls}</svg>`;
 }
 
@@ -43,10 +45,24 @@ const cross = ([x, y]: Point): string => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`;
 const dot = ([x, y]: Point, isTimeout: boolean, isNow = false): TemplateResult =>
   svg`<circle class="walk-dot ${isTimeout ? 'is-timeout' : ''} ${isNow ? 'is-now' : ''}" cx=${x} cy=${y} r=${isNow ? 6 : isTimeout ? 4 : 2.5} />`;
 
-const callsRule = ({ steps, rule }: Walkthrough, step: number): boolean =>
-  steps[step].reports.some(({ type }) => type === rule);
+function ruleMark([x, y]: Point, isNeeded: boolean, r = isNeeded ? 11 : 7): TemplateResult {
+  return svg`<path class="walk-rule ${isNeeded ? 'is-needed' : ''}" d="M${x - r} ${y}l${r} ${-r}l${r} ${r}l${-r} ${r}z" />`;
+}
 
-const ruleMark = ([x, y]: Point): TemplateResult => svg`<path class="walk-rule" d="M${x - 7} ${y}l7 -7l7 7l-7 7z" />`;
+const statusLine = ({ status, term }: StatusSpan, path: string): TemplateResult =>
+  term === undefined
+    ? svg`<path class="is-${status}" d=${path} />`
+    : svg`<path class="walk-reign" stroke=${termColour(term)} d=${path} />`;
+
+/** A label stands between two steps, and recurs, since a long diagram shows only a part of a bar. */
+function termLabels({ node, term, from, to }: StatusSpan, { x, y }: DiagramLayout): TemplateResult[] {
+  const count = term === undefined ? 0 : Math.ceil((to - from) / TERM_LABEL_STEPS);
+  return Array.from(
+    { length: count },
+    (_, i) =>
+      svg`<text class="walk-term" x=${x(from + i * TERM_LABEL_STEPS + 0.55)} y=${y(node) + 3.5}>term ${term}</text>`,
+  );
+}
 
 /** A message that is not delivered shows only in the step that sends it, because a long run has hundreds. */
 function drawMessage(message: WalkthroughMessage, { x, y, column }: DiagramLayout, now: number): TemplateResult[] {
@@ -90,19 +106,19 @@ function drawVerdict({ steps, cycle, healedFrom }: Walkthrough, { column, height
 export function drawTrack(walk: Walkthrough, layout: DiagramLayout, now: number): TemplateResult {
   const { x, y, column, width, height, labels, bars } = layout;
   const { steps, messages, cycle } = walk;
-  const edge = (step: number): number => (step === 0 ? 0 : Math.min(x(step), steps.length * column));
-  const lanes = statusSpans(walk).map(
-    ({ node, status, from, to }) => svg`<path class="is-${status}" d="M${edge(from)} ${y(node)}H${edge(to)}" />`,
-  );
+  const edge = (step: number): number => (step === 0 ? 0 : x(step));
+  const spans = statusSpans(walk);
+  const lanes = spans.map((span) => statusLine(span, `M${edge(span.from)} ${y(span.node)}H${edge(span.to)}`));
   const marks = steps.map(({ node, type }, step) => {
     const isBroken = cycle === undefined && step === steps.length - 1;
     const number = svg`<text class=${isBroken ? 'is-broken' : ''} x=${x(step)} y="15">${isBroken ? '✗ ' : ''}${stepNumber(walk, step)}</text>`;
     if (node === undefined) return number;
-    return svg`${number}${callsRule(walk, step) ? ruleMark([x(step), y(node)]) : nothing}${dot([x(step), y(node)], type === 'timeout', step === now)}`;
+    if (neededAt(walk, step)) return svg`${number}${ruleMark([x(step), y(node)], true)}`;
+    return svg`${number}${ruleCalls(walk, step).length > 0 ? ruleMark([x(step), y(node)], false) : nothing}${dot([x(step), y(node)], type === 'timeout', step === now)}`;
   });
   return html`<svg width=${width} height=${height} role="img" aria-label="Space–time diagram. The list of all steps has the same in words.">
     <rect class="walk-now" x=${now * column} width=${column} height=${height} rx="5" />${drawVerdict(walk, layout)}
-    ${lanes}${messages.map((message) => drawMessage(message, layout, now))}${marks}
+    ${lanes}${messages.map((message) => drawMessage(message, layout, now))}${marks}${spans.map((span) => termLabels(span, layout))}
     ${labels.map(({ step, text, y: line }) => svg`<text class="walk-label is-${steps[step].type}" x=${x(step)} y=${line}>${text}</text>`)}
     ${bars.map((bar) => drawCall(bar, layout, steps.length))}</svg>`;
 }
@@ -112,7 +128,7 @@ export function drawOverview(walk: Walkthrough): TemplateResult {
   const { nodes, steps } = walk;
   const spans = statusSpans(walk)
     .filter(({ status }) => status !== 'up')
-    .map(({ node, status, from, to }) => svg`<path class="is-${status}" d="M${from} ${node + 0.5}H${to}" />`);
+    .map((span) => statusLine(span, `M${span.from} ${span.node + 0.5}H${span.to}`));
   const faults = steps.flatMap(({ type, node }, step) =>
     type === 'fault' ? svg`<path class="is-fault" d="M${step} ${node}v1" />` : [],
   );
@@ -124,15 +140,21 @@ export function drawOverview(walk: Walkthrough): TemplateResult {
 export function drawKey(walk: Walkthrough): TemplateResult {
   const { steps, messages, calls, cycle, healedFrom = steps.length } = walk;
   const statuses = new Set(statusSpans(walk).map(({ status }) => status));
+  const leader = statusSpans(walk).find(({ status }) => status === 'leader');
   const fates = new Set(messages.flatMap(({ arrivals }) => arrivals.map(({ fate }) => fate)));
   const line = (name: string): TemplateResult => svg`<path class=${name} d="M0 6H20" />`;
   const box = svg`<rect class="walk-broken" x="5" y="1" width="10" height="10" rx="2" />`;
   const entries: readonly (readonly [isUsed: boolean, mark: TemplateResult, meaning: string])[] = [
-    [statuses.has('leader'), line('is-leader'), 'leader'],
+    [leader !== undefined, leader ? statusLine(leader, 'M0 6H20') : svg``, 'leader'],
     [statuses.has('down'), line('is-down'), 'down'],
     [statuses.has('paused'), line('is-paused'), 'paused'],
     [steps.some(({ type }) => type === 'timeout'), dot([10, 6], true), 'timeout'],
-    [steps.some((_, step) => callsRule(walk, step)), ruleMark([10, 6]), 'your rule decides'],
+    [
+      steps.some((_, step) => ruleCalls(walk, step).length > 0 && !neededAt(walk, step)),
+      ruleMark([10, 6], false),
+      'your rule decides',
+    ],
+    [Boolean(walk.needed?.length), ruleMark([10, 6], true, 8), 'a decision that the violation needs'],
     [fates.has('lost'), svg`<path class="is-lost" d=${cross([10, 6])} />`, 'lost message'],
     [
       fates.has('copy') || messages.some(({ arrivals }) => arrivals.length === 0),
@@ -142,7 +164,7 @@ export function drawKey(walk: Walkthrough): TemplateResult {
     [
       calls.some(({ outcomes }) => outcomes.every(({ status }) => status === 'unknown')),
       line('walk-call is-open'),
-      'call without an answer',
+      callWords(walk).open,
     ],
     [healedFrom < steps.length, svg`<path class="walk-healed" d="M10 0v12" />`, 'no new faults from here on'],
     [true, box, cycle ? 'the cycle' : 'the violation'],

@@ -1,8 +1,15 @@
 /** What a step does besides changing states: its messages with their fates, its reports, and the calls so far. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isNotable } from '../../walkthrough/layout.ts';
-import { callStatus, describeAbsence, describeLastStep, FATES, stepNumber } from '../../walkthrough/messages.ts';
-import type { Walkthrough, WalkthroughMessage, WalkthroughReport } from '../../walkthrough/walkthrough.ts';
+import {
+  callStatus,
+  callWords,
+  describeAbsence,
+  describeLastStep,
+  FATES,
+  stepNumber,
+} from '../../walkthrough/messages.ts';
+import type { Walkthrough, WalkthroughMessage } from '../../walkthrough/walkthrough.ts';
 import type { ValuePrinter } from './value-printer.ts';
 
 export interface ShownStep {
@@ -12,28 +19,11 @@ export interface ShownStep {
   goTo(step: number): void;
 }
 
-/** Empty if the step has not called the rule. */
-export function ruleResults(walk: Walkthrough, step: number, values: ValuePrinter): TemplateResult {
-  const calls = walk.steps[step].reports.filter(({ type }) => type === walk.rule);
-  const results = calls.map(({ fields }) => values.text(values.fields(fields)?.get('returns') as number));
-  const listed = results.map((text, i) => html`${i > 0 ? ', then ' : ''}<code>${text}</code>`);
-  return results.length === 0 ? html`` : html`Your rule returns ${listed}.`;
-}
-
 const section = (title: string, items: readonly unknown[]): TemplateResult | typeof nothing =>
   items.length === 0 ? nothing : html`<h3>${title}</h3><ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
 
-const link = ({ walk, goTo }: ShownStep, step: number): TemplateResult =>
+export const link = ({ walk, goTo }: ShownStep, step: number): TemplateResult =>
   html`<button @click=${() => goTo(step)}>${step === 0 ? 'the start' : `step ${stepNumber(walk, step)}`}</button>`;
-
-function ruleCall({ values }: ShownStep, { type, fields }: WalkthroughReport): TemplateResult | typeof nothing {
-  const { given, returns } = Object.fromEntries(values.fields(fields) ?? []);
-  const parameters = [...(values.fields(given) ?? [])];
-  return section(
-    `${type}(${parameters.map(([name]) => name).join(', ')}) → ${values.text(returns)}`,
-    parameters.map(([name, value]) => html`<b>${name}</b> = ${values.text(value)}`),
-  );
-}
 
 /** Equal messages to several nodes share a line. */
 function sentMessages(shown: ShownStep): TemplateResult[] {
@@ -76,7 +66,7 @@ export function stepEffects(shown: ShownStep): TemplateResult {
   const events = reports
     .filter(({ type }) => type !== rule)
     .map(({ node, type, fields }) => `${walk.nodes[node].name}: ${type} ${values.text(fields)}`);
-  return html`${verdict(shown)}${reports.map((report) => (report.type === rule ? ruleCall(shown, report) : nothing))}
+  return html`${verdict(shown)}
     ${sent === undefined ? nothing : html`<h3>The message is from ${link(shown, sent)}</h3>`}
-    ${section('Reports', events)}${section('Sends', sentMessages(shown))}${section('Calls so far', callsSoFar(shown))}`;
+    ${section('Reports', events)}${section('Sends', sentMessages(shown))}${section(callWords(walk).list, callsSoFar(shown))}`;
 }

@@ -50,7 +50,8 @@ export class ValuePrinter {
     return before === after ? html`${this.text(after)}` : html`<mark>${this.text(before)} → ${this.text(after)}</mark>`;
   }
 
-  private items(index: number): readonly number[] | undefined {
+  /** Undefined unless the value is a list. */
+  items(index: number): readonly number[] | undefined {
     const value = this.values[index];
     return typeof value === 'object' && 'items' in value ? value.items : undefined;
   }

@@ -1,16 +1,19 @@
 /** A counterexample that a reader steps through. Its own page and the labs both show it. */
+
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { type DiagramLayout, layOut } from '../../walkthrough/layout.ts';
 import { stepCause, stepNumber, stepTitle } from '../../walkthrough/messages.ts';
 import type { Walkthrough } from '../../walkthrough/walkthrough.ts';
+import { decisionBox, lastDecision } from './decisions.ts';
 import { drawKey, drawNames, drawOverview, drawTrack, namesWidth } from './draw-diagram.ts';
 import { stateTables } from './state-tables.ts';
-import { ruleResults, stepEffects } from './step-effects.ts';
+import { stepEffects } from './step-effects.ts';
 import { ValuePrinter } from './value-printer.ts';
 
 export class WalkthroughView {
   readonly element = Object.assign(document.createElement('div'), { className: 'walk' });
+  onFirstDraw: (() => void) | undefined;
   private readonly walk: Walkthrough;
   private readonly onStep: ((step: number) => void) | undefined;
   private readonly values: ValuePrinter;
@@ -19,12 +22,12 @@ export class WalkthroughView {
   private layout: DiagramLayout | undefined;
   private width = 0;
 
-  /** It opens where the property is violated, and listens to the page's keys until it is closed. */
+  /** It opens where the property is violated, or in a lab at a decision of the rule, and listens to the page's keys until it is closed. */
   constructor(walk: Walkthrough, onStep?: (step: number) => void) {
     this.walk = walk;
     this.onStep = onStep;
     this.values = new ValuePrinter(walk.values, () => this.draw());
-    this.step = walk.cycle?.from ?? walk.steps.length - 1;
+    this.step = lastDecision(walk) ?? walk.cycle?.from ?? walk.steps.length - 1;
     this.resizes.observe(this.element);
     addEventListener('keydown', this.onKey);
   }
@@ -46,6 +49,8 @@ export class WalkthroughView {
     this.layout ??= layOut(this.walk, this.width - namesWidth(this.walk));
     render(this.content(this.layout), this.element);
     this.revealStep(this.layout);
+    this.onFirstDraw?.();
+    this.onFirstDraw = undefined;
   }
 
   private resize(): void {
@@ -101,7 +106,7 @@ export class WalkthroughView {
     return html`<p class="walk-detail bad">${[walk.detail, ...walk.stack.map((frame) => `in ${frame}`)].join('\n')}</p>
       <div class="walk-diagram">${drawNames(walk, layout, step)}<div class="walk-track" @click=${choose}>${drawTrack(walk, layout, step)}</div></div>
       ${drawKey(walk)}${this.controls()}
-      <p class="walk-step" role="status"><b>${stepTitle(walk, step)}:</b> ${stepCause(walk, step)} <b>${ruleResults(walk, step, values)}</b></p>
+      <p class="walk-step" role="status"><b>${stepTitle(walk, step)}:</b> ${stepCause(walk, step)}</p>${decisionBox({ walk, step, values, goTo })}
       <div class="walk-body"><div class="walk-states">${stateTables(walk, step, values)}</div>
         <div class="walk-effects">${stepEffects({ walk, step, values, goTo })}</div></div>
       <details><summary>All steps as text</summary><ol class="walk-lines">${this.lines()}</ol></details>`;

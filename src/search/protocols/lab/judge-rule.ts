@@ -8,9 +8,11 @@ import { MISUSE } from '../messages.ts';
 import { show } from '../plain-data.ts';
 import { explainSchedule } from '../schedule/explain-schedule.ts';
 import { readSchedule } from '../schedule/schedule.ts';
+import { LAB_WORDS } from '../schedule/step-words.ts';
 import type { SystemReport } from '../search/search-system.ts';
 import { SerialSearch } from '../search/serial-search.ts';
 import { withoutPauses } from '../search/shrink-schedule.ts';
+import { neededDecisions } from './needed-decisions.ts';
 import { DEFAULT_LAB_RUNS, type ProtocolLab } from './protocol-lab.ts';
 import { type RuleCall, withRule } from './with-rule.ts';
 
@@ -54,8 +56,10 @@ function ruleError(thrown: unknown, given: RuleCall['given']): RuleError {
 export function judgeRule(lab: ProtocolLab, file: StudentFile, options: RuleSearch = {}): RuleVerdict {
   const { seed, runs = lab.runs ?? DEFAULT_LAB_RUNS, onProgress } = options;
   let error: RuleError | undefined;
-  const system = withRule(lab, file, (thrown, given) => {
-    error ??= ruleError(thrown, given);
+  const system = withRule(lab, file, {
+    onError(thrown, given) {
+      error ??= ruleError(thrown, given);
+    },
   });
   const search = new SerialSearch(system, { seed });
   while (search.runs < runs && !search.hasFailed) {
@@ -76,9 +80,18 @@ export function judgeRule(lab: ProtocolLab, file: StudentFile, options: RuleSear
   );
   if (report.verdict === 'passed') return { verdict: 'passed', report };
   if (report.verdict === 'inconclusive') return { verdict: 'inconclusive', report, reason: report.reason };
-  const { property, schedule } = report.counterexample;
-  const { found } = watchingGlobals(() => explainSchedule(system, readSchedule(schedule)));
+  const { property } = report.counterexample;
+  const schedule = readSchedule(report.counterexample.schedule);
+  const { found } = watchingGlobals(() => explainSchedule(system, schedule, undefined, LAB_WORDS));
   demand(found, MISUSE.notDeterministic(property));
+  const onReplay = (): void => onProgress?.(search.runs, true);
+  const needed = watchingGlobals(() =>
+    neededDecisions({ lab, file, schedule, property, shownSteps: found.shownSteps, onReplay }),
+  );
   const label = new Map(Object.entries(lab.properties ?? {})).get(property);
-  return { verdict: 'broken', report, walkthrough: { ...found.walkthrough, rule: lab.rule.name, label } };
+  return {
+    verdict: 'broken',
+    report,
+    walkthrough: { ...found.walkthrough, rule: lab.rule.name, label, needed, draws: lab.draws },
+  };
 }

@@ -1,4 +1,5 @@
 /** A *protocol lab* is a protocol definition with one function left open. A student writes that function, the *rule*, and a search tests it. */
+import type { DrawnFields } from '../../../report/walkthrough/walkthrough.ts';
 import { demand, demandNames, isMapping, validSystem } from '../define-system.ts';
 import { MISUSE } from '../messages.ts';
 import { propertiesOf } from '../properties.ts';
@@ -24,6 +25,8 @@ export interface ProtocolLab<Rule extends (...given: never[]) => unknown = (...g
   readonly fields?: Readonly<Record<string, string>>;
   /** What each property requires, by its name. Default: its name. */
   readonly properties?: Readonly<Record<string, string>>;
+  /** The fields of a node's state that the page draws, as in `{ term: 'currentTerm' }`. */
+  readonly draws?: DrawnFields;
   /** The page shows them one at a time, on request. */
   readonly hints?: readonly string[];
   /** The page shows it once a rule has passed. */
@@ -45,6 +48,7 @@ const KEYS: readonly (keyof ProtocolLab)[] = [
   'starter',
   'fields',
   'properties',
+  'draws',
   'hints',
   'explanation',
   'sources',
@@ -67,14 +71,15 @@ export function validLab(given: unknown): ProtocolLab {
   demandNames('a lab', Object.keys(given), KEYS);
   const lab = given as ProtocolLab;
   const { title, description, starter, explanation = '', hints = [], sources = [], runs = DEFAULT_LAB_RUNS } = lab;
-  const { fields = {}, properties = {} } = lab;
+  const { fields = {}, properties = {}, draws = {} } = lab;
   for (const [key, text] of Object.entries({ title, description, starter, explanation }))
     demand(isText(text), MISUSE.expected(key, 'a text'));
   for (const [key, list] of Object.entries({ hints, sources }))
     demand(areTexts(list), MISUSE.expected(key, 'a list of texts'));
-  for (const [key, texts] of Object.entries({ fields, properties }))
+  for (const [key, texts] of Object.entries({ fields, properties, draws }))
     demand(isMapping(texts) && areTexts(Object.values(texts)), MISUSE.expected(key, 'texts by name'));
   demand(Number.isSafeInteger(runs) && runs > 0, MISUSE.expected('runs', 'a whole number from 1 on'));
+  demandNames('draws', Object.keys(draws), ['term', 'log', 'committed']);
   checkRule(lab);
   demand(
     typeof lab.system === 'function',

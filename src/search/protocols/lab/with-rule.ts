@@ -44,7 +44,12 @@ function checkedResult({ rule: { name, returns } }: ProtocolLab, result: unknown
 }
 
 /** The file is evaluated anew at every start of a node, so its variables are that node's memory, and a crash loses them. */
-function ruleOfNode(lab: ProtocolLab, file: StudentFile, env: SystemEnvironment, onError: ErrorListener): UserFunction {
+function ruleOfNode(
+  lab: ProtocolLab,
+  file: StudentFile,
+  env: SystemEnvironment,
+  { onError, intercept }: RuleHooks,
+): UserFunction {
   const { name, parameters } = lab.rule;
   let rule: unknown;
   return (...values) => {
@@ -55,21 +60,26 @@ function ruleOfNode(lab: ProtocolLab, file: StudentFile, env: SystemEnvironment,
         seededRandom(() => env.random()),
       );
       if (typeof rule !== 'function') throw new TypeError(MISUSE.expected(name, 'a function'));
-      const returns = checkedResult(lab, rule(...parameters.map((parameter, i) => strictCopy(values[i], parameter))));
+      const own = checkedResult(lab, rule(...parameters.map((parameter, i) => strictCopy(values[i], parameter))));
+      const returns = intercept ? intercept({ given, returns: own }) : own;
       env.report({ type: name, given, returns });
       return returns;
     } catch (error) {
-      onError(error, given);
+      onError?.(error, given);
       throw error;
     }
   };
 }
 
-/** Gets what the rule has thrown, even if the protocol catches it. */
-type ErrorListener = (error: unknown, given: RuleCall['given']) => void;
+interface RuleHooks {
+  /** Gets what the rule has thrown, even if the protocol catches it. */
+  onError?(error: unknown, given: RuleCall['given']): void;
+  /** Returns what the protocol gets in place of the rule's result. */
+  intercept?(call: RuleCall): unknown;
+}
 
-export const withRule = (lab: ProtocolLab, file: StudentFile, onError: ErrorListener): SystemDefinition => ({
+export const withRule = (lab: ProtocolLab, file: StudentFile, hooks: RuleHooks): SystemDefinition => ({
   ...outlineOf(lab),
-  create: (env, place) => validSystem(lab.system(ruleOfNode(lab, file, env, onError))).create(env, place),
+  create: (env, place) => validSystem(lab.system(ruleOfNode(lab, file, env, hooks))).create(env, place),
   stateIsComplete: false,
 });

@@ -13,6 +13,7 @@ import { heal, isLiveness } from './heal.ts';
 import { RunNarrator } from './narrator.ts';
 import { FAULTS_OF_STEPS, type StepSchedule, type StoredSchedule, storeSchedule } from './schedule.ts';
 import { abridged, type PrintedValue, printedValue, stateChanges } from './state-changes.ts';
+import { type StepWords, SYSTEM_WORDS } from './step-words.ts';
 import { SteppedRun } from './stepped-run.ts';
 import { walkthroughOf } from './walkthrough-of.ts';
 
@@ -25,7 +26,12 @@ export interface SystemCounterexample extends TracedViolation {
 }
 
 export interface ScheduleReplay {
-  readonly found?: { readonly counterexample: SystemCounterexample; readonly walkthrough: Walkthrough };
+  readonly found?: {
+    readonly counterexample: SystemCounterexample;
+    readonly walkthrough: Walkthrough;
+    /** For each step of the walkthrough: its number in the run, unless it is a gap. */
+    readonly shownSteps: readonly (number | undefined)[];
+  };
   /** The numbers of the steps that were impossible, from 1. */
   readonly skipped: readonly number[];
   readonly sentKinds: ReadonlySet<string>;
@@ -41,6 +47,7 @@ export function explainSchedule(
   system: SystemDefinition,
   schedule: StepSchedule,
   declared?: SystemDefinition,
+  words = SYSTEM_WORDS,
 ): ScheduleReplay {
   // The clocks of an exploration jump, so it says nothing about liveness.
   const checked = schedule.seed === null ? withoutLiveness(system) : system;
@@ -60,7 +67,7 @@ export function explainSchedule(
   const ofCycle = recurring?.positions.map((position) => healedAt + position + 1) ?? [];
   const stepCount = recurring ? healedAt + recurring.start : run.length;
   const shownUntil = Math.min(stepCount, healedAt + HEALED_STEPS_SHOWN);
-  const narrator = narrate(checked, schedule, { shownUntil, stepCount, ofCycle });
+  const narrator = narrate(checked, schedule, { shownUntil, stepCount, ofCycle }, words);
   const { rows } = narrator;
   const cycle = recurring && {
     from: rows.length - 1 - ofCycle.length,
@@ -83,7 +90,7 @@ export function explainSchedule(
     schedule: storeSchedule(schedule, violation.property, system),
   };
   const walkthrough = walkthroughOf(run, narrator, counterexample, isOfLiveness ? healedAt + 1 : undefined);
-  return { found: { counterexample, walkthrough }, skipped, sentKinds };
+  return { found: { counterexample, walkthrough, shownSteps: rows.map(({ number }) => number) }, skipped, sentKinds };
 }
 
 const isIdle = (run: SteppedRun): boolean => run.inFlight.length === 0 && run.timers().length === 0;
@@ -123,9 +130,9 @@ interface ShownSteps {
 }
 
 /** Which steps are worth showing is known only at the end of a run, so it is made again. */
-function narrate(system: SystemDefinition, schedule: StepSchedule, shown: ShownSteps): RunNarrator {
+function narrate(system: SystemDefinition, schedule: StepSchedule, shown: ShownSteps, words: StepWords): RunNarrator {
   const { shownUntil, stepCount, ofCycle } = shown;
-  const narrator = new RunNarrator();
+  const narrator = new RunNarrator(words);
   replay(system, schedule, (run) => {
     const step = run.length;
     if (step <= shownUntil || ofCycle.includes(step)) return narrator.observe(run);

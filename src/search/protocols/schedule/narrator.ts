@@ -3,13 +3,16 @@
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import type { NodeSnapshot } from '../../../report/walkthrough/walkthrough.ts';
 import { counted } from '../../explore/messages.ts';
-import { show, showMessage, showOperation, showTagged } from '../plain-data.ts';
+import { show, showMessage, showTagged } from '../plain-data.ts';
 import type { ReportedEvent, SystemCall, SystemNodeView } from '../system.ts';
 import type { ScheduleStep } from './schedule.ts';
 import { type PrintedValue, printedValue, stateChanges } from './state-changes.ts';
+import type { StepWords } from './step-words.ts';
 import type { NodeMessage, StepEffects, SteppedRun } from './stepped-run.ts';
 
 export interface TraceRow extends StepEffects {
+  /** The number of its step in the run. Absent if it stands for several. */
+  readonly number?: number;
   readonly text: string;
   /** The beginning of the text: what happens, without its effects. */
   readonly cause: string;
@@ -57,8 +60,13 @@ export class RunNarrator {
   readonly rows: TraceRow[] = [];
   /** The messages that steps without a row have taken, and whether each was lost. */
   readonly takenUnseen = new Map<NodeMessage, boolean>();
+  readonly words: StepWords;
   private before: readonly ObservedNode[] = [];
   private calls: readonly SystemCall[] = [];
+
+  constructor(words: StepWords) {
+    this.words = words;
+  }
 
   /** For every step that gets no row. */
   pass(run: SteppedRun): void {
@@ -81,17 +89,18 @@ export class RunNarrator {
 
   observe(run: SteppedRun): void {
     const { step } = run.last;
-    const { before } = this;
+    const { before, words } = this;
     const after = statesOf(run, before);
-    const cause = step && causeOf(run, step, before[step.node]);
+    const cause = step && causeOf(run, step, before[step.node], words);
     const clauses = run.nodes.flatMap(({ place: { id, name } }) => {
       if (step === undefined) return [];
-      const own = [...(id === step.node ? [cause] : []), ...effectsOf(run, id, before[id], after[id])];
+      const own = [...(id === step.node ? [cause] : []), ...effectsOf(run, id, before[id], after[id], words)];
       return own.length === 0 ? [] : [{ id, text: `${name} ${own.join('; ')}` }];
     });
     clauses.sort((a, b) => Number(b.id === step?.node) - Number(a.id === step?.node));
     this.rows.push({
       ...run.last,
+      number: run.length,
       text: clauses.map(({ text }) => text).join('. '),
       cause: step ? `${run.nodes[step.node].place.name} ${cause}` : '',
       isLost: losesMessage(run),
@@ -119,12 +128,13 @@ function causeOf(
   { nodes, last, history, hasStreams }: SteppedRun,
   step: ScheduleStep,
   { unsynced }: ObservedNode,
+  words: StepWords,
 ): string {
   switch (step.type) {
     case 'call':
-      return `gets call #${history.calls.length - 1} ${showOperation(history.calls.at(-1)?.operation)}`;
+      return words.gets(history.calls.length - 1, history.calls.at(-1)?.operation);
     case 'timeout':
-      return `times out (timer ${step.timer})`;
+      return words.timeout(step.timer);
     case 'sync':
       return 'completes a sync';
     case 'fail-sync':
@@ -166,7 +176,13 @@ const eventText = ({ type, ...fields }: ReportedEvent): string =>
         .join(', ')}) → ${show(fields.returns)}`
     : `reports ${showTagged(type, fields)}`;
 
-function effectsOf({ nodes, last }: SteppedRun, id: number, before: ObservedNode, after: ObservedNode): string[] {
+function effectsOf(
+  { nodes, last }: SteppedRun,
+  id: number,
+  before: ObservedNode,
+  after: ObservedNode,
+  words: StepWords,
+): string[] {
   const changes = stateChanges(before.state, after.state);
   const sent = last.sent.filter(({ from }) => from === id);
   const receivers = (kind: string): string[] =>
@@ -181,7 +197,7 @@ function effectsOf({ nodes, last }: SteppedRun, id: number, before: ObservedNode
     ),
     ...answers.map(
       ({ call, status, result }) =>
-        `${status === 'ok' ? 'answers' : 'refuses'} call #${call}${result === undefined ? '' : ` with ${show(result)}`}`,
+        `${status === 'ok' ? 'answers' : 'refuses'} ${words.call(call)}${result === undefined ? '' : ` with ${show(result)}`}`,
     ),
   ];
 }

@@ -17,6 +17,7 @@ import type { SystemCounterexample } from './explain-schedule.ts';
 import type { ObservedNode, RunNarrator, TraceRow } from './narrator.ts';
 import { FAULTS_OF_STEPS, type ScheduleStep } from './schedule.ts';
 import type { PrintedValue } from './state-changes.ts';
+import type { StepWords } from './step-words.ts';
 import type { NodeMessage, SteppedRun } from './stepped-run.ts';
 
 /** Most of a state outlasts a step, so each value is stored once. */
@@ -48,10 +49,10 @@ const LABELS: Partial<Record<ScheduleStep['type'], string>> = {
   drift: 'clock drift',
 };
 
-function labelOf({ step, calls }: TraceRow): string {
+function labelOf({ step, calls }: TraceRow, words: StepWords): string {
   if (step === undefined) return '';
   if ('kind' in step) return step.kind;
-  if (step.type === 'call') return `call #${calls.at(-1)?.number}`;
+  if (step.type === 'call') return words.label(calls[calls.length - 1].number, calls.at(-1)?.operation);
   const isNamed = step.type === 'timeout' && typeof step.timer === 'string' && !step.timer.startsWith(WAIT_TIMER);
   return isNamed ? String(step.timer) : (LABELS[step.type] ?? step.type);
 }
@@ -63,7 +64,7 @@ function typeOf({ step, isLost }: TraceRow, index: number): WalkthroughStep['typ
   return isLost || isFault ? 'fault' : 'input';
 }
 
-function stepsOf(rows: readonly TraceRow[], table: ValueTable): WalkthroughStep[] {
+function stepsOf({ rows, words }: RunNarrator, table: ValueTable): WalkthroughStep[] {
   const snapshots = (nodes: readonly ObservedNode[]): NodeSnapshot[] =>
     nodes.map(({ state, status, records, writes }) => ({
       state: table.indexOf(state),
@@ -74,7 +75,7 @@ function stepsOf(rows: readonly TraceRow[], table: ValueTable): WalkthroughStep[
   return rows.map((row, index) => ({
     type: typeOf(row, index),
     node: row.step?.node,
-    label: labelOf(row),
+    label: labelOf(row, words),
     cause: row.cause,
     text: row.text,
     reports: row.reports.map(({ node, type, fields }) => ({ node, type, fields: table.indexOf(fields) })),
@@ -124,7 +125,7 @@ export function walkthroughOf(
     stack,
     stepCount,
     nodes: nodes.map(({ place: { name, role } }) => ({ name, role })),
-    steps: stepsOf(narrator.rows, table),
+    steps: stepsOf(narrator, table),
     values: table.values,
     messages: messagesOf(narrator),
     calls: callsOf(narrator.rows),

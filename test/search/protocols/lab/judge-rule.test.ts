@@ -93,10 +93,41 @@ describe('a rule', () => {
   });
 });
 
+describe('the decisions that a violation needs', () => {
+  const stepsOf = (judged: ReturnType<typeof judge>) => judged.verdict === 'broken' && judged.walkthrough.needed;
+  const ALTERNATING = 'let calls = 0; export const mayGrant = () => calls++ !== 1;';
+
+  it.each([LAB.rule, { ...LAB.rule, returns: undefined }])(
+    'are both grants, and not the refusal between them',
+    (rule) => {
+      expect(stepsOf(judgeFile(ALTERNATING, { ...LAB, rule }))).toEqual([
+        { step: 1, instead: 'false' },
+        { step: 3, instead: 'false' },
+      ]);
+    },
+  );
+
+  it('are the refusal, for liveness', () => {
+    expect(stepsOf(judge('return false'))).toEqual([{ step: 1, instead: 'true' }]);
+  });
+
+  it('are found if the protocol asks twice, and not if it would ask for ever', () => {
+    const asking = (ask: (rule: () => unknown) => unknown) =>
+      stepsOf(judgeFile('export const mayGrant = () => true;', { ...LAB, system: (rule) => lock(() => ask(rule)) }));
+    expect(asking((rule) => rule() || rule())).toHaveLength(2);
+    const untilGranted = (rule: () => unknown): boolean => {
+      while (!rule());
+      return true;
+    };
+    expect(asking(untilGranted)).toEqual([]);
+  });
+});
+
 describe('defineLab', () => {
   it.each([
     [{ hint: ['x'] }, 'did you mean hints?'],
     [{ properties: { 'one-holders': 'x' } }, 'did you mean one-holder?'],
+    [{ draws: { logs: 'log' } }, 'did you mean log?'],
     [{ runs: 0 }, 'runs must be a whole number from 1 on'],
     [{ rule: { name: 'may grant', parameters: [] } }, 'rule.name must be the name of a function'],
     [{ rule: { name: 'a' } }, 'rule.parameters must be a list of names'],

@@ -1,0 +1,98 @@
+/**
+ * Finds the decisions of a rule that a violation needs, by replaying its run with another result in one step. All calls of that step get that
+ * result, since a later one could make up for an earlier one.
+ */
+import type { StudentFile } from '../../../algorithms/one-function/source.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import type { NeededDecision } from '../../../report/walkthrough/walkthrough.ts';
+import { copyOf, show } from '../plain-data.ts';
+import { heal, isLiveness } from '../schedule/heal.ts';
+import type { StepSchedule } from '../schedule/schedule.ts';
+import { SteppedRun } from '../schedule/stepped-run.ts';
+import { BadSystem } from '../system.ts';
+import type { ProtocolLab } from './protocol-lab.ts';
+import { type RuleCall, withRule } from './with-rule.ts';
+
+export interface BrokenRule {
+  readonly lab: ProtocolLab;
+  readonly file: StudentFile;
+  readonly schedule: StepSchedule;
+  readonly property: string;
+  /** See `ScheduleReplay`. */
+  readonly shownSteps: readonly (number | undefined)[];
+  onReplay(): void;
+}
+
+/** Each costs a replay for each decision. */
+const ALTERNATIVES_MAX = 12;
+/** A protocol may call the rule until its result changes. */
+const CHANGED_CALLS_MAX = 1000;
+
+function replay(
+  { lab, file, schedule, onReplay }: BrokenRule,
+  decide: (call: RuleCall, step: number) => unknown,
+): SteppedRun {
+  onReplay();
+  let step = 0;
+  const system = withRule(lab, { ...file, log() {} }, { intercept: (call) => decide(call, step) });
+  const observe = ({ length }: SteppedRun): void => {
+    step = length + 1;
+  };
+  const run = new SteppedRun(system, schedule, { observe });
+  for (const each of schedule.steps) run.perform(each);
+  return run;
+}
+
+const partsOf = (value: unknown): unknown[] =>
+  typeof value === 'object' && value !== null
+    ? [value, ...(value instanceof Map ? [...value.values()] : Object.values(value)).flatMap(partsOf)]
+    : [value];
+
+const neighboursOf = (value: unknown): unknown[] =>
+  typeof value === 'boolean' ? [!value] : typeof value === 'number' ? [value + 1, value - 1] : [];
+
+/** Without a list in the lab, they are the neighbours of the result, and the parts of the arguments that have its type. A `null` has any type. */
+function alternativesOf({ rule }: ProtocolLab, calls: readonly RuleCall[]): readonly unknown[] {
+  if (rule.returns !== undefined) return rule.returns;
+  const guesses = calls.flatMap(({ given, returns }) => [
+    ...neighboursOf(returns),
+    ...Object.values(given)
+      .flatMap(partsOf)
+      .filter((part) => part != null && (returns === null || typeof part === typeof returns)),
+  ]);
+  return [...new Map(guesses.map((each) => [show(each), each])).values()].slice(-ALTERNATIVES_MAX);
+}
+
+export function neededDecisions(broken: BrokenRule): NeededDecision[] {
+  const calls = new Map<number | undefined, RuleCall[]>();
+  const original = replay(broken, (call, step) => {
+    getOrCreate(calls, step, () => []).push(copyOf(call));
+    return call.returns;
+  });
+  heal(original);
+  const isOfLiveness = isLiveness(original.system, broken.property);
+  // A run for safety ends where the original has ended, or the rule would repeat its mistake in a later step.
+  const same = isOfLiveness ? broken : { ...broken, schedule: original.schedule() };
+  const isHarmless = (at: number | undefined, result: unknown): boolean => {
+    let changed = 0;
+    try {
+      const run = replay(same, (call, step) =>
+        step === at && changed++ < CHANGED_CALLS_MAX ? copyOf(result) : call.returns,
+      );
+      if (isOfLiveness) heal(run);
+      return changed <= CHANGED_CALLS_MAX && run.violation === undefined;
+    } catch (error) {
+      // A guessed result may make the protocol misuse its environment.
+      if (error instanceof BadSystem) return false;
+      throw error;
+    }
+  };
+  return broken.shownSteps.flatMap((at, step) => {
+    const made = calls.get(at) ?? [];
+    const others = alternativesOf(broken.lab, made).filter((each) =>
+      made.some(({ returns }) => show(returns) !== show(each)),
+    );
+    const index = others.findIndex((each) => isHarmless(at, each));
+    return index < 0 ? [] : { step, instead: show(others[index]) };
+  });
+}
