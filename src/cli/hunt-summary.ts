@@ -2,6 +2,7 @@
 
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
 import { replicationSchemes } from '../algorithms/replication/registry.ts';
+import { escapeHidden } from '../core/sanitize-text.ts';
 import { formatCount } from '../core/units/format-quantity.ts';
 import { findingPages, type HuntFinding, type HuntResult } from '../host/campaigns/hunt/hunt-files.ts';
 import { replayCommand } from '../host/process/command-text.ts';
@@ -33,7 +34,7 @@ export async function huntSummary(result: HuntResult, plugins: readonly string[]
     );
   for (const finding of findings) lines.push('', ...(await findingLines(finding, plugins, space)));
   const broken = Object.entries(failures).map(([property, count]) => `${property} in ${formatCount(count)}`);
-  if (broken.length > 0) lines.push('', `Runs with a violation: ${broken.join(', ')}`);
+  if (broken.length > 0) lines.push('', `Runs with a violation: ${escapeHidden(broken.join(', '))}`);
   return `${lines.join('\n')}\n`;
 }
 

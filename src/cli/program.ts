@@ -2,6 +2,7 @@
 
 import yargs, { type Argv, type CommandModule } from 'yargs';
 import { hideBin } from 'yargs/helpers';
+import { escapeHidden } from '../core/sanitize-text.ts';
 import { hideSecrets } from '../host/campaigns/queue/redis-address.ts';
 import { EXIT, EXIT_MEANINGS } from '../host/commands/parts/exit.ts';
 import { loadedPlugins } from '../host/commands/parts/options.ts';
@@ -27,6 +28,8 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   process.exit(EXIT.usage);
 });
 process.stderr.on('error', () => {});
+
+const printError = (text: string): void => void process.stderr.write(`fivenines: ${escapeHidden(hideSecrets(text))}\n`);
 
 /** Runs the command in `process.argv`, and sets `process.exitCode`. */
 export async function runProgram(): Promise<void> {
@@ -59,15 +62,15 @@ export async function runProgram(): Promise<void> {
       process.exitCode = EXIT.usage;
     } else if (error instanceof UsageError || (error as Error)?.name === 'YError') {
       const message = (error as Error).message;
-      process.stderr.write(`fivenines: ${hideSecrets(explainUsage(message, parser, COMMAND_NAMES))}\n`);
+      printError(explainUsage(message, parser, COMMAND_NAMES));
       process.exitCode = EXIT.usage;
     } else if (ofPlugin !== undefined) {
-      process.stderr.write(`fivenines: ${hideSecrets(ofPlugin.message)}\n`);
+      printError(ofPlugin.message);
       process.exitCode = EXIT.usage;
     } else {
       const plugins = words.some((word) => word.startsWith('--plugin'));
       const whose = plugins ? 'error in a plug-in, or internal error' : 'internal error, please report it';
-      process.stderr.write(`fivenines: ${whose}:\n${hideSecrets((error as Error)?.stack ?? String(error))}\n`);
+      printError(`${whose}:\n${(error as Error)?.stack ?? String(error)}`);
       process.exitCode = EXIT.internal;
     }
   }

@@ -13,6 +13,12 @@ const HIDDEN =
 export const replaceHidden = (text: string, instead: (character: string) => string = () => ''): string =>
   text.replace(HIDDEN, instead);
 
+/** Shows hidden characters as `\u001b`, so that JSON in the text keeps its meaning. Line feeds and tabs stay. */
+export const escapeHidden = (text: string): string =>
+  replaceHidden(text, (character) =>
+    character.replace(/[^\n\t]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`),
+  );
+
 /**
  * Formats a CSV field (RFC 4180): quoted if necessary, and empty if there is no value. Text that a spreadsheet would
  * take for a formula gets an apostrophe in front (OWASP, "CSV Injection"); numbers stay numbers, as text too.

@@ -1,5 +1,7 @@
 /** The text of explorations that users read. */
+
 import type { OptionConflict, ParameterValue } from '../../core/parameters.ts';
+import { escapeHidden } from '../../core/sanitize-text.ts';
 import { formatCount, formatDuration } from '../../core/units/format-quantity.ts';
 import { describeMessage } from '../transcript/describe.ts';
 import type { ExplorationBounds } from './bounds.ts';
@@ -195,7 +197,10 @@ export function describeExploration(exploration: Exploration): string {
       ? []
       : ['Searches, with wider and wider bounds:', ...widening.flatMap((search) => describeSearch(search, system))],
   ];
-  return sections.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join('\n')}\n`)).join('\n');
+  return sections
+    .flatMap((lines) => (lines.length === 0 ? [] : `${lines.join('\n')}\n`))
+    .map(escapeHidden)
+    .join('\n');
 }
 
 const describeSearch = (search: BoundedSearch, system: Exploration['system']): string[] => [
@@ -226,9 +231,11 @@ function explain(search: BoundedSearch): string[] {
 export function describeReplay(name: string, { steps, violation, skipped }: TranscriptReplay): string {
   if (violation !== undefined) {
     const trace = describeTrace({ ...violation, steps: steps.map(({ text }) => text) });
-    return `${name}: broken: ${violation.property} is violated in ${counted(steps.length, 'step')}\n\n${trace.join('\n')}\n`;
+    return `${name}: broken: ${escapeHidden(violation.property)} is violated in ${counted(steps.length, 'step')}\n\n${trace.join('\n')}\n`;
   }
-  const lines = skipped.map(({ line, text }) => `  line ${line} is not possible, and was skipped: ${text}\n`);
+  const lines = skipped.map(
+    ({ line, text }) => `  line ${line} is not possible, and was skipped: ${escapeHidden(text)}\n`,
+  );
   return `${name}: no violation in ${counted(steps.length, 'step')}\n${lines.join('')}`;
 }
 
@@ -242,7 +249,7 @@ export function describeTrace(found: TracedViolation): string[] {
     ...steps.slice(from).map((text) => `   ↻  ${text}`),
     `      ${property} is violated: ${detail}`,
     ...stack.map((frame) => `        in ${frame}`),
-  ];
+  ].map(escapeHidden);
 }
 
 export const describeWidened = ({ protocol, bounds, system, states }: Exploration): string =>

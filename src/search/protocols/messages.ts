@@ -1,5 +1,6 @@
 /** The text about systems that users read, apart from annotated traces. */
 
+import { escapeHidden } from '../../core/sanitize-text.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { counted, describeBroken, describeNodes, describeTrace } from '../explore/messages.ts';
 import { rangesOf } from './layout.ts';
@@ -152,7 +153,9 @@ export const describeSystemCounterexample = (name: string, found: SystemCountere
     'Last states:',
     ...found.states.map((line) => `  ${line}`),
     '',
-  ].join('\n');
+  ]
+    .map(escapeHidden)
+    .join('\n');
 
 /** Leaves out the rows without a text. */
 export const labelledRows = (rows: readonly (readonly string[])[]): string[] =>
@@ -195,7 +198,7 @@ export function describeSystemReport(report: SystemReport): string {
     ['Never occurred', report.neverOccurred.join('; ')],
   ];
   const verdict = report.verdict === 'passed' ? 'no violations found' : `inconclusive: ${report.reason}`;
-  return [`${system}: ${verdict}`, ...labelledRows(rows), ''].join('\n');
+  return [`${system}: ${verdict}`, ...labelledRows(rows), ''].map(escapeHidden).join('\n');
 }
 
 export const DOUBTS = {
@@ -249,7 +252,9 @@ export function describeUntested(
           `${name} ${isComplete ? 'passed, but' : 'was cut short, and'} ${title}:`,
           ...gaps.map((each) => `  - ${each}`),
         ];
-  return [...listed('these never occurred', events), ...listed('this code never ran', code)].join('\n');
+  return [...listed('these never occurred', events), ...listed('this code never ran', code)]
+    .map(escapeHidden)
+    .join('\n');
 }
 
 export function describeSystemReplay(name: string, { found, skipped, nearbyRuns }: StoredReplay): string {
@@ -276,4 +281,4 @@ export const UNRECOVERED = {
 export const HOW_TO_STEP = "For a page that steps through this run, add the option writeTo: 'counterexamples'.";
 
 /** `stored`: a `StoredSchedule` as JSON. */
-export const regressionLine = (stored: string): string => `replaySystem(system, ${stored});`;
+export const regressionLine = (stored: string): string => `replaySystem(system, ${escapeHidden(stored)});`;

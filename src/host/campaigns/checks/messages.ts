@@ -1,4 +1,5 @@
 /** What every check in a test says about its length, its seed and its caller. */
+import { escapeHidden } from '../../../core/sanitize-text.ts';
 import { formatCount } from '../../../core/units/format-quantity.ts';
 import { counted } from '../../../search/explore/messages.ts';
 
@@ -19,7 +20,7 @@ export const tooShort = (untried: readonly string[]): string =>
   untried.length > 0 ? `no run had the fault ${untried.join(' or ')}` : 'too few runs had faults';
 
 export const violationFound = (property: string, run: number): string =>
-  `${property} is violated in run ${formatCount(run)}; shrinking the counterexample`;
+  `${escapeHidden(property)} is violated in run ${formatCount(run)}; shrinking the counterexample`;
 
 export const NOT_FULLY_SHRUNK =
   "An abort or the test's timeout ended the shrinking, so there may be a shorter counterexample.";

@@ -1,6 +1,7 @@
 /** `--shard i/n`, the same for every command that takes it, and what `merge` hands to the command whose shards it has. */
 
 import { resolve } from 'node:path';
+import { escapeHidden } from '../../../core/sanitize-text.ts';
 import { formatCount } from '../../../core/units/format-quantity.ts';
 import { printShard, type Shard, shardOf } from '../../campaigns/shards/shard.ts';
 import {
@@ -120,7 +121,7 @@ export function endShard(
     return EXIT.interrupted;
   }
   const broken = Object.entries(failures).map(([property, times]) => `${property} in ${formatCount(times)}`);
-  const violations = broken.length > 0 ? `Runs with a violation: ${broken.join(', ')}\n` : '';
+  const violations = broken.length > 0 ? `Runs with a violation: ${escapeHidden(broken.join(', '))}\n` : '';
   const all = shard.of === 1 ? 'it' : `all ${shard.of}`;
   onShard?.(`${violations}Shard ${printShard(shard)}: ${count} in ${folder}; pass ${all} to \`fivenines merge\`\n`);
   return EXIT.ok;

@@ -1,6 +1,7 @@
 /** The top of a time view: a lane for each source of disturbances and for the first violation, and their bands behind the rows below. */
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
+import { escapeHidden } from '../../../core/sanitize-text.ts';
 import type { DisturbanceSpan, Violation } from '../../../engine/measure/result.ts';
 import { type OverviewLayout, runsWithin } from './overview-layout.ts';
 
@@ -79,7 +80,7 @@ export function addDisturbances(
     violation !== undefined && violation.atSeconds >= startSeconds && violation.atSeconds <= endSeconds;
   const violated = isViolated && {
     ...layout.times({ startSeconds: violation.atSeconds, endSeconds: violation.atSeconds }),
-    text: `first violation: ${violation.property}`,
+    text: `first violation: ${escapeHidden(violation.property)}`,
   };
   if (violated) {
     layout.add('amount', layout.height + 1, layout.height + 13, violated);
