@@ -81,7 +81,7 @@ export function checkSentence({ checked }: IncidentEstimate): string | undefined
 
 /** The method in a few words. */
 export function methodLine({ runs, scenario, summary: { estimate, fastForward } }: Result): string {
-  if (estimate !== undefined) return `Estimated from ${formatCount(estimate.samples)} samples.`;
+  if (estimate !== undefined) return `Estimated from ${formatCount(estimate.samples)} short runs.`;
   const length =
     formatSeconds(scenario.durationSeconds) + (fastForward?.extrapolatedSeconds ? ', partly extrapolated' : '');
   return runs.length === 1

@@ -20,7 +20,7 @@ describe('the causes of fivenines run', () => {
 
   it('are the same in the terminal, on the page and in result.json, on any threads and after --resume', () => {
     expect(run('--jobs', '1', '--page').stdout).toMatch(
-      /disk <swap> \+ kernel panic, only in combination +db: loss of quorum/,
+      /only together: disk <swap> \+ kernel panic +db: loss of quorum/,
     );
     expect(read('index.html')).toContain('disk &lt;swap&gt; + kernel panic');
     const { causes, findings } = JSON.parse(read('result.json'));

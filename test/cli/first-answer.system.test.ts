@@ -79,6 +79,6 @@ it.each([
   expect(page).toContain('This is a rough answer');
   expect(status).toBe(130);
   expect(stdout).toContain('This is a rough answer');
-  expect(started.said() + stdout).not.toMatch(/undecided after|the same within|No metric differs/i);
+  expect(started.said() + stdout).not.toMatch(/undecided after|a tie, less than|No metric differs/i);
   expect(JSON.parse(read('comparison.json')).isEarly).toBeUndefined();
 });

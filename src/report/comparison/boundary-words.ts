@@ -124,7 +124,7 @@ function gridSentences(comparison: Comparison, boundaries: GoalBoundaries): stri
   return [
     direction && bounded.length === lines.length
       ? `${boundaryTitle(axes[axis], direction)}: ${[...ends].join(' to ')}${axes[axis].isSearched ? '' : ' (of those tried)'}, depending on the ${others}.`
-      : `The answer depends on: ${others}.`,
+      : `${direction ? boundaryTitle(axes[axis], direction) : title}: it depends on the ${others}.`,
     ...countOf(({ shape }) => shape === 'nowhere', 'no value meets the goal'),
     ...undecided,
     ...unordered,

@@ -71,7 +71,7 @@ function likeness(comparison: Comparison, metric: number, standings: readonly Co
   const having = (verdict: VariantVerdict) => standings.find((each) => variantsWith(each, verdict).length > 0);
   if (having('undecided')) return `undecided after ${evidenceText(comparison)}`;
   const tied = having('tie');
-  return tied ? `the same within ${marginText(tied.margin)}` : losslessText(comparison, metric);
+  return tied ? `a tie, less than ${marginText(tied.margin)} apart` : losslessText(comparison, metric);
 }
 
 const losslessText = (comparison: Comparison, metric: number): string =>

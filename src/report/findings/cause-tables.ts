@@ -60,7 +60,7 @@ function effectOf({ effect = '', phases, during }: CauseFinding): string {
 function nameAmong({ form, name, sources = [[]] }: CauseFinding, all: readonly CauseFinding[]): string {
   if (form === 'together') {
     const harmsAlone = all.some((other) => sources[0].includes(other.name));
-    return sources[0].join(' + ') + (harmsAlone ? ' together' : ', only in combination');
+    return `${harmsAlone ? '' : 'only '}together: ${sources[0].join(' + ')}`;
   }
   const isAlsoPartner = all.some((other) => other.form === 'together' && other.sources?.[0].includes(name));
   return isAlsoPartner ? `${name} alone` : name;

@@ -42,7 +42,7 @@ describe('the answer with one choice', () => {
     const rows = [beside(quick, { 'cost.perYear': 1000 }), beside(quickToo, { 'cost.perYear': 2000 })];
     expect(answer(rows, { axes: [BALANCER] })).toBe(`${LOWEST}: all choices tie.`);
     expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toBe(
-      '99th-percentile latency: the same within 10 % (100 ms to 101 ms). Lowest cost per year: Balancer = a.',
+      '99th-percentile latency: a tie, less than 10 % apart (100 ms to 101 ms). Lowest cost per year: Balancer = a.',
     );
   });
 
