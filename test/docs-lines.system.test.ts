@@ -59,7 +59,7 @@ describe('docs/clients.md', () => {
     const isOwnLoad = ['concurrency', 'think', 'kind', 'every'].some((key) => key in own);
     const load = 'think' in own ? { concurrency: 1 } : 'every' in own ? { kind: 'probe' } : {};
     const users = { ...(isOwnLoad ? { target: 'web', ...load } : USERS), ...own };
-    expect(problemsOf({ services: { web: WEB }, clients: { users } })).toEqual([]);
+    expect(problemsOf({ topology: { zones: ['a'] }, services: { web: WEB }, clients: { users } })).toEqual([]);
   });
 });
 

@@ -246,6 +246,17 @@ describe('the docs', () => {
     expect(test(script.replace(/env.*the fix: /, '')).status).toBe(0);
   });
 
+  it('show a complete protocol definition that fails, and its fix', () => {
+    const cwd = usersProject();
+    const [[name, script]] = filesOf('docs/own-protocols.md');
+    const test = (text: string) => {
+      writeFileSync(join(cwd, name), text);
+      return spawnSync(process.execPath, ['--test', name], { cwd, encoding: 'utf8' });
+    };
+    expect(test(script).stdout).toContain('one-holder is violated');
+    expect(test(script.replace(/env.*the fix: /, '')).status).toBe(0);
+  });
+
   it('link only to headings that exist', () => {
     const anchorsOf = (page: string): string[] =>
       [...textOf(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) => slug(heading));
