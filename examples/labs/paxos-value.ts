@@ -19,6 +19,11 @@ export function chooseValue(promises, ownValue) {
   return ownValue;
 }
 `,
+  solution(promises, ownValue) {
+    const votes = promises.flatMap(({ vote }) => vote ?? []);
+    votes.sort((a, b) => b.ballot - a.ballot);
+    return votes[0]?.value ?? ownValue;
+  },
   fields: {
     promises: "the promises for this ballot, in the order of arrival; the first is the proposer's own",
     'promises[…].from': 'the peer that has promised (0, 1, …)',

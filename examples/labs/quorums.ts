@@ -19,6 +19,11 @@ export function nextStep(operation, replies) {
   return operation.kind === 'write' ? 'store' : 'answer';
 }
 `,
+  solution({ kind, phase, replicas }, replies) {
+    if (replies.length <= replicas / 2) return 'wait';
+    if (phase === 'store') return 'answer';
+    return kind === 'read' && new Set(replies).size === 1 ? 'answer' : 'store';
+  },
   fields: {
     'operation.kind': "'read' or 'write'",
     'operation.phase': "'query' at first, and 'store' once your rule has returned 'store'",

@@ -1,24 +1,8 @@
-/** A lab on Raft's commit rule (§5.4.2 of the paper). It supplies the vote rule, so it has the answer to `raft-vote.ts`. */
+/** A lab on Raft's commit rule (§5.4.2 of the paper). */
+
 import { defineLab } from 'fivenines';
-import {
-  type Cluster,
-  endOf,
-  type LogEnd,
-  leaderCompleteness,
-  type RaftRules,
-  raft,
-  type VoteRequest,
-  type Voter,
-} from './protocols/raft.ts';
-
-function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
-  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
-  return candidate.lastLogIndex >= voter.lastLogIndex;
-}
-
-function grantVote(me: Voter, request: VoteRequest): boolean {
-  return request.term === me.term && me.votedFor === null && isUpToDate(request, me);
-}
+import { type Cluster, endOf, leaderCompleteness, type RaftRules, raft } from './protocols/raft.ts';
+import { grantVote, isCommitted, isUpToDate } from './protocols/raft-rules.ts';
 
 /**
  * If four of five servers have a committed entry, the fifth seldom wins an election before the leader replaces its log. So this property
@@ -46,8 +30,8 @@ export default defineLab<RaftRules['isCommitted']>({
     'A candidate needs the votes of a majority of the 3 to 5 servers, and a server refuses a log whose last entry is from an older term than its own, or from the same term and shorter. ' +
     'Your rule decides whether the leader commits an entry, and with it all earlier ones, while messages are late or lost and one server may crash for good.',
   // No commit rule can break the properties of votes, so this lab leaves them out.
-  system: (isCommitted) => ({
-    ...raft({ grantVote, isCommitted }),
+  system: (rule) => ({
+    ...raft({ grantVote, isCommitted: rule }),
     always: { 'leader-completeness': leaderCompleteness, 'no-rival': noRival },
   }),
   rule: { name: 'isCommitted', parameters: ['entry', 'leader'], returns: [true, false] },
@@ -61,6 +45,7 @@ export function isCommitted(entry, leader) {
   return copies > leader.servers / 2;
 }
 `,
+  solution: isCommitted,
   fields: {
     'entry.index': "the entry's position in the log, from 1",
     'entry.term': 'the term in which a leader added the entry',

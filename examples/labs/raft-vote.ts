@@ -1,11 +1,8 @@
-/** A lab on Raft's elections (§5.2 and §5.4.1 of the paper). It supplies the commit rule, so it has the answer to `raft-commit.ts`. */
-import { defineLab } from 'fivenines';
-import { type Entry, type Leader, type RaftRules, raft } from './protocols/raft.ts';
+/** A lab on Raft's elections (§5.2 and §5.4.1 of the paper). */
 
-function isCommitted(entry: Entry, leader: Leader): boolean {
-  const copies = 1 + leader.matchIndex.filter((index) => index >= entry.index).length;
-  return entry.term === leader.term && copies > leader.servers / 2;
-}
+import { defineLab } from 'fivenines';
+import { type RaftRules, raft } from './protocols/raft.ts';
+import { grantVote, isCommitted } from './protocols/raft-rules.ts';
 
 export default defineLab<RaftRules['grantVote']>({
   title: 'Who may get your vote?',
@@ -13,7 +10,7 @@ export default defineLab<RaftRules['grantVote']>({
     'In Raft, a candidate leads its term once a majority of the 3 to 5 servers has voted for it, and then replaces their logs with its own. ' +
     'A leader commits an entry of its term once a majority has it, and no later leader may lack that entry. ' +
     'Your rule decides whether a server grants its vote, while messages are late or lost and one server may crash for good.',
-  system: (grantVote) => raft({ grantVote, isCommitted }),
+  system: (rule) => raft({ grantVote: rule, isCommitted }),
   rule: { name: 'grantVote', parameters: ['me', 'request'], returns: [true, false] },
   starter: `// Return true to vote for the candidate, or false to refuse.
 export function grantVote(me, request) {
@@ -21,6 +18,7 @@ export function grantVote(me, request) {
   return me.votedFor === null;
 }
 `,
+  solution: grantVote,
   fields: {
     'me.term': 'my current term; if the request had a higher one, I have already moved to that term',
     'me.votedFor': 'the server that I have voted for in my current term (0, 1, …), or null',

@@ -107,10 +107,10 @@ describe('the table of a class', () => {
   });
 
   it('gives each student a page, in any script and over several commands', () => {
-    const names = ['Иван', '王伟', 'José A', 'jose-a', 'अनु'];
+    const names = ['Иван', '王伟', 'Jose A', 'jose-a', 'José A', 'अनु'];
     const cwd = project(Object.fromEntries(names.map((name) => [`${name}.js`, WRONG])));
     for (const name of names) grade(cwd, `${name}.js`);
-    for (const [i, page] of ['Иван', '王伟', 'jose-a', 'jose-a-2', 'अनु'].entries())
+    for (const [i, page] of ['Иван', '王伟', 'jose-a', 'jose-a-2', 'José-A', 'अनु'].entries())
       expect(read(cwd, `${page}.html`)).toContain(`a counterexample of ${names[i]}.js`);
   });
 });
@@ -121,7 +121,7 @@ describe('fivenines grade', () => {
     const page = join('reports', 'grades', 'lock-lab', 'mine.html');
     const broken = grade(cwd, 'mine.js');
     expect(broken.stdout).toMatch(
-      /^mine\.js: broken: one-holder is violated in 2 steps\.\n\n {3}1 {2}server gets acquire from client #0.*◆ The violation needs/,
+      /^mine\.js: broken: one-holder is violated in 2 steps\.\n\n {3}1 {2}server gets acquire from client #0.*◆ This decision leads/,
     );
     expect(broken.stdout).toContain(`Step through it: ${page}`);
     expect([broken.status, existsSync(join(cwd, page))]).toEqual([1, true]);

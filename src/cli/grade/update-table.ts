@@ -23,6 +23,7 @@ export interface GradedCall {
 const messages = {
   kept: (rows: number, copy: string) =>
     `The new table lacks or changes ${counted(rows, 'earlier row')}, so the earlier table is kept as ${copy}`,
+  partial: (file: string) => `${file} is incomplete. The earlier table is ${previousName(file)}`,
   joined: (file: string, rows: number) => `${file} also has ${counted(rows, 'row')} of earlier commands`,
 };
 
@@ -66,6 +67,7 @@ export async function updateTable(call: GradedCall): Promise<GradedSolution[]> {
     await writePages(rows.map(graded));
   }
   writeFileWhole(file, csv);
+  if (!replaces) sayAside(messages.partial(file));
   if (rows.length > update.rows.length) sayAside(messages.joined(file, rows.length - update.rows.length));
   return withDistinctNames(update.rows).map(graded);
 }

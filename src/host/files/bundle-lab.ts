@@ -29,7 +29,7 @@ function sourceOf(file: string, name: string): CarriedLab['sources'][number] {
 
 /** Rejects with `BundleError` if it cannot run in a browser. */
 export async function bundleLab({ lab, file, argument }: LoadedLab): Promise<CarriedLab> {
-  const { system: _, sources = [basename(file)], properties = {}, ...texts } = lab;
+  const { system: _, solution: __, sources = [basename(file)], properties = {}, ...texts } = lab;
   const outline = outlineOf(lab);
   const entry = `import lab from ${JSON.stringify(file)};\nglobalThis.${LAB_HOST}.serve(lab);`;
   return {

@@ -1,7 +1,7 @@
 /** A protocol lab as a page carries it: its texts as data, and its protocol as a script that only the lab's worker runs. */
 import type { ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
 
-export interface CarriedLab extends Omit<ProtocolLab, 'system' | 'sources' | 'properties' | 'runs'> {
+export interface CarriedLab extends Omit<ProtocolLab, 'system' | 'solution' | 'sources' | 'properties' | 'runs'> {
   /** That of its file, without the extension. Links and stored work use it. */
   readonly name: string;
   /** What `fivenines grade` takes for it. */

@@ -55,8 +55,12 @@ export function stepCause(walk: Walkthrough, step: number): string {
     : `${all[step].cause}.`;
 }
 
-export const describeNeeded = ({ instead }: NeededDecision): string =>
-  `The violation needs this decision. It does not occur if the rule returns “${instead}” here.`;
+export const describeNeeded = ({ result, instead, mayBeRight }: NeededDecision): string =>
+  `This decision leads to the violation: with “${instead}” instead of “${result}”, this run has none.` +
+  (mayBeRight ? ' The mistake may still be in another step.' : '');
+
+export const NONE_NEEDED =
+  'No decision is marked, because none of the single changes that were tried prevents the violation.';
 
 /** In a lab, a call is one of the student's rule. */
 export const callWords = ({ rule }: Walkthrough) =>

@@ -30,10 +30,13 @@ export interface Walkthrough {
   readonly cycle?: { readonly from: number; readonly text: string };
 }
 
-/** The same run violates nothing if the rule returns `instead` in this step. That does not make the decision wrong. */
+/** The same run violates nothing if the rule returns `instead` in this step. */
 export interface NeededDecision {
   readonly step: number;
+  readonly result: string;
   readonly instead: string;
+  /** `instead` is not from the lab's solution. */
+  readonly mayBeRight?: true;
 }
 
 /** The names of the fields of a node's state that the page draws. */

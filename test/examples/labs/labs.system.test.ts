@@ -1,4 +1,5 @@
 /** The labs give marks: every right rule must pass, and the search must refute every wrong one. */
+
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import paxosValue from '../../../examples/labs/paxos-value.ts';
@@ -6,6 +7,7 @@ import quorums from '../../../examples/labs/quorums.ts';
 import raftCommit from '../../../examples/labs/raft-commit.ts';
 import raftVote from '../../../examples/labs/raft-vote.ts';
 import { type FileFactory, type StudentFile, scriptOf } from '../../../src/algorithms/one-function/source.ts';
+import { validSystem } from '../../../src/search/protocols/define-system.ts';
 import { judgeRule, type RuleSearch } from '../../../src/search/protocols/lab/judge-rule.ts';
 import {
   DEFAULT_LAB_RUNS,
@@ -124,4 +126,17 @@ describe.each(LABS)('the lab $name', ({ name, definition, property, detail, step
   it.each(Object.entries(wrong))('refutes the rule: %s', (_title, { text, violates }) => {
     expect(violates).toContain(violatedBy(lab, text));
   });
+});
+
+it('marks the read that does not write back, and not the later read that misses the value', () => {
+  const lab = validLab(quorums);
+  const judged = judgeRule(lab, fileOf(lab, lab.starter));
+  expect(judged).toMatchObject({ walkthrough: { needed: [{ result: 'answer', instead: 'store' }] } });
+});
+
+it.each(LABS)('passes the solution of $name', ({ definition }) => {
+  const lab = validLab(definition);
+  const search = new SerialSearch(validSystem(lab.system(lab.solution ?? expect.fail())), {});
+  while (search.runs < RUNS_OF_RIGHT_RULES && !search.hasFailed) search.advance();
+  expect(search.hasFailed).toBe(false);
 });

@@ -29,9 +29,9 @@ const STEM_LENGTH_MAX = 50;
 /** `ada-lovelace` for Ada Lovelace, and `王伟` for 王伟. */
 function stemOf(name: string): string {
   const person = name.replace(/\.m?[jt]s$/i, '').normalize();
-  const isLatin = /^[\p{ASCII}\p{M}\p{P}\p{Z}]*$/u.test(person.normalize('NFKD'));
+  const isAscii = /^\p{ASCII}*$/u.test(person);
   const words = person.match(/[\p{L}\p{M}\p{N}\p{So}]+/gu);
-  return isLatin || words === null ? nameOfAlgorithm(person) : [...words.join('-')].slice(0, STEM_LENGTH_MAX).join('');
+  return isAscii || words === null ? nameOfAlgorithm(person) : [...words.join('-')].slice(0, STEM_LENGTH_MAX).join('');
 }
 
 /** Files of one name, such as `ada/mine.js` and `bob/mine.js`, are named by their paths. */

@@ -1,6 +1,6 @@
 /** The calls of a student's rule: their arguments, their results, and whether the violation needs them. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { describeNeeded } from '../../walkthrough/messages.ts';
+import { describeNeeded, NONE_NEEDED } from '../../walkthrough/messages.ts';
 import type { NeededDecision, Walkthrough, WalkthroughReport } from '../../walkthrough/walkthrough.ts';
 import { link, type ShownStep } from './step-effects.ts';
 
@@ -29,7 +29,8 @@ export function decisionBox(shown: ShownStep): TemplateResult | typeof nothing {
   const needed = neededAt(walk, step);
   const others = (walk.needed ?? [])
     .filter((each) => each !== needed)
-    .map((each, i) => html`${i > 0 ? ', ' : ''}${link(shown, each.step)}`);
+    .map((each, i) => html`${i > 0 ? ' ' : ''}${link(shown, each.step)}`);
   return html`<div class="walk-decision ${needed ? 'is-needed' : ''}">${calls.map((call) => ruleCall(shown, call))}
-    ${needed && html`<p><span class="bad">◆ ${describeNeeded(needed)}</span> ${others.length > 0 ? html`The mistake may be in another marked decision: ${others}.` : nothing}</p>`}</div>`;
+    ${walk.needed?.length === 0 ? html`<p>${NONE_NEEDED}</p>` : nothing}
+    ${needed && html`<p><span class="bad">◆ ${describeNeeded(needed)}</span> ${others.length > 0 ? html`Also marked: ${others}` : nothing}</p>`}</div>`;
 }

@@ -154,7 +154,7 @@ export function drawKey(walk: Walkthrough): TemplateResult {
       ruleMark([10, 6], false),
       'your rule decides',
     ],
-    [Boolean(walk.needed?.length), ruleMark([10, 6], true, 8), 'a decision that the violation needs'],
+    [Boolean(walk.needed?.length), ruleMark([10, 6], true, 8), 'a decision that leads to the violation'],
     [fates.has('lost'), svg`<path class="is-lost" d=${cross([10, 6])} />`, 'lost message'],
     [
       fates.has('copy') || messages.some(({ arrivals }) => arrivals.length === 0),

@@ -38,7 +38,7 @@ function logChange(
     });
   const now = after.length === 0 ? html`<span class="quiet">empty</span>` : boxes(after, is);
   if (before.some((term, i) => term !== after[i])) return html`${boxes(before, was)} <mark>→</mark> ${now}`;
-  return html`${now} ${after.length > before.length ? html`<mark>+${after.length - before.length}</mark>` : nothing}`;
+  return html`${now} ${after.length > before.length ? html`<mark>${after.length - before.length} new</mark>` : nothing}`;
 }
 
 function table(walk: Walkthrough, step: number, values: ValuePrinter, nodes: readonly number[]): TemplateResult {

@@ -1,6 +1,6 @@
 /**
- * Finds the decisions of a rule that a violation needs, by replaying its run with another result in one step. All calls of that step get that
- * result, since a later one could make up for an earlier one.
+ * Finds the decisions of a rule that a violation needs, by replaying its run with another rule in one step. That rule gets all calls of the
+ * step, since a later one could make up for an earlier one.
  */
 import type { StudentFile } from '../../../algorithms/one-function/source.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
@@ -24,7 +24,7 @@ export interface BrokenRule {
 }
 
 /** Each costs a replay for each decision. */
-const ALTERNATIVES_MAX = 12;
+const GUESSES_MAX = 12;
 /** A protocol may call the rule until its result changes. */
 const CHANGED_CALLS_MAX = 1000;
 
@@ -49,19 +49,21 @@ const partsOf = (value: unknown): unknown[] =>
     : [value];
 
 const neighboursOf = (value: unknown): unknown[] =>
-  typeof value === 'boolean' ? [!value] : typeof value === 'number' ? [value + 1, value - 1] : [];
+  typeof value === 'boolean' ? [!value] : typeof value === 'number' ? [value + 1, value - 1, 0] : [];
 
-/** Without a list in the lab, they are the neighbours of the result, and the parts of the arguments that have its type. A `null` has any type. */
-function alternativesOf({ rule }: ProtocolLab, calls: readonly RuleCall[]): readonly unknown[] {
-  if (rule.returns !== undefined) return rule.returns;
+/** The neighbours of the result, and the parts of the arguments that have its type. A `null` has any type. */
+function guessResults(calls: readonly RuleCall[]): unknown[] {
   const guesses = calls.flatMap(({ given, returns }) => [
     ...neighboursOf(returns),
     ...Object.values(given)
       .flatMap(partsOf)
       .filter((part) => part != null && (returns === null || typeof part === typeof returns)),
   ]);
-  return [...new Map(guesses.map((each) => [show(each), each])).values()].slice(-ALTERNATIVES_MAX);
+  return [...new Map(guesses.map((each) => [show(each), each])).values()].slice(0, GUESSES_MAX);
 }
+
+/** What takes the place of the student's rule in one step. */
+type Substitute = (call: RuleCall) => unknown;
 
 export function neededDecisions(broken: BrokenRule): NeededDecision[] {
   const calls = new Map<number | undefined, RuleCall[]>();
@@ -73,11 +75,11 @@ export function neededDecisions(broken: BrokenRule): NeededDecision[] {
   const isOfLiveness = isLiveness(original.system, broken.property);
   // A run for safety ends where the original has ended, or the rule would repeat its mistake in a later step.
   const same = isOfLiveness ? broken : { ...broken, schedule: original.schedule() };
-  const isHarmless = (at: number | undefined, result: unknown): boolean => {
+  const isHarmless = (at: number | undefined, substitute: Substitute): boolean => {
     let changed = 0;
     try {
       const run = replay(same, (call, step) =>
-        step === at && changed++ < CHANGED_CALLS_MAX ? copyOf(result) : call.returns,
+        step === at && changed++ < CHANGED_CALLS_MAX ? substitute(call) : call.returns,
       );
       if (isOfLiveness) heal(run);
       return changed <= CHANGED_CALLS_MAX && run.violation === undefined;
@@ -87,12 +89,22 @@ export function neededDecisions(broken: BrokenRule): NeededDecision[] {
       throw error;
     }
   };
-  return broken.shownSteps.flatMap((at, step) => {
-    const made = calls.get(at) ?? [];
-    const others = alternativesOf(broken.lab, made).filter((each) =>
-      made.some(({ returns }) => show(returns) !== show(each)),
-    );
-    const index = others.findIndex((each) => isHarmless(at, each));
-    return index < 0 ? [] : { step, instead: show(others[index]) };
-  });
+  const find = (substitutesFor: (made: readonly RuleCall[]) => Substitute[]): NeededDecision[] =>
+    broken.shownSteps.flatMap((at, step) => {
+      const made = calls.get(at) ?? [];
+      for (const substitute of substitutesFor(made)) {
+        const first = made.find((call) => show(substitute(call)) !== show(call.returns));
+        if (first && isHarmless(at, substitute))
+          return { step, result: show(first.returns), instead: show(substitute(first)) };
+      }
+      return [];
+    });
+  const { solution, rule } = broken.lab;
+  // A violation also needs many right decisions, such as the votes for its first leader. A solution tells them apart.
+  const deviations = solution ? find(() => [({ given }) => solution(...Object.values(copyOf(given)))]) : [];
+  if (deviations.length > 0) return deviations;
+  return find((made) => (rule.returns ?? guessResults(made)).map((result) => () => copyOf(result))).map((each) => ({
+    ...each,
+    mayBeRight: true,
+  }));
 }

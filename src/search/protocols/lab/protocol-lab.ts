@@ -21,6 +21,8 @@ export interface ProtocolLab<Rule extends (...given: never[]) => unknown = (...g
   };
   /** The file that a student starts from. */
   readonly starter: string;
+  /** A right rule without state. A counterexample then marks only decisions that differ from it. It has no part in the verdict, and is in the page's source. */
+  readonly solution?: Rule;
   /** What the arguments hold, by path: `{ 'me.term': 'the current term' }`. */
   readonly fields?: Readonly<Record<string, string>>;
   /** What each property requires, by its name. Default: its name. */
@@ -46,6 +48,7 @@ const KEYS: readonly (keyof ProtocolLab)[] = [
   'system',
   'rule',
   'starter',
+  'solution',
   'fields',
   'properties',
   'draws',
@@ -80,6 +83,7 @@ export function validLab(given: unknown): ProtocolLab {
     demand(isMapping(texts) && areTexts(Object.values(texts)), MISUSE.expected(key, 'texts by name'));
   demand(Number.isSafeInteger(runs) && runs > 0, MISUSE.expected('runs', 'a whole number from 1 on'));
   demandNames('draws', Object.keys(draws), ['term', 'log', 'committed']);
+  demand(lab.solution === undefined || typeof lab.solution === 'function', MISUSE.expected('solution', 'a function'));
   checkRule(lab);
   demand(
     typeof lab.system === 'function',

@@ -101,14 +101,21 @@ describe('the decisions that a violation needs', () => {
     'are both grants, and not the refusal between them',
     (rule) => {
       expect(stepsOf(judgeFile(ALTERNATING, { ...LAB, rule }))).toEqual([
-        { step: 1, instead: 'false' },
-        { step: 3, instead: 'false' },
+        { step: 1, result: 'true', instead: 'false', mayBeRight: true },
+        { step: 3, result: 'true', instead: 'false', mayBeRight: true },
       ]);
     },
   );
 
+  it('are only the second grant, if the lab has a solution', () => {
+    const solution = (server: unknown) => (server as { holders: [] }).holders.length === 0;
+    expect(stepsOf(judgeFile(ALTERNATING, { ...LAB, solution }))).toEqual([
+      { step: 3, result: 'true', instead: 'false' },
+    ]);
+  });
+
   it('are the refusal, for liveness', () => {
-    expect(stepsOf(judge('return false'))).toEqual([{ step: 1, instead: 'true' }]);
+    expect(stepsOf(judge('return false'))).toEqual([{ step: 1, result: 'false', instead: 'true', mayBeRight: true }]);
   });
 
   it('are found if the protocol asks twice, and not if it would ask for ever', () => {
