@@ -251,7 +251,9 @@ function leaderCommits(cluster: Cluster): true | string {
 function leaderElected(cluster: Cluster): true | string {
   const running = cluster.nodes.filter(({ up }) => up).map(({ state }) => state);
   const latestTerm = Math.max(...running.map(({ term }) => term));
-  return running.some(({ role, term }) => role === 'leader' && term === latestTerm) || 'no server wins an election';
+  return (
+    running.some(({ role, term }) => role === 'leader' && term === latestTerm) || 'no server leads the latest term'
+  );
 }
 
 export const raft = (rules: RaftRules) =>

@@ -57,7 +57,7 @@ export function stepCause(walk: Walkthrough, step: number): string {
 
 export const describeNeeded = ({ result, instead, mayBeRight }: NeededDecision): string =>
   `This decision leads to the violation: with “${instead}” instead of “${result}”, this run has none.` +
-  (mayBeRight ? ' The mistake may still be in another step.' : '');
+  (mayBeRight ? ' It may still be right, if the mistake is in another step.' : '');
 
 export const NONE_NEEDED =
   'No decision is marked, because none of the single changes that were tried prevents the violation.';

@@ -35,7 +35,7 @@ export interface NeededDecision {
   readonly step: number;
   readonly result: string;
   readonly instead: string;
-  /** `instead` is not from the lab's solution. */
+  /** Absent only for the single needed decision that differs from the lab's solution. */
   readonly mayBeRight?: true;
 }
 

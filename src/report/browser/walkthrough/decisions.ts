@@ -29,7 +29,7 @@ export function decisionBox(shown: ShownStep): TemplateResult | typeof nothing {
   const needed = neededAt(walk, step);
   const others = (walk.needed ?? [])
     .filter((each) => each !== needed)
-    .map((each, i) => html`${i > 0 ? ' ' : ''}${link(shown, each.step)}`);
+    .map((each, i) => html`${i > 0 ? ' · ' : ''}${link(shown, each.step)}`);
   return html`<div class="walk-decision ${needed ? 'is-needed' : ''}">${calls.map((call) => ruleCall(shown, call))}
     ${walk.needed?.length === 0 ? html`<p>${NONE_NEEDED}</p>` : nothing}
     ${needed && html`<p><span class="bad">◆ ${describeNeeded(needed)}</span> ${others.length > 0 ? html`Also marked: ${others}` : nothing}</p>`}</div>`;

@@ -102,9 +102,9 @@ export function neededDecisions(broken: BrokenRule): NeededDecision[] {
   const { solution, rule } = broken.lab;
   // A violation also needs many right decisions, such as the votes for its first leader. A solution tells them apart.
   const deviations = solution ? find(() => [({ given }) => solution(...Object.values(copyOf(given)))]) : [];
-  if (deviations.length > 0) return deviations;
-  return find((made) => (rule.returns ?? guessResults(made)).map((result) => () => copyOf(result))).map((each) => ({
-    ...each,
-    mayBeRight: true,
-  }));
+  if (deviations.length === 1) return deviations;
+  const constants = (made: readonly RuleCall[]): Substitute[] =>
+    (rule.returns ?? guessResults(made)).map((result) => () => copyOf(result));
+  // Of several deviations, some may belong to another right rule, such as one with other quorums.
+  return (deviations.length > 0 ? deviations : find(constants)).map((each) => ({ ...each, mayBeRight: true }));
 }

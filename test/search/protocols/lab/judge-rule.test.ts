@@ -114,6 +114,11 @@ describe('the decisions that a violation needs', () => {
     ]);
   });
 
+  it('may be right if several differ from the solution', () => {
+    const needed = stepsOf(judgeFile(ALTERNATING, { ...LAB, solution: () => false }));
+    expect(needed).toMatchObject([{ mayBeRight: true }, { mayBeRight: true }]);
+  });
+
   it('are the refusal, for liveness', () => {
     expect(stepsOf(judge('return false'))).toEqual([{ step: 1, result: 'false', instead: 'true', mayBeRight: true }]);
   });
