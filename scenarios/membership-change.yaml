@@ -1,8 +1,7 @@
 name: Membership changes under load
 description: >-
   A three-node cluster grows to five by adding one learner at a time. Then joint consensus replaces three members at
-  once, and leadership is transferred twice. Clients notice almost nothing: each transfer leaves a few milliseconds
-  without a leader, which appear as its failover time.
+  once, and leadership is transferred twice. No request fails.
 duration: 4min
 runs: 8
 seed: 1

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { indexPage, NOT_RUN, rowOf, rowStart, rowsIn } from '../../../src/host/gallery/scenario-index/index-page.ts';
 import { type ListedScenario, listScenarios } from '../../../src/host/gallery/scenario-index/list-scenarios.ts';
+import { WRITTEN_ANSWERS } from '../../../src/host/gallery/scenario-index/written-answers.ts';
 import '../../../src/service-kinds/registry.ts';
 import { PROJECT, temporaryFolder } from '../../cli/fivenines.ts';
 
@@ -26,9 +27,13 @@ function command(words: readonly string[]) {
   return { ...spawnSync(process.execPath, all, { encoding: 'utf8' }), written: readFileSync(page, 'utf8') };
 }
 
-/** The estimate leaves out rare events, the cells of a map, and the fixed cost of a run. */
-const isQuick = ({ cpuSeconds, scenario: { rareEvents, compare, runs } }: ListedScenario): boolean =>
-  cpuSeconds < 1 && runs <= 10 && rareEvents === undefined && compare?.tipping === undefined;
+/** The estimate leaves out hunts, rare events, the cells of a map, and the fixed cost of a run. */
+const isQuick = ({ file, cpuSeconds, scenario: { rareEvents, compare, runs } }: ListedScenario): boolean =>
+  !file.startsWith('hunt/') &&
+  cpuSeconds < 1 &&
+  runs <= 10 &&
+  rareEvents === undefined &&
+  compare?.tipping === undefined;
 
 /** The cheapest scenarios, each of another topic. One takes about three CPU seconds, most of them to start. */
 const cheapest = (count: number, isCompared: boolean): ListedScenario[] =>
@@ -49,6 +54,25 @@ describe('scenarios/README.md', () => {
     expect(shipped, advice(quick.slice(0, 1))).toBe(indexPage(listed, rows));
   });
 
+  it('says what each file shows, and not only that nothing failed', () => {
+    const empty = [...rows.values()].filter((row) =>
+      /\| (No downtime|No request failed|Availability is not measured|\|)/.test(row),
+    );
+    expect(empty, 'give these files an answer in written-answers.ts').toEqual([]);
+  });
+
+  it('has each written answer, with values in its slots', () => {
+    for (const [file, written] of Object.entries(WRITTEN_ANSWERS)) {
+      expect(written, file).toContain('{');
+      expect(rows.get(file), file).not.toContain('{');
+      for (const words of written.split(/\{.*?\}/)) expect(rows.get(file), file).toContain(words);
+    }
+  });
+
+  it('leaves out the inputs of the validations', () => {
+    expect([...rows.keys()].filter((file) => file.startsWith('validation/'))).toEqual([]);
+  });
+
   it('has the current answers of the quick scenarios', { timeout: 600_000 }, () => {
     expect(quick.length).toBeGreaterThan(8);
     const { status, stderr, written } = command(quick.map(({ file }) => file));
@@ -60,7 +84,7 @@ describe('scenarios/README.md', () => {
 
 describe('npm run scenarios', () => {
   it('refuses wrong arguments, and keeps the page', () => {
-    const stderr = expect.stringMatching(/--jobs must be[\s\S]*nothing.yaml is not a shipped scenario/);
+    const stderr = expect.stringMatching(/--jobs must be[\s\S]*nothing.yaml is not a scenario of the index/);
     expect(command(['nothing.yaml', '--jobs=0'])).toMatchObject({ status: 2, stderr, written: shipped });
   });
 

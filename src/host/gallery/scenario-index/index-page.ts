@@ -4,9 +4,10 @@ import type { ListedScenario } from './list-scenarios.ts';
 
 const INTRODUCTION = `# Scenarios
 
-Every shipped scenario, with the answer that the simulator gives. Use \`npx fivenines compare FILE\` for a file with a \`compare:\` section, and
+The shipped scenarios, with the answers that the simulator gives. Use \`npx fivenines compare FILE\` for a file with a \`compare:\` section, and
 \`npx fivenines run FILE\` for any other. The files in \`labs/\` and \`scenes/\` are made for \`npx fivenines play FILE\`, and those in \`hunt/\` for
 \`npx fivenines hunt FILE\`. A scenario that would take minutes is shortened by the option in its row.
+The files in \`validation/\` are inputs of the [validations](../docs/validation.md), and are not listed.
 
 \`npm run scenarios\` writes this page from real runs, and \`npm run scenarios -- FILE\` rewrites one row.`;
 

@@ -20,17 +20,17 @@ export interface ListedScenario {
   readonly shortening: CommonCallOptions;
 }
 
+/** The inputs of `npm run validate`, which the index leaves out. */
+const FIXTURES = 'validation/';
+
 /** A scenario that is estimated to take longer is shortened. A time limit would make the answer depend on the machine. */
 const CPU_SECONDS_MAX = 120;
 /** With fewer runs, even a large difference is rarely significant. */
 const RUNS_MIN = 5;
 /** In nines. The default of 0.1 needs up to nine times as many samples. */
 const ROUGH_PRECISION = 0.3;
-/** The estimate of the time leaves out the cycles of rare events. A cycle of a store takes about a tenth of a second. */
-const CYCLES_MAX = 500;
 
 function shorteningOf(scenario: Scenario, cpuSeconds: number): CommonCallOptions {
-  if ((scenario.rareEvents?.cycles ?? 0) > CYCLES_MAX) return { set: { 'rareEvents.cycles': CYCLES_MAX } };
   if (cpuSeconds <= CPU_SECONDS_MAX) return {};
   if (chooseMethod(scenario).name === 'incidents') return { precision: ROUGH_PRECISION };
   const runs = Math.max(RUNS_MIN, Math.floor((scenario.runs * CPU_SECONDS_MAX) / cpuSeconds));
@@ -47,6 +47,7 @@ export function listScenarios(folder: string, topics = TOPICS): { listed: Listed
   );
   const problems = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll(sep, '/'))
+    .filter((name) => !name.startsWith(FIXTURES))
     .filter((name) => /\.ya?ml$/.test(name) && entries.filter(({ file }) => file === name).length !== 1)
     .map((name) => `${name} needs exactly one topic in src/host/gallery/scenario-index/topics.ts`);
   const listed = entries.flatMap(({ topic, file }): ListedScenario | [] => {

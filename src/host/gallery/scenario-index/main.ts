@@ -46,7 +46,7 @@ if (!/^[1-9]\d*$/.test(jobs)) problems.push('--jobs must be a whole number above
 const named = positionals.flatMap((name) => {
   const paths = [resolve(name), resolve(SCENARIOS, name)];
   const found = listed.filter(({ file }) => paths.includes(join(SCENARIOS, file)));
-  if (found.length === 0) problems.push(`${name} is not a shipped scenario`);
+  if (found.length === 0) problems.push(`${name} is not a scenario of the index`);
   return found;
 });
 if (problems.length > 0) refuse(problems);

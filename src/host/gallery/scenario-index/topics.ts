@@ -1,4 +1,4 @@
-/** The topics of scenarios/README.md, and their files without `.yaml`, both in the order of that page. Every scenario has one topic. */
+/** The topics of scenarios/README.md, and their files without `.yaml`, both in the order of that page. Every listed scenario has one topic. */
 export const TOPICS: Readonly<Record<string, readonly string[]>> = {
   'Load balancing': [
     'labs/1-slow-server',
@@ -27,9 +27,6 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'mechanisms/redundancy',
     'mechanisms/shortest-remaining-time',
     'connection-pool',
-    'validation/pool',
-    'validation/queue',
-    'validation/fan-out',
   ],
   'Overload and retries': [
     'labs/8-retry-storm',
@@ -62,7 +59,6 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'cold-cache',
     'scenes/16-cold-cache',
     'hunt/cache',
-    'validation/cache',
   ],
   Consensus: [
     'labs/4-raft-and-paxos',
@@ -92,16 +88,12 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'hunt/raft',
     'hunt/multi-paxos',
     'hunt/epaxos',
-    'validation/etcd-failover',
-    'validation/split-votes',
-    'validation/wan-elections',
   ],
   'Replication and quorums': [
     'labs/6-quorum-sizes',
     'compare/read-and-write-quorums',
     'compare/acknowledged-or-kept',
     'scenes/08-chain',
-    'validation/lost-writes',
   ],
   'Several regions': [
     'three-regions',
@@ -112,16 +104,14 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'compare/leader-follows-the-sun',
     'compare/nearest-site',
     'store-moves-to-another-region',
-    'validation/five-regions',
   ],
-  'Locks and leases': ['compare/leaders-by-lock', 'lease-and-fence', 'hunt/election', 'validation/leader-leases'],
+  'Locks and leases': ['compare/leaders-by-lock', 'lease-and-fence', 'hunt/election'],
   'Failure detection': [
     'compare/failure-detectors',
     'compare/slow-member-accuses-healthy-ones',
     'compare/zone-outage-and-detectors',
     'zone-outage-and-platforms',
     'hunt/swim',
-    'validation/members',
   ],
   'Storage and sharding': [
     'storage/replicas-against-erasure-code',
@@ -132,17 +122,9 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'storage/sequential-keys',
     'storage/node-joins-and-leaves',
     'hunt/sharded-store',
-    'validation/block-losses',
-    'validation/block-repair',
-    'validation/node-joins',
   ],
-  'Message queues': ['queue-absorbs-an-outage', 'poison-message', 'validation/message-queue'],
-  'Batch scheduling': [
-    'compare/schedulers-mixed-jobs',
-    'compare/stragglers',
-    'templates/batch-cluster',
-    'validation/dominant-resources',
-  ],
+  'Message queues': ['queue-absorbs-an-outage', 'poison-message'],
+  'Batch scheduling': ['compare/schedulers-mixed-jobs', 'compare/stragglers', 'templates/batch-cluster'],
   'Releases and upgrades': [
     'compare/releases-of-a-bad-version',
     'cells',
@@ -155,7 +137,6 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'machine-dies-at-night',
     'two-machines-die-at-night',
     'repair-loop',
-    'validation/burn-rates',
   ],
   'Security and compression': [
     'security/forged-vote',
@@ -172,10 +153,5 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
     'compare/cost-against-availability',
     'templates/web-service',
     'templates/three-tiers',
-    'validation/one-outage',
-    'validation/constant-latencies',
-    'validation/quorum-of-three',
-    'validation/three-of-five',
-    'validation/rare-quorum-loss',
   ],
 };
