@@ -20,6 +20,19 @@ export interface Scene extends PlayedScenario {
   readonly lesson?: { readonly seed: number; readonly steps: readonly PlannedStep[] };
 }
 
+export interface MenuCard {
+  /** Its anchor in the menu. */
+  readonly id?: string;
+  readonly title: string;
+  readonly line: string;
+  /** Absent if its page could not be built. */
+  readonly href?: string;
+  /** An SVG that the program drew. The page inserts it as markup. */
+  readonly picture?: string;
+  /** Why a comparison failed, or which invariants it violates. */
+  readonly problem?: string;
+}
+
 export interface EmbeddedData {
   readonly version: string;
   /** The code of the worker, a classic script, gzipped and then encoded in base64. Absent without scenes. */
@@ -30,6 +43,12 @@ export interface EmbeddedData {
   readonly editor?: string;
   /** With more than one scene or protocol lab, a menu comes first. */
   readonly scenes: readonly Scene[];
+  /** In the gallery: the finished comparisons, whose pages lie beside this one. */
+  readonly comparisons?: readonly MenuCard[];
+  /** The address of the site that the page belongs to. The menu links to it. */
+  readonly home?: string;
+  /** For a frame in another page: a lab shows only its animation, which repeats, its settings and its answer. */
+  readonly isExcerpt?: boolean;
   /** The start position, if there is only one scene. */
   readonly start: { readonly seed?: number; readonly time?: Micros };
 }

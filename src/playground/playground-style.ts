@@ -211,10 +211,15 @@ ${LOG_CELL_STYLE}
 textarea { position: relative; display: block; width: 100%; margin: 0; padding: 0.9rem 1.1rem; border: 1px solid var(--line); border-radius: 8px; background: none; color: var(--ink); font: 0.78125rem/20px ui-monospace, "SF Mono", "IBM Plex Mono", Menlo, Consolas, monospace; resize: vertical; white-space: pre; overflow-wrap: normal; overflow-x: auto; }
 textarea:focus-visible, input:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
 .scenes { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 19rem), 1fr)); gap: 1rem; margin: 0.6rem 0 0; padding: 0; list-style: none; }
-.group { margin-top: 2rem; }
+.group { margin-top: 2rem; scroll-margin-top: 1rem; }
+.groups { display: flex; flex-wrap: wrap; gap: 0.3rem 1.25rem; margin-top: 0.7rem; }
+.groups a { color: var(--accent); }
 .scenes li { position: relative; background: var(--card); border: 1px solid var(--line); border-radius: 10px; padding: 1.05rem 1.15rem; }
 .scenes li:hover { border-color: var(--accent); }
-.scenes img { display: block; width: 100%; aspect-ratio: 300 / 56; background: var(--wash); border-radius: 6px; margin-bottom: 0.85rem; }
+.scenes .preview { background: var(--wash); border-radius: 6px; margin-bottom: 0.85rem; overflow: hidden; }
+.scenes .preview svg { display: block; width: 100%; height: auto; }
+#comparisons + .scenes .preview svg { height: 13rem; padding: 0.5rem; }
+.scenes pre { font-size: 0.75rem; white-space: pre-wrap; }
 .scenes a { color: inherit; text-decoration: none; }
 .scenes a::after { content: ""; position: absolute; inset: 0; border-radius: 10px; }
 .scenes a:focus-visible { outline: none; }

@@ -1,10 +1,9 @@
-/** Runs every comparison of a folder, one after the other, each on all cores, and writes the page that shows them all. */
+/** Runs every comparison of a folder, one after the other, each on all cores, and writes a playground whose menu lists them. */
 
 import { readdirSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
-import { sceneLink } from '../../playground/embedded-data.ts';
-import { ruleLabLink } from '../../playground/rule-lab/carried-lab.ts';
-import { type GalleryEntry, type GalleryScene, renderGallery } from '../../report/gallery/render-gallery.ts';
+import { renderDocument } from '../../report/html/document.ts';
+import { html } from '../../report/html/html.ts';
 import { violationNotices } from '../commands/compare/conclude-comparison.ts';
 import { explain } from '../files/input.ts';
 import { loadScenario } from '../files/load-scenario.ts';
@@ -13,14 +12,15 @@ import { readScenes, writePlayground } from '../files/write-playground.ts';
 import { compare } from '../library/functions.ts';
 import type { CompareCallOptions } from '../library/options.ts';
 import { loadLab, SHIPPED_LABS } from '../plugins/load-lab.ts';
+import { comparisonCard, type GalleryEntry } from './comparison-card.ts';
 
 export interface GalleryOptions {
   /** The folder of the scenario files. */
   readonly scenarios: string;
-  /** A folder of scenarios that become a playground; undefined: there is none. */
-  readonly scenes?: string;
-  /** A folder of labs for that playground. */
-  readonly labs?: string;
+  /** The folders of the playground's scenes and labs. Links hold the numbers of scenes, so the order matters. */
+  readonly scenes: readonly string[];
+  /** The address of the site that the gallery belongs to. */
+  readonly home?: string;
   /** Written to: index.html, and a folder for each comparison. */
   readonly out: string;
   /** Fewer seeds: enough to see the shape. */
@@ -41,7 +41,7 @@ export interface BuiltGallery {
 }
 
 export async function buildGallery(options: GalleryOptions): Promise<BuiltGallery> {
-  const { scenarios, out, only = '', version, say, signal } = options;
+  const { scenarios, out, only = '', version, home, say, signal } = options;
   const found = findComparisons(scenarios).filter(({ label }) => label.includes(only));
   const entries: GalleryEntry[] = [];
   for (const [i, { file, label }] of found.entries()) {
@@ -61,45 +61,35 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
     if (entry.problem !== '') say(entry.problem.replace(/^/gm, '    '));
   }
   const page = join(out, 'index.html');
-  const scenes =
-    options.scenes === undefined
-      ? []
-      : await writeScenes([options.scenes, options.labs ?? []].flat(), options.labs ? SHIPPED_LABS : [], out, version);
-  writeFileWhole(page, await renderGallery(entries, version, scenes));
+  await writePlayground(page, {
+    version,
+    home,
+    scenes: options.scenes.flatMap(readScenes).flatMap((read) => (read.ok ? [read.scene] : [])),
+    protocolLabs: await Promise.all(SHIPPED_LABS.map(loadLab)),
+    comparisons: entries.map(comparisonCard),
+    isEditable: true,
+  });
+  writeFileWhole(join(out, 'play', 'index.html'), await renderRedirect(version));
   return { entries, page };
 }
 
-async function writeScenes(
-  folders: readonly string[],
-  labNames: readonly string[],
-  out: string,
-  version: string,
-): Promise<GalleryScene[]> {
-  const scenes = folders.flatMap(readScenes).flatMap((read) => (read.ok ? [read.scene] : []));
-  const protocolLabs = await Promise.all(labNames.map(loadLab));
-  await writePlayground(join(out, 'play', 'index.html'), { version, scenes, protocolLabs, isEditable: true });
-  const ofProtocols = protocolLabs.map(({ lab: { title, description } }, i) => ({
-    title: `Lab: ${title}`,
-    description,
-    href: `play/index.html${ruleLabLink({ name: labNames[i] })}`,
-  }));
-  const ofScenarios = scenes.map(({ title, description, preview }, i) => ({
-    title: scenes[i].lab ? `Lab: ${title}` : title,
-    description,
-    preview,
-    href: `play/index.html${sceneLink(scenes[i], i)}`,
-  }));
-  return [...ofScenarios, ...ofProtocols];
-}
+/** Links of releases up to 0.7.0 point to play/index.html, and name their lab in the fragment. */
+const renderRedirect = (version: string): Promise<string> =>
+  renderDocument({
+    title: 'The labs have moved',
+    style: '',
+    content: html`<p>The labs are in <a href="../index.html">the gallery</a>.</p>`,
+    footer: `Written by fivenines ${version}.`,
+    scripts: ["location.replace('../index.html' + location.hash)"],
+  });
 
 async function entryOf(file: string, label: string, options: CompareCallOptions): Promise<GalleryEntry> {
-  const href = `${encodeURIComponent(label)}/index.html`;
   try {
     const comparison = await compare(file, options);
-    if (comparison.interrupted) return { label, href, comparison: undefined, problem: 'interrupted' };
-    return { label, href, comparison, problem: violationNotices(comparison).join('\n') };
+    if (comparison.interrupted) return { label, comparison: undefined, problem: 'interrupted' };
+    return { label, comparison, problem: violationNotices(comparison).join('\n') };
   } catch (error) {
-    return { label, href, comparison: undefined, problem: explain(error) };
+    return { label, comparison: undefined, problem: explain(error) };
   }
 }
 

@@ -9,7 +9,8 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { buildGallery } from './build-gallery.ts';
 
-const USAGE = 'npm run gallery [-- --quick] [--resume] [--only <text>] [--scenarios <folder>] [--out <folder>]';
+const USAGE =
+  'npm run gallery [-- --quick] [--resume] [--only <text>] [--scenarios <folder>] [--out <folder>] [--home <address of the site>]';
 
 /** They belong to the package, whatever is compared. */
 const LABS = fileURLToPath(new URL('../../../scenarios/labs', import.meta.url));
@@ -26,8 +27,7 @@ if (options !== undefined) {
   try {
     const { entries, page } = await buildGallery({
       ...options,
-      scenes: SCENES,
-      labs: LABS,
+      scenes: [SCENES, LABS],
       version,
       say,
       signal: interrupt.signal,
@@ -51,6 +51,7 @@ function readOptions() {
       options: {
         quick: { type: 'boolean', default: false },
         resume: { type: 'boolean', default: false },
+        home: { type: 'string' },
         only: { type: 'string' },
         scenarios: { type: 'string', default: join('scenarios', 'compare') },
         out: { type: 'string', default: join('reports', 'gallery') },

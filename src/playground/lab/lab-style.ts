@@ -88,6 +88,12 @@ export const LAB_STYLE = `
 .animation .told { min-height: 2lh; }
 .animation .counts { margin: 0.1rem 0 0; font-size: 0.8125rem; font-variant-numeric: tabular-nums; }
 .animation .key { max-width: none; margin: 0.4rem 0 0; font-size: 0.8125rem; line-height: 1.5; color: var(--quiet); }
+main:has(.excerpt) { padding: clamp(0.8rem, 2.5vw, 1.25rem); }
+main:has(.excerpt) footer { display: none; }
+.lab.excerpt { display: block; margin: 0; }
+.excerpt h1 { margin: 0 0 0.3rem; font-size: 1.0625rem; }
+.lab.excerpt .answer { font-size: 0.875rem; font-weight: 400; }
+.excerpt .lab-controls { grid-template-columns: repeat(auto-fit, minmax(min(100%, 15rem), 1fr)); column-gap: 1.8rem; margin-top: 0.8rem; }
 /* In one column the controls follow the picture that they change, and the editor follows the animation. */
 @media (max-width: 59.99rem) {
   .lab-side { display: contents; }

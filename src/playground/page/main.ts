@@ -1,7 +1,7 @@
 /** The playground: draws the show, passes on time and keys, and opens what the address says. */
 
 import { html, nothing, render, type TemplateResult } from 'lit-html';
-import { EMBEDDED_DATA_ID, type EmbeddedData, opensAsLab, type Scene, sceneLink } from '../embedded-data.ts';
+import { EMBEDDED_DATA_ID, type EmbeddedData, opensAsLab } from '../embedded-data.ts';
 import type { TraceSegment } from '../engine/trace-segment.ts';
 import type { Frame } from '../frame-at.ts';
 import { readLabLink, writeLabLink } from '../lab/lab-link.ts';
@@ -20,23 +20,23 @@ import { Guide } from './guide.ts';
 import { chosen } from './interfere.ts';
 import { LabAnimation } from './lab/animation.ts';
 import { LabSession } from './lab/lab-session.ts';
-import { labView, type OpenLab } from './lab/lab-view.ts';
+import { labExcerpt, labView, type OpenLab } from './lab/lab-view.ts';
 import { saveWork } from './lab/saved-work.ts';
 import { Workbench } from './lab/workbench.ts';
 import { kindsIn, legend } from './legend.ts';
 import { lessonLink, onLessonKey } from './lesson-card.ts';
 import { lessonView } from './lesson-view.ts';
 import { machineList } from './machine-list.ts';
+import { isMenuAnchor, menu } from './menu.ts';
 import { RuleLabSession } from './rule-lab/rule-lab-session.ts';
-import { ruleLabCards, ruleLabView } from './rule-lab/rule-lab-view.ts';
+import { ruleLabView } from './rule-lab/rule-lab-view.ts';
 import { branchList, scenario } from './scenario-text.ts';
 import { type Selection, Show } from './show.ts';
 import { tracePanel } from './trace-panel.ts';
 import { scriptUrl, unpackScript } from './unpack-script.ts';
 
-const { engine, editor, ruleLabs, scenes, start, version } = JSON.parse(
-  document.getElementById(EMBEDDED_DATA_ID)!.textContent!,
-) as EmbeddedData;
+const data = JSON.parse(document.getElementById(EMBEDDED_DATA_ID)!.textContent!) as EmbeddedData;
+const { engine, editor, ruleLabs, scenes, start, version, isExcerpt = false } = data;
 const protocolLabs = ruleLabs?.labs ?? [];
 const hasMenu = scenes.length + protocolLabs.length > 1;
 const engineCode = engine === undefined ? new Blob() : await unpackScript(engine);
@@ -141,12 +141,13 @@ async function playVariant(text: string): Promise<void> {
 function page(): TemplateResult {
   if (ruleLab !== undefined)
     return html`${header(ruleLab.lab.title, html`<p class="about">${ruleLab.lab.description}</p>`)}${notice()}${ruleLabView(ruleLab)}`;
+  if (lab !== undefined && isExcerpt) return labExcerpt(lab);
   if (lab !== undefined)
     return html`${header(lab.session.scene.title, html`<p class="about">${lab.session.scene.description}</p>`)}${notice()}${labView(lab, root.clientWidth, playVariant)}`;
   const { current } = show;
   if (current === undefined)
     return scene === undefined
-      ? menu()
+      ? menu(data, notice())
       : html`<p class="quiet">Opening …</p>${show.problems.map(({ line, message }) => html`<p class="bad">line ${line}: ${message}</p>`)}`;
   const { title, description } = current.opened;
   const segment = current.segmentOf(show.moment.event);
@@ -212,18 +213,6 @@ function panels(): TemplateResult {
     <div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? tracePanel(show) : scenario(show, draft, edit)}</div></section>`;
 }
 
-function menu(): TemplateResult {
-  const card = ({ title, description, preview, lesson }: Scene, i: number): TemplateResult =>
-    html`<li>${preview === undefined ? nothing : html`<img alt="" src="data:image/svg+xml,${encodeURIComponent(preview)}">`}<h3><a href=${sceneLink(scenes[i], i)}>${title}</a></h3><p>${description}${lesson && ` ${lesson.steps.length} steps.`}</p></li>`;
-  const group = (heading: string, belongs: (scene: Scene) => boolean): TemplateResult | typeof nothing => {
-    const cards = scenes.flatMap((one, i) => (belongs(one) ? [card(one, i)] : []));
-    return cards.length === 0 ? nothing : html`<h2 class="group">${heading}</h2><ul class="scenes">${cards}</ul>`;
-  };
-  return html`<header><p class="eyebrow">fivenines ${version}</p><h1>A cluster to play with</h1>
-  <p class="about">Real algorithms run on a virtual clock in this page. Watch a run, step back, inject a fault, and compare the outcomes.</p></header>
-  ${notice()}${group('Start here: guided lessons', (one) => one.lesson !== undefined)}${group('Labs: predict, then compare', opensAsLab)}${ruleLabCards(protocolLabs)}${group('Scenes to explore', (one) => !one.lesson && !opensAsLab(one))}`;
-}
-
 function leave(event: Event): void {
   event.preventDefault();
   history.pushState(null, '', '#');
@@ -278,7 +267,7 @@ function openLab(parts: URLSearchParams): boolean {
     redraw();
   });
   const bench = new Workbench(session, { engineCode, url, editor }, redraw);
-  lab = { session, bench, animation: new LabAnimation(session, still) };
+  lab = { session, bench, animation: new LabAnimation(session, { prefersStill: still, isExcerpt }) };
   return true;
 }
 
@@ -311,6 +300,13 @@ async function openStart(): Promise<void> {
   show.close();
 }
 
+/** The browser cannot scroll to the anchor by itself before the menu is drawn. */
+async function openMenuAt(anchor: string): Promise<void> {
+  await openStart();
+  render(page(), root);
+  document.getElementById(anchor)?.scrollIntoView();
+}
+
 async function followAddress(): Promise<void> {
   if (location.hash === address && show.current !== undefined) return;
   isOpening = true;
@@ -322,7 +318,8 @@ async function followAddress(): Promise<void> {
   show.notice = labNotice;
   labNotice = '';
   const parts = new URLSearchParams(address.slice(1));
-  if (parts.has('rule') || scenes.length === 0) {
+  if (hasMenu && isMenuAnchor(data, address.slice(1))) await openMenuAt(address.slice(1));
+  else if (parts.has('rule') || scenes.length === 0) {
     if (!(parts.has('rule') && openRuleLab(parts.get('rule')))) await openStart();
   } else if (!parts.has('lab')) await openRun();
   else if (!openLab(parts)) await openStart();

@@ -39,7 +39,7 @@ describe('npm run gallery', () => {
     const folder = join(cwd, 'reports/gallery/small');
     expect(readdirSync(join(folder, 'charts')).filter((name) => name.endsWith('.svg')).length).toBeGreaterThan(1);
     const page = readFileSync(join(cwd, 'reports/gallery/index.html'), 'utf8');
-    expect(page).toContain('Nothing much to see.');
+    expect(page).toContain('"href":"small/index.html"');
     expect(page).toContain('nonsense');
     expect(existsSync(join(folder, 'index.html'))).toBe(true);
     const { seeds } = JSON.parse(readFileSync(join(folder, 'comparison.json'), 'utf8')) as Comparison;

@@ -46,12 +46,17 @@ export class LabAnimation {
   private isPlaying = false;
   /** The reader has paused, or prefers reduced motion. */
   private staysStill: boolean;
+  /** An excerpt has nothing else to show, so it starts once every variant has a run, and repeats. */
+  private readonly isExcerpt: boolean;
+  /** The values of the controls that the clips belong to. */
+  private settings: readonly number[] | undefined;
   private isInSight = false;
   private request = 0;
   private readonly sight: IntersectionObserver;
   private readonly lab: LabSession;
 
-  constructor(lab: LabSession, prefersStill: boolean) {
+  constructor(lab: LabSession, { prefersStill, isExcerpt }: { prefersStill: boolean; isExcerpt: boolean }) {
+    this.isExcerpt = isExcerpt;
     this.lab = lab;
     this.staysStill = prefersStill;
     this.sight = new IntersectionObserver((entries) => {
@@ -63,9 +68,12 @@ export class LabAnimation {
 
   /** Loads the clips whenever the lab has finished another comparison. */
   follow(): void {
-    const { isBusy, results } = this.lab;
-    this.element.classList.toggle('stale', isBusy);
-    if (isBusy || results === this.results) return;
+    const { isBusy, results, shownRuns, state } = this.lab;
+    const mayStartEarly = this.isExcerpt && shownRuns > 0 && results?.rows.every(({ hasRuns }) => hasRuns);
+    this.element.classList.toggle('stale', isBusy && !mayStartEarly);
+    const isDue = isBusy ? mayStartEarly && state.set !== this.settings : results !== this.results;
+    if (!isDue) return;
+    this.settings = state.set;
     this.results = results;
     this.load();
   }
@@ -105,7 +113,9 @@ export class LabAnimation {
       this.end > 0 ? clips.map((clip, i) => ({ variant: variants[i], clip, frameAt: clipFrames(clip, flight) })) : [];
     this.isPlaying = !this.staysStill && this.sides.length > 0;
     // At its slow pace, an animation of versions could take minutes to reach a stale read.
-    const opening = Math.max(0, (staleReadTime(clips) ?? 0) - valuesSpan(clips));
+    const opening = this.isExcerpt
+      ? Math.min(this.time, this.end)
+      : Math.max(0, (staleReadTime(clips) ?? 0) - valuesSpan(clips));
     this.time = this.staysStill && this.sides.length > 0 ? tellingTime(clips) : opening;
   }
 
@@ -117,6 +127,7 @@ export class LabAnimation {
     this.request = requestAnimationFrame(() => {
       const seconds = Math.min((performance.now() - drawn) / 1000, 0.1);
       this.time = Math.min(this.end, this.time + seconds * this.pace * this.speed);
+      if (this.isExcerpt && this.time >= this.end) this.time = 0;
       this.isPlaying = this.time < this.end;
       this.draw();
     });

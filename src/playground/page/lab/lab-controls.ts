@@ -32,6 +32,12 @@ function control(lab: LabSession, axis: ShownAxis, index: number): TemplateResul
   return html`<label class="setting"><span>${axis.title}</span><select @change=${choose}>${options}</select></label>`;
 }
 
+/** The sliders and menus, followed by `more`. */
+export const labSettings = (lab: LabSession, more: readonly TemplateResult[] = []): TemplateResult =>
+  html`<div class="lab-controls">${lab.spec.shown.controls.map((axis, i) => control(lab, axis, i))}${more}</div>`;
+
 export const labControls = (lab: LabSession): TemplateResult =>
-  html`<div class="lab-controls">${lab.spec.shown.controls.map((axis, i) => control(lab, axis, i))}
-    ${lab.spec.shown.axes.map((axis, i) => tickBoxes(lab, axis, i))}</div>`;
+  labSettings(
+    lab,
+    lab.spec.shown.axes.map((axis, i) => tickBoxes(lab, axis, i)),
+  );

@@ -17,7 +17,7 @@ import { SIDE_GAP, SIDE_WIDTH } from '../../lab/lab-style.ts';
 import { ignoreClosed } from '../engine-client.ts';
 import type { LabAnimation } from './animation.ts';
 import { download } from './download.ts';
-import { labControls } from './lab-controls.ts';
+import { labControls, labSettings } from './lab-controls.ts';
 import type { LabSession } from './lab-session.ts';
 import type { Workbench } from './workbench.ts';
 import { ownFileName, workbenchView } from './workbench-view.ts';
@@ -152,6 +152,13 @@ function outcome(whole: OpenLab, width: number, play: Play): TemplateResult {
       ${results ? furtherPictures(lab, results, width, open) : nothing}
       ${warnings.map((text) => html`<p class="warning">${text}</p>`)}${results ? html`${values(lab, results, open)}<div class="tools">${download('All metrics (CSV)', 'means.csv', () => lab.means(), lab.isBusy)}</div>` : nothing}
       ${results ? html`<details><summary>The statistics</summary><p>The table gives each mean with its 95 % interval.</p>${results.statistics.map((text) => html`<p>${text}</p>`)}</details><h2>On the command line</h2>${command(lab, bench)}` : nothing}</div></div>`;
+}
+
+/** The part of a lab that another page shows in a frame. It asks for no prediction, so that it runs without a click. */
+export function labExcerpt({ session: lab, animation }: OpenLab): TemplateResult {
+  if (lab.results) animation.follow();
+  return html`<div class="lab excerpt" data-busy=${lab.isBusy}><h1>${lab.scene.title}</h1>
+    <p class="answer" role="status">${status(lab)}</p>${animation.element}${labSettings(lab)}</div>`;
 }
 
 export function labView(whole: OpenLab, pageWidth: number, play: Play): TemplateResult {

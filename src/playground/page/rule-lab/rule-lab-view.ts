@@ -2,19 +2,12 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { formatCount } from '../../../core/units/format-quantity.ts';
 import { describeEffort, describeFinding, describeVerdict, NO_PROOF } from '../../../search/protocols/lab/messages.ts';
-import { type CarriedLab, ruleLabLink } from '../../rule-lab/carried-lab.ts';
 import { download } from '../lab/download.ts';
 import { fieldList, NOT_STORED, printedLines, problemLine } from '../lab/workbench-view.ts';
 import type { RuleLabSession } from './rule-lab-session.ts';
 
 const FILE_NAME = 'mine.js';
 const MARKS = { passed: ['good', '✓'], broken: ['bad', '✗'], inconclusive: ['open', '?'] } as const;
-
-export const ruleLabCards = (labs: readonly CarriedLab[]): TemplateResult | typeof nothing =>
-  labs.length === 0
-    ? nothing
-    : html`<h2 class="group">Labs: write a rule, and the search tries to break it</h2>
-      <ul class="scenes">${labs.map((lab) => html`<li><h3><a href=${ruleLabLink(lab)}>${lab.title}</a></h3><p>${lab.description}</p></li>`)}</ul>`;
 
 const headline = (tone: string, text: string): TemplateResult => html`<p class="answer ${tone}">${text}</p>`;
 const note = (text: string): TemplateResult => html`<p class="details">${text}</p>`;
