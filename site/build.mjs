@@ -1,5 +1,5 @@
 /**
- * `npm run site`: builds the manual, the API reference and the gallery into one static site. The site has local search, works
+ * `npm run site`: builds the front page, the manual, the API reference and the gallery into one static site. The site has local search, works
  * under any path, and makes no requests to other hosts. Exits with 1 on a dead link or a failed comparison.
  */
 import { spawnSync } from 'node:child_process';
@@ -10,6 +10,7 @@ import { parseArgs } from 'node:util';
 import { build } from 'vitepress';
 import { writeApiPages } from './api.mjs';
 import { deadLinks } from './dead-links.mjs';
+import { stageFrontPage } from './front-page.mjs';
 import { readPages, sidebarOf } from './pages.mjs';
 import { relocate } from './relocate.mjs';
 import { stagePages, writePage } from './stage.mjs';
@@ -23,18 +24,20 @@ const USAGE = `Usage: npm run site [-- --small]
 
 Writes the site to reports/site.
 
-  --small  Build the gallery with one short comparison. The full gallery is slow the first time; its runs are reused later.`;
+  --small  Build the gallery with one short comparison, and do not highlight code.
+           The full gallery is slow the first time; its runs are reused later.`;
 
-async function buildPages() {
+async function buildPages(small) {
   rmSync(STAGE, { recursive: true, force: true });
   const pages = readPages(ROOT);
   stagePages(ROOT, pages, STAGE);
   const sidebar = sidebarOf(pages);
   sidebar.splice(sidebar.findIndex(({ text }) => text === 'Reference') + 1, 0, await writeApiPages(ROOT, STAGE));
-  const { description } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  const { description, version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  await stageFrontPage(ROOT, version, STAGE);
   writePage(
     join(STAGE, '.vitepress/config.mjs'),
-    `import { siteConfig } from '../../config.mjs';\nexport default siteConfig(${JSON.stringify({ description, sidebar })});\n`,
+    `import { siteConfig } from '../../config.mjs';\nexport default siteConfig(${JSON.stringify({ description, sidebar, small })});\n`,
   );
   await build(STAGE, { outDir: OUT });
   rmSync(STAGE, { recursive: true });
@@ -44,7 +47,14 @@ async function buildPages() {
 /** The gallery is built in its own folder, where its run journals stay for the next build. */
 function addGallery(small) {
   const folder = join(ROOT, small ? 'reports/gallery-small' : 'reports/gallery');
-  const options = ['--resume', '--out', folder, ...(small ? ['--quick', '--only', 'slow-server'] : [])];
+  const options = [
+    '--resume',
+    '--out',
+    folder,
+    '--home',
+    '../index.html',
+    ...(small ? ['--quick', '--only', 'slow-server'] : []),
+  ];
   const { status } = spawnSync(process.execPath, ['dist/host/gallery/main.js', ...options], {
     cwd: ROOT,
     stdio: 'inherit',
@@ -67,7 +77,7 @@ function readOptions() {
 
 const { small } = readOptions();
 try {
-  await buildPages();
+  await buildPages(small);
   addGallery(small);
   const dead = deadLinks(OUT);
   if (dead.length > 0) throw new Error(`dead links:\n${dead.join('\n')}`);

@@ -1,6 +1,7 @@
 /**
  * `npm run validate -- site [--screenshots FOLDER]`: serves reports/site under a sub-path and uses it in headless Chromium, at
- * the width of a phone and of a desktop. Search must work, no page may overflow sideways, and no request may leave the site.
+ * the width of a phone and of a desktop. The front page's lab, the search and the overview must work, no page may overflow sideways,
+ * and no request may leave the site.
  */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -10,6 +11,7 @@ import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 
 const SITE = fileURLToPath(new URL('../reports/site', import.meta.url));
@@ -30,7 +32,7 @@ async function serve({ url }, response) {
 /** A page that records its errors in `problems`. A request outside `base` is recorded there too, and is not sent. */
 async function openPage(browser, base, width, problems) {
   const page = await browser.newPage({ viewport: { width, height: 800 } });
-  page.setDefaultTimeout(30_000);
+  page.setDefaultTimeout(90_000);
   await page.route(
     ({ href }) => /^(http|ws)/.test(href) && !href.startsWith(base),
     (route) => {
@@ -44,15 +46,76 @@ async function openPage(browser, base, width, problems) {
   return page;
 }
 
-async function checkAt(browser, base, width) {
-  const problems = [];
-  const page = await openPage(browser, base, width, problems);
-  const inspect = async (name) => {
-    await page.waitForLoadState('networkidle');
-    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-    if (overflow > 0) problems.push(`${page.url()} is ${overflow} px wider than the window`);
-    if (screenshots) await page.screenshot({ path: join(screenshots, `${name}-${width}.png`) });
-  };
+async function inspectPage(page, name) {
+  await page.waitForLoadState('networkidle');
+  if (screenshots) await page.screenshot({ path: join(screenshots, `${name}-${page.viewportSize().width}.png`) });
+  const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+  assert(overflow <= 0, `${page.url()} is ${overflow} px wider than the window`);
+}
+
+/** In both colour schemes, axe-core must find nothing serious in the page or in its frames. */
+async function inspectAccessibility(page, name) {
+  for (const frame of page.frames()) await frame.evaluate(axe.source);
+  for (const colorScheme of ['dark', 'light']) {
+    // Without transitions, contrast is not measured while a colour fades.
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await inspectPage(page, `${name}-${colorScheme}`);
+    for (const frame of page.frames()) {
+      await frame.waitForFunction((scheme) => matchMedia(`(prefers-color-scheme: ${scheme})`).matches, colorScheme);
+      const { violations } = await frame.evaluate(() =>
+        window.axe.run({ iframes: false, resultTypes: ['violations'] }),
+      );
+      const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+      assert.deepEqual(
+        serious.map(({ id, nodes }) => `${frame.url()}, ${colorScheme}: ${id} at ${nodes[0].html}`),
+        [],
+      );
+    }
+  }
+}
+
+async function checkFrontPage(page, base) {
+  await page.goto(base);
+  const lab = page.frameLocator('iframe');
+  await lab.locator('.player .time', { hasText: /^[1-9]/ }).waitFor();
+  const { y, height } = await lab.locator('.cluster').first().boundingBox();
+  assert(y + height <= page.viewportSize().height, 'the running lab is not within the first screen');
+  await lab.getByRole('button', { name: 'Pause' }).click();
+  await lab.locator('[data-busy=false] .answer', { hasText: '99th percentile' }).waitFor();
+  await inspectAccessibility(page, 'front');
+  assert(
+    await lab.locator('html').evaluate((html) => html.scrollHeight <= innerHeight),
+    'the lab scrolls in its frame',
+  );
+  assert.equal(await page.locator('a.way').count(), 3);
+  const title = await lab.locator('h1').textContent();
+  await page.getByRole('link', { name: 'Open the whole lab' }).click();
+  await page.getByRole('heading', { name: title, level: 1 }).waitFor();
+  assert.equal(await page.textContent('.notice'), '');
+}
+
+/** A script draws the overview, so the build's check of links does not see it. */
+async function checkOverview(page, base) {
+  await page.locator('#comparisons').waitFor();
+  await inspectAccessibility(page, 'overview');
+  const incomplete = page.locator('.scenes li:not(:has(.preview svg):has(h3 a):has(p:not(:empty)))');
+  assert.deepEqual(await incomplete.allTextContents(), []);
+  const links = await page.locator('a:not([href^="#"])').evaluateAll((all) => all.map(({ href }) => href));
+  for (const link of links) assert(existsSync(join(SITE, link.slice(base.length))), `dead link: ${link}`);
+  await page.click('.groups a[href="#protocol-labs"]');
+  await inspectPage(page, 'protocol-labs');
+  assert.equal(await page.textContent('.notice'), '');
+  await page.locator('#comparisons + .scenes a').first().click();
+  await inspectPage(page, 'comparison');
+  // Releases up to 0.7.0 made such links.
+  await page.goto(`${base}gallery/play/index.html#rule=raft-vote`, { waitUntil: 'commit' });
+  await page.getByRole('heading', { name: 'Who may get your vote?', level: 1 }).waitFor();
+}
+
+/** Ends at the overview of the labs. */
+async function checkManual(page, base) {
+  const { width } = page.viewportSize();
+  const inspect = (name) => inspectPage(page, name);
   const search = async (query, target) => {
     await page.click('#local-search button');
     await page.fill('#localsearch-input', query);
@@ -68,8 +131,8 @@ async function checkAt(browser, base, width) {
   await inspect('design');
   await search('torn-write', 'docs/reference/faults.html');
   await inspect('reference');
-  await page.goto(base);
-  await inspect('home');
+  await page.goto(`${base}introduction.html`);
+  await inspect('introduction');
   await search('runScenario', 'api/fivenines.html');
   await inspect('api');
   // The navigation was rendered for a page at another depth, and must still lead to the right pages.
@@ -78,26 +141,32 @@ async function checkAt(browser, base, width) {
   await page.waitForURL(`${base}docs/hunting.html`);
   await page.locator('.vp-doc[class*="_docs_hunting"]').waitFor();
   if (width < 768) await page.click('.VPNavBarHamburger');
-  await page.locator('.VPNav a:visible', { hasText: 'Gallery' }).click();
+  await page.locator('.VPNav a:visible', { hasText: 'Labs' }).click();
   await page.waitForURL(`${base}gallery/index.html`);
-  await inspect('gallery');
-  await page.locator('li[id] h2 a').first().click();
-  await inspect('comparison');
-  await page.goto(`${base}gallery/play/index.html`);
-  await inspect('playground');
+}
+
+async function checkAt(browser, base, width) {
+  const problems = [];
+  const page = await openPage(browser, base, width, problems);
+  await checkFrontPage(page, base);
+  await checkManual(page, base);
+  await checkOverview(page, base);
   await page.close();
   assert.deepEqual(problems, []);
-  process.stdout.write(`${width} px: search works, no page overflows, and no request left ${SUB_PATH}\n`);
+  process.stdout.write(`${width} px: the lab runs, search works, no page overflows, and no request left ${SUB_PATH}\n`);
 }
 
 assert(existsSync(join(SITE, 'index.html')), 'reports/site is missing: run npm run site -- --small');
 const server = createServer(serve).listen(0, '127.0.0.1');
 await once(server, 'listening');
-const installed = ['/usr/bin/chromium', '/usr/bin/chromium-headless-shell'].find(existsSync);
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? installed });
+const installed = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(existsSync);
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? installed,
+  args: ['--disable-gpu', '--disable-software-rasterizer'],
+});
 try {
-  for (const width of [390, 1280])
-    await checkAt(browser, `http://127.0.0.1:${server.address().port}${SUB_PATH}`, width);
+  const base = `http://127.0.0.1:${server.address().port}${SUB_PATH}`;
+  await Promise.all([390, 1280].map((width) => checkAt(browser, base, width)));
 } finally {
   await browser.close();
   server.close();

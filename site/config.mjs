@@ -17,28 +17,37 @@ function renderAsText(markdown) {
     KNOWN_HTML.test(tokens[i].content) ? tokens[i].content : markdown.utils.escapeHtml(tokens[i].content);
 }
 
-export const siteConfig = ({ description, sidebar }) => ({
+/** Takes the place of the syntax highlighter, which is the slowest part of the build. */
+const plainCode = (code) => `<pre v-pre><code>${code.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</code></pre>`;
+
+export const siteConfig = ({ description, sidebar, small }) => ({
   title: 'fivenines',
   description,
   base: BASE_PLACEHOLDER,
   metaChunk: true,
-  // Without an icon, browsers request /favicon.ico, which is outside a sub-path.
-  head: [['link', { rel: 'icon', href: 'data:,' }]],
+  head: [
+    // Without an icon, browsers request /favicon.ico, which is outside a sub-path.
+    ['link', { rel: 'icon', href: 'data:,' }],
+    // The visible text of the search button must be part of its accessible name, which lacks the shortcut.
+    ['style', {}, '#local-search .DocSearch-Button-Keys { display: none; }'],
+  ],
   markdown: {
     attrs: { disable: true },
     anchor: { slugify: slug },
     config: renderAsText,
+    ...(small && { highlight: plainCode }),
   },
   vite: { logLevel: 'warn', build: { chunkSizeWarningLimit: 4000 } },
   themeConfig: {
     search: { provider: 'local', options: { detailedView: true } },
     outline: [2, 3],
     nav: [
+      { text: 'Introduction', link: '/introduction' },
       { text: 'Manual', link: '/docs/' },
       { text: 'Reference', link: '/docs/reference/' },
       { text: 'API', link: '/api/' },
       // With a target, the browser loads the page instead of the router of VitePress.
-      { text: 'Gallery', link: '/gallery/index.html', target: '_self' },
+      { text: 'Labs', link: '/gallery/index.html', target: '_self' },
     ],
     sidebar,
   },

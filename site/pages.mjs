@@ -8,12 +8,13 @@ const markdownIn = (root, folder) =>
     .map((name) => posix.join(folder, name.split(sep).join('/')))
     .filter((path) => path.endsWith('.md') && !path.includes('node_modules/'));
 
-/** A README is the index of its folder, and a data file becomes a page. */
-export const sitePath = (path) => path.replace(/(^|\/)README\.md$/, '$1index.md').replace(/\.tsv$/, '.md');
+/** A README is the index of its folder, except beside the front page. A data file becomes a page. */
+export const sitePath = (path) =>
+  path === 'README.md' ? 'introduction.md' : path.replace(/\/README\.md$/, '/index.md').replace(/\.tsv$/, '.md');
 
 /** The pages of the project in `root`: `{ path, title, text }`, with paths relative to it. */
 export const readPages = (root) =>
-  ['.', 'docs', 'examples']
+  ['.', 'docs', 'examples', 'scenarios']
     .flatMap((folder) => markdownIn(root, folder))
     .sort()
     .map((path) => {
@@ -26,7 +27,7 @@ export const readPages = (root) =>
 /** A page belongs to the first section that matches its path. `index`: the page whose links give the order. */
 const SECTIONS = [
   { text: 'Introduction', paths: /^README\.md$/, index: 'README.md' },
-  { text: 'Guides', paths: /^(docs\/guides|examples)\//, index: 'README.md' },
+  { text: 'Guides', paths: /^(docs\/guides|examples|scenarios)\//, index: 'README.md' },
   { text: 'Manual', paths: /^docs\/(?!reference\/|design\/)/, index: 'docs/README.md' },
   { text: 'Reference', paths: /^docs\/reference\//, index: 'docs/reference/index.md', collapsed: true },
   { text: 'Design', paths: /^(ARCHITECTURE\.md|docs\/design\/)/, index: 'ARCHITECTURE.md', collapsed: true },

@@ -6,7 +6,7 @@ import { sitePath } from './pages.mjs';
 /** Code, which is left alone, or the relative target of a link. */
 const CODE_OR_LINK = /^ *```[\s\S]*?^ *```|`[^`\n]*`|(?<=\]\()(?![a-z]+:)([^)#\s]+)/gm;
 const IMAGE = /\.(png|jpe?g|gif|svg|webp)$/;
-const LANGUAGES = ['ts', 'js', 'mjs', 'json', 'yaml', 'sh'];
+const LANGUAGES = ['ts', 'js', 'json', 'yaml', 'sh'];
 
 export function writePage(file, text) {
   mkdirSync(dirname(file), { recursive: true });
@@ -17,9 +17,9 @@ export function writePage(file, text) {
 function sourcePage(root, path) {
   const file = join(root, path);
   const content = statSync(file).isDirectory() ? readdirSync(file).sort().join('\n') : readFileSync(file, 'utf8');
-  const language = LANGUAGES.find((each) => extname(path) === `.${each}`) ?? 'text';
+  const language = LANGUAGES.find((each) => extname(path).replace('.mjs', '.js') === `.${each}`) ?? 'text';
   const fence = '`'.repeat(8);
-  return `---\nsearch: false\n---\n\n# ${path}\n\n${fence}${language}\n${content.trimEnd()}\n${fence}\n`;
+  return `---\nsearch: false\nsidebar: false\naside: false\n---\n\n# ${path}\n\n${fence}${language}\n${content.trimEnd()}\n${fence}\n`;
 }
 
 /** Throws if a page links to a file that is not in the project. */

@@ -32,14 +32,15 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
   it('passes with a browser, Redis, Go and script', () => {
     expect(runCi(NEEDED)).toMatchObject({
       status: 0,
-      stdout: expect.stringMatching(/^7 passed, 0 failed/m),
+      stdout: expect.stringMatching(/^8 passed, 0 failed/m),
     });
   });
 
   it.each([
-    ['test', '4 passed, 1 failed'],
-    ['run test:system', '3 passed, 1 failed'],
-  ])('fails if npm %s fails, and still runs both', (command, total) => {
+    ['test', '5 passed, 1 failed'],
+    ['run test:system', '4 passed, 1 failed'],
+    ['run test:site', '7 passed, 1 failed'],
+  ])('fails if npm %s fails, and still runs the others', (command, total) => {
     expect(runCi(NEEDED, command)).toMatchObject({ status: 1, stdout: expect.stringContaining(total) });
   });
 

@@ -1,5 +1,5 @@
-/** The parts of the site's build that need none of its tools. `npm run site` and `npm run validate -- site` check the rest. */
-import { readFileSync } from 'node:fs';
+/** The parts of the site's build that need none of its tools. `npm run test:site` checks the rest. */
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 // @ts-expect-error: a plain module
@@ -26,9 +26,17 @@ describe('the site', () => {
   it('finds the target of every link in the pages, and rejects a missing one', () => {
     const folder = temporaryFolder();
     stagePages(PROJECT, pages, folder);
-    expect(readFileSync(join(folder, 'index.md'), 'utf8')).toContain('(./docs/reference/index.md)');
+    expect(readFileSync(join(folder, 'introduction.md'), 'utf8')).toContain('(./docs/reference/index.md)');
     const broken = { path: 'docs/a.md', text: '[a](gone.md) `[b](code.md)`' };
     expect(() => stagePages(PROJECT, [broken], folder)).toThrow(/^dead links:\ndocs\/a\.md: gone\.md$/);
+  });
+
+  it('shows a linked Markdown file as a page, because VitePress cannot link to its source', () => {
+    const folder = temporaryFolder();
+    stagePages(PROJECT, pages, folder);
+    expect(
+      readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md.md')),
+    ).toEqual([]);
   });
 
   it('renders a data file as a page, with a section for each check', () => {
