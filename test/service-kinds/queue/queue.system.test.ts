@@ -83,6 +83,19 @@ describe('delivery', () => {
     expect(queue.run.lostRequests).toMatchObject([{ service: 'worker', sourceKind: 'kill', count: queue.rejected }]);
   });
 
+  it.each(['', ', partitions: 1, batch: 2'])('lets no message expire while it is processed%s', (more) => {
+    const worker = 'instances: 1, concurrency: 1, serviceTime: 500ms';
+    const queue = runQueue({ queue: `retention: 5s${more}`, worker, duration: '60s' });
+    // The worker is always busy, and completes 2 of the 5 messages of each second.
+    expect(Math.abs(queue.processed - 120)).toBeLessThan(5);
+  });
+
+  it('lets a message expire that is redelivered all the time', () => {
+    const queue = runQueue({ queue: 'retention: 5s, poison: {share: 2%}, retryDelay: 1ms', duration: '60s' });
+    expect(queue.expired).toBeGreaterThan(0);
+    expect(queue.maxAge).toBeLessThan(5.5);
+  });
+
   it('shares the messages among pools, and passes them on to another queue', () => {
     const { run, processed } = runQueue({
       worker: 'instances: 1, serviceTime: 10ms, calls: [{target: mails}]',

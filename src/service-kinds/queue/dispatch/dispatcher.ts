@@ -49,7 +49,7 @@ export class Dispatcher implements MessageSource {
     this.evidence = new DispatchEvidence(plan, environment.self);
     this.tracker = new DeliveryTracker(plan, environment, timers, this.evidence, {
       finish: (entry, reason) => this.finish(entry, reason),
-      requeue: (entries) => this.offer(entries, this.returned),
+      requeue: (entries) => this.requeue(entries),
       exclude: (consumer) => this.group.setMember(consumer, false),
     });
     this.group = new ConsumerGroup<GroupMember>(
@@ -109,10 +109,10 @@ export class Dispatcher implements MessageSource {
 
   tick(): void {
     this.group.tick();
-    const { spec, simulatedClock } = this.plan;
     for (const entry of this.entries.values()) {
-      if (simulatedClock.now - decodeMessage(entry.message).sentAt < spec.retention) break;
-      this.finish(entry, 'expired');
+      if (!this.isPastRetention(entry)) break;
+      // A consumer that has the message may still process it.
+      if (entry.state !== 'delivered') this.finish(entry, 'expired');
     }
     for (const list of [this.fresh, this.returned]) firstOf(list);
     for (const consumer of this.group.byProcess.values()) {
@@ -120,6 +120,16 @@ export class Dispatcher implements MessageSource {
       consumer.isOverloaded = false;
       this.supply(consumer);
     }
+  }
+
+  private isPastRetention({ message }: QueueEntry): boolean {
+    return this.plan.simulatedClock.now - decodeMessage(message).sentAt >= this.plan.spec.retention;
+  }
+
+  private requeue(entries: readonly QueueEntry[]): void {
+    for (const entry of entries) if (this.isPastRetention(entry)) this.finish(entry, 'expired');
+    const kept = entries.filter(({ state }) => state !== 'gone');
+    if (kept.length > 0) this.offer(kept, this.returned);
   }
 
   private finish({ id }: QueueEntry, reason: RemovalReason): void {
