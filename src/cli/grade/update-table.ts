@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import Papa from 'papaparse';
-import { type ClassRow, type ClassTable, withDistinctNames } from '../../host/campaigns/grade/class-table.ts';
+import { type ClassTable, type StudentRow, withDistinctNames } from '../../host/campaigns/grade/class-table.ts';
 import type { GradeJournal } from '../../host/campaigns/grade/grade-journal.ts';
 import { previousName } from '../../host/files/previous-results.ts';
 import { freeName, writeFileWhole } from '../../host/files/write-file.ts';
@@ -16,7 +16,7 @@ export interface GradedCall {
   readonly table: ClassTable;
   /** The files and folders of the command line. */
   readonly paths: readonly string[];
-  readonly solutions: readonly Omit<ClassRow, 'place' | 'page'>[];
+  readonly solutions: readonly Omit<StudentRow, 'place' | 'page'>[];
   readonly isInterrupted: boolean;
 }
 
@@ -44,7 +44,7 @@ export async function updateTable(call: GradedCall): Promise<GradedSolution[]> {
   const earlier = existsSync(previousName(file)) ? readFileSync(previousName(file)) : undefined;
   // After an interrupt, the pages and the journal's rows remain those of the earlier table.
   const replaces = !isInterrupted || earlier === undefined;
-  const graded = (row: ClassRow): GradedSolution => ({
+  const graded = (row: StudentRow): GradedSolution => ({
     ...row,
     grade: journal.grades.get(row.key ?? '')?.grade,
     page: replaces ? join(folder, row.page) : undefined,

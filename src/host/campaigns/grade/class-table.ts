@@ -5,7 +5,7 @@ import { nameOfAlgorithm } from '../../../algorithms/one-function/source.ts';
 import { replaceHidden } from '../../../core/sanitize-text.ts';
 import type { Solution } from '../../files/find-solutions.ts';
 
-export interface ClassRow extends Solution {
+export interface StudentRow extends Solution {
   /** Its path from the output folder, which stays the same if a course's folder is moved. */
   readonly place: string;
   /** The name of its page in the output folder. */
@@ -19,8 +19,8 @@ export interface TableUpdate {
   readonly settings: string;
   /** The places of the files and folders on its command line. */
   readonly given: readonly string[];
-  readonly removed: readonly ClassRow[];
-  readonly rows: readonly ClassRow[];
+  readonly removed: readonly StudentRow[];
+  readonly rows: readonly StudentRow[];
 }
 
 /** A character takes up to 4 of the 255 bytes of a file name. */
@@ -45,7 +45,7 @@ const isWithin = (folder: string, path: string): boolean => join(path, sep).star
 
 export class ClassTable {
   /** By place. */
-  readonly rows = new Map<string, ClassRow>();
+  readonly rows = new Map<string, StudentRow>();
   /** The place that owns each page, under any settings. Names are in lower case, since some file systems ignore case. */
   private readonly owners = new Map<string, string>();
   private readonly given = new Set<string>();
@@ -72,12 +72,12 @@ export class ClassTable {
   }
 
   /** Replaces the rows of the given files and folders, and returns the change for the journal. */
-  update(paths: readonly string[], solutions: readonly Omit<ClassRow, 'place' | 'page'>[]): TableUpdate {
+  update(paths: readonly string[], solutions: readonly Omit<StudentRow, 'place' | 'page'>[]): TableUpdate {
     const given = paths.map((path) => this.placeOf(path));
     const placed = solutions.map((each) => ({ ...each, place: this.placeOf(each.path) }));
     const places = new Set(placed.map(({ place }) => place));
     const names = new Set(placed.map(({ name }) => name));
-    const isObsolete = ({ name, place, fault }: ClassRow): boolean => {
+    const isObsolete = ({ name, place, fault }: StudentRow): boolean => {
       const path = this.absolute(place);
       const isSuperseded = names.has(name) && (fault !== undefined || !existsSync(path));
       return isSuperseded || given.some((each) => isWithin(this.absolute(each), path));
