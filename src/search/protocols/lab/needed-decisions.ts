@@ -100,7 +100,7 @@ export function neededDecisions(broken: BrokenRule): NeededDecision[] {
       return [];
     });
   const { solution, rule } = broken.lab;
-  // A violation also needs many right decisions, such as the votes for its first leader. A solution tells them apart.
+  // A violation also needs many right decisions, such as the votes for its first leader. A solution makes those too.
   const deviations = solution ? find(() => [({ given }) => solution(...Object.values(copyOf(given)))]) : [];
   if (deviations.length === 1) return deviations;
   const constants = (made: readonly RuleCall[]): Substitute[] =>
