@@ -106,6 +106,31 @@ describe('the table of a class', () => {
     expect([marks(cwd), read(cwd, 'verdicts-1.csv')]).toEqual([['a.js passed'], table]);
   });
 
+  it('stays in place after a refused or interrupted call', async () => {
+    const cwd = project({ 'class/a.js': audible('a') });
+    grade(cwd, 'class');
+    const table = read(cwd, 'verdicts.csv');
+    expect(grade(cwd, 'clas').status).toBe(2);
+    const endless = start('grade lock-lab.js class --runs 1000000000'.split(' '), cwd);
+    await until(() => endless.said().includes('ran a'));
+    endless.process.kill('SIGINT');
+    expect((await endless.ended).status).toBe(130);
+    expect([read(cwd, 'verdicts.csv'), written(cwd, '.csv')]).toEqual([
+      table,
+      ['verdicts.csv', 'verdicts.partial.csv'],
+    ]);
+  });
+
+  it("has one row for each student of Moodle's second export", () => {
+    const file = (folder: string, number: number) => `${folder}/Li_${number}_assignsubmission_file_/mine.js`;
+    const cwd = project({ [file('old', 1)]: RIGHT, [file('new', 1)]: RIGHT, [file('new', 3)]: WRONG });
+    grade(cwd, file('old', 1));
+    expect(marks(cwd)).toEqual(['Li passed']);
+    rmSync(join(cwd, 'old'), { recursive: true });
+    grade(cwd, 'new');
+    expect(marks(cwd)).toEqual(['Li (1) passed', 'Li (3) broken']);
+  });
+
   it('gives each student a page, in any script and over several commands', () => {
     const names = ['Иван', '王伟', 'Jose A', 'jose-a', 'José A', 'अनु'];
     const cwd = project(Object.fromEntries(names.map((name) => [`${name}.js`, WRONG])));

@@ -128,7 +128,7 @@ async function grade(args: GradeArguments): Promise<void> {
     const grading = { lab: args.lab, loaded: lab, seed, runs, jobs, journal, resume, signal, onProgress };
     const grades = await gradeSolutions(named, grading).finally(() => line.end());
     const solutions = named.map((each, i) => ({ ...each, key: grades[i]?.key }));
-    const all = await updateTable({
+    const { all, written } = await updateTable({
       folder,
       journal,
       table,
@@ -137,7 +137,7 @@ async function grade(args: GradeArguments): Promise<void> {
       isInterrupted: signal.aborted,
     });
     if (signal.aborted) sayAside('interrupted; repeat the command to continue');
-    const lines = isOneFile ? describeOne(all[0]) : describeClass(all, lab, folder);
+    const lines = isOneFile ? describeOne(all[0]) : describeClass(all, lab, written);
     process.stdout.write(`${lines.map((text) => replaceHidden(text)).join('\n')}\n`);
     process.exitCode = exitCodeOf(all.map((each) => each.grade));
   } catch (error) {

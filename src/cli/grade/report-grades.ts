@@ -1,7 +1,6 @@
 /** What `fivenines grade` writes and prints: a page for each counterexample, and the table of verdicts. */
 
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 import type { Grade } from '../../host/campaigns/grade/grade-solutions.ts';
 import type { Solution } from '../../host/files/find-solutions.ts';
@@ -90,15 +89,15 @@ export function describeOne({ name, grade, page }: GradedSolution): string[] {
 }
 
 /** For a teacher. */
-export function describeClass(all: readonly GradedSolution[], lab: ProtocolLab, folder: string): string[] {
+export function describeClass(all: readonly GradedSolution[], lab: ProtocolLab, table: string): string[] {
   const rows = all.map(({ name, grade }) => [plain(name), verdictOf(grade), plain(reasonOf(grade), REASON_WIDTH)]);
   const passed = all.filter(({ grade }) => grade?.verdict === 'passed').length;
   const hasPages = all.some(({ grade, page }) => grade?.verdict === 'broken' && page !== undefined);
   return [
-    `${lab.title} ${passed} of ${all.length} passed.`,
+    `${lab.title} ${passed} of ${all.length} passed${all.every(({ grade }) => grade) ? '' : ' so far'}.`,
     '',
     ...align([['Name', 'Verdict', 'Why'], ...rows], ['left', 'left', 'left']),
     '',
-    `Written   ${join(folder, VERDICTS_FILE)}${hasPages ? ', and beside it the page of each counterexample' : ''}`,
+    `Written   ${table}${hasPages ? ', and beside it the page of each counterexample' : ''}`,
   ];
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import Papa from 'papaparse';
 import { type ClassTable, type StudentRow, withDistinctNames } from '../../host/campaigns/grade/class-table.ts';
 import type { GradeJournal } from '../../host/campaigns/grade/grade-journal.ts';
-import { previousName } from '../../host/files/previous-results.ts';
+import { partialName } from '../../host/files/previous-results.ts';
 import { freeName, writeFileWhole } from '../../host/files/write-file.ts';
 import { sayAside } from '../../host/process/line-aside.ts';
 import { counted } from '../../search/explore/messages.ts';
@@ -23,7 +23,7 @@ export interface GradedCall {
 const messages = {
   kept: (rows: number, copy: string) =>
     `The new table lacks or changes ${counted(rows, 'earlier row')}, so the earlier table is kept as ${copy}`,
-  partial: (file: string) => `${file} is incomplete. The earlier table is ${previousName(file)}`,
+  partial: (file: string) => `${file} is unchanged. The verdicts so far are in ${partialName(file)}`,
   joined: (file: string, rows: number) => `${file} also has ${counted(rows, 'row')} of earlier commands`,
 };
 
@@ -37,11 +37,11 @@ function countLostRows(earlier: string, current: string, replaced: string): numb
   return rowsOf(earlier).filter((row) => row.verdict !== 'not judged' && !known.has(markOf(row))).length;
 }
 
-/** Returns the rows of this command. */
-export async function updateTable(call: GradedCall): Promise<GradedSolution[]> {
+/** Returns the rows of this command, and the table that has them. */
+export async function updateTable(call: GradedCall): Promise<{ all: GradedSolution[]; written: string }> {
   const { folder, journal, table, isInterrupted } = call;
   const file = join(folder, VERDICTS_FILE);
-  const earlier = existsSync(previousName(file)) ? readFileSync(previousName(file)) : undefined;
+  const earlier = existsSync(file) ? readFileSync(file) : undefined;
   // After an interrupt, the pages and the journal's rows remain those of the earlier table.
   const replaces = !isInterrupted || earlier === undefined;
   const graded = (row: StudentRow): GradedSolution => ({
@@ -66,8 +66,10 @@ export async function updateTable(call: GradedCall): Promise<GradedSolution[]> {
     journal.addUpdate(update);
     await writePages(rows.map(graded));
   }
-  writeFileWhole(file, csv);
-  if (!replaces) sayAside(messages.partial(file));
-  if (rows.length > update.rows.length) sayAside(messages.joined(file, rows.length - update.rows.length));
-  return withDistinctNames(update.rows).map(graded);
+  const written = replaces ? file : partialName(file);
+  writeFileWhole(written, csv);
+  if (replaces) rmSync(partialName(file), { force: true });
+  else sayAside(messages.partial(file));
+  if (rows.length > update.rows.length) sayAside(messages.joined(written, rows.length - update.rows.length));
+  return { all: withDistinctNames(update.rows).map(graded), written };
 }

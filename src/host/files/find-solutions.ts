@@ -109,6 +109,13 @@ function withoutSideFolders(byFolder: ReadonlyMap<string, readonly Solution[]>):
 const isSubfolder = (folder: string, path: string): boolean =>
   statOf(path)?.isDirectory() === true && !join(realpathSync(folder), sep).startsWith(join(realpathSync(path), sep));
 
+/** The student whose folder of Moodle's export holds this file, if any. */
+export const participantAt = (path: string): string | undefined =>
+  path
+    .split(/[\\/]/)
+    .map((name) => MOODLE.exec(replaceHidden(name))?.[1])
+    .findLast(Boolean);
+
 /** Two participants with one name keep their numbers. */
 function studentName(name: string, siblings: readonly string[]): string {
   const [, person = name, number] = MOODLE.exec(name) ?? [];

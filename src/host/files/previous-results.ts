@@ -15,7 +15,7 @@ export const previousName = (file: string): string => file.replace(/\.\w+$/, '.p
 
 export const hasResult = (folder: string, [result]: ResultFiles): boolean => existsSync(join(folder, result));
 
-const partialName = (file: string): string => file.replace(/\.\w+$/, '.partial$&');
+export const partialName = (file: string): string => file.replace(/\.\w+$/, '.partial$&');
 
 /** The result goes last, so that a kill in between leaves nothing that the next command would overlook. */
 const pathsOf = (folder: string, files: ResultFiles): string[] => files.map((name) => join(folder, name)).reverse();

@@ -3,7 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { nameOfAlgorithm } from '../../../algorithms/one-function/source.ts';
 import { replaceHidden } from '../../../core/sanitize-text.ts';
-import type { Solution } from '../../files/find-solutions.ts';
+import { participantAt, type Solution } from '../../files/find-solutions.ts';
 
 export interface StudentRow extends Solution {
   /** Its path from the output folder, which stays the same if a course's folder is moved. */
@@ -41,6 +41,8 @@ export function withDistinctNames<Row extends Solution>(rows: readonly Row[]): R
   return rows.map((row) => (counts.get(row.name) === 1 ? row : { ...row, name: replaceHidden(row.path) }));
 }
 
+const tailOf = (path: string): string => join(basename(dirname(path)), basename(path));
+
 const isWithin = (folder: string, path: string): boolean => join(path, sep).startsWith(join(folder, sep));
 
 export class ClassTable {
@@ -67,7 +69,9 @@ export class ClassTable {
       .filter((folder) => parents.some((parent) => parent !== folder && isWithin(folder, parent)));
     const names = new Map(classes.flatMap(read).map(({ name, path }) => [this.placeOf(path), name]));
     return solutions.map((each) =>
-      unnamed.includes(each) ? { ...each, name: names.get(this.placeOf(each.path)) ?? each.name } : each,
+      unnamed.includes(each)
+        ? { ...each, name: names.get(this.placeOf(each.path)) ?? participantAt(each.path) ?? each.name }
+        : each,
     );
   }
 
@@ -77,9 +81,12 @@ export class ClassTable {
     const placed = solutions.map((each) => ({ ...each, place: this.placeOf(each.path) }));
     const places = new Set(placed.map(({ place }) => place));
     const names = new Set(placed.map(({ name }) => name));
+    const tails = new Set([...places].map(tailOf));
     const isObsolete = ({ name, place, fault }: StudentRow): boolean => {
       const path = this.absolute(place);
-      const isSuperseded = names.has(name) && (fault !== undefined || !existsSync(path));
+      // A namesake changes a student's name, and not the end of the path.
+      const hasMoved = !existsSync(path) && (names.has(name) || tails.has(tailOf(place)));
+      const isSuperseded = hasMoved || (fault !== undefined && names.has(name));
       return isSuperseded || given.some((each) => isWithin(this.absolute(each), path));
     };
     const others = [...this.rows.values()].filter(({ place }) => !places.has(place));

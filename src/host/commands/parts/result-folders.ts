@@ -26,7 +26,8 @@ const OUTPUTS = {
   },
   hunt: { usualFolder: (label) => join('reports', 'hunts', label), results: [['hunt.json'], ['system-hunt.json']] },
   explore: { usualFolder: (label) => join('reports', 'explorations', label), results: [['explore.json']] },
-  grade: { usualFolder: (label) => join('reports', 'grades', label), results: [['verdicts.csv']] },
+  // Its table is built up by many commands, and stays in place until one of them has a new one.
+  grade: { usualFolder: (label) => join('reports', 'grades', label), results: [] },
   maelstrom: {
     usualFolder: (workload) => join('reports', `maelstrom-${workload}`),
     results: [['results.json', 'index.html', 'operations.jsonl', 'nodes.log', 'history.jsonl', 'isolation.html']],
@@ -37,7 +38,7 @@ type JudgingCommand = keyof typeof OUTPUTS;
 
 export const usualFolder = (command: JudgingCommand, label: string): string => OUTPUTS[command].usualFolder(label);
 
-export const resultFiles = (command: JudgingCommand): ResultFiles => OUTPUTS[command].results[0];
+export const resultFiles = (command: Exclude<JudgingCommand, 'grade'>): ResultFiles => OUTPUTS[command].results[0];
 
 /** Whether the current command has come as far as `holdResultFolders`. */
 let hasBegun = false;
@@ -91,7 +92,6 @@ function sayRenamed(folder: string, [result]: ResultFiles, renamed: string | und
 export interface OutputArguments {
   readonly out?: string | string[];
   readonly file?: string;
-  readonly lab?: string;
   readonly more?: readonly string[];
   readonly files?: readonly string[];
   readonly workload?: string | string[];
@@ -103,7 +103,7 @@ export interface OutputArguments {
 
 /** The folders of the results that a command would have written. */
 function intendedFolders(command: JudgingCommand, args: OutputArguments): string[] {
-  const { file = args.lab, more = [], files = file === undefined ? [] : [file, ...more] } = args;
+  const { file, more = [], files = file === undefined ? [] : [file, ...more] } = args;
   const out = last(args.out);
   if (args.report === false || args.replay !== undefined || args.shard !== undefined) return [];
   const labels = command === 'maelstrom' ? [last(args.workload) ?? ''] : labelFiles(files);
