@@ -128,7 +128,7 @@ function agreement({ history }: Cluster): true | string {
   const [first] = answered;
   const other = answered.find(({ result }) => result !== first.result);
   if (other === undefined) return true;
-  return `peer${first.node} has learned that ${first.result} is chosen, and peer${other.node} that ${other.result} is chosen`;
+  return `peer${first.node} has learned that ${first.result} is chosen, and ${other.node === first.node ? 'also' : `peer${other.node}`} that ${other.result} is chosen`;
 }
 
 function validity({ nodes, history }: Cluster): true | string {

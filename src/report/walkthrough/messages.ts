@@ -55,8 +55,8 @@ export function stepCause(walk: Walkthrough, step: number): string {
     : `${all[step].cause}.`;
 }
 
-export const describeNeeded = ({ result, instead, mayBeRight }: NeededDecision): string =>
-  `This decision leads to the violation: with “${instead}” instead of “${result}”, this run has none.` +
+export const describeNeeded = ({ call, result, instead, mayBeRight }: NeededDecision): string =>
+  `${call === undefined ? 'This decision' : `Decision ${call + 1} of this step`} leads to the violation: with “${instead}” instead of “${result}” here, this run has none.` +
   (mayBeRight ? ' It may still be right, if the mistake is in another step.' : '');
 
 export const NONE_NEEDED =

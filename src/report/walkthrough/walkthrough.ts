@@ -33,6 +33,8 @@ export interface Walkthrough {
 /** The same run violates nothing if the rule returns `instead` in this step. */
 export interface NeededDecision {
   readonly step: number;
+  /** Present if one of several calls in that step is enough. */
+  readonly call?: number;
   readonly result: string;
   readonly instead: string;
   /** Absent only for the single needed decision that differs from the lab's solution. */

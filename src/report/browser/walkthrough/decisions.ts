@@ -27,10 +27,12 @@ export function decisionBox(shown: ShownStep): TemplateResult | typeof nothing {
   const calls = ruleCalls(walk, step);
   if (calls.length === 0) return nothing;
   const needed = neededAt(walk, step);
+  const main = needed?.call === undefined ? calls : [calls[needed.call]];
+  const all = html`<details><summary>All ${calls.length} decisions of this step</summary>${calls.map((call) => ruleCall(shown, call))}</details>`;
   const others = (walk.needed ?? [])
     .filter((each) => each !== needed)
     .map((each, i) => html`${i > 0 ? ' · ' : ''}${link(shown, each.step)}`);
-  return html`<div class="walk-decision ${needed ? 'is-needed' : ''}">${calls.map((call) => ruleCall(shown, call))}
+  return html`<div class="walk-decision ${needed ? 'is-needed' : ''}">${main.map((call) => ruleCall(shown, call))}
     ${walk.needed?.length === 0 ? html`<p>${NONE_NEEDED}</p>` : nothing}
-    ${needed && html`<p><span class="bad">◆ ${describeNeeded(needed)}</span> ${others.length > 0 ? html`Also marked: ${others}` : nothing}</p>`}</div>`;
+    ${needed && html`<p><span class="bad">◆ ${describeNeeded(needed)}</span> ${others.length > 0 ? html`Also marked: ${others}` : nothing}</p>`}${main === calls ? nothing : all}</div>`;
 }

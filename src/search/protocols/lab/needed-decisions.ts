@@ -1,6 +1,6 @@
 /**
- * Finds the decisions of a rule that a violation needs, by replaying its run with another rule in one step. That rule gets all calls of the
- * step, since a later one could make up for an earlier one.
+ * Finds the decisions of a rule that a violation needs, by replaying its run with another rule in one step. That rule gets one call, or else all calls
+ * of the step, since a later one could make up for an earlier one.
  */
 import type { StudentFile } from '../../../algorithms/one-function/source.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
@@ -25,6 +25,7 @@ export interface BrokenRule {
 
 /** Each costs a replay for each decision. */
 const GUESSES_MAX = 12;
+const SINGLE_CALLS_MAX = 20;
 /** A protocol may call the rule until its result changes. */
 const CHANGED_CALLS_MAX = 1000;
 
@@ -75,14 +76,13 @@ export function neededDecisions(broken: BrokenRule): NeededDecision[] {
   const isOfLiveness = isLiveness(original.system, broken.property);
   // A run for safety ends where the original has ended, or the rule would repeat its mistake in a later step.
   const same = isOfLiveness ? broken : { ...broken, schedule: original.schedule() };
-  const isHarmless = (at: number | undefined, substitute: Substitute): boolean => {
-    let changed = 0;
+  const isHarmless = (at: number | undefined, substitute: Substitute, only?: number): boolean => {
+    let count = 0;
+    const isChanged = (call: number): boolean => (only === undefined ? call < CHANGED_CALLS_MAX : call === only);
     try {
-      const run = replay(same, (call, step) =>
-        step === at && changed++ < CHANGED_CALLS_MAX ? substitute(call) : call.returns,
-      );
+      const run = replay(same, (call, step) => (step === at && isChanged(count++) ? substitute(call) : call.returns));
       if (isOfLiveness) heal(run);
-      return changed <= CHANGED_CALLS_MAX && run.violation === undefined;
+      return count <= CHANGED_CALLS_MAX && run.violation === undefined;
     } catch (error) {
       // A guessed result may make the protocol misuse its environment.
       if (error instanceof BadSystem) return false;
@@ -93,9 +93,16 @@ export function neededDecisions(broken: BrokenRule): NeededDecision[] {
     broken.shownSteps.flatMap((at, step) => {
       const made = calls.get(at) ?? [];
       for (const substitute of substitutesFor(made)) {
-        const first = made.find((call) => show(substitute(call)) !== show(call.returns));
-        if (first && isHarmless(at, substitute))
-          return { step, result: show(first.returns), instead: show(substitute(first)) };
+        const differing = [...made.keys()].filter((i) => show(substitute(made[i])) !== show(made[i].returns));
+        const only = differing.slice(-SINGLE_CALLS_MAX).findLast((i) => isHarmless(at, substitute, i));
+        if (only === undefined && !(differing.length > 0 && isHarmless(at, substitute))) continue;
+        const call = made[only ?? differing[0]];
+        return {
+          step,
+          call: made.length > 1 ? only : undefined,
+          result: show(call.returns),
+          instead: show(substitute(call)),
+        };
       }
       return [];
     });

@@ -127,6 +127,7 @@ describe('the decisions that a violation needs', () => {
     const asking = (ask: (rule: () => unknown) => unknown) =>
       stepsOf(judgeFile('export const mayGrant = () => true;', { ...LAB, system: (rule) => lock(() => ask(rule)) }));
     expect(asking((rule) => rule() || rule())).toHaveLength(2);
+    expect(asking((rule) => [rule(), rule(), rule()][1])).toMatchObject([{ call: 1 }, { call: 1 }]);
     const untilGranted = (rule: () => unknown): boolean => {
       while (!rule());
       return true;
