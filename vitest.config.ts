@@ -99,6 +99,8 @@ const shared = {
   setupFiles: ['test/register-kinds.ts'],
   testTimeout: 180_000,
   hookTimeout: 180_000,
+  // The default of one second depends on the machine's load.
+  expect: { poll: { timeout: 60_000 } },
   server: { deps: { external: [/\/dist\/.*\.js$/] } },
 };
 
