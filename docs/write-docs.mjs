@@ -119,7 +119,8 @@ async function takePictures(isWanted = () => true) {
       await page.goto(pathToFileURL(join(cwd, file)).href);
       if (keys.length > 0) await page.waitForTimeout(5000);
       for (const key of keys) await page.keyboard.press(key);
-      if (keys.length > 0) await page.waitForTimeout(name === 'lab' ? 5000 : 500);
+      if (name === 'lab') await page.waitForSelector('.walk-decision');
+      if (keys.length > 0) await page.waitForTimeout(500);
       await page.screenshot({ path: join(folder, `${name}.png`) });
       rmSync(cwd, { recursive: true });
     }

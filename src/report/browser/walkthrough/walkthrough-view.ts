@@ -83,7 +83,7 @@ export class WalkthroughView {
   private revealStep({ x, column }: DiagramLayout): void {
     const track = this.element.querySelector('.walk-track') as HTMLElement;
     const offset = x(this.step) - track.scrollLeft;
-    const isHidden = offset < 1.5 * column || offset > track.clientWidth - 1.5 * column;
+    const isHidden = offset < 1.5 * column || offset > track.clientWidth - 2 * column;
     // As much of a cycle as fits.
     if (this.step === this.walk.cycle?.from) track.scrollLeft = x(this.step) - 2 * column;
     else if (isHidden)
