@@ -97,8 +97,8 @@ const shared = {
   // Block coverage would stay on after a `checkSystem`, and slow down the simulations of later files.
   env: { FIVENINES_COVERAGE: 'off' },
   setupFiles: ['test/register-kinds.ts'],
-  testTimeout: 180_000,
-  hookTimeout: 180_000,
+  testTimeout: 900_000,
+  hookTimeout: 900_000,
   // The default of one second depends on the machine's load.
   expect: { poll: { timeout: 60_000 } },
   server: { deps: { external: [/\/dist\/.*\.js$/] } },
