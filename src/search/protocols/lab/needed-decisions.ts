@@ -112,6 +112,6 @@ export function neededDecisions(broken: BrokenRule): NeededDecision[] {
   if (deviations.length === 1) return deviations;
   const constants = (made: readonly RuleCall[]): Substitute[] =>
     (rule.returns ?? guessResults(made)).map((result) => () => copyOf(result));
-  // Of several deviations, some may belong to another right rule, such as one with other quorums.
+  // Some of several deviations may belong to another right rule, such as one with other quorums.
   return (deviations.length > 0 ? deviations : find(constants)).map((each) => ({ ...each, mayBeRight: true }));
 }
