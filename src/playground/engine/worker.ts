@@ -144,7 +144,7 @@ const answers: Questions = {
   completeScenario: (script, before) => completeScenario(before, () => readLab(sourceOf(script)).lab?.metrics ?? []),
   ownScript: (text, name) => ownScript(text, ONE_FUNCTION_KINDS[name]),
   openLab(script, spec, state, hasOwn) {
-    const own = hasOwn && spec.own ? ownAlgorithm(spec.own.functionName, print) : undefined;
+    const own = hasOwn && spec.own ? ownAlgorithm(spec.own.functionName, print, reportProgress) : undefined;
     lab = once(() => new LabComparison(sourceOf(script), spec, state, own));
     return lab().plan();
   },
