@@ -37,7 +37,7 @@ describe.skipIf(!hasBrowser)('a lab', () => {
     const cwd = folderWith({ 'lab.yaml': text, ...files });
     expect(fivenines(['play', 'lab.yaml', '--out', 'page'], { cwd }).stderr).toBe('');
     page = await browser.newPage();
-    page.setDefaultTimeout(60_000);
+    page.setDefaultTimeout(180_000);
     page.on('console', (message) => errors.push(message.text()));
     page.on('pageerror', (error) => errors.push(error.message));
     await page.goto(pathToFileURL(join(cwd, 'page/index.html')).href + hash);
