@@ -6,7 +6,7 @@ import { lossOf } from '../simulation/compare/remedies/judge-trial.ts';
 import { findingsOf } from './findings/findings.ts';
 import { intervalText } from './findings/key-numbers.ts';
 import { answerLine, NINES_FROM } from './findings/messages.ts';
-import { roughPercent, twoDigitAvailability } from './findings/rounding.ts';
+import { roughNines, roughPercent, twoDigitAvailability } from './findings/rounding.ts';
 import { finishedRuns } from './messages.ts';
 import { ninesOf } from './pictures/quantity-scale.ts';
 
@@ -48,9 +48,7 @@ export function earlyText(result: Result): string {
   const range = rough?.isBound ? undefined : (rough?.range?.[measure] ?? summary.availability[measure]?.ci95);
   const about = rough?.isBound ? (measure === 'time' ? 'at most' : 'at least') : 'about';
   const ofTime =
-    ninesOf(mean) < NINES_FROM
-      ? `${twoDigitAvailability(mean)} available`
-      : `${(Math.floor(10 * ninesOf(mean)) / 10).toFixed(1)} nines`;
+    ninesOf(mean) < NINES_FROM ? `${twoDigitAvailability(mean)} available` : `${roughNines(ninesOf(mean))} nines`;
   const notes = [range && intervalText(measure, mean, range), basis].filter(Boolean).join(', ');
   return `So far: ${about} ${measure === 'time' ? ofTime : `${roughPercent(1 - mean)} of the requests fail`} (${notes}).`;
 }

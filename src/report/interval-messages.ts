@@ -11,6 +11,7 @@ import type {
   UnvisitedState,
 } from '../engine/measure/result.ts';
 import { boundSentence, extrapolationSentences } from './fast-forward-messages.ts';
+import { digits } from './findings/rounding.ts';
 import { formatAvailability, formatCount, formatNines, formatRare } from './format.ts';
 
 type Shortcomings = Pick<AvailabilityEstimate, 'withheld' | 'unvisitedStates' | 'corrected'>;
@@ -20,9 +21,6 @@ const STATES_MAX = 2;
 
 export const countOf = (count: number, noun: string): string =>
   `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
-
-/** Two digits: the number is a rough forecast. */
-const roughly = (count: number): number => (count < 100 ? count : Number(count.toPrecision(2)));
 
 function stateSentence({ state, outage, expectedShare, visitedShare }: UnvisitedState): string {
   if (visitedShare === null) {
@@ -39,7 +37,7 @@ function stateSentence({ state, outage, expectedShare, visitedShare }: Unvisited
 export function withheldSentences({ withheld, unvisitedStates = [], corrected }: Shortcomings): string[] {
   if (withheld === undefined || withheld.reason === 'one-run') return [];
   const { reason, incidents, moreRuns } = withheld;
-  const more = moreRuns === null ? [] : [`An interval needs about ${countOf(roughly(moreRuns), 'more run')}.`];
+  const more = moreRuns === null ? [] : [`An interval needs about ${countOf(digits(moreRuns, 2), 'more run')}.`];
   if (reason === 'no-incident') return ['Nothing failed, which does not show how rare failures are.', ...more];
   if (reason === 'few-incidents') {
     return [

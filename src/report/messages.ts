@@ -9,6 +9,7 @@ import type { RareEventsSummary, RareEventsWarning } from '../engine/measure/rar
 import type { Result, Summary } from '../engine/measure/result.ts';
 import { downtimeBasis } from './downtime-basis.ts';
 import { extrapolationClause } from './fast-forward-messages.ts';
+import { isYearly } from './findings/availability-finding.ts';
 import { formatCount, formatSeconds } from './format.ts';
 
 const AMOUNTS = {
@@ -80,8 +81,11 @@ export function checkSentence({ checked }: IncidentEstimate): string | undefined
 }
 
 /** The method in a few words. */
-export function methodLine({ runs, scenario, summary: { estimate, fastForward } }: Result): string {
-  if (estimate !== undefined) return `Estimated from ${formatCount(estimate.samples)} short runs.`;
+export function methodLine(result: Result): string {
+  const { runs, scenario } = result;
+  const { estimate, fastForward } = result.summary;
+  if (estimate !== undefined)
+    return `Estimated from ${formatCount(estimate.samples)} short simulations${isYearly(result) ? ', scaled to a year' : ''}.`;
   const length =
     formatSeconds(scenario.durationSeconds) + (fastForward?.extrapolatedSeconds ? ', partly extrapolated' : '');
   return runs.length === 1

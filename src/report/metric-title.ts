@@ -42,6 +42,7 @@ const ALERT_MEASURES: Readonly<Record<string, string>> = {
  * These titles stand on their own.
  */
 const STANDALONE_TITLES: ReadonlyMap<string, string> = new Map([
+  ['pools.serverHours', 'server hours per run'],
   ['batches.copies', 'speculative copies'],
   ['batches.cores', 'allocated cores'],
   ['batches.failed', 'failed jobs'],

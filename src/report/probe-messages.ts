@@ -1,21 +1,20 @@
 /** What the availability by time means where probes go through a pool. */
+
 import { formatShare } from '../core/units/format-quantity.ts';
 import type { ProbeCoverage } from '../engine/measure/availability/availability-result.ts';
 import type { Result } from '../engine/measure/result.ts';
+import { listOf } from './findings/cause-messages.ts';
 
 /** A list names at most this many calls. */
 const CALLS_MAX = 6;
-
-const listOf = (calls: readonly string[]): string =>
-  calls.length <= CALLS_MAX
-    ? calls.join(', ')
-    : `${calls.slice(0, CALLS_MAX - 1).join(', ')} and ${calls.length - CALLS_MAX + 1} other calls`;
 
 const callsWith = ({ calls }: ProbeCoverage, applies: (share: number) => boolean): string =>
   listOf(
     calls
       .filter(({ share }) => applies(share))
       .map(({ call, share }) => (share % 1 === 0 ? call : `${call} (${formatShare(share)})`)),
+    'and',
+    CALLS_MAX,
   );
 
 function partialSentence(probe: ProbeCoverage): string {

@@ -19,10 +19,8 @@ describe('the causes of fivenines run', () => {
   const read = (name: string): string => readFileSync(join(cwd, 'reports/swap', name), 'utf8');
 
   it('are the same in the terminal, on the page and in result.json, on any threads and after --resume', () => {
-    expect(run('--jobs', '1', '--page').stdout).toMatch(
-      /only together: disk <swap> \+ kernel panic +db: loss of quorum/,
-    );
-    expect(read('index.html')).toContain('disk &lt;swap&gt; + kernel panic');
+    expect(run('--jobs', '1', '--page').stdout).toMatch(/disk <swap>, combined with kernel panic +db +loss of quorum/);
+    expect(read('index.html')).toContain('disk &lt;swap&gt;, combined with kernel panic');
     const { causes, findings } = JSON.parse(read('result.json'));
     expect(findings.causes[0]).toMatchObject({ form: 'together', sources: [['disk <swap>', 'kernel panic']] });
     const journal = read('causes.jsonl');

@@ -25,7 +25,7 @@ it('finds the servers for each load, whatever the threads, and again from its jo
   const { stdout, status } = call(cwd, '--jobs', '1');
   expect([status, JSON.parse(stdout).answer]).toEqual([
     0,
-    expect.stringContaining('that meet the goal: 3 to 7, depending on the offered load.'),
+    expect.stringContaining('The required number of instances depends on the offered load.'),
   ]);
   expect(fivenines(['compare', 'a.yaml', '--out', 'out', '--resume'], { cwd }).stdout).toMatch(
     /25\/s +3 or more .*\n +65\/s +7 or more /,
@@ -42,7 +42,7 @@ it('takes the objective for the goal, and searches a rate', () => {
     '--vary',
     'clients.users.arrivals.constant=5/s..50/s',
   );
-  expect(answer).toContain('holds up to 20/s, and fails from 20.5/s');
+  expect(answer).toContain('Highest offered load that meets the goal: 20/s.');
 });
 
 it('searches the estimates of a year', () => {

@@ -20,6 +20,8 @@ export type HarmOrigin = Pick<Attribution, 'service' | 'cause'> & Partial<Attrib
 
 /** The mechanism of data that is lost with its disks. */
 export const LAST_COPY = 'last copy lost';
+/** How a queue loses the messages that outlast its retention. */
+export const EXPIRY = 'messages expired';
 
 export class HarmSeries {
   private readonly slots: Windows;

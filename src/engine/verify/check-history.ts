@@ -64,5 +64,5 @@ function told({ partition, operations, last, prefixes }: Refutation, model: Mode
   const [longest] = prefixes;
   if (longest === undefined) return what;
   const { order, state } = longest;
-  return `${what}; after ${order.length} of them in the longest one, the key holds ${state}`;
+  return `${what}; the longest valid order has ${order.length} of them, and leaves the key at ${state}`;
 }

@@ -5,7 +5,7 @@ import type { Comparison, Interval } from '../../simulation/compare/comparison.t
 import { isHarmMetric } from '../../simulation/compare/findings/catches.ts';
 import { type TieMargin, USUAL_MARGINS } from '../../simulation/compare/findings/margins.ts';
 import { plain } from '../text/typeset.ts';
-import { axisName, axisTitle, valueLabel } from './axis-words.ts';
+import { axisName, axisTitle, isCountAxis, valueLabel } from './axis-words.ts';
 import { seriesAxes } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
 import { comparedMetric } from './compared-metric.ts';
@@ -58,7 +58,11 @@ export const evidenceText = ({ method, seeds }: Comparison): string =>
   method?.name === 'incidents' ? 'the samples' : `${formatCount(seeds.length)} seeds`;
 
 export const axisNames = ({ axes }: Comparison, some: readonly number[]): string =>
-  listed(some.map((axis) => plain(lowerCased(axisName(axes[axis])), TEXT_MAX)));
+  listed(
+    some.map(
+      (axis) => (isCountAxis(axes[axis]) ? 'number of ' : '') + plain(lowerCased(axisName(axes[axis])), TEXT_MAX),
+    ),
+  );
 
 export const losesData = ({ metrics, variants }: Comparison, variant: number): boolean =>
   metrics.some(

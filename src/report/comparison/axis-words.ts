@@ -59,6 +59,9 @@ export function axisName({ path, label }: Pick<Axis, 'path' | 'label'>): string 
   return isIndex(entry.key) ? `${noun} #${Number(entry.key) + 1}` : `${entry.key} ${noun}`;
 }
 
+export const isCountAxis = (axis: Axis): boolean =>
+  /[^s]s$/.test(axisName(axis)) && axis.values.every(({ text }) => /^\d+$/.test(text));
+
 export const axisTitle = (axis: Axis): string => capitalized(axisName(axis));
 
 /** Undefined if the values are not different quantities. */

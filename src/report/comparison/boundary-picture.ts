@@ -20,10 +20,11 @@ import { lowerCased, sentences, variedOf } from './picture-view.ts';
 
 export const FAILING_VALUES = 'Values that fail';
 
-/** Undefined unless there are several lines. */
+/** Undefined unless there are several lines, and one of them meets the goal. */
 function gridBoundaries(comparison: Comparison): GoalBoundaries | undefined {
   const { boundaries } = findingsOf(comparison);
-  return boundaries && boundaries.lines.length > 1 && !answersByRank(comparison) ? boundaries : undefined;
+  const isMet = boundaries?.lines.some(({ shape }) => shape !== 'nowhere');
+  return boundaries && isMet && boundaries.lines.length > 1 && !answersByRank(comparison) ? boundaries : undefined;
 }
 
 /** The value at the edge, in a range that reaches over the undecided values. */

@@ -1,7 +1,6 @@
 /** The boundaries of a goal in words. */
 
-import { axisQuantity, variedAxes } from '../../simulation/compare/axes.ts';
-import { isChoice } from '../../simulation/compare/axis-role.ts';
+import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Axis, Comparison } from '../../simulation/compare/comparison.ts';
 import type { GoalBoundaries, GoalBoundary } from '../../simulation/compare/findings/boundaries.ts';
 import { directionOf } from '../../simulation/compare/findings/boundaries.ts';
@@ -9,7 +8,7 @@ import { metricIndex } from '../../simulation/compare/findings/findings.ts';
 import type { GoalVerdict } from '../../simulation/compare/goal/goal.ts';
 import { plain } from '../text/typeset.ts';
 import { axisNames, choiceName, rangeOf, TEXT_MAX } from './answer-words.ts';
-import { axisName, axisTitle, variantLabel } from './axis-words.ts';
+import { axisName, axisTitle, isCountAxis, variantLabel } from './axis-words.ts';
 import { goalText } from './compared-metric.ts';
 import { lowerCased } from './picture-view.ts';
 import { valueText } from './value-words.ts';
@@ -30,20 +29,11 @@ export function valuesWith(comparison: Comparison, { at, variants }: GoalBoundar
   return parts.join('').slice(', '.length);
 }
 
-/** Where a line meets the goal: `from 9`, `up to 200/s`, `at 5 to 10`. */
-function whereMet(comparison: Comparison, line: GoalBoundary): string {
-  const { shape, met, at } = line;
-  if (met !== undefined && line.overBudget === undefined)
-    return `${shape} ${settingOf(comparison, at.indexOf(-1), met)}`;
-  if (shape !== 'nowhere') return `at ${valuesWith(comparison, line, 'met')}`;
-  return valuesWith(comparison, line, 'undecided') === '' ? 'nowhere' : 'nowhere for sure';
-}
-
 /** The last variant that meets the goal towards its boundary. If all do, it is the end of the range. */
 export const edgeOf = (boundaries: GoalBoundaries, { shape, met, variants }: GoalBoundary): number | undefined =>
   shape === 'everywhere' ? variants.at(directionOf(boundaries) === 'up to' ? -1 : 0) : met;
 
-/** `whereMet` for a cell: `9 or more`, `200/s or less`, `5 to 10`. */
+/** Where a line meets the goal: `9 or more`, `200/s or less`, `5 to 10`. */
 export function valuesMet(comparison: Comparison, boundaries: GoalBoundaries, line: GoalBoundary): string {
   const { shape, at, overBudget } = line;
   const met = edgeOf(boundaries, line);
@@ -65,79 +55,48 @@ export const lineLabel = (comparison: Comparison, { at, variants }: GoalBoundary
 /** `Fewest servers that meet the goal`, `Highest offered load that meets the goal`. */
 export function boundaryTitle(axis: Axis, shape: 'from' | 'up to'): string {
   const name = plain(lowerCased(axisName(axis)), TEXT_MAX);
-  const isPlural = /[^s]s$/.test(name) && axis.values.every(({ text }) => /^\d+$/.test(text));
-  if (isPlural) return `${shape === 'from' ? 'Fewest' : 'Most'} ${name} that meet the goal`;
+  if (isCountAxis(axis)) return `${shape === 'from' ? 'Fewest' : 'Most'} ${name} that meet the goal`;
   return `${shape === 'from' ? 'Lowest' : 'Highest'} ${name} that meets the goal`;
 }
 
-function lineSentences(comparison: Comparison, axis: number, line: GoalBoundary): string[] {
-  const { shape, met, missed, variants } = line;
+/** The table has the values that fail. */
+function lineSentence(comparison: Comparison, axis: number, line: GoalBoundary): string {
+  const { shape, met } = line;
   const swept = comparison.axes[axis];
-  const title = plain(axisTitle(swept), TEXT_MAX);
-  const setting = (variant: number): string => settingOf(comparison, axis, variant);
-  const open = valuesWith(comparison, line, 'undecided');
-  const undecided = open === '' ? [] : [`Undecided: ${open}.`];
-  const tried = `Range of ${lowerCased(title)}: ${setting(variants[0])} to ${setting(variants[variants.length - 1])}.`;
-  if (shape === 'everywhere') return ['All variants meet the goal.', tried];
-  if (shape === 'nowhere') return [`No variant ${open === '' ? '' : 'clearly '}meets the goal.`, tried, ...undecided];
-  if (shape === 'not monotonic' || met === undefined) {
-    const where = `holds ${whereMet(comparison, line)}, and fails at ${valuesWith(comparison, line, 'missed')}`;
-    return [
-      `${title}: the goal ${where}.`,
-      'The verdicts are not monotonic, so there is no single boundary.',
-      ...undecided,
-    ];
-  }
-  const fails = missed === undefined ? '' : `fails ${shape === 'from' ? 'up to' : 'from'} ${setting(missed)}`;
-  // An unfinished search may still find a better value.
-  if (comparison.interrupted || !isChoice(swept))
-    return [`${title}: the goal holds ${whereMet(comparison, line)}${fails && `, and ${fails}`}.`, ...undecided];
-  return [
-    `${boundaryTitle(swept, shape)}: ${setting(met)}${swept.isSearched ? '' : ' (of those tried)'}.`,
-    ...undecided,
-  ];
+  const limit = comparison.interrupted ? ' (so far)' : swept.isSearched && met !== undefined ? '' : ' (of those tried)';
+  if (met !== undefined && (shape === 'from' || shape === 'up to'))
+    return `${boundaryTitle(swept, shape)}: ${settingOf(comparison, axis, met)}${limit}.`;
+  return `${plain(axisTitle(swept), TEXT_MAX)}: the goal is met only at ${valuesWith(comparison, line, 'met')}${limit}.`;
 }
 
-function gridSentences(comparison: Comparison, boundaries: GoalBoundaries): string[] {
+/** The table has the boundary of each line, and its undecided values. */
+function gridSentence(comparison: Comparison, boundaries: GoalBoundaries): string {
   const { axis, lines } = boundaries;
-  const { axes, variants } = comparison;
-  const title = plain(axisTitle(axes[axis]), TEXT_MAX);
-  const countOf = (test: (line: GoalBoundary) => boolean, text: string): string[] =>
-    lines.some(test) ? [`In ${lines.filter(test).length} of ${lines.length} cases, ${text}.`] : [];
-  const undecided = countOf((line) => valuesWith(comparison, line, 'undecided') !== '', 'some values are undecided');
-  const unordered = countOf(({ shape }) => shape === 'not monotonic', 'the verdicts are not monotonic');
-  const places = lines.map((line) => whereMet(comparison, line));
-  if (new Set(places).size === 1)
-    return [`${title}: in every case, the goal holds ${places[0]}.`, ...undecided, ...unordered];
-
-  const numberOf = ({ met = 0 }: GoalBoundary): number =>
-    axisQuantity(axes[axis])?.numbers[variants[met].at[axis]] ?? 0;
-  const bounded = lines.filter(({ met }) => met !== undefined).sort((a, b) => numberOf(a) - numberOf(b));
-  const ends = new Set(
-    [...bounded.slice(0, 1), ...bounded.slice(-1)].map(({ met = 0 }) => settingOf(comparison, axis, met)),
-  );
-  const others = axisNames(
-    comparison,
-    variedAxes(axes).filter((other) => other !== axis),
-  );
+  if (new Set(lines.map((line) => valuesMet(comparison, boundaries, line))).size === 1)
+    return lineSentence(comparison, axis, lines[0]);
+  const others = variedAxes(comparison.axes).filter((other) => other !== axis);
+  const name = axisNames(comparison, [axis]);
   const direction = directionOf(boundaries);
-  return [
-    direction && bounded.length === lines.length
-      ? `${boundaryTitle(axes[axis], direction)}: ${[...ends].join(' to ')}${axes[axis].isSearched ? '' : ' (of those tried)'}, depending on the ${others}.`
-      : `${direction ? boundaryTitle(axes[axis], direction) : title}: it depends on the ${others}.`,
-    ...countOf(({ shape }) => shape === 'nowhere', 'no value meets the goal'),
-    ...undecided,
-    ...unordered,
-  ];
+  const subject =
+    direction === 'from' ? `required ${name}` : `${direction ? 'highest ' : ''}${name} that meets the goal`;
+  return `The ${subject} depends on the ${axisNames(comparison, others)}.`;
 }
 
 export function boundarySentences(comparison: Comparison, boundaries: GoalBoundaries): string[] {
   const { axis, lines } = boundaries;
-  const found = lines.length === 1 ? lineSentences(comparison, axis, lines[0]) : gridSentences(comparison, boundaries);
+  const open = lines.map((line) => valuesWith(comparison, line, 'undecided')).filter(Boolean);
+  const ends = [0, -1].map((end) => settingOf(comparison, axis, lines[0].variants.at(end) as number));
+  const tried = `${plain(axisTitle(comparison.axes[axis]), TEXT_MAX)} tried: ${ends.join(' to ')}.`;
+  const found = lines.every(({ shape }) => shape === 'everywhere')
+    ? ['All variants meet the goal.', tried]
+    : lines.every(({ shape }) => shape === 'nowhere')
+      ? [`No variant ${open.length === 0 ? '' : 'clearly '}meets the goal.`, tried]
+      : [gridSentence(comparison, boundaries)];
+  if (lines.length === 1 && open.length > 0) found.push(`Undecided: ${open[0]}.`);
   const dear = new Set(
-    lines.flatMap(({ overBudget }) => (overBudget === undefined ? [] : settingOf(comparison, axis, overBudget))),
+    lines.flatMap(({ overBudget }) => (overBudget === undefined ? [] : choiceName(comparison, overBudget, [axis]))),
   );
-  const budget = dear.size === 1 ? [`The budget is exceeded at ${[...dear][0]}.`] : [];
+  const budget = dear.size === 1 ? [`Over budget: ${[...dear][0]}.`] : [];
   return [...found, ...budget, `Goal: ${goalText(comparison)}.`];
 }
 

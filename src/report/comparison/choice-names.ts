@@ -5,25 +5,21 @@ import type { ConditionStandings } from '../../simulation/compare/findings/stand
 import { choiceName } from './answer-words.ts';
 import { seriesAxes } from './chart-data.ts';
 
+/** The choices in which all of these variants agree. */
+const sharedAxes = (comparison: Comparison, some: readonly number[]): number[] =>
+  seriesAxes(comparison).filter((axis) => new Set(some.map((each) => comparison.variants[each].at[axis])).size === 1);
+
+/** The values that the variants have in common on their choices. Empty without any. */
+export const sharedChoice = (comparison: Comparison, some: readonly number[]): string =>
+  choiceName(comparison, some[0], sharedAxes(comparison, some));
+
 /** The values that these variants, and no others, have in common. Undefined if there are none. */
 export function commonChoice(
   comparison: Comparison,
   some: readonly number[],
   { order }: ConditionStandings,
 ): string | undefined {
-  const { variants } = comparison;
-  const sharesWith = (variant: number, axis: number): boolean =>
-    variants[variant].at[axis] === variants[some[0]].at[axis];
-  const shared = seriesAxes(comparison).filter((axis) => some.every((variant) => sharesWith(variant, axis)));
-  const alike = order.filter(({ variant }) => shared.every((axis) => sharesWith(variant, axis)));
-  if (shared.length === 0 || alike.length > some.length) return undefined;
-  return choiceName(comparison, some[0], shared);
-}
-
-/** The values that the variants have in common on their choices. Empty without any. */
-export function sharedChoice(comparison: Comparison, [first, ...others]: readonly number[]): string {
-  const { variants } = comparison;
-  const isShared = (axis: number): boolean =>
-    others.every((other) => variants[other].at[axis] === variants[first].at[axis]);
-  return choiceName(comparison, first, seriesAxes(comparison).filter(isShared));
+  const { length } = sharedAxes(comparison, some);
+  const alike = order.filter(({ variant }) => sharedAxes(comparison, [...some, variant]).length === length);
+  return length === 0 || alike.length > some.length ? undefined : sharedChoice(comparison, some);
 }

@@ -3,6 +3,7 @@
 import { isCensoredByTimeouts } from '../../engine/measure/timed-out-latency.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
 import type { Comparison, MetricInfo } from '../../simulation/compare/comparison.ts';
+import { formatWhole } from '../format.ts';
 import { metricTitle } from '../metric-title.ts';
 import { plain } from '../text/typeset.ts';
 import { type ColumnFormat, columnFormat } from './column-format.ts';
@@ -71,7 +72,7 @@ export function expectationsText({ metrics }: Comparison, some: readonly Pick<Ex
     if (metric === undefined) return expression;
     const isMoney = metrics[names.indexOf(metric)]?.unit === 'money';
     const amount = metric.endsWith('.nines') ? `${value} nines` : value.replace(/^[\d.]+(?=[a-zA-Z%]+$)/, '$& ');
-    return `${lowerCased(metricTitle(metric, names))} ${OPERATORS[operator] ?? operator} ${isMoney ? '$' : ''}${amount}`;
+    return `${lowerCased(metricTitle(metric, names))} ${OPERATORS[operator] ?? operator} ${isMoney ? `$${amount.replace(/^\d+/, (whole) => formatWhole(Number(whole)))}` : amount}`;
   });
   return plain(texts.join('; '), 300);
 }

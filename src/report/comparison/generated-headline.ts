@@ -74,8 +74,8 @@ function likeness(comparison: Comparison, metric: number, standings: readonly Co
   return tied ? `a tie, less than ${marginText(tied.margin)} apart` : losslessText(comparison, metric);
 }
 
-const losslessText = (comparison: Comparison, metric: number): string =>
-  `${comparison.metrics[metric].better === 'higher' ? 'no loss' : `no ${lowerCased(titleOf(comparison, metric))}`} in ${evidenceText(comparison)}`;
+const losslessText = ({ metrics }: Comparison, metric: number): string =>
+  metrics[metric].better === 'higher' ? '100 % in all runs' : 'none in any run';
 
 /** The metrics before the one that answers: the user's first, or the default ones that may still differ. */
 function earlierMetrics(comparison: Comparison): string[] {
@@ -91,7 +91,8 @@ function earlierMetrics(comparison: Comparison): string[] {
     const isOpen = outcome !== 'same' && standings.some((each) => variantsWith(each, 'undecided').length > 0);
     if (outcome === 'unmeasured' || (comparison.hasDefaultMetrics && !isOpen && !isPriced)) return [];
     const range = rangeOf(comparison, metric, [...comparison.variants.keys()]);
-    return `${titleOf(comparison, metric)}: ${likeness(comparison, metric, standings)} (${range}).`;
+    const alike = likeness(comparison, metric, standings);
+    return `${titleOf(comparison, metric)}: ${alike}${alike === losslessText(comparison, metric) ? '' : ` (${range})`}.`;
   });
   return said.slice(0, isPriced ? 2 : 1);
 }
@@ -135,7 +136,7 @@ function rankSentence(comparison: Comparison, metric: number): string {
     return tieBreak !== undefined && !isLeader(tieBreak.better) && each.at !== widest.at;
   };
   if (leaders.length === 0 || (comparison.hasDefaultMetrics && isDecisive([widest]) && led.some(isUpset)))
-    return `The best choice depends on: ${axisNames(comparison, decisiveAxes(comparison))}.`;
+    return `The best choice depends on the ${axisNames(comparison, decisiveAxes(comparison))}.`;
   return verdictOf(comparison, metric, leaders);
 }
 
@@ -161,17 +162,16 @@ function verdictOf(comparison: Comparison, metric: number, leaders: readonly num
     return `Only choice that meets the requirements: ${names}.`;
 
   const best = `${comparison.metrics[metric].better === 'higher' ? 'Highest' : 'Lowest'} ${lowerCased(titleOf(comparison, metric))}`;
-  const say = (verdict: string, rank = best): string =>
-    `${rank}${all.includes('ruled out') ? ' within the requirements' : ''}: ${verdict}.`;
-  const everywhere =
-    standings.length === 1 ? '' : led.length < standings.length ? ', wherever there is a winner' : ', in every case';
+  const say = (verdict: string): string =>
+    `${best}${all.includes('ruled out') ? ' within the requirements' : ''}: ${verdict}.`;
+  const everywhere = led.length < standings.length ? ', wherever there is a winner' : '';
   const own = leaders.flatMap((variant) => verdictsOfChoice(comparison, variant));
   const isOnly = (...some: readonly VariantVerdict[]): boolean => own.every((verdict) => some.includes(verdict));
   const isOneChoice = choice !== undefined && led.every(({ keys }) => keys.length === leaders.length);
   if (isOnly('best') || (isOnly('tie') && isOneChoice && !all.includes('not measured'))) return say(names + everywhere);
-  if (isOnly('no loss')) return say(names + everywhere, capitalized(losslessText(comparison, metric)));
+  if (isOnly('no loss')) return say(`${names}${everywhere} (${losslessText(comparison, metric)})`);
   if (isOnly('tie') && choice === undefined) return say(`${names} tie${everywhere}`);
-  if (isOnly('best', 'tie', 'no loss')) return say(`${names}, alone or tied${everywhere}`);
+  if (isOnly('best', 'tie', 'no loss')) return say(`${names}${everywhere} (best or tied in each case)`);
   if (!all.includes('undecided')) return say(`${names}, among those measured`);
   const wins = own.filter((verdict) => verdict === 'best').length;
   if (wins > 0) return say(`${names}, for sure in ${wins} of ${standings.length} cases`);

@@ -11,7 +11,7 @@ import { remedyDetails, remedyHeadline } from '../remedies/messages.ts';
 import { plain } from '../text/typeset.ts';
 import { TEXT_MAX, titleOf, valuesOf } from './answer-words.ts';
 import { boundarySentences, lossWithinGoal } from './boundary-words.ts';
-import { comparedMetric } from './compared-metric.ts';
+import { comparedMetric, goalText, requirementsText } from './compared-metric.ts';
 import { generatedHeadline } from './generated-headline.ts';
 import { variantNames } from './messages.ts';
 import { lowerCased, sentences } from './picture-view.ts';
@@ -40,8 +40,11 @@ export function answerOf(comparison: Comparison): ComparisonAnswer {
 /** The boundary comes first, unless the user's own metric ranks the values that meet the goal. */
 function gridAnswer(comparison: Comparison): string[] {
   const { boundaries } = findingsOf(comparison);
-  const ofGoal = boundaries ? boundarySentences(comparison, boundaries) : [];
   const ofRanks = answersByRank(comparison) ? generatedHeadline(comparison) : [];
+  // The table of a ranking marks the variants that miss its requirements.
+  const isInTable =
+    ofRanks.length > 0 && !comparison.hasDefaultMetrics && requirementsText(comparison) === goalText(comparison);
+  const ofGoal = boundaries && !isInTable ? boundarySentences(comparison, boundaries) : [];
   return comparison.hasDefaultMetrics ? [...ofGoal, ...ofRanks] : [...ofRanks, ...ofGoal];
 }
 

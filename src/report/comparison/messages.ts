@@ -118,7 +118,7 @@ function goalNotes(comparison: Comparison): IntervalNote[] {
       : [{ text: `${text} the goal (${goalText(comparison)}): ${variantNames(comparison, some)}.`, isWarning: true }];
   };
   const unmeasured = noteOn('Not measured against', (each) => each.verdict === 'undecided' && !needsSeeds(each));
-  if (findingsOf(comparison).boundaries) return unmeasured;
+  if (!answersByRank(comparison)) return unmeasured;
   const noted = expectations.flatMap(({ undecidedBy = [] }) => undecidedBy);
   const missed = expectations.flatMap(({ missedBy }) => missedBy);
   return [

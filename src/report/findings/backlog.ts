@@ -1,7 +1,7 @@
 /** The largest backlog of a queue or a batch cluster in the run that is drawn. */
 import type { HarmRow, Overview } from '../../engine/measure/result.ts';
 
-/** A smaller peak is ordinary queueing. Below this share of its peak, a backlog counts as cleared. */
+/** A smaller peak is ordinary queueing. Above this share of its peak, a backlog never counts as cleared. */
 const NOTABLE = { peak: 5, share: 0.1 };
 
 /** `bins`: the windows in which it was not cleared. */
@@ -13,9 +13,12 @@ export function largestBacklog({
   const backlogs = services.flatMap(({ name, series }) => {
     const values = series?.isBacklog ? series.values.map((value) => value ?? 0) : [];
     const peak = Math.max(0, ...values);
+    // A backlog has cleared when it is back within the scatter around its lower quartile.
+    const usual = values.toSorted((a, b) => a - b)[values.length >> 2];
+    const cleared = Math.min(NOTABLE.share * peak, 2 * usual + NOTABLE.peak);
     const timeAt = (window: number): number => startSeconds + ((endSeconds - startSeconds) * window) / values.length;
     const bins = values.flatMap((amount, i) =>
-      amount >= NOTABLE.share * peak ? { startSeconds: timeAt(i), endSeconds: timeAt(i + 1), amount } : [],
+      amount >= cleared ? { startSeconds: timeAt(i), endSeconds: timeAt(i + 1), amount } : [],
     );
     return peak >= NOTABLE.peak ? { service: name, peak, bins } : [];
   });

@@ -1,6 +1,7 @@
 /** The words for causes. A name from the scenario stands as a label, so that any name fits. */
 
 import type { CauseForm, Counterfactual, LossMeasure } from '../../engine/measure/causes/measured-causes.ts';
+import { EXPIRY } from '../../engine/measure/harm-log.ts';
 import type { Cause } from '../../engine/measure/incidents/causes.ts';
 import { isSaturation, traitsOfCause } from '../../engine/measure/incidents/causes.ts';
 import type { ServiceBalance } from '../../engine/measure/result.ts';
@@ -30,7 +31,8 @@ const SHORTAGES: Readonly<Record<string, string | undefined>> = {
   'access denied': 'denies its callers access',
   'disk full': 'has too small a disk',
   election: 'holds elections without a fault',
-} satisfies Partial<Record<Cause, string>>;
+  [EXPIRY]: 'is consumed too slowly',
+} satisfies Partial<Record<Cause | typeof EXPIRY, string>>;
 
 /** From this use on, the other servers are saturated too, and only the queues differ. */
 export const SATURATED = 0.9;
@@ -50,14 +52,11 @@ const PLAIN_MECHANISMS: Readonly<Record<string, string | undefined>> = {
 } satisfies Partial<Record<Cause, string>>;
 
 export const mechanismText = (service: string, mechanism: string): string =>
-  service === '' ? mechanism : `${service}: ${PLAIN_MECHANISMS[mechanism] ?? mechanism}`;
+  (service && `${service}: `) + (PLAIN_MECHANISMS[mechanism] ?? mechanism);
 
-export function listOf(labels: readonly string[], conjunction: 'and' | 'or'): string {
-  const shown =
-    labels.length > LABELS_MAX
-      ? [...labels.slice(0, LABELS_MAX - 1), `${labels.length - LABELS_MAX + 1} others`]
-      : labels;
-  return shown.length === 1 ? shown[0] : `${shown.slice(0, -1).join(', ')} ${conjunction} ${shown.at(-1)}`;
+export function listOf(labels: readonly string[], conjunction: 'and' | 'or', most = LABELS_MAX): string {
+  const shown = labels.length > most ? [...labels.slice(0, most - 1), `${labels.length - most + 1} others`] : labels;
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} ${conjunction} ${shown.at(-1)}`;
 }
 
 const together = (set: readonly string[]): string => (set.length === 1 ? set[0] : `${listOf(set, 'and')} together`);
@@ -103,7 +102,7 @@ export function causeName(
   const how = mechanismText(service, mechanism);
   if (mechanism === '' && sets.length === 0) return form === 'design' ? 'normal operation' : NO_SOURCE_NAME;
   if (form === 'design')
-    return SHORTAGES[mechanism] && service ? shortageOf(service, mechanism, balance) : `${how}, without a fault`;
+    return SHORTAGES[mechanism] && service ? shortageOf(service, mechanism, balance) : `${how} in normal operation`;
   if (form === 'during') return sets.length === 0 ? how : `during ${listOf(sets[0], 'and')}`;
   return form === 'either' ? alternatives(sets) : together(sets[0]);
 }

@@ -11,7 +11,6 @@ import {
   type CounterfactualBasis,
   listOf,
   mechanismText,
-  NO_FAULT,
   NO_SOURCE_NAME,
   outcomeText,
   sourceEffect,
@@ -29,10 +28,11 @@ import { settingCells } from './setting-messages.ts';
 const LISTED = { causes: 4, share: 0.005 };
 
 /** A brief table of several causes leaves out the effects if its columns of text would be wider, in characters. */
-const BRIEF_ROW = 59;
+const BRIEF_ROW = 55;
 
 export interface ListedCause extends Pick<CauseFinding, 'name' | 'share' | 'incidents'> {
   readonly amount: string;
+  readonly service?: string;
   readonly effect?: string;
   readonly when?: string;
   readonly without?: string;
@@ -48,30 +48,35 @@ export const howOften = (perYear: number, result: Result): string => {
   return count < 0.5 ? countPerPeriod(count, result) : roughCount(digits(count, 2)) + periodText(result);
 };
 
-function effectOf({ effect = '', phases, during }: CauseFinding): string {
-  const how = phases?.map(({ service, mechanism }, i) =>
-    mechanismText(service === phases[i - 1]?.service ? '' : service, mechanism),
+/** The service that failed first, and how. A later phase names its service if that is another. */
+function effectOf({ failure, phases, during }: CauseFinding): Pick<ListedCause, 'service' | 'effect'> {
+  const steps = phases ?? (failure ? [failure] : []);
+  const how = steps.map(({ service, mechanism }, i) =>
+    mechanismText(i === 0 || service === steps[i - 1].service ? '' : service, mechanism),
   );
-  return [how?.join(', then ') ?? (effect !== NO_FAULT && effect), during && `during ${listOf(during, 'and')}`]
-    .filter(Boolean)
-    .join(', ');
+  return {
+    service: steps[0]?.service,
+    effect: [how.join(', then '), during && `during ${listOf(during, 'and')}`].filter(Boolean).join(', '),
+  };
 }
 
-function nameAmong({ form, name, sources = [[]] }: CauseFinding, all: readonly CauseFinding[]): string {
-  if (form === 'together') {
-    const harmsAlone = all.some((other) => sources[0].includes(other.name));
-    return `${harmsAlone ? '' : 'only '}together: ${sources[0].join(' + ')}`;
-  }
+/** A combination refers to the rows above it, if those are all its sources. */
+function nameAmong(cause: CauseFinding, all: readonly CauseFinding[]): string {
+  const { form, name, sources = [] } = cause;
+  const [first, ...others] = sources.flat();
+  const above = all.slice(0, all.indexOf(cause)).map((each) => each.name);
+  const isPair = (form === 'together' || form === 'either') && others.length === 1;
+  if (isPair && above.length === 2 && above.includes(first) && above.includes(others[0])) return 'both at once';
+  if (form === 'together' && others.length > 0) return `${first}, combined with ${listOf(others, 'and')}`;
+  if (form === 'either' && sources.every(({ length }) => length === 1))
+    return `${listOf(sources.flat(), 'and')} (each would cause it alone)`;
   const isAlsoPartner = all.some((other) => other.form === 'together' && other.sources?.[0].includes(name));
   return isAlsoPartner ? `${name} alone` : name;
 }
 
-/** The run without the cause clearly confirms its share, so a brief table need not show both. */
-const isSettled = ({ form, without, isClose, share }: CauseFinding): boolean =>
-  (form === 'cause' || form === 'together') &&
-  !isClose &&
-  !without?.collapses &&
-  1 - (without?.lossRatio ?? 0) > share / 2;
+/** The run without the cause confirms its share, so a brief table need not show both. */
+const isSettled = ({ form, without, share }: CauseFinding): boolean =>
+  form !== 'during' && !without?.collapses && (form === 'either' || 1 - (without?.lossRatio ?? 0) > share / 2);
 
 /** The largest causes, and one row for all others. Times are those of the run in the picture. */
 export function listedCauses(findings: RunFindings, result: Result, isBrief = false): ListedCause[] {
@@ -91,8 +96,8 @@ export function listedCauses(findings: RunFindings, result: Result, isBrief = fa
   return [
     ...shown.map((cause) => ({
       ...cause,
-      name: nameAmong(cause, shown),
-      effect: effectOf(cause),
+      name: unlessClose(nameAmong(cause, shown), isBrief && isSettled(cause) && cause.isClose),
+      ...effectOf(cause),
       when: whenOf(cause),
       without: isBrief && isSettled(cause) ? '' : withoutText(cause, basisOf(findings, result)),
       amount: amountText(cause.amount),
@@ -135,13 +140,16 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
       share: 0,
     }),
   );
-  const widthOf = (key: 'name' | 'effect' | 'without'): number =>
+  const widthOf = (key: 'name' | 'service' | 'effect' | 'without'): number =>
     Math.max(...causes.map((cause) => cause[key]?.length ?? 0));
   const hasEffects =
-    !isBrief || causes.length === 1 || widthOf('name') + widthOf('effect') + widthOf('without') <= BRIEF_ROW;
+    !isBrief ||
+    causes.length === 1 ||
+    widthOf('name') + widthOf('service') + widthOf('effect') + widthOf('without') <= BRIEF_ROW;
   const rows = [...causes, ...others].map(
-    ({ name, effect = '', when = '', incidents, amount, share, without = '' }) => [
+    ({ name, service = '', effect = '', when = '', incidents, amount, share, without = '' }) => [
       name,
+      hasEffects ? service : '',
       hasEffects ? effect : '',
       isBrief ? '' : when,
       incidents ? howOften(incidents.perYear, result) : '',
@@ -156,7 +164,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
   return [
     ...filledTable(
       [
-        ...titled('text', 'Cause', 'Effect', 'When'),
+        ...titled('text', 'Cause', rows.length === 1 ? 'Affected service' : 'Service', 'Effect', 'When'),
         ...titled(
           'number',
           'How often',
@@ -169,7 +177,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
       rows,
     ),
     ...filledTable(
-      titled('text', 'Setting', 'Effect', 'Tested fix', `Result${ofOneSeed}`),
+      titled('text', 'Contributing setting', 'Effect', 'Tested fix', `Result${ofOneSeed}`),
       settings.map((setting) => settingCells(setting, basis, isBrief)),
     ),
   ];

@@ -25,6 +25,8 @@ export interface CauseFinding extends Partial<Pick<MeasuredCause, 'form' | 'when
   readonly sources?: readonly (readonly string[])[];
   /** The service that failed and how, if `name` does not say it; `no fault` for the design. */
   readonly effect?: string;
+  /** The two parts of `effect`. */
+  readonly failure?: Pick<MeasuredCause, 'service' | 'mechanism'>;
   /** Its share of the loss by `RunFindings.causeMeasure`, and that in seconds, requests or the harm's own unit. 0 for a harm without an amount. */
   readonly share: number;
   readonly amount: number;

@@ -25,12 +25,16 @@ export function wordsOfMeasure(measure: LossMeasure): MeasureWords {
   if (measure === 'time') return { title: 'Downtime', less: 'less downtime', none: 'no downtime' };
   if (measure === 'requests') return { title: 'Failed', less: 'fewer failures', none: 'no failures' };
   if (measure === FINAL_FAILURES.time || measure === FINAL_FAILURES.requests)
-    return { title: 'Failed at the end', less: 'fewer failures at the end', none: 'no failures at the end' };
+    return { title: 'Failed at the end', less: 'fewer failures at the end', none: 'recovers' };
   if (measure === 'violations') return { title: 'Violations', less: 'fewer violations', none: 'no violation' };
   const declared = findMetric(measure)?.metric;
   if (declared?.isLostData) return { title: 'Lost data', less: 'less lost data', none: 'no lost data' };
   return declared !== undefined || measure === 'objective.badRequests'
-    ? { title: 'Late or failed', less: 'fewer late or failed', none: 'objective met' }
+    ? {
+        title: 'Late or failed',
+        less: `fewer late or failed ${declared ? 'messages' : 'requests'}`,
+        none: 'objective met',
+      }
     : { title: 'Excess', less: 'less excess', none: 'expectation met' };
 }
 
@@ -77,11 +81,15 @@ function lastingFailure(result: Result): KeyNumber {
 function missedObjective({ service, objective }: HarmFinding, { summary }: Result): KeyNumber | undefined {
   if (objective === undefined) return undefined;
   const { missed, allowed, withinSeconds } = objective;
-  const { slow = 1, unanswered = 1 } = (service === undefined && summary.objective) || {};
+  const { slow = 1, unanswered = 1 } = summary.objective ?? {};
   const ways = [unanswered > 0 && 'failed', slow > 0 && withinSeconds && `took over ${formatSeconds(withinSeconds)}`];
+  const services = summary.system?.services ?? {};
+  const needsName =
+    service && Object.values(services).filter(({ kind }) => kind === services[service]?.kind).length !== 1;
+  const ofMessages = `of the messages were not done${withinSeconds ? ` within ${formatSeconds(withinSeconds)}` : ''}`;
   return {
-    label: service === undefined ? 'Missed objective' : `Missed objective (${service})`,
-    value: `${roughPercent(missed)} ${service === undefined ? '' : 'of messages '}${ways.filter(Boolean).join(' or ')}`,
+    label: needsName ? `Missed objective (${service})` : 'Missed objective',
+    value: `${roughPercent(missed)} ${service === undefined ? `of the requests ${ways.filter(Boolean).join(' or ')}` : ofMessages}`,
     note: `${digits(100 * allowed, 6)} % allowed`,
   };
 }

@@ -15,7 +15,7 @@ import { answerNumber, countPerPeriod, declaredNumbers, harmNumber, periodText, 
 import type { KeyNumber } from './key-number.ts';
 import { loadNumbers } from './load-messages.ts';
 import { NINES_FROM, spanText } from './messages.ts';
-import { digits, roughAvailability, roughPercent, roughSeconds } from './rounding.ts';
+import { digits, roughAvailability, roughNines, roughPercent, roughSeconds } from './rounding.ts';
 
 type MaybeNumber = KeyNumber | undefined;
 
@@ -30,7 +30,7 @@ export function intervalText(measure: 'time' | 'requests', mean: number, [low, h
       roughAvailability(mean < 0.99 && high > low ? Math.ceil(1000 * high) / 1000 : high, mean),
       'available',
     );
-  const least = (Math.floor(10 * ninesOf(low)) / 10).toFixed(1);
+  const least = roughNines(ninesOf(low));
   return high >= 1 ? `at least ${least} nines` : `${least} to ${(Math.ceil(10 * ninesOf(high)) / 10).toFixed(1)} nines`;
 }
 
@@ -156,7 +156,7 @@ function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): K
     .slice(0, EVENTS_MAX)
     .map(([category, [first, ...more]]) => ({
       label: 'Disturbance',
-      value: more.length > 0 ? `${category}, repeatedly` : `${first.name}, ${spanText(first)}`,
+      value: more.length > 0 ? category : `${first.name}, ${spanText(first)}`,
     }));
 }
 
@@ -187,9 +187,12 @@ function incidentNumbers(
   const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
   const value = lengthText(longest, isOpen) + (isLocal ? ', for some clients' : '');
   const outlasting = recoverySeconds / lengthOf(longest);
+  const ended = overview?.disturbances.filter(
+    ({ endSeconds }) => Math.abs(endSeconds + recoverySeconds - longest.endSeconds) < 1,
+  );
   const recovery = {
     label: 'Time to recover',
-    value: `${roughSeconds(recoverySeconds)} after the cause ended`,
+    value: `${roughSeconds(recoverySeconds)} after ${ended?.length === 1 ? `“${ended[0].name}”` : 'the cause'} ended`,
     note,
   };
   return [
@@ -226,12 +229,13 @@ function latencyNumber({ summary: { latency, system } }: Result): MaybeNumber {
     .sort((a, b) => b.times.p99 - a.times.p99);
   if (!most?.times.count) return undefined;
   const { client, operation, times } = most;
-  const subject = [clients.length > 1 && client, operation !== 'call' && operation].filter(Boolean).join(', ');
+  const subject = [operation !== 'call' && `“${operation}”`, 'requests', clients.length > 1 && `from ${client}`];
+  const words = [(times.unanswered ?? 0) > times.count / 1000 && 'answered', ...subject].filter(Boolean);
   const [median, , p99] = quantileTexts(times);
   return {
-    label: subject === '' ? 'Latency' : `Latency (${subject})`,
+    label: 'Latency',
     value: `median ${median}${p99 === '—' ? '' : `, p99 ${p99}`}`,
-    note: (times.unanswered ?? 0) > times.count / 1000 ? 'answered requests' : undefined,
+    note: words.length > 1 ? words.join(' ') : undefined,
   };
 }
 

@@ -14,6 +14,11 @@ import type { HarmFinding } from './harm-findings.ts';
 /** With more sources, an earlier release's are given by kind. */
 const SOURCES_MAX = 8;
 
+const effectFields = (service: string, mechanism: string): Pick<CauseFinding, 'effect' | 'failure'> => ({
+  effect: mechanismText(service, mechanism),
+  failure: { service, mechanism },
+});
+
 /** `whole`: the loss that the shares are of. */
 export function measuredFindings(
   { sources, causes }: MeasuredCauses,
@@ -25,7 +30,7 @@ export function measuredFindings(
     name: causeName(form, sets.map(labelsOf), service, mechanism, balances?.[service]),
     form,
     sources: sets.map(labelsOf),
-    ...(sets.length > 0 && mechanism !== '' && { effect: mechanismText(service, mechanism) }),
+    ...(sets.length > 0 && mechanism !== '' && effectFields(service, mechanism)),
     ...(form === 'design' && { effect: NO_FAULT }),
     share,
     amount: share * whole,
@@ -62,7 +67,7 @@ function byTiming({ rows, bySource }: CauseTable, whole: number): CauseFinding[]
     name: causeName('during', sources, service, cause),
     form: 'during',
     sources,
-    ...(sources.length > 0 && { effect: mechanismText(service, cause) }),
+    ...(sources.length > 0 && effectFields(service, cause)),
     share: Math.min(1, share),
     amount: share * whole,
   }));

@@ -1,6 +1,5 @@
 /** The sentences about the distribution of load. Each states what was measured, and gives no advice. */
 
-import { listed } from '../../core/list-text.ts';
 import { askFamilies } from '../../engine/measure/metric-families.ts';
 import { UNEVEN_RATIO } from '../../engine/measure/overview/find-uneven-period.ts';
 import type { LoadResource, Result, UnevenPeriod } from '../../engine/measure/result.ts';
@@ -19,7 +18,6 @@ const LONG_WINDOW_SECONDS = 3600;
 /** A range is named from this share of the requests on. */
 const HOT_RANGE_SHARE = 0.25;
 const ROWS_MAX = 2;
-const NAMES_MAX = 3;
 
 const rateText = (rate: number): string => formatRate(Number(rate.toPrecision(rate < 100 ? 2 : 3)));
 
@@ -32,7 +30,7 @@ export const useText = (resource: LoadResource, use: number): string =>
 const withResource = (resource: LoadResource, use: number): string =>
   resource === 'requests'
     ? `${rateText(use)} request${rateText(use) === '1' ? '' : 's'}/s`
-    : `${useText(resource, use)} ${resource === 'CPU' ? resource : resource === 'slots' ? 'of max concurrency' : `${resource} use`}`;
+    : `${useText(resource, use)} ${resource === 'CPU' ? resource : resource === 'slots' ? 'utilization' : `${resource} use`}`;
 
 /** Why the server stands out, as far as that was counted. */
 export function reasonOf(
@@ -64,7 +62,7 @@ function unevenNumber({ resource, runs }: LoadFinding, uneven: UnevenPeriod, res
   const { server, zone, hot, use, othersUse, peakWaiting = 0, isThroughout, startSeconds, endSeconds } = uneven;
   const subject = zone !== undefined ? `zone ${zone}` : hot > 1 ? `${hot} servers` : server;
   const isAllSaturated = resource !== 'requests' && othersUse >= SATURATED && peakWaiting > 1;
-  const length = isThroughout ? '' : ` for ${roughSeconds(endSeconds - startSeconds)}`;
+  const length = isThroughout ? ' throughout' : ` for ${roughSeconds(endSeconds - startSeconds)}`;
   return {
     value: `uneven${length}${runs < result.runs.length ? inRuns(runs, result) : ''}`,
     note: isAllSaturated
@@ -80,7 +78,8 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
   if (uneven !== undefined) return { label, ...unevenNumber(finding, uneven, result) };
   const { availability, system } = result.summary;
   const { bottleneck, lostShare = 0 } = system?.services[service] ?? {};
-  const note = verdict === 'even' ? 'on all running servers' : spreadWords(finding);
+  const servers = [...new Set(ready)].join(' to ');
+  const note = verdict === 'even' ? `evenly, on ${servers} servers` : spreadWords(finding);
   // A server that sheds its excess has no long queue, so its losses show a longer overload than `overloaded` has.
   const shedSeconds = bottleneck
     ? lostShare * (1 - (availability.requests?.mean ?? 1)) * result.scenario.durationSeconds
@@ -99,7 +98,7 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
         ? 'limited by its bandwidth'
         : meanUse >= SATURATED && resource !== 'requests'
           ? 'overloaded'
-          : 'temporarily overloaded';
+          : 'overloaded for part of the run';
     return { label, value, note, isBad: true };
   }
   const hasPeak =
@@ -130,12 +129,6 @@ export function loadClause(finding: LoadFinding, result: Result): string {
 
 export const isNotable = ({ uneven, overloaded }: LoadFinding): boolean =>
   uneven !== undefined || overloaded !== undefined;
-
-export function namesOf(findings: readonly LoadFinding[]): string {
-  const names = findings.map(({ service }) => service);
-  if (names.length > NAMES_MAX) return `${names.length} services`;
-  return listed(names);
-}
 
 /**
  * The service that answers whether the load was even, if none is uneven or overloaded: the busiest of those that have something to spread.
@@ -172,6 +165,7 @@ export function loadNumbers(load: readonly LoadFinding[], result: Result): KeyNu
       ([label, share]) =>
         share === undefined ? [] : { label, value: `${wholePercent(share)} of the load on ${finding.service}` },
     );
-    return [loadNumber(finding, result), ...repeated];
+    const reason = !result.causes && finding.uneven && reasonOf(finding.uneven, finding);
+    return [loadNumber(finding, result), ...(reason ? [{ label: 'Traffic', value: reason }] : []), ...repeated];
   });
 }

@@ -9,7 +9,7 @@ import { causeSentence } from './cause-messages.ts';
 import type { AvailabilityFinding, RunFindings } from './findings.ts';
 import { answerNumber, countPerPeriod, ofMeasure, periodText } from './harm-messages.ts';
 import { valueWithNote } from './key-number.ts';
-import { digits, roughAvailability, roughPercent, roughSeconds, twoDigitAvailability } from './rounding.ts';
+import { digits, roughAvailability, roughNines, roughPercent, roughSeconds, twoDigitAvailability } from './rounding.ts';
 import { idleAutoscalerSentence } from './setting-messages.ts';
 
 /** From here on, nines say more than a percentage. */
@@ -22,9 +22,8 @@ export function spanText({ startSeconds, endSeconds }: SecondsSpan): string {
   return from === to ? `at ${from}` : `from ${from} to ${to}`;
 }
 
-/** One digit of an estimate's nines is all that its interval supports. */
 const ninesText = (nines: number | null): string =>
-  nines !== null && nines >= NINES_FROM ? ` (${(Math.floor(10 * nines) / 10).toFixed(1)} nines)` : '';
+  nines !== null && nines >= NINES_FROM ? ` (${roughNines(nines)} nines)` : '';
 
 /** The share and the amount have one basis, also if outages that the runs missed are added. */
 function availabilitySentence(availability: AvailabilityFinding, result: Result): string {

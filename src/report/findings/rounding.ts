@@ -29,3 +29,6 @@ export function twoDigitAvailability(share: number): string {
   const lost = digits(100 * (1 - share), 2);
   return `${(100 - lost).toFixed(lost === 0 ? 0 : Math.max(0, 1 - Number(lost.toExponential().split('e')[1])))} %`;
 }
+
+/** One digit of an estimate's nines is all that its interval supports. */
+export const roughNines = (nines: number): string => (Math.floor(10 * nines) / 10).toFixed(1);

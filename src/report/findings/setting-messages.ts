@@ -4,6 +4,7 @@ import { METRIC_WORDS } from '../../algorithms/autoscaling/parts/metric.ts';
 import type { IdleAutoscaler, SettingCause } from '../../engine/measure/causes/measured-causes.ts';
 import { FINAL_FAILURES } from '../../engine/measure/causes/measured-causes.ts';
 import type { MechanismAction } from '../../engine/measure/causes/watch-mechanisms.ts';
+import { isIndex, keysOf } from '../../scenario/setting-path.ts';
 import { type CounterfactualBasis, outcomeText, unlessClose } from './cause-messages.ts';
 import { roughPercent } from './rounding.ts';
 
@@ -23,7 +24,7 @@ const ACTIONS: Readonly<Partial<Record<MechanismAction, (subject: string) => str
 
 /** A longer mapping is cut after its first keys. */
 const VALUE_LENGTH_MAX = 90;
-/** A brief table leaves out a longer value, and has a longer change in words. */
+/** A brief table leaves out a longer value. */
 const BRIEF_LENGTH_MAX = 30;
 
 const shortValue = (value: string): string =>
@@ -36,28 +37,41 @@ function changeText({ values, changedValues }: SettingCause): string {
   return [...new Set(changes.map(([path, value]) => `${path.split('.').at(-1)}: ${shortValue(value)}`))].join(', ');
 }
 
+/** Several keys stand after the path that they share. A brief table leaves out the positions in lists. */
+function settingText({ values }: SettingCause, isBrief: boolean): string {
+  const paths = Object.keys(values).map((path) =>
+    keysOf(path.replace(/^(services|clients)\./, '')).filter((key) => !(isBrief && isIndex(key))),
+  );
+  const firstOwn = paths[0].findIndex((key, i) => paths.some((path) => path[i] !== key));
+  const shared = isBrief ? Math.max(0, firstOwn) : 0;
+  const entries = Object.values(values).map(
+    (value, i) =>
+      paths[i].slice(shared).join('.') + (isBrief && value.length > BRIEF_LENGTH_MAX ? '' : `: ${shortValue(value)}`),
+  );
+  const text = [...new Set(entries)].join(', ');
+  return shared === 0 ? text : `${paths[0].slice(0, shared).join('.')} (${text})`;
+}
+
+/** A quantity, or the name of an algorithm. A brief table has any other change in words. */
+const PLAIN_VALUE = /^(?!none$|true$|false$)[\w.%/-]+$/;
+
+/** A system that recovers, or keeps its data, may still lose many requests. */
+function remainderText({ relaxed, lowersAvailability }: SettingCause, { measure }: CounterfactualBasis): string {
+  const failed = roughPercent(1 - relaxed.availability);
+  if (relaxed.collapses) return '';
+  if (lowersAvailability) return `, but failed requests rise to ${failed}`;
+  return measure === FINAL_FAILURES.requests ? ` (${failed} fail over the whole run)` : '';
+}
+
 /** Its keys and values, what it did, the values that were tried, and their result. */
 export function settingCells(setting: SettingCause, basis: CounterfactualBasis, isBrief: boolean): string[] {
-  const { values, activity, relaxed, isClose, lowersAvailability } = setting;
-  // A system that recovers, or keeps its data, may still lose many requests.
-  const hasRest = !relaxed.collapses && (lowersAvailability || basis.measure === FINAL_FAILURES.requests);
+  const { activity, relaxed, isClose } = setting;
   const change = changeText(setting);
-  const failed = roughPercent(1 - relaxed.availability);
-  const rest = !hasRest
-    ? ''
-    : lowersAvailability
-      ? `, but failed requests rise to ${failed}`
-      : `; ${failed} of all requests fail`;
   return [
-    Object.entries(values)
-      .map(
-        ([key, value]) =>
-          `${key.replace(/^(services|clients)\./, '')}${isBrief && value.length > BRIEF_LENGTH_MAX ? '' : `: ${shortValue(value)}`}`,
-      )
-      .join(', '),
+    settingText(setting, isBrief),
     (!isBrief && activity && ACTIONS[activity.action]?.(activity.subject)) || '',
-    isBrief && change.length > BRIEF_LENGTH_MAX ? setting.change : change,
-    unlessClose(outcomeText(relaxed, basis) + rest, isClose),
+    PLAIN_VALUE.test(change) ? `set to ${change}` : isBrief ? setting.change : change,
+    unlessClose(outcomeText(relaxed, basis) + remainderText(setting, basis), isClose),
   ];
 }
 

@@ -64,7 +64,10 @@ function undoneNotes(result: Result): ReportBlock[] {
       const where = runs.length === 1 ? '' : ` in ${times} of ${runs.length} runs`;
       const why = outcome === 'not over' && waitsFor !== undefined ? `: ${waitsFor}` : '';
       const text = `${capitalized(what)} was ${outcome}${outcome === 'not over' ? ' at the end' : ''}${where}${why}.`;
-      return [note(text, outcome === 'superseded' ? undefined : 'notice')];
+      // The picture of the harm shows when the release that caused it ended.
+      const isShown =
+        outcome === 'rolled back' && times === runs.length && result.causes?.causes[0]?.mechanism === 'release';
+      return [note(text, outcome === 'superseded' || isShown ? undefined : 'notice')];
     }),
   );
   return [...series.map((text) => note(text)), ...undone];

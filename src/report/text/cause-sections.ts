@@ -4,6 +4,7 @@ import { formatShare } from '../../core/units/format-quantity.ts';
 import type { CauseGroup, CauseTable } from '../../engine/measure/causes/attribution.ts';
 import { measurementsOf } from '../../engine/measure/metric-families.ts';
 import type { Incident, Result, Summary } from '../../engine/measure/result.ts';
+import { amountOf } from '../../simulation/causes/loss-record.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
 import { formatAvailability } from '../format.ts';
 import { downtimeSentence } from '../messages.ts';
@@ -22,8 +23,6 @@ interface Row {
   /** A count, or the incidents themselves where one can be in several rows. */
   readonly incidents?: number | readonly Incident[];
 }
-
-const amountOf = (rows: readonly Row[]): number => rows.reduce((total, row) => total + row.amount, 0);
 
 const incidentCount = (rows: readonly Row[]): number =>
   rows.reduce((total, { incidents }) => total + (typeof incidents === 'number' ? incidents : 0), 0) +

@@ -1,5 +1,7 @@
 /** The findings of a result in a terminal: the key numbers, the losses over time, and the load. */
 
+import stringWidth from 'string-width';
+import { groupBy } from '../../core/group-by.ts';
 import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
 import { isYearly } from '../findings/availability-finding.ts';
 import { largestBacklog } from '../findings/backlog.ts';
@@ -12,6 +14,8 @@ import { formatSeconds } from '../format.ts';
 import { fittedTable, type Paint, plain, type Section, wrap } from './typeset.ts';
 
 const STRIP_WIDTH = 60;
+const GUTTER = 8;
+const LANES_MAX = 3;
 const BLOCKS = '▁▂▃▄▅▆▇█';
 
 export function numbersSection(findings: RunFindings, result: Result, paint: Paint, width: number): Section {
@@ -41,6 +45,22 @@ function courseOf({ harms, availability }: RunFindings, overview: Overview): Cou
   };
 }
 
+type Disturbances = Overview['disturbances'];
+
+/** A few disturbances have their own names, and more those of their categories. */
+function namedLanes(all: Disturbances): [string, Disturbances][] {
+  const lanes = groupBy(all, ({ name, category = name }) => (all.length <= LANES_MAX ? name : category));
+  return lanes.size <= LANES_MAX ? [...lanes] : [['faults and changes', all]];
+}
+
+/** The label stands after the bars or, without room for that, below them. */
+function withLabel(bars: string, label: string, width: number): string[] {
+  const indent = bars.length - bars.trimStart().length;
+  const needed = stringWidth(label) + 1;
+  if (bars.length + needed <= width) return [`${bars} ${label}`];
+  return [bars, indent + needed < width ? `${' '.repeat(indent)}└ ${label}` : `${label} ┘`.padStart(bars.length)];
+}
+
 /** The worst of the harm in each part of the run, above the times at which faults and changes were active. */
 export function lossStrip(findings: RunFindings, result: Result, paint: Paint, width: number): Section {
   const { overview, summary, runs } = result;
@@ -62,7 +82,11 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   const shares = byColumn(lossy).map((own) => Math.max(0, ...own.map(({ amount, of = 1 }) => amount / of)));
   const most = Math.max(...shares);
   const blocks = shares.map((share) => (share === 0 ? '·' : BLOCKS[Math.ceil((BLOCKS.length * share) / most) - 1]));
-  const faults = byColumn(disturbances).map(({ length }) => (length > 0 ? '━' : ' '));
+  const lanes = namedLanes(disturbances).flatMap(([name, spans]) => {
+    const bars = byColumn(spans).map(({ length }) => (length > 0 ? '━' : ' '));
+    const line = (' '.repeat(GUTTER) + bars.join('')).trimEnd();
+    return line === '' ? [] : withLabel(line, plain(name, columns), width - 2);
+  });
   const end = formatSeconds(endSeconds);
   // The share of a bin understates a harm that does not fill it.
   const isResolved =
@@ -73,8 +97,8 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   const axisTitle = runs.length > 1 ? `one run (seed ${seed})` : '';
   const axis = `0${axisTitle.padStart(Math.floor((columns + axisTitle.length) / 2))} `;
   return [
-    `  ${title.padEnd(8)}${paint('red', blocks.join(''))}${scale}`,
-    ...(disturbances.length === 0 ? [] : [`  events  ${faults.join('').trimEnd()}`]),
+    `  ${title.padEnd(GUTTER)}${paint('red', blocks.join(''))}${scale}`,
+    ...lanes.map((line) => `  ${line}`),
     paint('dim', `          ${axis}${end.padStart(columns - axis.length)}`),
   ];
 }

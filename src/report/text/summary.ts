@@ -63,7 +63,7 @@ export interface SummaryOptions {
 }
 
 /** A brief summary takes further tables while it stays within this size. The command adds the paths of its files. */
-const BRIEF = { lines: 27, words: 85 };
+const BRIEF = { lines: 27, words: 85, rows: 8 };
 
 const MAX_EXPECTATIONS = 6;
 const MET_LISTED_MAX = 2;
@@ -225,7 +225,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
   // Without a harm, what the services did is the point of the scenario.
   const ofWork = findings.availability ? blocksOf(alertsSection, changesSection) : ofServices;
   const further = causes.length === 0 && !answerNumber(findings, result)?.isBad ? [...ofPlugins, ...ofWork] : [];
-  for (const table of tables(further.filter((block) => block && 'rows' in block))) {
+  for (const table of tables(further.filter((block) => block && 'rows' in block && block.rows.length <= BRIEF.rows))) {
     const longer = joinSections([...head, table, ...foot]);
     if (table.some((line) => stringWidth(line) > width)) continue;
     if (longer.trimEnd().split('\n').length <= BRIEF.lines && wordCount(longer) <= BRIEF.words) head.push(table);

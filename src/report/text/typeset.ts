@@ -72,10 +72,10 @@ export function align(rows: readonly (readonly string[])[], alignments: readonly
   );
 }
 
-/** Further lines are indented, or they would read as rows. The parts of a combination each begin a line. */
+/** Further lines are indented, or they would read as rows. */
 function wrapCell(cell: string, width: number): string[] {
   if (stringWidth(cell) <= width) return wrapName(cell, width);
-  const lines = cell.split(/ (?=\+ )/).flatMap((part) => wrapName(part, width - SEPARATOR.length));
+  const lines = wrapName(cell, width - SEPARATOR.length);
   return lines.map((line, i) => (i === 0 ? line : SEPARATOR + line));
 }
 
@@ -130,10 +130,13 @@ const RECORD_EXTRA_LINES = 2;
 /** A table with more lines for each row is harder to read than any list. */
 const ROW_LINES_MAX = 3;
 
-/** If the cells of a table would wrap, each of them gets a line with its heading as the label. */
+/** If a table with several columns of text would wrap, each cell gets a line with its heading as the label. */
 export function tableOrRecords(table: ReportTable, paint: Paint, width: number): string[] {
   const fitted = fittedTable(table, paint, width);
-  if (fitted.length === table.rows.length + 1 && table.columns.length > 1) return fitted;
+  const hasOneText = table.columns.slice(1).every(({ kind }) => kind === 'number');
+  const isWrapped = fitted.length > table.rows.length + 1;
+  const isCramped = fitted.length > ROW_LINES_MAX * table.rows.length;
+  if (table.columns.length > 1 && (!isWrapped || (hasOneText && !isCramped))) return fitted;
   const labels = table.columns.map(({ title }, i) => (i === 0 ? title : SEPARATOR + title));
   const labelWidth = Math.max(...labels.map(({ length }) => length)) + SEPARATOR.length;
   const linesOf = (cell: string, i: number): string[] =>
@@ -141,7 +144,6 @@ export function tableOrRecords(table: ReportTable, paint: Paint, width: number):
       (text, line) => `  ${paint('dim', (line === 0 ? labels[i] : '').padEnd(labelWidth))}${text}`,
     );
   const records = table.rows.flatMap((row) => row.flatMap(linesOf));
-  const isCramped = fitted.length > ROW_LINES_MAX * table.rows.length;
   return isCramped || records.length <= fitted.length + RECORD_EXTRA_LINES ? records : fitted;
 }
 

@@ -73,12 +73,14 @@ export function variantTables(
     column('', 'text', ({ mark }) => mark),
   ];
   const unitOf = (heading: string) => data.metrics.find((each) => each.title === heading)?.unit;
+  const urgencyOf = (side: (typeof answer)[number]): number =>
+    unitOf(side.title) === 'money' ? 2 : Number(isBrief && side.cells.some(({ tone }) => tone));
   // A goodput that the user has not asked for follows from the availability.
   const sides = picture.columns
     .map((heading, i) => column(heading, 'number', ({ cells }) => cells[i]))
     .filter((side) => !(isBrief && boundaries && side.title === FAILING_VALUES))
     .filter((side) => !(isBrief && data.hasDefaultMetrics && unitOf(side.title) === 'per second'))
-    .sort((a, b) => Number(unitOf(b.title) === 'money') - Number(unitOf(a.title) === 'money'));
+    .sort((a, b) => urgencyOf(b) - urgencyOf(a));
   const render = (some: typeof sides): Section => {
     const columns = [
       ...names,
@@ -112,6 +114,9 @@ export function variantTables(
     data.metrics.find(({ name }) => name === COST_METRIC)?.means.map((value) => value && Math.round(value.mean)),
   );
   const [cost] = costs;
+  // The answer then names the requirements.
+  const isAllRuledOut =
+    !comparison.writtenAnswer && data.metrics[data.pictured].standings?.every((each) => each?.verdict === 'ruled out');
   const left = (boundaries ? picture.groups[0].bars : data.variants).length - bars.length;
   const bounded = data.metrics.findIndex(
     (each) => [title, ...picture.columns].includes(each.title) && each.means.some((mean) => mean?.censored),
@@ -125,7 +130,7 @@ export function variantTables(
     notes: [
       left > 0 ? `${left} more rows are in the report.` : '',
       costs.size === 1 && cost ? `Cost per year: ${formatFigure('money', cost)} for every variant.` : '',
-      data.requirements && `Required: ${data.requirements}.`,
+      data.requirements && !isAllRuledOut ? `Required: ${data.requirements}.` : '',
       isBrief ? ofBounds : picture.caption,
     ],
   };

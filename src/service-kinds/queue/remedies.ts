@@ -15,6 +15,15 @@ import { sized } from '../../simulation/compare/remedies/sizes.ts';
 import { moreReplicas, protocolCandidates } from '../replicated-store/remedies.ts';
 import type { QueueServiceSpec } from './queue.ts';
 
+/** Consumers that are busy for this share of the whole run never catch up, so a longer retention only moves the loss past its end. */
+const ALWAYS_BUSY = 0.95;
+
+const mayCatchUp = (spec: QueueServiceSpec, { scenario, allObserved }: RemedyContext): boolean =>
+  consumersOf(spec, scenario.services).some(({ name }) => {
+    const { utilization = 0, slotUtilization = 0 } = allObserved?.[name] ?? {};
+    return Math.max(utilization, slotUtilization) < ALWAYS_BUSY;
+  });
+
 export function queueRemedies(spec: QueueServiceSpec, context: RemedyContext): CandidateList {
   const { name, nodes, capacity, ackTimeout, retention, retryDelay, sessionTimeout, partitions } = spec;
   const path = `services.${name}`;
@@ -44,12 +53,13 @@ export function queueRemedies(spec: QueueServiceSpec, context: RemedyContext): C
     moreReplicas(spec, nodes.length, context),
     ...protocolCandidates(spec, context),
     ...ofConsumers,
-    Number.isFinite(retention) && {
-      name: `a longer retention for ${name}`,
-      settings: [[`${path}.retention`, roundTime(10 * retention)]],
-      against: [DATA_LOSS],
-      promise: 0.9,
-    },
+    Number.isFinite(retention) &&
+      mayCatchUp(spec, context) && {
+        name: `a longer retention for ${name}`,
+        settings: [[`${path}.retention`, roundTime(10 * retention)]],
+        against: [DATA_LOSS],
+        promise: 0.9,
+      },
     !!partitions && {
       ...sized('limit', { current: partitions, usual: 2 * partitions }, (count) => ({
         name: `${count} partitions of ${name}`,

@@ -67,7 +67,13 @@ export function trafficEvents(client: ClientSpec, loads: readonly ClientSpec[]):
   const [on, off] = [arrivals.on, arrivals.off].map((phase) => createDistribution(phase).mean);
   const rate = isAlone ? (arrivals.rate * on) / (on + off) || 0 : 0;
   return [
-    { kind: TRAFFIC, label: `bursts of ${name}`, start: 0, blamedAs: [], without: () => ({ kind: 'poisson', rate }) },
+    {
+      kind: TRAFFIC,
+      label: `traffic bursts from ${name}`,
+      start: 0,
+      blamedAs: [],
+      without: () => ({ kind: 'poisson', rate }),
+    },
   ];
 }
 

@@ -163,7 +163,7 @@ describe('a sweep of the load', () => {
 it.each([
   ['latency.us.read.p99', '99th-percentile read latency (us)'],
   ['pools.web.sojourn.p50', 'Median time at the server'],
-  ['pools.web.serverHours', 'Server hours'],
+  ['pools.web.serverHours', 'Server hours per run'],
   ['downtime.loss-of-quorum.seconds', 'Downtime from loss of quorum'],
   ['alerts.timeToDetect.mean', 'Mean time to alert'],
 ])('the title of %s is "%s"', (name, title) => {

@@ -105,7 +105,7 @@ describe('the answer with several axes', () => {
       compare([slow, around(1), quick, around(2)], { axes: [BALANCER, RATE] }),
       compare([slow, quick, around(1), around(2)], { axes: [RATE, BALANCER] }),
     ]) {
-      expect(answerSentence(comparison)).toBe('The best choice depends on: offered load.');
+      expect(answerSentence(comparison)).toBe('The best choice depends on the offered load.');
       expect(winners(tableText(comparison))).toEqual(['1/s | b', '9/s | a']);
     }
   });
@@ -120,15 +120,15 @@ describe('the answer with several axes', () => {
     'takes %s for a condition',
     (key) => {
       const axes = [BALANCER, { path: `services.web.${key}`, values: ['1', '2'] }];
-      expect(answer([slow, around(2), quick, around(1)], { axes })).toBe(`${LOWEST}: Balancer = b, in every case.`);
+      expect(answer([slow, around(2), quick, around(1)], { axes })).toBe(`${LOWEST}: Balancer = b.`);
     },
   );
 
   it('names a choice that leads everywhere', () => {
     const axes = [BALANCER, RATE];
-    expect(answer([slow, around(3), quick, around(1.5)], { axes })).toBe(`${LOWEST}: Balancer = b, in every case.`);
+    expect(answer([slow, around(3), quick, around(1.5)], { axes })).toBe(`${LOWEST}: Balancer = b.`);
     expect(answer([quickToo, around(2), quick, around(1)], { axes })).toBe(
-      `${LOWEST}: Balancer = b, alone or tied, in every case.`,
+      `${LOWEST}: Balancer = b (best or tied in each case).`,
     );
   });
 

@@ -28,7 +28,7 @@ describe('the labelled number of the load', () => {
 
   it('names the server that stands out in any service', () => {
     expect(wordsOf(tiers(SLOW))).toMatchObject({
-      value: 'uneven',
+      value: 'uneven throughout',
       note: 'web-3 at 60 % CPU, the others at 30 %',
       isBad: true,
     });
@@ -41,13 +41,13 @@ services:
   db: {kind: sharded-store, instances: 3, ranges: 3}
 clients: {users: {target: web, arrivals: {poisson: 60/s}, keys: {uniform: 1}, retry: none}}`);
     expect(clauses.db).toMatch(/^uneven/);
-    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(on all running servers\)$/);
+    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(evenly, on \d servers\)$/);
   });
 
   it('says that an overload was even', () => {
     const { value, label, note } = wordsOf(pool('instances: 3, serviceTime: 50ms, balancer: round-robin', 70));
     expect(value).toMatch(/^overloaded for /);
-    expect([label, note]).toEqual(['Load on web', 'on all running servers']);
+    expect([label, note]).toEqual(['Load on web', 'evenly, on 3 servers']);
   });
 
   it('calls a store with hardly any requests idle, although one shard gets them all', () => {

@@ -59,7 +59,11 @@ describe('lost data', () => {
       splitBrain('  - {name: outage, crash: web-1, at: 15s, for: 30s}'),
     );
     expect(named).toEqual(['cut']);
-    expect(causeTables(findings, result, false)[0].rows[1].slice(0, 2)).toEqual(['outage', 'no effect on this harm']);
+    expect(causeTables(findings, result, false)[0].rows[1].slice(0, 3)).toEqual([
+      'outage',
+      '',
+      'no effect on this harm',
+    ]);
     expect(numbers[0]).toMatch(/^Failed requests: \d+ \((4[89]|5[0-5]) %\)$/);
   });
 
@@ -93,7 +97,7 @@ describe('a missed objective', () => {
       queue(`${STALL}, {name: blip, pause: workers-1, at: 110s, for: 1s}`),
     );
     // 600 messages wait, and drain at 20 a second. Those of 30 − 5 s, and of 30 − 10 s after that, wait more than 5 s: 50 s of 120 s.
-    const [, late] = /^Missed objective \(jobs\): (\d+) % of messages failed or took over 5 s \(1 % allowed\)$/.exec(
+    const [, late] = /^Missed objective: (\d+) % of the messages were not done within 5 s \(1 % allowed\)$/.exec(
       answer,
     )!;
     expect(Number(late)).toBeCloseTo(42, -1.1);
@@ -113,7 +117,7 @@ describe('a missed objective', () => {
     const faults =
       'objective: {share: 99%, within: 500ms}\nfaults: [{name: slow, slow-cpu: all nodes, factor: 6, at: 60s, for: 30s}]';
     const { answer, named, when } = reportOf(web('{constant: 1/s}', faults).replace('100ms', '{constant: 100ms}'));
-    expect(answer).toBe('Missed objective: 25 % took over 500 ms (1 % allowed)');
+    expect(answer).toBe('Missed objective: 25 % of the requests took over 500 ms (1 % allowed)');
     expect(named).toEqual(['slow']);
     expect([when.startSeconds, when.endSeconds].map((time) => Math.round(time / 10))).toEqual([6, 9]);
   });

@@ -39,7 +39,7 @@ expect: [violations == 0]`);
 
   it.each([
     [
-      'Missed objective (s): 100 % of messages failed or took over 1 s',
+      'Missed objective: 100 % of the messages were not done within 1 s',
       's: {kind: queue, instances: 1, objective: 99% within 1s}, w: {kind: pool, instances: 1, waitTime: 5s, consumes: s}',
       '',
     ],
@@ -49,12 +49,12 @@ expect: [violations == 0]`);
       'faults: [{wipe: nodes of s, at: 5s, for: 1s}]',
     ],
     [
-      'Calls to s failed because it was full',
+      'Requests failed because the queue “s” was full',
       's: {kind: queue, instances: 1, capacity: 2, whenFull: block}, w: {kind: pool, instances: 1, waitTime: 5s, consumes: s}',
       '',
     ],
     [
-      'Calls to s failed because it was full',
+      'Requests failed because the queue “s” was full',
       's: {kind: queue, instances: 1, capacity: 2}, w: {kind: pool, instances: 1, waitTime: 5s, consumes: s}',
       '',
     ],

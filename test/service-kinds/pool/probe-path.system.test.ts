@@ -53,7 +53,7 @@ describe('a probe through several tiers', () => {
     });
     const summary = renderSummary(assembled, { color: false, width: 500 }).replace(/\s/g, ' ');
     expect(summary).toMatch(
-      /Only some probes make these calls, unless you set their path: web \(50(\.0)? %\), read from cache \(15(\.0)? %\), write to db \(5(\.0+)? %\)/,
+      /Only some probes make these calls, unless you set their path: web \(50(\.0)? %\), read from cache \(15(\.0)? %\) and write to db \(5(\.0+)? %\)/,
     );
     expect(summary).toContain('degraded by a failed optional call');
   });

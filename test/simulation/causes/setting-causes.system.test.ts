@@ -90,7 +90,8 @@ faults:
   - {name: front outage, stop: nodes of front, at: 1min, for: 7min}`);
     expect(values['services.back.autoscaler.horizontal.downWindow']).toBe('5min');
     expect(listedCauses(findings, result)[0]).toMatchObject({
-      effect: 'front: too few servers up, then back: overload',
+      service: 'front',
+      effect: 'too few servers up, then back: overload',
       when: expect.stringMatching(/^from 1 min to 8 min.*, then from 8 min/),
     });
   });
@@ -138,7 +139,7 @@ clients: {users: {target: web, arrivals: {poisson: 30/s}, timeout: 2s, retry: no
 expect: [latency.users.call.p99 < 300ms]`);
     // 1 − exp(−2.5) is 92 %.
     expect(causeTables(findings, result, true)[1].rows[0].slice(1)).toEqual([
-      '250ms',
+      'set to 250ms',
       expect.stringMatching(/^expectation met, but failed requests rise to [6-9](\.\d)? %/),
     ]);
   });

@@ -21,9 +21,9 @@ describe('a sweep with a goal', () => {
   it.each([
     [[9, 4, 2, 1], 'Fewest instances that meet the goal: 4 (of those tried). Undecided: 3.'],
     [[1, 1, 3, 9], 'Most instances that meet the goal: 2 (of those tried).'],
-    [[9, 1, 1, 9], 'the goal holds at 2 to 3, and fails at 1, 4. The verdicts are not monotonic'],
-    [[9, 8, 7, 6], 'No variant meets the goal. Range of instances: 1 to 4.'],
-    [[9, 8, 7, 2], 'No variant clearly meets the goal. Range of instances: 1 to 4. Undecided: 4.'],
+    [[9, 1, 1, 9], 'the goal is met only at 2 to 3 (of those tried)'],
+    [[9, 8, 7, 6], 'No variant meets the goal. Instances tried: 1 to 4.'],
+    [[9, 8, 7, 2], 'No variant clearly meets the goal. Instances tried: 1 to 4. Undecided: 4.'],
     [[1, 1, 1, 0.5], 'All variants meet the goal.'],
   ])('answers %j with its boundary', (means, text) => {
     expect(answerSentence(sweep(means))).toContain(text);
@@ -36,7 +36,7 @@ describe('a sweep with a goal', () => {
 
   it('has a boundary for each other choice', () => {
     const comparison = sweep([9, 9, 9, 1, 9, 1, 1, 1], [BALANCER, SERVERS]);
-    expect(answerSentence(comparison)).toContain('2 to 4 (of those tried), depending on the balancer');
+    expect(answerSentence(comparison)).toContain('The required number of instances depends on the balancer');
     expect(tableText(comparison)).toMatch(/^a \| 4 or more/m);
     expect(tableText(comparison)).toMatch(/^b \| 2 or more/m);
   });
@@ -66,7 +66,7 @@ describe('a sweep with a goal', () => {
     const budget = { expression: 'cost.perYear < 3.5', metric: 'cost.perYear', operator: '<', value: 3.5 } as const;
     const rows = [9, 1, 1, 1].map((mean, i) => beside(around(mean), { 'cost.perYear': i + 1 }));
     expect(answerSentence(compare(rows, { axes: [SERVERS], expect: [GOAL, budget] }))).toMatch(
-      /^Fewest .*: 2 \(of those tried\)\. .* budget is exceeded at 4/,
+      /^Fewest .*: 2 \(of those tried\)\. .*Over budget: 4 instances/,
     );
   });
 

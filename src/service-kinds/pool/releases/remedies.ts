@@ -3,6 +3,7 @@
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { MINUTE, SECOND } from '../../../core/time.ts';
 import { printTree } from '../../../scenario/print/print-text.ts';
+import type { TreeNode } from '../../../scenario/yaml/tree.ts';
 import { calledBy } from '../../../simulation/compare/remedies/calls.ts';
 import {
   type CandidateList,
@@ -53,6 +54,11 @@ function warmingPause({ initial, startUp }: PoolSpec, release: ReleaseSpec, { sc
   return roundTime(Math.max(isGuided(release) ? 0 : release.pause, Math.min(warming, fitting)));
 }
 
+const isCanary = (strategy: TreeNode | undefined): boolean =>
+  strategy?.type === 'map'
+    ? strategy.entries[0]?.key.text === 'canary'
+    : strategy?.type === 'scalar' && strategy.text === 'canary';
+
 export function releaseCandidates(spec: PoolSpec, context: RemedyContext): CandidateList {
   const { name, releases } = spec;
   const paths = releases.map((_, i) => `services.${name}.releases.${i}`);
@@ -63,17 +69,21 @@ export function releaseCandidates(spec: PoolSpec, context: RemedyContext): Candi
   const analysis = (path: string): ChangeSettings =>
     has(path, 'analysis') ? [] : [[`${path}.analysis`, ERROR_ANALYSIS]];
   const isInPlace = (path: string): boolean => has(path, 'batch') || has(path, 'pause');
+  const keepsStrategy = (path: string): boolean =>
+    isInPlace(path) || (!has(path, 'analysis') && isCanary(context.written(`${path}.strategy`)));
   const rolloutKeys = (path: string): ChangeSettings => [
-    ...(isInPlace(path) ? [] : [[`${path}.strategy`, 'rolling'] as const]),
+    ...(keepsStrategy(path) ? [] : [[`${path}.strategy`, 'rolling'] as const]),
     ...analysis(path).map(([key]) => [key, 'none'] as const),
   ];
   const lastsLong = (path: string): boolean => (releases[paths.indexOf(path)].bad?.revertAfter ?? Infinity) > ROLLBACK;
   return [
     longerPreStop(spec, context),
     {
-      name: `canary releases of ${name} with automatic rollback`,
+      name: bad.every(keepsStrategy)
+        ? `automatic rollback of ${name} on errors`
+        : `canary releases of ${name} with automatic analysis and rollback`,
       settings: each(bad, (path) => [
-        ...(isInPlace(path) ? [] : [[`${path}.strategy`, 'canary'] as const]),
+        ...(keepsStrategy(path) ? [] : [[`${path}.strategy`, 'canary'] as const]),
         ...analysis(path),
       ]),
       against: ['release'],

@@ -4,7 +4,7 @@ import { createHistogram } from '../../../core/statistics/histogram.ts';
 import { HistogramMixture } from '../../../core/statistics/histogram-mixture.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import { recordInFlight } from '../../../engine/measure/censoring.ts';
-import { type HarmLog, LAST_COPY } from '../../../engine/measure/harm-log.ts';
+import { EXPIRY, type HarmLog, LAST_COPY } from '../../../engine/measure/harm-log.ts';
 import { isMeasured } from '../../../engine/measure/measured-requests.ts';
 import type { ServiceObserver } from '../../../engine/measure/observe-options.ts';
 import {
@@ -93,7 +93,7 @@ class QueueLog implements MessageWatcher {
     this.noteAge(sentAt);
     if (fate === 'lost' || fate === 'expired') {
       const { name: service } = this.queue.spec;
-      const cause = fate === 'lost' ? LAST_COPY : 'messages expired';
+      const cause = fate === 'lost' ? LAST_COPY : EXPIRY;
       this.harms?.of(`queues.${service}.${fate}`).add(this.now, 1, { service, cause });
     }
     if (fate === 'processed') this.latency.record(toSeconds(this.now - sentAt));

@@ -200,7 +200,7 @@ function warnings(queue: string, summary: QueueSummary): string[] {
     ...(isStalled ? [`No message of ${queue} was processed.`] : []),
     ...(undrainedRuns > 0 ? [`The backlog of ${queue} had not drained at the end of ${runs}.`] : []),
     // Such a call was refused, or has timed out while the queue blocked it.
-    ...(meanOf(summary, 'rejected') > 0 ? [`Calls to ${queue} failed because it was full.`] : []),
+    ...(meanOf(summary, 'rejected') > 0 ? [`Requests failed because the queue “${queue}” was full.`] : []),
   ];
 }
 

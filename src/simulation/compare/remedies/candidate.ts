@@ -53,6 +53,8 @@ export interface RemedyContext {
   readonly scenario: Scenario;
   /** What the unchanged scenario measured of the service. */
   readonly observed: Partial<ServiceSummary>;
+  /** The same of all services, by name. */
+  readonly allObserved?: Readonly<Record<string, Partial<ServiceSummary> | undefined>>;
   /** The value that the file has at a path. */
   written(path: string): TreeNode | undefined;
   /** Whether a mechanism reported this action. An estimate has no reports, so there any may have acted. */

@@ -87,6 +87,7 @@ export function declaredCandidates(
       scenario,
       written,
       observed: services[spec.name] ?? {},
+      allObserved: services,
       mayHave: (subject, action) => activity === undefined || findActivity(activity, subject, action) !== undefined,
       lostTo: (...kinds) =>
         shareOf(diagnosis, ({ service, sourceKind }) => service === spec.name && kinds.includes(sourceKind)),

@@ -1,5 +1,6 @@
 /** The words of the estimate by incidents. Obstacles and reasons are clauses that follow "because". */
 
+import { listed } from '../../../core/list-text.ts';
 import { formatCount } from '../../../core/units/format-quantity.ts';
 import { IN_FULL } from '../../../scenario/memory/messages.ts';
 
@@ -57,7 +58,7 @@ const counted = (parts: readonly string[]): string[] =>
 export const names = {
   steady: 'steady time',
   together: (parts: readonly string[], areSeveral: boolean) =>
-    `${areSeveral ? 'several together: ' : ''}${parts.join(' + ')}`,
+    areSeveral ? `several together: ${listed(parts)}` : `${parts[0]}, combined with ${listed(parts.slice(1))}`,
   overlap: (parts: readonly string[]) =>
     new Set(parts).size === 1 ? `${parts.length} at once: ${parts[0]}` : `at once: ${counted(parts).join(', ')}`,
   otherOverlaps: 'other overlaps',
