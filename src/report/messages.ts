@@ -3,7 +3,6 @@
 import { formatShare } from '../core/units/format-quantity.ts';
 import type { IncidentEstimate } from '../engine/measure/estimate-result.ts';
 import { withoutTotal } from '../engine/measure/latency-totals.ts';
-import { UNANSWERED } from '../engine/measure/measured-requests.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../engine/measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../engine/measure/rare-events/rare-events-summary.ts';
 import type { Result, Summary } from '../engine/measure/result.ts';
@@ -190,26 +189,4 @@ export function rareEventsSentences(rare: RareEventsSummary): string[] {
     ...gains.slice(0, 2),
     ...warnings.map((warning) => WARNINGS[warning]),
   ];
-}
-
-/** Leads with the lost requests, since one of unknown outcome got no answer either. */
-export function lostRequestsSentence(result: Result): string {
-  const { availability, errors } = result.summary;
-  const { attempted = 0, failed = 0, unknown = 0 } = availability.requests ?? {};
-  const basis = downtimeBasis(result);
-  const count = (total: number): string => basis.count(total);
-  const all = `${count(attempted)} ${basis.title('requests')}`;
-  if (failed + unknown === 0) return `None of ${all} failed.`;
-  const lost = `${count(failed + unknown)} of ${all} failed`;
-  // As in the table of lost requests, the error decides. `failed` also counts reads that timed out, because they had no effect.
-  const { timeout = 0, [UNANSWERED]: open = 0 } = errors;
-  const others = Object.keys(errors).some((reason) => reason !== 'timeout' && reason !== UNANSWERED);
-  const ways = Object.entries({
-    'got an error': others ? failed + unknown - timeout - open : 0,
-    'timed out': timeout,
-    [`were ${UNANSWERED}`]: open,
-  }).filter(([, requests]) => requests > 0);
-  if (ways.length === 0) return `${lost}.`;
-  if (ways.length === 1) return `${lost}; all of them ${ways[0][0]}.`;
-  return `${lost}: ${ways.map(([way, requests]) => `${count(requests)} ${way}`).join(', ')}.`;
 }

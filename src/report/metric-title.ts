@@ -113,6 +113,8 @@ const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string
     ([alert, what, q]) => `${q ? `${QUANTILES[q]} ` : ''}${ALERT_MEASURES[what]}${alert ? ` (${alert})` : ''}`,
   ],
   [/^changes\.(.+)\.time$/, ([change]) => `duration of the change (${change})`],
+  [/^changes\.(.+)\.machineHours$/, ([change], of) => `machine hours for the change${of(change)}`],
+  [new RegExp(`^repair\\.timeToRepair\\.${QUANTILE}$`), ([q]) => `${QUANTILES[q]} time to repair`],
   [/^repair\.needless$/, () => 'needless repairs'],
   [/^objective\.attained$/, () => 'SLO attainment'],
   [/^answeredAtEnd$/, () => 'availability in the last tenth of the run'],

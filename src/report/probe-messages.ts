@@ -34,11 +34,7 @@ function probeSentence(probe: ProbeCoverage): string {
     .join(' ');
 }
 
-/** With `onlyPartial`, only for the probes that do not simply depend on every call. */
-export const probeSentences = ({ scenario }: Result, onlyPartial = false): string[] =>
-  (scenario.probes ?? [])
-    .filter(({ calls }) => !onlyPartial || calls.some(({ share }) => share < 1))
-    .map(probeSentence);
+export const probeSentences = ({ scenario }: Result): string[] => (scenario.probes ?? []).map(probeSentence);
 
 /** An outage of such a call counts only in part. */
 export const probeCaveats = ({ scenario }: Result): string[] =>

@@ -32,7 +32,7 @@ export interface FinalState {
   readonly answered?: number;
   /** The longest time for which requests went on failing after a disturbance had ended. Absent if none ended, or nothing failed. */
   readonly recoverySeconds?: number;
-  /** The longest period in which the requests of users failed more than before the first disturbance. */
+  /** The longest period in which the requests of users failed more than at the start of the run. */
   readonly longestIncident?: SecondsSpan;
   /** Present if it fails much more at the end than before its first disturbance. */
   readonly failure?: FinalFailure;
@@ -208,8 +208,8 @@ class Outcomes {
     return recovered;
   }
 
-  /** Undefined if many of the additional failures do not stand out from the steady ones. */
-  longestIncident(usual: number): SecondsSpan | undefined {
+  /** Undefined if many of the additional failures do not stand out from the steady ones. Without a disturbance, most failures must stand out, since a steady loss has bursts too. */
+  longestIncident(usual: number, isDisturbed: boolean): SecondsSpan | undefined {
     // Beside a steady loss, only a block of many requests shows a higher one.
     const length = Math.max(this.tick, usual > 0 ? REQUESTS_PER_SHARE / this.rate : 0);
     const pause = Math.max(this.longestPause(usual), 2 * length);
@@ -222,8 +222,8 @@ class Outcomes {
       current = { start: start > current.end + pause ? start : current.start, end };
       if (end - current.start > longest.end - longest.start) longest = current;
     }
-    const isClear =
-      sum(blocks.map(({ count }) => count)) >= (1 - UNEXPLAINED_MAX) * (sum(this.lost) - usual * sum(this.made));
+    const additional = sum(this.lost) - (isDisturbed ? usual * sum(this.made) : 0);
+    const isClear = sum(blocks.map(({ count }) => count)) >= (1 - UNEXPLAINED_MAX) * additional;
     return isClear && longest.end > 0
       ? { startSeconds: toSeconds(longest.start), endSeconds: toSeconds(longest.end) }
       : undefined;
@@ -317,11 +317,12 @@ export function watchFinalState(
       if (own.length + log.byEnd.size === 0) return [];
       const outcomes = new Outcomes(log, own);
       const lastLoss = outcomes.lossIn(Math.max(0, log.windows.count - TENTH));
-      if (log.byEnd.size === 0 || all.length === 0) return { lastLoss, recoveries: [] };
-      const usual = outcomes.usualLoss(all[0].start);
+      if (log.byEnd.size === 0) return { lastLoss, recoveries: [] };
+      const usual = outcomes.usualLoss(all[0]?.start ?? period.end);
+      if (log === ofUsers) longestIncident = outcomes.longestIncident(usual, all.length > 0);
+      if (all.length === 0) return { lastLoss, recoveries: [] };
       const failure = finalFailure(outcomes, all, usual);
       const measure = log === ofProbes ? ('time' as const) : ('requests' as const);
-      if (log === ofUsers) longestIncident = outcomes.longestIncident(usual);
       return { lastLoss, recoveries: recoveryTimes(outcomes, all, usual), failure: failure && { measure, ...failure } };
     });
     const lastLoss = states[0]?.lastLoss;

@@ -155,23 +155,23 @@ function verdictOf(comparison: Comparison, metric: number, leaders: readonly num
   const led = ledConditions(comparison);
   const all = standings.flatMap(({ order }) => order.map(({ verdict }) => verdict));
   const choice = commonChoice(comparison, leaders, widest);
-  const names =
-    choice ??
-    (leaders.length === widest.order.length ? 'all choices' : `${leaders.length} of ${widest.order.length} choices`);
+  const names = choice ?? `${leaders.length === widest.order.length ? 'all' : leaders.length} choices`;
   if (standings.length === 1 && all.slice(1).every((verdict) => verdict === 'ruled out'))
     return `Only choice that meets the requirements: ${names}.`;
 
-  const best = `${comparison.metrics[metric].better === 'higher' ? 'Highest' : 'Lowest'} ${lowerCased(titleOf(comparison, metric))}`;
-  const say = (verdict: string): string =>
-    `${best}${all.includes('ruled out') ? ' within the requirements' : ''}: ${verdict}.`;
+  const extreme = comparison.metrics[metric].better === 'higher' ? 'highest' : 'lowest';
+  const best = `${extreme} ${lowerCased(titleOf(comparison, metric))}${all.includes('ruled out') ? ' within the requirements' : ''}`;
+  const say = (verdict: string): string => `${capitalized(best)}: ${verdict}.`;
   const everywhere = led.length < standings.length ? ', wherever there is a winner' : '';
   const own = leaders.flatMap((variant) => verdictsOfChoice(comparison, variant));
   const isOnly = (...some: readonly VariantVerdict[]): boolean => own.every((verdict) => some.includes(verdict));
   const isOneChoice = choice !== undefined && led.every(({ keys }) => keys.length === leaders.length);
   if (isOnly('best') || (isOnly('tie') && isOneChoice && !all.includes('not measured'))) return say(names + everywhere);
-  if (isOnly('no loss')) return say(`${names}${everywhere} (${losslessText(comparison, metric)})`);
-  if (isOnly('tie') && choice === undefined) return say(`${names} tie${everywhere}`);
-  if (isOnly('best', 'tie', 'no loss')) return say(`${names}${everywhere} (best or tied in each case)`);
+  const lossless = isOnly('no loss') ? ` (${losslessText(comparison, metric)})` : '';
+  if (isOnly('best', 'tie', 'no loss'))
+    return choice === undefined
+      ? `${capitalized(names)} share the ${best}${everywhere}${lossless}.`
+      : say(names + everywhere + (lossless || ' (best or tied in each case)'));
   if (!all.includes('undecided')) return say(`${names}, among those measured`);
   const wins = own.filter((verdict) => verdict === 'best').length;
   if (wins > 0) return say(`${names}, for sure in ${wins} of ${standings.length} cases`);

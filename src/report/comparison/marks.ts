@@ -38,7 +38,7 @@ export function verdictMark(data: ChartData, metric: number, variant: number): P
     case 'tie':
       return { mark: verdict, emphasis: 'bold' };
     case 'no loss':
-      return { mark: 'joint best', emphasis: 'bold' };
+      return { mark: '', emphasis: 'bold' };
     case 'leads':
     case 'undecided':
       return { mark: means.filter(Boolean).length > 1 ? verdict : '', emphasis: 'plain' };

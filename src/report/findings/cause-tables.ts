@@ -30,7 +30,7 @@ const LISTED = { causes: 4, share: 0.005 };
 /** A brief table of several causes leaves out the effects if its columns of text would be wider, in characters. */
 const BRIEF_ROW = 55;
 
-export interface ListedCause extends Pick<CauseFinding, 'name' | 'share' | 'incidents'> {
+export interface ListedCause extends Pick<CauseFinding, 'name' | 'share' | 'incidents' | 'failure'> {
   readonly amount: string;
   readonly service?: string;
   readonly effect?: string;
@@ -71,7 +71,7 @@ function nameAmong(cause: CauseFinding, all: readonly CauseFinding[]): string {
   if (form === 'either' && sources.every(({ length }) => length === 1))
     return `${listOf(sources.flat(), 'and')} (each would cause it alone)`;
   const isAlsoPartner = all.some((other) => other.form === 'together' && other.sources?.[0].includes(name));
-  return isAlsoPartner ? `${name} alone` : name;
+  return isAlsoPartner ? `${name}, by itself` : name;
 }
 
 /** The run without the cause confirms its share, so a brief table need not show both. */
@@ -111,6 +111,12 @@ export function listedCauses(findings: RunFindings, result: Result, isBrief = fa
 export const amountTitle = ({ causeMeasure = '' }: RunFindings, result: Result): string =>
   wordsOfMeasure(causeMeasure).title + periodText(result);
 
+/** `crash of the leader of db` already says that db had a leader crash. */
+const statesEffect = ({ name, failure, effect = '' }: ListedCause): boolean =>
+  failure !== undefined &&
+  effect === mechanismText('', failure.mechanism) &&
+  [failure.service, ...failure.mechanism.split(' ')].every((word) => name.split(/[ ,]+/).includes(word));
+
 /** Leaves out the columns without any cell. */
 function filledTable(columns: ReportTable['columns'], rows: ReportTable['rows']): ReportTable[] {
   const isFilled = (_: unknown, column: number): boolean => rows.some((row) => row[column]);
@@ -144,8 +150,9 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
     Math.max(...causes.map((cause) => cause[key]?.length ?? 0));
   const hasEffects =
     !isBrief ||
-    causes.length === 1 ||
-    widthOf('name') + widthOf('service') + widthOf('effect') + widthOf('without') <= BRIEF_ROW;
+    (!causes.every(statesEffect) &&
+      (causes.length === 1 ||
+        widthOf('name') + widthOf('service') + widthOf('effect') + widthOf('without') <= BRIEF_ROW));
   const rows = [...causes, ...others].map(
     ({ name, service = '', effect = '', when = '', incidents, amount, share, without = '' }) => [
       name,
@@ -170,7 +177,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
           'How often',
           'Mean downtime',
           amountTitle(findings, result),
-          hasAmounts ? 'Share' : 'Share of harm',
+          hasAmounts || widthOf('name') > BRIEF_ROW ? 'Share' : 'Share of harm',
         ),
         ...titled('text', `Without ${isCombination ? 'one of them' : 'it'}${ofOneSeed}`),
       ],

@@ -127,6 +127,8 @@ const OUTLASTING_SHARE = { least: 0.2, most: 0.95 };
 const PARTIAL_OUTAGE = 2;
 /** With less downtime than this share of its length, an incident has spared some zones or probes. */
 const WHOLE_OUTAGE = 0.75;
+/** Failures after this share of the run are in the last bin of its picture. */
+const NEAR_END = 0.995;
 
 const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
 
@@ -156,14 +158,14 @@ function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): K
     .slice(0, EVENTS_MAX)
     .map(([category, [first, ...more]]) => ({
       label: 'Disturbance',
-      value: more.length > 0 ? category : `${first.name}, ${spanText(first)}`,
+      value: more.length > 0 ? category : `${first.title ?? first.name}, ${spanText(first)}`,
     }));
 }
 
 /** Those of the run in the picture. */
 function incidentNumbers(
   { availability, harms }: RunFindings,
-  { runs, overview, overviewFinalState, summary }: Result,
+  { runs, overview, overviewFinalState, scenario, summary }: Result,
 ): MaybeNumber[] {
   const run = runs.find(({ seed }) => seed === overview?.seed);
   if (run === undefined || summary.estimate) return [];
@@ -184,7 +186,8 @@ function incidentNumbers(
   const longest = availability?.measure === 'time' && !isPartial ? ofProbes : longestIncident;
   if (longest === undefined) return [];
   const isLocal = longest === ofProbes && ofProbes.downSeconds < WHOLE_OUTAGE * lengthOf(ofProbes);
-  const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
+  const openFrom = failure?.sinceSeconds ?? NEAR_END * scenario.durationSeconds;
+  const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > openFrom;
   const value = lengthText(longest, isOpen) + (isLocal ? ', for some clients' : '');
   const outlasting = recoverySeconds / lengthOf(longest);
   const ended = overview?.disturbances.filter(

@@ -13,6 +13,8 @@ import { roughSeconds } from './rounding.ts';
 
 /** A server's requests, or its leaders, count as more than its share from this ratio on. */
 const MORE_THAN_SHARE = 1.2;
+/** An idle server is named from this many times its share of the requests on. */
+const FAVOURED_RATIO = 2;
 /** A sentence says how long a window was from this length on, since it can then hide a whole incident. */
 const LONG_WINDOW_SECONDS = 3600;
 /** A range is named from this share of the requests on. */
@@ -50,11 +52,12 @@ export function reasonOf(
 }
 
 /** A light load is said to be even if it is, but it is never called uneven. */
-function spreadWords({ verdict, servers = 1, ready, imbalance, leaderShare = 1 }: LoadFinding): string {
+function spreadWords({ verdict, servers = 1, ready, imbalance, underused, leaderShare = 1 }: LoadFinding): string {
   if (verdict === 'idle')
     return ready[1] > 1 && imbalance < UNEVEN_RATIO ? 'even' : ready[1] > 1 ? 'all nearly idle' : 'single server';
   if (verdict === 'leader') return `${leaderShare > 0.995 ? 'all' : wholePercent(leaderShare)} on the leader`;
   if (verdict === 'single') return servers > 1 ? `1 of ${servers} servers ready` : 'single server';
+  if (underused) return 'some servers underused';
   return verdict === 'undecided' ? 'roughly even' : verdict;
 }
 
@@ -72,14 +75,36 @@ function unevenNumber({ resource, runs }: LoadFinding, uneven: UnevenPeriod, res
   };
 }
 
+/** A server that answers at once, as a broken one may, can attract most requests and still be idle. */
+function favouredServer({ service, ready }: LoadFinding, { summary }: Result): string | undefined {
+  const nodes = summary.load[service]?.nodes ?? [];
+  const all = nodes.reduce((sum, { requests }) => sum + requests, 0);
+  const most = nodes.find(({ requests }) => requests / all >= FAVOURED_RATIO / ready[0]);
+  return most && `${most.id} gets ${wholePercent(most.requests / all)} of the requests`;
+}
+
 function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
-  const { service, resource, verdict, ready, meanUse, leaderUse, peakUse = 0, uneven, overloaded } = finding;
+  const {
+    service,
+    resource,
+    verdict,
+    ready,
+    meanUse,
+    leaderUse,
+    peakUse = 0,
+    uneven,
+    underused,
+    overloaded,
+    runs,
+  } = finding;
   const label = `Load on ${service}`;
-  if (uneven !== undefined) return { label, ...unevenNumber(finding, uneven, result) };
+  // An overload of most runs says more than the uneven load of a few.
+  const isIncidental = 2 * runs < result.runs.length && isSaturated(finding, result);
+  if (uneven !== undefined && !isIncidental) return { label, ...unevenNumber(finding, uneven, result) };
   const { availability, system } = result.summary;
   const { bottleneck, lostShare = 0 } = system?.services[service] ?? {};
-  const servers = [...new Set(ready)].join(' to ');
-  const note = verdict === 'even' ? `evenly, on ${servers} servers` : spreadWords(finding);
+  const note =
+    verdict === 'even' && !underused ? 'evenly spread' : spreadWords(finding) + (uneven ? inRuns(runs, result) : '');
   // A server that sheds its excess has no long queue, so its losses show a longer overload than `overloaded` has.
   const shedSeconds = bottleneck
     ? lostShare * (1 - (availability.requests?.mean ?? 1)) * result.scenario.durationSeconds
@@ -89,6 +114,8 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
   }
   const isOnOne = verdict === 'idle' && ready[1] > 1 && finding.imbalance > 0.995 * ready[1];
   if (isOnOne && !isSaturated(finding, result)) return { label, value: 'all on one server, which is nearly idle' };
+  const favoured = verdict === 'idle' && !isSaturated(finding, result) && favouredServer(finding, result);
+  if (favoured) return { label, value: `${favoured}, but all are nearly idle` };
   const use = leaderUse ?? meanUse;
   const each = leaderUse === undefined && ready[1] > 1 && resource === 'requests' ? ' on average' : '';
   const level = `${spreadWords(finding)}, ${withResource(resource, use)}${each}`;
@@ -101,6 +128,7 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
           : 'overloaded for part of the run';
     return { label, value, note, isBad: true };
   }
+  if (underused) return { label, value: level, note: `${underused.name} at ${useText(resource, underused.use)}` };
   const hasPeak =
     resource !== 'requests' && verdict !== 'idle' && peakUse > use && wholePercent(peakUse) !== wholePercent(use);
   return { label, value: level, note: hasPeak ? `peak ${useText(resource, peakUse)}` : undefined };

@@ -60,7 +60,7 @@ function remainderText({ relaxed, lowersAvailability }: SettingCause, { measure 
   const failed = roughPercent(1 - relaxed.availability);
   if (relaxed.collapses) return '';
   if (lowersAvailability) return `, but failed requests rise to ${failed}`;
-  return measure === FINAL_FAILURES.requests ? ` (${failed} fail over the whole run)` : '';
+  return measure === FINAL_FAILURES.requests ? `, after ${failed} of all requests have failed` : '';
 }
 
 /** Its keys and values, what it did, the values that were tried, and their result. */

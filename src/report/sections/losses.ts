@@ -13,6 +13,7 @@ import { lostRequests } from '../verdict.ts';
 const ROWS_MAX = 12;
 const SOURCES_MAX = 2;
 const ERRORS_MAX = 6;
+const TERMINAL_INCIDENTS = 3;
 
 /** The losses of all runs by one service and symptom. */
 interface Loss {
@@ -114,24 +115,29 @@ export const incidentsSection: ReportSection = {
     const incidents = distinctIncidents(result).slice(0, LISTED_MAX);
     if (incidents.length === 0) return [];
     const runs = result.runs.length;
+    const seedTitle = runs > 1 ? 'seed' : null;
     const hasZones = Object.keys(result.summary.availability.time?.byZone ?? {}).length !== 1;
     const { title, count } = downtimeBasis(result);
     const columns: TableColumn<ListedIncident>[] = [
-      [null, 'incident', ({ cause, trigger }) => (trigger === undefined ? cause : `${cause}, after ${trigger}`)],
-      [null, 'began at', ({ startSeconds }) => formatSeconds(startSeconds)],
-      [null, 'downtime', ({ censored, downSeconds }) => atLeast(censored, formatMeasuredTime(downSeconds))],
+      [
+        'Longest incidents',
+        'incident',
+        ({ cause, trigger }) => (trigger === undefined ? cause : `${cause}, after ${trigger}`),
+      ],
+      ['began at', 'began at', ({ startSeconds }) => formatSeconds(startSeconds)],
+      ['downtime', 'downtime', ({ censored, downSeconds }) => atLeast(censored, formatMeasuredTime(downSeconds))],
       [null, 'detection', ({ detectionSeconds }) => phase(detectionSeconds)],
       [null, 'election', ({ electionSeconds }) => phase(electionSeconds)],
       [null, 'recovery', ({ recoverySeconds }) => phase(recoverySeconds)],
       [null, 'noticed after', ({ noticedSeconds }) => phase(noticedSeconds)],
       [null, 'resolved after', ({ resolvedSeconds }) => phase(resolvedSeconds)],
       [null, hasZones ? 'zones' : null, ({ zones }) => zones.join(', '), 'text'],
-      [null, runs > 1 ? 'seed' : null, ({ seed }) => String(seed)],
+      [seedTitle, seedTitle, ({ seed }) => String(seed)],
       [null, 'recurs in', ({ seeds }) => (seeds.size > 1 ? `${seeds.size} of ${runs} runs` : '')],
     ];
     const isAll = runs === 1 && incidents.length === result.summary.incidents;
     return [
-      tableOf(medium, incidents, columns),
+      tableOf(medium, incidents, columns, { nameWidth: 44, rowsMax: TERMINAL_INCIDENTS }),
       !isAll && note(`${title('Incidents')}: ${count(result.summary.incidents)}.`),
     ];
   },

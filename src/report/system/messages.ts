@@ -1,12 +1,6 @@
 /** What reports say about causes and services. */
 import { formatShare } from '../../core/units/format-quantity.ts';
-import {
-  type Attribution,
-  type CauseGroup,
-  type CauseTable,
-  NO_SOURCE,
-  type ServiceSummary,
-} from '../../engine/measure/causes/attribution.ts';
+import type { ServiceSummary } from '../../engine/measure/causes/attribution.ts';
 import type { Bottleneck } from '../../engine/measure/incidents/causes.ts';
 import type { Summary } from '../../engine/measure/result.ts';
 
@@ -21,46 +15,6 @@ export const SYSTEM_CAPTION =
   'Arrows are calls; dashed ones are optional. Each failure is charged to the deepest service that failed the request. ' +
   'The availability of a service counts only its own failures: it is the lowest of the shares of time in which it was not down, ' +
   'of time in which it caused no downtime, and of requests that it did not lose.';
-
-/** By kind of source: the cause that the names of such sources state already. */
-const CAUSES_IN_NAMES = new Map([
-  ['release', 'release'],
-  ['bad-release', 'release'],
-  ['maintenance', 'maintenance'],
-]);
-
-/** `db: leader crash (crash of n9)`, `web: bad release v7 of web`, `edge: all slots busy`. */
-export function describeAttribution({ service, cause, source, sourceKind }: Attribution): string {
-  if (sourceKind === NO_SOURCE.sourceKind) return `${service}: ${cause}`;
-  return CAUSES_IN_NAMES.get(sourceKind) === cause
-    ? `${service}: ${source}`
-    : `${service}: ${cause} (during ${source})`;
-}
-
-/** The rows of one service and cause, taken together. */
-export interface ServiceCause extends CauseGroup, Pick<Attribution, 'service' | 'cause'> {}
-
-/** One entry for each service and cause, the largest first. Its name has the source if there is only one. */
-export function byServiceAndCause({ rows }: CauseTable): ServiceCause[] {
-  const entries = new Map<string, ServiceCause>();
-  for (const row of rows) {
-    const { service, cause, amount, share } = row;
-    const plain = `${service}: ${cause}`;
-    const before = entries.get(plain);
-    entries.set(plain, {
-      service,
-      cause,
-      name: before === undefined ? describeAttribution(row) : plain,
-      amount: amount + (before?.amount ?? 0),
-      share: Math.min(1, share + (before?.share ?? 0)),
-    });
-  }
-  return [...entries.values()].sort((a, b) => b.amount - a.amount);
-}
-
-/** Whether more than one service can be to blame. */
-export const hasSeveralCalledServices = ({ system }: Summary): boolean =>
-  Object.values(system?.services ?? {}).filter(({ availability }) => availability !== undefined).length > 1;
 
 /** For the full report. The rows on load have the first of these. */
 export const bottleneckSentences = ({ system }: Summary): string[] =>

@@ -49,7 +49,8 @@ type Disturbances = Overview['disturbances'];
 
 /** A few disturbances have their own names, and more those of their categories. */
 function namedLanes(all: Disturbances): [string, Disturbances][] {
-  const lanes = groupBy(all, ({ name, category = name }) => (all.length <= LANES_MAX ? name : category));
+  const byName = groupBy(all, ({ name }) => name);
+  const lanes = byName.size <= LANES_MAX ? byName : groupBy(all, ({ name, category = name }) => category);
   return lanes.size <= LANES_MAX ? [...lanes] : [['faults and changes', all]];
 }
 

@@ -23,25 +23,28 @@ import {
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { serviceSections } from '../kind-report.ts';
-import { coverageSentence, lostRequestsSentence, methodLine } from '../messages.ts';
-import { probeCaveats, probeSentences } from '../probe-messages.ts';
+import { coverageSentence, methodLine } from '../messages.ts';
+import { probeCaveats } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
+import { availabilitySection } from '../sections/availability.ts';
 import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
 import { classesSection, clientsSection, outlookSection, sensitivitySection } from '../sections/estimate.ts';
 import { estimatedLoadSection } from '../sections/estimated-load.ts';
+import { incidentsSection, lossesSection } from '../sections/losses.ts';
 import { objectiveSection } from '../sections/objective.ts';
 import { rareEventsSection } from '../sections/rare-events.ts';
 import { repairSection } from '../sections/repair.ts';
+import { servicesSection } from '../sections/services.ts';
 import { timesSection } from '../sections/times.ts';
 import { bottleneckSentences } from '../system/messages.ts';
-import { isWarningNote, type ReportBlock, type ReportSection, TERMINAL } from '../table.ts';
+import { isWarningNote, PAGE, type ReportBlock, type ReportSection, TERMINAL } from '../table.ts';
 import { uncheckedProperties, undecidedHistories } from '../verdict.ts';
-import { downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
 import { loadSection, lossStrip, numbersSection } from './finding-sections.ts';
 import {
   align,
   createPaint,
+  fittedTable,
   joinSections,
   noteLines,
   type Paint,
@@ -71,8 +74,8 @@ const MAX_VIOLATIONS = 3;
 
 const left = (shown: number, all: number): string[][] => (all > shown ? [[`… ${all - shown} more`]] : []);
 
-function availabilitySection(result: Result, paint: Paint, width: number): Section {
-  const { time, requests, userUptime } = result.summary.availability;
+function availabilityTable(result: Result, paint: Paint, width: number): Section {
+  const { time, requests } = result.summary.availability;
   const columns = isYearly(result) ? 5 : 4;
   const cells = (name: string, value: AvailabilityValue, interval: string): string[] =>
     [
@@ -90,21 +93,26 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
       ...(corrected ? [cells(' corrected', corrected, '')] : []),
     ];
   };
-  const rows = [...row('by time', time), ...row('by request', requests), ...row('by user', userUptime)];
+  const rows = [...row('by time', time), ...row('by request', requests)];
   if (rows.length === 0) return [];
   const titles = ['Availability', 'mean', '95 % interval', 'nines', 'downtime a year'].slice(0, columns);
   const remarks = intervalNotes(result).flatMap(({ text, isWarning }) =>
-    isWarning ? [] : wrap(plain(text, 800), width - 2).map((line) => paint('dim', `  ${line}`)),
+    isWarning ? [] : noteLines(text, paint, width),
   );
-  const lines = [
-    ...tableSection(paint, titles, rows),
-    ...remarks,
-    ...probeSentences(result, true)
-      .slice(0, 2)
-      .flatMap((text) => noteLines(text, paint, width)),
-  ];
-  if (requests === undefined) return lines;
-  return [...lines, ...wrap(lostRequestsSentence(result), width - 2).map((line) => `  ${line}`)];
+  return [...tableSection(paint, titles, rows), ...remarks];
+}
+
+/** The tables and notes that the page has for a section. */
+function pageLines({ blocks }: ReportSection, result: Result, paint: Paint, width: number): string[] {
+  return blocks(result, PAGE).flatMap((block) =>
+    !block
+      ? []
+      : 'text' in block
+        ? noteLines(block.text, paint, width)
+        : block.rows.length > 0
+          ? fittedTable(block, paint, width)
+          : [],
+  );
 }
 
 function expectationSection(result: Result, paint: Paint, isBrief: boolean): Section {
@@ -210,16 +218,15 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
     painted('dim', `${method} ${unmeasuredSentence(findings, result) ?? ''}`.trimEnd()),
   ];
   const byRequests = leaderByRequests(findings, result);
+  const losses = isBrief ? [] : pageLines(lossesSection, result, paint, width);
   if (!isBrief)
     return joinSections([
       ...head,
       byRequests ? wrap(plain(byRequests, Infinity), width) : [],
       [...loadSection(findings, result, paint, width), ...painted('yellow', ...bottleneckSentences(summary))],
-      availabilitySection(result, paint, width),
-      servicesSection(summary, paint),
-      downtimeSection(result, paint, width),
-      lostRequestsSection(result, paint, width),
-      ...tables([...ofClients, ...ofServices, ...ofPlugins]),
+      [...availabilityTable(result, paint, width), ...pageLines(availabilitySection, result, paint, width)],
+      losses.length > 0 ? [paint('bold', lossesSection.heading), ...losses] : [],
+      ...tables([...blocksOf(incidentsSection, servicesSection), ...ofClients, ...ofServices, ...ofPlugins]),
       ...foot,
     ]);
   // Without a harm, what the services did is the point of the scenario.

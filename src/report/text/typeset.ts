@@ -234,4 +234,4 @@ function typesetTable({ columns, rows, nameWidth, rowsMax = rows.length }: Repor
 
 /** A note beneath a table, for what its values do not say. */
 export const noteLines = (text: string | undefined, paint: Paint, width: number): string[] =>
-  text === undefined ? [] : wrap(plain(text, 400), width - 2).map((line) => paint('dim', `  ${line}`));
+  text === undefined ? [] : wrap(plain(text, NOTE_WIDTH), width - 2).map((line) => paint('dim', `  ${line}`));

@@ -119,18 +119,21 @@ export function variantTables(
     !comparison.writtenAnswer && data.metrics[data.pictured].standings?.every((each) => each?.verdict === 'ruled out');
   const left = (boundaries ? picture.groups[0].bars : data.variants).length - bars.length;
   const bounded = data.metrics.findIndex(
-    (each) => [title, ...picture.columns].includes(each.title) && each.means.some((mean) => mean?.censored),
+    (each) => parts.flat().some((shown) => shown.title === each.title) && each.means.some((mean) => mean?.censored),
   );
+  const shows = (pattern: RegExp, applies = (_heading: string) => true): boolean =>
+    parts.flat().some((each) => applies(each.title) && each.cells.some(({ text }) => pattern.test(text)));
   const ofBounds =
-    bounded < 0 || boundaries
-      ? ''
-      : `≥ marks a lower bound, because ${comparedMetric(comparison, bounded).whyCensored}.`;
+    bounded >= 0 && !boundaries && shows(/≥/)
+      ? `≥ marks a lower bound, because ${comparedMetric(comparison, bounded).whyCensored}.`
+      : '';
   return {
     tables: parts.map(render),
     notes: [
       left > 0 ? `${left} more rows are in the report.` : '',
       costs.size === 1 && cost ? `Cost per year: ${formatFigure('money', cost)} for every variant.` : '',
       data.requirements && !isAllRuledOut ? `Required: ${data.requirements}.` : '',
+      isBrief && shows(/\./, (heading) => unitOf(heading) === 'count') ? 'Counts are means per run.' : '',
       isBrief ? ofBounds : picture.caption,
     ],
   };

@@ -23,7 +23,7 @@ describe('the answer with one choice', () => {
 
   it('calls a significant lead within the margin a tie', () => {
     const rows = [slow, quick, around(0.103, 1)];
-    expect(answer(rows)).toBe(`${LOWEST}: 2 of 3 choices tie.`);
+    expect(answer(rows)).toBe('2 choices share the lowest 99th-percentile latency.');
     expect(table(rows)).toMatch(/\nMaglev .* tie\nJump-hash .* tie\n/);
   });
 
@@ -40,7 +40,7 @@ describe('the answer with one choice', () => {
 
   it('finds no difference where there is none, and states that of a later metric as a fact', () => {
     const rows = [beside(quick, { 'cost.perYear': 1000 }), beside(quickToo, { 'cost.perYear': 2000 })];
-    expect(answer(rows, { axes: [BALANCER] })).toBe(`${LOWEST}: all choices tie.`);
+    expect(answer(rows, { axes: [BALANCER] })).toBe('All choices share the lowest 99th-percentile latency.');
     expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toBe(
       '99th-percentile latency: a tie, less than 10 % apart (100 ms to 101 ms). Lowest cost per year: Balancer = a.',
     );
@@ -136,7 +136,9 @@ describe('the answer with several axes', () => {
     const axes = [BALANCER, QUEUE];
     expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toBe(`${LOWEST}: Balancer = b, LIFO.`);
     expect(answer([slow, quick, slow, quickToo], { axes })).toBe(`${LOWEST}: LIFO.`);
-    expect(answer([slow, quick, quick, quickToo], { axes })).toBe(`${LOWEST}: 3 of 4 choices tie.`);
+    expect(answer([slow, quick, quick, quickToo], { axes })).toBe(
+      '3 choices share the lowest 99th-percentile latency.',
+    );
   });
 
   it('has a column for each axis, with the conditions first', () => {

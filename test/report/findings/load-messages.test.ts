@@ -41,13 +41,23 @@ services:
   db: {kind: sharded-store, instances: 3, ranges: 3}
 clients: {users: {target: web, arrivals: {poisson: 60/s}, keys: {uniform: 1}, retry: none}}`);
     expect(clauses.db).toMatch(/^uneven/);
-    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(evenly, on \d servers\)$/);
+    expect(`${label}: ${value} (${note})`).toMatch(/^Load on web: overloaded for \d+ s \(evenly spread\)$/);
   });
 
   it('says that an overload was even', () => {
     const { value, label, note } = wordsOf(pool('instances: 3, serviceTime: 50ms, balancer: round-robin', 70));
     expect(value).toMatch(/^overloaded for /);
-    expect([label, note]).toEqual(['Load on web', 'evenly, on 3 servers']);
+    expect([label, note]).toEqual(['Load on web', 'evenly spread']);
+  });
+
+  it('prefers an overload to a load that is uneven in only a few of the runs', () => {
+    const { result } = runText(pool('instances: 3, serviceTime: 50ms, balancer: round-robin', 70));
+    const [overloaded] = findingsOf(result).load;
+    const { uneven } = findingsOf(runText(tiers(SLOW)).result).load[0];
+    const ofThree = { ...result, runs: Array(3).fill(result.runs[0]) };
+    const inRuns = (runs: number) => loadNumbers([{ ...overloaded, verdict: 'uneven', uneven, runs }], ofThree)[0];
+    expect(inRuns(1)).toMatchObject({ value: expect.stringMatching(/^overloaded/), note: 'uneven in 1 of 3 runs' });
+    expect(inRuns(2).value).toMatch(/^uneven/);
   });
 
   it('calls a store with hardly any requests idle, although one shard gets them all', () => {

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import type { Result, RunResult } from '../../../src/engine/measure/result.ts';
 import { loadPageAssets } from '../../../src/host/files/write-report.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
+import { downtimeBasis } from '../../../src/report/downtime-basis.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
 import { formatRate } from '../../../src/report/format.ts';
 import { renderPage } from '../../../src/report/html/render-page.ts';
-import { lostRequestsSentence } from '../../../src/report/messages.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { assembleResult } from '../../../src/simulation/assemble-result.ts';
 import { runText, scenarioOf } from '../../engine/measure/overview/run-text.ts';
@@ -130,7 +130,8 @@ describe('the folded part of a report', () => {
     const { result } = edgeCase('ordinary');
     const { per, lostRequests } = findingsOf(result).availability!;
     expect(per).toBe('year');
-    expect(lostRequestsSentence(result)).toMatch(new RegExp(`^${formatRate(lostRequests)} of .* requests a year`));
+    const { failed, unknown } = result.summary.availability.requests!;
+    expect(downtimeBasis(result).count(failed + unknown)).toBe(formatRate(lostRequests));
   });
 
   it('is closed, except for violations, and for the services if there are no clients', async () => {

@@ -7,7 +7,6 @@ import { lossesSection } from '../../../src/report/sections/losses.ts';
 import { callGraph } from '../../../src/report/system/call-graph.ts';
 import { foldTiers } from '../../../src/report/system/fold-tiers.ts';
 import { layOutInList, layOutInTiers } from '../../../src/report/system/layouts.ts';
-import { describeAttribution } from '../../../src/report/system/messages.ts';
 import { systemDiagram } from '../../../src/report/system/system-diagram.ts';
 import { PAGE } from '../../../src/report/table.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
@@ -131,9 +130,8 @@ clients: {users: {target: lb, arrivals: {constant: 2/s}}}`);
 describe('the tables of causes', () => {
   it('name service, cause and source in the terminal, within 80 columns', () => {
     const text = renderSummary(result, { color: false, width: 80 });
-    expect(text).toMatch(/web: too few replicas \(during crash of the web ?… +1 +10 s +100 %/);
-    expect(text).toMatch(/edge: all slots busy +\d+/);
-    expect(text).toMatch(/By service: .*\n.*By cause: .*\n.*By source at the time: /);
+    expect(text).toMatch(/web: too few replicas +crash of the web.* 10 s/);
+    expect(text).toMatch(/edge: all slots busy .* \d+/);
     expect(text).toContain('Bottleneck (edge): slots');
     expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
   });
@@ -143,15 +141,5 @@ describe('the tables of causes', () => {
     expect(page.match(/<table>/g)).toHaveLength(1);
     expect(page).toMatch(/web: too few replicas<.*?>crash of .*?>10 s</);
     expect(page).toContain('edge: all slots busy');
-  });
-
-  it('do not repeat a release as both cause and source', () => {
-    const release = { service: 'web', cause: 'release', source: 'bad release v7 of web', sourceKind: 'bad-release' };
-    expect(describeAttribution(release)).toBe('web: bad release v7 of web');
-  });
-
-  it('keep the cause and the whole name of a fault that reads like a release', () => {
-    const fault = { service: 'web', cause: 'release', source: 'release party of web', sourceKind: 'crash' };
-    expect(describeAttribution(fault)).toBe('web: release (during release party of web)');
   });
 });

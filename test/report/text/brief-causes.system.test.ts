@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { largestBacklog } from '../../../src/report/findings/backlog.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
-import { causesOf, chain, web } from '../../simulation/causes/causes-of.ts';
+import { causesOf, chain, store, web } from '../../simulation/causes/causes-of.ts';
 
 const briefOf = (text: string) =>
   renderSummary(causesOf(text, { triesSettings: true }).result, { color: false, width: 80, isBrief: true });
@@ -42,4 +42,38 @@ it('does not offer a canary to a release that has one', () => {
     briefOf(web('{poisson: 20/s}', '', `, releases: [{at: 10s, strategy: ${strategy}, bad: {errors: 80%}}]`));
   expect(release('blue-green')).toContain('canary releases of web');
   expect(release('{canary: {steps: [{share: 50%, for: 5min}]}}')).toContain('automatic rollback of web');
+});
+
+it('leaves out an effect that only repeats its cause', () => {
+  const crash = briefOf(store('{crash: leader of db, at: 10s, for: 20s}'));
+  expect(crash).toMatch(/^ {2}Cause {2}crash of the leader of db$/m);
+  expect(briefOf(store('{name: panic, crash: leader of db, at: 10s, for: 20s}'))).toMatch(/panic +db +leader crash/);
+});
+
+it('times an overload that no fault and no step of the traffic explains', () => {
+  // Each burst of 20 s offers twice the capacity. The queues take 2 s to fill.
+  const bursts = '{on-off: {rate: 80/s, on: 20s, off: 40s}}';
+  const text = briefOf(web(bursts, 'warmup: 25s', ', queue: 5'));
+  expect(Number(/Longest incident +(\d+) s\n/.exec(text)?.[1])).toBeGreaterThanOrEqual(17);
+  expect(Number(/Longest incident +(\d+) s\n/.exec(text)?.[1])).toBeLessThanOrEqual(21);
+  expect(briefOf(web('{poisson: 45/s}', '', ', queue: 2'))).not.toContain('Longest incident');
+});
+
+it('does not call a load even beside servers that get little of it', () => {
+  // The jobs need 18 of 20 cores, so the busiest node has at most 1.11 times the mean, and the last one half its cores in use.
+  const packed = briefOf(`duration: 30min
+services: {grid: {kind: batch, instances: 5, scheduler: first-come-first-served}}
+jobs: {samples: {target: grid, arrivals: {constant: 6/min}, tasks: 2, runtime: 89s}}`);
+  expect(packed).toMatch(/some servers underused, .* \(grid-5 at [45]\d %\)/);
+});
+
+it('names an idle server that attracts most of the requests', () => {
+  // The four good servers complete at most 8 of the 40 requests a second.
+  const text = briefOf(`duration: 1min
+services:
+  web:
+    {kind: pool, instances: 5, waitTime: 500ms, concurrency: 100, balancer: least-connections, startUp: {readiness: 0s},
+     releases: [{at: 0s, strategy: {canary: {steps: [{share: 20%, for: 10min}]}}, bad: {errors: 100%, takes: 0s}}]}
+clients: {users: {target: web, arrivals: {constant: 40/s}, retry: none}}`);
+  expect(text).toMatch(/Load on web +web-\d gets [78]\d % of the requests/);
 });

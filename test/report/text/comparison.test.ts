@@ -2,6 +2,7 @@ import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
 import { renderComparison } from '../../../src/report/text/comparison.ts';
 import { assembleComparison, type ComparisonContext } from '../../../src/simulation/compare/assemble-comparison.ts';
+import { around, beside, compare } from '../comparison/invented-runs.ts';
 
 const STYLE = { color: false, width: 80 };
 
@@ -39,7 +40,7 @@ describe('a comparison as text', () => {
     expect(renderComparison(assembleComparison(runsOf(P99), CONTEXT), STYLE)).toMatchInlineSnapshot(`
       "Four balancers
 
-      Lowest 99th-percentile latency: 2 of 4 choices tie.
+      2 choices share the lowest 99th-percentile latency.
       Not ranked, because no run measured 99th-percentile latency: Maglev.
 
         Balancer      99th-percentile latency  95 % interval
@@ -54,6 +55,30 @@ describe('a comparison as text', () => {
       against the best, at a level of 5 %. A tie is a gap known to be below 10 %.
       "
     `);
+  });
+
+  it('shows the machines of a release, which the yearly cost leaves out', () => {
+    const variant = (p99: number, hours: number) =>
+      beside(around(p99), { 'cost.perYear': 1000, 'changes.web.release-1.machineHours': hours });
+    const text = renderComparison(compare([variant(0.1, 8), variant(0.2, 1), variant(0.3, 1)]), {
+      ...STYLE,
+      isBrief: true,
+    });
+    expect(text).toMatch(/Machine hours for the change\n.* best +8\n.* 1\n/);
+  });
+
+  it('says that a count with a fraction is a mean', () => {
+    const textOf = (counts: number[][]) =>
+      renderComparison(
+        compare(
+          counts.map((row) => row.map((count) => ({ 'failover.count': count }))),
+          { metrics: ['failover.count'] },
+        ),
+        { ...STYLE, isBrief: true },
+      );
+    const whole = [7, 7, 7, 7];
+    expect(textOf([[1, 2, 1, 2], whole])).toContain('Counts are means per run.');
+    expect(textOf([[1, 1, 1, 1], whole])).not.toContain('Counts are means');
   });
 
   it('of one seed says that it says nothing', () => {

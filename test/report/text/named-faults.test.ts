@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { downtimeSection } from '../../../src/report/text/cause-sections.ts';
+import { renderSummary } from '../../../src/report/text/summary.ts';
 import { assembleResult } from '../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { scenarioOf } from '../../engine/service-runtime/control-plane/clusters.ts';
 
-it('the downtime table names faults, counts a shared incident for both services, and calls no probe a zone', () => {
+it('the table of losses names faults, lists a shared incident for both services, and calls no probe a zone', () => {
   const scenario = scenarioOf(`
 duration: 2min
 topology: {zones: [a]}
@@ -15,9 +15,8 @@ faults: [{name: power, outage: zone a, at: 10s, for: 30s}, {pause: shop-1, at: 8
   if (run === undefined) throw new Error('the run was interrupted');
   const context = { version: '', interrupted: false, text: '', overrides: [] };
   const result = assembleResult(scenario, [{ result: run, wallSeconds: 0 }], context);
-  const text = downtimeSection(result, (_, part) => part, 200).join('\n');
-  expect(text).toMatch(/shop: too few replicas +2 .*\n +mail: too few replicas \(during power\) +1 .*\n +all +2 /);
-  expect(text).toMatch(/By source at the time: power \d.*, pause of shop-1 \d/);
+  const text = renderSummary(result, { color: false, width: 200 });
+  expect(text).toMatch(/shop: too few replicas +power, pause of shop-1 .*\n +mail: too few replicas +power /);
   expect(text).toContain('the mean over the 2 pairs of probe and zone');
   expect(run.incidents.map(({ trigger }) => trigger)).toEqual(['power', 'pause of shop-1']);
   expect(run.timeline?.faults[0].description).toBe('power: outage of zone a');

@@ -65,6 +65,8 @@ export interface ServiceBalance {
   readonly leaderShare?: number;
   /** For `leader`: the mean use of the node that led. */
   readonly leaderUse?: number;
+  /** For `even`: the least used server, if it was used far less than the mean. The other criteria see only the busiest. */
+  readonly underused?: Pick<ServerShare, 'name' | 'use'>;
   readonly uneven?: UnevenPeriod;
   /** The longest period in which most of the ready servers, or the leader, were overloaded, and the length of all such periods. */
   readonly overloaded?: SecondsSpan & { readonly totalSeconds: number };

@@ -15,6 +15,8 @@ import type { ServiceUse } from './server-use.ts';
 const WORST_PART = 20;
 /** Servers enter and leave a common overload at different times. That is no uneven load if the overload is so much longer. */
 const OVERLOAD_DOMINATES = 4;
+/** Chance that keeps the busiest server below `UNEVEN_RATIO` does not put another one this far below the mean. */
+const UNDERUSED_RATIO = 2 / 3;
 
 /** The largest ratio of a server in any range of `length` windows in all of which it is compared. */
 function worstRatio(peers: Peers, length: number): number {
@@ -111,5 +113,10 @@ export function judgeBalance(use: ServiceUse, context: BalanceContext): ServiceB
   const worst = findUnevenPeriod(peers, context.sampledRequests);
   if (worst !== undefined && (worst.to - worst.from) * OVERLOAD_DOMINATES >= overloaded.sum)
     return { ...measured, verdict: 'uneven', uneven: describeUnevenPeriod(peers, worst, context) };
-  return { ...measured, verdict: imbalance >= UNEVEN_RATIO ? 'undecided' : 'even' };
+  if (imbalance >= UNEVEN_RATIO) return { ...measured, verdict: 'undecided' };
+  const [least] = compared.toSorted((a, b) => peers.ratio(a, peers.whole) - peers.ratio(b, peers.whole));
+  if (least === undefined || peers.ratio(least, peers.whole) >= UNDERUSED_RATIO)
+    return { ...measured, verdict: 'even' };
+  const underused = { name: context.names[least], use: peers.average(least, peers.whole, use.use) };
+  return { ...measured, verdict: 'even', underused };
 }

@@ -63,7 +63,7 @@ export const poolReport: KindReport = {
 /** Notes on a pool, as sentences without a full stop and with plain spaces. `scale` puts the mean of a run on the report's basis. */
 function poolSentences(pool: PoolSummary, scale: (mean: number) => number): string[] {
   const { counts, lateShare, cost, serverHours, scalingDecisions, keysMoved, affinity } = pool;
-  const count = (value: number): string => formatRate(scale(value));
+  const count = (value: number): string => formatWhole(scale(value));
   const list = (...entries: readonly (readonly [value: number, text: string])[]): string =>
     entries
       .filter(([value]) => value > 0)
