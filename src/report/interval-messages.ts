@@ -59,7 +59,7 @@ export function missedStateText({
   corrected,
 }: Shortcomings): string | undefined {
   if (withheld?.reason !== 'unvisited-states' || first === undefined) return undefined;
-  return `${corrected ? 'Calculated, because too rare for these runs' : 'Too rare for these runs, and not counted'}: ${first.state}.`;
+  return `${corrected ? 'The result includes a calculated outage, too rare for these runs' : 'Too rare for these runs, and not counted'}: ${first.state}.`;
 }
 
 export interface IntervalNote {

@@ -150,7 +150,7 @@ export function metricTitle(metric: string, all: readonly string[]): string {
   const [key, ...parts] = rest.slice(service.split('.').length);
   const title = STANDALONE_TITLES.get(`${section}.${key}`) ?? declared?.metric.title ?? inWords(key);
   // A metric that is split, as by the class of a job, has the name of that class next.
-  const group = declared?.metric.by && parts.length > 0 ? ` of ${parts.shift()}` : '';
+  const group = declared?.metric.by && parts.length > 0 ? ` of “${parts.shift()}”` : '';
   return capitalized(withQuantile([title, ...parts.map(inWords)]) + group + of(service));
 }
 

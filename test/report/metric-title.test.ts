@@ -10,7 +10,7 @@ it.each([
   ['alerts.timeToDetect.mean', 'Mean time to alert'],
   ['alerts.page.recall', 'Incidents with an alert (page)'],
   ['batches.grid.wasted', 'Wasted work'],
-  ['batches.grid.response.etl.p90', '90th-percentile response time of etl'],
+  ['batches.grid.response.etl.p90', '90th-percentile response time of “etl”'],
   ['caches.cache.originPeak', 'Peak load on the origin'],
   ['load.web.peakToMean', 'Load of the busiest node ÷ mean'],
 ])('the title of %s is "%s"', (name, title) => {

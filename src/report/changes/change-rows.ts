@@ -69,6 +69,9 @@ function commonFormat(ranking: ChangeRanking): (gain: number) => string {
 
 const availabilityText = (value: Interval | null): string => (value === null ? '—' : formatAvailability(value.mean));
 
+const isByRequest = ({ quantity, metric }: ChangeRanking): boolean =>
+  quantity !== 'metric' && metric.startsWith('availability.requests');
+
 export const hasGoal = ({ ranked }: ChangeRanking): boolean => ranked.some(({ goal }) => goal);
 
 export const goalCell = ({ toGoal }: ChangeRanking, { goal, variant }: RankedChange): string =>
@@ -85,22 +88,24 @@ export function changeTable(
   const changes = goalFirst(ranking.ranked, ranking);
   const prices = changes.map((change) => costPerHourSaved(ranking, change));
   const hasPrices = !isBrief && prices.some((price) => price !== null);
+  // By request, the time saved is only a weighted share of the failures.
+  const hasGains = !(isBrief && isByRequest(ranking));
   const saved = ranking.quantity === 'metric' ? 'gain' : 'downtime saved';
   return [
     [
       'change',
       'added yearly cost',
-      saved,
+      ...(hasGains ? [saved] : []),
       ...(isBrief ? [] : ['95 % interval']),
       'verdict',
-      ...(hasAvailability ? ['availability'] : []),
+      ...(hasAvailability ? [isByRequest(ranking) ? 'success rate' : 'availability'] : []),
       ...(hasPrices ? ['per hour saved'] : []),
       ...(hasGoal(ranking) ? ['goal'] : []),
     ],
     ...changes.map((change, i) => [
       change.name,
       formatCostAdded(change),
-      change.gain === null ? '—' : format(change.gain.mean),
+      ...(hasGains ? [change.gain === null ? '—' : format(change.gain.mean)] : []),
       ...(isBrief ? [] : [change.gain?.ci95?.map(format).join(' to ') ?? '']),
       verdictOf(change),
       ...(hasAvailability ? [availabilityText(variants[change.variant].means[0])] : []),
@@ -110,10 +115,13 @@ export function changeTable(
   ];
 }
 
-export function baselineSentence(ranking: ChangeRanking): string {
+export function baselineSentence(ranking: ChangeRanking, { variants }: Pick<Comparison, 'variants'>): string {
   const { unit, quantity, metric, baseline } = ranking;
-  const value = formatFigure(unit, baseline.value.mean);
-  const has = quantity === 'metric' ? `${metricWords(metric)} ${value}` : `${value} of ${quantityName(ranking)}`;
+  const value = isByRequest(ranking) ? availabilityText(variants[0].means[0]) : formatFigure(unit, baseline.value.mean);
+  const has =
+    quantity === 'metric' || isByRequest(ranking)
+      ? `${metricWords(metric)} of ${value}`
+      : `${value} of ${quantityName(ranking)}`;
   return `Baseline: ${has}${baseline.costPerYear === null ? '' : `, for ${formatDollars(baseline.costPerYear)} a year`}.`;
 }
 

@@ -48,7 +48,7 @@ export function renderChangesPage(
     content: html`${header(comparison)}
 ${openPictures(pictures, formats)}
 ${warnings(comparison)}
-<section class="why"><h2>Ranking</h2><p>${baselineSentence(ranking)}</p>
+<section class="why"><h2>Ranking</h2><p>${baselineSentence(ranking, comparison)}</p>
 ${renderTable([{ title: first }, ...numbers(...titles)], rows)}</section>
 ${textSection(comparison)}
 <div class="sections">${foldedSection('What each change sets', settingsList(ranking))}

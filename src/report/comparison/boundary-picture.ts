@@ -75,7 +75,7 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
       ? 'Thin lines reach over undecided values.'
       : '',
     lengths: { title: `${swept.title} at the boundary of the goal`, unit: swept.quantity?.unit ?? 'number' },
-    columns: ['Undecided', FAILING_VALUES, 'Cost per year'],
+    columns: ['May also meet it', FAILING_VALUES, 'Cost per year'],
     groups: [{ title: '', bars }],
   };
 }

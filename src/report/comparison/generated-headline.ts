@@ -21,7 +21,7 @@ import { tieBreakOf } from '../../simulation/compare/findings/tie-break.ts';
 import { isLeading, type VariantVerdict } from '../../simulation/compare/findings/verdicts.ts';
 import { capitalized } from '../metric-title.ts';
 import { axisNames, conditionAxes, evidenceText, marginText, rangeOf, titleOf } from './answer-words.ts';
-import { commonChoice, sharedChoice } from './choice-names.ts';
+import { commonChoice, eitherChoice, sharedChoice } from './choice-names.ts';
 import { comparedMetric, requirementsText } from './compared-metric.ts';
 import { lowerCased } from './picture-view.ts';
 
@@ -168,10 +168,13 @@ function verdictOf(comparison: Comparison, metric: number, leaders: readonly num
   const isOneChoice = choice !== undefined && led.every(({ keys }) => keys.length === leaders.length);
   if (isOnly('best') || (isOnly('tie') && isOneChoice && !all.includes('not measured'))) return say(names + everywhere);
   const lossless = isOnly('no loss') ? ` (${losslessText(comparison, metric)})` : '';
-  if (isOnly('best', 'tie', 'no loss'))
-    return choice === undefined
-      ? `${capitalized(names)} share the ${best}${everywhere}${lossless}.`
-      : say(names + everywhere + (lossless || ' (best or tied in each case)'));
+  if (isOnly('best', 'tie', 'no loss')) {
+    if (choice !== undefined) return say(names + everywhere + (lossless || ' (best or tied in each case)'));
+    const few = leaders.length < widest.order.length && eitherChoice(comparison, leaders);
+    return few
+      ? say(few + everywhere + (lossless || ' (a tie)'))
+      : `${capitalized(names)} share the ${best}${everywhere}${lossless}.`;
+  }
   if (!all.includes('undecided')) return say(`${names}, among those measured`);
   const wins = own.filter((verdict) => verdict === 'best').length;
   if (wins > 0) return say(`${names}, for sure in ${wins} of ${standings.length} cases`);

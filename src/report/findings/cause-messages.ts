@@ -4,6 +4,7 @@ import type { CauseForm, Counterfactual, LossMeasure } from '../../engine/measur
 import { EXPIRY } from '../../engine/measure/harm-log.ts';
 import type { Cause } from '../../engine/measure/incidents/causes.ts';
 import { isSaturation, traitsOfCause } from '../../engine/measure/incidents/causes.ts';
+import type { DisturbanceSpan } from '../../engine/measure/overview/overview-result.ts';
 import type { ServiceBalance } from '../../engine/measure/result.ts';
 import type { CauseFinding, SourceFinding } from './findings.ts';
 import { wordsOfMeasure } from './harm-messages.ts';
@@ -54,6 +55,10 @@ const PLAIN_MECHANISMS: Readonly<Record<string, string | undefined>> = {
 export const mechanismText = (service: string, mechanism: string): string =>
   (service && `${service}: `) + (PLAIN_MECHANISMS[mechanism] ?? mechanism);
 
+/** The name that an author gave a fault may not show what it is. */
+export const disturbanceLabel = ({ name, kind, title }: Pick<DisturbanceSpan, 'name' | 'kind' | 'title'>): string =>
+  title === undefined || name.includes(kind) ? name : `${kind.replaceAll('-', ' ').replace('cpu', 'CPU')} “${name}”`;
+
 export function listOf(labels: readonly string[], conjunction: 'and' | 'or', most = LABELS_MAX): string {
   const shown = labels.length > most ? [...labels.slice(0, most - 1), `${labels.length - most + 1} others`] : labels;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} ${conjunction} ${shown.at(-1)}`;
@@ -101,8 +106,7 @@ export function causeName(
 ): string {
   const how = mechanismText(service, mechanism);
   if (mechanism === '' && sets.length === 0) return form === 'design' ? 'normal operation' : NO_SOURCE_NAME;
-  if (form === 'design')
-    return SHORTAGES[mechanism] && service ? shortageOf(service, mechanism, balance) : `${how} in normal operation`;
+  if (form === 'design') return SHORTAGES[mechanism] && service ? shortageOf(service, mechanism, balance) : how;
   if (form === 'during') return sets.length === 0 ? how : `during ${listOf(sets[0], 'and')}`;
   return form === 'either' ? alternatives(sets) : together(sets[0]);
 }

@@ -9,6 +9,7 @@ import type { ReportTable } from '../table.ts';
 import { periodSeconds } from './availability-finding.ts';
 import {
   type CounterfactualBasis,
+  disturbanceLabel,
   listOf,
   mechanismText,
   NO_SOURCE_NAME,
@@ -61,17 +62,20 @@ function effectOf({ failure, phases, during }: CauseFinding): Pick<ListedCause, 
 }
 
 /** A combination refers to the rows above it, if those are all its sources. */
-function nameAmong(cause: CauseFinding, all: readonly CauseFinding[]): string {
+function nameAmong(cause: CauseFinding, all: readonly CauseFinding[], { overview }: Result): string {
   const { form, name, sources = [] } = cause;
+  const labelOf = (source: string): string =>
+    disturbanceLabel(overview?.disturbances.find((each) => each.name === source) ?? { name: source, kind: '' });
   const [first, ...others] = sources.flat();
   const above = all.slice(0, all.indexOf(cause)).map((each) => each.name);
   const isPair = (form === 'together' || form === 'either') && others.length === 1;
   if (isPair && above.length === 2 && above.includes(first) && above.includes(others[0])) return 'both at once';
-  if (form === 'together' && others.length > 0) return `${first}, combined with ${listOf(others, 'and')}`;
+  if (form === 'together' && others.length > 0)
+    return `${labelOf(first)}, combined with ${listOf(others.map(labelOf), 'and')}`;
   if (form === 'either' && sources.every(({ length }) => length === 1))
-    return `${listOf(sources.flat(), 'and')} (each would cause it alone)`;
+    return `${listOf(sources.flat().map(labelOf), 'and')} (each would cause it alone)`;
   const isAlsoPartner = all.some((other) => other.form === 'together' && other.sources?.[0].includes(name));
-  return isAlsoPartner ? `${name}, by itself` : name;
+  return labelOf(name) + (isAlsoPartner ? ', by itself' : '');
 }
 
 /** The run without the cause confirms its share, so a brief table need not show both. */
@@ -96,7 +100,7 @@ export function listedCauses(findings: RunFindings, result: Result, isBrief = fa
   return [
     ...shown.map((cause) => ({
       ...cause,
-      name: unlessClose(nameAmong(cause, shown), isBrief && isSettled(cause) && cause.isClose),
+      name: unlessClose(nameAmong(cause, shown, result), isBrief && isSettled(cause) && cause.isClose),
       ...effectOf(cause),
       when: whenOf(cause),
       without: isBrief && isSettled(cause) ? '' : withoutText(cause, basisOf(findings, result)),

@@ -188,7 +188,7 @@ function incidentNumbers(
   const isLocal = longest === ofProbes && ofProbes.downSeconds < WHOLE_OUTAGE * lengthOf(ofProbes);
   const openFrom = failure?.sinceSeconds ?? NEAR_END * scenario.durationSeconds;
   const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > openFrom;
-  const value = lengthText(longest, isOpen) + (isLocal ? ', for some clients' : '');
+  const partial = isLocal && `partial, so it counts as ${roughSeconds(ofProbes.downSeconds)} of downtime`;
   const outlasting = recoverySeconds / lengthOf(longest);
   const ended = overview?.disturbances.filter(
     ({ endSeconds }) => Math.abs(endSeconds + recoverySeconds - longest.endSeconds) < 1,
@@ -199,7 +199,11 @@ function incidentNumbers(
     note,
   };
   return [
-    { label: isOfWorst ? 'Longest incident' : 'Longest outage', value, note },
+    {
+      label: isOfWorst ? 'Longest incident' : 'Longest outage',
+      value: lengthText(longest, isOpen),
+      note: [partial, note].filter(Boolean).join('; ') || undefined,
+    },
     outlasting > OUTLASTING_SHARE.least && outlasting < OUTLASTING_SHARE.most ? recovery : undefined,
   ];
 }

@@ -13,7 +13,7 @@ import { roughSeconds } from './rounding.ts';
 
 /** A server's requests, or its leaders, count as more than its share from this ratio on. */
 const MORE_THAN_SHARE = 1.2;
-/** An idle server is named from this many times its share of the requests on. */
+/** Among idle servers, one stands out from this many times its share on. */
 const FAVOURED_RATIO = 2;
 /** A sentence says how long a window was from this length on, since it can then hide a whole incident. */
 const LONG_WINDOW_SECONDS = 3600;
@@ -52,25 +52,38 @@ export function reasonOf(
 }
 
 /** A light load is said to be even if it is, but it is never called uneven. */
-function spreadWords({ verdict, servers = 1, ready, imbalance, underused, leaderShare = 1 }: LoadFinding): string {
+function spreadWords({
+  verdict,
+  servers = 1,
+  ready,
+  imbalance,
+  worstImbalance,
+  underused,
+  leaderShare = 1,
+}: LoadFinding): string {
+  if (verdict === 'idle' && ready[1] === 1) return 'single server';
   if (verdict === 'idle')
-    return ready[1] > 1 && imbalance < UNEVEN_RATIO ? 'even' : ready[1] > 1 ? 'all nearly idle' : 'single server';
+    return imbalance < UNEVEN_RATIO && worstImbalance < FAVOURED_RATIO ? 'even' : 'all nearly idle';
   if (verdict === 'leader') return `${leaderShare > 0.995 ? 'all' : wholePercent(leaderShare)} on the leader`;
   if (verdict === 'single') return servers > 1 ? `1 of ${servers} servers ready` : 'single server';
   if (underused) return 'some servers underused';
   return verdict === 'undecided' ? 'roughly even' : verdict;
 }
 
-function unevenNumber({ resource, runs }: LoadFinding, uneven: UnevenPeriod, result: Result): Omit<KeyNumber, 'label'> {
+function unevenNumber(finding: LoadFinding, uneven: UnevenPeriod, result: Result): Omit<KeyNumber, 'label'> {
+  const { resource, runs } = finding;
   const { server, zone, hot, use, othersUse, peakWaiting = 0, isThroughout, startSeconds, endSeconds } = uneven;
   const subject = zone !== undefined ? `zone ${zone}` : hot > 1 ? `${hot} servers` : server;
   const isAllSaturated = resource !== 'requests' && othersUse >= SATURATED && peakWaiting > 1;
+  // A mean below saturation would hide that these servers were overloaded.
+  const isUnderstated = resource !== 'requests' && use < SATURATED && peakWaiting > 1;
+  const level = isUnderstated ? 'overloaded at times' : `at ${withResource(resource, use)}`;
   const length = isThroughout ? ' throughout' : ` for ${roughSeconds(endSeconds - startSeconds)}`;
   return {
     value: `uneven${length}${runs < result.runs.length ? inRuns(runs, result) : ''}`,
     note: isAllSaturated
       ? `all saturated, longest queue at ${server}`
-      : `${subject} at ${withResource(resource, use)}, the others at ${useText(resource, othersUse)}`,
+      : `${subject} ${level}, the others at ${(isUnderstated ? withResource : useText)(resource, othersUse)}`,
     isBad: true,
   };
 }

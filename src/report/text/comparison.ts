@@ -48,7 +48,7 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
     [plain(scenario.name, width - (interrupted ? 13 : 0)) + (interrupted ? paint('yellow', '  interrupted') : '')],
     [
       ...painted('bold', headline),
-      ...[...details, ...(ranking && !remedies ? [baselineSentence(ranking)] : [])].flatMap((text) =>
+      ...[...details, ...(ranking && !remedies ? [baselineSentence(ranking, comparison)] : [])].flatMap((text) =>
         wrap(text, width),
       ),
       ...painted('yellow', caveat, comparison.isRough ? unfinishedText(comparison) : '', ...warnings),

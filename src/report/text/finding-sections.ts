@@ -5,12 +5,12 @@ import { groupBy } from '../../core/group-by.ts';
 import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
 import { isYearly } from '../findings/availability-finding.ts';
 import { largestBacklog } from '../findings/backlog.ts';
-import { wholePercent } from '../findings/cause-messages.ts';
+import { disturbanceLabel, wholePercent } from '../findings/cause-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { valueWithNote } from '../findings/key-number.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
 import { loadClause } from '../findings/load-messages.ts';
-import { formatSeconds } from '../format.ts';
+import { formatCount, formatSeconds } from '../format.ts';
 import { fittedTable, type Paint, plain, type Section, wrap } from './typeset.ts';
 
 const STRIP_WIDTH = 60;
@@ -49,8 +49,8 @@ type Disturbances = Overview['disturbances'];
 
 /** A few disturbances have their own names, and more those of their categories. */
 function namedLanes(all: Disturbances): [string, Disturbances][] {
-  const byName = groupBy(all, ({ name }) => name);
-  const lanes = byName.size <= LANES_MAX ? byName : groupBy(all, ({ name, category = name }) => category);
+  const byName = groupBy(all, disturbanceLabel);
+  const lanes = byName.size <= LANES_MAX ? byName : groupBy(all, (each) => each.category ?? disturbanceLabel(each));
   return lanes.size <= LANES_MAX ? [...lanes] : [['faults and changes', all]];
 }
 
@@ -86,7 +86,9 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   const lanes = namedLanes(disturbances).flatMap(([name, spans]) => {
     const bars = byColumn(spans).map(({ length }) => (length > 0 ? '━' : ' '));
     const line = (' '.repeat(GUTTER) + bars.join('')).trimEnd();
-    return line === '' ? [] : withLabel(line, plain(name, columns), width - 2);
+    // Bars that touch would read as one long fault.
+    const times = spans.length > columns / 2 ? ` (${formatCount(spans.length)} times)` : '';
+    return line === '' ? [] : withLabel(line, plain(name, columns) + times, width - 2);
   });
   const end = formatSeconds(endSeconds);
   // The share of a bin understates a harm that does not fill it.

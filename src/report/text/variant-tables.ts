@@ -8,7 +8,6 @@ import { chartData } from '../comparison/chart-data.ts';
 import { comparedMetric } from '../comparison/compared-metric.ts';
 import { tablePicture } from '../comparison/metric-picture.ts';
 import { variedOf, viewOfShape } from '../comparison/picture-view.ts';
-import { formatFigure } from '../format.ts';
 import type { PictureBar, SideValue, TablePicture } from '../pictures/picture.ts';
 import { fittedTable, type Paint, type Section } from './typeset.ts';
 
@@ -110,10 +109,14 @@ export function variantTables(
     if (hasRoom && lines.every((line) => stringWidth(line) <= width)) last.push(side);
     else if (!isBrief || side.cells.some(({ tone }) => tone)) parts.push([side]);
   }
-  const costs = new Set(
-    data.metrics.find(({ name }) => name === COST_METRIC)?.means.map((value) => value && Math.round(value.mean)),
-  );
-  const [cost] = costs;
+  // The table has no column for a metric that is the same everywhere.
+  const constants = data.metrics.flatMap((metric, i) => {
+    const isWanted = metric.name === COST_METRIC ? metric.means[0]?.mean : metric.asked && !data.hasDefaultMetrics;
+    if (!isWanted || i === data.pictured) return [];
+    const { format } = comparedMetric(comparison, i);
+    const [text, other] = new Set(metric.means.map((value) => (value ? format.mean(value) : '')));
+    return text && other === undefined ? `${metric.title}: ${text} for every variant.` : [];
+  });
   // The answer then names the requirements.
   const isAllRuledOut =
     !comparison.writtenAnswer && data.metrics[data.pictured].standings?.every((each) => each?.verdict === 'ruled out');
@@ -131,7 +134,7 @@ export function variantTables(
     tables: parts.map(render),
     notes: [
       left > 0 ? `${left} more rows are in the report.` : '',
-      costs.size === 1 && cost ? `Cost per year: ${formatFigure('money', cost)} for every variant.` : '',
+      ...constants,
       data.requirements && !isAllRuledOut ? `Required: ${data.requirements}.` : '',
       isBrief && shows(/\./, (heading) => unitOf(heading) === 'count') ? 'Counts are means per run.' : '',
       isBrief ? ofBounds : picture.caption,

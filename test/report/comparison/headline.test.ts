@@ -23,7 +23,7 @@ describe('the answer with one choice', () => {
 
   it('calls a significant lead within the margin a tie', () => {
     const rows = [slow, quick, around(0.103, 1)];
-    expect(answer(rows)).toBe('2 choices share the lowest 99th-percentile latency.');
+    expect(answer(rows)).toBe(`${LOWEST}: Balancer = Maglev or Jump-hash (a tie).`);
     expect(table(rows)).toMatch(/\nMaglev .* tie\nJump-hash .* tie\n/);
   });
 

@@ -108,8 +108,8 @@ describe('the folded part of a report', () => {
       const { result } = copiesOf(name, count);
       const lost = formatRate(findingsOf(result).availability!.lostRequests);
       const text = renderSummary(result, { color: false, width: 80 });
-      expect(text).toMatch(new RegExp(`Failed requests +per run[^]*?\\n +all +${lost} +100 %`));
-      expect(text).toMatch(new RegExp(`${lost} of [\\d,]+ requests per run failed`));
+      expect(text).toMatch(new RegExp(`failed: ${lost} of [\\d,]+ per run`));
+      expect(text).toContain(`Failed requests are not in these latencies: ${lost} by`);
     }
   });
 

@@ -33,7 +33,7 @@ it('names each fault at its time, and their overlap by the rows above it', () =>
   const text = briefOf(
     chain('{name: first, stop: b-1, at: 10s, for: 20s}, {name: second, stop: c-1, at: 25s, for: 20s}'),
   );
-  expect(text).toMatch(/^ {20}━{20} first\n {35}━{20} second$/m);
+  expect(text).toMatch(/^ {20}━{20} stop “first”\n {35}━{20} stop “second”$/m);
   expect(text).toMatch(/^ {2}both at once /m);
 });
 
@@ -47,7 +47,9 @@ it('does not offer a canary to a release that has one', () => {
 it('leaves out an effect that only repeats its cause', () => {
   const crash = briefOf(store('{crash: leader of db, at: 10s, for: 20s}'));
   expect(crash).toMatch(/^ {2}Cause {2}crash of the leader of db$/m);
-  expect(briefOf(store('{name: panic, crash: leader of db, at: 10s, for: 20s}'))).toMatch(/panic +db +leader crash/);
+  expect(briefOf(store('{name: panic, crash: leader of db, at: 10s, for: 20s}'))).toMatch(
+    /crash “panic” +db +leader crash/,
+  );
 });
 
 it('times an overload that no fault and no step of the traffic explains', () => {

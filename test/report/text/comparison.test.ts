@@ -40,7 +40,7 @@ describe('a comparison as text', () => {
     expect(renderComparison(assembleComparison(runsOf(P99), CONTEXT), STYLE)).toMatchInlineSnapshot(`
       "Four balancers
 
-      2 choices share the lowest 99th-percentile latency.
+      Lowest 99th-percentile latency: Balancer = Round-robin or Power-of-two (a tie).
       Not ranked, because no run measured 99th-percentile latency: Maglev.
 
         Balancer      99th-percentile latency  95 % interval
@@ -65,6 +65,12 @@ describe('a comparison as text', () => {
       isBrief: true,
     });
     expect(text).toMatch(/Machine hours for the change\n.* best +8\n.* 1\n/);
+  });
+
+  it('states a requested metric that is the same for every variant', () => {
+    const rows = [0.1, 0.2, 0.3].map((p99) => beside(around(p99), { 'failover.count': 2 }));
+    const text = renderComparison(compare(rows, { metrics: ['latency.web.call.p99', 'failover.count'] }), STYLE);
+    expect(text).toContain('Failovers: 2 for every variant.');
   });
 
   it('says that a count with a fraction is a mean', () => {

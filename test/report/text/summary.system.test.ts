@@ -47,20 +47,8 @@ describe('renderSummary', () => {
     const { time, ...availability } = result.summary.availability;
     const probeless = { ...result, summary: { ...result.summary, availability } };
     expect(time).toBeDefined();
-    expect(summary('perfect availability')).toContain('Downtime  none seen\n');
-    expect(renderSummary(probeless, { color: false, width: 80 })).toContain(
-      'Downtime  not measured: no client is a probe\n',
-    );
-  });
-
-  it('gives 100 % for all causes together, also where their shares do not add up to it', () => {
-    const { result } = edgeCase('ordinary');
-    const seconds = [7, 1, 1, 1];
-    const shares = [0.7, 0.1, 0.1, 0.1];
-    expect(shares.reduce((sum, each) => sum + each)).not.toBe(1);
-    const downtime = shares.map((share, i) => ({ cause: `cause ${i}`, incidents: 1, seconds: seconds[i], share }));
-    const text = renderSummary({ ...result, summary: { ...result.summary, downtime } }, { color: false, width: 80 });
-    expect(text).toMatch(/^ +all +16.2 +40.6 s +100 %$/m);
+    expect(summary('perfect availability')).toMatch(/No downtime.*by time +100 %/s);
+    expect(renderSummary(probeless, { color: false, width: 80 })).not.toMatch(/No downtime|by time/);
   });
 
   it('says what downtime is where only some zones were down', () => {
@@ -73,15 +61,12 @@ describe('renderSummary', () => {
     );
   });
 
-  it('says why a store lost requests unless its downtime does', () => {
+  it('says which errors the clients saw', () => {
     const { result } = edgeCase('ordinary');
-    const withErrors = (errors: Readonly<Record<string, number>>): string => {
-      const summary = { ...result.summary, errors, errorsByService: { store: errors } };
-      return renderSummary({ ...result, summary }, { color: false, width: 80 });
-    };
-    expect(withErrors({ timeout: 3, 'not-leader': 1 })).not.toContain('\nFailed requests');
-    expect(withErrors({ timeout: 1, overload: 3 })).toMatch(
-      /\nFailed requests +a year +share\n +refused, too busy +12.2 +75 %\n +timed out +4.06 +25 %\n +all +16.2 +100 %\n/,
+    const errors = { timeout: 1, overload: 3 };
+    const summary = { ...result.summary, errors, errorsByService: { store: errors } };
+    expect(renderSummary({ ...result, summary }, { color: false, width: 80 })).toContain(
+      'What the clients saw: refused, too busy (75 %); timed out (25 %).',
     );
   });
 

@@ -100,7 +100,7 @@ expect: [violations == 0]`);
     const pool = 'kind: pool, instances: 1';
     const result = run(`s: {${pool}, waitTime: 2s, calls: [{target: t}]}, t: {${pool}, waitTime: 2s}`, '');
     const text = renderSummary(result, { color: false, width: 200 });
-    expect(text).toContain('all of them timed out');
+    expect(text).toContain('What the clients saw: timed out.');
     expect(text).not.toContain('failed with an error reply');
   });
 
@@ -110,9 +110,9 @@ expect: [violations == 0]`);
     expect(words(brief(result).split('\n\n')[2])).toContain(words(result.violations[0].detail));
   });
 
-  it('says that reads timed out, in the sentence as in the table', () => {
+  it('says that reads timed out', () => {
     expect(
       renderSummary(run(STORE, 'faults: [{pause: nodes of s, at: 5s, for: 3s}]'), { color: false, width: 80 }),
-    ).toMatch(/timed out\.\n.*\n {2}timed out +\d/s);
+    ).toContain('What the clients saw: timed out.');
   });
 });

@@ -63,7 +63,7 @@ describe('the ranking of changes', () => {
 
   it('ranks by the first metric that was asked for', () => {
     const comparison = compared(variants, ['failover.p99']);
-    expect(baselineSentence(comparison.changes!)).toContain('99th-percentile failover time');
+    expect(baselineSentence(comparison.changes!, comparison)).toContain('99th-percentile failover time');
     expect(tableText(comparison)).toContain('replica | +$600 | 6 s |');
   });
 

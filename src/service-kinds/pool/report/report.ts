@@ -2,7 +2,7 @@
 
 import { formatShare } from '../../../core/units/format-quantity.ts';
 import { downtimeBasis } from '../../../report/downtime-basis.ts';
-import { formatRate, formatWhole, timeText } from '../../../report/format.ts';
+import { formatWhole, timeText } from '../../../report/format.ts';
 import type { KindReport } from '../../../report/kind-report.ts';
 import { named, note, quantileTable, type TableColumn, tableOf } from '../../../report/table.ts';
 import { degradedShare } from '../measure/pool-metrics.ts';
