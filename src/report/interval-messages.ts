@@ -53,13 +53,9 @@ export function withheldSentences({ withheld, unvisitedStates = [], corrected }:
   return [`The measured availability is too high: the true one is ${about} ${value}.`, ...states, ...more];
 }
 
-export function missedStateText({
-  withheld,
-  unvisitedStates: [first] = [],
-  corrected,
-}: Shortcomings): string | undefined {
+function missedStateText({ withheld, unvisitedStates: [first] = [], corrected }: Shortcomings): string | undefined {
   if (withheld?.reason !== 'unvisited-states' || first === undefined) return undefined;
-  return `${corrected ? 'The result includes a calculated outage, too rare for these runs' : 'Too rare for these runs, and not counted'}: ${first.state}.`;
+  return `The runs missed the rare case that ${first.state}. The answer ${corrected ? 'includes it, by calculation' : 'leaves it out'}.`;
 }
 
 export interface IntervalNote {

@@ -51,22 +51,6 @@ export function costPerHourSaved({ quantity }: ChangeRanking, change: RankedChan
   return cost === null || cost.mean < 0.5 ? null : cost.mean / (gain.mean / 3600);
 }
 
-const TIME_UNITS = [
-  ['d', 86_400],
-  ['h', 3600],
-  ['min', 60],
-  ['s', 1],
-  ['ms', 1e-3],
-] as const;
-
-/** Formats all gains in the unit that suits the largest. */
-function commonFormat(ranking: ChangeRanking): (gain: number) => string {
-  if (ranking.unit !== 'seconds') return (gain) => formatGain(ranking, gain);
-  const largest = Math.max(...ranking.ranked.map(({ gain }) => Math.abs(gain?.mean ?? 0))) || 2;
-  const [name, size] = TIME_UNITS.find(([, each]) => largest >= 2 * each) ?? ['µs', 1e-6];
-  return (gain) => `${gain < 0 ? '−' : ''}${Number(Number(Math.abs(gain / size).toPrecision(3)).toFixed(4))} ${name}`;
-}
-
 const availabilityText = (value: Interval | null): string => (value === null ? '—' : formatAvailability(value.mean));
 
 const isByRequest = ({ quantity, metric }: ChangeRanking): boolean =>
@@ -83,7 +67,6 @@ export function changeTable(
   { variants }: Pick<Comparison, 'variants'>,
   isBrief = false,
 ): string[][] {
-  const format = commonFormat(ranking);
   const hasAvailability = ranking.quantity !== 'metric';
   const changes = goalFirst(ranking.ranked, ranking);
   const prices = changes.map((change) => costPerHourSaved(ranking, change));
@@ -105,8 +88,8 @@ export function changeTable(
     ...changes.map((change, i) => [
       change.name,
       formatCostAdded(change),
-      ...(hasGains ? [change.gain === null ? '—' : format(change.gain.mean)] : []),
-      ...(isBrief ? [] : [change.gain?.ci95?.map(format).join(' to ') ?? '']),
+      ...(hasGains ? [change.gain === null ? '—' : formatGain(ranking, change.gain.mean)] : []),
+      ...(isBrief ? [] : [formatGainInterval(ranking, change.gain)]),
       verdictOf(change),
       ...(hasAvailability ? [availabilityText(variants[change.variant].means[0])] : []),
       ...(hasPrices ? [prices[i] === null ? '' : formatDollars(prices[i])] : []),
@@ -120,7 +103,7 @@ export function baselineSentence(ranking: ChangeRanking, { variants }: Pick<Comp
   const value = isByRequest(ranking) ? availabilityText(variants[0].means[0]) : formatFigure(unit, baseline.value.mean);
   const has =
     quantity === 'metric' || isByRequest(ranking)
-      ? `${metricWords(metric)} of ${value}`
+      ? `${metricWords(metric)} ${value}`
       : `${value} of ${quantityName(ranking)}`;
   return `Baseline: ${has}${baseline.costPerYear === null ? '' : `, for ${formatDollars(baseline.costPerYear)} a year`}.`;
 }

@@ -147,6 +147,9 @@ export function chartData(comparison: Comparison): ChartData {
   const isRanked =
     changes === undefined && goal === undefined && hasBest(comparison, metricIndex(comparison, pictured));
   const unmet = isRanked ? unmetVariants(comparison) : new Set<number>();
+  // The yearly cost leaves out the machines that a planned change needs for a while.
+  const hasPrice = metrics.some(({ asked, name }) => asked && /\.(cost|serverHours)$/.test(name));
+  const machineHours = names.flatMap((name, i) => (!hasPrice && /^changes\..*\.machineHours$/.test(name) ? i : []));
   const describe = (info: MetricInfo, metric: number): ChartMetric => {
     const { title, counts, whyCensored } = comparedMetric({ metrics, variants }, metric);
     const means = variants.map((variant) => variant.means[metric]);
@@ -185,7 +188,9 @@ export function chartData(comparison: Comparison): ChartData {
     metrics: metrics.map(describe),
     pictured: metricIndex(comparison, pictured),
     hasDefaultMetrics: comparison.hasDefaultMetrics,
-    sides: [...new Set([...sideMetrics(comparison), ...(comparison.hasDefaultMetrics ? labelled : [])])],
+    sides: [
+      ...new Set([...sideMetrics(comparison), ...(comparison.hasDefaultMetrics ? labelled : []), ...machineHours]),
+    ],
     requirements: unmet.size > 0 ? requirementsText(comparison) : '',
     goal: goal &&
       boundaries && {

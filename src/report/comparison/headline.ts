@@ -6,6 +6,7 @@ import { slotIndices } from '../../simulation/compare/findings/claims.ts';
 import { answersByRank, findingsOf, metricIndex, nothingDiffers } from '../../simulation/compare/findings/findings.ts';
 import { UNBROKEN } from '../../simulation/compare/judge-expectations.ts';
 import { changeSentences } from '../changes/change-headline.ts';
+import { formatAvailability } from '../format.ts';
 import { STILL_RUNNING } from '../messages.ts';
 import { remedyDetails, remedyHeadline } from '../remedies/messages.ts';
 import { plain } from '../text/typeset.ts';
@@ -111,6 +112,9 @@ function sideEffects(comparison: Comparison): string[] {
 function caveatOf(comparison: Comparison): string {
   const { metrics, variants, remedies } = comparison;
   const { pictured, claims = [] } = findingsOf(comparison);
+  const metric = metricIndex(comparison, pictured);
+  const overrated = [...variants.keys()].filter((variant) => variants[variant].means[metric]?.unvisitedStates);
+  const corrected = overrated.length === 1 && variants[overrated[0]].means[metric]?.corrected;
   const harmed = (label: string, isViolation: boolean): string | false => {
     const some = [...variants.keys()].filter((variant) =>
       metrics.some(
@@ -129,7 +133,7 @@ function caveatOf(comparison: Comparison): string {
         verdict === 'contradicted' && `The runs contradict the file's claim ${plain(text, TEXT_MAX)}.`,
     ),
     answersByRank(comparison) ? unrankedText(comparison) : lossWithinGoal(comparison),
-    variants.some(({ means }) => means[metricIndex(comparison, pictured)]?.unvisitedStates) &&
-      'The runs missed failure states that may change the answer.',
+    overrated.length > 0 &&
+      `Overrated, because the runs missed rare outages: ${variantNames(comparison, overrated)}${corrected ? ` (really about ${formatAvailability(corrected.mean)})` : ''}.`,
   );
 }

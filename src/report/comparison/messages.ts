@@ -19,7 +19,7 @@ import { stageAfter } from '../../simulation/compare/seed-stages.ts';
 import { SEED_STAGES } from '../../simulation/compare/sequential.ts';
 import { assumptionSentences } from '../assumption-messages.ts';
 import { formatFigure } from '../format.ts';
-import { type IntervalNote, missedStateText, withheldSentences } from '../interval-messages.ts';
+import { type IntervalNote, withheldSentences } from '../interval-messages.ts';
 import { choiceName, marginText } from './answer-words.ts';
 import { quoted, titleOfMetric, variantLabel } from './axis-words.ts';
 import { comparedMetric, goalText } from './compared-metric.ts';
@@ -226,13 +226,9 @@ function withheldVariantNotes(comparison: Comparison): IntervalNote[] {
     const reasons = [...example, ...withheldSentences(variants[worst].means[metric] ?? {})];
     const names = some.length === variants.length ? 'any variant' : variantNames(comparison, some);
     const text = `${titleOfMetric({ metrics }, metrics[metric].name)} has no interval for: ${names}. ${reasons.join(' ')}`;
-    return [
-      {
-        text,
-        isWarning: reason === 'unvisited-states',
-        briefText: missedStateText(variants[worst].means[metric] ?? {}),
-      },
-    ];
+    // The caveat of the answer names these variants, if it is by this metric.
+    const briefText = findingsOf(comparison).pictured === metrics[metric].name ? '' : text;
+    return [{ text, isWarning: reason === 'unvisited-states', briefText }];
   });
 }
 

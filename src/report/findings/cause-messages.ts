@@ -26,7 +26,7 @@ const SHORTAGES: Readonly<Record<string, string | undefined>> = {
   'rate limit': 'has too low a rate limit',
   'too many connections': 'allows too few connections',
   'connection pool exhausted': 'is called through too few connections',
-  'slow response': "is too slow for its callers' timeout",
+  'slow response': 'responds too slowly',
   'application error': 'has a steady error rate',
   dependency: 'has a steady error rate',
   'access denied': 'denies its callers access',
@@ -55,9 +55,11 @@ const PLAIN_MECHANISMS: Readonly<Record<string, string | undefined>> = {
 export const mechanismText = (service: string, mechanism: string): string =>
   (service && `${service}: `) + (PLAIN_MECHANISMS[mechanism] ?? mechanism);
 
+const KINDS: Readonly<Record<string, string | undefined>> = { wipe: 'disk wipe', 'slow-cpu': 'slow CPU' };
+
 /** The name that an author gave a fault may not show what it is. */
 export const disturbanceLabel = ({ name, kind, title }: Pick<DisturbanceSpan, 'name' | 'kind' | 'title'>): string =>
-  title === undefined || name.includes(kind) ? name : `${kind.replaceAll('-', ' ').replace('cpu', 'CPU')} “${name}”`;
+  title === undefined || name.includes(kind) ? name : `“${name}” (${KINDS[kind] ?? kind.replaceAll('-', ' ')})`;
 
 export function listOf(labels: readonly string[], conjunction: 'and' | 'or', most = LABELS_MAX): string {
   const shown = labels.length > most ? [...labels.slice(0, most - 1), `${labels.length - most + 1} others`] : labels;
@@ -92,7 +94,8 @@ function shortageOf(service: string, mechanism: string, balance: ServiceBalance 
   if (isInBalance && hasRoom && isThroughout && (peakWaiting !== undefined || use >= SATURATED))
     return `uneven load overloads ${server}${hot > 1 ? ` and ${hot - 1} more` : ''}`;
   const isFull = balance !== undefined && (balance.overloaded !== undefined || balance.meanUse >= SATURATED);
-  if (mechanism === 'overload' && isFull && !hasRoom) return `${service} has too little capacity`;
+  if ((mechanism === 'overload' || mechanism === 'slow response') && isFull && !hasRoom)
+    return `${service} has too little capacity`;
   return `${service} ${SHORTAGES[mechanism]}`;
 }
 

@@ -116,10 +116,12 @@ export const amountTitle = ({ causeMeasure = '' }: RunFindings, result: Result):
   wordsOfMeasure(causeMeasure).title + periodText(result);
 
 /** `crash of the leader of db` already says that db had a leader crash. */
-const statesEffect = ({ name, failure, effect = '' }: ListedCause): boolean =>
-  failure !== undefined &&
-  effect === mechanismText('', failure.mechanism) &&
-  [failure.service, ...failure.mechanism.split(' ')].every((word) => name.split(/[ ,]+/).includes(word));
+function withoutRepetition(cause: ListedCause): ListedCause {
+  const { name, failure, effect } = cause;
+  const isSaid = (text: string): boolean => text.split(' ').every((word) => name.split(/[ ,]+/).includes(word));
+  if (!failure || effect !== mechanismText('', failure.mechanism) || !isSaid(failure.mechanism)) return cause;
+  return { ...cause, effect: '', service: isSaid(failure.service) ? '' : failure.service };
+}
 
 /** Leaves out the columns without any cell. */
 function filledTable(columns: ReportTable['columns'], rows: ReportTable['rows']): ReportTable[] {
@@ -136,9 +138,11 @@ const titled = (kind: 'text' | 'number', ...titles: string[]): ReportTable['colu
 export function causeTables(findings: RunFindings, result: Result, isBrief: boolean): ReportTable[] {
   const { causeMeasure, harms, otherSources, settings } = findings;
   const basis = basisOf(findings, result);
-  const causes = listedCauses(findings, result, isBrief).filter(
+  const listed = listedCauses(findings, result, isBrief).filter(
     ({ share, name }) => !isBrief || (share >= LISTED.share && name !== NO_SOURCE_NAME),
   );
+  const short = listed.map(withoutRepetition);
+  const causes = isBrief && short.every(({ effect }) => !effect) ? short : listed;
   const hasShares = causes.length > 1 || causeMeasure !== harms[0]?.measure;
   const hasAmounts = hasShares && (!isBrief || result.summary.estimate || causeMeasure !== harms[0]?.measure);
   const others = (isBrief ? [] : otherSources).map(
@@ -154,9 +158,8 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
     Math.max(...causes.map((cause) => cause[key]?.length ?? 0));
   const hasEffects =
     !isBrief ||
-    (!causes.every(statesEffect) &&
-      (causes.length === 1 ||
-        widthOf('name') + widthOf('service') + widthOf('effect') + widthOf('without') <= BRIEF_ROW));
+    causes.length === 1 ||
+    widthOf('name') + widthOf('service') + widthOf('effect') + widthOf('without') <= BRIEF_ROW;
   const rows = [...causes, ...others].map(
     ({ name, service = '', effect = '', when = '', incidents, amount, share, without = '' }) => [
       name,

@@ -1,10 +1,11 @@
 /** The labelled numbers below the answer: both availabilities, lost data, objectives, recovery and load. The page and the terminal show the same. */
 
 import { groupBy } from '../../core/group-by.ts';
+import { sum } from '../../engine/measure/aggregate-runs.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { SecondsSpan } from '../../engine/measure/overview/overview-result.ts';
-import type { Result } from '../../engine/measure/result.ts';
+import type { Overview, Result } from '../../engine/measure/result.ts';
 import { formatWhole, quantileTexts } from '../format.ts';
 import { ninesOf } from '../pictures/quantity-scale.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
@@ -151,6 +152,25 @@ function joinedBins(bins: readonly SecondsSpan[]): SecondsSpan[] {
 const BINS_MIN = 4;
 const EVENTS_MAX = 2;
 
+const NEARLY_ALL = 0.9;
+/** A period is divided into this many parts, each of which must have failures. */
+const PARTS = 20;
+/** With more disturbances, adjacent bins may hold separate incidents. */
+const DISTURBANCES_MAX = 10;
+
+/** The period over which most failures are spread evenly. Sparse failures form no incident, or only short ones by chance. */
+function steadyFailures({ requests, disturbances }: Overview): SecondsSpan | undefined {
+  const lossy = requests.filter(({ lost }) => lost > 0);
+  if (lossy.length < PARTS || disturbances.length > DISTURBANCES_MAX) return undefined;
+  const span = { startSeconds: lossy[0].startSeconds, endSeconds: lossy[lossy.length - 1].endSeconds };
+  const parts = new Array<number>(PARTS).fill(0);
+  for (const { startSeconds, lost } of lossy)
+    parts[Math.floor((PARTS * (startSeconds - span.startSeconds)) / lengthOf(span))] += lost;
+  return parts.every((lost) => lost > 0) && PARTS * parts.toSorted((a, b) => a - b)[PARTS >> 1] >= sum(parts) / 2
+    ? span
+    : undefined;
+}
+
 /** Without a table of causes, these say what the system went through. */
 function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): KeyNumber[] {
   if (causes.length > 0 || overview === undefined || summary.estimate) return [];
@@ -184,6 +204,11 @@ function incidentNumbers(
   const ofProbes = longestOf(run.incidents);
   const isPartial = ofProbes && longestIncident && lengthOf(longestIncident) > PARTIAL_OUTAGE * lengthOf(ofProbes);
   const longest = availability?.measure === 'time' && !isPartial ? ofProbes : longestIncident;
+  const steady = overview && availability?.measure === 'requests' ? steadyFailures(overview) : undefined;
+  if (steady && lengthOf(steady) > PARTIAL_OUTAGE * (longest ? lengthOf(longest) : 0)) {
+    const isWhole = lengthOf(steady) > NEARLY_ALL * scenario.durationSeconds;
+    return [{ label: 'Duration of failures', value: isWhole ? 'the whole run' : `about ${lengthText(steady)}`, note }];
+  }
   if (longest === undefined) return [];
   const isLocal = longest === ofProbes && ofProbes.downSeconds < WHOLE_OUTAGE * lengthOf(ofProbes);
   const openFrom = failure?.sinceSeconds ?? NEAR_END * scenario.durationSeconds;

@@ -29,10 +29,12 @@ const waitingText = (requests: number): string => `${formatCount(Math.round(requ
 export const useText = (resource: LoadResource, use: number): string =>
   resource === 'requests' ? `${rateText(use)}/s` : wholePercent(use >= 0.995 ? 1 : use);
 
+const USES: Partial<Record<LoadResource, string>> = { CPU: 'CPU', slots: 'utilization', disk: 'disk I/O load' };
+
 const withResource = (resource: LoadResource, use: number): string =>
   resource === 'requests'
     ? `${rateText(use)} request${rateText(use) === '1' ? '' : 's'}/s`
-    : `${useText(resource, use)} ${resource === 'CPU' ? resource : resource === 'slots' ? 'utilization' : `${resource} use`}`;
+    : `${useText(resource, use)} ${USES[resource] ?? `${resource} use`}`;
 
 /** Why the server stands out, as far as that was counted. */
 export function reasonOf(
@@ -52,18 +54,12 @@ export function reasonOf(
 }
 
 /** A light load is said to be even if it is, but it is never called uneven. */
-function spreadWords({
-  verdict,
-  servers = 1,
-  ready,
-  imbalance,
-  worstImbalance,
-  underused,
-  leaderShare = 1,
-}: LoadFinding): string {
+function spreadWords(finding: LoadFinding): string {
+  const { verdict, resource, servers = 1, ready, imbalance, worstImbalance, underused, leaderShare = 1 } = finding;
+  // Over a long run, each replica leads for a while.
+  const takeTurns = resource === 'requests' && worstImbalance >= FAVOURED_RATIO;
   if (verdict === 'idle' && ready[1] === 1) return 'single server';
-  if (verdict === 'idle')
-    return imbalance < UNEVEN_RATIO && worstImbalance < FAVOURED_RATIO ? 'even' : 'all nearly idle';
+  if (verdict === 'idle') return imbalance < UNEVEN_RATIO && !takeTurns ? 'even' : 'all nearly idle';
   if (verdict === 'leader') return `${leaderShare > 0.995 ? 'all' : wholePercent(leaderShare)} on the leader`;
   if (verdict === 'single') return servers > 1 ? `1 of ${servers} servers ready` : 'single server';
   if (underused) return 'some servers underused';
@@ -197,7 +193,8 @@ export function unevenServices(load: readonly LoadFinding[], result: Result): Lo
 export function loadNumbers(load: readonly LoadFinding[], result: Result): KeyNumber[] {
   const unevenOnes = unevenServices(load, result);
   const blamed = load.find(
-    ({ service, verdict }) => service === result.causes?.causes[0]?.service && verdict !== 'idle',
+    ({ service, verdict }) =>
+      service === result.causes?.causes[0]?.service && verdict !== 'idle' && verdict !== 'single',
   );
   const notable = load.filter((each) => unevenOnes.includes(each) || isSaturated(each, result)).slice(0, ROWS_MAX);
   return (notable.length > 0 || load.length === 0 ? notable : [blamed ?? busiestOf(load)]).flatMap((finding) => {

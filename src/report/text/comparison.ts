@@ -61,7 +61,9 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
     comparison.hasDefaultMetrics &&
     metrics.some(
       ({ name, better }, i) =>
-        better === 'lower' && findMetric(name)?.metric.summaryLabel && comparison.variants[0].means[i]?.mean,
+        better === 'lower' &&
+        findMetric(name)?.metric.summaryLabel &&
+        comparison.variants.some(({ means }) => means[i]?.mean),
     );
   const hasLostData = comparison.variants.some((_, variant) => losesData(comparison, variant));
   const hasValues =
@@ -69,7 +71,9 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
     hasOtherHarm ||
     hasLostData ||
     (!isBrief && metrics.filter(({ asked }) => asked).length > 2);
-  const values = hasValues ? variantTables(comparison, paint, width, isBrief) : { tables: [], notes: [] };
+  const values = hasValues
+    ? variantTables(comparison, paint, width, isBrief, isBrief && ranking !== undefined)
+    : { tables: [], notes: [] };
   const method = isBrief
     ? [comparison.seeds.length > 1 && 'Verdicts at 95 % confidence.', '--full shows more.']
     : [

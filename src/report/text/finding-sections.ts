@@ -87,7 +87,7 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
     const bars = byColumn(spans).map(({ length }) => (length > 0 ? '━' : ' '));
     const line = (' '.repeat(GUTTER) + bars.join('')).trimEnd();
     // Bars that touch would read as one long fault.
-    const times = spans.length > columns / 2 ? ` (${formatCount(spans.length)} times)` : '';
+    const times = spans.length > columns / 2 ? `, ${formatCount(spans.length)} times` : '';
     return line === '' ? [] : withLabel(line, plain(name, columns) + times, width - 2);
   });
   const end = formatSeconds(endSeconds);

@@ -72,10 +72,14 @@ export function align(rows: readonly (readonly string[])[], alignments: readonly
   );
 }
 
-/** Further lines are indented, or they would read as rows. */
+/** Further lines are indented, or they would read as rows. A line ends at a comma if it can, since the next cell follows it. */
 function wrapCell(cell: string, width: number): string[] {
   if (stringWidth(cell) <= width) return wrapName(cell, width);
-  const lines = wrapName(cell, width - SEPARATOR.length);
+  const room = width - SEPARATOR.length;
+  const [first] = wrapName(cell, room);
+  const comma = first.lastIndexOf(', ') + 1;
+  const rest = wrapName(plain(cell, NOTE_WIDTH).slice(comma + 1), room);
+  const lines = comma > 0 && rest.length === 1 ? [first.slice(0, comma), ...rest] : wrapName(cell, room);
   return lines.map((line, i) => (i === 0 ? line : SEPARATOR + line));
 }
 

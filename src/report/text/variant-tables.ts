@@ -29,11 +29,13 @@ function shownBars({ groups }: TablePicture, edges: readonly number[], most: num
   });
 }
 
+/** `isBesideRanking`: a table of changes has the answer and the costs already. */
 export function variantTables(
   comparison: Comparison,
   paint: Paint,
   width: number,
   isBrief: boolean,
+  isBesideRanking = false,
 ): { tables: Section[]; notes: string[] } {
   const data = chartData(comparison);
   const boundaries = boundaryTable(comparison, data);
@@ -79,6 +81,7 @@ export function variantTables(
     .map((heading, i) => column(heading, 'number', ({ cells }) => cells[i]))
     .filter((side) => !(isBrief && boundaries && side.title === FAILING_VALUES))
     .filter((side) => !(isBrief && data.hasDefaultMetrics && unitOf(side.title) === 'per second'))
+    .filter((side) => !(isBesideRanking && unitOf(side.title) === 'money'))
     .sort((a, b) => urgencyOf(b) - urgencyOf(a));
   const render = (some: typeof sides): Section => {
     const columns = [
@@ -99,7 +102,7 @@ export function variantTables(
       : '';
   });
   if (!isBrief && gap.cells.some(({ text }) => text)) sides.unshift(gap);
-  const parts = [answer];
+  const parts = [isBesideRanking && sides.length > 0 ? [] : answer];
   for (const side of sides) {
     const last = parts[parts.length - 1];
     const lines = render([...last, side]);
@@ -112,7 +115,7 @@ export function variantTables(
   // The table has no column for a metric that is the same everywhere.
   const constants = data.metrics.flatMap((metric, i) => {
     const isWanted = metric.name === COST_METRIC ? metric.means[0]?.mean : metric.asked && !data.hasDefaultMetrics;
-    if (!isWanted || i === data.pictured) return [];
+    if (!isWanted || i === data.pictured || picture.columns.includes(metric.title)) return [];
     const { format } = comparedMetric(comparison, i);
     const [text, other] = new Set(metric.means.map((value) => (value ? format.mean(value) : '')));
     return text && other === undefined ? `${metric.title}: ${text} for every variant.` : [];

@@ -62,7 +62,7 @@ function saferOptions(options: ParameterValues): Record<string, Record<string, s
   return {
     'synchronous replication': isLoose && { acknowledge: 'synchronous' },
     'semi-synchronous replication without a fallback': isLoose && { acknowledge: 'semi-synchronous', timeout: '0s' },
-    'a primary that stops when it is cut off': selfFencing === false && { selfFencing: true },
+    'self-fencing of an isolated primary': selfFencing === false && { selfFencing: true },
     'orderly switchovers': forcedSwitchover === true && { forcedSwitchover: false },
     'reads at one replica only': reads === 'any' && { reads: acknowledge === undefined ? 'tail' : 'primary' },
     'reads that a majority confirms': (readMode === 'stale' || readMode === 'lease') && { readMode: 'read-index' },

@@ -33,7 +33,7 @@ it('names each fault at its time, and their overlap by the rows above it', () =>
   const text = briefOf(
     chain('{name: first, stop: b-1, at: 10s, for: 20s}, {name: second, stop: c-1, at: 25s, for: 20s}'),
   );
-  expect(text).toMatch(/^ {20}━{20} stop “first”\n {35}━{20} stop “second”$/m);
+  expect(text).toMatch(/^ {20}━{20} “first” \(stop\)\n {35}━{20} “second” \(stop\)$/m);
   expect(text).toMatch(/^ {2}both at once /m);
 });
 
@@ -48,7 +48,7 @@ it('leaves out an effect that only repeats its cause', () => {
   const crash = briefOf(store('{crash: leader of db, at: 10s, for: 20s}'));
   expect(crash).toMatch(/^ {2}Cause {2}crash of the leader of db$/m);
   expect(briefOf(store('{name: panic, crash: leader of db, at: 10s, for: 20s}'))).toMatch(
-    /crash “panic” +db +leader crash/,
+    /“panic” \(crash\) +db +leader crash/,
   );
 });
 
@@ -58,7 +58,19 @@ it('times an overload that no fault and no step of the traffic explains', () => 
   const text = briefOf(web(bursts, 'warmup: 25s', ', queue: 5'));
   expect(Number(/Longest incident +(\d+) s\n/.exec(text)?.[1])).toBeGreaterThanOrEqual(17);
   expect(Number(/Longest incident +(\d+) s\n/.exec(text)?.[1])).toBeLessThanOrEqual(21);
-  expect(briefOf(web('{poisson: 45/s}', '', ', queue: 2'))).not.toContain('Longest incident');
+});
+
+it('gives a steady loss the length of the run, also beside a short incident', () => {
+  for (const faults of ['', 'faults: [{crash: web-1, at: 1min, for: 2s}]']) {
+    const text = briefOf(web('{poisson: 60/s}', faults, ', queue: 2'));
+    expect(text).toMatch(/Duration of failures +the whole run/);
+    expect(text).not.toContain('Longest incident');
+  }
+});
+
+it('does not blame a timeout for a missed objective of latency', () => {
+  const text = briefOf(web('{poisson: 5/s}', 'objective: 99% within 50ms'));
+  expect(text).toContain('web responds too slowly');
 });
 
 it('does not call a load even beside servers that get little of it', () => {

@@ -47,8 +47,6 @@ export function sideMetrics({ metrics, variants, expectations }: Comparison): nu
       ...where(({ asked }) => asked),
       ...where(({ name }) => expectations.some(({ requirement }) => requirement?.metric === name)),
       ...unasked.flatMap((checked) => where(({ name }) => name === checked)),
-      // The yearly cost leaves out the machines that a planned change needs for a while.
-      ...where(({ name }) => !hasPrice && /^changes\..*\.machineHours$/.test(name)),
     ]),
   ];
 }
