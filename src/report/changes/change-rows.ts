@@ -105,7 +105,7 @@ export function baselineSentence(ranking: ChangeRanking, { variants }: Pick<Comp
     quantity === 'metric' || isByRequest(ranking)
       ? `${metricWords(metric)} ${value}`
       : `${value} of ${quantityName(ranking)}`;
-  return `Baseline: ${has}${baseline.costPerYear === null ? '' : `, for ${formatDollars(baseline.costPerYear)} a year`}.`;
+  return `Baseline: ${has}${baseline.costPerYear === null ? '' : `, at a yearly cost of ${formatDollars(baseline.costPerYear)}`}.`;
 }
 
 export const methodNote = ({ method }: Pick<Comparison, 'method'>): string =>

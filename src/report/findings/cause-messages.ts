@@ -136,7 +136,8 @@ export function outcomeText(
   { measure, isOneOfMany }: CounterfactualBasis,
   bound: '' | 'at least ' | 'at most ' = '',
 ): string {
-  const { less, none } = wordsOfMeasure(measure);
+  const { noun, isPlural, none = `no ${noun}` } = wordsOfMeasure(measure);
+  const less = `${isPlural ? 'fewer' : 'less'} ${noun}`;
   const inverse = bound && (bound === 'at least ' ? 'at most ' : 'at least ');
   if (collapses)
     return `${inverse}${collapses.changed} of ${collapses.seeds} seeds collapse, instead of ${collapses.unchanged}`;

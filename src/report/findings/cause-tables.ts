@@ -29,7 +29,7 @@ import { settingCells } from './setting-messages.ts';
 const LISTED = { causes: 4, share: 0.005 };
 
 /** A brief table of several causes leaves out the effects if its columns of text would be wider, in characters. */
-const BRIEF_ROW = 55;
+const BRIEF_ROW = 52;
 
 export interface ListedCause extends Pick<CauseFinding, 'name' | 'share' | 'incidents' | 'failure'> {
   readonly amount: string;
@@ -184,7 +184,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
           'How often',
           'Mean downtime',
           amountTitle(findings, result),
-          hasAmounts || widthOf('name') > BRIEF_ROW ? 'Share' : 'Share of harm',
+          hasAmounts || widthOf('name') > BRIEF_ROW ? 'Share' : `Share of ${wordsOfMeasure(causeMeasure ?? '').noun}`,
         ),
         ...titled('text', `Without ${isCombination ? 'one of them' : 'it'}${ofOneSeed}`),
       ],

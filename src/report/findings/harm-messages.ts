@@ -15,27 +15,31 @@ import { digits, roughPercent, roughSeconds } from './rounding.ts';
 export interface MeasureWords {
   /** The heading of the amounts. */
   readonly title: string;
-  /** Completes "20 % …". */
-  readonly less: string;
-  /** A run that has none of it. */
-  readonly none: string;
+  /** Completes "share of …", "20 % less …" and "no …". */
+  readonly noun: string;
+  /** The noun is a plural, so there are "fewer". */
+  readonly isPlural?: boolean;
+  /** A run that has none of it, if that is not "no …". */
+  readonly none?: string;
 }
 
 export function wordsOfMeasure(measure: LossMeasure): MeasureWords {
-  if (measure === 'time') return { title: 'Downtime', less: 'less downtime', none: 'no downtime' };
-  if (measure === 'requests') return { title: 'Failed', less: 'fewer failures', none: 'no failures' };
+  if (measure === 'time') return { title: 'Downtime', noun: 'downtime' };
+  if (measure === 'requests') return { title: 'Failed', noun: 'failures', isPlural: true };
   if (measure === FINAL_FAILURES.time || measure === FINAL_FAILURES.requests)
-    return { title: 'Failed at the end', less: 'fewer failures at the end', none: 'recovers' };
-  if (measure === 'violations') return { title: 'Violations', less: 'fewer violations', none: 'no violation' };
+    return { title: 'Failed at the end', noun: 'final failures', isPlural: true, none: 'recovers' };
+  if (measure === 'violations')
+    return { title: 'Violations', noun: 'violations', isPlural: true, none: 'no violation' };
   const declared = findMetric(measure)?.metric;
-  if (declared?.isLostData) return { title: 'Lost data', less: 'less lost data', none: 'no lost data' };
+  if (declared?.isLostData) return { title: 'Lost data', noun: 'lost data' };
   return declared !== undefined || measure === 'objective.badRequests'
     ? {
         title: 'Late or failed',
-        less: `fewer late or failed ${declared ? 'messages' : 'requests'}`,
+        noun: `late or failed ${declared ? 'messages' : 'requests'}`,
+        isPlural: true,
         none: 'objective met',
       }
-    : { title: 'Excess', less: 'less excess', none: 'expectation met' };
+    : { title: 'Excess', noun: 'excess', none: 'expectation met' };
 }
 
 /** Follows the word "cause" where the answer is about another harm. */
@@ -49,10 +53,10 @@ export const inRuns = (count: number, { runs }: Result): string =>
 export const periodText = (result: Result): string =>
   isYearly(result) ? ' a year' : result.runs.length === 1 ? '' : ' per run';
 
-/** A count for the period. One that is rarer than that is given as `1 in 50 years`. */
+/** A count for the period. One that is rarer than that is given as `1 every 50 years`. */
 export function countPerPeriod(count: number, result: Result): string {
   if (count >= 0.5 || count === 0) return formatCount(Math.round(count)) + periodText(result);
-  return `1 in ${formatWhole(digits(1 / count, 2))} ${isYearly(result) ? 'years' : 'runs'}`;
+  return `1 every ${formatWhole(digits(1 / count, 2))} ${isYearly(result) ? 'years' : 'runs'}`;
 }
 
 function lostData({ metric, service, amount = 0 }: HarmFinding, result: Result): KeyNumber {

@@ -262,7 +262,7 @@ function latencyNumber({ summary: { latency, system } }: Result): MaybeNumber {
   if (!most?.times.count) return undefined;
   const { client, operation, times } = most;
   const subject = [operation !== 'call' && `“${operation}”`, 'requests', clients.length > 1 && `from ${client}`];
-  const words = [(times.unanswered ?? 0) > times.count / 1000 && 'answered', ...subject].filter(Boolean);
+  const words = [(times.unanswered ?? 0) > times.count / 1000 && 'successful', ...subject].filter(Boolean);
   const [median, , p99] = quantileTexts(times);
   return {
     label: 'Latency',

@@ -63,7 +63,7 @@ function undoneNotes(result: Result): ReportBlock[] {
       if (outcome === 'done') return [];
       const where = runs.length === 1 ? '' : ` in ${times} of ${runs.length} runs`;
       const why = outcome === 'not over' && waitsFor !== undefined ? `: ${waitsFor}` : '';
-      const text = `${capitalized(what)} was ${outcome}${outcome === 'not over' ? ' at the end' : ''}${where}${why}.`;
+      const text = `${capitalized(what)} was ${outcome === 'not over' ? 'still in progress at the end' : outcome}${where}${why}.`;
       // The picture of the harm shows when the release that caused it ended.
       const isShown =
         outcome === 'rolled back' && times === runs.length && result.causes?.causes[0]?.mechanism === 'release';
