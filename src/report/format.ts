@@ -163,13 +163,6 @@ export function formatInterval({ mean, ci95, withheld }: AvailabilityEstimate): 
   return `${formatAvailability(low, decimals).replace(' %', '')} to ${formatAvailability(high, decimals)}`;
 }
 
-/** The 95 % interval of an availability in nines. Undefined without an interval. */
-export function formatNinesInterval({ ci95 }: AvailabilityEstimate): string | undefined {
-  if (ci95 === null || ci95[0] >= 1) return undefined;
-  const [low, high] = ci95.map((end) => (end >= 1 ? undefined : Math.max(0, -log10(1 - end)).toFixed(2)));
-  return high === undefined ? `at least ${low}` : `${low} to ${high}`;
-}
-
 /**
  * A difference of two values in their unit, with its sign: `+12.3 ms`, `−0.4 pp`. Shares differ by percentage points.
  */

@@ -77,5 +77,5 @@ export function settingCells(setting: SettingCause, basis: CounterfactualBasis, 
 
 export function idleAutoscalerSentence({ service, metric, peak, target }: IdleAutoscaler): string {
   const { name, format } = METRIC_WORDS[metric];
-  return `The autoscaler of ${service} added no server: ${metric === 'cpu' ? 'CPU' : name} at most ${format(peak)}, target ${format(target)}.`;
+  return `The autoscaler of ${service} added no server: ${metric === 'cpu' ? 'mean CPU' : name} at most ${format(peak)}, target ${format(target)}.`;
 }

@@ -52,7 +52,7 @@ clients:
     expect(values['services.worker.autoscaler']).toBe('{horizontal: {cpu: 70%}}');
     // A busy worker computes for 135 of 500 ms.
     expect(answerWarnings(result, [])).toContain(
-      'The autoscaler of worker added no server: CPU at most 27 %, target 70 %.',
+      'The autoscaler of worker added no server: mean CPU at most 27 %, target 70 %.',
     );
   });
 
