@@ -47,8 +47,12 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
   const bars = boundaries.lines.map((line): PictureBar => {
     const label = lineLabel(comparison, line);
     const length = spanOf(data, boundaries, line);
-    const edge = edgeOf(boundaries, line) ?? -1;
-    const price = comparison.variants[edge]?.means[cost] ? rangeOf(comparison, cost, [edge]) : '';
+    const edge = edgeOf(boundaries, line);
+    // Without a single boundary, the price is that of the values that meet the goal.
+    const priced = line.variants.filter((each) =>
+      edge === undefined ? data.variants[each].goal === 'met' : each === edge,
+    );
+    const price = priced.some((each) => comparison.variants[each].means[cost]) ? rangeOf(comparison, cost, priced) : '';
     const cells = [valuesWith(comparison, line, 'undecided'), valuesWith(comparison, line, 'missed'), price];
     const [boundary = null, low = null, high = null] = length ?? [];
     return {

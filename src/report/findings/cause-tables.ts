@@ -74,8 +74,7 @@ function nameAmong(cause: CauseFinding, all: readonly CauseFinding[], { overview
     return `${labelOf(first)}, combined with ${listOf(others.map(labelOf), 'and')}`;
   if (form === 'either' && sources.every(({ length }) => length === 1))
     return `${listOf(sources.flat().map(labelOf), 'and')} (each would cause it alone)`;
-  const isAlsoPartner = all.some((other) => other.form === 'together' && other.sources?.[0].includes(name));
-  return labelOf(name) + (isAlsoPartner ? ', by itself' : '');
+  return labelOf(name);
 }
 
 /** The run without the cause confirms its share, so a brief table need not show both. */

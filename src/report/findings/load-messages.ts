@@ -38,10 +38,13 @@ const withResource = (resource: LoadResource, use: number): string =>
 
 /** Why the server stands out, as far as that was counted. */
 export function reasonOf(
-  { server, ready, leaders, hotShard, requestRatio }: UnevenPeriod,
+  { server, ready, hot, use, othersUse, leaders, hotShard, requestRatio }: UnevenPeriod,
   { resource }: LoadFinding,
 ): string | undefined {
-  const isCrowded = leaders !== undefined && leaders.onServer >= (MORE_THAN_SHARE * leaders.all) / ready;
+  const useRatio = (use * ready) / (hot * use + (ready - hot) * othersUse);
+  // Its leaders must account for at least half of its excess.
+  const isCrowded =
+    leaders !== undefined && (leaders.onServer * ready) / leaders.all >= Math.max(MORE_THAN_SHARE, (1 + useRatio) / 2);
   const reasons = [
     isCrowded && `${server} leads ${Math.round(leaders.onServer)} of ${Math.round(leaders.all)} shards`,
     hotShard && `the shard ${hotShard.name} gets ${wholePercent(hotShard.share)} of the requests`,
@@ -51,6 +54,11 @@ export function reasonOf(
   return requestRatio >= MORE_THAN_SHARE
     ? `${server} gets ${requestRatio.toFixed(1)} times the mean number of requests`
     : `${server} gets no more requests than the others`;
+}
+
+function hotRangeText({ service }: LoadFinding, { summary }: Result): string | undefined {
+  const range = askFamilies(summary, service, (family, measured) => family.hottestRange?.(measured)) ?? 0;
+  return range >= HOT_RANGE_SHARE ? `its busiest range gets ${wholePercent(range)} of the requests` : undefined;
 }
 
 /** A light load is said to be even if it is, but it is never called uneven. */
@@ -145,14 +153,13 @@ function loadNumber(finding: LoadFinding, result: Result): KeyNumber {
 
 /** For the full report: the row of a service, with its times and reasons. */
 export function loadClause(finding: LoadFinding, result: Result): string {
-  const { service, uneven, overloaded, seed, windowSeconds } = finding;
-  const range = askFamilies(result.summary, service, (family, measured) => family.hottestRange?.(measured)) ?? 0;
+  const { uneven, overloaded, seed, windowSeconds } = finding;
   return [
     valueWithNote(loadNumber(finding, result)),
     uneven && !uneven.isThroughout && spanText(uneven),
     (uneven?.peakWaiting ?? 0) > 1 && `up to ${waitingText(uneven?.peakWaiting ?? 0)}`,
     uneven && reasonOf(uneven, finding),
-    uneven && range >= HOT_RANGE_SHARE && `its busiest range gets ${wholePercent(range)} of the requests`,
+    uneven && hotRangeText(finding, result),
     !uneven &&
       isSaturated(finding, result) &&
       `${withResource(finding.resource, finding.leaderUse ?? finding.meanUse)} on average`,
@@ -203,7 +210,12 @@ export function loadNumbers(load: readonly LoadFinding[], result: Result): KeyNu
       ([label, share]) =>
         share === undefined ? [] : { label, value: `${wholePercent(share)} of the load on ${finding.service}` },
     );
-    const reason = !result.causes && finding.uneven && reasonOf(finding.uneven, finding);
-    return [loadNumber(finding, result), ...(reason ? [{ label: 'Traffic', value: reason }] : []), ...repeated];
+    const reason =
+      !result.causes && finding.uneven && (hotRangeText(finding, result) ?? reasonOf(finding.uneven, finding));
+    return [
+      loadNumber(finding, result),
+      ...(reason ? [{ label: `Traffic to ${finding.service}`, value: reason }] : []),
+      ...repeated,
+    ];
   });
 }

@@ -57,9 +57,11 @@ function namedLanes(all: Disturbances): [string, Disturbances][] {
 /** The label stands after the bars or, without room for that, below them. */
 function withLabel(bars: string, label: string, width: number): string[] {
   const indent = bars.length - bars.trimStart().length;
-  const needed = stringWidth(label) + 1;
-  if (bars.length + needed <= width) return [`${bars} ${label}`];
-  return [bars, indent + needed < width ? `${' '.repeat(indent)}└ ${label}` : `${label} ┘`.padStart(bars.length)];
+  if (bars.length + stringWidth(label) < width) return [`${bars} ${label}`];
+  const [right, left] = [width - indent - 2, bars.length - 2];
+  return right >= Math.min(left, stringWidth(label))
+    ? [bars, `${' '.repeat(indent)}└ ${plain(label, right)}`]
+    : [bars, `${plain(label, left)} ┘`.padStart(bars.length)];
 }
 
 /** The worst of the harm in each part of the run, above the times at which faults and changes were active. */
@@ -88,7 +90,7 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
     const line = (' '.repeat(GUTTER) + bars.join('')).trimEnd();
     // Bars that touch would read as one long fault.
     const times = spans.length > columns / 2 ? `, ${formatCount(spans.length)} times` : '';
-    return line === '' ? [] : withLabel(line, plain(name, columns) + times, width - 2);
+    return line === '' ? [] : withLabel(line, plain(name, width) + times, width - 2);
   });
   const end = formatSeconds(endSeconds);
   // The share of a bin understates a harm that does not fill it.

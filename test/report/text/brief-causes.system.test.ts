@@ -91,3 +91,34 @@ services:
 clients: {users: {target: web, arrivals: {constant: 40/s}, retry: none}}`);
   expect(text).toMatch(/Load on web +web-\d gets [78]\d % of the requests/);
 });
+
+it('does not take a small, steady backlog for an incident', () => {
+  const backlogOf = (level: number) => {
+    const values = Array.from({ length: 180 }, (_, second) => level + (second % 5));
+    return largestBacklog({
+      services: [{ series: { isBacklog: true, values } }],
+      startSeconds: 0,
+      endSeconds: 180,
+    } as never);
+  };
+  expect(backlogOf(6)).toBeUndefined();
+  expect(backlogOf(1000)?.peak).toBe(1004);
+});
+
+it('explains a hot server by its hot range, and not by a few more leaders', () => {
+  const text = briefOf(`duration: 1min
+services: {db: {kind: sharded-store, instances: 6, ranges: 24, partitioning: hash}}
+clients: {users: {target: db, arrivals: {poisson: 100/s}, keys: {hot-set: {count: 100000, hot: 1, share: 50%}}}}`);
+  // Half of the requests, and a 24th of the others.
+  expect(text).toMatch(/its busiest range gets 5[0-4] % of the requests/);
+  expect(text).not.toContain('leads');
+});
+
+it('points a long label at its bar, and calls a disk that only stalls no slower', () => {
+  const text = briefOf(
+    store('{slow-disk: leader of db and a follower of db, factor: 1, stall: 2s, at: 15s, for: 35s}'),
+  );
+  expect(text).not.toContain('1×');
+  const [bar, label] = text.slice(text.lastIndexOf('\n', text.indexOf('━')) + 1).split('\n');
+  expect(label.indexOf('└')).toBe(bar.indexOf('━'));
+});

@@ -33,7 +33,7 @@ describe('a comparison as text', () => {
     );
     const context = { ...CONTEXT, axes: [{ path: 'clients.web.retry', values }] };
     const text = renderComparison(assembleComparison(runsOf(P99.slice(0, 2)), context), STYLE);
-    expect(text).toMatch(/ {2}attempts = 3, budget = 20 %, backoff = +13.4 ms.*\n +2 s, jitter = false\n/);
+    expect(text).toMatch(/ {2}attempts = 3, budget = 20 %, +13.4 ms.*\n +backoff = 2 s, jitter = false\n/);
   });
 
   it('has the answer of the page, and the rows of its table in the order of their means', () => {

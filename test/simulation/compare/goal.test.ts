@@ -41,6 +41,14 @@ describe('a sweep with a goal', () => {
     expect(tableText(comparison)).toMatch(/^b \| 2 or more/m);
   });
 
+  it('prices a value that meets the goal between two that fail', () => {
+    const rows = [9, 9, 1, 1, 9, 1, 9, 9].map((mean, i) =>
+      beside(around(mean), { 'cost.perYear': 100 * ((i % 4) + 1) }),
+    );
+    const comparison = compare(rows, { axes: [BALANCER, SERVERS], metrics: [], expect: [GOAL] });
+    expect(tableText(comparison)).toMatch(/^b \| 2 \| \$200/m);
+  });
+
   it('draws the servers against the load, and the goal as a line', () => {
     const loads = [1, 3, 5];
     const means = loads.flatMap((load) => SERVERS.values.map((servers) => load / Number(servers)));

@@ -48,6 +48,8 @@ export const slowDisk: FaultKind = {
     ),
   describe([nodes], parameters) {
     const stall = read.number(parameters, 'stall');
-    return `${read.number(parameters, 'factor')}× slower disk${stall > 0 ? ` with stalls of ${formatDuration(stall)}` : ''} on ${nodes}`;
+    const factor = read.number(parameters, 'factor');
+    if (factor === 1 && stall > 0) return `disk stalls of ${formatDuration(stall)} on ${nodes}`;
+    return `${factor}× slower disk${stall > 0 ? ` with stalls of ${formatDuration(stall)}` : ''} on ${nodes}`;
   },
 };
