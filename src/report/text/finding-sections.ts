@@ -47,11 +47,11 @@ function courseOf({ harms, availability }: RunFindings, overview: Overview): Cou
 
 type Disturbances = Overview['disturbances'];
 
-/** A few disturbances have their own names, and more those of their categories. */
+/** A few disturbances have their own lanes, and more those of their categories. */
 function namedLanes(all: Disturbances): [string, Disturbances][] {
-  const byName = groupBy(all, disturbanceLabel);
-  const lanes = byName.size <= LANES_MAX ? byName : groupBy(all, (each) => each.category ?? disturbanceLabel(each));
-  return lanes.size <= LANES_MAX ? [...lanes] : [['faults and changes', all]];
+  const lanes = groupBy(all, (each) => (all.length > LANES_MAX && each.category) || disturbanceLabel(each));
+  if (lanes.size > LANES_MAX) return [['faults and changes', all]];
+  return [...lanes].map(([label, spans]) => [spans.length === 1 ? disturbanceLabel(spans[0]) : label, spans]);
 }
 
 /** The label stands after the bars or, without room for that, below them. */
