@@ -51,6 +51,22 @@ export function costPerHourSaved({ quantity }: ChangeRanking, change: RankedChan
   return cost === null || cost.mean < 0.5 ? null : cost.mean / (gain.mean / 3600);
 }
 
+const TIME_UNITS = [
+  ['d', 86_400],
+  ['h', 3600],
+  ['min', 60],
+  ['s', 1],
+  ['ms', 1e-3],
+] as const;
+
+/** Formats all gains in the unit that suits the largest, with at most two decimals. */
+function commonFormat(ranking: ChangeRanking): (gain: number) => string {
+  if (ranking.unit !== 'seconds') return (gain) => formatGain(ranking, gain);
+  const largest = Math.max(...ranking.ranked.map(({ gain }) => Math.abs(gain?.mean ?? 0))) || 2;
+  const [name, size] = TIME_UNITS.find(([, each]) => largest >= 2 * each) ?? ['µs', 1e-6];
+  return (gain) => `${Number(Number((gain / size).toPrecision(3)).toFixed(2))} ${name}`.replace('-', '−');
+}
+
 const availabilityText = (value: Interval | null): string => (value === null ? '—' : formatAvailability(value.mean));
 
 const isByRequest = ({ quantity, metric }: ChangeRanking): boolean =>
@@ -67,6 +83,7 @@ export function changeTable(
   { variants }: Pick<Comparison, 'variants'>,
   isBrief = false,
 ): string[][] {
+  const format = commonFormat(ranking);
   const hasAvailability = ranking.quantity !== 'metric';
   const changes = goalFirst(ranking.ranked, ranking);
   const prices = changes.map((change) => costPerHourSaved(ranking, change));
@@ -88,8 +105,8 @@ export function changeTable(
     ...changes.map((change, i) => [
       change.name,
       formatCostAdded(change),
-      ...(hasGains ? [change.gain === null ? '—' : formatGain(ranking, change.gain.mean)] : []),
-      ...(isBrief ? [] : [formatGainInterval(ranking, change.gain)]),
+      ...(hasGains ? [change.gain === null ? '—' : format(change.gain.mean)] : []),
+      ...(isBrief ? [] : [change.gain?.ci95?.map(format).join(' to ') ?? '']),
       verdictOf(change),
       ...(hasAvailability ? [availabilityText(variants[change.variant].means[0])] : []),
       ...(hasPrices ? [prices[i] === null ? '' : formatDollars(prices[i])] : []),

@@ -109,7 +109,12 @@ describe('the folded part of a report', () => {
       const lost = formatRate(findingsOf(result).availability!.lostRequests);
       const text = renderSummary(result, { color: false, width: 80 });
       expect(text).toMatch(new RegExp(`failed: ${lost} of [\\d,]+ per run`));
-      expect(text).toContain(`Failed requests are not in these latencies: ${lost} by`);
+      const rows = /Where it failed\n.*\n((?: {2}\w+: .*\n(?: {4}.*\n)*)+)/.exec(text)?.[1] ?? '';
+      const amounts = [...rows.matchAll(/ ([\d,]+)$/gm)].map(([, amount]) => Number(amount.replace(',', '')));
+      // Each row is rounded.
+      expect(Math.abs(amounts.reduce((a, b) => a + b) - Number(lost.replace(',', '')))).toBeLessThanOrEqual(
+        amounts.length / 2,
+      );
     }
   });
 

@@ -266,7 +266,7 @@ it('ranks changes with their availability, in one unit, and gives a fixed cost n
   expect(changeTable(comparison.changes!, comparison).map((row) => `${row[2]}, ${row[5]}`)).toEqual([
     'downtime saved, availability',
     '7.88 h, 99.990 %',
-    '0.0876 h, 99.901 %',
+    '0.09 h, 99.901 %',
   ]);
 });
 

@@ -113,6 +113,6 @@ expect: [violations == 0]`);
   it('says that reads timed out', () => {
     expect(
       renderSummary(run(STORE, 'faults: [{pause: nodes of s, at: 5s, for: 3s}]'), { color: false, width: 80 }),
-    ).toContain('What the clients saw: timed out.');
+    ).toMatch(/What the clients saw: timed out \(\d+ %\)/);
   });
 });

@@ -13,8 +13,8 @@ describe('the forms of causes', () => {
     expect(named).toEqual(['traffic × 8']);
     expect(others).toEqual(['old fan: no effect']);
     expect(causeTables(findings, result, false)[0].rows).toEqual([
-      ['traffic × 8', 'web: overload', expect.stringMatching(/^from 4\d s/), 'no failures'],
-      ['old fan', 'no clear effect', '', expect.stringMatching(/^\d+ % fail$/)],
+      ['traffic × 8', 'web', 'overload', expect.stringMatching(/^from 4\d s/), 'no failures'],
+      ['old fan', '', 'no clear effect', '', expect.stringMatching(/^\d+ % fail$/)],
     ]);
     expect(result.overview?.disturbances).toContainEqual({
       name: 'traffic × 8',

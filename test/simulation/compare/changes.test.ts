@@ -58,7 +58,7 @@ describe('the ranking of changes', () => {
     expect(tableText(compared(variants), { isBrief: false })).toContain(
       'replica | +$600 | 6 h | 4.7 h to 7.3 h | better',
     );
-    expect(tableText(compared(variants), { isBrief: false })).toContain('free | $0 | 60 min |');
+    expect(tableText(compared(variants), { isBrief: false })).toContain('free | $0 | 1 h |');
   });
 
   it('ranks by the first metric that was asked for', () => {

@@ -118,7 +118,7 @@ export const batchReport: KindReport = {
         const hasBacklog = Object.values(batch.response).some(({ censored }) => censored?.includes('p90'));
         return (
           text !== '' && {
-            text: hasBacklog ? `Jobs piled up: ${text}.` : text,
+            text: hasBacklog ? `The jobs piled up: ${text}.` : text,
             tone: hasBacklog ? 'warning' : undefined,
             subject: batches.length > 1 ? batch.name : undefined,
           }
