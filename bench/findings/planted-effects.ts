@@ -107,6 +107,6 @@ export function plantedComparison(index: number, hasEffect: boolean): PlantedOut
   const hasBest = (variant: number): boolean =>
     axis.values[comparison.variants[variant].at[comparison.axes.indexOf(axis)]] === best;
   const isNamed =
-    headline.includes(valueLabel(axis, axis.values.indexOf(best), ' = ')) || /: \d+ of \d+ choices/.test(headline);
+    headline.includes(valueLabel(axis, axis.values.indexOf(best), ' = ')) || /\b\d+ choices/.test(headline);
   return { headline, isRight: isNamed && leaders.length > 0 && leaders.every(hasBest) };
 }

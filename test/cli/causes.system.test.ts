@@ -19,8 +19,10 @@ describe('the causes of fivenines run', () => {
   const read = (name: string): string => readFileSync(join(cwd, 'reports/swap', name), 'utf8');
 
   it('are the same in the terminal, on the page and in result.json, on any threads and after --resume', () => {
-    expect(run('--jobs', '1', '--page').stdout).toMatch(/disk <swap>, combined with kernel panic +db +loss of quorum/);
-    expect(read('index.html')).toContain('disk &lt;swap&gt;, combined with kernel panic');
+    expect(run('--jobs', '1', '--page').stdout).toMatch(
+      /“disk <swap>” \(stop\), combined with “kernel panic” \(crash\)\n.* db\n.* loss of quorum/,
+    );
+    expect(read('index.html')).toContain('“disk &lt;swap&gt;” (stop), combined with “kernel panic” (crash)');
     const { causes, findings } = JSON.parse(read('result.json'));
     expect(findings.causes[0]).toMatchObject({ form: 'together', sources: [['disk <swap>', 'kernel panic']] });
     const journal = read('causes.jsonl');
@@ -31,7 +33,7 @@ describe('the causes of fivenines run', () => {
 
   it('are not claimed without experiments', () => {
     const { stdout } = run('--cause-budget', '0', '--no-report');
-    expect(stdout).toMatch(/during disk <swap> and kernel panic .* not tested/);
+    expect(stdout).toMatch(/during disk <swap> and kernel panic\n.* not tested/s);
     expect(run('--cause-budget', 'much').status).toBe(2);
   });
 });

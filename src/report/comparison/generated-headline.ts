@@ -173,7 +173,7 @@ function verdictOf(comparison: Comparison, metric: number, leaders: readonly num
     const few = leaders.length < widest.order.length && eitherChoice(comparison, leaders);
     return few
       ? say(few + everywhere + (lossless || ' (a tie)'))
-      : `${capitalized(names)} share the ${best}${everywhere}${lossless}.`;
+      : `${capitalized(names)} ${lossless ? 'share' : 'tie for'} the ${best}${everywhere}${lossless}.`;
   }
   if (!all.includes('undecided')) return say(`${names}, among those measured`);
   const wins = own.filter((verdict) => verdict === 'best').length;

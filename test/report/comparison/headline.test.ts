@@ -40,7 +40,7 @@ describe('the answer with one choice', () => {
 
   it('finds no difference where there is none, and states that of a later metric as a fact', () => {
     const rows = [beside(quick, { 'cost.perYear': 1000 }), beside(quickToo, { 'cost.perYear': 2000 })];
-    expect(answer(rows, { axes: [BALANCER] })).toBe('All choices share the lowest 99th-percentile latency.');
+    expect(answer(rows, { axes: [BALANCER] })).toBe('All choices tie for the lowest 99th-percentile latency.');
     expect(answer(rows, { axes: [BALANCER], metrics: [P99, 'cost.perYear'] })).toBe(
       '99th-percentile latency: a tie, less than 10 % apart (100 ms to 101 ms). Lowest cost per year: Balancer = a.',
     );
@@ -137,7 +137,7 @@ describe('the answer with several axes', () => {
     expect(answer([around(0.6), slow, around(0.3), quick], { axes })).toBe(`${LOWEST}: Balancer = b, LIFO.`);
     expect(answer([slow, quick, slow, quickToo], { axes })).toBe(`${LOWEST}: LIFO.`);
     expect(answer([slow, quick, quick, quickToo], { axes })).toBe(
-      '3 choices share the lowest 99th-percentile latency.',
+      '3 choices tie for the lowest 99th-percentile latency.',
     );
   });
 

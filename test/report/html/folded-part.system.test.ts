@@ -109,7 +109,7 @@ describe('the folded part of a report', () => {
       const lost = formatRate(findingsOf(result).availability!.lostRequests);
       const text = renderSummary(result, { color: false, width: 80 });
       expect(text).toMatch(new RegExp(`failed: ${lost} of [\\d,]+ per run`));
-      const rows = /Where it failed\n.*\n((?: {2}\w+: .*\n(?: {4}.*\n)*)+)/.exec(text)?.[1] ?? '';
+      const rows = text.slice(text.indexOf('Where it failed'), text.indexOf('What the clients saw'));
       const amounts = [...rows.matchAll(/ ([\d,]+)$/gm)].map(([, amount]) => Number(amount.replace(',', '')));
       // Each row is rounded.
       expect(Math.abs(amounts.reduce((a, b) => a + b) - Number(lost.replace(',', '')))).toBeLessThanOrEqual(
