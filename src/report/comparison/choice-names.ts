@@ -36,11 +36,6 @@ export function eitherChoice(comparison: Comparison, some: readonly number[]): s
   if (other !== undefined || some.length > ALTERNATIVES_MAX) return undefined;
   const axis = comparison.axes[only];
   const values = some.map((variant) => comparison.variants[variant].at[only]).sort((a, b) => a - b);
-  return plain(
-    `${axisTitle(axis)} = ${listOf(
-      values.map((value) => valueText(axis, value)),
-      'or',
-    )}`,
-    TEXT_MAX,
-  );
+  const texts = values.map((value) => valueText(axis, value));
+  return plain(`${axisTitle(axis)} = ${listOf(texts, 'or')}`, TEXT_MAX);
 }

@@ -134,6 +134,6 @@ function caveatOf(comparison: Comparison): string {
     ),
     answersByRank(comparison) ? unrankedText(comparison) : lossWithinGoal(comparison),
     overrated.length > 0 &&
-      `Overrated, because the runs missed rare outages: ${variantNames(comparison, overrated)}${corrected ? ` (really about ${formatAvailability(corrected.mean)})` : ''}.`,
+      `${corrected ? 'Overrated' : 'May be overrated'}, because the runs missed rare outages: ${variantNames(comparison, overrated)}${corrected ? ` (really about ${formatAvailability(corrected.mean)})` : ''}.`,
   );
 }

@@ -73,6 +73,19 @@ describe('a comparison as text', () => {
     expect(text).toContain('Failovers: 2 for every variant.');
   });
 
+  it('names the variant whose runs missed rare outages, and is sure only with a corrected value', () => {
+    const rows = [0.999, 0.99, 0.9].map((mean) => beside(around(0.1), { 'availability.time': mean }));
+    const comparison = compare(rows, { metrics: ['availability.time'] });
+    const textWith = (missed: object) => {
+      const [first, ...others] = comparison.variants;
+      const means = first.means.with(0, { ...first.means[0]!, unvisitedStates: [], ...missed });
+      const changed = { ...comparison, variants: [{ ...first, means }, ...others] };
+      return renderComparison(changed, { color: false, width: 200, isBrief: true });
+    };
+    expect(textWith({})).toContain('May be overrated, because the runs missed rare outages: Random.');
+    expect(textWith({ corrected: { mean: 0.995 } })).toMatch(/Overrated, .*: Random \(really about 99.50? %\)/);
+  });
+
   it('says that a count with a fraction is a mean', () => {
     const textOf = (counts: number[][]) =>
       renderComparison(
