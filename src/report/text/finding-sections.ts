@@ -58,7 +58,8 @@ function namedLanes(all: Disturbances): [string, Disturbances][] {
 function withLabel(bars: string, label: string, width: number): string[] {
   const indent = bars.length - bars.trimStart().length;
   if (bars.length + stringWidth(label) < width) return [`${bars} ${label}`];
-  const [right, left] = [width - indent - 2, bars.length - 2];
+  const right = width - indent - 2;
+  const left = bars.length - 2;
   return right >= Math.min(left, stringWidth(label))
     ? [bars, `${' '.repeat(indent)}└ ${plain(label, right)}`]
     : [bars, `${plain(label, left)} ┘`.padStart(bars.length)];
