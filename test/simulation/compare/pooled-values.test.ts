@@ -9,6 +9,7 @@ import { packTimes } from '../../../src/simulation/compare/pooling/packed-times.
 import { judgeTrial } from '../../../src/simulation/compare/remedies/judge-trial.ts';
 import { repeated, timesOf } from '../../engine/measure/combine/invented-times.ts';
 import { BALANCER, CONTEXT, compare, P99 } from '../../report/comparison/invented-runs.ts';
+import { compiled } from '../../scenario/describe-system.ts';
 
 const runsOf = (latencies: number[][], variant = 0) =>
   latencies.map(timesOf).map((times, seed) => ({
@@ -73,6 +74,20 @@ describe('a tail that one run holds', () => {
   ])('has a limit of %d s %s', (limit, verdict) => {
     expect(compareTimes([uneven, uneven], below(limit)).goal?.variants[0]?.verdict).toBe(verdict);
   });
+});
+
+it.each([
+  // The server is slow for 2.5 % of an average run, which would fill the p99 of both sides.
+  ['[{slow-cpu: app-1, factor: 100, mtbf: {exponential: 20min}, repair: 1h}]', 'unconfirmed'],
+  ['[]', 'remedy'],
+])('takes a tenth of the p99 in runs that missed the faults %s for: %s', (faults, verdict) => {
+  const scenario = compiled(`duration: 1min
+services: {app: {kind: pool, instances: 1, serviceTime: 10ms}}
+clients: {web: {target: app, arrivals: {poisson: 8/s}}}
+faults: ${faults}`);
+  const slow = runsOf(repeated(5, repeated(500, 0.1)));
+  const fast = runsOf(repeated(5, repeated(500, 0.01)));
+  expect(judgeTrial(P99, slow, fast, false, { baseline: scenario, changed: scenario })?.verdict).toBe(verdict);
 });
 
 it('ranks by the share of all requests', () => {

@@ -70,7 +70,8 @@ function percentileDifference(a: SeedValues, b: SeedValues, bySeed: RawDifferenc
   const test = isUnanimous && bySeed.p <= (ofShares?.p ?? 1) ? bySeed : ofShares;
   const [lower, higher] = gap < 0 ? [a, b] : [b, a];
   const isTailOpen = mayExceed(lower, combinedOf(higher), higher.values);
-  const [first, second] = [a, b].map(linearized);
+  const first = linearized(a);
+  const second = linearized(b);
   const ci95 = (first && second && pairedDifference(first, second)?.difference.ci95) ?? null;
   const spread = test && Math.abs((gap * test.standardDeviation) / test.difference.mean);
   return {

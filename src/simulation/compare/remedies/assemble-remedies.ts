@@ -67,7 +67,8 @@ export function assembleRemedies(
   const judged = outcome.trials.flatMap((trial) => {
     const goal = unchangedGoal ? judgeBeside(parts, { ...baseline, goal: unchangedGoal }, trial) : null;
     const reachesGoal = goal?.verdict === 'met' && unchangedGoal?.verdict !== 'met';
-    const verdict = judgeTrial(metric, baseline.runs, trial.runs, reachesGoal);
+    const scenarios = { baseline: subject.scenario, changed: trial.candidate.scenario };
+    const verdict = judgeTrial(metric, baseline.runs, trial.runs, reachesGoal, scenarios);
     return verdict === undefined ? [] : { ...trial, verdict, goal };
   });
   const changes = judged.map(({ candidate: { name, settings } }) => ({ name, settings }));

@@ -7,11 +7,15 @@
 import { studentTQuantile } from '../../../core/maths/student-t-quantile.ts';
 import { studentTTails } from '../../../core/maths/student-t-tails.ts';
 import { createRunningMoments } from '../../../core/statistics/running-moments.ts';
+import { isTimeOfRequests } from '../../../engine/measure/combine/combining-rules.ts';
 import { metricInfo } from '../../../engine/measure/metric-info.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { type Harm, harmsInOrder } from '../../harms-in-order.ts';
 import type { ComparedRun } from '../assemble-comparison.ts';
+import { rareFaultsIn } from '../availability-intervals.ts';
 import type { Interval, JudgedTrial } from '../comparison.ts';
 import { onCommonSeeds, pooledDifference } from '../pooling/pooled-difference.ts';
+import type { SeedValues } from '../pooling/seed-values.ts';
 import { valueOfRun, variantValues } from '../pooling/variant-values.ts';
 import { LEVEL } from '../rank.ts';
 
@@ -43,6 +47,15 @@ export function meansOf(runs: readonly TrialRun[]): Map<string, number> {
 
 type MeasuredGain = Omit<JudgedTrial, 'verdict' | 'harms' | 'disables'>;
 
+/** They tell which random faults the runs of each side have missed. */
+interface TrialScenarios {
+  readonly baseline: Scenario;
+  readonly changed: Scenario;
+}
+
+const valuesOfSide = (metric: string, runs: readonly (TrialRun | undefined)[], scenario?: Scenario): SeedValues =>
+  variantValues(runs, isTimeOfRequests(metric) ? rareFaultsIn(scenario, runs) : [])(metric);
+
 /**
  * With too few pairs, the variation of the unchanged scenario between seeds stands for that of both sides: a change without any effect
  * would vary as much. Undefined if no seed has the metric on both sides.
@@ -51,9 +64,13 @@ export function measureGain(
   metric: string,
   baseline: readonly TrialRun[],
   changed: readonly TrialRun[],
+  scenarios?: TrialScenarios,
 ): MeasuredGain | undefined {
   const paired = changed.map((run) => baseline.find(({ seed }) => seed === run.seed));
-  const [before, after] = onCommonSeeds(variantValues(paired)(metric), variantValues(changed)(metric));
+  const [before, after] = onCommonSeeds(
+    valuesOfSide(metric, paired, scenarios?.baseline),
+    valuesOfSide(metric, changed, scenarios?.changed),
+  );
   const raw =
     metricInfo(metric).better === 'higher' ? pooledDifference(after, before) : pooledDifference(before, after);
   if (raw === undefined || before.mean === null || after.mean === null) return undefined;
@@ -64,6 +81,7 @@ export function measureGain(
   const { mean, runs } = raw.difference;
   if (before.values.every((value, seed) => value === after.values[seed]))
     return result({ mean, runs, ci95: [0, 0] }, 1);
+  if (raw.isTailOpen) return result(raw.difference, 1);
   if (runs >= PAIRS_MIN) return result(raw.difference, raw.standardDeviation === 0 ? Number(mean === 0) : raw.p);
   if (usual.count < PAIRS_MIN) return result({ mean, runs, ci95: null }, 1);
   const spread = Math.max(Math.SQRT2 * usual.standardDeviation, raw.standardDeviation || 0, (GAIN_MIN / 4) * loss);
@@ -105,8 +123,9 @@ export function judgeTrial(
   baseline: readonly TrialRun[],
   changed: readonly TrialRun[],
   meetsGoal = false,
+  scenarios?: TrialScenarios,
 ): JudgedTrial | undefined {
-  const measured = measureGain(metric, baseline, changed);
+  const measured = measureGain(metric, baseline, changed, scenarios);
   if (measured === undefined) return undefined;
   if (isHarm(measured)) return { ...measured, verdict: 'harm' };
   const known = harmsInOrder({ metrics: meansOf(baseline) });

@@ -221,10 +221,11 @@ export class RunSearch {
   /** The listed variants that may gain, the largest gain first. */
   private gaining(): (JudgedTrial & { readonly variant: number })[] {
     return this.candidates
-      .flatMap((_, i) => {
+      .flatMap(({ scenario }, i) => {
+        const scenarios = { baseline: this.subject.scenario, changed: scenario };
         const trial = this.unlisted.has(i + 1)
           ? undefined
-          : judgeTrial(this.metric, this.runsOf(0), this.runsOf(i + 1));
+          : judgeTrial(this.metric, this.runsOf(0), this.runsOf(i + 1), false, scenarios);
         return trial && mayGain(trial) ? { ...trial, variant: i + 1 } : [];
       })
       .sort((a, b) => b.gain.mean / b.loss - a.gain.mean / a.loss);

@@ -115,7 +115,8 @@ export class GoalSearch {
     const isLacking = (_: unknown, i: number): boolean => unchanged.parts[i].verdict !== 'met';
     const judge = (trial: CandidateTrial): Judgement => {
       const goal = judgeBeside(this.goal, { ...baseline, goal: unchanged }, trial);
-      const verdict = judgeTrial(metric, baseline.runs, trial.runs, goal.verdict === 'met')?.verdict;
+      const scenarios = { baseline: this.subject.scenario, changed: trial.candidate.scenario };
+      const verdict = judgeTrial(metric, baseline.runs, trial.runs, goal.verdict === 'met', scenarios)?.verdict;
       return {
         parts: trial.candidate.combination.parts,
         goal,
