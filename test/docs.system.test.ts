@@ -1,4 +1,5 @@
 /** What the README and the pages under docs/ say is what happens: every command and every snippet is run. */
+
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -10,6 +11,7 @@ import { COMMAND_AND_OUTPUT, withOutputs } from '../docs/write-docs.mjs';
 import { HISTORY_BYTES_MAX } from '../src/host/files/read-history.ts';
 import { NODES_MAX } from '../src/scenario/compile/compile-topology.ts';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
+import { breadth } from './full.ts';
 
 const pagesIn = (folder: string): string[] =>
   readdirSync(join(PROJECT, folder))
@@ -73,6 +75,8 @@ const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] 
   const words = [...quotedOrPlain].map(([, quoted, plain]) => quoted ?? plain);
   if (words[0] === 'run' && !hasPage && !/--(charts|shard)/.test(command)) words.push('--no-report');
   if (words[0] === 'run') words.push('--no-auto-rare-events');
+  if (words[0] === 'run' && !hasPage && !command.includes('--cause-budget'))
+    words.push(...breadth({ ci: ['--cause-budget', '0'], full: [] }));
   if (words[0] === 'hunt') words.push(...WITHOUT_SHRINKING);
   if (command.includes('nine-nines')) words.push('--rare-events', '5', '--set', 'expect=[]');
   else if (isShipped && /^(run|compare) /.test(command) && !command.includes('--plugin')) {

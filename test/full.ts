@@ -7,3 +7,8 @@ export const breadth = <T>({ ci, full }: { readonly ci: T; readonly full: T }): 
 
 /** The cases of a sweep, of which CI takes the first and then every `step`th. */
 export const sampled = <T>(cases: readonly T[], step: number): T[] => cases.filter((_, i) => IS_FULL || i % step === 0);
+
+/** The cases of a sweep, of which CI leaves out those whose title, the first cell, matches. */
+export function withoutSlow<const T extends readonly unknown[]>(cases: readonly T[], slow: RegExp): T[] {
+  return cases.filter(([title]) => IS_FULL || !slow.test(String(title)));
+}

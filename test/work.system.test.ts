@@ -23,8 +23,9 @@ const FORWARDED = { fastForward: 'always' } as const;
 
 type Task = [title: string, recorded: number, count: () => number];
 
-/** These use the same shortcuts as the shop, and take longer than all other tasks together. */
+/** These use the same shortcuts as the pool and the shop, and take longer than all other tasks together. */
 const LARGE: Task[] = [
+  ['six hours of four tiers, fast-forwarded', 1_540_000, () => ofRun(benchmark('shop-year', '6h'), FORWARDED)],
   ['an hour of ten services, fast-forwarded', 7_240_000, () => ofRun(benchmark('ten-services', '1h'), FORWARDED)],
   ['the first samples of ten services', 3_300_000, () => ofEstimate(pilot(benchmark('ten-services', '1y')))],
 ];
@@ -33,7 +34,6 @@ it.each<Task>([
   ['a year of a Raft store, skipping idle time', 295_000, () => ofRun(benchmark('store-year'))],
   ['a year of many nodes, skipping idle time', 220_000, () => ofRun(benchmark('node-years'))],
   ['two months of a pool, fast-forwarded', 1_530_000, () => ofRun(benchmark('pool-year', '60d'))],
-  ['six hours of four tiers, fast-forwarded', 1_540_000, () => ofRun(benchmark('shop-year', '6h'), FORWARDED)],
   ['the first samples of the shop', 1_610_000, () => ofEstimate(pilot(read('scenarios/shop')))],
   ...breadth({ ci: [], full: LARGE }),
 ])('%s takes about %i events', (_, recorded, count) => {

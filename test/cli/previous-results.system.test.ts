@@ -1,7 +1,9 @@
 /** A command without a result of its own leaves no earlier one that looks current, and loses none. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../full.ts';
 import { start, until } from './background.ts';
 import { fivenines, folderWith, PROJECT, SMALL } from './fivenines.ts';
 
@@ -52,7 +54,7 @@ describe('the result of an earlier command', () => {
   ])('is renamed when %s fails, and removed when it is replaced', (command, file, mistakes) => {
     const cwd = folderWith(FILES);
     const folder = join(cwd, file, '..');
-    for (const mistake of mistakes) {
+    for (const mistake of sampled(mistakes, 3)) {
       expect(call(command, cwd).status).toBe(0);
       const before = contentsOf(folder);
       expect(Object.keys(before).filter((name) => name.includes('previous'))).toEqual([]);

@@ -1,8 +1,10 @@
 /** What the user gave is used, or named: every command and method against every kind of input that can be without effect. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { COMMAND_NAMES } from '../../src/cli/load-commands.ts';
+import { withoutSlow } from '../full.ts';
 import { fivenines, folderWith, PROJECT, SMALL } from './fivenines.ts';
 
 const RANDOM = 'mtbf: {exponential: 30d}, repair: 1min';
@@ -114,7 +116,9 @@ const UNUSED: readonly (readonly [method: string, command: string, named: readon
 ];
 
 describe('input without effect is named, and used input is not', () => {
-  it.each(UNUSED)('%s: %s', (_, command, named) => expect(unusedIn(command)).toEqual(named));
+  it.each(withoutSlow(UNUSED, /by incidents|fast-forward/))('%s: %s', (_, command, named) =>
+    expect(unusedIn(command)).toEqual(named),
+  );
 
   it('has a case for every command with --plugin', () => {
     const taking = COMMAND_NAMES.filter((name) => fivenines([name, '--help']).stdout.includes('  --plugin  '));

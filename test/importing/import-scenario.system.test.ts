@@ -4,6 +4,7 @@ import { hostsIn } from '../../src/importing/host-names.ts';
 import { ImportError } from '../../src/importing/import-error.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../src/simulation/run-scenario.ts';
+import { sampled } from '../full.ts';
 import { COMPOSE, draftOf, MANIFESTS, SECRET, scenarioOf } from './inputs.ts';
 
 const SECOND = 1e6;
@@ -182,7 +183,7 @@ describe.each([
   });
 
   it('are not quoted when the file is given as a scenario', () => {
-    for (const text of [input, ...damaged]) {
+    for (const text of sampled([input, ...damaged], 7)) {
       const parsed = JSON.stringify(parseScenario({ name: 'a.yaml', text, sha256: '' }));
       expect(parsed).toContain(format);
       expect(parsed).not.toContain(SECRET);

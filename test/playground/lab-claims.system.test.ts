@@ -1,20 +1,25 @@
 /** What each shipped lab claims, against its runs. The pictures that their texts describe are tested in `report/pictures`. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import type { FileLog } from '../../src/algorithms/one-function/file-scope.ts';
 import { ONE_FUNCTION_KINDS } from '../../src/algorithms/one-function/kinds.ts';
 import { registerOneFunction, scriptOf } from '../../src/algorithms/one-function/source.ts';
+import { getOrCreate } from '../../src/core/get-or-create.ts';
 import { changeAt, clipFrames, tellingTime } from '../../src/playground/lab/clip/clip-frame.ts';
 import { LabComparison, type LabRuns } from '../../src/playground/lab/lab-comparison.ts';
 import { initialState } from '../../src/playground/lab/lab-state.ts';
 import { readLab } from '../../src/playground/lab/read-lab.ts';
 import { STARTERS } from '../../src/playground/lab/starters.ts';
 import type { ComparedRun } from '../../src/simulation/compare/assemble-comparison.ts';
+import { breadth } from '../full.ts';
 import '../../src/service-kinds/registry.ts';
 
 const LABS = new URL('../../scenarios/labs/', import.meta.url);
 let registered = 0;
+/** The tests of a lab share the runs of its built-in variants. */
+const madeRuns = new Map<string, ComparedRun[]>();
 
 /** `code`: the reader's algorithm, which becomes the last variant. `set`: the indices of the controls. */
 function open(file: string, code?: string, set?: number[], log: FileLog = () => {}) {
@@ -29,7 +34,10 @@ function open(file: string, code?: string, set?: number[], log: FileLog = () => 
   }
   const lab = new LabComparison(source, spec, { ...initialState(spec), ...(set && { set }) }, name);
   const { keys, seeds } = lab.plan() as LabRuns;
-  const runsOf = (variant: number): ComparedRun[] => seeds.map((seed) => lab.run(variant, seed));
+  const runsOf = (variant: number): ComparedRun[] =>
+    getOrCreate(madeRuns, JSON.stringify([file, set, variant, keys[variant]]), () =>
+      seeds.map((seed) => lab.run(variant, seed)),
+    );
   const means = (metric: string): number[] =>
     keys.map((_, variant) => runsOf(variant).reduce((sum, run) => sum + run.metrics[metric], 0) / seeds.length);
   return { spec, lab, keys, seeds, runsOf, means };
@@ -154,9 +162,10 @@ it('the popular keys of 11-beat-lru.yaml differ from seed to seed', () => {
       if (++calls === 1000) console.log(entries.reduce((a, b) => (b.hits > a.hits ? b : a)).key);
       return entries.reduce((a, b) => (b.hits < a.hits ? b : a));
     }`;
-  const { keys, seeds, runsOf } = open('11-beat-lru.yaml', code, undefined, (line) => popular.add(line()));
-  runsOf(keys.length - 1);
-  expect(popular.size).toBe(seeds.length);
+  const { lab, keys, seeds } = open('11-beat-lru.yaml', code, undefined, (line) => popular.add(line()));
+  const tried = breadth({ ci: seeds.slice(0, 2), full: seeds });
+  for (const seed of tried) lab.run(keys.length - 1, seed);
+  expect(popular.size).toBe(tried.length);
 });
 
 describe('a clip', () => {

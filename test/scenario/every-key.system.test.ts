@@ -1,4 +1,5 @@
 /** Rules that hold for every key of the language. The keys are read from the schema, and tried on the decoder. */
+
 import { describe, expect, it } from 'vitest';
 import { COMMON_KEYS, keyOfKind } from '../../src/scenario/common-keys.ts';
 import { printMapping, requiredEntries, standardValues } from '../../src/scenario/decode/example-values.ts';
@@ -21,6 +22,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Problem } from '../../src/scenario/problems/problem.ts';
 import { serviceFormats, writtenKinds } from '../../src/scenario/service-formats.ts';
 import { builtInVocabulary } from '../../src/scenario/vocabulary.ts';
+import { sampled } from '../full.ts';
 import { scenarioSource } from './read-scenario.ts';
 
 const definitions: Definitions = new Map();
@@ -116,7 +118,7 @@ describe('every usual word', () => {
       wordsOf(last(path)).map((word) => ({ path, word })),
     );
     expect(cases.length).toBeGreaterThan(500);
-    const misses = cases.flatMap(({ path, word }) => {
+    const misses = sampled(cases, 11).flatMap(({ path, word }) => {
       const step = last(path);
       const siblings = stepsInto(step.parent, definitions);
       if (siblings.some(({ stems }) => stems[0] === word.toLowerCase().replace(/s$/, ''))) return [];

@@ -1,30 +1,34 @@
 /** The short version of `npm run validate:combinations`. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkExperiment } from '../../../bench/combinations/check-experiment.ts';
 import { type ConditionsName, experiments } from '../../../bench/combinations/generate/experiments.ts';
+import { runEqualsCompare } from '../../../bench/combinations/properties/same-values.ts';
 import { writeScenario } from '../../../bench/combinations/write-scenario.ts';
+import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { breadth } from '../../full.ts';
+import { compiled } from '../../scenario/describe-system.ts';
 
 const SCENARIOS: Record<ConditionsName, number> = {
-  healthy: breadth({ ci: 4, full: 8 }),
-  saturated: breadth({ ci: 30, full: 150 }),
-  faults: breadth({ ci: 8, full: 16 }),
-  'planned changes': breadth({ ci: 4, full: 8 }),
-  'bad release': 4,
-  'one source': breadth({ ci: 4, full: 8 }),
-  'several faults': breadth({ ci: 4, full: 8 }),
-  'several sources': breadth({ ci: 3, full: 8 }),
-  settings: breadth({ ci: 2, full: 8 }),
-  'lost data': breadth({ ci: 2, full: 8 }),
-  anything: breadth({ ci: 8, full: 12 }),
-  'several seeds': breadth({ ci: 3, full: 12 }),
-  rewritten: breadth({ ci: 2, full: 4 }),
-  skipping: 4,
-  'fast-forward': breadth({ ci: 2, full: 4 }),
-  'plug-in kind': 4,
-  'within tolerance': breadth({ ci: 60, full: 300 }),
-  'beyond tolerance': breadth({ ci: 30, full: 150 }),
+  healthy: breadth({ ci: 2, full: 8 }),
+  saturated: breadth({ ci: 10, full: 150 }),
+  faults: breadth({ ci: 2, full: 16 }),
+  'planned changes': breadth({ ci: 1, full: 8 }),
+  'bad release': breadth({ ci: 1, full: 4 }),
+  'one source': breadth({ ci: 1, full: 8 }),
+  'several faults': breadth({ ci: 1, full: 8 }),
+  'several sources': breadth({ ci: 1, full: 8 }),
+  settings: breadth({ ci: 1, full: 8 }),
+  'lost data': breadth({ ci: 1, full: 8 }),
+  anything: breadth({ ci: 2, full: 12 }),
+  'several seeds': breadth({ ci: 2, full: 12 }),
+  rewritten: breadth({ ci: 1, full: 4 }),
+  skipping: breadth({ ci: 1, full: 4 }),
+  'fast-forward': breadth({ ci: 1, full: 4 }),
+  'plug-in kind': breadth({ ci: 1, full: 4 }),
+  'within tolerance': breadth({ ci: 15, full: 300 }),
+  'beyond tolerance': breadth({ ci: 10, full: 150 }),
 };
 
 describe('generated whole scenarios', () => {
@@ -40,4 +44,17 @@ describe('generated whole scenarios', () => {
     fc.assert(property, { seed: 1, numRuns, maxSkipsPerRun: 15 });
     expect(refused).toBeLessThanOrEqual(numRuns / 4);
   });
+});
+
+it('a fast-forwarded variant has the values of run', () => {
+  const scenario = compiled(`duration: 1h
+fastForward: always
+services:
+  web: {kind: pool, instances: 2, serviceTime: {exponential: 5ms}, calls: [{target: cache}]}
+  cache: {kind: cache, instances: 1, origin: db, capacity: 10}
+  db: {kind: external, latency: {exponential: 5ms}}
+clients: {users: {target: web, arrivals: {poisson: 5/s}, keys: {uniform: 20}, timeout: 1s, retry: none}}
+faults: [{crash: each node of web, mtbf: {exponential: 1h}, repair: 30s}]`);
+  expect(runScenario(scenario, 1).fastForward?.extrapolatedSeconds).toBeGreaterThan(1000);
+  expect(runEqualsCompare(scenario, [1, 2, 3])).toEqual([]);
 });

@@ -35,7 +35,8 @@ describe('the campaign of estimates', () => {
   });
 
   it('has intervals that cover the sequential runs of its cheapest scenarios', () => {
-    const verdicts = [48, 66, 69, 80, 83, 88, 90, 103].map(longScenario).flatMap((generated) => {
+    const numbers = breadth({ ci: [48, 80, 90, 103], full: [48, 66, 69, 80, 83, 88, 90, 103] });
+    const verdicts = numbers.map(longScenario).flatMap((generated) => {
       const outcome = checkScenario(generated, makeReference(generated, 1));
       expect(outcome.kind, generated.name).toBe('compared');
       return outcome.kind === 'compared' ? outcome.comparisons.map(({ verdict }) => verdict) : [];

@@ -5,20 +5,23 @@ import { checkPercentiles, QUEUES } from '../../../bench/findings/percentiles.ts
 import { breadth } from '../../full.ts';
 
 it('calls at most 5 % of the gaps of twice the margin a tie, and finds some of them', () => {
-  const length = breadth({ ci: 4, full: 40 });
+  const length = breadth({ ci: 2, full: 40 });
   const verdicts = GAP_FAMILIES.flatMap((family) => Array.from({ length }, (_, i) => verdictOfWorse(family, i + 1)));
   expect(verdicts.filter((verdict) => verdict === 'tie').length).toBeLessThanOrEqual(0.05 * verdicts.length);
   expect(verdicts).toContain('worse');
 });
 
-it.each([1, 2])('finds Erlang’s number of servers for pool %i, among at most twelve of 200 counts', (index) => {
-  const { expected, found, undecided, variants } = sizePool(index);
-  expect([found, ...undecided]).toContain(expected);
-  expect(variants).toBeLessThanOrEqual(12);
-});
+it.each(breadth({ ci: [1], full: [1, 2] }))(
+  'finds Erlang’s number of servers for pool %i, among at most twelve of 200 counts',
+  (index) => {
+    const { expected, found, undecided, variants } = sizePool(index);
+    expect([found, ...undecided]).toContain(expected);
+    expect(variants).toBeLessThanOrEqual(12);
+  },
+);
 
 it('judges the p99 of short runs as queueing theory does', () => {
-  const trials = Array.from({ length: breadth({ ci: 3, full: 40 }) }, (_, i) => checkPercentiles(QUEUES[1], i + 1));
+  const trials = Array.from({ length: breadth({ ci: 1, full: 40 }) }, (_, i) => checkPercentiles(QUEUES[1], i + 1));
   const verdicts = trials.flat().flatMap(({ goals, winners }) => [...goals, ...winners]);
   expect(verdicts.filter((verdict) => verdict === 'wrong').length).toBeLessThanOrEqual(0.05 * verdicts.length);
   expect(verdicts).toContain('right');

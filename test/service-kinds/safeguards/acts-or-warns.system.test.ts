@@ -1,4 +1,5 @@
 /** Every safeguard on every kind of service either acts or gets a notice, and never both. */
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { MONITORED_METRICS } from '../../../src/algorithms/alerting/monitored-metrics.ts';
 import { SECOND } from '../../../src/core/time.ts';
@@ -8,6 +9,7 @@ import { repairActions } from '../../../src/engine/service-runtime/repair/action
 import { SIGNALS } from '../../../src/engine/service-runtime/repair/repair.ts';
 import { type RunOptions, runScenario } from '../../../src/simulation/run-scenario.ts';
 import { runWarnings } from '../../../src/simulation/run-warnings.ts';
+import { sampled } from '../../full.ts';
 import { KINDS, loadProgram, POOL, parse, SYSTEMS, simulate, USERS, valid, warningsOf } from './systems.ts';
 
 const ACTIONS = [...repairActions.keys()];
@@ -33,7 +35,7 @@ function expectActionOrNotice(acts: boolean, text: string): void {
   expect({ acts, hasNotice }).toEqual({ acts, hasNotice: !acts });
 }
 
-describe.each(KINDS)('a %s', (kind) => {
+describe.each(sampled(KINDS, 2))('a %s', (kind) => {
   const system = SYSTEMS[kind];
   const hasLeader = serviceKinds.get(kind)?.hasLeader === true && kind !== 'program';
   const withFault = (fault: string): string =>

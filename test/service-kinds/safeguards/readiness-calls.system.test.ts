@@ -10,6 +10,7 @@ import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { summarizeRuns } from '../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { folderWith, PROJECT } from '../../cli/fivenines.ts';
+import { withoutSlow } from '../../full.ts';
 import { estimate, pilot, resultOf } from '../../simulation/shortcuts/incidents/estimated.ts';
 import { loadProgram, parse, SYSTEMS, simulate, USERS, valid, warningsOf } from './systems.ts';
 
@@ -122,10 +123,15 @@ describe('both keys', () => {
     expect([all, one.violations]).toEqual([0, []]);
   });
 
-  it.each([
-    ['deep-health-check', "web's health-check calls to flags"],
-    ['registry-outage', "web's start-up calls to registry"],
-  ])('are named in the cause of %s', async (name, calls) => {
+  it.each(
+    withoutSlow(
+      [
+        ['deep-health-check', "web's health-check calls to flags"],
+        ['registry-outage', "web's start-up calls to registry"],
+      ],
+      /registry/,
+    ),
+  )('are named in the cause of %s', async (name, calls) => {
     const { findings } = await runFile(join(PROJECT, `scenarios/mechanisms/${name}.yaml`), { jobs: 1 });
     expect(findings.causes[0].name).toContain(calls);
   });

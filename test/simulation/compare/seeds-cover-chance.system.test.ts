@@ -19,7 +19,7 @@ import { regularizedBeta } from '../../../src/core/maths/regularized-beta.ts';
 import { pairedDifference } from '../../../src/simulation/compare/paired-difference.ts';
 import { LEVEL } from '../../../src/simulation/compare/rank.ts';
 import { runMetrics } from '../../../src/simulation/compare/run-metrics.ts';
-import { breadth } from '../../full.ts';
+import { breadth, sampled } from '../../full.ts';
 import { runText } from '../run-text.ts';
 
 const SEEDS = 5;
@@ -159,7 +159,7 @@ describe('two variants that differ only in names', () => {
     [...registry.keys()].map((name) => [name, metric, text(name)]),
   );
 
-  it.each(cases)('are rarely significantly different with %s (%s)', (_, metric, text) => {
+  it.each(sampled(cases, 4))('are rarely significantly different with %s (%s)', (_, metric, text) => {
     const first = SEEDS * TRIALS * cases.findIndex((each) => each[2] === text);
     const trials = Array.from({ length: TRIALS }, (_, trial) => {
       const [a, b] = ['one', 'other'].map((name) => valuesOf(text, metric, name + trial, first + trial * SEEDS));

@@ -1,4 +1,5 @@
 /** What holds for the candidates of any scenario. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Document, isMap, parseDocument, type YAMLMap } from 'yaml';
@@ -152,7 +153,7 @@ describe('a pasted remedy is the scenario that was measured', () => {
 
   it('in generated scenarios, alone and divided between two files', () => {
     const sources = fc
-      .sample(experiments(), { seed: 3, numRuns: breadth({ ci: 5, full: 40 }) })
+      .sample(experiments(), { seed: 3, numRuns: breadth({ ci: 2, full: 40 }) })
       .map((each) => writeScenario(each));
     let candidates = 0;
     for (const source of sources.filter((each) => parseScenario(each).ok)) {

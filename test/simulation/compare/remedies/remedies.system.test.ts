@@ -9,6 +9,7 @@ import {
   planEstimates,
   USUAL_GOAL,
 } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
+import { withoutSlow } from '../../../full.ts';
 import { assembled, candidatesOf, searched, subjectOf, system } from './search.ts';
 
 const CRASH = system(
@@ -77,16 +78,19 @@ const merged = (file: unknown, pasted: unknown): unknown =>
     : pasted;
 
 describe('the search for remedies by runs', () => {
-  it.each(KNOWN)('finds %s, and its YAML gains on other seeds too', (name, text) => {
-    const { trials, spent } = searched(text).remedies;
-    expect(trials.find((trial) => trial.name === name)?.verdict).toBe('remedy');
-    expect(spent).toBeLessThanOrEqual(8);
-    const availability = (file: unknown): number =>
-      searched(`${stringify(file)}seed: 77\nruns: 3\n`, 8, 3).variants[0].means[0]?.mean ?? 0;
-    const before = availability(parse(text));
-    for (const { yaml } of trials.filter((trial) => trial.verdict === 'remedy' && trial.gain.mean > 0.2 * trial.loss))
-      expect(availability(merged(parse(text), parse(yaml))), yaml).toBeGreaterThan(before);
-  });
+  it.each(withoutSlow(KNOWN, /least-connections|retry budget|capacity of jobs/))(
+    'finds %s, and its YAML gains on other seeds too',
+    (name, text) => {
+      const { trials, spent } = searched(text).remedies;
+      expect(trials.find((trial) => trial.name === name)?.verdict).toBe('remedy');
+      expect(spent).toBeLessThanOrEqual(8);
+      const availability = (file: unknown): number =>
+        searched(`${stringify(file)}seed: 77\nruns: 3\n`, 8, 3).variants[0].means[0]?.mean ?? 0;
+      const before = availability(parse(text));
+      for (const { yaml } of trials.filter((trial) => trial.verdict === 'remedy' && trial.gain.mean > 0.2 * trial.loss))
+        expect(availability(merged(parse(text), parse(yaml))), yaml).toBeGreaterThan(before);
+    },
+  );
 
   it('names a change that does harm, and does not list it as a remedy', () => {
     const comparison = searched(

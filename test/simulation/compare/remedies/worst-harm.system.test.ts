@@ -1,10 +1,12 @@
 /** Whole searches: what they improve, which cures they find, and what they refuse to call a remedy. */
+
 import { describe, expect, it } from 'vitest';
 import { answerSentence } from '../../../../src/report/comparison/headline.ts';
 import { renderComparison } from '../../../../src/report/text/comparison.ts';
 import { groupOf } from '../../../../src/simulation/compare/remedies/assemble-remedies.ts';
 import { IncidentSearch } from '../../../../src/simulation/compare/remedies/search-by-incidents.ts';
 import { followPlan, USUAL_GOAL } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
+import { withoutSlow } from '../../../full.ts';
 import { assembled, searched, subjectOf, system } from './search.ts';
 
 const USERS = 'arrivals: {poisson: 20/s}, timeout: 1s, retry: none';
@@ -101,11 +103,14 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
 ];
 
 describe('the search for remedies', () => {
-  it.each(CURES)('finds %s, for %s', (name, metric, text) => {
-    const { remedies } = searched(text);
-    const found = remedies.trials.map((trial) => `${groupOf(trial)}: ${trial.name}`);
-    expect([remedies.metric, found]).toEqual([metric, expect.arrayContaining([`remedy: ${name}`])]);
-  });
+  it.each(withoutSlow(CURES, /worker servers|synchronous|request slots|retry budget/))(
+    'finds %s, for %s',
+    (name, metric, text) => {
+      const { remedies } = searched(text);
+      const found = remedies.trials.map((trial) => `${groupOf(trial)}: ${trial.name}`);
+      expect([remedies.metric, found]).toEqual([metric, expect.arrayContaining([`remedy: ${name}`])]);
+    },
+  );
 
   it('lists apart what redefines success or assumes faster people, and calls neither the best remedy', () => {
     const comparison = searched(

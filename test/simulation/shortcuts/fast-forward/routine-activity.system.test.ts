@@ -79,10 +79,13 @@ services: {web: {kind: pool, instances: ${instances}, serviceTime: 1ms, endpoint
 clients: {users: {target: web, arrivals: {poisson: 30/s}, timeout: 1s, retry: none}}`;
     const boundOf = (run: RunResult): number => backgroundBound('requests', [run.fastForward?.clients]);
 
-    it.each(SEEDS.slice(0, 2))('are within the bound, even if the sample has no such outage: seed %i', (seed) => {
-      const run = fastForwarded(text(2), seed);
-      expect(1 - runMetrics(run)['availability.requests'] + boundOf(run)).toBeGreaterThan(TRUTH);
-    });
+    it.each(SEEDS.slice(0, breadth({ ci: 1, full: 2 })))(
+      'are within the bound, even if the sample has no such outage: seed %i',
+      (seed) => {
+        const run = fastForwarded(text(2), seed);
+        expect(1 - runMetrics(run)['availability.requests'] + boundOf(run)).toBeGreaterThan(TRUTH);
+      },
+    );
 
     it('do not widen the bound of a pool with many servers', () => {
       expect(boundOf(fastForwarded(text(6), 1))).toBeLessThan(2e-4);

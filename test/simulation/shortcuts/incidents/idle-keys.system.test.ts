@@ -145,7 +145,7 @@ describe.each(SEEDS)('generated scenario %i', (seed) => {
   }
   let plain: number | undefined;
 
-  it.each(sampled(IDLE_KEYS, 3))('costs no more with %s: %j', (path, value) => {
+  it.each(sampled(IDLE_KEYS, 11))('costs no more with %s: %j', (path, value) => {
     plain ??= eventsOf();
     expect(eventsOf(withKey(seed, path, value)) / plain).toBeLessThanOrEqual(2);
   });

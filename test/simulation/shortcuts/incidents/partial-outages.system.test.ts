@@ -1,7 +1,9 @@
 /** An incident that fails a few percent of the requests: each sample has to show that, by time as by request. */
+
 import { describe, expect, it } from 'vitest';
 import { runSample } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
 import { episodeTask } from '../../../../src/simulation/shortcuts/incidents/sample/sample-task.ts';
+import { breadth } from '../../../full.ts';
 import { estimate, PROBES, samplerOf, samplesIn, system } from './estimated.ts';
 
 const RATE = 500;
@@ -73,7 +75,7 @@ describe('each sample', () => {
   });
 });
 
-it.each([0.5, 3, 30])(
+it.each(breadth({ ci: [3], full: [0.5, 3, 30] }))(
   'probes and users who make the same calls get the same availability, with %f percent of errors',
   (percent) => {
     const [estimation] = estimate(released(`${percent}%`));

@@ -1,10 +1,12 @@
 /** Plug-ins with lasting state that declare no memory. Only the chained run can notice them. */
+
 import { expect, it } from 'vitest';
 import { registerAutoscaling } from '../../../../src/algorithms/autoscaling/registry.ts';
 import { registerBalancing } from '../../../../src/algorithms/balancing/registry.ts';
 import { registerServiceKind } from '../../../../src/service-kinds/custom/register-service-kind.ts';
 import { runScenario } from '../../../../src/simulation/run-scenario.ts';
 import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
+import { withoutSlow } from '../../../full.ts';
 import { estimate, reasonOf, resultOf, system, WEB } from './estimated.ts';
 
 const SECOND = 1e6;
@@ -82,28 +84,33 @@ const withService = (web: object, more: object = {}) =>
 
 const balanced = (balancer: string) => withService({ ...WEB, instances: 2, balancer, healthChecks: { every: '2s' } });
 
-it.each([
-  ['a balancer that never forgives', () => balanced('unforgiving')],
-  [
-    'an autoscaler that shrinks for good',
-    () =>
-      withService({
-        ...WEB,
-        instances: 2,
-        autoscaler: 'ratchet',
-        scaling: { min: 1, max: 2 },
-        healthChecks: { every: '2s' },
-      }),
-  ],
-  [
-    'a server that starts ever more slowly',
-    () =>
-      withService(
-        { kind: 'wearing', instances: 1 },
-        { faults: [{ crash: 'each node', mtbf: { exponential: '2d' }, repair: '20s' }] },
-      ),
-  ],
-])('the chained run catches %s', (_, create) => {
+it.each(
+  withoutSlow(
+    [
+      ['a balancer that never forgives', () => balanced('unforgiving')],
+      [
+        'an autoscaler that shrinks for good',
+        () =>
+          withService({
+            ...WEB,
+            instances: 2,
+            autoscaler: 'ratchet',
+            scaling: { min: 1, max: 2 },
+            healthChecks: { every: '2s' },
+          }),
+      ],
+      [
+        'a server that starts ever more slowly',
+        () =>
+          withService(
+            { kind: 'wearing', instances: 1 },
+            { faults: [{ crash: 'each node', mtbf: { exponential: '2d' }, repair: '20s' }] },
+          ),
+      ],
+    ],
+    /ever more slowly/,
+  ),
+)('the chained run catches %s', (_, create) => {
   const scenario = create();
   expect(chooseMethod(scenario).name).toBe('incidents');
   expect(reasonOf(estimate(scenario))).toMatch(

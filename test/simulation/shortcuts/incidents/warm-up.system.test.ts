@@ -3,11 +3,22 @@ import type { Scenario } from '../../../../src/scenario/scenario.ts';
 import type { PoolSpec } from '../../../../src/service-kinds/pool/pool.ts';
 import { runSample, type SampleTask } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
 import { episodeTask } from '../../../../src/simulation/shortcuts/incidents/sample/sample-task.ts';
+import { breadth } from '../../../full.ts';
 import { CRASH, samplerOf, samplesIn, system } from './estimated.ts';
 
 const POOL = { kind: 'pool', serviceTime: '2ms', concurrency: 200 };
 
-const busy = ({ web = {}, api = {}, rate = 1000, ...more }: { web?: object; api?: object; rate?: number }) =>
+const busy = ({
+  web = {},
+  api = {},
+  rate = 1000,
+  ...more
+}: {
+  web?: object;
+  api?: object;
+  rate?: number;
+  faults?: object[];
+}) =>
   system({
     warmup: '30s',
     services: {
@@ -75,8 +86,9 @@ describe('a sample of a busy system', () => {
 
 describe('health checks under the whole load', () => {
   /** A crash as it is sampled, and with every check sent. */
-  function onsets(healthChecks: object) {
-    const scenario = busy({ rate: 200, api: { instances: 30, healthChecks } });
+  function onsets(healthChecks: object, repair = CRASH.repair) {
+    const faults = [{ ...CRASH, crash: 'each node of api', repair }];
+    const scenario = busy({ rate: 200, api: { instances: 30, healthChecks }, faults });
     const task = sampleOf(scenario, /a node/, 1);
     const [web, api] = task.scenario.services as PoolSpec[];
     const { routing } = scenario.services[1] as PoolSpec;
@@ -91,7 +103,7 @@ describe('health checks under the whole load', () => {
   });
 
   it('go on if a ready server fails one', () => {
-    const [short, full] = onsets({ every: '1s', timeout: '0.6ms' });
+    const [short, full] = onsets({ every: '1s', timeout: '0.6ms' }, breadth({ ci: '1min', full: '1h' }));
     expect(short.fingerprint).toBe(full.fingerprint);
   });
 });
