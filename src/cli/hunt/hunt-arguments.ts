@@ -21,7 +21,6 @@ export interface HuntArguments extends ArgumentsOf<typeof HUNT_OPTIONS>, ShardAr
 
 const RUNS_MAX = 1e9;
 const USUAL_TIME = '60s';
-const USUAL_SHRINK_TIME = '3min';
 
 export const HUNT_OPTIONS = {
   runs: { string: true, describe: 'Number of runs; the same seed always generates the same runs' },
@@ -41,7 +40,8 @@ export const HUNT_OPTIONS = {
   'stop-after': { string: true, describe: 'Stop after this many distinct bugs' },
   'shrink-time': {
     string: true,
-    describe: `Wall-clock time limit for shrinking each finding; 0s turns shrinking off [${USUAL_SHRINK_TIME}]`,
+    describe:
+      'Wall-clock time limit for shrinking each finding, besides the fixed limit on its work; 0s turns shrinking off [none]',
   },
   ...RESTRICTION_OPTIONS,
   beyond: flag('Also inject lost fsyncs, bit rot and disk wipes (outside the fault model)'),
@@ -57,7 +57,7 @@ export type HuntRequest = ReturnType<typeof readHuntRequest>;
 export function readHuntRequest(args: HuntArguments) {
   const runs = wholeNumber('runs', last(args.runs), 1, RUNS_MAX);
   const seconds = secondsOption('time', last(args.time) ?? (runs === undefined ? USUAL_TIME : undefined));
-  const shrinkSeconds = secondsOption('shrink-time', last(args.shrinkTime) ?? USUAL_SHRINK_TIME);
+  const shrinkSeconds = secondsOption('shrink-time', last(args.shrinkTime));
   const jobs = jobsOption(args.jobs);
   const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER) ?? 1;
   const stopAfter = wholeNumber('stop-after', last(args.stopAfter), 1, RUNS_MAX);

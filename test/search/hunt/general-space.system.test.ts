@@ -1,6 +1,6 @@
 /** A kind without a search space of its own is hunted with the services and clients of its scenario. */
 
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { HuntArguments } from '../../../src/cli/hunt/hunt-arguments.ts';
 import { spaceOf as chosenOnCommandLine } from '../../../src/cli/hunt/space-of.ts';
 import { SECOND, toSeconds } from '../../../src/core/time.ts';
@@ -88,6 +88,18 @@ it('finds a violation of the verdict, shrinks it, and writes a file that replays
   expect(scenario.clients).toMatchObject([{ name: 'users', kind: 'open' }]);
   expect(runScenario(scenario, scenario.seed).violations[0]).toMatchObject({ property, atSeconds: best.atSeconds });
   expect([text, html]).toEqual([expect.stringContaining('two nodes are down'), expect.stringContaining('<svg')]);
+});
+
+it('stops no thread by the clock once it has enough findings', async () => {
+  forbidTwoCrashes();
+  const space = await spaceOf({});
+  const threads = { ...INLINE_THREAD, stop: vi.fn() };
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const onGroup = async (): Promise<void> => void vi.advanceTimersByTime(60_000);
+  const { groups } = await huntAll({ space, seed: 1, runs: 100, stopAfter: 1, jobs: 1, threads, plugins: [], onGroup });
+  expect(groups).toHaveLength(1);
+  expect(threads.stop).not.toHaveBeenCalled();
 });
 
 it('stays within what the kind tolerates, in mutations too', async () => {

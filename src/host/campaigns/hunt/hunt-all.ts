@@ -96,7 +96,7 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
   let shrinking = 0;
   let graced: NodeJS.Timeout | undefined;
 
-  const enough = () => stopped || passed() >= (options.seconds ?? Number.POSITIVE_INFINITY) || groups.full;
+  const isTimeUp = (): boolean => passed() >= (options.seconds ?? Number.POSITIVE_INFINITY);
   const progress = (): HuntProgress => ({
     runs: campaign.completed,
     seconds: earlier.seconds + passed(),
@@ -146,12 +146,12 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
       const finding = groups.full ? undefined : shrinks.shift();
       return finding && shrink(finding);
     },
-    isOver: enough,
+    isOver: () => stopped || isTimeUp() || groups.full,
   };
 
   const ticker = setInterval(() => {
     options.onProgress?.(progress());
-    if (enough() && !stopped) graced ??= setTimeout(halt, GRACE_MS);
+    if (isTimeUp() && !stopped) graced ??= setTimeout(halt, GRACE_MS);
   }, PROGRESS_INTERVAL_MS);
   const keeper = setInterval(keepProgress, JOURNAL_INTERVAL_MS);
   if (signal?.aborted) halt();
