@@ -232,6 +232,9 @@ export const OCCURRENCES = {
     `a failure of "${property}", even on corrupted states and answers: check the names and values that it looks for`,
   objectionOfModel:
     'a failure of the model, even with swapped answers: check that reads and writes share keys, and that the values differ',
+  /** Without a property, it is about the model. */
+  objectionInTime: (property: string | undefined, seconds: number): string =>
+    `a failure of ${property === undefined ? 'the model' : `"${property}"`}, whose test on corrupted data was stopped after ${seconds} s as a possible hang: whether it can fail is unknown`,
   cutShort: (made: number, runs: number): string => ` (this test was cut short after ${made} of ${runs} runs)`,
   unreached: (property: string): string =>
     `a run without "${property}", which is true from the start: an invariant belongs under always`,

@@ -63,14 +63,14 @@ it('is silent about checks that can fail', async () => {
   ).toEqual([]);
 });
 
-it('survives a property that never ends on corrupted data', async () => {
+it('survives a property that never ends on corrupted data, and says that it was stopped', async () => {
   const always: System['always'] = {
     ends({ nodes }) {
       for (let left = nodes[0].state.depth; left !== 0; ) left--;
       return true;
     },
   };
-  expect(await gapsOf({ always })).toEqual([]);
+  expect(await gapsOf({ always })).toEqual([expect.stringMatching(/"ends".*stopped after 1 s as a possible hang/)]);
 });
 
 it('tells a status that only occurs before healing from one that never does', async () => {

@@ -8,15 +8,17 @@ import type { Shrinking } from '../../../search/protocols/search/shrink-schedule
 import type { SystemDefinition } from '../../../search/protocols/system.ts';
 import { silentChecks, type TimeLimit } from '../../../search/protocols/vacuity/silent-checks.ts';
 
-/** A check that needs longer for the corruptions of one run is not examined. */
-const EXAMINATION_MS = 1000;
-
 let context: Context | undefined;
 
-const timeLimit: TimeLimit = (work) => {
+const timeLimit: TimeLimit = (work, seconds) => {
   context ??= createContext();
   context.work = work;
-  return runInContext('work()', context, { timeout: EXAMINATION_MS });
+  try {
+    return runInContext('work()', context, { timeout: 1000 * seconds });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException | undefined)?.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return 'stopped';
+    throw error;
+  }
 };
 
 export async function shrinkWithPauses(

@@ -20,9 +20,11 @@ import { DataCorrupter, type DataSlot, slotsOf } from './corrupt-data.ts';
 const CORRUPTED_RUNS_MAX = 100;
 /** For each check and run. */
 const TRIES = 200;
+/** For the tries of one check and run, since a loop of a property need not end on corrupted data. It fits into a test's usual 5 s. */
+const HANG_SECONDS = 1;
 
-/** Throws if the work takes too long: a loop of a property need not end on corrupted data. */
-export type TimeLimit = (work: () => boolean) => boolean;
+/** Ends the work after so many seconds of wall-clock time. */
+export type TimeLimit = <Result>(work: () => Result, seconds: number) => Result | 'stopped';
 
 /** What the simulator fixes in the view of a property. */
 const FIXED = /^\.0(?:\.nodes(?:\.(?:\.(?:id|role))?)?)?$/;
@@ -31,8 +33,8 @@ const FIXED = /^\.0(?:\.nodes(?:\.(?:\.(?:id|role))?)?)?$/;
 const STATUSES: readonly SystemCall['status'][] = ['pending', 'ok', 'refused', 'unknown'];
 
 class ExaminedCheck {
-  /** False once it has objected, or if it cannot be examined. */
-  isSilent = true;
+  /** Only a silent check is examined further. `cleared`: it has objected, or its data cannot be corrupted. */
+  state: 'silent' | 'cleared' | 'stopped' = 'silent';
   wasCalled = false;
   private sample: unknown[] | undefined;
   private calls = 0;
@@ -54,11 +56,11 @@ class ExaminedCheck {
 
   /** Keeps a copy of the arguments of one call of each run, chosen uniformly. */
   see(given: unknown[]): void {
-    if (!this.isSilent || this.random() * ++this.calls >= 1) return;
+    if (this.state !== 'silent' || this.random() * ++this.calls >= 1) return;
     try {
       this.sample = copyOf(given);
     } catch {
-      this.isSilent = false;
+      this.state = 'cleared';
     }
   }
 
@@ -66,13 +68,13 @@ class ExaminedCheck {
     const { sample } = this;
     this.sample = undefined;
     this.calls = 0;
-    if (sample === undefined || !this.isSilent) return;
+    if (sample === undefined || this.state !== 'silent') return;
     this.wasCalled = true;
     try {
-      this.isSilent = !limit(() => this.objectsTo(sample));
+      this.state = limit(() => (this.objectsTo(sample) ? 'cleared' : 'silent'), HANG_SECONDS);
     } catch {
       // A copy has no #private fields.
-      this.isSilent = false;
+      this.state = 'cleared';
     }
   }
 
@@ -103,14 +105,15 @@ export function* silentChecks(
   options: SystemSearchOptions & { readonly runs: number },
   limit: TimeLimit,
 ): Generator<void, string[], boolean> {
-  const checks = new Map<string, ExaminedCheck>();
+  /** By the name of the property. The model has none. */
+  const checks = new Map<string | undefined, ExaminedCheck>();
   const groups = PROPERTY_GROUPS.filter((group) => group !== 'sometimes').map((group) => {
     const getsView = group !== 'everyStep' && group !== 'durable';
     const slotsIn = (given: unknown[]): DataSlot[] =>
       slotsOf(given, '').filter(({ path }) => !(getsView && FIXED.test(path)));
     const properties = Object.entries(system[group] ?? {}).map(([name, property]) => {
       const check = new ExaminedCheck(property, slotsIn, true);
-      checks.set(OCCURRENCES.objection(name), check);
+      checks.set(name, check);
       const watched = (...given: unknown[]): unknown => {
         check.see(given);
         return property(...given);
@@ -121,10 +124,10 @@ export function* silentChecks(
   });
   const fitsModel = (...calls: SystemCall[]): boolean => checkCalls(system, calls) === undefined;
   const model = new ExaminedCheck(fitsModel, (calls) => answersOf(calls as SystemCall[]), false);
-  if (system.model !== undefined) checks.set(OCCURRENCES.objectionOfModel, model);
+  if (system.model !== undefined) checks.set(undefined, model);
   const watchedSystem: SystemDefinition = { ...system, ...Object.fromEntries(groups) };
   // A healed system has no pending call or the like, so properties of liveness also get the states during the faults.
-  const ofLiveness = livenessOf(system).flatMap((name) => checks.get(OCCURRENCES.objection(name)) ?? []);
+  const ofLiveness = livenessOf(system).flatMap((name) => checks.get(name) ?? []);
   const showEachState = (view: SystemView): boolean => {
     for (const check of ofLiveness) check.see([view]);
     return true;
@@ -134,17 +137,22 @@ export function* silentChecks(
     options,
     0,
   );
-  const silent = (): [string, ExaminedCheck][] => [...checks].filter(([, { isSilent }]) => isSilent);
+  const isAnySilent = (): boolean => [...checks.values()].some(({ state }) => state === 'silent');
   const runs = Math.min(options.runs, CORRUPTED_RUNS_MAX);
   let run = 0;
-  for (; run < runs && silent().length > 0; run++) {
+  for (; run < runs && isAnySilent(); run++) {
     if (yield) break;
     watchingGlobals(() => search.attempt(run));
     model.see([...search.lastCalls]);
     for (const check of checks.values()) check.examine(limit);
   }
   const caveat = run < runs ? OCCURRENCES.cutShort(run, runs) : '';
-  return [...silent().flatMap(([gap, { wasCalled }]) => (wasCalled ? gap + caveat : [])), ...reachedAtOnce(system)];
+  const gaps = [...checks].flatMap(([name, { state, wasCalled }]) => {
+    if (state === 'cleared' || !wasCalled) return [];
+    if (state === 'stopped') return OCCURRENCES.objectionInTime(name, HANG_SECONDS);
+    return (name === undefined ? OCCURRENCES.objectionOfModel : OCCURRENCES.objection(name)) + caveat;
+  });
+  return [...gaps, ...reachedAtOnce(system)];
 }
 
 /** What `sometimes` must object to is a run in which nothing happens. */
