@@ -17,6 +17,8 @@ import { chromium } from 'playwright-core';
 const SITE = fileURLToPath(new URL('../reports/site', import.meta.url));
 const SUB_PATH = '/some/sub-path/';
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
+/** Only guards against a hang. */
+const WAIT_MS_MAX = 600_000;
 const { screenshots } = parseArgs({ options: { screenshots: { type: 'string' } } }).values;
 
 /** A static host without any rewriting, except that a folder serves its index.html. */
@@ -32,7 +34,7 @@ async function serve({ url }, response) {
 /** A page that records its errors in `problems`. A request outside `base` is recorded there too, and is not sent. */
 async function openPage(browser, base, width, problems) {
   const page = await browser.newPage({ viewport: { width, height: 800 } });
-  page.setDefaultTimeout(90_000);
+  page.setDefaultTimeout(WAIT_MS_MAX);
   await page.route(
     ({ href }) => /^(http|ws)/.test(href) && !href.startsWith(base),
     (route) => {
@@ -46,8 +48,23 @@ async function openPage(browser, base, width, problems) {
   return page;
 }
 
+/** Resolves after the page has drawn its pending changes, and its resize observers have run. */
+const drawn = (page) =>
+  page.evaluate(async () => {
+    await document.fonts.ready;
+    await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+  });
+
+/** A page of VitePress ignores clicks until Vue has mounted it. */
+async function visitMounted(page, url) {
+  await page.goto(url);
+  await page.waitForFunction(() => document.querySelector('#app').__vue_app__ !== undefined);
+}
+
+/** The caller has waited for the page's content. */
 async function inspectPage(page, name) {
-  await page.waitForLoadState('networkidle');
+  await page.waitForLoadState('load');
+  await drawn(page);
   if (screenshots) await page.screenshot({ path: join(screenshots, `${name}-${page.viewportSize().width}.png`) });
   const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   assert(overflow <= 0, `${page.url()} is ${overflow} px wider than the window`);
@@ -75,7 +92,7 @@ async function inspectAccessibility(page, name) {
 }
 
 async function checkFrontPage(page, base) {
-  await page.goto(base);
+  await visitMounted(page, base);
   const lab = page.frameLocator('iframe');
   await lab.locator('.player .time', { hasText: /^[1-9]/ }).waitFor();
   const { y, height } = await lab.locator('.cluster').first().boundingBox();
@@ -106,6 +123,7 @@ async function checkOverview(page, base) {
   await inspectPage(page, 'protocol-labs');
   assert.equal(await page.textContent('.notice'), '');
   await page.locator('#comparisons + .scenes a').first().click();
+  await page.locator('html[data-ready]').waitFor();
   await inspectPage(page, 'comparison');
   // Releases up to 0.7.0 made such links.
   await page.goto(`${base}gallery/play/index.html#rule=raft-vote`, { waitUntil: 'commit' });
@@ -127,11 +145,11 @@ async function checkManual(page, base) {
     await page.locator('.vp-doc :is(h2, h3)', { hasText: query }).first().waitFor();
   };
 
-  await page.goto(`${base}docs/design/hunting.html`);
+  await visitMounted(page, `${base}docs/design/hunting.html`);
   await inspect('design');
   await search('torn-write', 'docs/reference/faults.html');
   await inspect('reference');
-  await page.goto(`${base}introduction.html`);
+  await visitMounted(page, `${base}introduction.html`);
   await inspect('introduction');
   await search('runScenario', 'api/fivenines.html');
   await inspect('api');

@@ -39,8 +39,6 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
 
   async function visit(width: number, hash = ''): Promise<{ readonly page: Page; readonly trouble: string[] }> {
     const page = await browser.newPage({ viewport: { width, height: 900 } });
-    // A busy machine may take its time: the limit of the test is enough.
-    page.setDefaultTimeout(0);
     const trouble: string[] = [];
     page.on('console', (message) => trouble.push(`${message.type()}: ${message.text()}`));
     page.on('pageerror', (error) => trouble.push(error.message));
@@ -149,7 +147,6 @@ clients: {${Array.from({ length: clients }, client).join(', ')}}
     const own = join(temporaryFolder(), 'index.html');
     await writePlayground(own, { version: '0.1.0', scenes: [found.scene] });
     const page = await browser.newPage();
-    page.setDefaultTimeout(0);
     await page.goto(pathToFileURL(own).href);
     await page.locator(`.caller[aria-label^="client c${clients - 1} write"]`).waitFor();
     expect((await page.locator('.caller .said').allTextContents()).filter(Boolean)).toHaveLength(captions);

@@ -61,8 +61,6 @@ describe.skipIf(!hasBrowser)(`the page in a browser (${CHROMIUM})`, () => {
       javaScriptEnabled: scripts,
     });
     const page = await context.newPage();
-    // A busy machine may take its time.
-    page.setDefaultTimeout(120_000);
     const trouble: string[] = [];
     page.on('console', (message) => trouble.push(`${message.type()}: ${message.text()}`));
     page.on('pageerror', (error) => trouble.push(error.message));
@@ -183,11 +181,9 @@ describe.skipIf(!hasBrowser)(`the page in a browser (${CHROMIUM})`, () => {
     await scrollTo(page, 'timeline');
     const before = await labels();
     await page.click('#chart-timeline button:text-is("Zoom in")');
-    await page.waitForTimeout(100);
-    expect(await labels()).not.toEqual(before);
+    await expect.poll(labels).not.toEqual(before);
     await page.click('#chart-timeline button:text-is("All")');
-    await page.waitForTimeout(100);
-    expect(await labels()).toEqual(before);
+    await expect.poll(labels).toEqual(before);
     await scrollTo(page, 'incidents');
     await page.hover('#chart-incidents .role-mark path');
     await page.waitForSelector('.tip:not([hidden])');

@@ -47,8 +47,6 @@ describe.skipIf(!hasBrowser)(`the page of a comparison in a browser (${CHROMIUM}
   async function visit(name: string, width: number, scripts = true): Promise<{ page: Page; trouble: string[] }> {
     const context = await browser.newContext({ viewport: { width, height: 900 }, javaScriptEnabled: scripts });
     const page = await context.newPage();
-    // A busy machine may take its time: the limit of the test is enough.
-    page.setDefaultTimeout(0);
     const trouble: string[] = [];
     page.on('console', (message) => trouble.push(`${message.type()}: ${message.text()}`));
     page.on('pageerror', (error) => trouble.push(error.message));

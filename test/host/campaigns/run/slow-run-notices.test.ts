@@ -8,10 +8,24 @@ import { describeSlowRun } from '../../../../src/host/commands/parts/report-prob
 
 const HOUR = 3_600_000_000;
 
+/** `end` returns all notices so far. A channel keeps their order, so it sends a last one and waits for that. */
+function listen(): { readonly name: string; end(): Promise<SlowRunNotice[]> } {
+  const heard: SlowRunNotice[] = [];
+  const { name, close } = onSlowRunNotice((notice) => heard.push(notice));
+  const end = async (): Promise<SlowRunNotice[]> => {
+    const channel = new BroadcastChannel(name);
+    channel.postMessage({ reason: 'last' });
+    channel.close();
+    await expect.poll(() => heard.at(-1)?.reason, { interval: 1 }).toBe('last');
+    close();
+    return heard.slice(0, -1);
+  };
+  return { name, end };
+}
+
 describe('a run that has to simulate every second for long', () => {
   it('says so once for each reason, with what it takes', async () => {
-    const heard: SlowRunNotice[] = [];
-    const { name, close } = onSlowRunNotice((notice) => heard.push(notice));
+    const { name, end } = listen();
     let milliseconds = 0;
     const report = sendSlowRunNotices(name, 7, () => (milliseconds += 1000));
     // Of so many hours even the quickest take their time.
@@ -19,8 +33,7 @@ describe('a run that has to simulate every second for long', () => {
     for (let hour = 1; hour <= 9; hour++) {
       report({ reason: hour < 7 ? 'a fault is active' : 'web never rests', since: 0, now: hour * HOUR, until });
     }
-    await new Promise((resolve) => setTimeout(resolve, 50));
-    close();
+    const heard = await end();
     expect(heard.map(({ seed, reason }) => [seed, reason])).toEqual([
       [7, 'a fault is active'],
       [7, 'web never rests'],
@@ -29,23 +42,20 @@ describe('a run that has to simulate every second for long', () => {
   });
 
   it('keeps quiet where that is over in a moment', async () => {
-    const heard: SlowRunNotice[] = [];
-    const { name, close } = onSlowRunNotice((notice) => heard.push(notice));
-    const report = sendSlowRunNotices(name, 7);
+    const { name, end } = listen();
+    let milliseconds = 0;
+    const report = sendSlowRunNotices(name, 7, () => (milliseconds += 1000));
     for (let hour = 1; hour <= 9; hour++) report({ reason: 'x', since: 0, now: hour * HOUR, until: hour * HOUR });
-    await new Promise((resolve) => setTimeout(resolve, 50));
-    close();
+    const heard = await end();
     expect(heard).toEqual([]);
   });
 
   it('does not predict years from hours that took a millisecond', async () => {
-    const heard: SlowRunNotice[] = [];
-    const { name, close } = onSlowRunNotice((notice) => heard.push(notice));
+    const { name, end } = listen();
     let milliseconds = 0;
     const report = sendSlowRunNotices(name, 7, () => ++milliseconds);
     for (let hour = 1; hour <= 9; hour++) report({ reason: 'x', since: 0, now: hour * HOUR, until: 87_600 * HOUR });
-    await new Promise((resolve) => setTimeout(resolve, 50));
-    close();
+    const heard = await end();
     expect(heard).toEqual([]);
   });
 
