@@ -30,5 +30,23 @@ it('counts silence only after the worker has started', async () => {
   expect(SilentWorker.last.isEnded).toBe(false);
   SilentWorker.last.onmessage({ data: {} });
   vi.advanceTimersByTime(6000);
-  await expect(answer).rejects.toThrow('did not return within 5 s');
+  await expect(answer).rejects.toThrow('stopped after 5 s without progress');
+});
+
+it('names a slow computer as a possible cause, and gives the same code more time in its next run', async () => {
+  const { startGuardedEngine } = await import(MODULE);
+  const script = { code: '', linesBefore: 1 };
+  for (const [text, seconds] of [
+    ['slow', 5],
+    ['slow', 20],
+    ['slow', 80],
+    ['edited', 5],
+  ] as const) {
+    const answer = startGuardedEngine({ text, script, engineCode: new Blob([]), onLog() {} }).ask('runLab', 0, 1);
+    SilentWorker.last.onmessage({ data: {} });
+    vi.advanceTimersByTime(1000 * seconds);
+    expect(SilentWorker.last.isEnded).toBe(false);
+    vi.advanceTimersByTime(1000);
+    await expect(answer).rejects.toThrow(new RegExp(`after ${seconds} s .*computer may be slow.* ${4 * seconds} s`));
+  }
 });

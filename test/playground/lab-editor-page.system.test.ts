@@ -9,11 +9,15 @@ import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-c
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { hasBrowser, launchBrowser } from '../browser.ts';
 import { fivenines, folderWith, PROJECT } from '../cli/fivenines.ts';
-import { sampled } from '../full.ts';
+import { breadth, sampled } from '../full.ts';
+import { advanceWatchdog, holdWatchdog } from './watchdog-clock.ts';
 
 const labText = (name: string): string =>
   readFileSync(join(PROJECT, 'scenarios/labs', name), 'utf8').replace(/^runs: .*/m, 'runs: 2');
-const BLANK = labText('blank.yaml').replace('30s', '10s');
+/** CI runs only the beginning of a lab. */
+const shortened = (text: string, duration: string): string =>
+  breadth({ ci: text.replace(/^duration: .*/m, `duration: ${duration}`), full: text });
+const BLANK = labText('blank.yaml').replace('duration: 30s', 'duration: 3s\nwarmup: 1s\nruns: 2');
 const BALANCER =
   'let n = 0; export function pick(servers) { const a = servers[n++ % servers.length]; const b = servers[Math.floor(Math.random() * servers.length)]; return b.inFlight < a.inFlight ? b : a; }';
 /** CodeMirror's style sheet sets this. */
@@ -41,17 +45,21 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
   const said = (): Promise<string> => text('.workbench .said');
   const rows = (): Promise<string[]> => page.locator('tbody td:first-child').allInnerTexts();
 
-  async function visit(text: string, options: BrowserContextOptions = {}): Promise<void> {
+  async function open(text: string, options: BrowserContextOptions = {}): Promise<void> {
     if (!pages.has(text)) {
       const cwd = folderWith({ 'lab.yaml': text });
       expect(fivenines(['play', 'lab.yaml', '--out', 'page'], { cwd }).stderr).toBe('');
       pages.set(text, pathToFileURL(join(cwd, 'page/index.html')).href);
     }
     page = await browser.newPage({ reducedMotion: 'reduce', ...options });
-    page.setDefaultTimeout(60_000);
+    await holdWatchdog(page);
     page.on('console', (message) => errors.push(message.text()));
     page.on('pageerror', (error) => errors.push(error.message));
     await page.goto(pages.get(text) as string);
+  }
+
+  async function visit(text: string, options?: BrowserContextOptions): Promise<void> {
+    await open(text, options);
     await page.waitForSelector('.cm-content');
     expect(await page.evaluate(EDITOR_LAYOUT)).toBe('flex');
   }
@@ -86,10 +94,10 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
     expect(answer).toContain((await text('.answer')).replace(/\s/g, ' '));
   }
 
-  it.each([390, 1280])(
+  it.each(sampled([390, 1280], 2))(
     'takes a balancer by keyboard alone at %i px, and has the numbers of the command',
     async (width) => {
-      await visit(labText('9-beat-the-balancers.yaml'), { viewport: { width, height: 900 } });
+      await visit(shortened(labText('9-beat-the-balancers.yaml'), '25s'), { viewport: { width, height: 900 } });
       const hasFocus = (): Promise<boolean> => page.locator('.cm-content:focus').isVisible();
       for (let presses = 0; presses < 30 && !(await hasFocus()); presses++) await page.keyboard.press('Tab');
       await page.keyboard.press('ControlOrMeta+a');
@@ -107,7 +115,7 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
   it.each(sampled(['10-beat-the-autoscalers.yaml', '11-beat-lru.yaml'], 2))(
     'runs the starter of %s as the command does',
     async (name) => {
-      await visit(labText(name));
+      await visit(shortened(labText(name), '3min'));
       await button('Run').click();
       await expectNumbersOfCommand();
     },
@@ -122,12 +130,16 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
       ['export function pick(servers) {\n\n  return servers[9].index;\n}', /^Line 3: TypeError/],
       ['export function pick() {}', /returned nothing, but must return a server/],
       ['function pick() {}', /exports no function named pick/],
-      ['export function pick() { for (;;) console.log("<b>"); }', /did not return within 5 s/],
     ] as const) {
       await run(code);
       await expect.poll(said).toMatch(message);
       expect(await page.locator('.cm-lintRange-error').count()).toBe(Number(message.source.includes('Line')));
     }
+    await run('export function pick() { for (;;) console.log("<b>"); }');
+    await page.waitForSelector('.output:has-text("and more")');
+    await advanceWatchdog(page, 6000);
+    await expect.poll(said).toMatch(/stopped after 5 s without progress/);
+    expect(await page.locator('.cm-lintRange-error').count()).toBe(0);
     expect(await text('.output')).toMatch(/^(<b>\n){30}… and more$/);
     await finished();
     expect(await text('tbody')).toMatch(/Least-connections\s*\d.*Mine\s*failed/s);
@@ -147,10 +159,7 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
   });
 
   it('shows the scenario of a lab without an algorithm only on request', async () => {
-    await visit(BLANK);
-    const cwd = folderWith({ 'lab.yaml': BLANK.replace(/ {2}vary:.*/s, '  vary: {services.web.queue: [fifo, lifo]}') });
-    fivenines(['play', 'lab.yaml', '--out', 'page'], { cwd });
-    await page.goto(pathToFileURL(join(cwd, 'page/index.html')).href);
+    await open(BLANK.replace(/ {2}vary:.*/s, '  vary: {services.web.queue: [fifo, lifo]}'));
     await finished();
     expect(await text('main')).not.toContain('serviceTime');
     await button('Edit the scenario').click();
@@ -212,7 +221,7 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
   it.each(['reduce', 'no-preference'] as const)(
     'moves by itself only without reduced motion: %s',
     async (reducedMotion) => {
-      await visit(BLANK, { reducedMotion });
+      await visit(BLANK.replace('duration: 3s', 'duration: 10s'), { reducedMotion });
       await page.locator('.sides').scrollIntoViewIfNeeded();
       const before = await page.innerHTML('.sides');
       if (reducedMotion === 'reduce') {
@@ -226,7 +235,7 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
 
   it('is not in the pages of a report', () => {
     const cwd = folderWith({ 'lab.yaml': BLANK });
-    fivenines(['run', 'lab.yaml', '--out', 'report', '--jobs', '1'], { cwd, page: true });
+    fivenines(['run', 'lab.yaml', '--out', 'report', '--cause-budget', '0'], { cwd, page: true });
     fivenines(['play', 'lab.yaml', '--out', 'page'], { cwd });
     const hasEditor = (file: string): boolean => /"editor":"|cm-content/.test(readFileSync(join(cwd, file), 'utf8'));
     expect(['report/index.html', 'report/play.html', 'page/index.html'].map(hasEditor)).toEqual([false, false, true]);

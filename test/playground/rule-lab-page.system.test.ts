@@ -8,6 +8,8 @@ import { SHIPPED_LABS } from '../../src/host/plugins/load-lab.ts';
 import { hasBrowser, launchBrowser } from '../browser.ts';
 import { fivenines, folderWith, temporaryFolder } from '../cli/fivenines.ts';
 import { RULES } from '../examples/labs/rules.ts';
+import { sampled } from '../full.ts';
+import { advanceWatchdog, holdWatchdog } from './watchdog-clock.ts';
 
 const [RIGHT_VOTE] = Object.values(RULES['raft-vote'].right);
 
@@ -33,7 +35,7 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
 
   async function visit(name: string, width = 1280): Promise<void> {
     page = await browser.newPage({ viewport: { width, height: 800 } });
-    page.setDefaultTimeout(120_000);
+    await holdWatchdog(page);
     page.on('console', (message) => errors.push(message.text()));
     page.on('pageerror', (error) => errors.push(error.message));
     await page.goto(address);
@@ -56,7 +58,7 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     return textOf('.answer');
   }
 
-  it.each(SHIPPED_LABS)('refutes the starter of %s with the steps of the command', async (name) => {
+  it.each(sampled(SHIPPED_LABS, 3))('refutes the starter of %s with the steps of the command', async (name) => {
     await visit(name);
     const verdict = await search();
     const [file] = await Promise.all([page.waitForEvent('download'), click('Download mine.js')]);
@@ -87,7 +89,7 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     expect(await page.locator('.walk').textContent()).not.toMatch(/call #|leader-completeness|timer/);
   });
 
-  it.each([390, 1280])(
+  it.each(sampled([390, 1280], 2))(
     "shows the rule's decisions at %i px, and leaves the arrow keys to the editor",
     async (width) => {
       await visit('raft-vote', width);
@@ -122,12 +124,17 @@ describe.skipIf(!hasBrowser)('a protocol lab', () => {
     for (const [body, problem] of [
       ['return me.voted_for === null;', /^Line 2: TypeError: me has no field "voted_for": did you mean votedFor\?/],
       ['return (;', /^Line 2: SyntaxError/],
-      ['console.log("<b>"); for (;;);', /did not return within 5 s/],
     ] as const) {
       await write(`export function grantVote(me) {\n  ${body}\n}`);
-      expect(await search()).toContain('has an error');
+      expect(await search()).toContain('could not be tested');
       expect(await textOf('.problem')).toMatch(problem);
     }
+    await write('export function grantVote() { console.log("<b>"); for (;;); }');
+    const verdict = search();
+    await page.waitForSelector('.output:has-text("<b>")');
+    await advanceWatchdog(page, 6000);
+    expect(await verdict).toContain('could not be tested');
+    expect(await textOf('.problem')).toMatch(/stopped after 5 s without progress/);
     expect(await textOf('.output')).toBe('<b>');
     await write(RULES['raft-vote'].wrong.passive.text);
     expect(await search()).toContain('is violated in a loop');

@@ -9,9 +9,14 @@ import type { TextProblem } from '../../lab/read-lab.ts';
 import { type Answers, Closed, type Engine, EngineError, startEngine } from '../engine-client.ts';
 import { scriptUrl } from '../unpack-script.ts';
 
-const SILENCE_SECONDS_MAX = 5;
+/** A page has no CPU clock, and cannot tell a hang from a slow computer. Code that was stopped gets `growth` times as long next time. */
+const SILENCE = { seconds: 5, growth: 4 };
 const CHECK_MS = 250;
-const ENDLESS = `Your code did not return within ${SILENCE_SECONDS_MAX} s, and was stopped. Look for a loop that never ends.`;
+
+const describeStop = (seconds: number): string =>
+  `The run was stopped after ${seconds} s without progress. Your code may have an endless loop, or this computer may be slow or busy. Run the same code again to allow it ${SILENCE.growth * seconds} s.`;
+
+let lastStopped: { readonly text: string; readonly seconds: number } | undefined;
 
 /** The reader's code has failed. */
 export class OwnFailure extends Error {
@@ -52,6 +57,8 @@ export function problemOf(
 /** Its questions reject with `OwnFailure`, or with `Closed`. */
 export function startGuardedEngine<Asked extends Answers<Asked> = Questions>(options: GuardedOptions): Engine<Asked> {
   const url = scriptUrl(options.script.code, options.engineCode);
+  const { text } = options;
+  const seconds = lastStopped?.text === text ? SILENCE.growth * lastStopped.seconds : SILENCE.seconds;
   let waiting = 0;
   /** Counted in checks and not by the clock, so that a computer that has slept does not look like a loop. */
   let silentChecks = 0;
@@ -70,8 +77,10 @@ export function startGuardedEngine<Asked extends Answers<Asked> = Questions>(opt
   };
   const watchdog = setInterval(() => {
     silentChecks = hasStarted && waiting > 0 ? silentChecks + 1 : 0;
-    hasHung = silentChecks * CHECK_MS > SILENCE_SECONDS_MAX * 1000;
-    if (hasHung) close();
+    hasHung = silentChecks * CHECK_MS > seconds * 1000;
+    if (!hasHung) return;
+    lastStopped = { text, seconds };
+    close();
   }, CHECK_MS);
   return {
     async ask(ask, ...parts) {
@@ -79,7 +88,7 @@ export function startGuardedEngine<Asked extends Answers<Asked> = Questions>(opt
       try {
         return await engine.ask(ask, ...parts);
       } catch (error) {
-        if (error instanceof Closed && hasHung) throw new OwnFailure({ message: ENDLESS });
+        if (error instanceof Closed && hasHung) throw new OwnFailure({ message: describeStop(seconds) });
         throw error instanceof EngineError ? new OwnFailure(problemOf(error, options)) : error;
       } finally {
         waiting--;

@@ -24,7 +24,7 @@ function verdict({ lab, search }: RuleLabSession): TemplateResult {
       return html`${headline('open', 'You have stopped the search, so there is no verdict.')}
         ${note(search.isShrinking ? 'It had found a violation.' : `It had found nothing in ${formatCount(search.runs)} of ${formatCount(lab.runs)} runs.`)}`;
     case 'failed':
-      return headline('bad', '✗ Your code has an error, so there is no verdict.');
+      return headline('bad', '✗ Your code could not be tested, so there is no verdict.');
     case 'judged': {
       const { judged } = search;
       const [tone, mark] = MARKS[judged.verdict];
