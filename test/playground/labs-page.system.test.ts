@@ -7,10 +7,14 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { hasBrowser, launchBrowser } from '../browser.ts';
 import { fivenines, folderWith, PROJECT } from '../cli/fivenines.ts';
-import { sampled } from '../full.ts';
+import { breadth, sampled } from '../full.ts';
 
 const LABS = join(PROJECT, 'scenarios/labs');
 const textOf = (name: string): string => readFileSync(join(LABS, name), 'utf8');
+
+/** One lab chooses its own number of seeds. The others have two seeds. */
+const smaller = (name: string): string =>
+  name === '4-raft-and-paxos.yaml' ? textOf(name) : textOf(name).replace('seed:', 'runs: 2\nseed:');
 
 /** The texts of the picture that reach beyond it, and whether the page scrolls sideways. */
 const OVERFLOW = `(() => {
@@ -39,7 +43,6 @@ describe.skipIf(!hasBrowser)('a lab', () => {
     const cwd = folderWith({ 'lab.yaml': text, ...files });
     expect(fivenines(['play', 'lab.yaml', '--out', 'page'], { cwd }).stderr).toBe('');
     page = await browser.newPage();
-    page.setDefaultTimeout(180_000);
     page.on('console', (message) => errors.push(message.text()));
     page.on('pageerror', (error) => errors.push(error.message));
     await page.goto(pathToFileURL(join(cwd, 'page/index.html')).href + hash);
@@ -67,7 +70,7 @@ describe.skipIf(!hasBrowser)('a lab', () => {
   it.each(sampled(withPrediction, 3))(
     '%s works by mouse and keyboard at both widths, and has the numbers of the command',
     async (name) => {
-      await visit(textOf(name));
+      await visit(breadth({ ci: smaller(name), full: textOf(name) }));
       await page.waitForSelector('.choices');
       expect(await page.locator('.plot').count()).toBe(0);
       await page.locator('.choices button').first().press('Enter');
@@ -87,7 +90,7 @@ describe.skipIf(!hasBrowser)('a lab', () => {
       }
       await finished();
       await expectNumbersOfCommand();
-      await expect.poll(() => page.locator('.side .scene > svg').count(), { timeout: 60_000 }).toBe(2);
+      await expect.poll(() => page.locator('.side .scene > svg').count()).toBe(2);
       for (const more of await page.locator('details:not([open]) > summary:text-is("More pictures")').all())
         await more.click();
       for (const width of [390, 1280]) {
@@ -161,6 +164,6 @@ describe.skipIf(!hasBrowser)('a lab', () => {
     await page.waitForSelector('.queue');
     const parts = ['.queue', '.hash-ring .arc[d^=M]', '.hash-ring .key'];
     const counts = () => Promise.all(parts.map((part) => page.locator(part).count()));
-    await expect.poll(counts, { timeout: 60_000 }).toEqual([5, 5, 8]);
+    await expect.poll(counts).toEqual([5, 5, 8]);
   });
 });
