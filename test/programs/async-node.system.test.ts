@@ -1,10 +1,12 @@
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { asyncNode } from '../../src/programs/async-node/async-node.ts';
+import { DEFAULT_LIMITS } from '../../src/programs/guest-process.ts';
 import { defineSystem } from '../../src/search/protocols/define-system.ts';
 import { asyncModules } from '../../src/search/protocols/registry.ts';
 import { checkSystem, exploreSystem, replaySystem } from '../../src/testing/index.ts';
 import { folderWith } from '../cli/fivenines.ts';
+import { breadth } from '../full.ts';
 
 /** `body` is that of the handler of a call, on line 4. `members` replace those of the process. */
 async function systemOf(body: string, { top = '', members = '', more = {} } = {}) {
@@ -96,7 +98,6 @@ describe('an async node', () => {
       "sleep(1).then(() => { throw new Error('lost'); })",
       /throws Error: lost \(unhandled rejection\)\s+in node\.mjs:4:/,
     ],
-    ['for (;;) await null', /endless loop/],
     ['process.exit(3)', /exited with code 3/],
     ["try { await fetch('http://peer'); } catch {}", /^fetch is not simulated.*runs as a program.*node\.mjs:4/s],
     ["(await import('node:net')).default.connect(1)", /^node:net \(connect\) is not simulated/],
@@ -104,6 +105,14 @@ describe('an async node', () => {
     ["try { env.send(peers[0], 'text'); } catch {}", /must be an object with a text as its kind/],
     ['this.state.self = this.state', /contains itself/],
   ])('reports %s', (body, message) => expect(check(body)).rejects.toThrow(message));
+
+  it('reports an endless loop of promises', async () => {
+    // Every attempt of the shrinker runs up to the limit.
+    const { steps } = DEFAULT_LIMITS;
+    Object.assign(DEFAULT_LIMITS, { steps: breadth({ ci: 100_000, full: steps }) });
+    onTestFinished(() => void Object.assign(DEFAULT_LIMITS, { steps }));
+    await expect(check('for (;;) await null')).rejects.toThrow(/endless loop/);
+  });
 
   it('must not wait before it returns its process', () =>
     expect(check('', { top: 'await new Promise(setImmediate);' })).rejects.toThrow('move that to async start()'));
