@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { start, until } from './background.ts';
-import { fivenines, folderWith } from './fivenines.ts';
+import { fivenines, folderWith, MAIN } from './fivenines.ts';
 
 /** Persistent connections rule out every shortcut, so its runs take hours. */
 const SLOW = `name: One server
@@ -51,25 +51,29 @@ it('a time limit that leaves no answer is undecided, and a bad one is refused', 
   expect(fivenines(['run', 'slow.yaml', '--time', 'soon'], { cwd }).status).toBe(2);
 });
 
-/** One server is too few, so a crash is simulated request by request. */
+/** One server is too few, so a crash is simulated request by request, and a precise estimate takes hours. */
 const COSTLY = `name: Two servers
 duration: 1y
 controlPlane: off
 topology: {zones: [a]}
-services: {web: {kind: pool, instances: 2, serviceTime: 6ms, queue: {limit: 10}, healthChecks: {every: 1s}}}
-clients: {users: {target: web, arrivals: {poisson: 900/s}, timeout: 1s, retry: none}}
+services: {web: {kind: pool, instances: 2, serviceTime: 300ms, queue: {limit: 10}, healthChecks: {every: 1s}}}
+clients: {users: {target: web, arrivals: {poisson: 18/s}, timeout: 5s, retry: none}}
 faults: [{crash: each node, mtbf: {exponential: 30d}, repair: {uniform: 20s..200s}}]
 `;
 
-/** A search for remedies is rough only until its first estimate ends, which must be long after the first answer. */
-const COSTLIER = COSTLY.replace('6ms', '1ms').replace('900/s', '5400/s');
+const FAST_CPU_CLOCK = { NODE_OPTIONS: `--import ${new URL('./fast-cpu-clock.mjs', import.meta.url)}` };
 
 it.each([
-  ['of variants', COSTLY, ['--vary', 'services.web.queue.limit=10,20', '--precision', '0.01']],
-  ['that searches for remedies', COSTLIER, []],
-])('a comparison %s writes a rough report while it goes on, and Ctrl-C keeps it', async (_, text, words) => {
-  const cwd = folderWith({ 'costly.yaml': text });
-  const started = start(['compare', 'costly.yaml', '--jobs', '1', ...words], cwd);
+  ['of variants', ['--vary', 'services.web.queue.limit=10,20']],
+  ['that searches for remedies', []],
+])('a comparison %s writes a rough report while it goes on, and Ctrl-C keeps it', async (_, words) => {
+  const cwd = folderWith({ 'costly.yaml': COSTLY });
+  const started = start(
+    ['compare', 'costly.yaml', '--jobs', '1', '--precision', '0.01', ...words],
+    cwd,
+    MAIN,
+    FAST_CPU_CLOCK,
+  );
   await until(() => started.said().includes('Ctrl-C keeps it') || started.process.exitCode !== null);
   const read = (name: string) => readFileSync(join(cwd, 'reports/compare/costly', name), 'utf8');
   const [early, page] = [read('comparison.json'), read('index.html')];

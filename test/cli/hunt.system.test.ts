@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { bundleMutant } from '../../bench/mutants/bundle.ts';
 import { MUTANTS } from '../../bench/mutants/mutants.ts';
 import type { HuntResult } from '../../src/host/campaigns/hunt/hunt-files.ts';
+import { until } from './background.ts';
 import { fivenines, folderWith, MAIN, PROJECT, temporaryFolder } from './fivenines.ts';
 
 const HUNT = `name: hunted
@@ -45,11 +46,6 @@ function hunt(args: readonly string[], cwd = folderWith({ 'raft.yaml': HUNT })) 
 
 const ended = (child: ChildProcess): Promise<number | null> =>
   new Promise((resolve) => child.on('exit', (code) => resolve(code)));
-
-/** Looks now and then until it is so. */
-async function until(so: () => boolean): Promise<void> {
-  while (!so()) await new Promise((resolve) => setTimeout(resolve, 50));
-}
 
 beforeAll(async () => {
   // Shrinking takes the time: R9 needs no fault at all, and E4 a single one.

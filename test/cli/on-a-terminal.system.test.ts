@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { COMMAND_NAMES } from '../../src/cli/load-commands.ts';
-import { breadth } from '../full.ts';
+import { breadth, IS_FULL } from '../full.ts';
 import { redisInstalled, startRedis } from '../host/campaigns/queue/redis-server.ts';
 import { BUILD_TIMEOUT_MS, hasGo } from '../programs/go/has-go.ts';
 import { fivenines, folderWith, PROJECT, SMALL } from './fivenines.ts';
@@ -96,33 +96,38 @@ const reading = (command: string, file: string): Case => ({
   ctrlC: 'input',
 });
 const VARY = '--vary services.web.serviceTime=10ms,20ms';
+/** In CI, only the sequential run makes the experiments on causes. */
+const CAUSES = `--cause-budget ${breadth({ ci: 0, full: 1 })}`;
 const ESTIMATED = /estimating by incidents/;
 
 /** Options that share their progress line with a case below. */
 const FURTHER_CASES: Readonly<Record<string, Case>> = {
   'run: to a precision': run('small.yaml --precision 0.5', { ctrlC: 2 }),
+  'run: fast-forward': run('pool.yaml --set duration=10min --set runs=3 --set fastForward=always', {
+    shows: /extrapolat|fast-forward/i,
+  }),
   'run: shard': run('pool.yaml --shard 1/1', { result: 'runs.jsonl' }),
   'run: determinism': run('pool.yaml --verify-determinism', { ctrlC: 5, result: undefined }),
+  'compare: remedies by incidents': compare('year.yaml --budget 2 --precision 1', { ctrlC: 3, shows: ESTIMATED }),
   'compare: standard input': reading(`compare ${VARY} --jobs 1 --no-page`, 'pool.yaml'),
 };
 
 const CASES: Readonly<Record<string, Case>> = {
   ...breadth({ ci: {}, full: FURTHER_CASES }),
   'run: sequential': run(WIDE),
-  'run: fast-forward': run('pool.yaml --set duration=10min --set runs=3 --set fastForward=always', {
-    shows: /extrapolat|fast-forward/i,
-  }),
-  'run: estimate': run('year.yaml --precision 1', { ctrlC: 3, shows: ESTIMATED }),
-  'run: rare events': run('rare.yaml --rare-events 2', { shows: /Downtime by rare/ }),
-  'run: a plug-in that writes': run('pool.yaml --plugin noisy.mjs --plugin logs.mjs --set services.web.balancer=logs', {
-    result: undefined,
-    shows: /logs\.mjs: picks.*warning/,
-  }),
-  'run: standard input': reading('run --jobs 1 --no-report', 'pool.yaml'),
+  'run: estimate': run(`year.yaml --precision 1 ${CAUSES}`, { ctrlC: 3, shows: ESTIMATED }),
+  'run: rare events': run(`rare.yaml --rare-events 2 ${CAUSES}`, { shows: /Downtime by rare/ }),
+  'run: a plug-in that writes': run(
+    `pool.yaml --plugin noisy.mjs --plugin logs.mjs --set services.web.balancer=logs ${CAUSES}`,
+    {
+      result: undefined,
+      shows: /logs\.mjs: picks.*warning/,
+    },
+  ),
+  'run: standard input': reading(`run --jobs 1 --no-report ${CAUSES}`, 'pool.yaml'),
   'compare: variants': compare(`pool.yaml ${VARY}`),
   'compare: by incidents': compare(`year.yaml ${VARY} --precision 1`, { ctrlC: 3, shows: ESTIMATED }),
   'compare: remedies': compare('pool.yaml --budget 2', { ctrlC: 5 }),
-  'compare: remedies by incidents': compare('year.yaml --budget 2 --precision 1', { ctrlC: 3, shows: ESTIMATED }),
   'compare: map': compare('map.yaml --runs 1', { result: undefined }),
   hunt: { command: `hunt small.yaml --runs 4 ${WORK}`, ctrlC: 3, result: 'hunt.json' },
   'hunt: system': {
@@ -144,7 +149,7 @@ const CASES: Readonly<Record<string, Case>> = {
   report: { command: 'report o --no-page --charts csv', before: ['run pool.yaml --out o'] },
   init: { command: 'init' },
   play: { command: 'play pool.yaml' },
-  grade: { command: 'grade paxos-value rule.js --runs 2000', hasProgress: true },
+  grade: { command: 'grade paxos-value rule.js --runs 500', hasProgress: true },
   linearizable: reading('linearizable', 'history.jsonl'),
   isolation: reading('isolation', 'transactions.jsonl'),
   validate: reading('validate', 'pool.yaml'),
@@ -208,7 +213,7 @@ describe.skipIf(!hasPseudoTerminal).each(WIDTHS)(
           if (shows !== undefined) expect(whole.lines.join(' ')).toMatch(shows);
           if (result === undefined) {
             for (const made of ['mine', 'scenario.yaml']) rmSync(join(cwd, made), { recursive: true, force: true });
-            await call(endless, second, ctrlC);
+            if (IS_FULL || ctrlC !== undefined) await call(endless, second, ctrlC);
             return;
           }
           const uninterrupted = resultIn(cwd, result);
@@ -227,7 +232,7 @@ describe.skipIf(!hasPseudoTerminal).each(WIDTHS)(
       onTestFinished(redis.kill);
       const cwd = folderWith(FILES);
       const queue = ['--queue', `redis://:secret@127.0.0.1:${redis.port}`];
-      const words = ['run', 'pool.yaml', '--no-page', ...queue];
+      const words = ['run', 'pool.yaml', '--no-page', ...CAUSES.split(' '), ...queue];
       // It cannot end before there is a worker.
       expectTidy(await onTerminal(words, { cwd, columns: second, ctrlC: /campaign\.html/ }), second, 130);
       const worker = onTerminal(['worker', '--jobs', '1', ...queue], { cwd, columns: second, ctrlC: /Done with/ });

@@ -104,13 +104,15 @@ describe.skipIf(!redisInstalled)('with redis-server, if it is on the PATH', () =
     });
     const url = `redis://:${PASSWORD}@${HOST}:${port}`;
     const worker = call('worker --jobs 1', url);
-    const coordinator = call('run small.yaml --runs 12 --no-page --json --out failover', url);
+    const coordinator = call('run small.yaml --runs 12 --no-page --cause-budget 0 --json --out failover', url);
 
     const { status, stdout, stderr } = await coordinator.ended;
     expect(stderr).toContain('has become a read-only replica: reconnecting');
     expect(status).toBe(0);
     expect(finished()).toBe(12);
-    const alone = fivenines(['run', 'small.yaml', '--runs', '12', '--no-report', '--json'], { cwd });
+    const alone = fivenines(['run', 'small.yaml', '--runs', '12', '--no-report', '--cause-budget', '0', '--json'], {
+      cwd,
+    });
     const fingerprints = (text: string) => JSON.parse(text).runs.map((run: { fingerprint: string }) => run.fingerprint);
     expect(fingerprints(stdout)).toEqual(fingerprints(alone.stdout));
     expect(worker.process.exitCode).toBe(null);

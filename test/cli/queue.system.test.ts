@@ -117,7 +117,7 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
   });
 
   it('lose nothing when workers are killed, and Redis in the middle, and the coordinator', async () => {
-    const words = ['run', 'mine.yaml', '--runs', '12', '--no-page', ...ON('slow')];
+    const words = ['run', 'mine.yaml', '--runs', '12', '--no-page', '--cause-budget', '0', ...ON('slow')];
     const journal = () =>
       existsSync(join(cwd, 'killed/runs.jsonl')) ? fileOf('killed/runs.jsonl').split('\n').length - 2 : 0;
     const first = start([...words, '--out', 'killed', ...queue], cwd);
@@ -139,7 +139,17 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
   });
 
   it('notice what is not deterministic', async () => {
-    const { status, stderr } = await call('run', 'mine.yaml', '--runs', '1', '--verify-determinism', ...ON('dice'));
+    const { status, stderr } = await call(
+      'run',
+      'mine.yaml',
+      '--runs',
+      '1',
+      '--no-page',
+      '--cause-budget',
+      '0',
+      '--verify-determinism',
+      ...ON('dice'),
+    );
     expect(stderr).toMatch(/^mine: seed 7.* gave different results on .*: it is not deterministic/);
     expect(status).toBe(70);
   });

@@ -89,16 +89,16 @@ describe('a system as a plug-in', () => {
   });
 
   it.each([
-    ['run --no-report --plugin stuck.mjs', 1, /converged, seed .* the property is false/],
+    ['run --no-report --cause-budget 0 --plugin stuck.mjs', 1, /converged, seed .* the property is false/],
     [
-      'run --no-report --plugin busy.mjs',
+      'run --no-report --cause-budget 0 --plugin busy.mjs',
       0,
       /none found\n +converged of bank: not checked.*\n +rare of bank: not reached/,
     ],
     ['explore --plugin variants.mjs --protocol variant --operations 1', 0, /3 × teller/],
     ['explore --plugin variants.mjs --protocol pair --operations 1', 2, /pair cannot run on 3 nodes/],
     ['explore --plugin variants.mjs --protocol pair --operations 1 --replicas 2', 0, /2 × teller/],
-    ['run --no-report --plugin variants.mjs', 1, /rules\s+out[^)]*a\s+crash\s+of\s+teller0/],
+    ['run --no-report --cause-budget 0 --plugin variants.mjs', 1, /rules\s+out[^)]*a\s+crash\s+of\s+teller0/],
     ['play --plugin testing.mjs', 2, /imports fivenines\/testing \(in testing.mjs\), which/],
   ])('%s ends with %i', (line, code, text) => {
     const [command, ...words] = line.split(' ');
@@ -109,8 +109,8 @@ describe('a system as a plug-in', () => {
 
   it.each([
     ['explore --crashes 1', 1, 'counts is violated in 3 steps'],
-    ['run --no-report', 1, 'counts'],
-    ['run --no-report --set faults=[]', 0, 'No request failed'],
+    ['run --no-report --cause-budget 0', 1, 'counts'],
+    ['run --no-report --cause-budget 0 --set faults=[]', 0, 'No request failed'],
     ['run --set topology.nodes=4', 2, 'counter cannot run on 4 nodes'],
     ['hunt --runs 20 --faults none', 3, 'no run reached restarted'],
     ['hunt --runs 20 --ignore counts', 0, 'no violations found'],

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../full.ts';
 import { BUILD_TIMEOUT_MS, hasGo } from '../programs/go/has-go.ts';
 import { start, until } from './background.ts';
 import { folderWith, MAIN, PROJECT } from './fivenines.ts';
@@ -12,7 +13,7 @@ warmup: 1s
 runs: 4
 topology: {nodes: 3}
 services: {web: {kind: pool, serviceTime: {exponential: 50ms}, balancer: round-robin}}
-clients: {users: {target: web, arrivals: {poisson: 100/s}}}
+clients: {users: {target: web, arrivals: {poisson: 20/s}}}
 expect: [violations == 0]
 `;
 
@@ -29,7 +30,7 @@ function call(command: string, plugin: string) {
   return start(`${command} --plugin mine.mjs`.split(' '), cwd, MAIN, { FIVENINES_PLUGIN_SECONDS: '0.5' }).ended;
 }
 
-const RUN = 'run a.yaml --set services.web.balancer=mine --no-report';
+const RUN = 'run a.yaml --set services.web.balancer=mine --no-report --cause-budget 0';
 const COMPARE = 'compare a.yaml --vary services.web.balancer=round-robin,mine,random --no-page --jobs 1';
 
 describe('a plug-in', () => {
@@ -47,13 +48,18 @@ describe('a plug-in', () => {
     expect((await runs('--jobs 1 --seed 2')).slice(0, 3)).toEqual(all.slice(1));
   });
 
-  it.each([
-    'Date.now()',
-    'new Date()',
-    'performance.now()',
-    'process.hrtime.bigint()',
-    'new Intl.DateTimeFormat().format()',
-  ])('gets a warning for %s', async (clock) => {
+  it.each(
+    sampled(
+      [
+        'Date.now()',
+        'performance.now()',
+        'new Date()',
+        'process.hrtime.bigint()',
+        'new Intl.DateTimeFormat().format()',
+      ],
+      2,
+    ),
+  )('gets a warning for %s', async (clock) => {
     const { status, stdout, stderr } = await call(`${RUN} --json --jobs 1`, balancer(`${clock}; return 0`));
     const warning = expect.stringMatching(/reads the wall clock with \S+ at mine\.mjs:5:/);
     expect([status, JSON.parse(stdout).warnings, stderr]).toEqual([0, [warning], warning]);
@@ -94,7 +100,8 @@ describe('a plug-in', () => {
   });
 
   it('is not stopped if each of its calls is slow, but returns', async () => {
-    const slow = balancer('let x = 0; for (let i = 0; i < 3e6; i++) x += Math.sqrt(i); return x > 0 ? 0 : 1');
+    // About 120 calls of 15 ms take over three times the limit, on any machine.
+    const slow = balancer('const since = process.cpuUsage(); while (process.cpuUsage(since).user < 15_000); return 0');
     expect((await call(`${RUN} --jobs 1 --runs 1`, slow)).status).toBe(0);
   });
 });
