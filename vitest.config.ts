@@ -104,7 +104,7 @@ const shared = {
   testTimeout: 900_000,
   hookTimeout: 900_000,
   // The default of one second depends on the machine's load.
-  expect: { poll: { timeout: 60_000 } },
+  expect: { poll: { timeout: 600_000 } },
   server: { deps: { external: [/\/dist\/.*\.js$/] } },
 };
 

@@ -96,6 +96,7 @@ export async function runHunt(request: ChosenHunt): Promise<ExitCode> {
       runs,
       seconds,
       shrinkSeconds,
+      finishesShrinking: args.time === undefined,
       jobs,
       threads,
       plugins,

@@ -102,6 +102,20 @@ it('stops no thread by the clock once it has enough findings', async () => {
   expect(threads.stop).not.toHaveBeenCalled();
 });
 
+it.each([true, false])(
+  'stops its threads after its time, unless it finishes shrinking: %s',
+  async (finishesShrinking) => {
+    forbidTwoCrashes();
+    const space = await spaceOf({});
+    const threads = { ...INLINE_THREAD, stop: vi.fn() };
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout', 'performance'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const onFinding = (): void => void vi.advanceTimersByTime(120_000);
+    await huntAll({ space, seed: 1, seconds: 60, finishesShrinking, jobs: 1, threads, plugins: [], onFinding });
+    expect(threads.stop).toHaveBeenCalledTimes(finishesShrinking ? 0 : 1);
+  },
+);
+
 it('stays within what the kind tolerates, in mutations too', async () => {
   forbidTwoCrashes();
   const { runs, groups, states } = await hunt(await spaceOf({ tolerates: 'minority', timeScale: SECOND / 10 }), 300);

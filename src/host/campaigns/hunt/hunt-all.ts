@@ -25,6 +25,8 @@ export interface HuntOptions {
   readonly runs?: number;
   /** Seconds of this call; undefined for no limit. */
   readonly seconds?: number;
+  /** `seconds` ends only the search, because the user has set no limit. */
+  readonly finishesShrinking?: boolean;
   /** Seconds for shrinking each finding; undefined for no limit. */
   readonly shrinkSeconds?: number;
   /** Different bugs after which to stop. */
@@ -151,7 +153,7 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
 
   const ticker = setInterval(() => {
     options.onProgress?.(progress());
-    if (isTimeUp() && !stopped) graced ??= setTimeout(halt, GRACE_MS);
+    if (isTimeUp() && !stopped && !options.finishesShrinking) graced ??= setTimeout(halt, GRACE_MS);
   }, PROGRESS_INTERVAL_MS);
   const keeper = setInterval(keepProgress, JOURNAL_INTERVAL_MS);
   if (signal?.aborted) halt();
