@@ -81,7 +81,7 @@ function variantName(folder: string, { algorithms }: AlgorithmKind): string {
 /** The modules whose types the package exports. */
 function publicModules(sources: string): ReadonlySet<string> {
   const index = join(sources, 'index.ts');
-  const exported = readFileSync(index, 'utf8').matchAll(/^export type \* from '(.+)';/gm);
+  const exported = readFileSync(index, 'utf8').matchAll(/^export \* from '(.+)';/gm);
   return new Set([...exported].map(([, path]) => resolve(dirname(index), path)));
 }
 

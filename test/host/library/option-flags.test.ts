@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import * as algorithms from '../../../src/algorithms/index.ts';
 import { COMPARE_OPTIONS } from '../../../src/host/commands/compare/compare-arguments.ts';
 import { RUN_OPTIONS } from '../../../src/host/commands/run/run-arguments.ts';
 import { argumentsOf, COMMAND_LINE_ONLY, optionName } from '../../../src/host/library/call-arguments.ts';
@@ -87,8 +88,10 @@ it('has every value of the main entry in the reference', () => {
   expect(Object.keys(library).filter((name) => !new RegExp(`\`${name}\\b`).test(page))).toEqual([]);
 });
 
-it('exports the units of time', () => {
-  expect([library.MILLISECOND, library.SECOND]).toEqual([1e3, 1e6]);
+it('exports every value that it declares', () => {
+  expect([library.SECOND, algorithms.SECOND]).toEqual([1e6, 1e6]);
+  for (const entry of ['index', 'algorithms/index', 'testing/index'])
+    expect(textOf(`src/${entry}.ts`)).not.toContain('export type *');
 });
 
 it('parses a text without a hash, and refuses options in the place of a seed', () => {
