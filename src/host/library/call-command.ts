@@ -6,6 +6,7 @@
  */
 
 import type { ChildProcess } from 'node:child_process';
+import { onOwnMessage } from '../process/on-own-message.ts';
 import { UsageError } from '../process/usage-error.ts';
 import { inTurn } from './call-limit.ts';
 import type { CallMessage, CallRequest } from './call-messages.ts';
@@ -102,7 +103,7 @@ async function inChildProcess(
       });
   }
   let reply: CallMessage | undefined;
-  child.on('message', (message: CallMessage) => {
+  onOwnMessage(child, (message: CallMessage) => {
     if (message.kind === 'progress') void notify(() => onProgress?.(message.progress));
     else if (message.kind === 'answer' || message.kind === 'refusal') reply = message;
   });

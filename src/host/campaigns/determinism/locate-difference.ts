@@ -1,6 +1,7 @@
 /** Runs one seed in two threads in lockstep, and finds the first event in which they differ. */
 import { Worker } from 'node:worker_threads';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import { onOwnMessage } from '../../process/on-own-message.ts';
 import { abandon, createLockstep, type Side } from './lockstep.ts';
 import type { LockstepReply, LockstepTask } from './lockstep-worker.ts';
 import { identityOf, type RecordedEvent } from './record-events.ts';
@@ -43,7 +44,7 @@ export async function locateDifference(
     const worker = new Worker(new URL('./lockstep-worker.js', import.meta.url), { workerData: task });
     workers.push(worker);
     return new Promise((resolve, reject) => {
-      worker.once('message', resolve);
+      onOwnMessage(worker, resolve);
       worker.once('error', (error) => {
         abandon(shared);
         reject(error);

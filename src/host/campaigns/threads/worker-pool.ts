@@ -8,6 +8,7 @@ import { replaceHidden } from '../../../core/sanitize-text.ts';
 import { thrownIn } from '../../plugins/plugin-failure.ts';
 import { printPluginWarnings } from '../../plugins/plugin-warnings.ts';
 import { isOutOfMemory, OutOfMemory } from '../../process/memory.ts';
+import { onOwnMessage } from '../../process/on-own-message.ts';
 import { takeThread } from '../../process/prestart-worker.ts';
 import { type Order, PROGRESS, type Reply, STOP, type ThreadData } from './answer-tasks.ts';
 import { LoopWatch } from './loop-watch.ts';
@@ -66,7 +67,7 @@ export function openWorkerPool<Task, Answer>(
     const worker = takeThread(module);
     let cause: unknown;
     jobs.set(worker, undefined);
-    worker.on('message', (reply: Reply<Answer>) => {
+    onOwnMessage(worker, (reply: Reply<Answer>) => {
       const job = jobs.get(worker);
       if (job === undefined) return;
       // A plug-in that has failed may have left promises behind, which would disturb the thread's next task.
