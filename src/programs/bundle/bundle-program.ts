@@ -31,7 +31,9 @@ const ADDON_LOADERS = /^(?:bindings|node-gyp-build(?:-optional-packages)?|(?:@ma
  */
 export async function bundleProgram(file: string, main?: string): Promise<ProgramCode> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new ProgramError(programMessages.missingEntry(file));
-  const [{ build }, { parseSync }] = await Promise.all([import('rolldown'), import('rolldown/utils')]);
+  // Jest on Node 20 cannot link two modules at once if they share an import.
+  const { build } = await import('rolldown');
+  const { parseSync } = await import('rolldown/utils');
   const entry = realpathSync(file);
   const seen: Seen = { sloppyModules: 0, isCommonJs: false, files: new PackageFiles(dirname(entry)) };
   const { output } = await build({
@@ -46,7 +48,16 @@ export async function bundleProgram(file: string, main?: string): Promise<Progra
     resolve: { conditionNames: ['node'], mainFields: ['main'] },
     transform: { target: `node${process.versions.node}`, define: { 'import.meta': '__modules.meta' } },
     plugins: [resolveLikeNode(entry, main, seen)],
-    output: { format: 'esm', dir: '.', codeSplitting: false, sourcemap: 'hidden', keepNames: true, comments: false },
+    output: {
+      format: 'esm',
+      dir: '.',
+      codeSplitting: false,
+      sourcemap: 'hidden',
+      // Rolldown's native part refuses its own default in jest's sandbox.
+      sourcemapIgnoreList: false,
+      keepNames: true,
+      comments: false,
+    },
   }).catch((error: Error) => {
     throw new ProgramError(programMessages.cannotBundle(file, stripVTControlCharacters(error.message)));
   });
