@@ -49,7 +49,7 @@ async function serveCompare({ file, flags }: CallRequest, caller: CommandCaller)
   return { exit, json };
 }
 
-export async function serveCall(request: CallRequest, signal: AbortSignal): Promise<ExitCode> {
+export async function serveCall(request: CallRequest, signal: CommandCaller['signal']): Promise<ExitCode> {
   const { command, file, text, flags } = request;
   // Reports and locks name the command that repeats the call.
   process.argv.push(command, text === undefined ? asPath(file) : '-', ...flagWords(flags));
@@ -60,12 +60,12 @@ export async function serveCall(request: CallRequest, signal: AbortSignal): Prom
     void send({ kind: 'progress', progress });
   };
   try {
-    const caller = { text, signal: () => signal, progress: { show, clear() {} } };
+    const caller = { text, signal, progress: { show, clear() {} } };
     const { exit, json } = await (command === 'run' ? serveRun : serveCompare)(request, caller);
     printPluginWarnings(wallClockWarnings());
     // An answer with this code comes from workers that disagree.
     if (json === undefined || exit === EXIT.internal) return exit;
-    if (!signal.aborted && last.share < 1) show({ ...last, share: 1, secondsLeft: 0 });
+    if (!signal().aborted && last.share < 1) show({ ...last, share: 1, secondsLeft: 0 });
     const bytes = Buffer.concat(Array.from(batchesOf(json), (batch) => Buffer.from(batch)));
     await send({ kind: 'answer', answer: parseJson(bytes) });
     return exit;

@@ -62,6 +62,16 @@ it('rejects with the reason of an abort before any answer, and with the error of
   await expect(run(file, { ...long, onProgress: async () => onProgress() })).rejects.toThrow('mine');
 });
 
+it('rejects at an abort while a plug-in is still loading', async () => {
+  const plugin = join(cwd, 'waits.mjs');
+  writeFileSync(
+    plugin,
+    "export default () => new Promise(() => { console.log('waiting'); setInterval(() => {}, 1000); });",
+  );
+  const stop = new AbortController();
+  await expect(run(file, { plugin, signal: stop.signal, onNotice: () => stop.abort('enough') })).rejects.toBe('enough');
+});
+
 it('loads a plug-in anew for each call, and for that call alone', async () => {
   const plugin = join(cwd, 'mine.js');
   const options = { ...quick, set: { 'services.web.balancer': 'mine' } };
