@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Message, ProcessId } from '../../algorithms/environment.ts';
+import type { RecordMetric } from '../../algorithms/own-metrics.ts';
 import type { Micros } from '../../core/time.ts';
 import { asyncModules } from '../../search/protocols/registry.ts';
 import type { NodePlace, SystemEnvironment, SystemProcess } from '../../search/protocols/system.ts';
@@ -11,8 +12,10 @@ import type { RepliesOf, SystemNames } from '../../search/protocols/system-names
 export interface AsyncEnvironment<M extends Message = Message, R = unknown, Names extends SystemNames = SystemNames>
   extends Pick<
     SystemEnvironment<M, R, Names>,
-    'self' | 'incarnation' | 'send' | 'respond' | 'reply' | 'refuse' | 'report' | 'record' | 'halt'
+    'self' | 'incarnation' | 'send' | 'respond' | 'reply' | 'refuse' | 'report' | 'halt'
   > {
+  /** Records a value of one of the system's `metrics`. */
+  readonly record: RecordMetric;
   /** These writes are durable after the next `persist`. */
   readonly storage: Omit<SystemEnvironment<M, R, Names>['storage'], 'sync'>;
   /** Appends the records, and resolves when they and all earlier writes are durable. If that sync fails, the node crashes. */

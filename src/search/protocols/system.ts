@@ -135,12 +135,27 @@ export interface TaskEnvironment<M extends Message = Message, R = unknown, Names
   ): void;
 }
 
+interface MetricRecorder {
+  /** Records a value of one of the system's `metrics`. Searches and explorations check the name, and keep nothing. */
+  readonly record?: RecordMetric;
+}
+
+/**
+ * Optional members that every host provides: a process uses them without a check, and a test's own environment may omit them.
+ * TypeScript adds no `undefined` to a mapped member whose type contains `void`.
+ */
+type AssumedPresent<T> = {
+  // biome-ignore lint/suspicious/noConfusingVoidType: an intersection with undefined would be reduced to never.
+  [Key in keyof T]: NonNullable<T[Key]> | (NonNullable<T[Key]> & void);
+};
+
 /**
  * Sizes in bytes matter only in simulations. Their default is 64, plus the client's `valueSize` for each written value in the message or
  * the record. Messages, records and events are copied.
  */
 export interface SystemEnvironment<M extends Message = Message, R = unknown, Names extends SystemNames = SystemNames>
-  extends Omit<Environment<M, R>, 'setTimer' | 'cancelTimer'>,
+  extends Omit<Environment<M, R>, 'setTimer' | 'cancelTimer' | 'record'>,
+    AssumedPresent<MetricRecorder>,
     TaskEnvironment<M, R, Names> {
   readonly incarnation: number;
   setTimer(timer: TimerOf<Names>, delay: Micros): void;
@@ -155,8 +170,6 @@ export interface SystemEnvironment<M extends Message = Message, R = unknown, Nam
   reply(call: number, result?: unknown): void;
   /** The call has had no effect, and never will. Its client tries another node: `redirect`, if that takes operations. */
   refuse(call: number, redirect?: ProcessId | null): void;
-  /** Records a value of one of the system's `metrics`. Searches and explorations check the name, and keep nothing. */
-  readonly record: RecordMetric;
   /** Shows an event in traces, and adds it to the node's `events`. */
   report(event: ReportedEvent): void;
 }
