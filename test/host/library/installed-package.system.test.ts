@@ -1,10 +1,15 @@
-/** The packed tarball in a project of its own, which has only the package's declared dependencies, vitest and Node's types. */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+/**
+ * The packed tarball in a project of its own, which has only the package's declared dependencies, test runners and Node's types.
+ * All tests of the tarball are in this file, so that the suite packs and installs it once.
+ */
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { folderWith, PROJECT } from '../../cli/fivenines.ts';
+import { folderWith, PROJECT, SMALL } from '../../cli/fivenines.ts';
+import { nodeOfMajor } from '../../node-of-major.ts';
 import { CRASH, withoutWallTimes, YEAR } from './scenarios.ts';
 
 const CALLS = `import { compare, run } from 'fivenines';
@@ -21,10 +26,19 @@ const COMMANDS = [
   'compare a.yaml',
 ];
 
+const MAIN = 'node_modules/fivenines/dist/program/main.js';
+const IMPORT = "import { usePackage } from './use-package.mjs';";
+
 const cwd = folderWith({
   'package.json': '{"type": "module"}',
   'a.yaml': CRASH,
   'year.yaml': YEAR,
+  'store.yaml': SMALL.replace('consensus: raft', 'consensus: random-timers').replace('runs: 3', 'runs: 1'),
+  'vitest.test.js': `${IMPORT} import { it } from 'vitest'; it('works', usePackage, 900_000);`,
+  'jest.test.js': `${IMPORT} it('works', usePackage, 900_000);`,
+  'jest.config.json': '{"transform": {}, "watchman": false}',
+  'node.test.js': `${IMPORT} import { it } from 'node:test'; it('works', usePackage);`,
+  'watched.js': `${IMPORT} await usePackage();`,
   'calls.js': CALLS,
   'script.js': "import { answers } from './calls.js';\nconsole.log(JSON.stringify(await answers()));",
   'calls.test.js': `import { writeFileSync } from 'node:fs';
@@ -37,10 +51,11 @@ const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd, e
 beforeAll(() => {
   const installed = join(cwd, 'node_modules/fivenines');
   const { version, dependencies } = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8'));
+  cpSync(join(import.meta.dirname, 'user-project'), cwd, { recursive: true });
   mkdirSync(installed, { recursive: true });
   execFileSync('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', cwd], { cwd: PROJECT });
   execFileSync('tar', ['-xzf', join(cwd, `fivenines-${version}.tgz`), '--strip-components=1'], { cwd: installed });
-  for (const name of [...Object.keys(dependencies), 'vitest', '@types/node']) {
+  for (const name of [...Object.keys(dependencies), 'vitest', 'jest', '@types/node']) {
     const link = join(cwd, 'node_modules', name);
     mkdirSync(dirname(link), { recursive: true });
     symlinkSync(join(PROJECT, 'node_modules', name), link);
@@ -53,9 +68,7 @@ it('returns the JSON of its commands under Node and vitest, and neither prints n
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   expect(readdirSync(cwd).sort()).toEqual([...before, 'estimate'].sort());
   const printed = COMMANDS.map((command) =>
-    withoutWallTimes(
-      node('node_modules/fivenines/dist/program/main.js', ...command.split(' '), '--json', '--no-page').stdout,
-    ),
+    withoutWallTimes(node(MAIN, ...command.split(' '), '--json', '--no-page').stdout),
   );
   expect(printed).toMatchObject([
     { runs: { length: 3 } },
@@ -64,7 +77,7 @@ it('returns the JSON of its commands under Node and vitest, and neither prints n
     { remedies: { budget: 8 } },
   ]);
   expect(withoutWallTimes(stdout)).toEqual(printed);
-  expect(node('node_modules/vitest/vitest.mjs', 'run', '--pool=threads')).toMatchObject({ status: 0 });
+  expect(node('node_modules/vitest/vitest.mjs', 'run', 'calls.test.js', '--pool=threads')).toMatchObject({ status: 0 });
   expect(withoutWallTimes(readFileSync(join(cwd, 'answers.json'), 'utf8'))).toEqual(printed);
 });
 
@@ -86,4 +99,52 @@ it('has a type that accepts every shipped scenario, and refuses wrong keys and n
   const flags = '--noEmit --strict --module nodenext --types node'.split(' ');
   const { status, stdout } = node(join(PROJECT, 'node_modules/typescript/bin/tsc'), ...flags, 'typed.ts');
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+});
+
+describe.each([20, 24])('on Node %i', (major) => {
+  const binary = nodeOfMajor(major);
+  const missing = `FIVENINES_TEST_NODES names no Node ${major}`;
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(VITEST|FIVENINES_)/.test(name)));
+  const success = 'availability 1, check passed';
+
+  /** The output of `node --watch` until it waits for a change. */
+  async function watch(...words: string[]): Promise<string> {
+    const watcher = spawn(binary as string, ['--watch', ...words], { cwd, env });
+    onTestFinished(() => void watcher.kill());
+    let output = '';
+    for (const stream of [watcher.stdout, watcher.stderr]) {
+      stream.on('data', (chunk) => {
+        output += chunk;
+        if (/(Completed|Failed) running/.test(output)) watcher.kill();
+      });
+    }
+    await once(watcher, 'close');
+    return output;
+  }
+
+  it.for([
+    ['vitest', 'node_modules/vitest/vitest.mjs run vitest.test.js --reporter=verbose'],
+    ['jest', '--experimental-vm-modules node_modules/jest/bin/jest.js jest.test.js'],
+    ['node --test', '--test node.test.js'],
+  ])('runs a script under %s', ([, command], { skip }) => {
+    skip(binary === undefined, missing);
+    const { status, stdout, stderr } = spawnSync(binary as string, command.split(' '), { cwd, env, encoding: 'utf8' });
+    expect(status, stdout + stderr).toBe(0);
+    expect(stdout).toContain(success);
+  });
+
+  it('runs a script under node --watch', async ({ skip }) => {
+    skip(binary === undefined, missing);
+    expect(await watch('watched.js')).toMatch(new RegExp(`${success}\n.*Completed running`));
+  });
+
+  // Node 20 posts no messages of its own.
+  if (major > 20) {
+    it('locates the difference of two runs under node --watch', async ({ skip }) => {
+      skip(binary === undefined, missing);
+      const plugin = join(PROJECT, 'test/determinism/plugins/random-timers.mjs');
+      const command = 'run store.yaml --verify-determinism --no-report --jobs 1 --plugin'.split(' ');
+      expect(await watch(MAIN, ...command, plugin)).toMatch(/first difference event \d/);
+    });
+  }
 });
