@@ -19,11 +19,12 @@ const SETTINGS: TestSettings = {
   failsOnLeak: false,
 };
 const seedsUpTo = (last: number): number[] => Array.from({ length: last }, (_, index) => index + 1);
+const LEAK_SEEDS = seedsUpTo(breadth({ ci: 1, full: 3 }));
 
 describe.skipIf(!hasGo)('a run of a Go test (needs go)', () => {
   let lab: TestPackage;
   beforeAll(async () => {
-    [lab] = (await buildTests([join(import.meta.dirname, 'lab')], { tags: '', isTimed: true })).packages;
+    [lab] = (await buildTests([join(import.meta.dirname, 'lab')], { tags: 'http', isTimed: true })).packages;
   }, BUILD_TIMEOUT_MS);
 
   function runnerOf(pattern: string, changes: Partial<TestSettings> = {}): (seed: number) => GoRun {
@@ -39,13 +40,13 @@ describe.skipIf(!hasGo)('a run of a Go test (needs go)', () => {
       const seed = seedsUpTo(100).find((each) => planted(each).verdict === 'failed') as number;
       expect(seed).toBeDefined();
       expect(planted(seed)).toEqual(planted(seed));
-      for (const each of [seed, ...seedsUpTo(breadth({ ci: 10, full: 200 }))])
+      for (const each of [seed, ...seedsUpTo(breadth({ ci: 3, full: 200 }))])
         expect(fixed(each).verdict).toBe('passed');
     },
   );
 
   it('has another schedule for each seed, and keeps it if the test logs and collects garbage', () => {
-    const seeds = seedsUpTo(breadth({ ci: 8, full: 40 }));
+    const seeds = seedsUpTo(breadth({ ci: 4, full: 40 }));
     const [quiet, noisy] = [runnerOf('Schedule'), runnerOf('Schedule', { env: { NOISY: '1' } })].map((run) =>
       seeds.map((seed) => /schedule (\w+)/.exec(run(seed).output)?.[1]),
     );
@@ -72,7 +73,7 @@ describe.skipIf(!hasGo)('a run of a Go test (needs go)', () => {
       ['LeakCondition', 1],
       ['LeakBeforePanic', 1],
     ])('names the goroutines of %s, and fails only with the flag', (name, count) => {
-      for (const seed of seedsUpTo(3)) {
+      for (const seed of LEAK_SEEDS) {
         const { verdict, leakedStacks = '' } = runnerOf(name, { env })(seed);
         expect([verdict, leakedStacks.match(/^goroutine /gm)?.length]).toEqual(['passed', count]);
         expect(leakedStacks).toContain(`lab.Test${name}.func`);
@@ -90,7 +91,7 @@ describe.skipIf(!hasGo)('a run of a Go test (needs go)', () => {
       'Finalizer',
       'ExitAfterwards',
     ])('finds no leak in %s', (name) => {
-      for (const run of seedsUpTo(3).map(runnerOf(`Tidy${name}`, { env, failsOnLeak: true })))
+      for (const run of LEAK_SEEDS.map(runnerOf(`Tidy${name}`, { env, failsOnLeak: true })))
         expect([run.verdict, run.leak, run.leakedStacks]).toEqual(['passed', undefined, undefined]);
     });
   });

@@ -3,12 +3,9 @@ package lab
 import (
 	"crypto/sha256"
 	"fmt"
-	"io"
 	"log"
 	"math/rand"
 	"net"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -71,21 +68,6 @@ func TestSchedule(t *testing.T) {
 }
 
 func TestDraws(t *testing.T) { fmt.Println("drawn", rand.Int63()) }
-
-func TestLoopbackAndFiles(t *testing.T) {
-	greeting, _ := os.ReadFile("testdata/greeting.txt")
-	folder := t.TempDir()
-	os.WriteFile(filepath.Join(folder, "copy"), greeting, 0o644)
-	server := httptest.NewServer(http.FileServer(http.Dir(folder)))
-	defer server.Close()
-	response, err := http.Get(server.URL + "/copy")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if body, _ := io.ReadAll(response.Body); string(body) != "hello\n" {
-		t.Fatalf("got %q", body)
-	}
-}
 
 func TestAcceptsForever(t *testing.T) {
 	listener, _ := net.Listen("tcp", "127.0.0.1:0")
