@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { buildGallery } from './build-gallery.ts';
 
 const USAGE =
-  'npm run gallery [-- --quick] [--resume] [--only <text>] [--scenarios <folder>] [--out <folder>] [--home <address of the site>]';
+  'npm run gallery [-- --quick] [--resume] [--only <text>] [--scenarios <folder>] [--scenes <folder>] [--out <folder>] [--home <address of the site>]';
 
 /** They belong to the package, whatever is compared. */
 const LABS = fileURLToPath(new URL('../../../scenarios/labs', import.meta.url));
@@ -27,7 +27,6 @@ if (options !== undefined) {
   try {
     const { entries, page } = await buildGallery({
       ...options,
-      scenes: [SCENES, LABS],
       version,
       say,
       signal: interrupt.signal,
@@ -54,6 +53,7 @@ function readOptions() {
         home: { type: 'string' },
         only: { type: 'string' },
         scenarios: { type: 'string', default: join('scenarios', 'compare') },
+        scenes: { type: 'string', multiple: true, default: [SCENES, LABS] },
         out: { type: 'string', default: join('reports', 'gallery') },
       },
     });

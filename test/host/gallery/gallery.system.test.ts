@@ -4,9 +4,12 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Comparison } from '../../../src/simulation/compare/comparison.ts';
-import { PROJECT, SMALL, temporaryFolder } from '../../cli/fivenines.ts';
+import { folderWith, PROJECT, SMALL, temporaryFolder } from '../../cli/fivenines.ts';
+import { breadth } from '../../full.ts';
 
 const GALLERY = join(PROJECT, 'dist/host/gallery/main.js');
+/** The previews of the shipped scenes take most of a build. `npm run test:site` builds them too. */
+const SCENES = breadth({ ci: ['--scenes', folderWith({ 'small.yaml': SMALL })], full: [] });
 const COMPARE = `compare:
   vary:
     services.store.consensus: [raft, multi-paxos]
@@ -19,7 +22,7 @@ function gallery(files: Readonly<Record<string, string>>, ...args: readonly stri
   mkdirSync(join(cwd, 'scenarios', 'compare'), { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, 'scenarios', 'compare', name), text);
   const run = (...more: readonly string[]) =>
-    spawnSync(process.execPath, [GALLERY, ...args, ...more], { cwd, encoding: 'utf8' });
+    spawnSync(process.execPath, [GALLERY, ...SCENES, ...args, ...more], { cwd, encoding: 'utf8' });
   return { cwd, run, ...run() };
 }
 

@@ -8,6 +8,7 @@ import { type ListedScenario, listScenarios } from '../../../src/host/gallery/sc
 import { WRITTEN_ANSWERS } from '../../../src/host/gallery/scenario-index/written-answers.ts';
 import '../../../src/service-kinds/registry.ts';
 import { PROJECT, temporaryFolder } from '../../cli/fivenines.ts';
+import { sampled } from '../../full.ts';
 
 const SCENARIOS = join(PROJECT, 'scenarios');
 const README = join(SCENARIOS, 'README.md');
@@ -75,7 +76,7 @@ describe('scenarios/README.md', () => {
 
   it('has the current answers of the quick scenarios', () => {
     expect(quick.length).toBeGreaterThan(8);
-    const { status, stderr, written } = command(quick.map(({ file }) => file));
+    const { status, stderr, written } = command(sampled(quick, 6).map(({ file }) => file));
     expect(status, stderr).toBe(0);
     const fresh = rowsIn(written);
     expect(rows, advice(quick.filter(({ file }) => fresh.get(file) !== rows.get(file)))).toEqual(fresh);
