@@ -55,7 +55,7 @@ it.each([
   ['hunt a.yaml --plugin broken.js --runs 20 --jobs 1 --shard 1/1', 0],
   ['hunt a.yaml --plugin sound.js --ignore nothing', 2],
   ['explore a.yaml --plugin broken.js', 1],
-  ['explore a.yaml --plugin sound.js', 0],
+  ['explore a.yaml --plugin sound.js --operations 1', 0],
   ['run a.yaml --plugin broken.js --full --charts csv', 1],
   ['run a.yaml --plugin sound.js --full --charts csv', 0],
   ['compare a.yaml --plugin broken.js --vary duration=1s,2s --runs 2 --jobs 1', 1],

@@ -38,7 +38,19 @@ describe('eject', () => {
     const events = (consensus: string): readonly string[] => {
       const set = ['--set', `services.store.consensus=${consensus}`, '--set', 'duration=10s'];
       const { stdout } = fivenines(
-        ['run', 'mine/scenario.yaml', '--plugin', 'mine/index.ts', ...set, '--runs', '2', '--json'],
+        [
+          'run',
+          'mine/scenario.yaml',
+          '--plugin',
+          'mine/index.ts',
+          ...set,
+          '--runs',
+          '2',
+          '--json',
+          '--no-report',
+          '--cause-budget',
+          '0',
+        ],
         { cwd },
       );
       return (JSON.parse(stdout) as Result).runs.map(({ fingerprint }) => fingerprint);

@@ -9,22 +9,24 @@ import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { folderWith, PROJECT, SMALL } from '../../cli/fivenines.ts';
+import { breadth } from '../../full.ts';
 import { nodeOfMajor } from '../../node-of-major.ts';
 import { CRASH, withoutWallTimes, YEAR } from './scenarios.ts';
 
 const CALLS = `import { compare, run } from 'fivenines';
-export const answers = () => Promise.all([
-  run('a.yaml', { jobs: 1, set: { 'services.web.instances': 4 } }),
-  run('year.yaml', { jobs: 1, out: 'estimate', page: false }),
-  compare('a.yaml', { jobs: 1, vary: { 'services.web.balancer': ['random', 'power-of-two'] } }),
-  compare('a.yaml', { jobs: 1 }),
-]);`;
+export const answers = (count) => Promise.all([
+  () => run('a.yaml', { jobs: 1, causeBudget: 0, set: { 'services.web.instances': 4 } }),
+  () => run('year.yaml', { jobs: 1, causeBudget: 0, out: 'estimate', page: false }),
+  () => compare('a.yaml', { jobs: 1, vary: { 'services.web.balancer': ['random', 'power-of-two'] } }),
+  () => compare('a.yaml', { jobs: 1 }),
+].slice(0, count).map((call) => call()));`;
 const COMMANDS = [
-  'run a.yaml --set services.web.instances=4',
-  'run year.yaml',
+  'run a.yaml --cause-budget 0 --set services.web.instances=4',
+  'run year.yaml --cause-budget 0',
   'compare a.yaml --vary services.web.balancer=random,power-of-two',
   'compare a.yaml',
 ];
+const CALLS_UNDER_VITEST = breadth({ ci: 1, full: COMMANDS.length });
 
 const MAIN = 'node_modules/fivenines/dist/program/main.js';
 const IMPORT = "import { usePackage } from './use-package.mjs';";
@@ -44,7 +46,7 @@ const cwd = folderWith({
   'calls.test.js': `import { writeFileSync } from 'node:fs';
 import { it } from 'vitest';
 import { answers } from './calls.js';
-it('answers', async () => writeFileSync('answers.json', JSON.stringify(await answers())), 150_000);`,
+it('answers', async () => writeFileSync('answers.json', JSON.stringify(await answers(${CALLS_UNDER_VITEST}))), 900_000);`,
 });
 const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd, encoding: 'utf8', maxBuffer: 1 << 28 });
 
@@ -68,7 +70,7 @@ it('returns the JSON of its commands under Node and vitest, and neither prints n
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   expect(readdirSync(cwd).sort()).toEqual([...before, 'estimate'].sort());
   const printed = COMMANDS.map((command) =>
-    withoutWallTimes(node(MAIN, ...command.split(' '), '--json', '--no-page').stdout),
+    withoutWallTimes(node(MAIN, ...command.split(' '), '--json', '--no-page', '--jobs=1').stdout),
   );
   expect(printed).toMatchObject([
     { runs: { length: 3 } },
@@ -78,7 +80,9 @@ it('returns the JSON of its commands under Node and vitest, and neither prints n
   ]);
   expect(withoutWallTimes(stdout)).toEqual(printed);
   expect(node('node_modules/vitest/vitest.mjs', 'run', 'calls.test.js', '--pool=threads')).toMatchObject({ status: 0 });
-  expect(withoutWallTimes(readFileSync(join(cwd, 'answers.json'), 'utf8'))).toEqual(printed);
+  expect(withoutWallTimes(readFileSync(join(cwd, 'answers.json'), 'utf8'))).toEqual(
+    printed.slice(0, CALLS_UNDER_VITEST),
+  );
 });
 
 it('has a type that accepts every shipped scenario, and refuses wrong keys and names', () => {

@@ -1,8 +1,8 @@
 /** A thread that does as it is told, once or always. */
 import { existsSync, writeFileSync } from 'node:fs';
-import { serveTasks } from '../../../../dist/host/campaigns/threads/serve-tasks.js';
+import { answerTasks } from '../../../../dist/host/campaigns/threads/answer-tasks.js';
 
-serveTasks(({ say, once }, watch) => {
+answerTasks(({ say, once }, watch) => {
   if (once !== undefined && existsSync(once)) return 'the second time';
   if (once !== undefined) writeFileSync(once, '');
   watch.report(0.5);
