@@ -10,6 +10,7 @@ import { describe, expect, it } from 'vitest';
 import { Connection } from '../../examples/programs/raft/rpc.mjs';
 import { BrokenProgram, checkProgram } from '../../src/testing/index.ts';
 import { fivenines, folderWith, PROJECT } from '../cli/fivenines.ts';
+import { breadth } from '../full.ts';
 import { inFolder } from './simulate.ts';
 
 const RAFT = join(PROJECT, 'examples/programs/raft');
@@ -21,7 +22,7 @@ const oneNode = (program: string): string =>
 describe('the Raft example', () => {
   const plugin = join(RAFT, 'adapter.mjs');
 
-  it('passes a short hunt', () => checkProgram({ plugin, runs: 12 }));
+  it('passes a short hunt', () => checkProgram({ plugin, runs: breadth({ ci: 3, full: 12 }) }));
 
   it('passes no check that was stopped before its first run', async () => {
     await expect(checkProgram({ plugin, signal: AbortSignal.abort() })).rejects.toThrow(/0 of 100 runs.* aborted/);

@@ -16,6 +16,7 @@ import {
   findCounterexample,
   runCluster,
 } from '../../src/testing/index.ts';
+import { breadth } from '../full.ts';
 import { toy } from './toy.ts';
 
 const planted = await toy('planted');
@@ -79,8 +80,8 @@ describe('checkCluster', () => {
 
   it('lets a correct protocol pass', async () => {
     const correct = await toy('correct');
-    checkCluster(correct, { numRuns: 60 });
-    checkCluster(correct, { ...SMALL, numRuns: 40, seed: 3 });
+    checkCluster(correct, { numRuns: breadth({ ci: 15, full: 60 }) });
+    checkCluster(correct, { ...SMALL, numRuns: breadth({ ci: 10, full: 40 }), seed: 3 });
   });
 
   it.each(['eager', 'hasty', 'idle'] as const)('finds the bug of the %s one', async (name) => {

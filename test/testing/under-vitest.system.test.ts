@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { folderWith, PROJECT } from '../cli/fivenines.ts';
+import { breadth } from '../full.ts';
 
 const GUIDE = readFileSync(join(PROJECT, 'docs/guides/testing-a-protocol.md'), 'utf8');
 
@@ -85,15 +86,17 @@ beforeAll(() => {
     cpSync(join(PROJECT, 'examples/systems', name), join(cwd, name));
 });
 
-function node(...args: string[]): { status: number | null; output: string } {
+function node(args: string[], variables = {}): { status: number | null; output: string } {
   const own = Object.entries(process.env).filter(([name]) => !/^(VITEST|FIVENINES_|NODE_V8_COVERAGE)/.test(name));
-  const env = { ...Object.fromEntries(own), NO_COLOR: '1' };
+  const env = { ...Object.fromEntries(own), NO_COLOR: '1', ...variables };
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
   return { status, output: stdout + stderr };
 }
 
-const vitest = (file: string) =>
-  node(join(PROJECT, 'node_modules/vitest/vitest.mjs'), 'run', file, '--reporter=verbose');
+const GUIDE_LENGTH = breadth({ ci: { FIVENINES_RUNS: '50' }, full: {} });
+
+const vitest = (file: string, variables = {}) =>
+  node([join(PROJECT, 'node_modules/vitest/vitest.mjs'), 'run', file, '--reporter=verbose'], variables);
 
 describe('under vitest', () => {
   let output: string;
@@ -134,17 +137,17 @@ describe('under vitest', () => {
   });
 
   it("the guide's async example passes as written", () => {
-    expect(vitest('election.test.js')).toMatchObject({ status: 0 });
+    expect(vitest('election.test.js', GUIDE_LENGTH)).toMatchObject({ status: 0 });
   });
 
   it("the guide's first example passes as written", () => {
-    expect(vitest('guide.test.js')).toMatchObject({ status: 0 });
+    expect(vitest('guide.test.js', GUIDE_LENGTH)).toMatchObject({ status: 0 });
   });
 });
 
 it('a script that does not await a check is told so, and still gets its result', () => {
   const script = `import { checkSystem } from 'fivenines/testing'; import { counter } from './counter.js';`;
-  const run = (call: string) => node('--input-type=module', '-e', `${script} ${call}`).output;
+  const run = (call: string) => node(['--input-type=module', '-e', `${script} ${call}`]).output;
   expect(run('checkSystem(counter, { runs: 100 })')).toMatch(/does not await[\s\S]*counter\.js:21: env\.storage/);
   expect(run('await checkSystem(counter, { runs: 100 })')).not.toContain('does not await');
 });

@@ -18,7 +18,7 @@ import {
 import { withRule } from '../../../src/search/protocols/lab/with-rule.ts';
 import { propertiesOf } from '../../../src/search/protocols/properties.ts';
 import { SerialSearch } from '../../../src/search/protocols/search/serial-search.ts';
-import { breadth } from '../../full.ts';
+import { breadth, sampled } from '../../full.ts';
 import { RULES } from './rules.ts';
 
 /** Each lab, with the counterexample of its starter. */
@@ -118,7 +118,7 @@ describe.each(LABS)('the lab $name', ({ name, definition, property, detail, step
     expect(report).toMatchObject({ verdict: 'broken', counterexample: { property: wrong.passive.violates[0] } });
   });
 
-  it.each(Object.entries(right))('passes the rule: %s', (_title, text) => {
+  it.each(sampled(Object.entries(right), 4))('passes the rule: %s', (_title, text) => {
     const report = reportOn(lab, text, { runs: RUNS_OF_RIGHT_RULES });
     expect(report).toMatchObject({ verdict: 'passed', neverOccurred: [] });
   });

@@ -12,7 +12,7 @@ describe('a consensus protocol as a system', () => {
     'passes for %s with reads by %s',
     async (name, readMode) => {
       const system = systemOfAlgorithm(consensusProtocols.get(name)!, { configuration: { readMode } });
-      await checkSystem(system, { runs: breadth({ ci: 100, full: 3000 }) });
+      await checkSystem(system, { runs: breadth({ ci: 25, full: 3000 }) });
     },
   );
 

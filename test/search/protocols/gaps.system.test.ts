@@ -2,6 +2,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { SystemDefinition } from '../../../src/search/protocols/system.ts';
 import { checkSystem, exploreSystem } from '../../../src/testing/index.ts';
+import { breadth } from '../../full.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the properties read fields that no type has.
 type System = SystemDefinition<any, string>;
@@ -49,7 +50,7 @@ const register = (more: Partial<System>): System => ({
 afterEach(() => vi.restoreAllMocks());
 
 describe.each([
-  ['checkSystem', (system: System) => checkSystem(system, { runs: 60 })],
+  ['checkSystem', (system: System) => checkSystem(system, { runs: breadth({ ci: 20, full: 60 }) })],
   ['exploreSystem', (system: System) => exploreSystem(system, { operations: 2, crashes: 1 })],
 ])('%s', (_, test) => {
   const gapsOf = async (more: Partial<System>) => {
