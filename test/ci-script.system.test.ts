@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
-const NEEDED = ['chromium', 'redis-server', 'go', 'script'];
-const TOOLS = ['bash', 'dirname', 'mktemp', 'rm', 'tee', 'sed', 'grep'];
+const NEEDED = ['chromium', 'redis-server', 'go', 'script', 'node-24'];
+const TOOLS = ['bash', 'dirname', 'mktemp', 'rm', 'tee', 'sed', 'grep', 'awk', 'sort', 'mkdir', 'ln'];
 
 /** The machine has `programs`, an npm whose tests pass unless their command is `failing`, and an apt-get that fails. */
 function runCi(programs: readonly string[], failing = 'none') {
@@ -20,20 +20,33 @@ function runCi(programs: readonly string[], failing = 'none') {
     `case "$*" in
     '${failing}') echo "Tests  1 failed (1)"; exit 1;;
     test) echo "Tests  3 passed (3)";;
-    'run test:system') echo "Tests  4 passed (4)";;
+    'run test:system')
+      for n in 3 12 1 2 4 5 6 7 8 9 10 11; do echo " ✓ |together| test/$n.test.ts (2 tests | 1 skipped) $((n * 1000))ms"; done
+      echo "Tests  4 passed (4)";;
   esac`,
   );
   write('apt-get', 'exit 100');
   for (const program of programs) write(program, '');
-  return spawnSync(join(bin, 'bash'), [join(PROJECT, '.ci/run')], { env: { PATH: bin }, encoding: 'utf8' });
+  return spawnSync(join(bin, 'bash'), [join(PROJECT, '.ci/run')], {
+    env: { PATH: bin, NODE_24: join(bin, 'node-24') },
+    encoding: 'utf8',
+  });
 }
 
 describe.runIf(process.platform === 'linux')('.ci/run', () => {
-  it('passes with a browser, Redis, Go and script', () => {
+  it('passes with a browser, Redis, Go, script and Node 24', () => {
     expect(runCi(NEEDED)).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/^8 passed, 0 failed/m),
     });
+  });
+
+  it('prints its ten slowest files before its last line', () => {
+    const lines = runCi(NEEDED).stdout.trimEnd().split(/\n */);
+    expect(lines.slice(-12, -1)).toEqual([
+      expect.stringMatching(/^The slowest test files/),
+      ...[12, 11, 10, 9, 8, 7, 6, 5, 4, 3].map((n) => `${n} s  test/${n}.test.ts`),
+    ]);
   });
 
   it.each([

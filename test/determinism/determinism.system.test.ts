@@ -2,6 +2,7 @@
  * The same scenarios in every world that there is, compared down to the last bit: fingerprints and whole results. One
  * bundle of the library runs in all of them; worker threads run the build.
  */
+
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -20,21 +21,15 @@ import type { Scenario } from '../../src/scenario/scenario.ts';
 import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
 import { PROJECT, temporaryFolder } from '../cli/fivenines.ts';
 import { breadth } from '../full.ts';
+import { nodeOfMajor } from '../node-of-major.ts';
 import { type Bundle, bundleWorld } from './bundle.ts';
-import { nodeBinary } from './node-binary.ts';
 import type { Found, runAll, Texts } from './world.ts';
 
 const SCENARIOS = join(import.meta.dirname, 'scenarios');
-/** The oldest that is supported, and the newest. */
-const SUPPORTED = ['20.19.0', '24.21.0'];
-/** CI leaves out a version of the running major release, which has the same V8. */
-const NODE_VERSIONS = breadth({
-  ci: SUPPORTED.filter((version) => version.split('.')[0] !== process.versions.node.split('.')[0]),
-  full: SUPPORTED,
-});
+/** The oldest major version that is supported, and the recommended one. This process is the reference. */
+const NODE_VERSIONS = [20, 24].filter((major) => major !== Number.parseInt(process.versions.node, 10));
 const OUTPUT_MAX = 1 << 28;
 const SEEDS = 2;
-const TIMEOUT_MS = 300_000;
 
 const execute = promisify(execFile);
 const files = readdirSync(SCENARIOS).map((name) => join(SCENARIOS, name));
@@ -103,7 +98,7 @@ function parsed(name: string): Scenario {
   return outcome.scenario;
 }
 
-describe('the same seed gives the same run, bit for bit', { timeout: TIMEOUT_MS }, () => {
+describe('the same seed gives the same run, bit for bit', () => {
   it('the scenarios reach what they are meant to reach', () => {
     const { maths, runs: results } = JSON.parse(reference) as Found;
     expect(Object.keys(maths).length).toBe(21);
@@ -158,9 +153,9 @@ describe('the same seed gives the same run, bit for bit', { timeout: TIMEOUT_MS 
   });
 
   it.concurrent.for(NODE_VERSIONS)('in a second process, under Node %s', async (version, { skip }) => {
-    const binary = await nodeBinary(version);
-    expectSame(await inProcess(binary.ok ? binary.file : process.execPath));
-    if (!binary.ok) skip(`checked under Node ${process.versions.node} only. No Node ${version}: ${binary.why}`);
+    const binary = nodeOfMajor(version);
+    expectSame(await inProcess(binary ?? process.execPath));
+    skip(binary === undefined, `FIVENINES_TEST_NODES names no Node ${version}`);
   });
 
   it.concurrent('on worker threads, with 1 and 2 jobs', async () => {

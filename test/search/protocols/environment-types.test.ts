@@ -9,7 +9,7 @@ it('accepts an environment without record, as tests for 0.6.0 have', () => {
   expectTypeOf<OldStub>().toExtend<Parameters<SystemDefinition['create']>[0]>();
 });
 
-it('lets a process call record without a check, as in 0.8.0, and checks the arguments', () => {
+it('lets a process call record without a check, as in 0.7.0, and checks the arguments', () => {
   const use = (env: SystemEnvironment): SystemEnvironment => {
     env.record('lag', 1);
     // @ts-expect-error: a value is a number
