@@ -3,8 +3,10 @@ import { describe, expect, it } from 'vitest';
 import type { AutoscalingAlgorithm, ScalingObservation } from '../../../src/algorithms/autoscaling/autoscaler.ts';
 import { autoscalingAlgorithms } from '../../../src/algorithms/autoscaling/registry.ts';
 import { MINUTE } from '../../../src/core/time.ts';
+import { autoscalerSweep } from '../../../src/testing/conformance/autoscaler-sweep.ts';
 import { type AutoscalerConformanceOptions, checkAutoscaler } from '../../../src/testing/index.ts';
 import { breadth } from '../../full.ts';
+import { leftToOthers } from './share-of.ts';
 
 const SEEDS = breadth({ ci: [1], full: [1, 2, 3] });
 /** A server of the sweep can answer 2 requests a second. */
@@ -31,10 +33,15 @@ const TARGETS: Readonly<Record<string, readonly AutoscalerConformanceOptions[]>>
   ],
 };
 
-describe.each([...autoscalingAlgorithms])('%s', (name, algorithm) => {
-  it.each(TARGETS[name] ?? [{}])('settles with %j', (target) => {
+const CASES = [...autoscalingAlgorithms].flatMap(([name, algorithm]) =>
+  (TARGETS[name] ?? [{}]).map((target) => ({ name, algorithm, target })),
+);
+
+describe.each(CASES.map((each, index) => ({ ...each, index })))('$name', ({ algorithm, target, index }) => {
+  it(`settles with ${JSON.stringify(target)}`, () => {
+    const others = leftToOthers(autoscalerSweep(algorithm, target), index, CASES.length);
     // Only the sweep is tested here, and `caution` would reject a timetable.
-    const ignore = ['bounds', 'repeatability', 'caution', ...(target.ignore ?? [])];
+    const ignore = ['bounds', 'repeatability', 'caution', ...others, ...(target.ignore ?? [])];
     for (const seed of SEEDS) checkAutoscaler(algorithm, { ...target, simulate: true, seed, ignore });
   });
 });

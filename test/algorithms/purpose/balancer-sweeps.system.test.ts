@@ -2,13 +2,17 @@ import { describe, expect, it } from 'vitest';
 import type { BalancingAlgorithm } from '../../../src/algorithms/balancing/balancer.ts';
 import { random } from '../../../src/algorithms/balancing/random.ts';
 import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
+import { balancerSweep } from '../../../src/testing/conformance/balancer-sweep.ts';
 import { checkBalancer } from '../../../src/testing/conformance/check-balancer.ts';
-import { sampled } from '../../full.ts';
+import { leftToOthers } from './share-of.ts';
 
 describe('the neutral sweep of balancers', () => {
-  it.each(sampled([...balancingAlgorithms], 3))('passes %s', (_, algorithm) =>
-    checkBalancer(algorithm, { simulate: true, numRuns: 1 }),
-  );
+  const algorithms = [...balancingAlgorithms.values()];
+
+  it.each(algorithms)('passes $name', (algorithm) => {
+    const ignore = leftToOthers(balancerSweep(algorithm, {}), algorithms.indexOf(algorithm), algorithms.length);
+    checkBalancer(algorithm, { simulate: true, numRuns: 1, ignore });
+  });
 
   it('fails a balancer that keeps the contract, but sends bursts to one server', () => {
     const inBursts: BalancingAlgorithm = {

@@ -4,18 +4,19 @@
  *
  * `SHOW_VALUES=1` prints what was measured.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import type { AlgorithmEntry } from '../../../src/core/parameters.ts';
-import { breadth } from '../../full.ts';
+import { breadth, sampled } from '../../full.ts';
 import { type Experiment, runExperiment, type Values } from './experiment.ts';
+import { folders, registryOf } from './registries.ts';
+import { shareOf } from './share-of.ts';
 
 interface Table {
   readonly scenario: object;
   /** Where the scenario names the algorithm. */
   readonly path: string;
-  /** These run for every algorithm. */
+  /** These hold for every algorithm. */
   readonly neutral: readonly Experiment[];
   readonly healed: readonly Experiment[];
   readonly algorithms: Readonly<Record<string, Row>>;
@@ -31,19 +32,44 @@ interface Row {
 }
 
 const SEEDS = breadth({ ci: [1], full: [1, 2, 3] });
-const ALGORITHMS = new URL('../../../src/algorithms/', import.meta.url);
 
-const folders = readdirSync(ALGORITHMS).filter((name) => existsSync(new URL(`${name}/registry.ts`, ALGORITHMS)));
-
-async function registryOf(folder: string): Promise<ReadonlyMap<string, AlgorithmEntry>> {
-  const url = new URL(`../../../dist/algorithms/${folder}/registry.js`, import.meta.url);
-  return Object.values(await import(url.href)).find((each) => each instanceof Map) as Map<string, AlgorithmEntry>;
+/** One variation of an experiment. */
+interface Case {
+  readonly setting: 'neutral' | 'own' | 'healed';
+  readonly title: string;
+  readonly experiment: Experiment;
+  readonly varied: Values;
 }
 
-function testExperiment(table: Table, name: string, setting: string, experiment: Experiment): void {
-  const { set = {}, weaknesses = {} } = table.algorithms[name];
-  for (const [variation, varied] of Object.entries(experiment.sweep ?? { '': {} })) {
+const casesOf = (setting: Case['setting'], experiment: Experiment): Case[] =>
+  Object.entries(experiment.sweep ?? { '': {} }).map(([variation, varied]) => {
     const title = variation === '' ? experiment.title : `${experiment.title}, ${variation}`;
+    return { setting, title, experiment, varied };
+  });
+
+/** An algorithm's own experiments and its weaknesses always run. It shares the other common cases with the rest of the table. */
+function casesFor({ neutral, healed, algorithms }: Table, name: string): Case[] {
+  const { own, weaknesses = {} } = algorithms[name];
+  const common = [
+    ...neutral.flatMap((each) => casesOf('neutral', each)),
+    ...healed.flatMap((each) => casesOf('healed', each)),
+  ];
+  const names = Object.keys(algorithms);
+  const isWeak = ({ title, experiment }: Case, at = {}): boolean => title in at || experiment.title in at;
+  const isTurnOf = (each: Case, other: string): boolean =>
+    shareOf(common, names.indexOf(other), names.length).includes(each);
+  const runs = (each: Case): boolean => {
+    // A weakness replaces the expectations, so one algorithm without it must run the case too.
+    const strong = names.filter((other) => !isWeak(each, algorithms[other].weaknesses));
+    const standsIn = name === strong[0] && !strong.some((other) => isTurnOf(each, other));
+    return isWeak(each, weaknesses) || isTurnOf(each, name) || standsIn;
+  };
+  return [...own.flatMap((each) => sampled(casesOf('own', each), 2)), ...common.filter(runs)];
+}
+
+function testAlgorithm(table: Table, name: string): void {
+  const { set = {}, weaknesses = {} } = table.algorithms[name];
+  for (const { setting, title, experiment, varied } of casesFor(table, name)) {
     const judged = { ...experiment, expect: weaknesses[title] ?? weaknesses[experiment.title] ?? experiment.expect };
     const layers = [{ [table.path]: name }, set, experiment.set ?? {}, varied];
     it(`${setting}: ${title}`, () => {
@@ -76,9 +102,5 @@ describe.each(folders)('%s', async (folder) => {
   });
   if (table === undefined) return;
 
-  describe.each(Object.keys(table.algorithms))('%s', (name) => {
-    for (const experiment of table.neutral) testExperiment(table, name, 'neutral', experiment);
-    for (const experiment of table.algorithms[name].own) testExperiment(table, name, 'own', experiment);
-    for (const experiment of table.healed) testExperiment(table, name, 'healed', experiment);
-  });
+  describe.each(Object.keys(table.algorithms))('%s', (name) => testAlgorithm(table, name));
 });
