@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dominantResourceFairness } from '../../../src/algorithms/scheduling/dominant-resource-fairness.ts';
 import { fakeHost, task } from '../../../src/testing/conformance/fake-host.ts';
+import { breadth } from '../../full.ts';
 
 /** How many tasks each user has on one machine when everybody always wants more. */
 function allocate(
@@ -77,7 +78,7 @@ describe('dominant resource fairness', () => {
             expect((useful(bundle, own) - counts[user]) * shareOf(own)).toBeLessThanOrEqual(TWO_TASKS);
         });
       }),
-      { seed: 3, numRuns: 30 },
+      { seed: 3, numRuns: breadth({ ci: 5, full: 30 }) },
     );
   });
 
@@ -89,7 +90,7 @@ describe('dominant resource fairness', () => {
         const bundle = said.map((amount) => amount * count);
         expect((useful(bundle, own) - honest) * shareOf(own)).toBeLessThanOrEqual(TWO_TASKS);
       }),
-      { seed: 4, numRuns: 30 },
+      { seed: 4, numRuns: breadth({ ci: 5, full: 30 }) },
     );
   });
 });

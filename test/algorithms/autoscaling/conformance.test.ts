@@ -3,6 +3,7 @@ import { autoscalingAlgorithms } from '../../../src/algorithms/autoscaling/regis
 import { defaultValues } from '../../../src/core/parameters.ts';
 import { HOUR } from '../../../src/core/time.ts';
 import { checkAutoscaler } from '../../../src/testing/conformance/check-autoscaler.ts';
+import { breadth } from '../../full.ts';
 import { NOON, observed } from './observations.ts';
 
 /** Options without a default, which every scenario has to give. The first keeps the number of instances. */
@@ -13,7 +14,8 @@ const REQUIRED: Record<string, readonly string[]> = {
 describe.each([...autoscalingAlgorithms.values()].map((algorithm) => [algorithm.name, algorithm] as const))(
   '%s',
   (_, algorithm) => {
-    it('passes the conformance tests of autoscalers', () => checkAutoscaler(algorithm, { options: REQUIRED }));
+    it('passes the conformance tests of autoscalers', () =>
+      checkAutoscaler(algorithm, { options: REQUIRED, numRuns: breadth({ ci: 10, full: 100 }) }));
 
     it('says from how many it goes to how many, or that it stays', () => {
       const autoscaler = algorithm.create(

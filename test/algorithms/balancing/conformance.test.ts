@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
 import { checkBalancer } from '../../../src/testing/conformance/check-balancer.ts';
+import { breadth } from '../../full.ts';
 
 describe.each([...balancingAlgorithms])('%s', (name, algorithm) => {
   it('is described for people', () => {
@@ -16,5 +17,6 @@ describe.each([...balancingAlgorithms])('%s', (name, algorithm) => {
     }
   });
 
-  it('passes the conformance tests of balancers', () => checkBalancer(algorithm, { numRuns: 20 }));
+  it('passes the conformance tests of balancers', () =>
+    checkBalancer(algorithm, { numRuns: breadth({ ci: 8, full: 20 }) }));
 });

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { balancedAllocation } from '../../../src/algorithms/scheduling/balanced-allocation.ts';
+import { bestFit } from '../../../src/algorithms/scheduling/best-fit.ts';
 import { firstComeFirstServed } from '../../../src/algorithms/scheduling/first-come-first-served.ts';
 import { historyBased } from '../../../src/algorithms/scheduling/history-based.ts';
 import { leastAllocated } from '../../../src/algorithms/scheduling/least-allocated.ts';
@@ -213,6 +215,24 @@ describe('history', () => {
 });
 
 describe('placement', () => {
+  it.each([
+    ['best-fit takes the machine with the least room left', bestFit, '0@2'],
+    ['balanced-allocation takes the machine whose resources it uses in equal shares', balancedAllocation, '0@1'],
+  ])('%s', (_, algorithm, start) => {
+    const host = fakeHost(
+      algorithm,
+      [
+        [8, 64],
+        [8, 16],
+        [4, 4],
+      ],
+      {},
+    );
+    host.submit(task(0, [2, 4]));
+    host.settle();
+    expect(host.log).toEqual([start]);
+  });
+
   it('spreads, packs, or draws', () => {
     const start = (algorithm: typeof random) => {
       const host = fakeHost(
@@ -232,9 +252,14 @@ describe('placement', () => {
       Array.from({ length: 4 }, () => [1000]),
       {},
     );
-    for (let id = 0; id < 2000; id++) host.submit(task(id, [1]));
-    host.settle();
-    const counts = [0, 1, 2, 3].map((machine) => 1000 - host.free(machine)[0]);
+    const counts = [0, 0, 0, 0];
+    for (let id = 0; id < 2000; id++) {
+      host.submit(task(id, [1]));
+      host.settle();
+      counts[host.running.get(id)!.machine]++;
+      // The host's checks take longer with every running task.
+      host.end(id);
+    }
     // 500 each, standard deviation 19.
     for (const count of counts) expect(Math.abs(count - 500)).toBeLessThan(80);
   });
