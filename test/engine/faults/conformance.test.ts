@@ -10,6 +10,7 @@ import { parseTarget } from '../../../src/engine/faults/parse-target.ts';
 import { faultKinds } from '../../../src/engine/faults/registry.ts';
 import { scheduleFaults } from '../../../src/engine/faults/schedule-faults.ts';
 import { targetVocabularyOf } from '../../../src/engine/faults/target-vocabulary.ts';
+import { breadth } from '../../full.ts';
 import { anyFaults, IRREVERSIBLE, requiredBy } from './any-faults.ts';
 import { createFakeWorld } from './fake-world.ts';
 import { faultSpec } from './fault-spec.ts';
@@ -110,7 +111,7 @@ describe('overlapping faults', () => {
         const ends = world.observations.filter(({ phase }) => phase === 'end').map(({ id }) => id);
         expect(ends.toSorted((a, b) => a - b)).toEqual(starts);
       }),
-      { seed: 1, numRuns: 1000 },
+      { seed: 1, numRuns: breadth({ ci: 200, full: 1000 }) },
     );
   });
 
@@ -132,7 +133,7 @@ describe('overlapping faults', () => {
         const paused = held(new Set(['pause'])).filter((node) => !down.includes(node));
         expect(world.cluster.state()).toMatchObject({ down, paused });
       }),
-      { seed: 2, numRuns: 1000 },
+      { seed: 2, numRuns: breadth({ ci: 200, full: 1000 }) },
     );
   });
 });
