@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { breadth } from '../../full.ts';
 import { runText } from '../service-runtime/run-text.ts';
 
 const USERS = 'clients: {users: {target: store, arrivals: {constant: 20/s}, mix: {write: 100%}, timeout: 1s}}';
@@ -27,6 +28,7 @@ ${load}`;
   }));
 }
 
+const LOADS = [USERS, THROUGH_POOL];
 const UNSTABLE = 'options: {preVote: false, checkQuorum: false}';
 const QUICK = 'heartbeatInterval: 200ms, failureTimeout: 2s';
 
@@ -45,7 +47,9 @@ describe('a failover', () => {
       'partition: [n1 and n2, n3]',
       'isolate: n3',
       'isolate: n3, clients: false',
-    ].flatMap((fault) => [USERS, THROUGH_POOL].flatMap((load) => failoversAfter(store, fault, load)));
+    ].flatMap((fault, index) =>
+      breadth({ ci: [LOADS[index % 2]], full: LOADS }).flatMap((load) => failoversAfter(store, fault, load)),
+    );
     expect(failovers.length).toBeGreaterThan(0);
     expect(failovers.filter(({ writes }) => writes > 0)).toEqual([]);
   });

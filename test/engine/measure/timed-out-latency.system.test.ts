@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { createHistogram } from '../../../src/core/statistics/histogram.ts';
-import { latencyWithTimeouts } from '../../../src/engine/measure/timed-out-latency.ts';
 import { fivenines, folderWith } from '../../cli/fivenines.ts';
 import { resultOfText } from '../../simulation/run-text.ts';
 
@@ -14,24 +12,6 @@ const scenario = (fault: string, ...lines: string[]): string =>
   ].join('\n');
 
 describe('a request that timed out', () => {
-  it('is slower than every answered one', () => {
-    const answered = createHistogram();
-    for (let i = 1; i <= 95; i++) answered.record(i / 1000);
-    expect(latencyWithTimeouts(answered, { count: 5, waitedSeconds: 1 })).toEqual({
-      mean: expect.closeTo(0.0956),
-      p50: 0.05,
-      p90: 0.09,
-      p99: 1,
-      p999: 1,
-      max: 1,
-      censored: ['mean', 'p99', 'p999', 'max'],
-    });
-  });
-
-  it('has a latency even if no request was answered', () => {
-    expect(latencyWithTimeouts(createHistogram(), { count: 1, waitedSeconds: 2 })).toMatchObject({ mean: 2, p50: 2 });
-  });
-
   it('keeps an upper limit from passing', () => {
     const limits = ['p50 < 400ms', 'mean < 400ms', 'p50 < 5s', 'p50 > 400ms'].map(
       (each) => `latency.users.call.${each}`,

@@ -22,3 +22,11 @@ topology: {zones: [a, b, c], node: {cores: 1}}
 services: {web: {kind: pool, ${settings}}}
 clients: {users: {target: web, arrivals: {poisson: ${rate}/s}, timeout: 1s, retry: none}}
 ${rest}`;
+
+export const YEAR_OF_A_STORE = `duration: 1y
+topology: {nodes: 3}
+services: {db: {kind: replicated-store, consensus: raft}}
+clients: {probes: {kind: probe, target: db, every: 1s}}
+faults: [{crash: leader of db, at: 100d, for: 10min}, {kill: nodes of db, at: 200d, for: 20s}]`;
+
+export const balanceOf = (text: string, seed = 1, service = 'web') => runText(text, seed).run.loadBalance![service];

@@ -2,52 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { metricsOf } from '../../../../src/engine/measure/metrics.ts';
-import type { RunResult } from '../../../../src/engine/measure/result.ts';
 import { summarize } from '../../../../src/engine/measure/summarize.ts';
-import { runScenario } from '../../../../src/simulation/run-scenario.ts';
-import { scenarioOf } from '../../service-runtime/control-plane/clusters.ts';
-
-const run = (text: string, seed = 1): RunResult => runScenario(scenarioOf(text), seed);
-
-const scenario = (faults: string, more = ''): string => `
-duration: 4h
-topology: {zones: {a: {nodes: 1}, b: {nodes: 1}, c: {nodes: 1}}}
-services: {store: {kind: replicated-store, consensus: raft}}
-clients: {probes: {kind: probe, target: store, every: 5s, timeout: 1s}}
-controlPlane: swarm
-faults: [${faults}]
-${more}`;
-
-describe('a repair', () => {
-  it('is noticing, deciding and doing: of a machine that is restarted', () => {
-    const { repair } = run(scenario('{crash: n1, at: 10min}', 'repair: {dead: {do: restart}}'));
-    expect(repair?.actions).toEqual({ restart: { needed: 1, needless: 0 } });
-    // Swarm: silent after 10 to 16 s, given up 5 s later.
-    expect(repair?.phases.noticing).toBeGreaterThan(10);
-    expect(repair?.phases.noticing).toBeLessThan(16.1);
-    expect(repair?.phases.deciding).toBeCloseTo(5, 1);
-    expect(repair?.phases.doing).toBe(60);
-    expect(repair?.unrepaired).toBe(0);
-  });
-
-  it('is what a service waits for that has lost its majority, and not while it chooses another leader', () => {
-    const people = 'repair: {dead: {when: silent, do: {page: {reacts: 5min, takes: 10min}}}}';
-    const lost = run(scenario('{crash: n1 and n2, at: 10min}', people)).repair?.downtime;
-    expect(lost?.noticing).toBeGreaterThan(8);
-    expect(lost?.deciding).toBeCloseTo(300, 0);
-    expect(lost?.doing).toBeGreaterThan(590);
-    expect(lost?.otherwise).toBeLessThan(15);
-    const led = run(scenario('{crash: leader of store, at: 10min}', people)).repair?.downtime;
-    expect(led).toMatchObject({ noticing: 0, deciding: 0, doing: 0 });
-  });
-
-  it('was needless where the machine was well', () => {
-    const early = 'repair: {dead: {when: silent, do: {page: {reacts: 10min, takes: 10min}}}}';
-    const { repair } = run(scenario('{crash: n1, at: 10min, for: 1min}', early));
-    expect(repair?.actions).toEqual({ page: { needed: 0, needless: 1 } });
-    expect(repair?.timeToRepair.count).toBe(0);
-  });
-});
+import { breadth } from '../../../full.ts';
+import { run, scenario } from './repaired-store.ts';
 
 describe('over random scenarios', () => {
   const fault = fc.constantFrom(
@@ -66,7 +23,7 @@ describe('over random scenarios', () => {
         fc.constantFrom('people', 'automatic', '{dead: {when: silent, do: [restart, page], maxBroken: 100%}}'),
         fc.nat(1000),
         (faults, repair, seed) => {
-          const runs = [run(scenario(faults.join(', '), `repair: ${repair}`), seed)];
+          const runs = [run(scenario(faults.join(', '), `repair: ${repair}`, '4h'), seed)];
           const metrics = metricsOf(summarize(runs));
           const sum = (...names: string[]): number => names.reduce((all, name) => all + (metrics.get(name) ?? 0), 0);
           const repaired = sum('repair.noticing', 'repair.deciding', 'repair.doing');
@@ -80,7 +37,7 @@ describe('over random scenarios', () => {
           }
         },
       ),
-      { numRuns: 12, seed: 19 },
+      { numRuns: breadth({ ci: 4, full: 12 }), seed: 19 },
     );
     expect(waited).toBeGreaterThan(1800);
   });

@@ -4,6 +4,7 @@ import { traitsOfFault } from '../../../../src/engine/faults/registry.ts';
 import { CAUSES } from '../../../../src/engine/measure/incidents/causes.ts';
 import type { ObserveRunOptions } from '../../../../src/engine/measure/observe-options.ts';
 import { observeRun } from '../../../../src/engine/measure/observe-run.ts';
+import { breadth } from '../../../full.ts';
 import { createScript, micros, type Script } from '../script.ts';
 import { observedRaft } from './observed-raft.ts';
 
@@ -213,7 +214,7 @@ describe('incidents', () => {
         }
         expect(downSeconds).toBeCloseTo((1 - (availability.time ?? 0)) * (END - START), 9);
       }),
-      { seed: 5, numRuns: 200 },
+      { seed: 5, numRuns: breadth({ ci: 50, full: 200 }) },
     );
   });
 });

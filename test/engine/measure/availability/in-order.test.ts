@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { InOrder } from '../../../../src/engine/measure/measured-requests.ts';
+import { breadth } from '../../../full.ts';
 
 const WHO = 3;
 
@@ -38,7 +39,7 @@ it('hands on every request once, in the order in which they were made, as soon a
       inOrder.endAll(7);
       expect(handed).toEqual(made.map(({ time, who, outcome = 7 }) => [time, who, outcome]));
     }),
-    { seed: 1, numRuns: 100 },
+    { seed: 1, numRuns: breadth({ ci: 10, full: 100 }) },
   );
 });
 

@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { firstIndex } from '../../../../src/core/first-index.ts';
 import { ln } from '../../../../src/core/maths/ln.ts';
 import { randomStream } from '../../../../src/core/random/random-stream.ts';
 import { EventQueue } from '../../../../src/engine/kernel/queue/event-queue.ts';
+import { breadth } from '../../../full.ts';
 
 interface Event {
   readonly id: number;
@@ -14,14 +16,19 @@ interface Event {
 const isBefore = (x: Event, y: Event): boolean =>
   x.time !== y.time ? x.time < y.time : x.priority !== y.priority ? x.priority < y.priority : x.order < y.order;
 
-/** The specification: the least of a set. */
+/** The specification: a sorted list. */
 class Model {
   private readonly events = new Map<number, Event>();
   private readonly resting = new Map<number, Event>();
+  /** The earliest is last. It also has events that were cancelled or moved since. */
+  private readonly sorted: Event[] = [];
   private next = 0;
 
   push(id: number, time: number, priority: number): void {
-    this.events.set(id, { id, time, priority, order: this.next++ });
+    const event = { id, time, priority, order: this.next++ };
+    const place = firstIndex(this.sorted, (other) => isBefore(other, event));
+    this.sorted.splice(place, 0, event);
+    this.events.set(id, event);
   }
 
   cancel(id: number): boolean {
@@ -53,8 +60,8 @@ class Model {
   }
 
   pop(): Event | undefined {
-    let first: Event | undefined;
-    for (const event of this.events.values()) if (first === undefined || isBefore(event, first)) first = event;
+    let first = this.sorted.pop();
+    while (first !== undefined && this.events.get(first.id) !== first) first = this.sorted.pop();
     if (first !== undefined) this.events.delete(first.id);
     return first;
   }
@@ -83,7 +90,7 @@ function agree(operations: readonly { op: string; time: number; pick: number }[]
   const popBoth = (): boolean => {
     const expected = model.pop();
     const popped = queue.pop();
-    expect(popped).toBe(expected !== undefined);
+    if (popped !== (expected !== undefined)) expect(popped).toBe(expected !== undefined);
     if (expected !== undefined && (queue.poppedA !== expected.id || queue.poppedTime !== expected.time)) {
       expect([queue.poppedA, queue.poppedTime]).toEqual([expected.id, expected.time]);
     }
@@ -108,12 +115,15 @@ function agree(operations: readonly { op: string; time: number; pick: number }[]
 
 describe('the event queue', () => {
   it('agrees with a sorted list on short programs', () => {
-    fc.assert(fc.property(fc.array(operation, { maxLength: 60 }), agree), { seed: 1, numRuns: 2000 });
+    fc.assert(fc.property(fc.array(operation, { maxLength: 60 }), agree), {
+      seed: 1,
+      numRuns: breadth({ ci: 300, full: 2000 }),
+    });
   });
 
   it('agrees with a sorted list on long programs, in which dead entries are compacted', () => {
     const long = fc.array(operation, { minLength: 600, maxLength: 1200 });
-    fc.assert(fc.property(long, agree), { seed: 2, numRuns: 60 });
+    fc.assert(fc.property(long, agree), { seed: 2, numRuns: breadth({ ci: 6, full: 60 }) });
   });
 
   it('agrees with a sorted list on large populations, most of which wait in buckets', () => {
@@ -142,7 +152,7 @@ describe('the event queue', () => {
   });
 
   it('keeps ties together wherever they wait', () => {
-    for (let seed = 0; seed < 3; seed++) {
+    for (let seed = 0; seed < breadth({ ci: 1, full: 3 }); seed++) {
       const draw = randomStream(seed, 'ties');
       // Some ten events at every instant of the near future, and bursts of many at the next ones.
       agree(
