@@ -1,6 +1,7 @@
 /** Correct protocols under every kind of fault that they bear, with everything checked: nothing is reported. */
 import { expect, it } from 'vitest';
 import { runPlan } from '../../../src/search/hunt/run-plan.ts';
+import { breadth } from '../../full.ts';
 import { BEARABLE, randomPlan } from './random-plan.ts';
 
 it('reports nothing of Raft in random runs', () => {
@@ -23,7 +24,7 @@ it('reports nothing of Raft in random runs', () => {
 });
 
 it('reports nothing of Multi-Paxos in random runs', () => {
-  for (let seed = 0; seed < 30; seed++) {
+  for (let seed = 0; seed < breadth({ ci: 10, full: 30 }); seed++) {
     const { violations } = runPlan(randomPlan(seed, { protocol: 'multi-paxos' }));
     expect(violations, `seed ${seed}`).toEqual([]);
   }

@@ -3,7 +3,7 @@ import { backupFamily, type RunBackups } from '../../../../src/engine/measure/ba
 import { sectionOf } from '../../../../src/engine/measure/metric-family.ts';
 import type { RunResult } from '../../../../src/engine/measure/result.ts';
 import { fileFamily } from '../../../../src/service-kinds/file-system/measure/file-metrics.ts';
-import { breadth } from '../../../full.ts';
+import { breadth, sampled } from '../../../full.ts';
 import { runText } from '../../../simulation/run-text.ts';
 import {
   expectWithin,
@@ -195,7 +195,7 @@ describe('the loss of every copy', () => {
 
   const SIBLINGS = 'kind: replicated-store, replication: quorum, options: {conflicts: siblings, handoff: strict}';
 
-  it.each([...STORES, SIBLINGS, FILES])('is restored once the nodes are back: %s', (store) => {
+  it.each([...sampled(STORES, 2), SIBLINGS, FILES])('is restored once the nodes are back: %s', (store) => {
     const clients = `${PROBES}, ${WRITERS}, ${WRITERS.replace('users', 'readers').replace('write', 'read')}`;
     const [run, written] = withWrites({ store, faults, backups: BACKUPS, clients, more, duration: '70s' });
     expect(backupsOf(run)).toMatchObject({ damages: 1, unresolved: 0, restores: [{ rpo: 10.1, deciding: 5 }] });

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { detectionAlgorithms } from '../../../../src/algorithms/detection/registry.ts';
 import { printScenario } from '../../../../src/scenario/print/print-scenario.ts';
 import { runScenario } from '../../../../src/simulation/run-scenario.ts';
+import { breadth } from '../../../full.ts';
 import { runOf, scenarioOf } from './clusters.ts';
 
 const shop = (controlPlane: string, faults: string): string => `
@@ -58,7 +59,7 @@ describe('a control plane that is', () => {
           expect(run.answered()).toBe(1);
         },
       ),
-      { numRuns: 8, seed: 19 },
+      { numRuns: breadth({ ci: 3, full: 8 }), seed: 19 },
     );
   });
 

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { platforms } from '../../../../src/engine/service-runtime/control-plane/platforms.ts';
+import { breadth } from '../../../full.ts';
 import { runOf } from './clusters.ts';
 
 const cluster = (faults: string, more = '', nodes = '{zones: {a: {nodes: 3}, b: {nodes: 3}}}'): string => `
@@ -35,7 +36,7 @@ describe('a control plane that is', () => {
           expect(run.answered()).toBe(1);
         },
       ),
-      { numRuns: 6, seed: 19 },
+      { numRuns: breadth({ ci: 2, full: 6 }), seed: 19 },
     );
   });
 

@@ -2,11 +2,12 @@ import { expect, it } from 'vitest';
 import { constantSpec } from '../../../../src/core/distributions/distribution.ts';
 import { type RepairAction, repairActions } from '../../../../src/engine/service-runtime/repair/actions.ts';
 import { checkRepairAction } from '../../../../src/testing/conformance/check-repair-action.ts';
+import { breadth } from '../../../full.ts';
 
 const SOON = { takes: [constantSpec(60_000_000)], reacts: [constantSpec(60_000_000)] };
 
 it.each([...repairActions.values()])('$name passes the conformance tests of repair actions', (action) =>
-  checkRepairAction(action, { numRuns: 4, options: SOON }),
+  checkRepairAction(action, { numRuns: breadth({ ci: 1, full: 4 }), options: SOON }),
 );
 
 const restart = repairActions.get('restart') as RepairAction;
