@@ -16,7 +16,7 @@ const ALONE = [
   'programs/{hunt,known-crashes,published-ports,service,sparse-runs,transactions}',
   'engine/measure/meter',
   'service-kinds/{known-load,membership/hunt}',
-  // Its endless loop of promises takes four times as long after other tests.
+  // Its endless loop of promises takes four times as long after other tests, at full breadth.
   'programs/async-node',
   'engine/service-runtime/{broken-algorithms,service-kind}',
   'service-kinds/custom/{simulated-system,defined-store}',
@@ -42,6 +42,7 @@ const LONGEST = [
   'algorithms/purpose/purpose',
   'bench/work',
   'cli/go',
+  'host/library/installed-package',
   'cli/compare-algorithms',
   'cli/unused-input',
   'simulation/shortcuts/incidents/ordinary-years',

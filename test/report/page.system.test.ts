@@ -112,7 +112,7 @@ describe.skipIf(!hasBrowser)(`the page in a browser (${CHROMIUM})`, () => {
     '%s at %d px: draws, stays within, asks for nothing',
     async (name, width, dark, figures) => {
       const { page, trouble, close } = await visit(name, width, { dark, height: ALL });
-      await expect.poll(() => page.locator('figure:not([data-drawn])').count(), { timeout: 120_000 }).toBe(0);
+      await expect.poll(() => page.locator('figure:not([data-drawn])').count()).toBe(0);
       expect(await page.$$eval('figure[data-drawn]', (drawn) => drawn.length)).toBe(figures);
       for (const count of await marks(page)) expect(count).toBeGreaterThan(0);
       expect(await overflow(page)).toBe(0);

@@ -28,7 +28,10 @@ export function availabilitiesOf(scenario: Scenario | undefined, runs: readonly 
 }
 
 /** The groups of a comparison by incidents are no runs, and have no percentiles. */
-export function rareFaultsIn(scenario: Scenario | undefined, runs: readonly (ComparedRun | undefined)[]): RareFault[] {
+export function rareFaultsIn(
+  scenario: Scenario | undefined,
+  runs: readonly (Pick<ComparedRun, 'seed' | 'metrics' | 'parts'> | undefined)[],
+): RareFault[] {
   const seeds = runs.map((run) => run?.parts && run.seed);
   return scenario === undefined ? [] : rareFaultsOf(intervalContext(scenario, meanRepairSeconds(runs)), seeds);
 }
