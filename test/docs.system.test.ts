@@ -1,5 +1,6 @@
 /** What the README and the pages under docs/ say is what happens: every command and every snippet is run. */
 
+import { breadth } from './full.ts';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,7 +12,6 @@ import { COMMAND_AND_OUTPUT, withOutputs } from '../docs/write-docs.mjs';
 import { HISTORY_BYTES_MAX } from '../src/host/files/read-history.ts';
 import { NODES_MAX } from '../src/scenario/compile/compile-topology.ts';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
-import { breadth } from './full.ts';
 
 const pagesIn = (folder: string): string[] =>
   readdirSync(join(PROJECT, folder))
@@ -78,6 +78,7 @@ const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] 
   if (words[0] === 'run' && !hasPage && !command.includes('--cause-budget'))
     words.push(...breadth({ ci: ['--cause-budget', '0'], full: [] }));
   if (words[0] === 'hunt') words.push(...WITHOUT_SHRINKING);
+  if (command === 'compare nines.yaml') words.push(...breadth({ ci: ['--budget', '2'], full: [] }));
   if (command.includes('nine-nines')) words.push('--rare-events', '5', '--set', 'expect=[]');
   else if (isShipped && /^(run|compare) /.test(command) && !command.includes('--plugin')) {
     words.push(...['duration=5s', 'warmup=1s', 'expect=[]', 'faults=[]'].flatMap((value) => ['--set', value]));
