@@ -142,8 +142,9 @@ export class UserActivity {
 
   /** To be called once. */
   finish(end: Micros = this.period.end): UptimeCurve {
-    const { states, lastTimes, period } = this;
+    // Calibration may replace the tables with larger ones.
     if (this.cutoff === UNKNOWN) this.calibrate();
+    const { states, lastTimes, period } = this;
     for (let user = 0; user < states.length; user++) {
       this.move(Math.min(lastTimes[user] + this.cutoff, end), user, 0);
     }

@@ -185,3 +185,14 @@ it('does not let users who rarely return in skipped time set the time after whic
   activity.finish();
   expect(activity.cutoff).toBe(micros(1));
 });
+
+it('has the same uptime if a user of skipped time lies beyond the first table of 1,024', () => {
+  const uptimeWith = (first: number) => {
+    const activity = new UserActivity({ start: 0, end: 100 });
+    activity.record(0, 3, false);
+    activity.record(0, 10, false);
+    activity.credit(20, { first, step: 1, users: 1, requests: 3, length: 30, rhythm: { first: 1, every: 4 } });
+    return userUptime(activity.finish());
+  };
+  expect(uptimeWith(1024)).toBe(uptimeWith(1));
+});
