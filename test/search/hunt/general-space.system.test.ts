@@ -108,7 +108,9 @@ it.each([true, false])(
     forbidTwoCrashes();
     const space = await spaceOf({});
     const threads = { ...INLINE_THREAD, stop: vi.fn() };
-    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout', 'performance'] });
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout', 'Date'] });
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => Date.now());
+    onTestFinished(() => clock.mockRestore());
     onTestFinished(() => void vi.useRealTimers());
     const onFinding = (): void => void vi.advanceTimersByTime(120_000);
     await huntAll({ space, seed: 1, seconds: 60, finishesShrinking, jobs: 1, threads, plugins: [], onFinding });
