@@ -1,8 +1,10 @@
 /** Hunts on real threads, of a protocol that goes round in circles. */
+import { existsSync, rmSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, describe, expect, it } from 'vitest';
+import { Worker } from 'node:worker_threads';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { bundleMutant } from '../../../../bench/mutants/bundle.ts';
 import type { Mutant } from '../../../../bench/mutants/mutant.ts';
 import { MUTANTS } from '../../../../bench/mutants/mutants.ts';
@@ -14,6 +16,22 @@ const root = projectRoot();
 /** Within node_modules, so that what is not bundled is found. */
 const folder = join(root, `node_modules/.cache/fivenines-hang-${process.pid}`);
 const STANDS = 'function startElection(raft: Raft, transfer: boolean): void {';
+
+/** It exists from the start of an endless loop until its thread is ended. */
+const LOOPING = join(folder, 'looping');
+const loopIf = (condition: string): string =>
+  `if (${condition}) { process.getBuiltinModule('fs').writeFileSync(${JSON.stringify(LOOPING)}, ''); for (;;); }`;
+
+// Only an endless loop uses CPU time, so a slow machine turns no other run into a hang.
+beforeAll(() => {
+  vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({ user: existsSync(LOOPING) ? 1e6 : 0, system: 0 }));
+  const { terminate } = Worker.prototype;
+  vi.spyOn(Worker.prototype, 'terminate').mockImplementation(function (this: Worker) {
+    rmSync(LOOPING, { force: true });
+    return terminate.call(this);
+  });
+  return () => void vi.restoreAllMocks();
+});
 
 /** The hunter with a Raft in which whoever stands for election runs `code` first. */
 async function huntWith(id: string, code: string, others: Mutant['patches'] = []): Promise<typeof huntAll> {
@@ -34,7 +52,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 
 describe('a run that never ends', () => {
   it('is ended and reported, and the runs around it are made', async () => {
-    const hunt = await huntWith('always', 'while (raft.state.term > 4);');
+    const hunt = await huntWith('always', loopIf('raft.state.term > 4'));
     const ran: string[] = [];
     const hunted = await hunt({
       space: RAFT,
@@ -56,7 +74,7 @@ describe('a run that never ends', () => {
     // This bug needs no fault, so its plans shrink quickly.
     const miscounts = MUTANTS.find(({ id, protocol }) => id === 'R9' && protocol === 'raft')?.patches;
     // The default timeout is a second at least: few runs draw that, and shrinking tries it.
-    const hunt = await huntWith('default', 'while (raft.options.electionTimeout.min === 1_000_000);', miscounts);
+    const hunt = await huntWith('default', loopIf('raft.options.electionTimeout.min === 1_000_000'), miscounts);
     const shrunk = new AbortController();
     const { groups } = await hunt({
       space: RAFT,
@@ -65,8 +83,7 @@ describe('a run that never ends', () => {
       jobs: 1,
       plugins: [],
       signal: shrunk.signal,
-      // A run that is merely slow, on a busy machine, may be taken for one that hangs.
-      hangTimeoutMs: 1500,
+      hangTimeoutMs: 1000,
       async onGroup({ property }) {
         if (property !== 'hang') shrunk.abort();
       },
