@@ -13,7 +13,7 @@ import { initialState } from '../../src/playground/lab/lab-state.ts';
 import { readLab } from '../../src/playground/lab/read-lab.ts';
 import { STARTERS } from '../../src/playground/lab/starters.ts';
 import type { ComparedRun } from '../../src/simulation/compare/assemble-comparison.ts';
-import { breadth } from '../full.ts';
+import { breadth, withoutSlow } from '../full.ts';
 import '../../src/service-kinds/registry.ts';
 
 const LABS = new URL('../../scenarios/labs/', import.meta.url);
@@ -126,18 +126,21 @@ it('the retry budget of 10 % allows no more than that', () => {
   expect(open('8-retry-storm.yaml').means('pools.web.retryShare')[2]).toBeLessThan(0.1);
 });
 
-it.each(Object.keys(SOLUTIONS))('%s is not won by its starter, but by following its text', (file) => {
-  const { spec, keys, runsOf } = open(file);
-  const builtIn = keys.flatMap((_, variant) => runsOf(variant));
-  const { code } = STARTERS[spec.own!.functionName];
-  const [starter, solution] = [code, SOLUTIONS[file]].map((text) => {
-    const own = open(file, text);
-    return own.lab.results([...builtIn, ...own.runsOf(keys.length)]).standing?.text;
-  });
-  expect(code.trimEnd().split('\n').length).toBeLessThan(10);
-  expect(starter).toMatch(/^Yours (is in place|has .* but does not meet)/);
-  expect(solution).toMatch(/^Yours beats them all/);
-});
+it.each(withoutSlow(Object.entries(SOLUTIONS), /lru/))(
+  '%s is not won by its starter, but by following its text',
+  (file, intended) => {
+    const { spec, keys, runsOf } = open(file);
+    const builtIn = keys.flatMap((_, variant) => runsOf(variant));
+    const { code } = STARTERS[spec.own!.functionName];
+    const [starter, solution] = [code, intended].map((text) => {
+      const own = open(file, text);
+      return own.lab.results([...builtIn, ...own.runsOf(keys.length)]).standing?.text;
+    });
+    expect(code.trimEnd().split('\n').length).toBeLessThan(10);
+    expect(starter).toMatch(/^Yours (is in place|has .* but does not meet)/);
+    expect(solution).toMatch(/^Yours beats them all/);
+  },
+);
 
 /** Functions that measure nothing, but know the file and its first run. */
 const TIMETABLES: readonly (readonly [file: string, code: string])[] = [
