@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ScalingObservation } from '../../../src/algorithms/autoscaling/autoscaler.ts';
+import { scaleLimit } from '../../../src/algorithms/autoscaling/horizontal/scaling-policies.ts';
 import { createAlarm } from '../../../src/algorithms/autoscaling/parts/alarm.ts';
 import { createDataPoints } from '../../../src/algorithms/autoscaling/parts/data-points.ts';
 import { instancesFor, readMetric, signalOfTargets } from '../../../src/algorithms/autoscaling/parts/metric.ts';
@@ -54,3 +55,16 @@ it('only a single target is a signal, and its latency is in seconds', () => {
   const options: Record<string, number>[] = [{}, { latency: 250_000 }, { cpu: 0.5, queue: 3 }];
   expect(options.map((each) => signalOfTargets(each, 0.8)?.target)).toEqual([0.8, 0.25, undefined]);
 });
+
+it.each([
+  ['up', 'percent', 50, 6, 2, 6],
+  ['up', 'instances', 3, 6, 2, 7],
+  ['down', 'percent', 50, 8, -2, 5],
+  ['down', 'instances', 3, 8, -2, 7],
+] as const)(
+  'a policy %s by %s counts from the size at the start of its period',
+  (direction, kind, value, current, change, limit) => {
+    const events = [{ time: 85, change }];
+    expect(scaleLimit(direction, current, [{ kind, value, period: 60 }], 'max', events, 100)).toBe(limit);
+  },
+);

@@ -10,7 +10,5 @@ export function sparseScript() {
   return { ...script, operation: script.operation.bind(script), publish };
 }
 
-export const between = (start: number, end: number) => ({ start: micros(start), end: micros(end) });
-
 /** Matches a number up to rounding errors. */
 export const near = (value: number) => expect.closeTo(value, 9);

@@ -140,3 +140,14 @@ describe('preferred leaders (option leaderPreference: voter-order)', () => {
     expect(world.leader()!.consensus.status().term).toBe(term);
   });
 });
+
+it('a preferred replica must be caught up at two successive checks', () => {
+  const options = { preVote: false, leaderPreference: 'voter-order', leaderPreferenceDelay: ms(300) } as const;
+  const leader = createReplica({ voters: [1, 0, 2], options }).lead();
+  leader.acknowledge(1);
+  leader.receive(1, { kind: 'raft/heartbeat-response', term: 1, round: 1, sentAt: leader.now });
+  leader.pass(ms(400));
+  expect(leader.sent('raft/timeout-now')).toEqual([]);
+  leader.pass(ms(300));
+  expect(leader.sent('raft/timeout-now')).toMatchObject([{ to: 1 }]);
+});

@@ -12,8 +12,9 @@ import { ExtrapolatedUsers } from '../../../../src/engine/measure/availability/e
 import { watchProbes } from '../../../../src/engine/measure/availability/probe-log.ts';
 import { type UptimeCurve, userUptime } from '../../../../src/engine/measure/availability/uptime-curve.ts';
 import { UNANSWERED } from '../../../../src/engine/measure/measured-requests.ts';
+import { during } from '../partial-inputs.ts';
 import { micros } from '../script.ts';
-import { between, near, sparseScript } from '../sparse-script.ts';
+import { near, sparseScript } from '../sparse-script.ts';
 
 const WEB = { name: 'web', zones: ['a', 'b'], users: 2 };
 const PROBES = { name: 'probes', zones: ['a', 'b'], users: 1, probe: { every: micros(2), timeout: micros(1) } };
@@ -23,7 +24,7 @@ const stepsOf = ({ times, up, down }: UptimeCurve) => [...times].map((time, i) =
 
 it('counts simulated, skipped and extrapolated requests together', () => {
   const { trace, operation, invoke, publish } = sparseScript();
-  const watch = watchRequests(trace, [WEB, PROBES], between(0, 100));
+  const watch = watchRequests(trace, [WEB, PROBES], during(0, 100));
   operation('ok', 0, 1, { ...USER, f: 'read' });
   operation('info', 1, 3, { ...USER, reason: 'timeout' });
   operation('info', 4, 9, { ...USER, reason: 'timeout', service: 'store/2' });
@@ -55,7 +56,7 @@ it('logs extrapolated ticks in order, and the shortages of failed probes, by sha
     lacksCores: () => true,
     lacksBandwidth: (waited: number) => waited === micros(1),
   };
-  const log = watchProbes(trace, [{ ...PROBES, probe }], between(0, 100));
+  const log = watchProbes(trace, [{ ...PROBES, probe }], during(0, 100));
   operation('fail', 1, 2);
   operation('fail', 2, 2.5, { service: 'store/2' });
   operation('ok', 3, 4);
@@ -72,7 +73,7 @@ it('logs extrapolated ticks in order, and the shortages of failed probes, by sha
   });
   const places = log.finish();
   expect(places[0].runs.map(({ outcome }) => outcome)).toEqual(['fail', 'ok', 'info', 'fail', 'ok']);
-  expect(places.map(outagesOfPlace)).toEqual([[between(0, 3), between(9, 13)], [between(2, 4)]]);
+  expect(places.map(outagesOfPlace)).toEqual([[during(0, 3), during(9, 13)], [during(2, 4)]]);
   expect(places).toMatchObject([
     { cpuShortages: [micros(2)], bandwidthShortages: [micros(2)] },
     { bandwidthShortages: undefined },
@@ -115,7 +116,7 @@ it.each([
   [PROBES, PROBE],
 ])('skipped requests end the downtime of the user of their machine (%#)', (client, caller) => {
   const { trace, operation, publish } = sparseScript();
-  const finish = watchUsers(trace, [client], between(0, 100));
+  const finish = watchUsers(trace, [client], during(0, 100));
   operation('fail', 8, 8, caller);
   operation('fail', 9, 9, { ...caller, zone: 'b', user: 1 });
   const credit = { ...caller, zone: 'b', rhythm: { first: micros(11), every: micros(5) } };
@@ -132,7 +133,7 @@ it.each([
 
 it('the state of a user carries over an extrapolated gap', () => {
   const { trace, operation, publish } = sparseScript();
-  const finish = watchUsers(trace, [WEB, PROBES], between(0, 60));
+  const finish = watchUsers(trace, [WEB, PROBES], during(0, 60));
   operation('fail', 3, 3, USER);
   publish(55, 'extrapolation', { from: micros(10), requests: [] });
   operation('ok', 57, 57, USER);

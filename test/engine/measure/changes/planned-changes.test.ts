@@ -5,13 +5,14 @@ import { watchCosts } from '../../../../src/engine/measure/changes/cost-of-chang
 import { watchChangesWithOrigins } from '../../../../src/engine/measure/changes/draw-changes.ts';
 import { unfinishedChanges } from '../../../../src/engine/measure/changes/unfinished-changes.ts';
 import { valuesOf } from '../../../../src/engine/measure/metric-family.ts';
+import { during } from '../partial-inputs.ts';
 import { micros } from '../script.ts';
-import { between, near, sparseScript } from '../sparse-script.ts';
+import { near, sparseScript } from '../sparse-script.ts';
 
 function planned(blamed: readonly object[] = []) {
   const script = sparseScript();
   const onLost = vi.fn();
-  const costs = watchCosts(script.trace, [{ name: 'web', zones: ['a'], users: 1 }], between(0, 1000), {
+  const costs = watchCosts(script.trace, [{ name: 'web', zones: ['a'], users: 1 }], during(0, 1000), {
     onLost,
     probesFrom: () => blamed,
   } as never);
@@ -157,7 +158,7 @@ it('counts the skipped and extrapolated requests of users during a change', () =
 
 it('charges the failures of a bad version to its release alone', () => {
   const blame = { cause: 'release', source: { change: 'store.release-1' } };
-  const { release, maintain, operation, lose, costs } = planned([{ ...blame, ...between(8, 14) }]);
+  const { release, maintain, operation, lose, costs } = planned([{ ...blame, ...during(8, 14) }]);
   release(1, 1, 'begun');
   release(2, 1, 'done');
   maintain(10, 'begun');
@@ -165,7 +166,7 @@ it('charges the failures of a bad version to its release alone', () => {
   lose(blame, micros(11), 2);
   lose({ ...blame, cause: 'overload' }, micros(15), 1);
   maintain(30, 'over');
-  const place = { shards: 2, runs: [{ outcome: 'fail', ...between(8, 40) }] };
+  const place = { shards: 2, runs: [{ outcome: 'fail', ...during(8, 40) }] };
   expect(Object.values(costs([place] as never))).toMatchObject([
     { lostRequests: 2, downSeconds: 6 / 2 },
     { lostRequests: 1, downSeconds: (20 - 4) / 2 },

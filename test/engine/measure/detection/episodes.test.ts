@@ -2,15 +2,16 @@ import { expect, it, vi } from 'vitest';
 import { watchHealth } from '../../../../src/engine/measure/detection/machine-health.ts';
 import { countTraffic } from '../../../../src/engine/measure/detection/traffic.ts';
 import { watchDetection } from '../../../../src/engine/measure/detection/watch-detection.ts';
+import { during } from '../partial-inputs.ts';
 import { micros } from '../script.ts';
-import { between, sparseScript } from '../sparse-script.ts';
+import { sparseScript } from '../sparse-script.ts';
 
 function group(watcher?: number) {
   const script = sparseScript();
   const finish = watchDetection(script.trace, {
     groups: [{ name: 'store', nodes: [0, 1, 2], watcher }],
     names: ['n1', 'n2', 'n3'],
-    period: between(0, 200),
+    period: during(0, 200),
     degradationOf: () => undefined,
     watchTraffic: () => {},
     skipped: () => 0,

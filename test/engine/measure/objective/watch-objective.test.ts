@@ -9,13 +9,14 @@ import {
 } from '../../../../src/engine/measure/objective/objective.ts';
 import { type CountedRequests, watchObjective } from '../../../../src/engine/measure/objective/watch-objective.ts';
 import { repeated, timesOf } from '../combine/invented-times.ts';
+import { during } from '../partial-inputs.ts';
 import { micros } from '../script.ts';
-import { between, sparseScript } from '../sparse-script.ts';
+import { sparseScript } from '../sparse-script.ts';
 
 const OBJECTIVE = { share: 0.9, within: micros(1.004), clients: ['eu.web'] };
 const NONE = { latency: {}, unanswered: {}, simulated: {} };
 const count = (requests: Partial<CountedRequests>) =>
-  watchObjective(sparseScript().trace, OBJECTIVE, between(0, 100))({ ...NONE, ...requests });
+  watchObjective(sparseScript().trace, OBJECTIVE, during(0, 100))({ ...NONE, ...requests });
 
 it('covers only its endpoints of its clients', () => {
   const names = ['eu.web.call:pay', 'eu.web.call:payout', 'eu.web.call', 'eu.call:pay'];
@@ -26,8 +27,8 @@ it('covers only its endpoints of its clients', () => {
 
 it('divides a bucket as its measured answers were, and notes the misses', () => {
   const { trace, operation } = sparseScript();
-  const harms = new HarmLog(between(0, 100));
-  const finish = watchObjective(trace, OBJECTIVE, between(0, 100), harms);
+  const harms = new HarmLog(during(0, 100));
+  const finish = watchObjective(trace, OBJECTIVE, during(0, 100), harms);
   const caller = { client: 'eu.web', service: 'db/1' };
   const latencies = [0.999, 1, 1.004, 1.004, 1.01, 1.018];
   operation('ok', -1, 0.01, caller);

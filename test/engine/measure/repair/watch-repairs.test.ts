@@ -2,8 +2,9 @@ import { expect, it } from 'vitest';
 import { repairMetrics, summarizeRepairs } from '../../../../src/engine/measure/repair/repair-metrics.ts';
 import { watchRepairs } from '../../../../src/engine/measure/repair/watch-repairs.ts';
 import { timesOf } from '../combine/invented-times.ts';
+import { during } from '../partial-inputs.ts';
 import { micros } from '../script.ts';
-import { between, near, sparseScript } from '../sparse-script.ts';
+import { near, sparseScript } from '../sparse-script.ts';
 
 const MOVABLE = 5;
 const phases = (noticing: number, deciding: number, doing: number) => ({ noticing, deciding, doing });
@@ -17,7 +18,7 @@ function machines() {
       isCure: (action) => action === 'restart',
       movable: new Set([MOVABLE]),
     },
-    between(0, 100),
+    during(0, 100),
   );
   return {
     ...script,

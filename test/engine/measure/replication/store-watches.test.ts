@@ -9,13 +9,14 @@ import {
   type WatchedStore,
   watchStores,
 } from '../../../../src/engine/measure/replication/watch-stores.ts';
+import { during } from '../partial-inputs.ts';
 import { micros } from '../script.ts';
-import { between, sparseScript } from '../sparse-script.ts';
+import { sparseScript } from '../sparse-script.ts';
 
 function observe(watch: StoreWatch, store: Partial<WatchedStore> = {}) {
   const script = sparseScript();
   const onLoss = vi.fn();
-  const finish = watch(script.trace, { name: 'store', voters: [0, 1, 2], period: between(0, 100), onLoss, ...store });
+  const finish = watch(script.trace, { name: 'store', voters: [0, 1, 2], period: during(0, 100), onLoss, ...store });
   return { ...script, finish, onLoss };
 }
 
@@ -282,7 +283,7 @@ describe('keys', () => {
 
   it('lose the measured writes after the value that is left, and that count replaces the count of the log', () => {
     const script = sparseScript();
-    const finish = watchStores(script.trace, [{ name: 'store', voters: [0, 1], left: () => -5 }], between(0, 100));
+    const finish = watchStores(script.trace, [{ name: 'store', voters: [0, 1], left: () => -5 }], during(0, 100));
     for (const at of [-5, -3, 4]) script.operation('ok', at, at + 1, { value: at });
     for (const service of ['store', 'other'])
       script.publish(9, 'skipped-writes', { service, keys: [{ key: 'k', value: 9, time: micros(9), count: 6.8 }] });

@@ -9,8 +9,9 @@ import { storeFamily } from '../../../../src/engine/measure/replication/store-me
 import { stalenessOf } from '../../../../src/engine/measure/replication/watch-keys.ts';
 import { WriteLedger } from '../../../../src/engine/measure/replication/write-ledger.ts';
 import { timesOf } from '../combine/invented-times.ts';
+import { during } from '../partial-inputs.ts';
 import { micros } from '../script.ts';
-import { between, near, sparseScript } from '../sparse-script.ts';
+import { near, sparseScript } from '../sparse-script.ts';
 
 const write = (value: unknown, invokedAt: number, endedAt: number, f: KeyWrite['f'] = 'write'): KeyWrite => ({
   id: invokedAt,
@@ -160,7 +161,7 @@ it('a replica loops from its third snapshot until it applies an entry', () => {
 
 it('a loss without a time belongs to the last wipe', () => {
   const script = sparseScript();
-  const harms = new HarmLog(between(0, 100));
+  const harms = new HarmLog(during(0, 100));
   const note = noteLostWrites(script.trace, harms);
   note('db', 9);
   script.node(10, 0, 'wipe');
