@@ -54,7 +54,7 @@ export interface ChartMetric extends MetricInfo {
   /** Metrics with the same subject say about the same. */
   readonly subject: string;
   /** What it counts, and why values are lower bounds, if there is anything to say. */
-  readonly notes: string;
+  readonly notes: readonly string[];
   readonly means: readonly (Interval | null)[];
   /** The variants whose value shows lost data or a missed requirement. */
   readonly bad: readonly number[];
@@ -173,11 +173,9 @@ export function chartData(comparison: Comparison): ChartData {
       unitName: unitNameOf(info.name, names),
       notes: [
         counts,
-        isCensored && `≥ marks a lower bound, because ${whyCensored}.`,
-        means.some((mean) => mean?.openTail) && 'A value without an interval may be higher, and needs longer runs.',
-      ]
-        .filter(Boolean)
-        .join(' '),
+        isCensored ? `≥ marks a lower bound, because ${whyCensored}.` : '',
+        means.some((mean) => mean?.openTail) ? 'A value without an interval may be higher, and needs longer runs.' : '',
+      ].filter(Boolean),
       means,
       bad: [
         ...(isHarmMetric(info) ? means.flatMap((mean, variant) => (mean?.mean ? variant : [])) : []),

@@ -178,7 +178,7 @@ export function tablePicture(data: ChartData, view: PictureView, columnsMax = CO
       series.length > BARS.most &&
         `The first ${BARS.most - BARS.worst} and the last ${BARS.worst} of ${series.length} are shown.`,
     ),
-    caption: notes,
+    caption: notes.join(' '),
     labels: only?.title,
     axes: free.length > 1 ? free.map((each) => data.axes[each].title) : undefined,
     lengths: { title: showsLack ? lack.title : title, unit, unitName },
@@ -231,7 +231,7 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
       entries.key,
       note,
     ),
-    caption: notes,
+    caption: notes.join(' '),
     quantity: quantityOfMetric(metric),
     across: sideOf(across),
     down: sideOf(down),

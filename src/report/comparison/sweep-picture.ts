@@ -167,7 +167,7 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
     caption: sentences(
       some(({ y }) => y && y[1] < y[2]) && 'Thin lines are 95 % intervals, where they exceed the marker.',
       across && axis && `Each line follows ${lowerCased(axis.title)}.`,
-      metric.notes,
+      ...metric.notes,
       some(({ x, y }) => x === Infinity || y?.[0] === Infinity) && '∞: no failure was observed.',
     ),
     along: across ? quantityOfMetric(across) : (axis.quantity ?? 'rank'),

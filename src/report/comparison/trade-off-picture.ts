@@ -112,7 +112,7 @@ export function tradeOffPicture(data: ChartData, tradeOff: TradeOff): LinePictur
       isJudged && data.requirements !== '' && `Required for the frontier: ${data.requirements}.`,
       arrange(data, { along: -1, series: variedOf(data), held: tradeOff.held }).note,
     ),
-    caption: sentences('Values with their 95 % intervals.', x.notes, y.notes !== x.notes && y.notes),
+    caption: sentences('Values with their 95 % intervals.', ...new Set([...x.notes, ...y.notes])),
     along: quantityOfMetric(x),
     y: quantityOfMetric(y),
     panels: [{ title: '' }],

@@ -65,3 +65,9 @@ it('shows the latency that differs most, and its mean', () => {
   expect(differing.map((metric) => metrics[metric].name)).toEqual([write]);
   expect(sides.map((metric) => metrics[metric].name)).toContain(mean);
 });
+
+it('has a note of both axes of a trade-off once', () => {
+  const data = chartData(unnamed({ [P99]: [1, 2, 3], [COST]: [300, 200, 100] }));
+  const metrics = data.metrics.map((each) => ({ ...each, notes: each.name === P99 ? ['Both.', 'Own.'] : ['Both.'] }));
+  expect(tradeOffPicture({ ...data, metrics }, defaultTradeOff(data)!)?.caption).toMatch(/intervals\. Both\. Own\.$/);
+});
