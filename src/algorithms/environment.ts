@@ -66,13 +66,19 @@ export interface Storage<R = unknown> {
    * Replaces the whole content atomically (new file, sync, rename). After a crash, the disk has either the old or the
    * new content.
    */
-  rewrite(records: readonly R[], bytes: number): void;
+  rewrite(records: readonly R[], bytes: number, mode?: RewriteMode): void;
   /**
    * Calls back `synced(token)` once all earlier operations are durable, or `storageFailed(token, …)`. Callbacks arrive
    * in order.
    */
   sync(token: number): void;
 }
+
+/**
+ * `background` is for a compaction, whose records mean the same as the present content. Later appends and syncs need not wait for it.
+ * After a crash, the later appends follow either the old or the new content. The disk skips it while an earlier one is in progress.
+ */
+export type RewriteMode = 'foreground' | 'background';
 
 export type StorageError = 'full' | 'io';
 

@@ -8,7 +8,7 @@
  */
 
 import type { LogObserver, LogPosition } from '../consensus/consensus.ts';
-import type { Environment, StorageError } from '../environment.ts';
+import type { Environment, RewriteMode, StorageError } from '../environment.ts';
 import type { ClientRequest } from './client-request.ts';
 
 export interface Update {
@@ -116,11 +116,11 @@ export function createUpdateLog({ storage }: Pick<Environment, 'storage'>, obser
     storage.sync(state.syncing.token);
   };
 
-  const rewrite = (): void => {
+  const rewrite = (mode?: RewriteMode): void => {
     const { copy, base, updates } = state;
     const records: LogRecord[] = [{ kind: 'beginning' }, { kind: 'copy', copy, base }];
     if (updates.length > 0) records.push({ kind: 'updates', updates: [...updates] });
-    storage.rewrite(records, BEGINNING_BYTES + COPY_BYTES + copy.bytes + sizeOf(updates));
+    storage.rewrite(records, BEGINNING_BYTES + COPY_BYTES + copy.bytes + sizeOf(updates), mode);
     state.dirty = true;
   };
 
@@ -196,7 +196,7 @@ export function createUpdateLog({ storage }: Pick<Environment, 'storage'>, obser
         state.base = { index, term };
       }
       state.copy = copy;
-      rewrite();
+      rewrite('background');
     },
     synced(token) {
       if (state.syncing?.token !== token) return false;

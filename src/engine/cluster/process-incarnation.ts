@@ -2,7 +2,16 @@
  * One incarnation of a process: its environment, and the events delivered to it. After it has ended it does nothing,
  * even if other code still holds a reference.
  */
-import type { Environment, Message, Process, ProcessId, Storage, TimerId } from '../../algorithms/environment.ts';
+
+import type {
+  Environment,
+  Message,
+  Process,
+  ProcessId,
+  RewriteMode,
+  Storage,
+  TimerId,
+} from '../../algorithms/environment.ts';
 import { checkingRecord } from '../../algorithms/metric-registry.ts';
 import type { ProtocolEvent } from '../../algorithms/protocol-event.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
@@ -158,9 +167,9 @@ class IncarnationStorage implements Storage<unknown> {
     if (alive) host.node.disk.append(host.log, record, bytes);
   }
 
-  rewrite(records: readonly unknown[], bytes: number): void {
+  rewrite(records: readonly unknown[], bytes: number, mode?: RewriteMode): void {
     const { alive, host } = this.life;
-    if (alive) host.node.disk.rewrite(host.log, records, bytes);
+    if (alive) host.node.disk.rewrite(host.log, records, bytes, mode);
   }
 
   sync(token: number): void {

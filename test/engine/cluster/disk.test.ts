@@ -397,3 +397,53 @@ describe('a faulty disk', () => {
     expect(recovery(w, actor, 420_001)).toBe('start clean ["whole"]');
   });
 });
+
+describe('a background rewrite', () => {
+  /** The rewrite gets half of 1 MB/s, so its 500 kB take a second. `b` is appended and synced meanwhile. */
+  function rewriting(changes: Partial<DiskSpec> = {}) {
+    const w = diskWorld({ bandwidth: 1e6, ...changes });
+    const actor = w.actor(0);
+    w.cluster.boot();
+    const { storage } = actor.env;
+    w.at(0, () => storage.append('a', 1));
+    w.at(10_000, () => {
+      storage.rewrite(['A'], 500_000, 'background');
+      storage.append('b', 1);
+      storage.sync(1);
+    });
+    return { w, actor, storage };
+  }
+
+  it.each([
+    [12_100, '["a","b"]'],
+    [1_000_000, '["a","b"]'],
+    [1_020_000, '["A","b"]'],
+  ])('at most doubles the time of a sync, and a crash at %i us leaves %s', (at, content) => {
+    const { w, actor } = rewriting();
+    w.at(at, () => w.cluster.crash(0));
+    expect(recovery(w, actor, 3e6)).toBe(`start clean ${content}`);
+    expect(kinds(actor)).toContain('synced 1');
+  });
+
+  it.each([
+    ['background', '["A","b"]'],
+    ['foreground', '["AB"]'],
+  ] as const)('and a second one in the %s leave %s', (mode, content) => {
+    const { w, actor, storage } = rewriting();
+    w.at(500_000, () => storage.rewrite(['AB'], 10, mode));
+    w.at(2e6, () => w.cluster.crash(0));
+    expect(recovery(w, actor, 3e6)).toBe(`start clean ${content}`);
+  });
+
+  it('ends with its process', () => {
+    const { w, actor } = rewriting();
+    w.at(500_000, () => actor.env.halt('enough'));
+    expect(recovery(w, actor, 3e6)).toBe('start clean ["a","b"]');
+  });
+
+  it('takes its space from the start', () => {
+    const { w, actor } = rewriting({ capacity: 500_001 });
+    w.kernel.run(20_000);
+    expect(kinds(actor)).toContain('failed 1 full');
+  });
+});

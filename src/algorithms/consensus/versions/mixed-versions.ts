@@ -104,7 +104,7 @@ export function withMixedVersions(own: ConsensusProtocol, lineage: Lineage, firs
           environment.send(to, Object.assign({}, message, { writtenBy: own.name }) as SignedMessage, bytes),
         storage: {
           append: (record, bytes) => storage.append(sign(record), bytes),
-          rewrite: (records, bytes) => storage.rewrite([...records.map(sign), ...strange], bytes),
+          rewrite: (records, bytes, mode) => storage.rewrite([...records.map(sign), ...strange], bytes, mode),
           sync: (token) => storage.sync(token),
         },
       });

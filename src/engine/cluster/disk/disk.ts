@@ -5,25 +5,38 @@
  * power; they take the disk's time but do not block the process. `sync` makes durable what its process had written by
  * then. With group commit all syncs that wait when one starts share one fsync. A rewrite is a new file, synced and
  * renamed into place: its own completion makes it durable, so that a power failure leaves the old content or the new,
- * never a mixture.
+ * never a mixture. On a disk with a bandwidth, a background rewrite is not in the queue: see `background-rewrites.ts`.
  *
  * A write that finds no room has no effect, nor have the later ones until a sync has answered `full`: no holes.
  * Reading at recovery takes no time; per-operation I/O errors are not modelled.
  */
-import type { Recovered, StorageError } from '../../../algorithms/environment.ts';
+
+import type { Recovered, RewriteMode, StorageError } from '../../../algorithms/environment.ts';
 import { createDraw, type Sampler } from '../../../core/distributions/create-draw.ts';
 import type { Distribution } from '../../../core/distributions/distribution.ts';
 import { sampleTail } from '../../../core/distributions/sample-tail.ts';
 import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { HandlerId, Kernel } from '../../kernel/kernel.ts';
 import type { DiskObservation, NodeId } from '../../kernel/observation.ts';
 import type { EventHandle } from '../../kernel/queue/event-queue.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { DiskFault } from '../control.ts';
 import type { ClusterTransfers } from '../transfers/cluster-transfers.ts';
+import { BackgroundRewrites } from './background-rewrites.ts';
 import { DiskBacklog, type DiskWork, noWork } from './disk-backlog.ts';
 import { type DiskFaults, foldDiskFaults, NO_DISK_FAULTS } from './disk-faults.ts';
-import { appendTo, createLog, type DiskLog, emptyFile, type LogFile, occupied, settle, truncate } from './log-file.ts';
+import {
+  appendTo,
+  createLog,
+  type DiskLog,
+  emptyFile,
+  fileOf,
+  type LogFile,
+  occupied,
+  settle,
+  truncate,
+} from './log-file.ts';
 
 export interface DiskModel {
   readonly write: Distribution;
@@ -43,7 +56,7 @@ export interface DiskParts {
   /** A handler that calls `complete()` on the disk of node `a`. */
   readonly completion: HandlerId;
   /** Absent: the disk carries no transfers. */
-  readonly transfers?: Pick<ClusterTransfers, 'occupyDisk'>;
+  readonly transfers?: ClusterTransfers;
   /** Called when a sync completes, unless a previous incarnation requested it. */
   readonly answer: (owner: number, token: number, error: StorageError | undefined) => void;
 }
@@ -65,6 +78,7 @@ interface DiskOperation {
 export class Disk {
   /** The microseconds so far of work that adds up with the load: bytes at the bandwidth, and fsyncs without group commit. */
   busyTime = 0;
+  readonly createdAt: Micros;
   private readonly parts: DiskParts;
   private readonly logs: DiskLog[] = [];
   private readonly active: DiskFault[] = [];
@@ -82,6 +96,7 @@ export class Disk {
   private unsynced = noWork();
   private readonly drawWrite: Sampler;
   private readonly drawFsync: Sampler;
+  private background: BackgroundRewrites | undefined;
   private rots: RandomStream | undefined;
   private slows: RandomStream | undefined;
   /** The next fsync takes longer than this. */
@@ -91,6 +106,7 @@ export class Disk {
 
   constructor(parts: DiskParts) {
     this.parts = parts;
+    this.createdAt = parts.kernel.now;
     const { model, seed, name } = parts;
     this.drawWrite = createDraw(model.write, seed, `disk/${name}/write`);
     this.drawFsync = createDraw(model.fsync, seed, `disk/${name}/fsync`);
@@ -104,6 +120,7 @@ export class Disk {
 
   /** Frees the log's space at once. Its queued operations still take the disk's time, but have no effect and no answer. */
   deleteLog(log: DiskLog): void {
+    this.background?.cancel(log);
     this.logs.splice(this.logs.indexOf(log), 1);
     log.file = emptyFile();
     settle(log);
@@ -116,24 +133,29 @@ export class Disk {
     else log.refused++;
   }
 
-  rewrite(log: DiskLog, records: readonly unknown[], bytes: number): void {
-    this.write(bytes);
-    const file = emptyFile();
-    log.rewriteRefused = log.refused > log.toldRefused || !this.admits(bytes);
-    if (!log.rewriteRefused) {
-      const each = records.length > 0 ? bytes / records.length : 0;
-      for (const record of records) appendTo(file, record, each);
-      log.file = file;
+  rewrite(log: DiskLog, records: readonly unknown[], bytes: number, mode?: RewriteMode): void {
+    const { model, transfers, node, kernel } = this.parts;
+    if (mode === 'background' && model.bandwidth < Number.POSITIVE_INFINITY && transfers !== undefined) {
+      this.background ??= new BackgroundRewrites(this, node, transfers);
+      this.background.adjustThrottle(log, kernel.now);
+      if (this.background.has(log)) return;
+      if (this.admitsRewrite(log, bytes)) this.background.start(log, fileOf(records, bytes));
+      return;
     }
+    this.background?.cancel(log);
+    this.write(bytes);
+    if (this.admitsRewrite(log, bytes)) log.file = fileOf(records, bytes);
     this.enqueue(log, 'rewrite', 0);
   }
 
   sync(log: DiskLog, token: number): void {
+    this.background?.catchUp();
     this.enqueue(log, 'sync', token);
   }
 
   /** Ends the fsync in flight. Returns true if it has reported a write that a `full` fault refused before that fault healed. */
   complete(): boolean {
+    this.background?.catchUp();
     let hasFailed = false;
     this.event = 0;
     this.backlog.clear();
@@ -160,6 +182,7 @@ export class Disk {
    * Corruption before the tail persists in every incarnation, until the log is rewritten.
    */
   recover(log: DiskLog): Recovered {
+    this.background?.cancel(log);
     log.life++;
     log.refused = 0;
     log.toldRefused = 0;
@@ -182,6 +205,7 @@ export class Disk {
 
   /** The process has ended and the machine has not: what it wrote stays, and nothing is answered any more. */
   release(log: DiskLog): void {
+    this.background?.cancel(log);
     log.life++;
   }
 
@@ -228,6 +252,7 @@ export class Disk {
 
   /** Damages one of the durable records, or the last one of a log that has any. */
   rot(which: 'any' | 'tail'): void {
+    this.background?.catchUp();
     let total = 0;
     for (const log of this.logs) total += log.durableCount;
     if (total === 0) return;
@@ -266,6 +291,7 @@ export class Disk {
   room(): number {
     let bytes = this.parts.model.capacity;
     if (bytes === Number.POSITIVE_INFINITY) return bytes;
+    bytes -= this.background?.bytes() ?? 0;
     for (const log of this.logs) bytes -= occupied(log);
     for (const reserved of this.reserved?.values() ?? []) bytes -= reserved;
     return bytes;
@@ -326,6 +352,11 @@ export class Disk {
     return sampleTail(model.fsync, limit, this.slows);
   }
 
+  private admitsRewrite(log: DiskLog, bytes: number): boolean {
+    log.rewriteRefused = log.refused > log.toldRefused || !this.admits(bytes);
+    return !log.rewriteRefused;
+  }
+
   private admits(bytes: number): boolean {
     if (!this.faults.full && bytes <= this.room()) return true;
     this.wasRefusedByFault = this.faults.full;
@@ -376,6 +407,7 @@ export class Disk {
 
   private stop(): void {
     const { kernel } = this.parts;
+    for (const log of this.logs) this.background?.cancel(log);
     if (this.event !== 0) kernel.cancel(this.event);
     this.event = 0;
     this.serving = [];

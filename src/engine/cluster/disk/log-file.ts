@@ -53,6 +53,13 @@ export function appendTo(file: LogFile, record: unknown, bytes: number): void {
   file.bytes += bytes;
 }
 
+/** A file whose records share `bytes` equally. */
+export function fileOf(records: readonly unknown[], bytes: number): LogFile {
+  const file = emptyFile();
+  for (const record of records) appendTo(file, record, bytes / records.length);
+  return file;
+}
+
 /** Cuts the file down to its first `count` records. */
 export function truncate(file: LogFile, count: number): void {
   for (let i = count; i < file.sizes.length; i++) file.bytes -= file.sizes[i];

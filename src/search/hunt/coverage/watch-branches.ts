@@ -122,10 +122,10 @@ class Watch implements Environment<Message, unknown> {
         this.written++;
         storage.append(record, bytes);
       },
-      rewrite: (records, bytes) => {
+      rewrite: (records, bytes, mode) => {
         this.does(REWRITE);
         this.written++;
-        storage.rewrite(records, bytes);
+        storage.rewrite(records, bytes, mode);
       },
       sync: (token) => {
         this.covered.push(this.written);
