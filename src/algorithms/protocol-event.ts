@@ -57,6 +57,8 @@ export type ProtocolEvent =
       readonly index: number;
       readonly membership: Membership;
       readonly committed: boolean;
+      /** For slots: earlier values have reserved the slots up to this one for the previous voters. */
+      readonly reserved?: number;
     }
   | {
       readonly type: 'snapshot';

@@ -1,7 +1,9 @@
 /** The state and the fixed answers that Raft and Multi-Paxos have in common. Each adds its own state in its `state.ts`. */
+
 import type { Micros } from '../../core/time.ts';
 import type { ProcessId } from '../environment.ts';
 import type { Role } from '../protocol-event.ts';
+import type { CatchUps } from './catch-up.ts';
 import type { Grounds, Proposal, Quiescence, StateMachine } from './consensus.ts';
 import type { BetterLeaders } from './leader-preference.ts';
 
@@ -61,6 +63,7 @@ export interface VolatileState<Message, Snapshot, Sync extends IssuedSync> {
   installing: Snapshot | undefined;
   /** Snapshots are not retried before this index, once one could not be saved. */
   nextSnapshotIndex: number;
+  readonly catchUps: CatchUps;
 
   /** When a leader was last heard. Undefined if none was in this incarnation. */
   lastContact: Micros | undefined;

@@ -1,4 +1,5 @@
 /** One replica's durable log and the state machine built from it: recovery, initialization of the disk, and snapshots. */
+import { compactionLimit } from '../consensus/catch-up.ts';
 import type { Environment, Message, Recovered, StorageError } from '../environment.ts';
 import { type AppliedState, createAppliedState } from './applied-state.ts';
 import { type Padding, paddingFor } from './backlog.ts';
@@ -62,7 +63,7 @@ export class LocalStore {
     const index = this.committed();
     if (index - log.state.copy.position.index < options.snapshotEvery) return;
     const copy = this.applied.copy();
-    log.compact(copy, options.logKept);
+    log.compact(copy, index - compactionLimit(log.state.catchUps, index - options.logKept, this.environment.now()));
     log.flush();
     this.environment.observe({ type: 'snapshot', action: 'taken', index, term: copy.position.term });
   }

@@ -108,10 +108,10 @@ export function createLogReceiver(
       log.flush();
       return true;
     },
-    copy(from, { position, offset, copy }) {
+    copy(from, { position, offset, copy, sentAt }) {
       if (copy === undefined) {
         // Acknowledge only this offset. The last chunk is acknowledged once the copy is on disk.
-        send(from, { kind: 'log/copied', stamp: stamp(), position, offset });
+        send(from, { kind: 'log/copied', stamp: stamp(), position, offset, sentAt });
         return;
       }
       if (installing === copy) return;

@@ -2,7 +2,9 @@
  * Copying a log, the sender's side: to each replica the updates that it lacks, without waiting for answers, and a full copy in
  * chunks to those that lack more than the log holds. Each chunk waits for the one before. The other side: `receive-log.ts`.
  */
+
 import type { Micros } from '../../core/time.ts';
+import { beginCatchUp, chunkTimeoutAfter, noteCatchUp } from '../consensus/catch-up.ts';
 import type { LogPosition } from '../consensus/consensus.ts';
 import type { Environment, ProcessId } from '../environment.ts';
 import type { Padding } from './backlog.ts';
@@ -42,12 +44,15 @@ export type LogMessage =
       readonly position: LogPosition;
       readonly offset: number;
       readonly copy: Copy | undefined;
+      /** On the sender's monotonic clock; echoed. */
+      readonly sentAt?: Micros;
     }
   | {
       readonly kind: 'log/copied';
       readonly stamp: number;
       readonly position: LogPosition;
       readonly offset: number;
+      readonly sentAt?: Micros;
     };
 
 export interface Rejection {
@@ -74,6 +79,8 @@ export interface Shipment {
   /** The full copy on its way, and how much of it has arrived. */
   copy: Copy | undefined;
   offset: number;
+  /** See `chunkTimeoutAfter`. Undefined until a chunk has been timed. */
+  chunkTimeout: Micros | undefined;
   /** Defined if `copy` is only padding (`backlog.ts`): the size of its chunks. */
   paddingChunk: number | undefined;
   /** Padding was sent for this catch-up. It includes what the next full copy lacks. */
@@ -91,6 +98,7 @@ export interface Shipment {
 
 export interface ShipOptions {
   readonly copyChunk: number;
+  readonly heartbeatInterval: Micros;
 }
 
 export const HEADER_BYTES = 48;
@@ -122,6 +130,7 @@ export const newShipment = (next: number, now: Micros): Shipment => ({
   first: next,
   copy: undefined,
   offset: 0,
+  chunkTimeout: undefined,
   paddingChunk: undefined,
   isPadded: false,
   activeAt: now,
@@ -133,7 +142,10 @@ export const newShipment = (next: number, now: Micros): Shipment => ({
 /** Sends whatever `to` lacks and was not sent yet. `empty`: a message even if that is nothing. */
 export function ship(shipping: Shipping, to: ProcessId, shipment: Shipment, empty = false): void {
   const { log, ready, now, copying } = shipping;
-  if (shipment.copy !== undefined) return;
+  if (shipment.copy !== undefined) {
+    resendChunk(shipping, to, shipment);
+    return;
+  }
   const last = ready();
   while (shipment.next <= last || empty) {
     empty = false;
@@ -143,6 +155,7 @@ export function ship(shipping: Shipping, to: ProcessId, shipment: Shipment, empt
       shipment.copy = log.state.copy;
       shipment.offset = 0;
       shipment.paddingChunk = undefined;
+      beginCatchUp(log.state.catchUps, to, shipment.copy.position.index, now());
       copying(to, shipment.copy);
       sendChunk(shipping, to, shipment);
       return;
@@ -215,10 +228,24 @@ function sendChunk({ options, stamp, send, now }: Shipping, to: ProcessId, shipm
     position,
     offset,
     copy: last && shipment.paddingChunk === undefined ? copy : undefined,
+    sentAt: now(),
   } as const;
   send(to, message, HEADER_BYTES + bytes);
   shipment.bytes += bytes;
   shipment.activeAt = now();
+}
+
+/** Each repetition doubles the timeout, up to a heartbeat interval, since the receiver may be down or writing the copy to its disk. */
+function resendChunk(shipping: Shipping, to: ProcessId, shipment: Shipment): void {
+  const { heartbeatInterval } = shipping.options;
+  const timeout = shipment.chunkTimeout ?? heartbeatInterval;
+  if (shipping.now() - shipment.activeAt < timeout) return;
+  shipment.chunkTimeout = Math.max(timeout, Math.min(2 * timeout, heartbeatInterval));
+  sendChunk(shipping, to, shipment);
+}
+
+function noteResponse({ log, committed, now }: Shipping, from: ProcessId, { durable }: Shipment): void {
+  noteCatchUp(log.state.catchUps, from, durable, committed(), now());
 }
 
 export function handleAppended(
@@ -231,6 +258,7 @@ export function handleAppended(
   shipment.known = true;
   shipment.durable = Math.max(shipment.durable, durable);
   shipment.activeAt = shipping.now();
+  if (shipping.log.state.catchUps.size > 0) noteResponse(shipping, from, shipment);
   if (wants === undefined) {
     if (!shipping.isBatching?.()) ship(shipping, from, shipment);
     return;
@@ -258,10 +286,14 @@ export function handleCopied(
   shipping: Shipping,
   from: ProcessId,
   shipment: Shipment,
-  { position, offset }: Extract<LogMessage, { kind: 'log/copied' }>,
+  { position, offset, sentAt }: Extract<LogMessage, { kind: 'log/copied' }>,
 ): void {
   const { copy } = shipment;
   if (copy === undefined || copy.position.index !== position.index) return;
+  const { copyChunk, heartbeatInterval } = shipping.options;
+  if (sentAt !== undefined)
+    shipment.chunkTimeout = chunkTimeoutAfter(shipping.now() - sentAt, copyChunk, heartbeatInterval);
+  noteResponse(shipping, from, shipment);
   const repeated = offset <= shipment.offset && offset < copy.bytes;
   if (repeated) return;
   shipment.activeAt = shipping.now();
@@ -297,7 +329,7 @@ export function keepsUp({ log, now }: Shipping, shipment: Shipment, soon: Micros
 export function resend(shipping: Shipping, to: ProcessId, shipment: Shipment, timeout: Micros): void {
   if (shipping.now() - shipment.activeAt < timeout) return;
   if (shipment.copy !== undefined) {
-    sendChunk(shipping, to, shipment);
+    resendChunk(shipping, to, shipment);
   } else if (!shipment.known) {
     shipment.next = shipping.ready() + 1;
     ship(shipping, to, shipment, true);

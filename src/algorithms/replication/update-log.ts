@@ -7,6 +7,7 @@
  * lag a little.
  */
 
+import type { CatchUps } from '../consensus/catch-up.ts';
 import type { LogObserver, LogPosition } from '../consensus/consensus.ts';
 import type { Environment, RewriteMode, StorageError } from '../environment.ts';
 import type { ClientRequest } from './client-request.ts';
@@ -46,6 +47,7 @@ export interface LogState {
   tokens: number;
   /** While the disk holds updates that were dropped: the token of the sync that ends this. Otherwise 0. */
   dropsAt: number;
+  readonly catchUps: CatchUps;
 }
 
 export interface UpdateLog {
@@ -93,6 +95,7 @@ export function createUpdateLog({ storage }: Pick<Environment, 'storage'>, obser
     dirty: false,
     tokens: 0,
     dropsAt: 0,
+    catchUps: new Map(),
   };
   const lastIndex = (): number => state.base.index + state.updates.length;
 

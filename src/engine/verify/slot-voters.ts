@@ -1,7 +1,7 @@
 /**
  * Determines the voters of a slot: those of the last configuration chosen at least α slots earlier (Lamport, Malkhi &
- * Zhou, Reconfiguring a State Machine, 2010, §2). The checker computes this independently, from the configurations that
- * replicas report.
+ * Zhou, Reconfiguring a State Machine, 2010, §2). The checker computes this independently, from the configurations and
+ * reserved slots that replicas report.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -19,6 +19,7 @@ export interface SlotVoters {
 
 interface VoterChange {
   readonly slot: number;
+  readonly reserved: number;
   readonly voters: readonly ProcessId[];
 }
 
@@ -40,7 +41,7 @@ export function watchSlotVoters(
     if (event.type !== 'membership' || event.index === 0) return;
     const changed = getOrCreate(changes, service, (): VoterChange[] => []);
     if (changed.some(({ slot }) => slot === event.index)) return;
-    changed.push({ slot: event.index, voters: event.membership.voters });
+    changed.push({ slot: event.index, reserved: event.reserved ?? 0, voters: event.membership.voters });
     changed.sort((a, b) => a.slot - b.slot);
   });
   const firstVoters = (service: string): ProcessId[] => {
@@ -50,7 +51,7 @@ export function watchSlotVoters(
   return (service, slot) => {
     const rule = serviceOf(service)?.slotRule;
     if (rule === undefined) return undefined;
-    const last = changes.get(service)?.findLast((change) => change.slot + rule.alpha <= slot);
+    const last = changes.get(service)?.findLast((change) => change.slot + rule.alpha <= slot && change.reserved < slot);
     const voters = last?.voters ?? getOrCreate(first, service, () => firstVoters(service));
     const votesOn = serviceOf(service)?.votes ?? (() => 1);
     const votesOf = (some: readonly ProcessId[]): number =>

@@ -7,8 +7,10 @@
  * What is learned so is kept as accepted in the current ballot: its proposer knows the value to be chosen, and could
  * propose no other.
  */
+import type { Micros } from '../../../core/time.ts';
 import type { ProcessId } from '../../environment.ts';
 import { proposerOf } from '../ballot.ts';
+import { chunkTimeoutAfter } from '../catch-up.ts';
 import { restartElectionTimeout } from '../timers.ts';
 import { acceptAll, hearLeader } from './acceptor.ts';
 import { learnConfiguration } from './membership.ts';
@@ -30,8 +32,9 @@ export function commitTo(paxos: Paxos, index: number): void {
   const { state, log } = paxos;
   if (index <= state.commitIndex) return;
   for (let slot = state.commitIndex + 1; slot <= index; slot++) {
-    const { membership } = valueAt(state.slots, slot)!;
+    const { membership, reserves = 0 } = valueAt(state.slots, slot)!;
     if (membership !== undefined) learnConfiguration(paxos, slot, membership);
+    if (reserves > state.reserved) state.reserved = reserves;
   }
   state.commitIndex = index;
   state.received = Math.max(state.received, index);
@@ -39,17 +42,17 @@ export function commitTo(paxos: Paxos, index: number): void {
   log?.committed(index);
 }
 
-/** Sends one learn request at a time, and repeats it after an election timeout without a response. */
+/** Sends one learn request at a time, and repeats it if the response is overdue. */
 export function askToLearn(paxos: Paxos, teacher: ProcessId): void {
   const { state, environment, options } = paxos;
   const now = environment.now();
   if (state.installing !== undefined) return;
-  if (state.askedAt !== undefined && now - state.askedAt < options.electionTimeout.min) return;
+  if (state.askedAt !== undefined && now - state.askedAt < (state.learnTimeout ?? options.electionTimeout.min)) return;
   state.askedAt = now;
   const { receiving, ballot: term, commitIndex: commit } = state;
   const snapshot = receiving?.index ?? 0;
   const offset = receiving?.offset ?? 0;
-  environment.send(teacher, { kind: 'multi-paxos/learn', term, commit, snapshot, offset }, HEADER_BYTES);
+  environment.send(teacher, { kind: 'multi-paxos/learn', term, commit, snapshot, offset, askedAt: now }, HEADER_BYTES);
 }
 
 /** Any replica responds with the chosen values that it knows. */
@@ -63,15 +66,20 @@ export function handleLearn(paxos: Paxos, from: ProcessId, request: Learn): void
   }
   const { maxEntriesPerMessage, maxBytesPerMessage } = options;
   const values = valuesFrom(slots, request.commit + 1, commit, maxEntriesPerMessage, maxBytesPerMessage);
-  environment.send(from, { kind: 'multi-paxos/decided', term, values, commit }, HEADER_BYTES + sizeOf(values));
+  environment.send(
+    from,
+    { kind: 'multi-paxos/decided', term, values, commit, askedAt: request.askedAt },
+    HEADER_BYTES + sizeOf(values),
+  );
 }
 
 /**
  * Keeps asking until this replica has caught up. A duplicate response adds nothing and must not cause another request;
  * otherwise duplicated messages would multiply the requests without bound.
  */
-export function handleDecided(paxos: Paxos, from: ProcessId, { values, commit }: Decided): void {
+export function handleDecided(paxos: Paxos, from: ProcessId, { values, commit, askedAt }: Decided): void {
   const { state } = paxos;
+  timeResponse(paxos, askedAt, sizeOf(values));
   if (state.role === 'leader' || values[values.length - 1].slot <= state.commitIndex) return;
   hearTeacher(paxos, from);
   if (values[0].slot > state.commitIndex + 1 || state.installing !== undefined) return;
@@ -94,4 +102,11 @@ export function hearTeacher(paxos: Paxos, from: ProcessId): void {
   if (proposerOf(state.ballot) === from) hearLeader(paxos);
   // A candidate that is catching up is making progress.
   else if (proposerOf(state.ballot) === environment.self) restartElectionTimeout(paxos);
+}
+
+/** Sets the timeout of the next learn request. As in Raft, a chunk is repeated at most once per heartbeat. */
+export function timeResponse({ state, options, environment }: Paxos, askedAt: Micros | undefined, bytes: number): void {
+  if (askedAt === undefined) return;
+  const timeout = chunkTimeoutAfter(environment.now() - askedAt, bytes, options.electionTimeout.min);
+  state.learnTimeout = Math.max(timeout, options.heartbeatInterval);
 }

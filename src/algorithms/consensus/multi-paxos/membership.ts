@@ -2,6 +2,7 @@
  * Reconfiguration in the log ("Paxos Made Simple" §3; Lamport, Malkhi and Zhou, "Reconfiguring a State Machine", 2010,
  * §2): the acceptors of slot i are those of the last configuration chosen at slot i − α or before. So nothing may be
  * proposed for slot i before slot i − α is chosen, and a proposer always knows the acceptors of its slot.
+ * `window.ts` can postpone a change further.
  *
  * A configuration is *known* once its slot is chosen, and *in force* from α slots later on. Between the two the old
  * voters still decide; `Membership` lists them as `outgoing`. Only one change is in progress at a time.
@@ -20,7 +21,7 @@ export interface Configuration {
   readonly membership: Membership;
 }
 
-/** The configuration whose voters decide `slot`, which is at most α after the last slot known to be chosen. */
+/** The configuration whose voters decide `slot`, which is within the window. */
 export function configurationAt({ configurations }: PaxosState, slot: number): Configuration {
   let at = configurations.length - 1;
   while (at > 0 && configurations[at].from > slot) at--;
@@ -96,12 +97,14 @@ const isNot =
 
 /** The configuration in `slot` is chosen: it is known. */
 export function learnConfiguration({ state, options, environment }: Paxos, slot: number, membership: Membership): void {
-  state.configurations.push({ index: slot, from: slot + options.alpha, membership });
+  const from = Math.max(slot + options.alpha, state.reserved + 1);
+  state.configurations.push({ index: slot, from, membership });
   environment.observe({
     type: 'membership',
     index: slot,
     membership: withOutgoing(state.configurations[0].membership, membership),
     committed: false,
+    ...(state.reserved > slot ? { reserved: state.reserved } : {}),
   });
 }
 

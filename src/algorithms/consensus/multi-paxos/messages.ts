@@ -104,6 +104,8 @@ export interface Learn {
   readonly commit: number;
   readonly snapshot: number;
   readonly offset: number;
+  /** On the sender's monotonic clock; echoed. */
+  readonly askedAt?: Micros;
 }
 
 /** The answer: chosen values of consecutive slots. */
@@ -112,6 +114,7 @@ export interface Decided {
   readonly term: Ballot;
   readonly values: readonly SlotValue[];
   readonly commit: number;
+  readonly askedAt?: Micros;
 }
 
 /** The answer where those slots are compacted. */
@@ -121,12 +124,14 @@ export interface SnapshotChunk {
   readonly index: number;
   readonly origin: Ballot;
   readonly configurations: readonly Configuration[];
+  readonly reserved?: number;
   /** Bytes of the snapshot before this chunk, in this chunk, and in all. */
   readonly offset: number;
   readonly length: number;
   readonly total: number;
   /** The state, sent by reference with the last chunk. The earlier chunks only model the transmission. */
   readonly data: unknown;
+  readonly askedAt?: Micros;
 }
 
 /** A request was refused: `term` is promised ("Paxos Made Moderately Complex": `preempted`). */

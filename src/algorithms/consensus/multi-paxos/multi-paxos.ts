@@ -14,6 +14,7 @@
 import type { BuiltIn } from '../../../core/parameters.ts';
 import type { Environment, ProcessId, StorageError, TimerId } from '../../environment.ts';
 import { ballotOf, roundOf } from '../ballot.ts';
+import { noteCatchUp } from '../catch-up.ts';
 import type {
   Command,
   Consensus,
@@ -230,6 +231,8 @@ function receiveAnswer(
     else if (from === paxos.environment.self) countAccepted(paxos, leadership, from, message.first, message.last);
   } else if (peer !== undefined) handleHeartbeatResponse(paxos, leadership, peer, message);
   if (peer !== undefined) continueTransfer(paxos, leadership, peer);
+  const { catchUps, commitIndex } = paxos.state;
+  if (catchUps.size > 0) noteCatchUp(catchUps, from, message.commit, commitIndex, paxos.environment.now());
 }
 
 function timeout(paxos: Paxos, timer: TimerId): void {

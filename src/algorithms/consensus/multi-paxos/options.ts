@@ -37,12 +37,12 @@ export const multiPaxosOptions = {
   },
   alpha: {
     type: 'integer',
-    doc: 'how many slots beyond the last chosen one may have proposals in flight; a membership change takes effect this many slots after the slot in which it was chosen',
-    default: 1024,
+    doc: 'how many slots beyond the last chosen one may have proposals in flight; a membership change takes effect this many slots after the slot in which it was chosen. With 0, the window is twice maxInflight, at most 1,024 slots, and grows beyond that while the load needs more',
+    default: 0,
     source: 'Paxos Made Simple §3 (α, left open); Paxos Made Moderately Complex §2.1 (WINDOW)',
-    min: 1,
+    min: 0,
     // A change of the membership takes that many slots, and a short run has few.
-    swarm: [10, 1, 2, 5, 1024],
+    swarm: [10, 1, 2, 5, 0],
   },
   phase1Quorum: {
     type: 'integer',
@@ -111,7 +111,13 @@ export const multiPaxosOptions = {
 
 /** The options, typed, with durations in microseconds. */
 export type PaxosOptions = Omit<ValuesOf<typeof multiPaxosOptions>, 'leaseDriftBound' | 'votes'> &
-  Pick<RaftOptions, 'leaseDuration' | 'votes'>;
+  Pick<RaftOptions, 'leaseDuration' | 'votes'> & {
+    /** See `window.ts`. */
+    readonly growsWindow: boolean;
+  };
+
+/** Every membership change fills α slots with no-ops. */
+const AUTOMATIC_ALPHA_MAX = 1024;
 
 /** Fills in defaults. Values are taken to have been validated against `multiPaxosOptions`. */
 export function readOptions(values: ParameterValues): PaxosOptions {
@@ -126,7 +132,8 @@ export function readOptions(values: ParameterValues): PaxosOptions {
     heartbeatInterval: value('heartbeatInterval'),
     preVote: value('preVote'),
     checkQuorum: value('checkQuorum'),
-    alpha: value('alpha'),
+    alpha: value<number>('alpha') || Math.min(2 * value<number>('maxInflight'), AUTOMATIC_ALPHA_MAX),
+    growsWindow: value('alpha') === 0,
     phase1Quorum: value('phase1Quorum'),
     phase2Quorum: value('phase2Quorum'),
     readMode: value('readMode'),

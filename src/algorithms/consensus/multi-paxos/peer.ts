@@ -8,6 +8,10 @@ export interface Peer {
   next: number;
   /** Unanswered accept requests, oldest first: the last slot of each, and when it was sent. */
   readonly inflight: { readonly last: number; readonly sentAt: Micros }[];
+  /** The last slot of its latest acknowledgement. */
+  acknowledged: number;
+  /** `next` when gaps were last resent. They are resent again if they remain when this slot is acknowledged. */
+  resentBefore: number;
   /** The connection broke: nothing is sent until it answers again. */
   silent: boolean;
   /** The peer's last report, see `Accepted`. These values never decrease. */
@@ -26,6 +30,8 @@ export const createPeer = (id: ProcessId, next: number): Peer => ({
   id,
   next,
   inflight: [],
+  acknowledged: next - 1,
+  resentBefore: 0,
   silent: false,
   commit: 0,
   durable: 0,

@@ -3,8 +3,9 @@
  *
  * A new leader first proposes what phase 1 reported, slot by slot, and no-ops where nothing was: "the leader fills the gap
  * by proposing a special no-op command". Commands of clients follow. A command has its slot at once, but is proposed only
- * when the window of α slots reaches it (see `mayPropose`). Slots are decided in any order and applied in theirs.
+ * when the window reaches it (see `mayPropose`). Slots are decided in any order and applied in theirs.
  */
+
 import type { ProcessId } from '../../environment.ts';
 import type { Membership } from '../../protocol-event.ts';
 import { batchDelayOf } from '../batch-delay.ts';
@@ -23,12 +24,13 @@ import { setRole } from './roles.ts';
 import { type SlotValue, sizeOf, VALUE_OVERHEAD, valuesFrom } from './slots.ts';
 import type { Leadership, Paxos, Phase1 } from './state.ts';
 import { armPreference } from './transfer.ts';
+import { windowEnd, withReservation } from './window.ts';
 
-/** Phase 1 is complete for the next slot. */
 /** The values that the acceptors reported for slots not known to be chosen. */
 const reported = ({ reports }: Phase1): LogPosition[] =>
   [...reports].map(([index, { ballot }]) => ({ index, term: ballot }));
 
+/** Phase 1 is complete for the next slot. */
 export function becomeLeader(paxos: Paxos, phase1: Phase1): void {
   const { state, environment, options } = paxos;
   const firstSlot = state.commitIndex + 1;
@@ -117,13 +119,14 @@ export function displaceUnsent({ state }: Paxos, leadership: Leadership): void {
 /**
  * Whether `slot` may be proposed for now.
  *
- * - It is at most α after the last slot that is known to be chosen, so that it is known who decides on it.
+ * - It is within the window, so that it is known who decides on it.
  * - A quorum of phase 1 among those has promised.
  * - If it is the first of a configuration, everything before is known to be chosen, and a quorum of phase 2 of its voters
  *   has learned it: once it is chosen, the voters before may be switched off.
  */
-function mayPropose({ state, options }: Paxos, leadership: Leadership, slot: number): boolean {
-  if (slot > state.commitIndex + options.alpha) return false;
+function mayPropose(paxos: Paxos, leadership: Leadership, slot: number): boolean {
+  const { state, options } = paxos;
+  if (slot > windowEnd(paxos)) return false;
   const { from, membership } = configurationAt(state, slot);
   const { promises } = leadership.phase1;
   if (!isPhase1Quorum(membership, options, (voter) => promises.has(voter))) return false;
@@ -140,6 +143,7 @@ export function propose(paxos: Paxos, leadership: Leadership): void {
   let count = 0;
   while (count < queue.length && mayPropose(paxos, leadership, leadership.nextSlot + count)) count++;
   if (count > 0) {
+    queue[count - 1] = withReservation(paxos, leadership, queue[count - 1]);
     const values = queue.splice(0, count);
     for (const { slot } of values) {
       leadership.commanders.set(slot, { acceptors: [], votes: 0, chosen: false });
@@ -183,7 +187,35 @@ export function handleAccepted(paxos: Paxos, leadership: Leadership, peer: Peer,
   hearPeer(peer, commit, durable);
   while (peer.inflight.length > 0 && peer.inflight[0].last <= last) peer.inflight.shift();
   countAccepted(paxos, leadership, peer.id, first, last);
+  // Earlier acknowledgements may have been lost.
+  if (first > peer.acknowledged + 1) countAccepted(paxos, leadership, peer.id, 1, durable);
+  peer.acknowledged = last;
+  if (first > durable + 1 && last >= peer.resentBefore) resendGaps(paxos, leadership, peer, first);
   sendAccepts(paxos, leadership, peer);
+}
+
+/** Fast retransmit: `peer` has accepted the slot `after`, so the open slots before it that it has not accepted were lost. */
+function resendGaps(
+  { state, options, environment }: Paxos,
+  { commanders }: Leadership,
+  peer: Peer,
+  after: number,
+): void {
+  const { ballot: term, commitIndex: commit, slots } = state;
+  const isMissing = (slot: number): boolean => {
+    const commander = commanders.get(slot);
+    return slot < after && commander?.chosen === false && !commander.acceptors.includes(peer.id);
+  };
+  peer.resentBefore = peer.next;
+  if (!configurationAt(state, after).membership.voters.includes(peer.id)) return;
+  for (let slot = Math.max(commit, peer.durable) + 1; slot < after; slot++) {
+    if (!isMissing(slot)) continue;
+    let last = slot;
+    while (isMissing(last + 1)) last++;
+    const values = valuesFrom(slots, slot, last, options.maxEntriesPerMessage, options.maxBytesPerMessage);
+    environment.send(peer.id, { kind: 'multi-paxos/accept', term, values, commit }, HEADER_BYTES + sizeOf(values));
+    slot += values.length - 1;
+  }
 }
 
 /**

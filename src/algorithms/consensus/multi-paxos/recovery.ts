@@ -28,12 +28,14 @@ function beginIncarnation(paxos: Paxos): void {
   if (snapshot !== undefined) {
     state.configurations.splice(0, state.configurations.length, ...snapshot.configurations);
     state.appliedIndex = snapshot.index;
+    state.reserved = snapshot.reserved ?? 0;
     machine.restore(snapshot.data, { index: snapshot.index, term: snapshot.origin });
   }
   reportLog(paxos);
   for (let slot = state.appliedIndex + 1; slot <= state.commitIndex; slot++) {
-    const { membership } = valueAt(state.slots, slot)!;
+    const { membership, reserves = 0 } = valueAt(state.slots, slot)!;
     if (membership !== undefined) learnConfiguration(paxos, slot, membership);
+    if (reserves > state.reserved) state.reserved = reserves;
   }
   retireConfigurations(paxos);
   state.received = endOfRun(state.slots, state.commitIndex, state.ballot);

@@ -16,6 +16,7 @@ export function enterBallot(paxos: Paxos, ballot: Ballot): void {
   state.lastInBallot = state.commitIndex;
   state.heardCommit = state.commitIndex;
   state.askedAt = undefined;
+  state.learnTimeout = undefined;
   state.receiving = undefined;
   state.lent.clear();
   state.prePromises.clear();

@@ -15,6 +15,8 @@ export interface SlotValue {
   readonly command: Command | undefined;
   /** Present in configurations: in force from `alpha` slots later on. */
   readonly membership: Membership | undefined;
+  /** The last slot that it reserves, see `window.ts`. */
+  readonly reserves?: number;
   /** On the wire and on disk, with overhead. */
   readonly bytes: number;
 }

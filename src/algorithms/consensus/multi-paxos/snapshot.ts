@@ -2,12 +2,14 @@
  * Snapshots and compaction of the slots ("Paxos Made Live", Chandra, Griesemer and Redstone, 2007, §5.5): taking one, and
  * installing one that another replica sent.
  *
- * Both replace the content of the disk, and neither shows in memory before that is durable: if the rewrite fails, the
- * old content is still on the disk and still in use.
+ * Both replace the content of the disk, and neither shows in memory before the next sync: if the rewrite fails, the
+ * old content is still on the disk and still in use. A replica's own snapshot is written in the background.
  */
+
 import type { ProcessId } from '../../environment.ts';
 import type { Ballot } from '../ballot.ts';
-import { askToLearn, hearTeacher } from './learner.ts';
+import { compactionLimit } from '../catch-up.ts';
+import { askToLearn, hearTeacher, timeResponse } from './learner.ts';
 import { type Configuration, currentMembership, lastConfiguration } from './membership.ts';
 import type { SnapshotChunk } from './messages.ts';
 import { rewrite } from './persistence.ts';
@@ -21,6 +23,8 @@ export interface Snapshot {
   readonly origin: Ballot;
   /** In force there, and known there to come. */
   readonly configurations: readonly Configuration[];
+  /** See `PaxosState.reserved`. */
+  readonly reserved?: number;
   readonly data: unknown;
   readonly bytes: number;
 }
@@ -33,14 +37,20 @@ export function takeSnapshotIfDue(paxos: Paxos): void {
   if (index - previous < options.snapshotEvery || index < state.nextSnapshotIndex) return;
   if (state.saving !== undefined || state.installing !== undefined) return;
   const origin = originAt(state.slots, index);
-  const snapshot: Snapshot = { index, origin, configurations: [...state.configurations], ...machine.snapshot() };
+  const snapshot: Snapshot = {
+    index,
+    origin,
+    configurations: [...state.configurations],
+    reserved: state.reserved,
+    ...machine.snapshot(),
+  };
   state.saving = snapshot;
   environment.observe({ type: 'snapshot', action: 'taken', index, term: origin });
   const base = Math.max(state.slots.base, index - options.snapshotKeep);
   rewrite(paxos, 'snapshot', snapshot, { slot: base, origin: originAt(state.slots, base) });
 }
 
-/** The snapshot that was taken is durable: the slots that it covers may go, but for the last `snapshotKeep`. */
+/** The disk has accepted the snapshot: the slots that it covers may go, but for the last `snapshotKeep`. */
 export function finishSnapshot(paxos: Paxos): void {
   const { state, environment, options } = paxos;
   const snapshot = state.saving!;
@@ -48,7 +58,8 @@ export function finishSnapshot(paxos: Paxos): void {
   // A snapshot that was installed meanwhile is newer.
   if (state.snapshot !== undefined && state.snapshot.index >= snapshot.index) return;
   state.snapshot = snapshot;
-  const base = snapshot.index - options.snapshotKeep;
+  const base = compactionLimit(state.catchUps, snapshot.index - options.snapshotKeep, environment.now());
+  for (const peer of state.lent.keys()) if (!state.catchUps.has(peer)) state.lent.delete(peer);
   if (base <= state.slots.base) return;
   compact(state.slots, base, originAt(state.slots, base));
   environment.observe({ type: 'compacted', index: base });
@@ -65,6 +76,7 @@ export function handleSnapshotChunk(paxos: Paxos, from: ProcessId, chunk: Snapsh
   const { state } = paxos;
   const { index, origin, offset } = chunk;
   if (state.installing !== undefined || state.role === 'leader') return;
+  timeResponse(paxos, chunk.askedAt, chunk.length);
   const { receiving } = state;
   const same = receiving?.index === index && receiving.origin === origin;
   const expected = same ? receiving.offset : 0;
@@ -82,8 +94,8 @@ export function handleSnapshotChunk(paxos: Paxos, from: ProcessId, chunk: Snapsh
 }
 
 function install(paxos: Paxos, chunk: SnapshotChunk): void {
-  const { index, origin, configurations, data, total: bytes } = chunk;
-  const snapshot: Snapshot = { index, origin, configurations, data, bytes };
+  const { index, origin, configurations, reserved, data, total: bytes } = chunk;
+  const snapshot: Snapshot = { index, origin, configurations, reserved, data, bytes };
   paxos.state.installing = snapshot;
   rewrite(paxos, 'install', snapshot, { slot: index, origin });
 }
@@ -103,6 +115,7 @@ export function finishInstall(paxos: Paxos): void {
   state.received = endOfRun(state.slots, Math.max(state.received, index), state.ballot);
   state.durable = Math.max(state.durable, index);
   state.configurations.splice(0, state.configurations.length, ...configurations);
+  state.reserved = snapshot.reserved ?? 0;
   const { index: changedAt, from } = lastConfiguration(state);
   const membership = currentMembership(state);
   environment.observe({ type: 'membership', index: changedAt, membership, committed: from <= index });

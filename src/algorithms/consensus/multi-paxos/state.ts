@@ -84,6 +84,8 @@ export interface PaxosState extends VolatileState<PaxosMessage, Snapshot, Pendin
 
   /** Volatile, like all that follow. The configuration in force at the commit index, and those that are known and come after it. */
   readonly configurations: Configuration[];
+  /** The last slot that a chosen value has reserved, see `window.ts`. */
+  reserved: number;
 
   /** Every slot up to here is known to be chosen, or accepted in `ballot`; `durable`: and is on disk. */
   received: number;
@@ -98,6 +100,8 @@ export interface PaxosState extends VolatileState<PaxosMessage, Snapshot, Pendin
   heardCommit: number;
   /** When it last asked for what it lacks; undefined if that was answered. */
   askedAt: Micros | undefined;
+  /** See `chunkTimeoutAfter`. Undefined before the first response in this ballot. */
+  learnTimeout: Micros | undefined;
   /** Chunks of a snapshot that have arrived. */
   receiving: { readonly index: number; readonly origin: Ballot; offset: number } | undefined;
   /** Snapshots that are being sent, by receiver. */
@@ -130,6 +134,7 @@ export const createState = (membership: Membership): PaxosState => ({
   halted: false,
   startedAt: 0,
   configurations: [{ index: 0, from: 1, membership }],
+  reserved: 0,
   operations: 0,
   durableOperations: 0,
   received: 0,
@@ -143,8 +148,10 @@ export const createState = (membership: Membership): PaxosState => ({
   saving: undefined,
   installing: undefined,
   nextSnapshotIndex: 0,
+  catchUps: new Map(),
   heardCommit: 0,
   askedAt: undefined,
+  learnTimeout: undefined,
   receiving: undefined,
   lent: new Map(),
   lastContact: undefined,

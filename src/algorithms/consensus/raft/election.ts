@@ -173,6 +173,7 @@ function becomeLeader(raft: Raft): void {
     preferred: undefined,
     committedAtLook: state.commitIndex,
     flushArmed: false,
+    batchAfter: undefined,
   };
   state.leadership = leadership;
   refreshProgress(raft, leadership);

@@ -1,11 +1,11 @@
 /** Heartbeats (§5.2) and the leader's check that it still has a majority (dissertation §6.2). */
 
 import { delayOf, TIMER } from '../timers.ts';
-import { lastIndex, termAt } from './log.ts';
+import { termAt } from './log.ts';
 import { HEADER_BYTES, type Heartbeat, type HeartbeatResponse } from './messages.ts';
 import { ackedRoundAtOf, activityOf, freeOldestInflight, isPaused, type Progress } from './progress.ts';
 import { quorumValue } from './quorum.ts';
-import { replicateTo, sendAppend, sendCommit } from './replication.ts';
+import { lastSendable, replicateTo, sendAppend, sendCommit } from './replication.ts';
 import { becomeFollower } from './roles.ts';
 import { resendChunk } from './send-snapshot.ts';
 import type { Leadership, Raft } from './state.ts';
@@ -70,8 +70,8 @@ export function handleHeartbeatResponse(raft: Raft, peer: Progress, answer: Hear
     return;
   }
   if (peer.mode === 'replicate' && isPaused(peer, raft.options.maxInflight)) freeOldestInflight(peer);
-  if (peer.match < lastIndex(raft.state.log) || peer.mode === 'probe') {
-    if (peer.next <= lastIndex(raft.state.log)) replicateTo(raft, peer);
+  if (peer.match < lastSendable(raft) || peer.mode === 'probe') {
+    if (peer.next <= lastSendable(raft)) replicateTo(raft, peer);
     else sendAppend(raft, peer);
   } else sendCommit(raft, peer);
 }

@@ -92,6 +92,8 @@ export interface InstallSnapshot {
   readonly total: number;
   /** The state, sent by reference with the last chunk. The earlier chunks only model the transmission. */
   readonly data: unknown;
+  /** On the leader's monotonic clock; echoed. */
+  readonly sentAt?: Micros;
 }
 
 export interface InstallResponse {
@@ -100,6 +102,7 @@ export interface InstallResponse {
   readonly index: number;
   /** The offset that is expected next. */
   readonly offset: number;
+  readonly sentAt?: Micros;
 }
 
 export interface TimeoutNow {

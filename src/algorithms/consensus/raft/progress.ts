@@ -35,6 +35,8 @@ export interface Progress {
   sending: Snapshot | undefined;
   sentOffset: number;
   chunkSentAt: number;
+  /** `snapshot`: see `chunkTimeoutAfter`. */
+  chunkTimeout: number;
 }
 
 /** A replica of which nothing is known but that it should follow from `next` on. */
@@ -55,6 +57,7 @@ export const createProgress = (id: ProcessId, next: number, votes: number): Prog
   sending: undefined,
   sentOffset: 0,
   chunkSentAt: 0,
+  chunkTimeout: 0,
 });
 
 export const matchOf = (progress: Progress): number => progress.match;

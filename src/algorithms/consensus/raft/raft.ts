@@ -10,6 +10,7 @@
 
 import type { BuiltIn } from '../../../core/parameters.ts';
 import type { Environment, ProcessId, StorageError, TimerId } from '../../environment.ts';
+import { noteCatchUp } from '../catch-up.ts';
 import type {
   Command,
   Consensus,
@@ -215,6 +216,8 @@ function receiveAnswer(raft: Raft, message: FollowerAnswer, from: ProcessId): vo
     continueTransfer(raft, leadership, peer);
   } else if (message.kind === 'raft/heartbeat-response') handleHeartbeatResponse(raft, peer, message);
   else handleInstallResponse(raft, peer, message);
+  const { catchUps, commitIndex } = raft.state;
+  if (catchUps.size > 0) noteCatchUp(catchUps, from, peer.match, commitIndex, raft.environment.now());
 }
 
 function timeout(raft: Raft, timer: TimerId): void {
@@ -236,6 +239,7 @@ function leaderTimeout(raft: Raft, leadership: Leadership, timer: TimerId): void
       break;
     case TIMER.flush:
       leadership.flushArmed = false;
+      leadership.batchAfter = undefined;
       replicateToAll(raft, leadership);
       break;
     case TIMER.preference:

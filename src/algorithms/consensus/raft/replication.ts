@@ -59,6 +59,7 @@ export function appendAsLeader(
   if (batchDelay === 0 || command === undefined) replicateToAll(raft, leadership);
   else if (!leadership.flushArmed) {
     leadership.flushArmed = true;
+    if (options.batchDelay > 0) leadership.batchAfter = index - 1;
     environment.setTimer(TIMER.flush, batchDelay);
   }
   return { index, term };
@@ -95,9 +96,13 @@ export function replicateToAll(raft: Raft, leadership: Leadership): void {
   for (let i = 0; i < peers.length; i++) replicateTo(raft, peers[i]);
 }
 
+/** The last entry that may be sent now. */
+export const lastSendable = ({ state: { leadership, log } }: Raft): number =>
+  leadership?.batchAfter ?? log.baseIndex + log.entries.length;
+
 /** Sends what `peer` lacks, as far as its window allows. */
 export function replicateTo(raft: Raft, peer: Progress): void {
-  const last = lastIndex(raft.state.log);
+  const last = lastSendable(raft);
   while (peer.next <= last && sendAppend(raft, peer)) if (peer.mode !== 'replicate') return;
 }
 
@@ -108,10 +113,8 @@ export function sendAppend(raft: Raft, peer: Progress): boolean {
   const prevIndex = peer.next - 1;
   const prevTerm = termAt(state.log, prevIndex);
   if (prevTerm === undefined) return beginSnapshot(raft, peer);
-  const entries =
-    prevIndex === lastIndex(state.log)
-      ? NO_ENTRIES
-      : entriesFrom(state.log, peer.next, options.maxEntriesPerMessage, options.maxBytesPerMessage);
+  const count = Math.min(lastSendable(raft) - prevIndex, options.maxEntriesPerMessage);
+  const entries = count <= 0 ? NO_ENTRIES : entriesFrom(state.log, peer.next, count, options.maxBytesPerMessage);
   if (peer.mode === 'probe') peer.probing = true;
   else if (entries.length > 0) {
     peer.next += entries.length;
@@ -134,7 +137,7 @@ export function sendAppend(raft: Raft, peer: Progress): boolean {
  */
 export function sendCommit(raft: Raft, peer: Progress): void {
   const { state } = raft;
-  if (peer.sentCommit < state.commitIndex && peer.match === lastIndex(state.log)) sendAppend(raft, peer);
+  if (peer.sentCommit < state.commitIndex && peer.match === lastSendable(raft)) sendAppend(raft, peer);
 }
 
 /** The answer to AppendEntries, or to the last chunk of InstallSnapshot. */

@@ -1,7 +1,4 @@
-/**
- * The leader's side of InstallSnapshot (Figure 13; dissertation §5.3): a follower that needs entries which are
- * compacted gets the snapshot, a chunk at a time, each sent when the one before is acknowledged.
- */
+import { beginCatchUp, chunkTimeoutAfter } from '../catch-up.ts';
 import { HEADER_BYTES, type InstallResponse } from './messages.ts';
 import { becomeSnapshot, type Progress } from './progress.ts';
 import type { Raft } from './state.ts';
@@ -12,6 +9,8 @@ export function beginSnapshot(raft: Raft, peer: Progress): boolean {
   if (!peer.recentlyActive || snapshot === undefined) return false;
   becomeSnapshot(peer, snapshot);
   const { index, term } = snapshot;
+  peer.chunkTimeout = raft.options.electionTimeout.min;
+  beginCatchUp(raft.state.catchUps, peer.id, index, raft.environment.now());
   raft.environment.observe({ type: 'snapshot', action: 'sent', index, term, peer: peer.id });
   sendChunk(raft, peer);
   return true;
@@ -36,6 +35,7 @@ function sendChunk(raft: Raft, peer: Progress): void {
       length,
       total,
       data: last ? data : undefined,
+      sentAt: peer.chunkSentAt,
     },
     HEADER_BYTES + length,
   );
@@ -43,13 +43,16 @@ function sendChunk(raft: Raft, peer: Progress): void {
 
 /** A chunk has arrived, or another than the one sent is due. Late answers about another snapshot say nothing. */
 export function handleInstallResponse(raft: Raft, peer: Progress, answer: InstallResponse): void {
+  const { snapshotChunk, electionTimeout } = raft.options;
   peer.recentlyActive = true;
+  if (answer.sentAt !== undefined)
+    peer.chunkTimeout = chunkTimeoutAfter(raft.environment.now() - answer.sentAt, snapshotChunk, electionTimeout.min);
   if (peer.mode !== 'snapshot' || peer.sending!.index !== answer.index || peer.sentOffset === answer.offset) return;
   peer.sentOffset = answer.offset;
   sendChunk(raft, peer);
 }
 
-/** The follower is there but has not acknowledged the last chunk for an election timeout: it is taken to be lost. */
+/** The follower is there but has not acknowledged the last chunk in time: it is taken to be lost. */
 export function resendChunk(raft: Raft, peer: Progress): void {
-  if (raft.environment.now() - peer.chunkSentAt >= raft.options.electionTimeout.min) sendChunk(raft, peer);
+  if (raft.environment.now() - peer.chunkSentAt >= peer.chunkTimeout) sendChunk(raft, peer);
 }

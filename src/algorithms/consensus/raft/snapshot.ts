@@ -1,11 +1,13 @@
 /**
  * Snapshots and log compaction (§7; dissertation §5): taking one, and installing one that the leader sent.
  *
- * Both replace the content of the disk, and neither shows in memory before that is durable: if the rewrite fails, the
- * old log is still on the disk and still in use.
+ * Both replace the content of the disk, and neither shows in memory before the next sync: if the rewrite fails, the
+ * old log is still on the disk and still in use. A replica's own snapshot is written in the background.
  */
+
 import type { ProcessId } from '../../environment.ts';
 import type { Membership } from '../../protocol-event.ts';
+import { compactionLimit } from '../catch-up.ts';
 import { hearLeader } from './follow.ts';
 import { compact, resetLog, termAt } from './log.ts';
 import { committedMembership } from './membership.ts';
@@ -39,7 +41,7 @@ export function takeSnapshotIfDue(raft: Raft): void {
   rewrite(raft, 'snapshot', snapshot, { index: base, term: termAt(state.log, base)! });
 }
 
-/** The snapshot that was taken is durable: the entries that it covers may go, but for the last `snapshotKeep`. */
+/** The disk has accepted the snapshot: the entries that it covers may go, but for the last `snapshotKeep`. */
 export function finishSnapshot(raft: Raft): void {
   const { state, environment, options } = raft;
   const snapshot = state.saving!;
@@ -47,7 +49,7 @@ export function finishSnapshot(raft: Raft): void {
   // A newer snapshot from a leader was installed meanwhile.
   if (state.snapshot !== undefined && state.snapshot.index >= snapshot.index) return;
   state.snapshot = snapshot;
-  const base = snapshot.index - options.snapshotKeep;
+  const base = compactionLimit(state.catchUps, snapshot.index - options.snapshotKeep, environment.now());
   if (base <= state.log.baseIndex) return;
   compact(state.log, base);
   environment.observe({ type: 'compacted', index: base });
@@ -64,7 +66,7 @@ export function abandonSnapshot(raft: Raft): void {
 export function handleInstallSnapshot(raft: Raft, from: ProcessId, message: InstallSnapshot): void {
   const { state, environment } = raft;
   if (!hearLeader(raft, from) || state.installing !== undefined) return;
-  const { index, indexTerm, offset } = message;
+  const { index, indexTerm, offset, sentAt } = message;
   if (index <= state.commitIndex || termAt(state.log, index) === indexTerm) {
     // Step 6: the log holds the snapshot's last entry, so it keeps what follows; all up to there is committed.
     state.receiving = undefined;
@@ -84,7 +86,11 @@ export function handleInstallSnapshot(raft: Raft, from: ProcessId, message: Inst
     }
     state.receiving = { index, indexTerm, offset: expected };
   }
-  environment.send(from, { kind: 'raft/install-response', term: state.term, index, offset: expected }, HEADER_BYTES);
+  environment.send(
+    from,
+    { kind: 'raft/install-response', term: state.term, index, offset: expected, sentAt },
+    HEADER_BYTES,
+  );
 }
 
 function install(raft: Raft, message: InstallSnapshot): void {

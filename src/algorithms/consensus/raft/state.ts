@@ -46,6 +46,8 @@ export interface Leadership extends LeaderState<PendingRead> {
   electorate: Electorate<Progress>;
   /** The last heartbeat round that reads wait for. */
   readRound: number;
+  /** With a `batchDelay`: the entries after this index wait for the flush timer. */
+  batchAfter: number | undefined;
 }
 
 export interface RaftState extends VolatileState<RaftMessage, Snapshot, PendingSync> {
@@ -109,6 +111,7 @@ export const createState = (membership: Membership): RaftState => ({
   saving: undefined,
   installing: undefined,
   nextSnapshotIndex: 0,
+  catchUps: new Map(),
   matchedIndex: 0,
   answerDue: false,
   receiving: undefined,

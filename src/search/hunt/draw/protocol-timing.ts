@@ -4,6 +4,7 @@
  * longest duration range.
  */
 
+import { readOptions } from '../../../algorithms/consensus/multi-paxos/options.ts';
 import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
 import type { ParameterValue, ParameterValues, Range } from '../../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
@@ -101,7 +102,8 @@ export const toleratesSendOnlyNodes = ({ checkQuorum, preVote }: ParameterValues
 export const ignoresRemovedServers = ({ checkQuorum }: ParameterValues): boolean => checkQuorum !== false;
 
 /** Entries that have to be chosen before a change of membership has its effect: the window α of Paxos. */
-export const slotsOfChange = ({ alpha }: ParameterValues): number => numberOf(alpha) ?? 0;
+export const slotsOfChange = (options: ParameterValues): number =>
+  options.alpha === 0 ? readOptions(options).alpha : (numberOf(options.alpha) ?? 0);
 
 /** Messages, one after another, of a copy of all that the calls of a drawn run leave behind. */
 export function messagesOfCopy({ snapshotChunk, copyChunk }: ParameterValues): number {
