@@ -103,3 +103,7 @@ export function runExperiment(
     return { text: `${expression} (${value?.toPrecision(4)} ${operator} ${bound.toPrecision(4)})`, pass };
   });
 }
+
+/** The metrics of one run. */
+export const metricsOf = (scenario: object, seed: number): Record<string, number> =>
+  measure(compile(scenario, []).scenario, seed);

@@ -29,7 +29,7 @@ stores:
   sharded: { kind: sharded-store, data: 1MB, split: { size: 10GB }, options: { snapshotEvery: 200, snapshotKeep: 50 } }
 
 settings:
-  # The state grows to 400 MB, which the disk writes in 4 s. A value takes it 5 ms, or 10 ms beside a snapshot, and no store needs
+  # The state grows to 430 MB, which the disk writes in 4 s. A value takes it 5 ms, or 10 ms beside a snapshot, and no store needs
   # more than three writes in sequence. The rest of the bound is for queueing.
   large state:
     set:
@@ -79,16 +79,59 @@ settings:
       clients.later:
         <<: *later
         arrivals: { schedule: [{ rate: 0/s }, { at: 112s, rate: 10/s }] }
-      faults: [{ kill: n3, at: 0s, for: 30s }, { kill: n2, at: 100s }]
+      faults: [&away { kill: n3, at: 0s, for: 30s }, &second { kill: n2, at: 100s }]
     expect: *recovered
+    # These would also serve without n3.
+    instead:
+      primary-backup: &rejoined [stores.store.catchUpSeconds < 60s, latency.later.write.p99 < 200ms]
+      chain: *rejoined
+      craq: *rejoined
+    failsWithout:
+      the full copy:
+        raft: &noSnapshot
+          faults: [*away, *second, { tamper: all nodes, messages: raft/install-snapshot, count: 1000000, at: 0s }]
+        sharded: *noSnapshot
+        primary-backup: &noCopy
+          faults: [*away, *second, { tamper: all nodes, messages: log/copy, count: 1000000, at: 0s }]
+        chain: *noCopy
 
-  # 1,400 writes are in flight, more than any window of messages. The path of a chain has three hops, and two round trips have four.
+  # n3 fails with writes in flight, on which all later writes of their keys depend. A scheme needs up to 10 s to drop it.
+  a crash among conflicts:
+    set:
+      duration: 18s
+      clients.users.from: zone c
+      clients.users.arrivals: { schedule: [{ rate: 1/s }, { at: 1ms, rate: 1000/s, for: 600ms }] }
+      clients.users.keys.uniform: 2
+      clients.later:
+        <<: *later
+        arrivals: { schedule: [{ rate: 0/s }, { at: 13s, rate: 30/s }] }
+        keys: { uniform: 2 }
+      faults: [{ kill: n3, at: 500ms }]
+    expect: *recovered
+    failsWithout:
+      recovery:
+        epaxos: { services.store.options.recoveryTimeout: 1h..2h }
+
+  # 1,400 writes are in flight, more than any window of messages. A write takes one round trip.
   a long round trip:
     set:
       duration: 1500ms
       topology.links.cross-zone.latency: 100ms
       clients.users.arrivals: { schedule: [{ rate: 10/s }, { at: 1ms, rate: 7000/s }] }
     expect: [availability.requests == 100%, latency.users.write.p50 < 230ms]
+    instead:
+      # Three hops, from the head to the tail and back.
+      chain: &threeHops [availability.requests == 100%, latency.users.write.p50 < 330ms]
+      craq: *threeHops
+      # The placement driver chooses the leader, which may be another round trip away.
+      sharded: [availability.requests == 100%, latency.users.write.p50 < 430ms]
+    failsWithout:
+      pipelining:
+        raft: &oneMessage { services.store.options.maxInflight: 1 }
+        multi-paxos: *oneMessage
+      batching:
+        raft: &oneEntry { services.store.options.maxEntriesPerMessage: 1 }
+        multi-paxos: *oneEntry
 
   # A round trip fails with a chance of 36 %. Ten tries fit into the timeout, even at one try for each heartbeat of 100 ms.
   lost datagrams:
@@ -98,6 +141,5 @@ settings:
       clients.users.arrivals: { poisson: 100/s }
       faults:
         - { link-loss: [n1, n2], share: 20%, at: 0s }
-        - { link-loss: [n1, n3], share: 20%, at: 0s }
-        - { link-loss: [n2, n3], share: 20%, at: 0s }
+        - { link-loss: [n1 and n2, n3], share: 20%, at: 0s }
     expect: [availability.requests > 99.5%]

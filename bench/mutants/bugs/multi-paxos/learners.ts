@@ -2,6 +2,13 @@
 import type { Mutant } from '../../mutant.ts';
 import { LOST, STUCK, TWO_VALUES } from '../../symptoms.ts';
 
+/** Removes the second check that a learner holds the slots that it commits. */
+const COMMITS_ALL_LEARNED = {
+  file: 'algorithms/consensus/multi-paxos/learner.ts',
+  find: 'Math.min(values[values.length - 1].slot, paxos.state.received)',
+  replace: 'values[values.length - 1].slot',
+};
+
 export const paxosLearners: readonly Mutant[] = [
   {
     id: 'H4',
@@ -16,8 +23,8 @@ export const paxosLearners: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/multi-paxos/learner.ts',
-        find: 'request.commit + 1, commit, max',
-        replace: 'request.commit + 1, state.received, max',
+        find: 'request.commit + 1,\n    commit,',
+        replace: 'request.commit + 1,\n    state.received,',
       },
     ],
   },
@@ -48,6 +55,7 @@ export const paxosLearners: readonly Mutant[] = [
     pattern: 'a lagging replica, one answer to it is lost',
     decisions: 2,
     patches: [
+      COMMITS_ALL_LEARNED,
       {
         file: 'algorithms/consensus/multi-paxos/learner.ts',
         find: 'if (values[0].slot > state.commitIndex + 1 || state.installing',
@@ -65,6 +73,7 @@ export const paxosLearners: readonly Mutant[] = [
     pattern: 'a deposed leader restarts between two steps of its catch-up, and then receives the response',
     decisions: 5,
     patches: [
+      COMMITS_ALL_LEARNED,
       {
         file: 'algorithms/consensus/multi-paxos/learner.ts',
         find: 'if (values[0].slot > state.commitIndex + 1 || state.installing !== undefined) return;',
@@ -84,8 +93,8 @@ export const paxosLearners: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/multi-paxos/learner.ts',
-        find: ' && now - state.askedAt < options.electionTimeout.min) return;',
-        replace: ') return;',
+        find: ' && now - state.askedAt < (state.learnTimeout ?? options.electionTimeout.min))',
+        replace: ')',
       },
     ],
   },
@@ -99,6 +108,7 @@ export const paxosLearners: readonly Mutant[] = [
     pattern: 'isolate the leader, write on both sides, heal',
     decisions: 3,
     patches: [
+      COMMITS_ALL_LEARNED,
       {
         file: 'algorithms/consensus/multi-paxos/learner.ts',
         find: '  acceptAll(paxos, values);\n',

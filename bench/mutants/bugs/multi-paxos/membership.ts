@@ -40,8 +40,8 @@ export const paxosMembership: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/multi-paxos/snapshot.ts',
-        find: 'configurations: [...state.configurations], ...machine.snapshot()',
-        replace: 'configurations: [configurationInForce(state)], ...machine.snapshot()',
+        find: 'configurations: [...state.configurations],',
+        replace: 'configurations: [configurationInForce(state)],',
       },
       {
         file: 'algorithms/consensus/multi-paxos/snapshot.ts',
@@ -87,7 +87,7 @@ export const paxosMembership: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/multi-paxos/phase2.ts',
-        find: 'if (slot > state.commitIndex + options.alpha) return false;',
+        find: 'if (slot > windowEnd(paxos)) return false;',
         replace: 'if (slot < 0 * options.alpha) return false;',
       },
     ],
@@ -112,8 +112,8 @@ export const paxosMembership: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/multi-paxos/membership.ts',
-        find: 'from: slot + options.alpha, membership',
-        replace: 'from: slot + 1 + 0 * options.alpha, membership',
+        find: 'Math.max(slot + options.alpha, state.reserved + 1)',
+        replace: 'slot + 1',
       },
     ],
   },

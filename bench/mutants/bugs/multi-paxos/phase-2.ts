@@ -26,7 +26,7 @@ export const paxosPhase2: readonly Mutant[] = [
     id: 'L5',
     protocol: 'multi-paxos',
     set: 'seen',
-    wrong: 'a proposal that was lost is not sent again',
+    wrong: 'a lost proposal is not sent again unless a later one arrives',
     source: 'Paxos Made Simple §2.1: messages can be lost',
     properties: ['liveness'],
     pattern: 'lose one accept request to an acceptor that is needed',
@@ -34,7 +34,7 @@ export const paxosPhase2: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/multi-paxos/heartbeat.ts',
-        find: '    peer.next = received + 1;\n',
+        find: '    resendGaps(paxos, leadership, peer, received + 1, firstLater);\n',
         replace: '',
       },
     ],

@@ -97,8 +97,8 @@ export const raftReplication: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/raft/heartbeat.ts',
-        find: "  peer.probing = false;\n  if (peer.mode === 'snapshot') {",
-        replace: "  if (peer.mode === 'snapshot') {",
+        find: '  peer.probing = false;\n',
+        replace: '',
       },
     ],
   },
@@ -520,8 +520,8 @@ export const raftReplication: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/raft/heartbeat.ts',
-        find: 'if (peer.match < lastIndex(raft.state.log) ||',
-        replace: 'if (peer.next <= lastIndex(raft.state.log) ||',
+        find: 'if (peer.match < lastSendable(raft) ||',
+        replace: 'if (peer.next <= lastSendable(raft) ||',
       },
     ],
   },

@@ -228,8 +228,8 @@ export const raftSnapshots: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/consensus/raft/snapshot.ts',
-        find: 'const base = snapshot.index - options.snapshotKeep;',
-        replace: 'const base = state.appliedIndex - options.snapshotKeep;',
+        find: 'snapshot.index - options.snapshotKeep',
+        replace: 'state.appliedIndex - options.snapshotKeep',
       },
     ],
   },

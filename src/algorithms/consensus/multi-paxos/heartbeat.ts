@@ -7,7 +7,7 @@ import { configurationInForce, isChanging, lastConfiguration } from './membershi
 import { HEADER_BYTES, type Heartbeat, type HeartbeatResponse } from './messages.ts';
 import { hearPeer, type Peer } from './peer.ts';
 import { durableExtent } from './persistence.ts';
-import { countAccepted, propose, sendAccepts } from './phase2.ts';
+import { countAccepted, propose, resendGaps, sendAccepts } from './phase2.ts';
 import { isPhase2Quorum, phase2Value } from './quorum.ts';
 import { joinReads } from './reads.ts';
 import { becomeFollower } from './roles.ts';
@@ -76,10 +76,11 @@ export function handleHeartbeatResponse(
   }
   countAccepted(paxos, leadership, peer.id, 1, durable);
   while (peer.inflight.length > 0 && peer.inflight[0].last <= durable) peer.inflight.shift();
-  const suspect = peer.inflight.find(({ last }) => last > received);
-  if (received + 1 < peer.next && (suspect === undefined || suspect.sentAt < sentAt)) {
-    peer.next = received + 1;
-    peer.inflight.length = 0;
+  const later = peer.inflight.findIndex((accept) => accept.sentAt >= sentAt);
+  const firstLater = later < 0 ? peer.next : peer.inflight[later].first;
+  if (received + 1 < firstLater && sentAt > peer.resentAt) {
+    peer.inflight.splice(0, later < 0 ? peer.inflight.length : later);
+    resendGaps(paxos, leadership, peer, received + 1, firstLater);
   }
   sendAccepts(paxos, leadership, peer);
   propose(paxos, leadership);

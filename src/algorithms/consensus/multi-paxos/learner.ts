@@ -7,6 +7,7 @@
  * What is learned so is kept as accepted in the current ballot: its proposer knows the value to be chosen, and could
  * propose no other.
  */
+
 import type { Micros } from '../../../core/time.ts';
 import type { ProcessId } from '../../environment.ts';
 import { proposerOf } from '../ballot.ts';
@@ -15,8 +16,9 @@ import { restartElectionTimeout } from '../timers.ts';
 import { acceptAll, hearLeader } from './acceptor.ts';
 import { learnConfiguration } from './membership.ts';
 import { type Decided, HEADER_BYTES, type Learn } from './messages.ts';
+import type { Peer } from './peer.ts';
 import { lendSnapshot } from './send-snapshot.ts';
-import { type SlotValue, sizeOf, valueAt, valuesFrom } from './slots.ts';
+import { ballotAt, lastSlot, type SlotValue, sizeOf, valueAt, valuesFrom } from './slots.ts';
 import type { Paxos } from './state.ts';
 
 /** The leader says that everything up to `commit` is chosen. */
@@ -52,20 +54,41 @@ export function askToLearn(paxos: Paxos, teacher: ProcessId): void {
   const { receiving, ballot: term, commitIndex: commit } = state;
   const snapshot = receiving?.index ?? 0;
   const offset = receiving?.offset ?? 0;
-  environment.send(teacher, { kind: 'multi-paxos/learn', term, commit, snapshot, offset, askedAt: now }, HEADER_BYTES);
+  const held: number[] = [];
+  const end = Math.min(lastSlot(state.slots), commit + options.maxEntriesPerMessage);
+  for (let slot = commit + 2; slot <= end; slot++) if (ballotAt(state.slots, slot) === term) held.push(slot);
+  // On the wire, `held` is a bitmap.
+  const bytes = HEADER_BYTES + Math.ceil(held.length / 8);
+  environment.send(teacher, { kind: 'multi-paxos/learn', term, commit, snapshot, offset, held, askedAt: now }, bytes);
 }
+
+/** Until the peer has answered a later heartbeat, the response to the same request may still be queued for a full link. */
+const isResponseInFlight = ({ taught, ackedRoundAt }: Peer, { commit, offset }: Learn): boolean =>
+  taught?.commit === commit && taught.offset === offset && ackedRoundAt < taught.at;
 
 /** Any replica responds with the chosen values that it knows. */
 export function handleLearn(paxos: Paxos, from: ProcessId, request: Learn): void {
   const { state, environment, options } = paxos;
   const { slots, commitIndex: commit, ballot: term } = state;
   if (commit <= request.commit) return;
+  const peer = state.leadership?.peers.get(from);
+  if (peer !== undefined) {
+    if (isResponseInFlight(peer, request)) return;
+    peer.taught = { commit: request.commit, offset: request.offset, at: environment.now() };
+  }
   if (slots.base > request.commit) {
     lendSnapshot(paxos, from, request);
     return;
   }
   const { maxEntriesPerMessage, maxBytesPerMessage } = options;
-  const values = valuesFrom(slots, request.commit + 1, commit, maxEntriesPerMessage, maxBytesPerMessage);
+  const values = valuesFrom(
+    slots,
+    request.commit + 1,
+    commit,
+    maxEntriesPerMessage,
+    maxBytesPerMessage,
+    new Set(request.held),
+  );
   environment.send(
     from,
     { kind: 'multi-paxos/decided', term, values, commit, askedAt: request.askedAt },
@@ -86,13 +109,14 @@ export function handleDecided(paxos: Paxos, from: ProcessId, { values, commit, a
   state.receiving = undefined;
   learnChosen(paxos, values);
   state.heardCommit = Math.max(state.heardCommit, commit);
+  if (from === proposerOf(state.ballot)) commitTo(paxos, Math.min(commit, state.received));
   if (state.commitIndex < state.heardCommit) askToLearn(paxos, from);
 }
 
-/** `values` are of consecutive slots, the first not after the next to be learned, and all are chosen. */
+/** `values` are chosen, and the first is not after the next to be learned. A restart may have lost slots between them. */
 export function learnChosen(paxos: Paxos, values: readonly SlotValue[]): void {
   acceptAll(paxos, values);
-  commitTo(paxos, values[values.length - 1].slot);
+  commitTo(paxos, Math.min(values[values.length - 1].slot, paxos.state.received));
 }
 
 /** Records a response to a learn request: from the leader or, for a candidate, from an acceptor. */

@@ -104,11 +104,13 @@ export interface Learn {
   readonly commit: number;
   readonly snapshot: number;
   readonly offset: number;
+  /** The slots shortly after `commit` that it has accepted in this ballot, and so does not need. */
+  readonly held?: readonly number[];
   /** On the sender's monotonic clock; echoed. */
   readonly askedAt?: Micros;
 }
 
-/** The answer: chosen values of consecutive slots. */
+/** The answer: chosen values of consecutive slots, except those that the learner holds. */
 export interface Decided {
   readonly kind: 'multi-paxos/decided';
   readonly term: Ballot;

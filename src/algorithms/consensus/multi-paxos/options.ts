@@ -37,7 +37,7 @@ export const multiPaxosOptions = {
   },
   alpha: {
     type: 'integer',
-    doc: 'how many slots beyond the last chosen one may have proposals in flight; a membership change takes effect this many slots after the slot in which it was chosen. With 0, the window is twice maxInflight, at most 1,024 slots, and grows beyond that while the load needs more',
+    doc: 'how many slots beyond the last chosen one may have proposals in flight; a membership change takes effect this many slots after the slot in which it was chosen. With 0, the window starts at 1,024 slots, or at maxInflight full messages if that is less, and grows while the load needs more',
     default: 0,
     source: 'Paxos Made Simple §3 (α, left open); Paxos Made Moderately Complex §2.1 (WINDOW)',
     min: 0,
@@ -132,7 +132,9 @@ export function readOptions(values: ParameterValues): PaxosOptions {
     heartbeatInterval: value('heartbeatInterval'),
     preVote: value('preVote'),
     checkQuorum: value('checkQuorum'),
-    alpha: value<number>('alpha') || Math.min(2 * value<number>('maxInflight'), AUTOMATIC_ALPHA_MAX),
+    alpha:
+      value<number>('alpha') ||
+      Math.min(value<number>('maxInflight') * value<number>('maxEntriesPerMessage'), AUTOMATIC_ALPHA_MAX),
     growsWindow: value('alpha') === 0,
     phase1Quorum: value('phase1Quorum'),
     phase2Quorum: value('phase2Quorum'),

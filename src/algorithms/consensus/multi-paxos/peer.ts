@@ -6,12 +6,14 @@ export interface Peer {
   readonly id: ProcessId;
   /** The next slot to send. */
   next: number;
-  /** Unanswered accept requests, oldest first: the last slot of each, and when it was sent. */
-  readonly inflight: { readonly last: number; readonly sentAt: Micros }[];
+  /** Unanswered accept requests, oldest first: the slots of each, and when it was sent. */
+  readonly inflight: { readonly first: number; readonly last: number; readonly sentAt: Micros }[];
   /** The last slot of its latest acknowledgement. */
   acknowledged: number;
-  /** `next` when gaps were last resent. They are resent again if they remain when this slot is acknowledged. */
-  resentBefore: number;
+  /** When gaps were last resent. Only the response to a later message shows that they are still there. */
+  resentAt: Micros;
+  /** Its last learn request that was answered, and when. */
+  taught: { readonly commit: number; readonly offset: number; readonly at: Micros } | undefined;
   /** The connection broke: nothing is sent until it answers again. */
   silent: boolean;
   /** The peer's last report, see `Accepted`. These values never decrease. */
@@ -31,7 +33,8 @@ export const createPeer = (id: ProcessId, next: number): Peer => ({
   next,
   inflight: [],
   acknowledged: next - 1,
-  resentBefore: 0,
+  resentAt: Number.NEGATIVE_INFINITY,
+  taught: undefined,
   silent: false,
   commit: 0,
   durable: 0,

@@ -175,7 +175,7 @@ export function sendAccepts(paxos: Paxos, leadership: Leadership, peer: Peer): v
     const { maxEntriesPerMessage, maxBytesPerMessage } = options;
     const values = valuesFrom(slots, peer.next, leadership.nextSlot - 1, maxEntriesPerMessage, maxBytesPerMessage);
     peer.next += values.length;
-    peer.inflight.push({ last: peer.next - 1, sentAt: environment.now() });
+    peer.inflight.push({ first: values[0].slot, last: peer.next - 1, sentAt: environment.now() });
     peer.sentCommit = commit;
     environment.send(peer.id, { kind: 'multi-paxos/accept', term, values, commit }, HEADER_BYTES + sizeOf(values));
   }
@@ -185,35 +185,41 @@ export function sendAccepts(paxos: Paxos, leadership: Leadership, peer: Peer): v
 export function handleAccepted(paxos: Paxos, leadership: Leadership, peer: Peer, message: Accepted): void {
   const { first, last, commit, durable } = message;
   hearPeer(peer, commit, durable);
-  while (peer.inflight.length > 0 && peer.inflight[0].last <= last) peer.inflight.shift();
+  let sentAt = peer.resentAt;
+  while (peer.inflight.length > 0 && peer.inflight[0].last <= last) sentAt = peer.inflight.shift()!.sentAt;
   countAccepted(paxos, leadership, peer.id, first, last);
   // Earlier acknowledgements may have been lost.
   if (first > peer.acknowledged + 1) countAccepted(paxos, leadership, peer.id, 1, durable);
   peer.acknowledged = last;
-  if (first > durable + 1 && last >= peer.resentBefore) resendGaps(paxos, leadership, peer, first);
+  if (first > durable + 1 && sentAt > peer.resentAt) resendGaps(paxos, leadership, peer, durable + 1, first);
   sendAccepts(paxos, leadership, peer);
 }
 
-/** Fast retransmit: `peer` has accepted the slot `after`, so the open slots before it that it has not accepted were lost. */
-function resendGaps(
+/** Repeats the open slots from `from` to before `end` that `peer` has not accepted. It asks for the chosen ones itself. */
+export function resendGaps(
   { state, options, environment }: Paxos,
   { commanders }: Leadership,
   peer: Peer,
-  after: number,
+  from: number,
+  end: number,
 ): void {
   const { ballot: term, commitIndex: commit, slots } = state;
   const isMissing = (slot: number): boolean => {
     const commander = commanders.get(slot);
-    return slot < after && commander?.chosen === false && !commander.acceptors.includes(peer.id);
+    return (
+      slot < end &&
+      commander?.chosen === false &&
+      !commander.acceptors.includes(peer.id) &&
+      configurationAt(state, slot).membership.voters.includes(peer.id)
+    );
   };
-  peer.resentBefore = peer.next;
-  if (!configurationAt(state, after).membership.voters.includes(peer.id)) return;
-  for (let slot = Math.max(commit, peer.durable) + 1; slot < after; slot++) {
+  for (let slot = Math.max(commit + 1, from); slot < end; slot++) {
     if (!isMissing(slot)) continue;
     let last = slot;
     while (isMissing(last + 1)) last++;
     const values = valuesFrom(slots, slot, last, options.maxEntriesPerMessage, options.maxBytesPerMessage);
     environment.send(peer.id, { kind: 'multi-paxos/accept', term, values, commit }, HEADER_BYTES + sizeOf(values));
+    peer.resentAt = environment.now();
     slot += values.length - 1;
   }
 }

@@ -84,10 +84,18 @@ export function lastAcceptedIn(slots: Slots, ballot: Ballot): number {
 }
 
 /** The values from `from` to `to`, which are all there, up to both limits but at least one. */
-export function valuesFrom(slots: Slots, from: number, to: number, maxValues: number, maxBytes: number): SlotValue[] {
+export function valuesFrom(
+  slots: Slots,
+  from: number,
+  to: number,
+  maxValues: number,
+  maxBytes: number,
+  except?: ReadonlySet<number>,
+): SlotValue[] {
   const found: SlotValue[] = [];
   let bytes = 0;
   for (let slot = from; slot <= to && found.length < maxValues; slot++) {
+    if (except?.has(slot)) continue;
     const value = valueAt(slots, slot)!;
     bytes += value.bytes;
     if (found.length > 0 && bytes > maxBytes) break;

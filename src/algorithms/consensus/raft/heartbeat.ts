@@ -3,7 +3,7 @@
 import { delayOf, TIMER } from '../timers.ts';
 import { termAt } from './log.ts';
 import { HEADER_BYTES, type Heartbeat, type HeartbeatResponse } from './messages.ts';
-import { ackedRoundAtOf, activityOf, freeOldestInflight, isPaused, type Progress } from './progress.ts';
+import { ackedRoundAtOf, activityOf, freeOldestInflight, inflightCount, isPaused, type Progress } from './progress.ts';
 import { quorumValue } from './quorum.ts';
 import { lastSendable, replicateTo, sendAppend, sendCommit } from './replication.ts';
 import { becomeFollower } from './roles.ts';
@@ -64,11 +64,15 @@ export function handleHeartbeatResponse(raft: Raft, peer: Progress, answer: Hear
     peer.ackedRound = answer.round;
     peer.ackedRoundAt = answer.sentAt;
   }
-  peer.probing = false;
   if (peer.mode === 'snapshot') {
     resendChunk(raft, peer);
     return;
   }
+  // Only a heartbeat that followed the last entries shows that they were lost. An earlier one must not widen a full window, nor repeat
+  // entries on a link that has already lost or reordered some.
+  const isLimited = peer.window < Number.POSITIVE_INFINITY || inflightCount(peer) >= raft.options.maxInflight;
+  if (isLimited && answer.round <= peer.sentInRound) return;
+  peer.probing = false;
   if (peer.mode === 'replicate' && isPaused(peer, raft.options.maxInflight)) freeOldestInflight(peer);
   if (peer.match < lastSendable(raft) || peer.mode === 'probe') {
     if (peer.next <= lastSendable(raft)) replicateTo(raft, peer);

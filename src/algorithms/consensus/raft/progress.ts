@@ -24,6 +24,8 @@ export interface Progress {
   inflightHead: number;
   /** `replicate`: the most messages that may be unanswered, within the limit of the options. */
   window: number;
+  /** The leader's heartbeat round when entries or a chunk were last sent. */
+  sentInRound: number;
   /** The commit index that it was last told. */
   sentCommit: number;
   /** The follower has responded since the last quorum check (§6.2). */
@@ -50,6 +52,7 @@ export const createProgress = (id: ProcessId, next: number, votes: number): Prog
   inflight: [],
   inflightHead: 0,
   window: Number.POSITIVE_INFINITY,
+  sentInRound: 0,
   sentCommit: 0,
   recentlyActive: false,
   ackedRound: 0,

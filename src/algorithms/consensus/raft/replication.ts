@@ -120,6 +120,7 @@ export function sendAppend(raft: Raft, peer: Progress): boolean {
     peer.next += entries.length;
     addInflight(peer, peer.next - 1);
   }
+  if (entries.length > 0) peer.sentInRound = state.leadership?.round ?? 0;
   peer.sentCommit = state.commitIndex;
   // The follower's next response shows what it has missed.
   if (state.syncs[0]?.age !== 'stalled')

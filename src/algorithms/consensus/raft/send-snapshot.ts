@@ -22,6 +22,7 @@ function sendChunk(raft: Raft, peer: Progress): void {
   const offset = peer.sentOffset;
   const length = Math.min(options.snapshotChunk, total - offset);
   const last = offset + length >= total;
+  peer.sentInRound = state.leadership!.round;
   peer.chunkSentAt = environment.now();
   environment.send(
     peer.id,
@@ -52,7 +53,8 @@ export function handleInstallResponse(raft: Raft, peer: Progress, answer: Instal
   sendChunk(raft, peer);
 }
 
-/** The follower is there but has not acknowledged the last chunk in time: it is taken to be lost. */
+/** The last chunk counts as lost if its response is overdue, although the follower has answered a later heartbeat. */
 export function resendChunk(raft: Raft, peer: Progress): void {
+  if (peer.ackedRound <= peer.sentInRound) return;
   if (raft.environment.now() - peer.chunkSentAt >= peer.chunkTimeout) sendChunk(raft, peer);
 }

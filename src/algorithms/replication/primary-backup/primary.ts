@@ -259,6 +259,12 @@ export class Primary {
       this.clients.answer(waiting, answer);
     }
     store.snapshotIfDue();
+    if (this.options.reads === 'any' && !this.state.isBatching) this.announceCommit();
+  }
+
+  /** Backups that serve reads must not wait for the next write or heartbeat to learn of a commit. */
+  private announceCommit(): void {
+    for (const [peer, shipment] of this.shipments) if (shipment.known) ship(this.shipping, peer, shipment, true);
   }
 
   // The timeout of semi-synchronous replication

@@ -60,10 +60,11 @@ export function createDatagramTransport(
       const { link } = flows[flow];
       if (link.blocked()) return observer.dropped(table.receiver(flow), payload, 'partition');
       if (link.drawLoss()) return observer.dropped(table.receiver(flow), payload, 'loss');
-      let transit = link.transit(kernel.machineNow, bytes);
+      let transit = flows[flow].datagramTransit(kernel.machineNow, bytes);
       if (link.drawReorder()) transit += link.travel();
       kernel.post(transit, arrival, flow, 0, payload);
-      if (link.drawDuplicate()) kernel.post(link.transit(kernel.machineNow, bytes), arrival, flow, 1, payload);
+      if (link.drawDuplicate())
+        kernel.post(flows[flow].datagramTransit(kernel.machineNow, bytes), arrival, flow, 1, payload);
     },
     sendTampered(flow, payload, bytes, by, from) {
       const { link } = flows[flow];
@@ -71,7 +72,7 @@ export function createDatagramTransport(
       else {
         late++;
         // Drawn in any case, so that later messages take as long as they would have.
-        const transit = link.transit(kernel.machineNow, bytes);
+        const transit = flows[flow].datagramTransit(kernel.machineNow, bytes);
         kernel.post(from === 'now' ? by : transit + by, arrival, flow, LATE, payload);
       }
     },

@@ -225,3 +225,40 @@ describe('a cluster', () => {
     checker.checkLogs();
   });
 });
+
+describe('the automatic window', () => {
+  const options = { ...PAPER, maxInflight: 1, maxEntriesPerMessage: 2, snapshotEvery: 2, snapshotKeep: 0 };
+
+  /** α is 2. Slot 2 is proposed while two slots are open, and so reserves four more. */
+  function busyLeader(more = {}) {
+    const leader = createReplica({ options: { ...options, ...more } }).lead();
+    propose(leader, 'a');
+    propose(leader, 'b');
+    leader.accept(1, 1, 2);
+    return leader;
+  }
+
+  it.each([
+    [0, 6],
+    [2, 4],
+  ])('with alpha %i, ends at slot %i until more is chosen', (alpha, end) => {
+    const leader = busyLeader({ alpha });
+    for (let i = 0; i < 10; i++) propose(leader, i);
+    expect(leader.state.leadership?.nextSlot).toBe(end + 1);
+  });
+
+  it('keeps new voters out of the reserved slots', () => {
+    const leader = busyLeader();
+    change(leader, { type: 'remove', process: 2 });
+    leader.accept(1, 3, 3);
+    expect(leader.state.configurations.at(-1)).toMatchObject({ index: 3, from: 7 });
+  });
+
+  it.each([2, 100])('survives a restart, with a snapshot every %i slots', (snapshotEvery) => {
+    const leader = busyLeader({ snapshotEvery });
+    propose(leader, 'c');
+    expect(createReplica({ options, recovered: { integrity: 'clean', records: leader.records } }).state.reserved).toBe(
+      6,
+    );
+  });
+});

@@ -90,6 +90,16 @@ describe('safety and liveness under random schedules', () => {
     { name: 'three replicas, instant disks', plan: { nodes: 5, voters: 3, options: PAXOS }, changes: false },
     { name: 'membership changes', plan: { nodes: 5, voters: 3, options: PAXOS, sync: DISK }, changes: true },
     {
+      name: 'membership changes, a growing window',
+      plan: {
+        nodes: 5,
+        voters: 3,
+        options: { ...PAXOS, alpha: 0, maxInflight: 1, maxEntriesPerMessage: 2 },
+        sync: DISK,
+      },
+      changes: true,
+    },
+    {
       name: 'membership changes, no restraint, a window of one slot',
       plan: { nodes: 5, voters: 3, options: { ...PAXOS, preVote: false, checkQuorum: false, alpha: 1 }, sync: DISK },
       changes: true,

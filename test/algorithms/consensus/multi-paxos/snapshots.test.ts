@@ -116,7 +116,7 @@ describe('sending and installing', () => {
     // One of a slot that it does not have, begins anew.
     expect(ask(5, 400)).toMatchObject({ index: 10, offset: 0 });
     const sent = replica.events.filter((event) => event.type === 'snapshot' && event.action === 'sent');
-    expect(sent).toHaveLength(2);
+    expect(sent).toMatchObject([{ index: 10, peer: 2 }]);
   });
 
   it('chunks are taken in order, each asked for; others are ignored (D7)', () => {

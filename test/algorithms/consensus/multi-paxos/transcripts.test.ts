@@ -115,7 +115,8 @@ describe('transcripts', () => {
     world.heal();
     world.partition([old, next]);
     world.propose(old, 'kept');
-    world.run(ms(2));
+    // The acknowledgement would reveal the gap to the leader.
+    world.run(ms(1));
     say(`${old} crashes. ${next} and ${other} go on.`);
     world.crash(old);
     world.heal();

@@ -228,7 +228,10 @@ describe('the sender', () => {
     leader.receive(2, beat);
     expect(leader.sent('raft/install-snapshot')).toEqual([]);
     leader.pass(ms(200));
+    // This heartbeat preceded the chunk, which may still be queued behind it.
     leader.receive(2, beat);
+    expect(leader.sent('raft/install-snapshot')).toEqual([]);
+    leader.receive(2, { ...beat, round: leader.state.leadership!.round });
     expect(leader.sent('raft/install-snapshot')).toMatchObject([{ message: { offset: 0 } }]);
   });
 

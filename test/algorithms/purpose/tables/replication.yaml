@@ -60,6 +60,14 @@ algorithms:
         set: { services.store.options.acknowledge: semi-synchronous, faults: [{ slow-disk: n3, factor: 50, at: 0s }] }
         control: { services.store.options.acknowledge: synchronous }
         expect: [latency.users.write.mean < 24ms, control.latency.users.write.mean > 60ms]
+      # Two of three readers learn of a commit 5 ms late, and a third of the 5 writes a second are acknowledged before that: 0.6 %.
+      - title: tells backups that serve reads of each commit
+        set:
+          duration: 20s
+          services.store.options.reads: any
+          clients.users.mix: { read: 92%, write: 8% }
+          clients.users.keys: { uniform: 1 }
+        expect: [stores.store.staleReads < 2%]
   chain:
     own:
       # Head and tail are each 70 % busy. A primary has 140 %, so its queue exceeds the timeout after 2.5 s.
