@@ -439,3 +439,18 @@ it('alerts-too-late-or-too-often: burn rates tell of all that matters, and of no
   expect(daily('timeToReset.max')).toBeGreaterThan(20 * 3600);
   expect(burnRates('timeToReset.mean')).toBeLessThan(3600);
 });
+
+describe('where Raft and Paxos differ', () => {
+  // n3 lacks 6 s of 300 kB/s, which take its link 1.8 s.
+  it('only Raft waits for a lagging follower', () => {
+    const faults = '[{kill: n3, at: 0s, for: 6s}, {kill: n2, at: 6s}]';
+    const [raft, paxos] = ['raft', 'multi-paxos'].map(
+      (protocol) =>
+        measure('where-raft-and-paxos-differ', { faults, 'services.store.consensus': protocol })[
+          'latency.users.write.p99'
+        ],
+    );
+    expect(raft).toBeGreaterThan(1.5);
+    expect(paxos).toBeLessThan(0.5);
+  });
+});

@@ -5,6 +5,8 @@
  *
  * The algorithms take turns, one configuration of a few hundred runs at a time, so a partial result covers all of them. Each
  * finished configuration is a line of reports/correct.jsonl, with its first failing plan. `--resume` continues that file.
+ *
+ * The disks of a hunt have no bandwidth, so they write no snapshot in the background. With `--slow-snapshots` they do, at 2 kB/s.
  */
 import './register-examples.ts';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -35,6 +37,18 @@ interface Finished extends Configuration {
 
 const RUNS_EACH = 250;
 const PROGRESS_MS = 60_000;
+/** The log stays as fast as it was, so the bounds on liveness still hold. */
+const SLOW_SNAPSHOTS = {
+  id: 'slow-snapshots',
+  patches: [
+    {
+      file: 'search/hunt/planned-system.ts',
+      find: 'uniformIn(fsync),\n      bandwidth: Number.POSITIVE_INFINITY',
+      replace: 'uniformIn(fsync), bandwidth: 1e15',
+    },
+    { file: 'engine/cluster/disk/background-rewrites.ts', find: 'this.disk.bandwidth() *', replace: '4000 *' },
+  ],
+};
 
 tuneEngine('hunt');
 
@@ -44,6 +58,7 @@ const { values } = parseArgs({
     seed: { type: 'string', default: '1' },
     only: { type: 'string' },
     jobs: { type: 'string', default: String(availableParallelism()) },
+    'slow-snapshots': { type: 'boolean', default: false },
     resume: { type: 'boolean', default: false },
   },
 });
@@ -69,7 +84,11 @@ const open = seeds
   .filter(({ name, seed }) => !finished.some((each) => each.name === name && each.seed === seed));
 const hunts = new Map(wanted.map((name) => [name, huntOf(name)]));
 const folder = join(BUNDLES, `correct-${process.pid}`);
-await bundleMutant([join(projectRoot(), 'bench/mutants/correct-worker.ts')], folder, undefined);
+await bundleMutant(
+  [join(projectRoot(), 'bench/mutants/correct-worker.ts')],
+  folder,
+  values['slow-snapshots'] ? SLOW_SNAPSHOTS : undefined,
+);
 const ticker = setInterval(() => process.stderr.write(`${wanted.map(summary).join('; ')}\n`), PROGRESS_MS);
 await runOnWorkers<Configuration, ConfigurationTask, readonly FalseReport[]>({
   module: pathToFileURL(join(folder, 'correct-worker.js')),

@@ -49,6 +49,16 @@ settings:
       clients.users.valueSize: 100kB
     expect: [availability.requests > 99.5%]
 
+  # The values take 75 % of a link. Heartbeats wait behind them, which is no sign of a loss.
+  datagrams on a busy link:
+    set:
+      duration: 20s
+      topology.links.cross-zone: { latency: { uniform: 1ms..2ms }, bandwidth: 4MB/s }
+      services.store.transport: datagram
+      clients.users.arrivals: { poisson: 30/s }
+      clients.users.valueSize: 100kB
+    expect: [availability.requests > 99.5%]
+
   # The ports carry at least 25 writes a second. The burst leaves 350 behind, which drain at 20 a second: by 28 s.
   a burst:
     set:

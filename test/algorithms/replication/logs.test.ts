@@ -103,7 +103,7 @@ describe('the sender of a log of five updates', () => {
     const { host, log } = logOf([1, 1, 3, 3, 3], snapshot);
     const shipping: Shipping = {
       log,
-      options: { copyChunk: 100 },
+      options: { copyChunk: 100, heartbeatInterval: 1000 },
       stamp: () => 3,
       committed: () => 0,
       ready: () => log.state.durable,

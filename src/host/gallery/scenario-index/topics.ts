@@ -62,6 +62,7 @@ export const TOPICS: Readonly<Record<string, readonly string[]>> = {
   ],
   Consensus: [
     'labs/4-raft-and-paxos',
+    'compare/where-raft-and-paxos-differ',
     'labs/5-election-timeouts',
     'compare/crash-with-and-without-a-leader',
     'compare/who-answers-reads',
