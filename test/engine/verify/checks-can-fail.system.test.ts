@@ -94,18 +94,19 @@ it('each of several isolation models gets its own verdict', () => {
 });
 
 describe('a follower whose snapshots take long', () => {
+  // The state of 2 MB takes 40 s. In one chunk, the follower is silent for so long that the leader compacts its log.
   it.each([
-    [10, true],
-    [5000, false],
-  ])('with snapshotKeep: %d, loops: %s', (keep, loops) => {
+    ['10MB', true],
+    ['100kB', false],
+  ])('with snapshotChunk: %s, loops: %s', (chunk, loops) => {
     const { violations, summary } = resultOfText(`name: loop
-duration: 50s
-warmup: 5s
-topology: {nodes: 3, links: {same-zone: {bandwidth: 1MB/s}}}
-services: {db: {kind: replicated-store, consensus: raft, options: {snapshotEvery: 40, snapshotKeep: ${keep}}}}
-clients: {users: {target: db, arrivals: {constant: 40/s}, mix: {write: 100%}, keys: {uniform: 300}, valueSize: 10kB}}
+duration: 220s
+warmup: 200s
+topology: {nodes: 3, streamTimeout: 10min, links: {same-zone: {bandwidth: 50kB/s}}}
+services: {db: {kind: replicated-store, consensus: raft, options: {snapshotEvery: 4, snapshotKeep: 1, snapshotChunk: ${chunk}}}}
+clients: {users: {target: db, arrivals: {constant: 2/s}, mix: {write: 100%}, keys: {uniform: 230}, valueSize: 10kB}}
 faults: [{stop: a follower of db, at: 5s, for: 5s}]
-verify: {liveness: {after: 10s, within: 38s}}`);
+verify: {liveness: {after: 10s, within: 200s}}`);
     expect(violations.map(({ detail }) => detail)).toEqual(
       loops ? [expect.stringContaining('snapshots in a row')] : [],
     );
