@@ -83,7 +83,7 @@ export const epaxos: readonly Mutant[] = [
     decisions: 2,
     patches: [
       {
-        file: 'algorithms/replication/epaxos/epaxos.ts',
+        file: 'algorithms/replication/epaxos/timeouts.ts',
         find: 'startRecovery(replica, instance);',
         replace: 'void startRecovery;',
       },

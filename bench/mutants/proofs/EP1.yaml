@@ -20,7 +20,8 @@ clients:
 faults:
   - { tamper: [n2, n1], messages: epaxos/pre-accept, action: drop, count: 1000, at: 1s, until: 2.4s }
   - { tamper: [n1], messages: epaxos/accept, action: drop, count: 1000, at: 1s, until: 2.4s }
-  - { tamper: [n1 and n2], messages: epaxos/recover, action: drop, count: 1000, at: 1s, until: 2.4s }
+  - { tamper: [n1], messages: epaxos/recover, action: drop, count: 1000, at: 1s, until: 3s }
+  - { tamper: [n2], messages: epaxos/recover, action: drop, count: 1000, at: 1s, until: 2.4s }
   - { tamper: [n3], messages: epaxos/commit, action: drop, count: 1000, at: 1s, until: 2.4s }
   - { tamper: [n3], messages: epaxos/chunk, action: drop, count: 1000, at: 1s, until: 2.4s }
   - { one-way-partition: [n3, n1], at: 1.2s }

@@ -19,5 +19,7 @@ clients:
   c3: { target: store, timeout: 2s, retry: { attempts: 1 }, operations: [{ at: 2s, read: x, via: n2 }] }
 faults:
   - { partition: [n1 and n2, n3 and n4 and n5], at: 1s, until: 1.1s }
+  # n1 must fetch both commits at once.
+  - { tamper: [n1], messages: epaxos/fetch, count: 1000, at: 1.8s, until: 1.9s }
   - { crash: n1, at: 1.05s, until: 1.8s }
 verify: { logs: true, linearizability: true }

@@ -20,5 +20,5 @@ faults:
   - { tamper: [n1, n3], messages: epaxos/commit, at: 1s, until: 1.2s }
   - { tamper: [n3], messages: epaxos/fetch, count: 1000, at: 1s, until: 2s }
   - { tamper: [n3], messages: epaxos/recover, count: 1000, at: 1s, until: 2s }
-  - { tamper: [n1], messages: epaxos/pre-accept, at: 1.1s, until: 1.2s }
+  - { tamper: [n1], messages: epaxos/pre-accept, count: 1000, at: 1.1s, until: 1.45s }
 verify: { logs: true, linearizability: true }

@@ -27,7 +27,14 @@ const appending = (value: string, dependencies = [0, 0, 0]) => ({
   command: { op: 'append', key: 'k', value } as const,
   dependencies,
 });
-const progress = (committed: number[], highest = committed) => ({ committed, highest });
+const progress = (committed: number[], highest = committed) => ({
+  committed,
+  highest,
+  notInFlight: highest,
+  tick: 0,
+  echo: 0,
+  isDeaf: false,
+});
 
 function node(self: number, options = {}, setup: Parameters<typeof oneReplica>[3] = {}) {
   const one = oneReplica(
@@ -65,13 +72,52 @@ it('waits one timeout more for each abort and failed ballot, four at most, and 1
   expect(delays()).toEqual([2.5, 3.5, 4]);
 });
 
-it('recovers an instance at its deadlines, in ballots of its own', () => {
-  const { host, hear, tick } = node(1);
-  for (const [now, ballot] of [[10], [139], [140, 4], [150], [409], [410, 7]]) {
-    hear(2, 'progress-ok', progress([0, 0, 0], [1, 0, 0]));
+it('recovers an instance at its deadlines, in ballots of its own, and repeats a lost request', () => {
+  const { host, hear, tick, parts } = node(1);
+  for (const [now, ballot] of [[10], [139], [140, 4], [150], [409, 4], [410, 7]]) {
+    hear(2, 'progress-ok', { ...progress([0, 0, 0], [1, 0, 0]), echo: parts.tick });
     tick(now);
     expect(host.take('epaxos/recover')[0]?.ballot).toBe(ballot);
   }
+});
+
+it('neither repeats nor recovers a queued command, and repeats it to a peer that has answered a later report', () => {
+  const { host, write, sync, hear, tick } = node(0);
+  write();
+  sync();
+  host.take();
+  for (const now of [10, 500]) {
+    for (const peer of [1, 2]) hear(peer, 'progress-ok', progress([0, 0, 0]));
+    tick(now);
+  }
+  expect(host.take().filter(({ kind }) => kind !== 'epaxos/progress')).toEqual([]);
+  hear(2, 'progress-ok', { ...progress([0, 0, 0]), echo: 1 });
+  for (const now of [510, 520]) tick(now);
+  expect(host.receivers('epaxos/pre-accept')).toEqual([2]);
+});
+
+it.each([
+  [{}, 0],
+  [{ notInFlight: [0, 1, 0] }, 1],
+  [{ isDeaf: true }, 1],
+])('leaves a command to its proposer unless that is stuck: %j', (report, recoveries) => {
+  const { host, hear, tick, parts } = node(0);
+  for (const now of [10, 500]) {
+    hear(1, 'progress-ok', { ...progress([0, 0, 0], [0, 1, 0]), notInFlight: [0, 0, 0], echo: parts.tick, ...report });
+    tick(now);
+  }
+  // Replica 2 is silent, and is not asked.
+  expect(host.take('epaxos/recover')).toHaveLength(recoveries);
+});
+
+it('answers a repeated pre-accept with its first vote', () => {
+  const { host, hear } = node(0);
+  for (const row of [1, 2, 1]) hear(row, 'pre-accept', { id: id(row), value: appending('a') });
+  expect(host.take().map(({ dependencies }) => dependencies)).toEqual([
+    [0, 0, 0],
+    [0, 1, 0],
+    [0, 0, 0],
+  ]);
 });
 
 it('of seven waits half a timeout for its fast quorum', () => {
@@ -137,10 +183,15 @@ it.each([
   },
 );
 
-it('fetches from the second tick on, and asks the next peer after a timeout', () => {
+it('fetches from the second tick on, and asks the next peer once a request is lost', () => {
   const { host, hear, tick } = node(0);
-  for (const [now, source] of [[10], [20, 1], [179], [180, 2], [340, 1]]) {
-    for (const peer of [1, 2]) hear(peer, 'progress-ok', progress([0, 0, 1]));
+  for (const [now, echo, source] of [
+    [10, 0],
+    [20, 1, 1],
+    [500, 1],
+    [510, 2, 2],
+  ]) {
+    for (const peer of [1, 2]) hear(peer, 'progress-ok', { ...progress([0, 0, 1]), echo });
     tick(now);
     expect(host.receivers('epaxos/fetch')[0]).toBe(source);
   }
@@ -160,7 +211,7 @@ it.each([
     undefined,
   ]);
   expect(left(replicas, 'k')).toHaveLength(3);
-  behind.hear(1, 'progress-ok', progress([0, 0, 3]));
+  for (const peer of [1, 2]) behind.hear(peer, 'progress-ok', progress([0, 0, 3]));
   for (const now of [10, 20]) behind.tick(now);
   behind.host.now = 27;
   for (let sent = 0; sent < bytes; sent += 40) {

@@ -172,13 +172,14 @@ it('a growing backlog has no time to drain', () => {
   expect(renderSummary(result, { color: false, width: 100 })).toMatch(/s time to drain +not drained/);
 });
 
+// The replica misses 580 kB. Its two links carry 480 kB in the remaining 30 s.
 describe.each(['quorum', 'epaxos'])('the catch-up of a replica of %s over a slow link', (replication) => {
   const expectationsWith = (slowFor: string, laterFault = '') =>
     resultOfText(
       scenario(
         `services: {s: {kind: replicated-store, instances: 3, replication: ${replication}}}`,
         'clients: {users: {target: s, arrivals: {constant: 2/s}, mix: {write: 100%}, keys: {uniform: 1000}, valueSize: 10kB}}',
-        `faults: [{stop: s-3, at: 1s, for: 29s}, {bandwidth: [s-3, rest], rate: 30kB/s, at: 29s, for: ${slowFor}}, ${laterFault}]`,
+        `faults: [{stop: s-3, at: 1s, for: 29s}, {bandwidth: [s-3, rest], rate: 8kB/s, at: 29s, for: ${slowFor}}, ${laterFault}]`,
         'expect: [stores.s.catchUpSeconds < 1h, stores.s.catchUpSeconds > 2s]',
       ),
     ).expectations;

@@ -3,6 +3,7 @@
  * proposer, the command is committed after one round trip (the fast path). Otherwise a majority must accept the union of the replies,
  * as in the second phase of Paxos (the slow path).
  */
+import { deepEqual } from '../../../core/deep-equal.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { KeyValueCommand } from '../../state-machine/key-value-command.ts';
 import type { InstanceValue } from '../instance-events.ts';
@@ -51,6 +52,14 @@ export function propose(replica: EpaxosReplica, caller: OpenRequest): void {
 }
 
 export function onPreAccept(replica: EpaxosReplica, from: number, instance: Instance, { id, value }: PreAccept): void {
+  if (instance.phase === 'pre-accepted' && instance.promised === 0 && deepEqual(instance.initial, value)) {
+    // The first reply may be lost. A vote never changes, whatever this replica has seen since.
+    send(replica, from, {
+      kind: 'epaxos/pre-accept-ok',
+      id,
+      dependencies: (instance.value as InstanceValue).dependencies,
+    });
+  }
   if (instance.promised > 0 || instance.phase !== 'initial') return;
   const command = value.command as KeyValueCommand;
   const dependencies = value.dependencies.slice();
@@ -135,7 +144,7 @@ function accept(replica: EpaxosReplica, instance: Instance, ballot: number, valu
 export function join(instance: Instance, ballot: number): void {
   instance.promised = ballot;
   instance.round = undefined;
-  instance.deadline = undefined;
+  instance.timer = undefined;
 }
 
 export function onAcceptOk(

@@ -4,7 +4,8 @@
  *
  * Source: F. Ryabinin, A. Gotsman and P. Sutra, "Making Democracy Work: Fixing and Simplifying Egalitarian Paxos" (OPODIS 2025, arXiv
  * 2511.02743), with its optimized recovery, as specified in TLA+ at github.com/TerismanRashek/Spec-EPaxos. Read `commit.ts`,
- * `execution.ts` and `recovery.ts` in this order. `journal.ts`, `snapshot.ts` and `catch-up.ts` add restarts and lost messages.
+ * `execution.ts` and `recovery.ts` in this order. `journal.ts`, `snapshot.ts` and `catch-up.ts` add restarts. `progress.ts` and
+ * `timeouts.ts` add lost messages and full links.
  *
  * Unlike the paper, a set of dependencies is one index per proposer, and a commit is accepted in any ballot. The replicas are fixed,
  * and the state machine is always the key-value store.
@@ -17,30 +18,23 @@ import type { Environment, Message } from '../../environment.ts';
 import type { InstanceValue } from '../instance-events.ts';
 import type { Clients, ReplicationConfig, ReplicationScheme } from '../replication.ts';
 import { storageFailure } from '../update-log.ts';
-import { BACKOFF_MAX, drawRecoveryDelay } from './backoff.ts';
-import {
-  askForProgress,
-  fetchIfBehind,
-  joinIfInformed,
-  markJoined,
-  onChunk,
-  onFetch,
-  onProgress,
-  progressOf,
-} from './catch-up.ts';
-import { choosePath, onAccept, onAcceptOk, onCommit, onPreAccept, onPreAcceptOk, propose } from './commit.ts';
+import { BACKOFF_MAX } from './backoff.ts';
+import { fetchIfBehind, joinIfInformed, markJoined, onChunk, onFetch } from './catch-up.ts';
+import { onAccept, onAcceptOk, onCommit, onPreAccept, onPreAcceptOk, propose } from './commit.ts';
 import { executeReady } from './execution.ts';
 import { awaiting, disputed, type InspectedReplica, left, steadyCopies } from './inspect.ts';
 import { exceeds, type Instance, instanceAt } from './instances.ts';
 import type { DiskRecord } from './journal.ts';
 import type { EpaxosMessage, InstanceReply, InstanceRequest } from './messages.ts';
-import { MESSAGE_KINDS } from './messages.ts';
+import { MESSAGE_KINDS, messageBytes } from './messages.ts';
 import { checkOptions, epaxosOptions, quorumsOf, readOptions } from './options.ts';
+import { askForProgress, noteLargeMessage, onProgress, releaseReports, sendProgress } from './progress.ts';
 import { promiseOf } from './promises.ts';
-import { onRecover, onRecoverOk, onValidate, onValidateOk, resumeRecoveries, startRecovery } from './recovery.ts';
+import { onRecover, onRecoverOk, onValidate, onValidateOk, resumeRecoveries } from './recovery.ts';
 import { createReplica, type EpaxosReplica, hasQuorum, peerAt, send } from './replica.ts';
 import { abandonRequests, onRequest } from './requests.ts';
 import { compact, isSnapshotDue, restore } from './snapshot.ts';
+import { checkTimeouts } from './timeouts.ts';
 
 const TICK = 1;
 
@@ -67,6 +61,9 @@ export const epaxos: BuiltIn<ReplicationScheme> = {
 };
 
 function receive(replica: EpaxosReplica, from: number, message: EpaxosMessage): void {
+  const peer = peerAt(replica, from);
+  peer.unansweredSince = undefined;
+  if (message.sentAfter !== undefined) noteLargeMessage(replica, peer, message.sentAfter, messageBytes(message));
   if (message.kind === 'epaxos/fetch') onFetch(replica, from, message);
   else if (message.kind === 'epaxos/chunk') onChunk(replica, from, message);
   else if (!('id' in message)) onProgress(replica, from, message);
@@ -76,7 +73,7 @@ function receive(replica: EpaxosReplica, from: number, message: EpaxosMessage): 
     if (instance !== undefined && instance.phase !== 'committed') step(replica, from, instance, message);
     else if (kind === 'epaxos/recover' || kind === 'epaxos/validate' || kind === 'epaxos/accept') {
       // A replica that knows the outcome votes no more. If it has dropped the instance, the sender must fetch a snapshot.
-      if (instance === undefined) send(replica, from, progressOf(replica, 'epaxos/progress-ok'));
+      if (instance === undefined) sendProgress(replica, peer, 'epaxos/progress-ok');
       else send(replica, from, { kind: 'epaxos/commit', id, value: instance.value as InstanceValue });
     }
   }
@@ -108,33 +105,22 @@ function proceed(replica: EpaxosReplica): void {
     executeReady(replica);
     if (requests.unproposed.length > 0) for (const caller of requests.unproposed.splice(0)) propose(replica, caller);
   }
-  if (isSnapshotDue(replica)) compact(replica);
+  if (isSnapshotDue(replica)) compact(replica, 'background');
 }
 
 function tick(replica: EpaxosReplica): void {
   replica.environment.setTimer(TICK, replica.options.heartbeatInterval);
-  askForProgress(replica);
+  replica.tick++;
+  for (const peer of replica.peers) if (peer.overtaken) releaseReports(replica, peer);
   fetchIfBehind(replica);
   if (!replica.hasJoined) joinIfInformed(replica);
-  if (!hasQuorum(replica)) {
+  if (hasQuorum(replica)) checkTimeouts(replica);
+  else {
     abandonRequests(replica);
-    return;
+    replica.notInFlight = replica.instances.highest.slice();
   }
-  // What another replica has committed is fetched, and needs no recovery.
-  replica.catchUp.due.forEach((committed, row) => {
-    for (let index = committed + 1; index <= replica.instances.highest[row]; index++) {
-      const instance = instanceAt(replica.instances, row, index);
-      if (instance !== undefined && instance.phase !== 'committed') checkTimeout(replica, instance);
-    }
-  });
-}
-
-/** The paper lets a failure detector choose one replica to recover an instance. Random timeouts do that here, as in Raft. */
-function checkTimeout(replica: EpaxosReplica, instance: Instance): void {
-  const { environment } = replica;
-  instance.deadline ??= environment.now() + drawRecoveryDelay(replica, instance);
-  if (instance.round?.stage === 'pre-accept') choosePath(replica, instance, instance.round);
-  if (environment.now() >= (instance.deadline ?? Number.POSITIVE_INFINITY)) startRecovery(replica, instance);
+  // The reports go last, so that their echoes confirm the requests of this tick.
+  askForProgress(replica);
 }
 
 function createEpaxosReplica(
@@ -172,7 +158,6 @@ function createEpaxosReplica(
     receive(process, message) {
       const from = replica.rowOf.get(process);
       if (from === undefined) return;
-      peerAt(replica, from).unansweredSince = undefined;
       receive(replica, from, message as EpaxosMessage);
       proceed(replica);
     },

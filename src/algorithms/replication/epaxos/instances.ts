@@ -1,10 +1,10 @@
 /** The instances that a replica knows: one row for each proposer. */
-import type { Micros } from '../../../core/time.ts';
 import type { KeyValueCommand } from '../../state-machine/key-value-command.ts';
 import type { InstanceId, InstanceValue, Vector } from '../instance-events.ts';
 import type { AcceptRound, PreAcceptRound } from './commit.ts';
 import type { RecoveryRound } from './recovery.ts';
 import type { OpenRequest } from './requests.ts';
+import type { RoundTimer } from './timeouts.ts';
 
 export type Phase = 'initial' | 'pre-accepted' | 'accepted' | 'committed';
 
@@ -24,10 +24,12 @@ export interface Vote {
 export interface Instance extends InstanceId, Vote {
   /** The ballot that this replica leads. */
   round: PreAcceptRound | AcceptRound | RecoveryRound | undefined;
-  /** When this replica starts a recovery. Undefined until the next tick draws it. */
-  deadline: Micros | undefined;
+  /** Undefined until the first tick of a round. */
+  timer: RoundTimer | undefined;
   /** The largest support that a recovery of this instance has announced with `waiting`. */
   waitingSupport: number;
+  /** A record on disk has the command, so later records only refer to it. */
+  isCommandSaved: boolean;
   isExecuted: boolean;
   /** The instances whose execution is tried again when this one is committed, and when it is executed. */
   waiters: Instance[] | undefined;
@@ -72,8 +74,9 @@ export function instanceAt({ rows, dropped, highest }: Instances, row: number, i
     value: undefined,
     initial: undefined,
     round: undefined,
-    deadline: undefined,
+    timer: undefined,
     waitingSupport: 0,
+    isCommandSaved: false,
     isExecuted: false,
     waiters: undefined,
     successors: undefined,

@@ -1,4 +1,5 @@
 /** The messages of EPaxos, and their sizes. */
+import type { Micros } from '../../../core/time.ts';
 import type { InstanceId, InstanceValue, Vector } from '../instance-events.ts';
 import type { Vote } from './instances.ts';
 import type { StoreSnapshot } from './snapshot.ts';
@@ -36,12 +37,27 @@ export interface ProgressReport {
   readonly kind: 'epaxos/progress' | 'epaxos/progress-ok';
   readonly committed: Vector;
   readonly highest: Vector;
+  /** By row: up to here, the sender leads no round whose messages may still be queued. */
+  readonly notInFlight: Vector;
+  /** The sender's tick, and that of the last report that it has from the receiver. */
+  readonly tick: number;
+  readonly echo: number;
+  /** The sender hears nothing from the receiver. */
+  readonly isDeaf: boolean;
 }
 
-/** Asks for what follows `committed`. `remaining` repeats the last chunk's, and is absent at first. */
+/** The commits after `committed` and up to `until`, except the indices that are `known` in each row. */
+export interface Gaps {
+  readonly committed: Vector;
+  readonly until: Vector;
+  readonly known: readonly ReadonlySet<number>[];
+}
+
+/** `remaining` repeats the last chunk's, and is absent at first. */
 export interface Fetch {
   readonly kind: 'epaxos/fetch';
-  readonly committed: Vector;
+  readonly gaps: Gaps;
+  readonly askedAt: Micros;
   readonly writes: number;
   readonly remaining?: number;
 }
@@ -49,6 +65,8 @@ export interface Fetch {
 /** One part of a transfer. The last part stands for the content of all. */
 export interface Chunk {
   readonly kind: 'epaxos/chunk';
+  /** Repeats the request's. */
+  readonly askedAt: Micros;
   readonly bytes: number;
   readonly remaining: number;
   readonly snapshot?: StoreSnapshot;
@@ -57,7 +75,13 @@ export interface Chunk {
 
 export type InstanceRequest = PreAccept | AcceptValue | Commit | Recover | Validate | Waiting;
 export type InstanceReply = PreAcceptOk | AcceptOk | RecoverOk | ValidateOk;
-export type EpaxosMessage = InstanceRequest | InstanceReply | ProgressReport | Fetch | Chunk;
+export type EpaxosMessage = (InstanceRequest | InstanceReply | ProgressReport | Fetch | Chunk) & {
+  /** The sender's last tick, in a *large* message: one of more than `PACKET_BYTES`. */
+  readonly sentAfter?: number;
+};
+
+/** The MTU of Ethernet. */
+export const PACKET_BYTES = 1500;
 
 /** The size of a message or record without its command: ids, ballots and dependencies. */
 export const PLAIN_BYTES = 48;

@@ -9,7 +9,7 @@ export const epaxosOptions = {
   recoveryTimeout: {
     type: 'duration-range',
     doc:
-      'how long a command may stay uncommitted before a replica starts the recovery protocol for it. The time is drawn uniformly from this range, and grows to four times as much while recoveries fail or abort commands. ' +
+      'how long a command may stay uncommitted before a replica starts the recovery protocol for it. The time is drawn uniformly from this range, and grows to four times as much while recoveries fail or abort commands. It starts again while the messages of the command are queued between replicas that hear each other. ' +
       'A replica refuses requests once it has not heard from a majority for the lower end of this range',
     default: { min: SECOND, max: 2 * SECOND },
     source: 'a choice: the election timeout of raft, so that the two are comparable',
@@ -17,7 +17,7 @@ export const epaxosOptions = {
   },
   heartbeatInterval: {
     type: 'duration',
-    doc: 'how often a replica checks its timeouts, and compares what it has committed with each replica that is not known to have the same',
+    doc: 'how often a replica checks its timeouts, repeats lost messages, and compares what it has committed with each replica that is not known to have the same',
     default: 100 * MILLISECOND,
     source: 'a choice: as in raft',
     min: MILLISECOND,

@@ -45,18 +45,24 @@ export function startRecovery(replica: EpaxosReplica, instance: Instance): void 
 
 export function onRecover(replica: EpaxosReplica, from: number, instance: Instance, { ballot }: Recover): void {
   if (ballot > instance.promised) send(replica, from, promise(replica, instance, ballot));
+  else if (ballot === instance.promised) send(replica, from, voteOf(instance, ballot));
+}
+
+function voteOf(instance: Instance, ballot: number): RecoverOk {
+  const { phase, acceptedAt, value, initial } = instance;
+  return { kind: 'epaxos/recover-ok', id: idOf(instance), ballot, phase, acceptedAt, value, initial };
 }
 
 function promise(replica: EpaxosReplica, instance: Instance, ballot: number): RecoverOk {
-  const { phase, acceptedAt, value, initial } = instance;
-  const id = idOf(instance);
+  const vote = voteOf(instance, ballot);
+  const { id, phase, acceptedAt, value } = vote;
   join(instance, ballot);
   save(replica, instance);
   replica.journal.sync();
   const accepted = phase === 'accepted' ? { ballot: acceptedAt, value: value as InstanceValue } : undefined;
   const isLeader = ballot % replica.size === replica.self;
   report(replica, { type: 'promised', id, ballot, isLeader, isPreAccepted: phase === 'pre-accepted', accepted });
-  return { kind: 'epaxos/recover-ok', id, ballot, phase, acceptedAt, value, initial };
+  return vote;
 }
 
 /** No vote is committed: such a replica answers with `commit`. */
@@ -91,6 +97,7 @@ function chooseValue(replica: EpaxosReplica, instance: Instance, { ballot, votes
     const [proposal] = unchanged;
     const support = unchanged.length;
     instance.round = { stage: 'validate', ballot, proposal, quorum, missing: new Set(quorum), support, rivals: [] };
+    instance.timer = undefined;
     const request: Validate = { kind: 'epaxos/validate', id: idOf(instance), ballot, value: proposal };
     for (const row of quorum) if (row !== replica.self) send(replica, row, request);
     onValidateOk(replica, replica.self, instance, validate(replica, instance, request));

@@ -1,20 +1,39 @@
 /** The state of one replica, and how it writes, sends and reports. */
 import type { Micros } from '../../../core/time.ts';
 import type { Environment, Message, ProcessId } from '../../environment.ts';
+import { firstId } from '../../incarnation.ts';
 import type { InstanceStep, Vector } from '../instance-events.ts';
 import type { Clients, ReplicationConfig } from '../replication.ts';
 import type { CatchUp } from './catch-up.ts';
 import { createInstances, type Instance, type Instances, zeros } from './instances.ts';
 import { type InstanceRecord, VoteJournal } from './journal.ts';
 import { createKeyStates, type KeyStates } from './key-states.ts';
-import { commandBytes, type EpaxosMessage, messageBytes, PLAIN_BYTES } from './messages.ts';
+import {
+  commandBytes,
+  type EpaxosMessage,
+  messageBytes,
+  PACKET_BYTES,
+  PLAIN_BYTES,
+  type ProgressReport,
+} from './messages.ts';
 import { type EpaxosOptions, type Quorums, quorumsOf, readOptions } from './options.ts';
+import type { Overtaken } from './progress.ts';
 import type { Requests } from './requests.ts';
 
 export interface EpaxosPeer {
   readonly row: number;
   /** What it has reported last. */
   committed: Vector | undefined;
+  notInFlight: Vector;
+  isDeaf: boolean;
+  /** Its tick in the last report that has arrived, and in the last one that has taken effect. */
+  tick: number;
+  echo: number;
+  /** The last tick of this replica that it has echoed. */
+  confirmed: number;
+  /** While this is defined, its reports are `held` back. */
+  overtaken: Overtaken | undefined;
+  readonly held: { readonly report: ProgressReport; readonly arrivedAt: Micros }[];
   /** Since when this replica has asked it for its progress and heard nothing. */
   unansweredSince: Micros | undefined;
 }
@@ -39,6 +58,10 @@ export interface EpaxosReplica extends ReplicaState {
   /** The instances whose recovery may be waiting for rivals. */
   readonly waiting: Set<Instance>;
   executedSinceSnapshot: number;
+  /** The number of the last tick. It is unique across restarts. */
+  tick: number;
+  /** See `ProgressReport`. Replaced at each tick. */
+  notInFlight: Vector;
   readonly environment: Environment<Message, unknown>;
   readonly clients: Clients;
   readonly config: ReplicationConfig;
@@ -71,12 +94,35 @@ export function createReplica(
     rowOf: new Map(config.replicas.map((process, row) => [process, row])),
     instances: createInstances(size),
     store: createKeyStates(size),
-    peers: others.map((row) => ({ row, committed: undefined, unansweredSince: undefined })),
+    peers: others.map((row) => ({
+      row,
+      committed: undefined,
+      notInFlight: zeros(size),
+      isDeaf: false,
+      tick: 0,
+      echo: 0,
+      confirmed: 0,
+      overtaken: undefined,
+      held: [],
+      unansweredSince: undefined,
+    })),
     requests: { count: 0, unproposed: [], blocked: new Map() },
-    catchUp: { startedAt: environment.now(), due: zeros(size), source: self, expiresAt: undefined, total: undefined },
+    catchUp: {
+      startedAt: environment.now(),
+      available: zeros(size),
+      announced: zeros(size),
+      pending: undefined,
+      due: zeros(size),
+      source: self,
+      transfer: undefined,
+      isFarBehind: false,
+      total: undefined,
+    },
     ready: [],
     waiting: new Set(),
     executedSinceSnapshot: 0,
+    tick: firstId(environment),
+    notInFlight: zeros(size),
     backoff: 1,
     hasJoined: false,
   };
@@ -86,24 +132,30 @@ export function recordOf({ row, index, phase, promised, acceptedAt, value, initi
   return { type: 'vote', row, index, phase, promised, acceptedAt, value, initial };
 }
 
-/** Appends the state of an instance. The caller decides whether to sync. */
+/** Appends the state of an instance. Only its first record with a command has that command's bytes. The caller decides whether to sync. */
 export function save({ journal }: EpaxosReplica, instance: Instance): void {
-  const hasCommand = instance.phase === 'pre-accepted' || instance.initial === undefined;
-  journal.append(recordOf(instance), PLAIN_BYTES + (hasCommand ? commandBytes(instance.value) : 0));
+  const bytes = instance.isCommandSaved ? 0 : commandBytes(instance.value ?? instance.initial);
+  instance.isCommandSaved ||= bytes > 0;
+  journal.append(recordOf(instance), PLAIN_BYTES + bytes);
 }
 
 /** Sends without waiting for the disk. */
-function transmit({ environment, config }: EpaxosReplica, row: number, message: EpaxosMessage): void {
-  environment.send(config.replicas[row], message, messageBytes(message));
+function transmit({ environment, config }: EpaxosReplica, row: number, message: EpaxosMessage, tick: number): void {
+  const bytes = messageBytes(message);
+  const sent: EpaxosMessage = bytes > PACKET_BYTES ? { sentAfter: tick, ...message } : message;
+  environment.send(config.replicas[row], sent, bytes);
 }
 
 export function send(replica: EpaxosReplica, row: number, message: EpaxosMessage): void {
-  replica.journal.afterSync(() => transmit(replica, row, message));
+  const { journal, tick } = replica;
+  journal.afterSync(() => transmit(replica, row, message, tick));
 }
 
+/** Skips silent peers. Their links would fill with messages that delay their catch-up, which brings the same commands. */
 export function broadcast(replica: EpaxosReplica, message: EpaxosMessage): void {
-  replica.journal.afterSync(() => {
-    for (const { row } of replica.peers) transmit(replica, row, message);
+  const { journal, tick } = replica;
+  journal.afterSync(() => {
+    for (const peer of replica.peers) if (!isSilent(replica, peer)) transmit(replica, peer.row, message, tick);
   });
 }
 

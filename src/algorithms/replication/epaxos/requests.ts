@@ -33,6 +33,11 @@ export function onRequest(replica: EpaxosReplica, request: ClientRequest): void 
     replica.clients.answer(request, ASK_ANOTHER);
     return;
   }
+  if (replica.catchUp.isFarBehind) {
+    // The command could commit, but would wait for its dependencies until the transfer ends.
+    replica.clients.answer(request, { status: 'not-leader', leader: replica.config.replicas[replica.catchUp.source] });
+    return;
+  }
   const now = environment.now();
   const caller: OpenRequest = { request, receivedAt: now, committedAt: now, isFast: undefined, isBlocked: false };
   requests.count++;

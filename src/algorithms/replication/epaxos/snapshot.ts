@@ -1,4 +1,5 @@
 /** Snapshots bound the log, start a restarted replica, and bring a replica up to date that lags behind the logs of the others. */
+import type { RewriteMode } from '../../environment.ts';
 import type { Vector } from '../instance-events.ts';
 import { noteSeen } from './commit.ts';
 import { advance, covers, dropUpTo, include, instanceAt, instancesAfter } from './instances.ts';
@@ -26,7 +27,7 @@ export const isSnapshotDue = ({ executedSinceSnapshot, options, store }: EpaxosR
   executedSinceSnapshot >= Math.max(options.snapshotEvery, store.keys.size);
 
 /** Replaces the disk by a snapshot and the instances after it, and drops old instances from memory. */
-export function compact(replica: EpaxosReplica): void {
+export function compact(replica: EpaxosReplica, mode: RewriteMode): void {
   const { instances, options } = replica;
   instances.executed.forEach((executed, row) => {
     dropUpTo(instances, row, executed - options.logKept);
@@ -34,7 +35,7 @@ export function compact(replica: EpaxosReplica): void {
   const votes = instancesAfter(instances, instances.executed).map(recordOf);
   const bytes = votes.reduce((sum, { value }) => sum + PLAIN_BYTES + commandBytes(value), stateBytes(replica.store));
   const joined: DiskRecord[] = replica.hasJoined ? [{ type: 'joined' }] : [];
-  replica.journal.rewrite([...joined, snapshotOf(replica), ...votes], bytes);
+  replica.journal.rewrite([...joined, snapshotOf(replica), ...votes], bytes, mode);
   replica.executedSinceSnapshot = 0;
 }
 
@@ -67,6 +68,7 @@ export function restore(replica: EpaxosReplica, records: readonly DiskRecord[]):
       const instance = instanceAt(instances, vote.row, vote.index);
       if (instance === undefined) continue;
       Object.assign(instance, vote);
+      instance.isCommandSaved ||= commandBytes(vote.value ?? vote.initial) > 0;
       noteSeen(replica, instance, vote.initial);
       noteSeen(replica, instance, vote.value);
       if (vote.phase === 'committed') replica.ready.push(instance);
