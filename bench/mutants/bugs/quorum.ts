@@ -196,8 +196,8 @@ export const quorum: readonly Mutant[] = [
     patches: [
       {
         file: 'algorithms/replication/quorum/hinted-handoff.ts',
-        find: "send(home, { kind: 'quorum/write', entries, token });",
-        replace: "send(home, { kind: 'quorum/write', entries, token });\n    copies.drop(chosen);",
+        find: "send(home, { kind: 'quorum/write', entries, token, hasMore });",
+        replace: "send(home, { kind: 'quorum/write', entries, token, hasMore });\n    copies.drop(chosen);",
       },
     ],
   },

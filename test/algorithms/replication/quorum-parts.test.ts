@@ -155,7 +155,7 @@ describe('hinted handoff', () => {
     expect(node(4, {}, host.records).copies.state).toMatchObject({ held, hints, trees });
   });
 
-  it('keeps pinging, and repeats a delivery after a second until the hint expires', () => {
+  it('keeps pinging, and repeats a delivery after a second and a later ping, until the hint expires', () => {
     const { host, handoff } = node(0, { tombstoneGrace: 2 * SECOND });
     handoff.keepFor(1, KEY);
     for (const [now, deliveries] of [
@@ -168,8 +168,19 @@ describe('hinted handoff', () => {
       host.timers.clear();
       handoff.tick();
       handoff.heard(1);
+      handoff.ponged(1, { token: 99, sentAt: now });
       expect([host.receivers('quorum/ping'), host.take().length, host.timers.size]).toEqual([[1], deliveries, 1]);
     }
+  });
+
+  it.each([
+    [5, 1],
+    [8, 0],
+  ])('after a late acknowledgement of version %i keeps %i hints for version 8', (time, hints) => {
+    const { hear, copies } = node(0);
+    hear(2, 'quorum/write', { home: 1, entries: [[KEY, written(8)]] });
+    hear(1, 'quorum/written', { token: 99, stored: [KEY, written(time)] });
+    expect(copies.state.hints.size).toBe(hints);
   });
 
   it('keeps a hint that was renewed during its delivery', () => {
@@ -254,23 +265,15 @@ it('anti-entropy exchanges only what differs, in both directions, with each peer
     [],
   );
   a.fire(3, 0);
-  const messages = [
-    [a, b],
-    [b, a],
-    [a, b],
-    [b, a],
-  ].map(([from, to]) => {
-    const [message] = from.host.take();
-    to.replica.receive(from.self, message);
-    return message;
-  });
-  expect(messages.slice(2).map(({ entries }) => entries)).toEqual([
-    [
-      [KEY, written(8)],
-      [OTHER, []],
-    ],
-    [[OTHER, written(3)]],
-  ]);
+  const exchanged: unknown[] = [];
+  for (let hop = 0; hop < 5; hop++) {
+    const [from, to] = hop % 2 === 0 ? [a, b] : [b, a];
+    for (const message of from.host.take()) {
+      to.replica.receive(from.self, message);
+      if (message.entries) exchanged.push(message.entries);
+    }
+  }
+  expect(exchanged).toEqual([[[OTHER, written(3)]], [[KEY, written(8)]]]);
   for (let i = 0; i < 4; i++) a.fire(3, 0);
   const comparisons = a.host.take();
   expect(comparisons.map(({ to }) => to)).toEqual([2, 3, 4, 1]);

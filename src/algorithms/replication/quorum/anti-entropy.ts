@@ -1,14 +1,14 @@
 /**
- * Anti-entropy: two replicas compare what both should have, and exchange what differs. Dynamo §4.7.
+ * Anti-entropy: two replicas compare what both should have, and each pulls what differs (`pulls.ts`). Dynamo §4.7.
  *
  * Each part of the ring has a tree of digests. It is a Merkle tree of one level: with `LEAVES` leaves a part, a comparison of
  * all is a kilobyte or two, which deeper trees would save now and then.
  */
 import type { ProcessId } from '../../environment.ts';
 import { type Copies, digestOf } from './copies.ts';
-import { entryBytes, type KeyEntry, type QuorumMessage, type Tree } from './messages.ts';
+import type { KeyEntry, QuorumMessage, Tree } from './messages.ts';
+import type { Pulls } from './pulls.ts';
 import type { Ring } from './ring.ts';
-import type { Versions } from './versions.ts';
 
 export interface AntiEntropy {
   /** Begins to compare with the next of the other replicas. */
@@ -16,15 +16,12 @@ export interface AntiEntropy {
   receive(from: ProcessId, message: QuorumMessage): void;
 }
 
-/** The size limit of the keys in one message. */
-const BATCH_BYTES = 512 * 1024;
-const NOTHING: Versions = [];
-
 export function createAntiEntropy(
   self: ProcessId,
   replicas: readonly ProcessId[],
   ring: Ring,
   copies: Copies,
+  pulls: Pulls,
   send: (to: ProcessId, message: QuorumMessage) => void,
 ): AntiEntropy {
   const others = replicas.filter((peer) => peer !== self && ring.shared(self, peer).length > 0);
@@ -52,22 +49,10 @@ export function createAntiEntropy(
   }
 
   function offer(to: ProcessId, theirs: ReadonlyMap<string, number>, leaves: readonly Tree[]): void {
-    const mine = new Map(within(leaves));
-    let entries: KeyEntry[] = [];
-    let bytes = 0;
-    const flush = (): void => {
-      if (entries.length > 0) send(to, { kind: 'quorum/exchange', entries });
-      entries = [];
-      bytes = 0;
-    };
-    for (const key of new Set([...theirs.keys(), ...mine.keys()])) {
-      const versions = mine.get(key) ?? NOTHING;
-      if (digestOf(versions) === (theirs.get(key) ?? 0)) continue;
-      entries.push([key, versions]);
-      bytes += entryBytes(key, versions);
-      if (bytes >= BATCH_BYTES) flush();
-    }
-    flush();
+    const keys = within(leaves).flatMap(([key, versions]) => (digestOf(versions) === theirs.get(key) ? [] : [key]));
+    if (keys.length > 0) send(to, { kind: 'quorum/offer', keys });
+    const wanted = [...theirs.keys()].filter((key) => digestOf(copies.get(key)) !== theirs.get(key));
+    pulls.want(to, wanted);
   }
 
   return {
@@ -79,13 +64,9 @@ export function createAntiEntropy(
     receive(from, message) {
       if (message.kind === 'quorum/compare') compare(from, message.trees);
       else if (message.kind === 'quorum/differ') offer(from, message.keys, message.leaves);
-      else if (message.kind === 'quorum/exchange') {
-        const news = message.entries.flatMap(([key, versions]): KeyEntry[] => {
-          const held = copies.take(key, versions);
-          return digestOf(held) === digestOf(versions) ? [] : [[key, held]];
-        });
-        if (news.length > 0) send(from, { kind: 'quorum/write', entries: news });
-      }
+      else if (message.kind === 'quorum/offer') pulls.want(from, message.keys);
+      else if (message.kind === 'quorum/pull') pulls.answer(from, message);
+      else if (message.kind === 'quorum/exchange') pulls.receive(from, message);
     },
   };
 }

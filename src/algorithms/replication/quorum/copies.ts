@@ -32,6 +32,7 @@ type CopyRecord =
 export interface Confirmation {
   readonly to: ProcessId;
   readonly token: number;
+  readonly stored?: KeyEntry;
 }
 
 export interface CopiesState {
@@ -135,7 +136,7 @@ export function createCopies(
       { kind: 'held', entries },
       { kind: 'hints', hints: kept },
     ];
-    storage.rewrite(records, records.length * RECORD_BYTES + entriesBytes(entries) + hintBytes(kept));
+    storage.rewrite(records, records.length * RECORD_BYTES + entriesBytes(entries) + hintBytes(kept), 'background');
     state.records = 0;
   };
 

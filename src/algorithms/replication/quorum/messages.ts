@@ -1,6 +1,7 @@
 /** The messages between the replicas of a quorum store, and their sizes on the wire. */
 import type { ProcessId } from '../../environment.ts';
 import type { ClientRequest } from '../client-request.ts';
+import type { Attempt } from './batches.ts';
 import { bytesOf, type Versions } from './versions.ts';
 
 /** A key and what is held of it. */
@@ -16,20 +17,37 @@ export type QuorumMessage =
       readonly entries: readonly KeyEntry[];
       readonly token?: number;
       readonly home?: ProcessId;
+      /** Only in a delivery of hints: whether another batch follows. */
+      readonly hasMore?: boolean;
     }
-  | { readonly kind: 'quorum/written'; readonly token: number }
+  /** `stored` identifies the version of a coordinator's write. Its value is not sent. */
+  | { readonly kind: 'quorum/written'; readonly token: number; readonly stored?: KeyEntry }
   | { readonly kind: 'quorum/read'; readonly token: number; readonly key: string }
   | { readonly kind: 'quorum/found'; readonly token: number; readonly versions: Versions }
   /** A client's request that another replica must coordinate. */
   | { readonly kind: 'quorum/request'; readonly request: ClientRequest }
-  | { readonly kind: 'quorum/ping' }
-  | { readonly kind: 'quorum/pong' }
+  | { readonly kind: 'quorum/ping'; readonly ping: Attempt }
+  | { readonly kind: 'quorum/pong'; readonly ping: Attempt }
   /** What the sender has, summed up by leaves of the shared parts of the ring. */
   | { readonly kind: 'quorum/compare'; readonly trees: readonly Tree[] }
   /** All keys of the leaves that differ, with what the sender has of each. */
   | { readonly kind: 'quorum/differ'; readonly keys: ReadonlyMap<string, number>; readonly leaves: readonly Tree[] }
-  /** What the sender has of keys that differ; it wants what is newer of them, and what it lacks. */
-  | { readonly kind: 'quorum/exchange'; readonly entries: readonly KeyEntry[] };
+  /** The keys that the sender holds and that differ. */
+  | { readonly kind: 'quorum/offer'; readonly keys: readonly string[] }
+  /** Asks for what is newer than these versions. Their values are not sent. */
+  | {
+      readonly kind: 'quorum/pull';
+      readonly token: number;
+      readonly bytesMax: number;
+      readonly known: readonly KeyEntry[];
+    }
+  /** What is newer of the first `count` keys of a pull. */
+  | {
+      readonly kind: 'quorum/exchange';
+      readonly token: number;
+      readonly count: number;
+      readonly entries: readonly KeyEntry[];
+    };
 
 /** Digests by leaf of one part of the ring, or the numbers of its leaves. */
 export interface Tree {
@@ -61,6 +79,13 @@ export function messageBytes(message: QuorumMessage): number {
     case 'quorum/write':
     case 'quorum/exchange':
       return HEADER_BYTES + entriesBytes(message.entries);
+    case 'quorum/offer':
+      return message.keys.reduce((sum, key) => sum + key.length, HEADER_BYTES);
+    case 'quorum/pull':
+      return message.known.reduce(
+        (sum, [key, versions]) => sum + entryBytes(key, versions) - bytesOf(versions),
+        HEADER_BYTES,
+      );
     case 'quorum/found':
       return HEADER_BYTES + entryBytes('', message.versions);
     case 'quorum/read':

@@ -24,15 +24,17 @@ import type {
 } from '../replication.ts';
 import { storageFailure } from '../update-log.ts';
 import { createAntiEntropy } from './anti-entropy.ts';
+import { PING_INTERVAL } from './batches.ts';
 import { Coordinator } from './coordinator.ts';
 import { type CopiesState, createCopies } from './copies.ts';
-import { createHintedHandoff, PING_INTERVAL } from './hinted-handoff.ts';
+import { createHintedHandoff } from './hinted-handoff.ts';
 import { keyGuarantees } from './key-guarantees.ts';
 import { messageBytes, type QuorumMessage } from './messages.ts';
 import { missedWrites } from './missed-writes.ts';
 import { checkOptions, quorumOptions, readOptions } from './options.ts';
 import { placeCopies } from './placement.ts';
 import { promiseOf } from './promises.ts';
+import { Pulls } from './pulls.ts';
 import { createRing } from './ring.ts';
 import { type QuorumReplica, steadyCopies, writeKeys } from './skipped-time.ts';
 import { contentOf, reconcile, standTheSame } from './versions.ts';
@@ -41,7 +43,7 @@ import { contentOf, reconcile, standTheSame } from './versions.ts';
 const HANDED_ON = 3 * SECOND;
 /** A very short grace period must not keep a replica busy with sweeps. */
 const SWEEP_INTERVAL_MIN = 10 * MILLISECOND;
-const TIMER = { requests: 1, handoff: 2, antiEntropy: 3, tombstones: 4 } as const;
+const TIMER = { requests: 1, handoff: 2, antiEntropy: 3, tombstones: 4, pulls: 5 } as const;
 
 export const quorum: BuiltIn<ReplicationScheme> = {
   name: 'quorum',
@@ -157,7 +159,8 @@ function createQuorumReplica(
   const handoff = createHintedHandoff(environment, copies, options, TIMER.handoff, newToken, send);
   const parts = { ring, copies, handoff, newToken, send };
   const coordinator = new Coordinator(environment, clients, parts, options, TIMER.requests);
-  const antiEntropy = createAntiEntropy(self, replicas, ring, copies, send);
+  const pulls = new Pulls(environment, parts, options, TIMER.pulls);
+  const antiEntropy = createAntiEntropy(self, replicas, ring, copies, pulls, send);
   /** Tombstones are swept ten times per grace period. */
   const sweepInterval: Micros = Math.max(SWEEP_INTERVAL_MIN, Math.ceil(tombstoneGrace / 10));
 
@@ -170,7 +173,9 @@ function createQuorumReplica(
   };
 
   const written = (from: ProcessId, token: number): void => {
-    if (!coordinator.receive(from, token)) handoff.written(from, token);
+    if (coordinator.receive(from, token)) return;
+    if (from === self) pulls.synced(token);
+    else handoff.written(from, token);
   };
 
   const repaired = (): void => environment.observe({ type: 'catch-up', peer: self, phase: 'repaired' });
@@ -178,17 +183,20 @@ function createQuorumReplica(
   function receive(from: ProcessId, message: QuorumMessage): void {
     switch (message.kind) {
       case 'quorum/write': {
-        const { entries, token, home } = message;
+        const { entries, token, home, hasMore } = message;
+        const stored = hasMore === undefined ? entries[0] : undefined;
+        if (hasMore !== undefined) pulls.noteHandoff(from, hasMore);
         for (const [key, versions] of entries) {
           copies.take(key, versions);
           if (home !== undefined) handoff.keepFor(home, key);
         }
         if (token === undefined) repaired();
-        else if (copies.confirm({ to: from, token })) send(from, { kind: 'quorum/written', token });
+        else if (copies.confirm({ to: from, token, stored })) send(from, { kind: 'quorum/written', token, stored });
         break;
       }
       case 'quorum/written':
         written(from, message.token);
+        if (message.stored && copies.state.hints.size > 0) handoff.stored(from, message.stored);
         break;
       case 'quorum/read':
         send(from, { kind: 'quorum/found', token: message.token, versions: copies.get(message.key) });
@@ -200,7 +208,11 @@ function createQuorumReplica(
         coordinator.request(message.request);
         break;
       case 'quorum/ping':
-        send(from, { kind: 'quorum/pong' });
+        send(from, { kind: 'quorum/pong', ping: message.ping });
+        break;
+      case 'quorum/pong':
+        handoff.ponged(from, message.ping);
+        pulls.ponged(from, message.ping);
         break;
       default:
         antiEntropy.receive(from, message);
@@ -229,6 +241,7 @@ function createQuorumReplica(
     timeout(timer) {
       if (timer === TIMER.requests) coordinator.timeout();
       else if (timer === TIMER.handoff) handoff.tick();
+      else if (timer === TIMER.pulls) pulls.timeout();
       else if (timer === TIMER.antiEntropy) {
         antiEntropy.begin();
         environment.setTimer(TIMER.antiEntropy, antiEntropyInterval);
@@ -238,16 +251,16 @@ function createQuorumReplica(
       }
     },
     synced(token) {
-      for (const { to, token: confirmed } of copies.synced(token)) {
+      for (const { to, token: confirmed, stored } of copies.synced(token)) {
         if (to === self) written(self, confirmed);
-        else send(to, { kind: 'quorum/written', token: confirmed });
+        else send(to, { kind: 'quorum/written', token: confirmed, stored });
       }
     },
     storageFailed(_, error) {
       state.failed = true;
       environment.halt(storageFailure(error));
     },
-    disconnected: handoff.missed,
+    disconnected: handoff.disconnected,
     pending: () => coordinator.pending(),
     awaiting: (name) => coordinator.awaiting(name),
     status: (): ConsensusStatus => ({
@@ -261,11 +274,19 @@ function createQuorumReplica(
     }),
     quiescence(alive) {
       const isWritten = !copies.state.dirty && copies.state.syncing === undefined;
-      return isWritten && coordinator.state.operations.size === 0 && handoff.isIdle(alive) ? idle : undefined;
+      return isWritten && coordinator.state.operations.size === 0 && handoff.isIdle(alive) && pulls.isIdle(alive)
+        ? idle
+        : undefined;
     },
     skipped: handoff.skipped,
     parts: { self, options, ring, copies, handoff },
-    state: { copies: copies.state, coordinator: coordinator.state, handoff: handoff.state, own: state },
+    state: {
+      copies: copies.state,
+      coordinator: coordinator.state,
+      handoff: handoff.state,
+      pulls: pulls.state,
+      own: state,
+    },
   };
 
   /** All boot at once, and need not compare at once. */
