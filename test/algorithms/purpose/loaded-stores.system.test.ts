@@ -8,6 +8,8 @@ import { registryOf } from './registries.ts';
 
 interface Setting {
   readonly set: Values;
+  /** By store: further values. */
+  readonly setFor?: Record<string, Values>;
   readonly expect: readonly string[];
   /** By store: the expectations, where its design gives other arithmetic. */
   readonly instead?: Record<string, readonly string[]>;
@@ -30,7 +32,7 @@ describe.each(Object.entries(table.settings))('%s', (title, setting) => {
   const failures = (store: string, seed: number, removed: Values = {}): string[] => {
     const experiment = { title, expect: setting.instead?.[store] ?? setting.expect };
     const scenario = { ...table.scenario, services: { store: table.stores[store] } };
-    const outcomes = runExperiment(experiment, scenario, [setting.set, removed], seed);
+    const outcomes = runExperiment(experiment, scenario, [setting.set, setting.setFor?.[store] ?? {}, removed], seed);
     return outcomes.filter(({ pass }) => !pass).map(({ text }) => text);
   };
 

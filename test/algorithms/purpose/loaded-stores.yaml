@@ -48,6 +48,8 @@ settings:
       clients.users.arrivals: { poisson: 30/s }
       clients.users.valueSize: 100kB
     expect: [availability.requests > 99.5%]
+    # EPaxos sends a value with its proposal and again with its commit, so it needs twice the bandwidth, here and below.
+    setFor: { epaxos: { topology.node.bandwidth: 20MB/s } }
 
   # The values take 75 % of a link. Heartbeats wait behind them, which is no sign of a loss.
   datagrams on a busy link:
@@ -58,6 +60,7 @@ settings:
       clients.users.arrivals: { poisson: 30/s }
       clients.users.valueSize: 100kB
     expect: [availability.requests > 99.5%]
+    setFor: { epaxos: { topology.links.cross-zone.bandwidth: 8MB/s } }
 
   # The ports carry at least 25 writes a second. The burst leaves 350 behind, which drain at 20 a second: by 28 s.
   a burst:
@@ -74,6 +77,7 @@ settings:
         keys: { uniform: 1000000 }
         timeout: 1s
     expect: &recovered [latency.later.write.p50 < 20ms, latency.later.write.p99 < 200ms]
+    setFor: { epaxos: { topology.node.bandwidth: 10MB/s } }
 
   # n3 has missed 200 MB, which take 50 s at its port, while the others compact every 20 s. It has caught up by 85 s. A scheme then
   # needs up to 10 s to drop n2.
@@ -153,3 +157,6 @@ settings:
         - { link-loss: [n1, n2], share: 20%, at: 0s }
         - { link-loss: [n1 and n2, n3], share: 20%, at: 0s }
     expect: [availability.requests > 99.5%]
+    instead:
+      # A coordinator repeats nothing, and needs one of two peers: 1 - 0.36^2 = 87 %, within three standard errors.
+      quorum: [availability.requests > 84%, availability.requests < 90%]

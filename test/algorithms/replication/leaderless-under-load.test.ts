@@ -51,7 +51,7 @@ describe('EPaxos after a burst', () => {
     expect(sent).toEqual({ 'pre-accept': expect.closeTo(sent.commit), commit: sent.commit });
   });
 
-  it('has recovered nothing although reports overtook its datagrams', () => {
+  it('has recovered nothing while its datagrams were queued', () => {
     const sent = valuesSent('epaxos', {
       'services.store.transport': 'datagram',
       faults: [

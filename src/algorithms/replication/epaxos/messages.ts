@@ -75,13 +75,7 @@ export interface Chunk {
 
 export type InstanceRequest = PreAccept | AcceptValue | Commit | Recover | Validate | Waiting;
 export type InstanceReply = PreAcceptOk | AcceptOk | RecoverOk | ValidateOk;
-export type EpaxosMessage = (InstanceRequest | InstanceReply | ProgressReport | Fetch | Chunk) & {
-  /** The sender's last tick, in a *large* message: one of more than `PACKET_BYTES`. */
-  readonly sentAfter?: number;
-};
-
-/** The MTU of Ethernet. */
-export const PACKET_BYTES = 1500;
+export type EpaxosMessage = InstanceRequest | InstanceReply | ProgressReport | Fetch | Chunk;
 
 /** The size of a message or record without its command: ids, ballots and dependencies. */
 export const PLAIN_BYTES = 48;

@@ -8,16 +8,8 @@ import type { CatchUp } from './catch-up.ts';
 import { createInstances, type Instance, type Instances, zeros } from './instances.ts';
 import { type InstanceRecord, VoteJournal } from './journal.ts';
 import { createKeyStates, type KeyStates } from './key-states.ts';
-import {
-  commandBytes,
-  type EpaxosMessage,
-  messageBytes,
-  PACKET_BYTES,
-  PLAIN_BYTES,
-  type ProgressReport,
-} from './messages.ts';
+import { commandBytes, type EpaxosMessage, messageBytes, PLAIN_BYTES } from './messages.ts';
 import { type EpaxosOptions, type Quorums, quorumsOf, readOptions } from './options.ts';
-import type { Overtaken } from './progress.ts';
 import type { Requests } from './requests.ts';
 
 export interface EpaxosPeer {
@@ -26,14 +18,10 @@ export interface EpaxosPeer {
   committed: Vector | undefined;
   notInFlight: Vector;
   isDeaf: boolean;
-  /** Its tick in the last report that has arrived, and in the last one that has taken effect. */
-  tick: number;
+  /** Its tick in its last report. */
   echo: number;
   /** The last tick of this replica that it has echoed. */
   confirmed: number;
-  /** While this is defined, its reports are `held` back. */
-  overtaken: Overtaken | undefined;
-  readonly held: { readonly report: ProgressReport; readonly arrivedAt: Micros }[];
   /** Since when this replica has asked it for its progress and heard nothing. */
   unansweredSince: Micros | undefined;
 }
@@ -99,11 +87,8 @@ export function createReplica(
       committed: undefined,
       notInFlight: zeros(size),
       isDeaf: false,
-      tick: 0,
       echo: 0,
       confirmed: 0,
-      overtaken: undefined,
-      held: [],
       unansweredSince: undefined,
     })),
     requests: { count: 0, unproposed: [], blocked: new Map() },
@@ -140,22 +125,18 @@ export function save({ journal }: EpaxosReplica, instance: Instance): void {
 }
 
 /** Sends without waiting for the disk. */
-function transmit({ environment, config }: EpaxosReplica, row: number, message: EpaxosMessage, tick: number): void {
-  const bytes = messageBytes(message);
-  const sent: EpaxosMessage = bytes > PACKET_BYTES ? { sentAfter: tick, ...message } : message;
-  environment.send(config.replicas[row], sent, bytes);
+function transmit({ environment, config }: EpaxosReplica, row: number, message: EpaxosMessage): void {
+  environment.send(config.replicas[row], message, messageBytes(message));
 }
 
 export function send(replica: EpaxosReplica, row: number, message: EpaxosMessage): void {
-  const { journal, tick } = replica;
-  journal.afterSync(() => transmit(replica, row, message, tick));
+  replica.journal.afterSync(() => transmit(replica, row, message));
 }
 
 /** Skips silent peers. Their links would fill with messages that delay their catch-up, which brings the same commands. */
 export function broadcast(replica: EpaxosReplica, message: EpaxosMessage): void {
-  const { journal, tick } = replica;
-  journal.afterSync(() => {
-    for (const peer of replica.peers) if (!isSilent(replica, peer)) transmit(replica, peer.row, message, tick);
+  replica.journal.afterSync(() => {
+    for (const peer of replica.peers) if (!isSilent(replica, peer)) transmit(replica, peer.row, message);
   });
 }
 
