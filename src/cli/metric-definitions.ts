@@ -34,7 +34,12 @@ const lostRequests = (which: string): Definitions => ({
   share: `the share of all lost requests that is attributed to ${which}`,
 });
 
-const LOST_WRITES = 'acknowledged writes that a failover dropped, or that no disk holds any more';
+const OF_EVERY_STORE = {
+  lostWrites: 'acknowledged writes that a failover dropped, or that no disk holds any more',
+  staleReads: 'the share of the reads that missed a write which was acknowledged before they began',
+  versionsBehind: 'the largest number of writes that one stale read missed',
+  secondsBehind: 'for how long the value of a stale read had been outdated, at most',
+};
 const FAILOVER =
   'the time from the loss of a leader, or from its last answered write if that is later, until a newly elected one works, except in a planned transfer';
 
@@ -199,12 +204,9 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     busiestNodeBytes:
       'the most bytes that one node sent and received, divided by the successful operations of the whole service',
   },
-  'stores.<sharded>': { lostWrites: LOST_WRITES },
+  'stores.<sharded>': OF_EVERY_STORE,
   'stores.<store>': {
-    lostWrites: LOST_WRITES,
-    staleReads: 'the share of the reads that missed a write which was acknowledged before they began',
-    versionsBehind: 'the largest number of writes that one stale read missed',
-    secondsBehind: 'for how long the value of a stale read had been outdated, at most',
+    ...OF_EVERY_STORE,
     singleCopySeconds: 'the time in which at most one up-to-date replica of some key was running',
     snapshotLag:
       'the log entries that a replica lacked at the end, if it had installed three or more snapshots in a row without following the log',

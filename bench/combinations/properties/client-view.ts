@@ -64,9 +64,9 @@ function lostWrites(view: ServiceView): Finding[] {
   return unless(lost <= most, AGREES, () => `${name} lost ${lost} writes, and could lose ${most}`);
 }
 
-/** A read that finds nothing after an acknowledged write of its key is stale. */
+/** A read that finds nothing after an acknowledged write of its key is stale, unless the key stands for a restored value. */
 function staleReads({ name, metrics, data, answered }: ServiceView): Finding[] {
-  if (metrics.get(`stores.${name}.staleReads`) !== 0) return [];
+  if (metrics.get(`stores.${name}.staleReads`) !== 0 || metrics.get(`backups.${name}.restores`)) return [];
   const deletes = data.requests.some(({ service, f }) => service === name && f === 'delete');
   const writtenAt = new Map<string, number>();
   const stale = answered.find(({ f, key, value, time, invokedAt }) => {

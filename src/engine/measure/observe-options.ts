@@ -1,7 +1,6 @@
 /** What the observers of a run are told about the system that they observe. */
 
 import type { ProcessId } from '../../algorithms/environment.ts';
-import type { MissedWrites } from '../../algorithms/replication/replication.ts';
 import type { Micros } from '../../core/time.ts';
 import type { FaultObservation, NodeId } from '../kernel/observation.ts';
 import type { CallFailure } from '../kernel/observations/call-failure.ts';
@@ -17,30 +16,8 @@ import type { ObjectiveSpec } from './objective/objective.ts';
 import type { ObservedClient } from './observed-client.ts';
 import type { OverviewOptions } from './overview/watch-overview.ts';
 import type { ObservedRepairs } from './repair/watch-repairs.ts';
-import type { ConsensusStore } from './replication/lost-by-consensus.ts';
-import type { WatchedStore } from './replication/watch-stores.ts';
+import type { ObservedStore } from './replication/watch-stores.ts';
 import type { SteadyStateLatencies } from './steady-state-latencies.ts';
-
-export interface ObservedStore {
-  readonly name: string;
-  /** The nodes of its voters at boot. */
-  readonly voters: readonly NodeId[];
-  readonly nodeOf?: (process: ProcessId) => NodeId;
-  /** See `ReplicationScheme.missedBy`. */
-  readonly missedBy?: (node: NodeId) => MissedWrites | undefined;
-  /** Replicated by a scheme, and not by consensus. */
-  readonly scheme?: true;
-  /** For a leaderless scheme: see `ReplicationScheme.writesNeed`. */
-  readonly writesNeed?: number;
-  readonly ordersByDependencies?: boolean;
-  /** For a shard: the store that its lost writes are added to. */
-  readonly store?: string;
-  readonly left?: WatchedStore['left'];
-  readonly onWipe?: WatchedStore['onWipe'];
-  readonly copies?: number;
-  readonly replicaSets?: WatchedStore['replicaSets'];
-  readonly lastIndex?: ConsensusStore['lastIndex'];
-}
 
 export interface ObserveRunOptions {
   readonly trace: Trace;

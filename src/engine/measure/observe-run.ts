@@ -19,10 +19,11 @@ import { watchLatency } from './latency.ts';
 import { type RequestsServed, watchLoad } from './load.ts';
 import { observeUntil } from './measured-requests.ts';
 import { watchObjective } from './objective/watch-objective.ts';
-import type { MeasuredRun, ObservedStore, ObserveRunOptions } from './observe-options.ts';
+import type { MeasuredRun, ObserveRunOptions } from './observe-options.ts';
 import { type NodeUses, observeServices } from './observe-services.ts';
 import { watchOverview } from './overview/watch-overview.ts';
 import { watchRepairs } from './repair/watch-repairs.ts';
+import type { ObservedStore } from './replication/watch-stores.ts';
 import type { RunRecord, RunResult, Violation } from './result.ts';
 import { watchThroughput } from './throughput.ts';
 import { watchTimeline } from './timeline.ts';
@@ -178,13 +179,13 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   };
 }
 
-/** The timeline of the first store that has a leader, with the planned changes of all services. */
+/** The timeline of the first store that has one leader, with the planned changes of all services. */
 function observeTimeline(
   { nodes: names, start, end }: ObserveRunOptions,
   stores: readonly ObservedStore[],
   trace: MeasuredRun['trace'],
 ): (places: readonly ProbePlace[], faults: FaultLog['faults']) => Timeline {
-  const store = stores.find(({ writesNeed }) => writesNeed === undefined);
+  const store = stores.find(({ writesNeed, rangeLogEnds }) => writesNeed === undefined && rangeLogEnds === undefined);
   const timeline = watchTimeline(trace, { service: store?.name ?? '', names, nodes: store?.voters ?? [], start, end });
   const watchedChanges = watchChanges(trace, names, end);
   return (places, faults) => {

@@ -3,12 +3,9 @@
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { RequestsServed } from './load.ts';
-import type { MeasuredRun, ObservedStore, ObserveRunOptions } from './observe-options.ts';
-import { watchConsensusLosses } from './replication/lost-by-consensus.ts';
+import type { MeasuredRun, ObserveRunOptions } from './observe-options.ts';
 import { noteLostWrites } from './replication/note-lost-writes.ts';
-import { watchSnapshotLoops } from './replication/snapshot-loops.ts';
-import type { StoreFigures } from './replication/store-metrics.ts';
-import { watchStores } from './replication/watch-stores.ts';
+import { type ObservedStore, watchStores } from './replication/watch-stores.ts';
 import type { NodeLoad, RunResult } from './result.ts';
 
 export interface NodeUse {
@@ -58,15 +55,7 @@ export function observeServices(
     }) ?? [];
   const stores = observers.flatMap((observer) => observer.stores ?? []);
   const onLoss = harms && noteLostWrites(trace, harms);
-  const byScheme = stores.flatMap((store) => (store.scheme ? { ...store, steady, onLoss } : []));
-  const copies = watchStores(trace, byScheme, period);
-  const loops = stores.length === 0 ? () => [] : watchSnapshotLoops(trace, start);
-  const consensusLosses = watchConsensusLosses(
-    trace,
-    stores.filter(({ scheme }) => !scheme),
-    start,
-    onLoss,
-  );
+  const storeFigures = watchStores(trace, stores, { period, steady, onLoss, afterRestores: options.lostWrites });
   const countedOn = (service: string, node: NodeId) => {
     for (const observer of observers) {
       const counted = observer.load?.(service, node);
@@ -82,14 +71,7 @@ export function observeServices(
       for (const observer of observers) observer.look?.(now);
     },
     finish(uses, served, inServiceShare) {
-      const ofStores: Record<string, StoreFigures> = { ...consensusLosses(), ...copies() };
-      for (const [name, total] of options.lostWrites ?? [])
-        ofStores[name] = { ...ofStores[name], lostWrites: total(ofStores[name]?.lostWrites ?? 0) };
-      for (const { service, lag } of loops()) {
-        const [name] = service.split('/');
-        if (name in ofStores)
-          ofStores[name] = { ...ofStores[name], snapshotLag: Math.max(lag, ofStores[name].snapshotLag ?? 0) };
-      }
+      const ofStores = storeFigures();
       const sections: Record<string, object> = {};
       for (const measured of [...observers.map((observer) => observer.finish?.() ?? {}), { stores: ofStores }]) {
         for (const [section, byService] of Object.entries(measured as Record<string, object>)) {

@@ -179,7 +179,7 @@ export interface RunResult extends RunRecord {
   /** The same requests by service, cause and fault source. This and `system` are absent in runs of version 0.1.0. */
   readonly lostRequests?: readonly LostRequestCount[];
   readonly system?: RunSystem;
-  /** By replicated store. A store with consensus has only its lost writes here. Absent without stores. */
+  /** By store. Absent without stores. */
   readonly stores?: Readonly<Record<string, StoreFigures>>;
   readonly detection?: Readonly<Record<string, RunDetection>>;
   /** Absent unless the scenario sets `countMessages`. */

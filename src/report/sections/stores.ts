@@ -1,4 +1,4 @@
-/** The section on the copies of stores. A single store is not named, and a store with consensus has a row only if it has lost writes or lags. */
+/** The section on the copies of stores. A single store is not named, and a store with consensus has rows only if one of its metrics is above 0. */
 import { isCensored } from '../../engine/measure/censored-metrics.ts';
 import { STORE_METRICS, type StoreFigure } from '../../engine/measure/replication/store-metrics.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
@@ -15,8 +15,7 @@ export const storesSection: ServiceSection = {
     const { summary, runs } = result;
     const { scaleMean } = downtimeBasis(result);
     const stores = Object.entries(summary.stores ?? {}).filter(
-      ([, metrics]) =>
-        'singleCopySeconds' in metrics || Boolean(metrics.snapshotLag?.mean) || (metrics.lostWrites?.mean ?? 0) > 0,
+      ([, metrics]) => 'singleCopySeconds' in metrics || Object.values(metrics).some(({ mean }) => mean > 0),
     );
     const rows = stores.flatMap(([store, metrics]) =>
       Object.entries(metrics)

@@ -8,8 +8,8 @@ import { primaryBackup } from '../../algorithms/replication/primary-backup/prima
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { Cluster } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
-import type { ObservedStore } from '../../engine/measure/observe-options.ts';
 import { storeFamily } from '../../engine/measure/replication/store-metrics.ts';
+import type { ObservedStore } from '../../engine/measure/replication/watch-stores.ts';
 import { PROXY_ROLES, type ProxyRole } from '../../engine/service-runtime/calls/store-routes.ts';
 import { operationEvents } from '../../engine/service-runtime/planned-event.ts';
 import type { Services } from '../../engine/service-runtime/service.ts';

@@ -103,13 +103,18 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
     ended: routePlan && (() => routed?.end()),
   });
 
-  const publishWrite = (
+  const publish = (
     { id, f, key }: StoreOperation,
     { type, value, position }: Pick<ServerWriteObservation, 'type' | 'value' | 'position'>,
     invokedAt: Micros,
   ): void => {
-    if (f === 'read' || !trace.wants('server-write')) return;
     const time = kernel.now;
+    if (f === 'read') {
+      if (type === 'ok')
+        trace.publishUnordered({ kind: 'server-read', time, service: store().name, key, value, invokedAt });
+      return;
+    }
+    if (!trace.wants('server-write')) return;
     trace.publish({ kind: 'server-write', time, id, type, service: store().name, f, key, value, invokedAt, position });
   };
 
@@ -123,12 +128,12 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
         `${service}/${key}`,
         { timeout, valueBytes },
         (outcome, ended) => {
-          publishWrite(ended, outcome, since);
+          publish(ended, outcome, since);
           if (outcome.type === 'ok') done(true);
           else done(false, explain(ended, since, outcome.reason));
         },
       );
-      if (operation !== undefined) publishWrite(operation, { type: 'invoke', value: operation.value }, since);
+      if (operation !== undefined) publish(operation, { type: 'invoke', value: operation.value }, since);
       return operation && { operation, since };
     },
     inspect(handle) {

@@ -80,7 +80,14 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   },
   observe(stores, context) {
     const results = stores.map((store) => [store.spec.name, observeRanges(store, context)] as const);
-    return () => Object.fromEntries(results.map(([name, result]) => [name, result()]));
+    return {
+      stores: stores.map(({ spec, processes }) => ({
+        name: spec.name,
+        voters: spec.nodes,
+        rangeLogEnds: () => processes.logEnds(),
+      })),
+      finish: () => ({ [rangeFamily.section]: Object.fromEntries(results.map(([name, result]) => [name, result()])) }),
+    };
   },
 };
 

@@ -34,6 +34,9 @@ export interface GroupOrigin extends KeySpan {
   readonly founders: readonly ReplicaId[];
 }
 
+/** Identifies the log of a group, since replica ids are never reused. */
+export const logOf = ({ founders }: GroupOrigin): number => founders[0];
+
 /** The voters that a group is to have. An intent replaces one with a lower id. */
 export interface MembershipIntent {
   readonly id: number;

@@ -2,7 +2,7 @@
 import type { Environment, Process, ProcessId } from '../../algorithms/environment.ts';
 import type { Cluster } from '../../engine/cluster/cluster.ts';
 import { refuseRequest, replicaCosts } from '../replicated-store/host-replica.ts';
-import { DRIVER_GROUP, type GroupOrigin, type ReplicaId, type ReplicaPlace } from './range-messages.ts';
+import { DRIVER_GROUP, type GroupOrigin, logOf, type ReplicaId, type ReplicaPlace } from './range-messages.ts';
 import type { GroupReplica } from './replica/group-replica.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 import type { AddressBook } from './store-world.ts';
@@ -16,12 +16,17 @@ interface HostedReplica {
   running: GroupReplica | undefined;
   /** The latest incarnation, running or not. */
   last?: GroupReplica;
+  /** Where the log of an earlier incarnation ended. A replica that halts at its start has not read its log. */
+  earlierIndex: number;
   /** Its data is gone. It must not run again, because it has forgotten its votes. */
   isErased: boolean;
 }
 
 /** A new object each time, because gates and access control change a process in place. */
 const inertProcess = (): Process => ({ start() {}, receive() {}, timeout() {}, synced() {}, storageFailed() {} });
+
+const lastIndexOf = ({ last, running, earlierIndex }: HostedReplica): number =>
+  last?.consensus.status().lastIndex || (running === undefined ? earlierIndex : 0);
 
 export class ReplicaProcesses implements AddressBook {
   /** By node. */
@@ -38,6 +43,8 @@ export class ReplicaProcesses implements AddressBook {
   private readonly byNode: readonly Map<ReplicaId, HostedReplica>[];
   /** The nodes that have ever lost a disk. */
   private readonly wiped = new Set<number>();
+  /** The logs that restores have replaced. */
+  private readonly replaced = new Set<number>();
   private driverProcesses: readonly ProcessId[] = [];
 
   constructor(cluster: Cluster, spec: ShardedStoreSpec, seed: number, createReplica: ReplicaFactory) {
@@ -86,6 +93,16 @@ export class ReplicaProcesses implements AddressBook {
     return this.byNode[node].get(id)?.isErased === true;
   }
 
+  /** By log: the last index on any disk. A log that a restore has replaced counts as whole, since the age of the backup decides its loss. */
+  logEnds(): Map<number, number> {
+    const ends = new Map([...this.replaced].map((log) => [log, Number.POSITIVE_INFINITY]));
+    for (const hosted of this.byNode.flatMap((replicas) => [...replicas.values()])) {
+      const log = logOf(hosted.origin);
+      if (!hosted.isErased) ends.set(log, Math.max(ends.get(log) ?? 0, lastIndexOf(hosted)));
+    }
+    return ends;
+  }
+
   runningOn(node: number): GroupReplica[] {
     const found: GroupReplica[] = [];
     for (const { running } of this.byNode[node].values()) if (running !== undefined) found.push(running);
@@ -113,7 +130,7 @@ export class ReplicaProcesses implements AddressBook {
   create(place: ReplicaPlace, origin: GroupOrigin): void {
     const { cluster, spec } = this;
     if (this.nodes.has(place.id)) return;
-    const hosted: HostedReplica = { place, origin, running: undefined, isErased: false };
+    const hosted: HostedReplica = { place, origin, running: undefined, earlierIndex: 0, isErased: false };
     this.nodes.set(place.id, place.node);
     this.byNode[place.node].set(place.id, hosted);
     const process = cluster.addProcess({
@@ -140,6 +157,7 @@ export class ReplicaProcesses implements AddressBook {
 
   private incarnate(hosted: HostedReplica, environment: Environment): Process {
     if (hosted.isErased) return inertProcess();
+    hosted.earlierIndex = lastIndexOf(hosted);
     hosted.running = this.createReplica(environment, hosted.place, hosted.origin);
     hosted.last = hosted.running;
     return hosted.running;
@@ -152,8 +170,10 @@ export class ReplicaProcesses implements AddressBook {
     this.cluster.removeProcess(process);
   }
 
-  /** Destroys every replica of these groups. */
-  destroyGroups(groups: ReadonlySet<number>): void {
+  /** Destroys every replica of these groups, which a restore replaces. */
+  destroyGroups(origins: readonly GroupOrigin[]): void {
+    const groups = new Set(origins.map(({ range }) => range));
+    for (const origin of origins) this.replaced.add(logOf(origin));
     for (const hosted of this.byNode)
       for (const { place, origin } of [...hosted.values()]) if (groups.has(origin.range)) this.destroy(place);
   }

@@ -140,7 +140,7 @@ export class ShardedStore {
     const replaced = [...this.catalog.ranges.values()].filter(
       ({ id, origin }) => catalog.ranges.get(id)?.origin !== origin,
     );
-    this.processes.destroyGroups(new Set(replaced.map(({ id }) => id)));
+    this.processes.destroyGroups(replaced.map(({ origin }) => origin));
     this.founding = catalog;
     this.followCatalog(catalog, []);
     for (const { replicas, origin } of replaced.flatMap(({ id }) => catalog.ranges.get(id) ?? []))
@@ -171,6 +171,21 @@ export class ShardedStore {
         this.watcher?.served(range, node);
         if (trace.wants('served'))
           trace.publish({ kind: 'served', time: kernel.now, service: spec.name, node: spec.nodes[node] });
+      },
+      applied(log, index, term, digest, keyPosition, answers, step) {
+        const service = spec.name;
+        trace.publishUnordered({
+          kind: 'range-entry',
+          time: kernel.now,
+          service,
+          log,
+          index,
+          term,
+          digest,
+          keyPosition,
+          answers,
+          step,
+        });
       },
       spanChanged(node, change) {
         if (trace.wants('range'))

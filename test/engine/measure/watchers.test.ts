@@ -117,7 +117,6 @@ describe('the ledger of writes', () => {
     const ledger = new WriteLedger(script.trace, 'store');
     request(script, { 2: 4 });
     expect(ledger.count([window(2, 5), window(1, 3)])).toBe(40 - 4);
-    expect(ledger.startOfLatest(() => true, 20)).toBe(micros(8));
   });
 
   it('spreads skipped writes evenly over their time', () => {

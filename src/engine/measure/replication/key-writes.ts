@@ -45,12 +45,20 @@ export interface WrittenKeys {
   /** The recent writes, preceded by the older ones unless a recent write has replaced them by making `left`. */
   relevantTo(key: string, left: unknown): KeyWrites;
   keys(): Iterable<string>;
+  /** Forgets the writes that had been replaced by then, and the earlier ones of unknown outcome. Not for archived writes. */
+  forgetBefore(time: Micros): void;
+  /** False if a forgotten write may have been a fresh value for this read. */
+  canJudge(key: string, found: unknown, invokedAt: Micros): boolean;
 }
 
-export function createWrittenKeys(): WrittenKeys {
+/** `isArchived`: the older writes of a busy key move to columns. */
+export function createWrittenKeys({ isArchived = true } = {}): WrittenKeys {
   const written = new Map<string, KeyWrite[]>();
   const archives = new Map<string, OlderWrites>();
   let archived = 0;
+  let forgottenBefore = Number.NEGATIVE_INFINITY;
+  /** The keys with a forgotten write that may still take effect. */
+  const uncertain = new Set<string>();
   const archive = (key: string, writes: KeyWrites): void => {
     const older = getOrCreate(archives, key, (): OlderWrites => ({ f: [], value: [], invokedAt: [], endedAt: [] }));
     for (const { f, value, invokedAt, endedAt } of writes) {
@@ -67,15 +75,16 @@ export function createWrittenKeys(): WrittenKeys {
   };
   return {
     note({ type, f, key, id, value, time, invokedAt }) {
-      const writes = written.get(key) ?? [];
+      const writes = written.get(key);
       if (type === 'invoke') {
-        if (writes.length >= 2 * RECENT) archive(key, writes.splice(0, RECENT));
-        writes.push({ id, f, value, invokedAt, endedAt: Number.POSITIVE_INFINITY });
-        written.set(key, writes);
+        const write = { id, f, value, invokedAt, endedAt: Number.POSITIVE_INFINITY };
+        if (writes === undefined) written.set(key, [write]);
+        else if (writes.push(write) > 2 * RECENT && isArchived) archive(key, writes.splice(0, RECENT));
         return;
       }
-      if (type === 'info') return;
-      const at = writes.findLastIndex((write) => write.id === id);
+      if (type === 'info' || writes === undefined) return;
+      let at = writes.length - 1;
+      while (at >= 0 && writes[at].id !== id) at--;
       if (at < 0) return;
       if (type === 'ok') writes[at].endedAt = time;
       else writes.splice(at, 1);
@@ -106,7 +115,35 @@ export function createWrittenKeys(): WrittenKeys {
       return [...restored, ...recent];
     },
     keys: () => written.keys(),
+    forgetBefore(time) {
+      forgottenBefore = time;
+      written.forEach((writes, key) => {
+        if (writes.length > 1 && dropBefore(writes, time)) uncertain.add(key);
+      });
+    },
+    canJudge: (key, found, invokedAt) =>
+      invokedAt >= forgottenBefore &&
+      (found === null || !uncertain.has(key) || written.get(key)!.some((write) => hasMade(write, found))),
   };
+}
+
+/** Returns whether it has dropped a write of unknown outcome. One such deletion stays, since it explains every empty read. */
+function dropBefore(writes: KeyWrite[], time: Micros): boolean {
+  let replacedBefore = Number.NEGATIVE_INFINITY;
+  let deletion: KeyWrite | undefined;
+  for (const write of writes) {
+    if (write.endedAt < time) replacedBefore = write.invokedAt;
+    else if (write.f === 'delete' && write.endedAt === Number.POSITIVE_INFINITY) deletion ??= write;
+  }
+  let kept = 0;
+  let hasDroppedUnknown = false;
+  for (const write of writes) {
+    if (write.endedAt === Number.POSITIVE_INFINITY && write.invokedAt < time && write !== deletion)
+      hasDroppedUnknown = true;
+    else if (write.endedAt >= replacedBefore) writes[kept++] = write;
+  }
+  writes.length = kept;
+  return hasDroppedUnknown;
 }
 
 /** Whether it may have made `found`, which may be a list of what several have written; null is what deletions leave. */

@@ -24,6 +24,11 @@ export interface ConsensusStore {
 const ACKNOWLEDGED = 0x8000;
 const HASH = 0x7fff;
 
+export const entryHash = (digest: number, term: number): number => 1 + ((mixIn(digest, term) >>> 0) % HASH);
+
+/** How a fork loses writes. */
+export const OVERWRITTEN = 'committed entries overwritten';
+
 interface History {
   entries: Uint16Array;
   last: number;
@@ -49,14 +54,14 @@ export function watchConsensusLosses(
   trace.subscribe('apply', ({ time, service, index, term, digest }) => {
     const history = histories.get(service);
     if (history === undefined) return;
-    const hash = 1 + ((mixIn(digest, term) >>> 0) % HASH);
+    const hash = entryHash(digest, term);
     const known = index <= history.last ? history.entries[index] & HASH : 0;
     if (known === hash) return;
     if (known !== 0) {
       const gone = cutFrom(history, index);
       if (time >= start) {
         history.lost += gone;
-        onLoss?.(service, gone, { time, cause: 'committed entries overwritten' });
+        onLoss?.(service, gone, { time, cause: OVERWRITTEN });
       }
     }
     record(history, index, hash);

@@ -1,7 +1,4 @@
-/**
- * The metrics of stores that use a replication scheme instead of consensus, named `stores.<service>.<name>`. A run has
- * those that apply to its scheme.
- */
+/** The metrics of stores, named `stores.<service>.<name>`. A run has those that apply to its protocol or scheme. */
 
 import type { HistogramData } from '../../../core/statistics/histogram.ts';
 import { aggregateMetrics } from '../combine/aggregate-metrics.ts';
@@ -70,6 +67,15 @@ export const ORDERING_METRICS = {
 export const STORE_METRICS = { ...COPY_METRICS, ...ORDERING_METRICS } as const;
 
 export type StoreFigure = keyof typeof STORE_METRICS;
+
+/** The metrics that every store has. Those of reads need at least one read. */
+export const COMMON_STORE_METRICS: readonly StoreFigure[] = [
+  'lostWrites',
+  'staleReads',
+  'versionsBehind',
+  'secondsBehind',
+];
+
 export type StoreFigures = Readonly<Partial<Record<StoreFigure, number>>> &
   StoreCases & {
     /** A replica that had returned had not caught up by the end of the run. */

@@ -1,57 +1,64 @@
 /** Follows what clients write and read, key by key: staleness, and, where there is no log, writes that are lost. */
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Micros } from '../../../core/time.ts';
-import { toSeconds } from '../../../core/time.ts';
+import type { Trace } from '../../kernel/trace.ts';
 import { isMeasured } from '../measured-requests.ts';
-import { subscribeToWrites } from './client-writes.ts';
-import { createWrittenKeys, hasMade, type KeyWrite, type KeyWrites, type OlderWrites } from './key-writes.ts';
+import { type ObservedWrite, subscribeToWrites } from './client-writes.ts';
+import { createWrittenKeys, hasMade, type KeyWrite, type WrittenKeys } from './key-writes.ts';
 import { lostFrom } from './lost-writes-by-key.ts';
 import type { WriteLossWatcher } from './note-lost-writes.ts';
 import { createSkippedAcknowledgements } from './skipped-acknowledgements.ts';
-import type { StoreFigures } from './store-metrics.ts';
-import type { StoreWatch } from './watch-stores.ts';
+import { watchStaleReads } from './stale-reads.ts';
+import type { StoreWatch, WatchedStore } from './watch-stores.ts';
 
-export interface Staleness {
-  /** How many it missed; 0 for a fresh read. */
-  readonly versions: number;
-  /** How long before the read the first of them had been acknowledged. */
-  readonly time: Micros;
-}
+/** Writes that only serve to judge reads are forgotten in batches of this many. */
+const BATCH = 20_000;
+/** Reads that are far behind keep more batches, up to about 100 MB. Beyond that, their staleness is a lower bound. */
+const BATCHES_MAX = 50;
 
-/**
- * How far a read is behind: a write that began after the one that it found had ended, and that was acknowledged before the read began, is a
- * *version* that it missed. Writes that are, or may be, concurrent with the read do not count.  Source: k-staleness and t-visibility, Bailis
- * et al., VLDB 2012.
- */
-export function stalenessOf(writes: KeyWrites, found: unknown, invokedAt: Micros, older?: OlderWrites): Staleness {
-  let versions = 0;
-  let time = 0;
-  const source = writes.findLast((write) => hasMade(write, found));
-  const archived = source === undefined ? older : undefined;
-  const endedAt = source?.endedAt ?? archived?.endedAt[lastThatMade(archived, found)] ?? Number.NEGATIVE_INFINITY;
-  const count = (acknowledgedAt: Micros, writes = 1): void => {
-    if (acknowledgedAt >= invokedAt) return;
-    versions += writes;
-    time = Math.max(time, invokedAt - acknowledgedAt);
-  };
-  for (let i = writes.length - 1; i >= 0 && writes[i].invokedAt > endedAt; i--)
-    count(writes[i].endedAt, writes[i].count);
-  if (archived !== undefined) {
-    for (let i = archived.f.length - 1; i >= 0 && archived.invokedAt[i] > endedAt; i--) count(archived.endedAt[i]);
+export const watchKeys: StoreWatch = (trace, store) => {
+  const { name, shards = [], left } = store;
+  const services = new Set([name, ...shards]);
+  const written = createWrittenKeys({ isArchived: left !== undefined });
+  const { mostBehind, figures } = watchStaleReads(trace, store, services, written);
+  trace.subscribe('skipped-writes', ({ service, keys }) => service === name && keys.forEach(written.noteSkipped));
+  if (left === undefined) {
+    keepRecentWrites(trace, services, written, mostBehind);
+    return figures;
   }
-  return { versions, time };
+  subscribeToWrites(trace, (write) => write.service === name && written.note(write));
+  const lostWrites = watchLostKeys(trace, store, left, written);
+  return () => ({ lostWrites: lostWrites(), ...figures() });
+};
+
+/** Keeps the last batch, and the writes of twice the time by which a read has been behind. */
+function keepRecentWrites(
+  trace: Pick<Trace, 'subscribe'>,
+  services: ReadonlySet<string>,
+  written: WrittenKeys,
+  mostBehind: () => Micros,
+): void {
+  const batchStarts: Micros[] = [];
+  let count = 0;
+  const note = (write: ObservedWrite): void => {
+    if (!services.has(write.service)) return;
+    written.note(write);
+    if (write.type !== 'invoke' || ++count % BATCH !== 0) return;
+    const neededFrom = write.time - 2 * mostBehind();
+    if (batchStarts.length >= BATCHES_MAX || batchStarts[0] <= neededFrom) written.forgetBefore(batchStarts.shift()!);
+    batchStarts.push(write.time);
+  };
+  // The keys of probes are never read.
+  trace.subscribe('operation', (operation) => operation.f !== 'read' && !operation.probe && note(operation));
+  trace.subscribe('server-write', note);
 }
 
-const lastThatMade = ({ value }: OlderWrites, found: unknown): number =>
-  Array.isArray(found) ? value.findLastIndex((written) => found.includes(written)) : value.lastIndexOf(found);
-
-export const watchKeys: StoreWatch = (trace, { name, period, left, lastIndex, onWipe, steady, onLoss }) => {
-  const written = createWrittenKeys();
-  const seen = { reads: 0, stale: 0, versions: 0, time: 0 };
-  /** By steady state. Skipped reads are stale as often as the simulated reads of their state. */
-  const states = new Map<string, { reads: number; stale: number; skipped: number }>();
-  const inState = (state: string) => getOrCreate(states, state, () => ({ reads: 0, stale: 0, skipped: 0 }));
-
+function watchLostKeys(
+  trace: Pick<Trace, 'subscribe'>,
+  { name, period, lastIndex, onWipe, onLoss }: WatchedStore,
+  left: (key: string) => unknown,
+  written: WrittenKeys,
+): () => number {
   /** By key and time of invocation: the writes whose last copy was wiped. A later write of the key would hide that. */
   const wiped = new Map<string, Map<number, KeyWrite>>();
   /** A store with both `left` and `lastIndex` gets skipped writes only as counts. They are lost with the last disk that has their index. */
@@ -61,7 +68,7 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, lastIndex, on
     if (lastIndex !== undefined) lostInBulk += counted.cutAfter(lastIndex());
     for (const key of written.keys()) {
       const had = before(key);
-      const has = left?.(key);
+      const has = left(key);
       if (had === has) continue;
       const writes = written.relevantTo(key, has);
       const earlier = new Set(lostFrom(writes, had));
@@ -70,58 +77,11 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, lastIndex, on
     }
   });
 
-  // Without `left` the writes only serve to judge the reads of clients, which share no key with servers.
-  if (left !== undefined) subscribeToWrites(trace, (write) => write.service === name && written.note(write));
-  trace.subscribe('operation', (operation) => {
-    const { service, type, f, key, value, invokedAt } = operation;
-    if (service !== name) return;
-    if (f !== 'read') {
-      if (left === undefined) written.note(operation);
-      return;
-    }
-    if (type !== 'ok' || !isMeasured(period, invokedAt)) return;
-    const { versions, time } = stalenessOf(written.of(key), value, invokedAt, written.older(key));
-    for (const counts of steady?.present === undefined ? [seen] : [seen, inState(steady.present)]) {
-      counts.reads++;
-      if (versions > 0) counts.stale++;
-    }
-    seen.versions = Math.max(seen.versions, versions);
-    seen.time = Math.max(seen.time, time);
-  });
-  trace.subscribe('skip', ({ state, credits }) => {
-    if (state === '') return;
-    for (const { service, f, count } of credits) if (service === name && f === 'read') inState(state).skipped += count;
-  });
-  trace.subscribe('skipped-writes', ({ service, index, count, keys }) => {
-    if (service !== name) return;
-    keys.forEach(written.noteSkipped);
-    if (left !== undefined && lastIndex !== undefined) counted.add(index, count);
+  trace.subscribe('skipped-writes', ({ service, index, count }) => {
+    if (service === name && lastIndex !== undefined) counted.add(index, count);
   });
 
-  let isExtrapolated = false;
-  trace.subscribe('extrapolation', () => {
-    isExtrapolated = true;
-  });
-
-  const staleShare = (): StoreFigures => {
-    let { reads, stale } = seen;
-    for (const state of states.values()) {
-      reads += state.skipped;
-      if (state.reads > 0) stale += (state.skipped * state.stale) / state.reads;
-    }
-    return { reads, staleReads: stale / reads };
-  };
-  const staleness = (): StoreFigures =>
-    seen.reads === 0
-      ? {}
-      : {
-          // The simulated reads of a fast-forward lie around disturbances, so their share would be too high.
-          ...(isExtrapolated ? {} : staleShare()),
-          versionsBehind: Math.round(seen.versions),
-          secondsBehind: toSeconds(seen.time),
-        };
   return () => {
-    if (left === undefined) return staleness();
     let lostWrites = 0;
     const lose: WriteLossWatcher = (store, count, found) => {
       lostWrites += count;
@@ -137,6 +97,6 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, lastIndex, on
       // A hint may have brought a write back.
       for (const write of wiped.get(key)?.values() ?? []) if (!hasMade(write, value)) lose(name, write.count ?? 1);
     }
-    return { lostWrites: Math.round(lostWrites), ...staleness() };
+    return Math.round(lostWrites);
   };
-};
+}

@@ -1,4 +1,4 @@
-/** When the acknowledged writes of a store were made, by key. It counts those that a lost disk took, or that a backup holds. */
+/** When the acknowledged writes of a store were made, by key. It counts those that a restored backup holds or lacks. */
 
 import { firstIndex } from '../../../core/first-index.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
@@ -59,12 +59,6 @@ export class WriteLedger {
       }
     }
     return Math.round(count);
-  }
-
-  /** When the latest `count` simulated writes of these keys began to be acknowledged. */
-  startOfLatest(has: WriteWindow['has'], count: number): Micros {
-    const latest = [...this.times].flatMap(([key, times]) => (has(key) ? times.slice(-count) : []));
-    return latest.sort((a, b) => b - a)[count - 1] ?? Number.NEGATIVE_INFINITY;
   }
 
   private skippedBefore(time: Micros): number {

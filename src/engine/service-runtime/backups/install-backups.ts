@@ -47,7 +47,12 @@ export function installBackups(world: BackupWorld, stores: readonly RecoverableS
   for (const { spec, disks, isBackedUp, recovery } of recoveries) {
     disks?.onLoss((lost) => {
       if (isBackedUp) begunAgain.add(spec.name);
-      recovery.lose(lost, source);
+      const restore: typeof lost.restore = (point) => {
+        lost.restore(point);
+        if (point !== undefined)
+          world.trace.publish({ kind: 'data-restored', time: world.kernel.now, service: spec.name, point });
+      };
+      recovery.lose({ ...lost, restore }, source);
     }, isBackedUp);
   }
   if (stores.some(({ spec }) => spec !== undefined)) {

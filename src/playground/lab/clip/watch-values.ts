@@ -2,7 +2,7 @@
 import { quorum } from '../../../algorithms/replication/quorum/quorum.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
 import { createWrittenKeys, hasMade, type KeyWrite } from '../../../engine/measure/replication/key-writes.ts';
-import { stalenessOf } from '../../../engine/measure/replication/watch-keys.ts';
+import { stalenessOf } from '../../../engine/measure/replication/stale-reads.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { ReplicatedStore } from '../../../service-kinds/replicated-store/replicated-store.ts';
 import { isStore } from '../../../service-kinds/replicated-store/store-spec.ts';

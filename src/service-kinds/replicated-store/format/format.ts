@@ -4,7 +4,11 @@ import { replicationSchemes } from '../../../algorithms/replication/registry.ts'
 import { SECOND } from '../../../core/time.ts';
 import { QUANTILE_NAMES } from '../../../engine/measure/metric-meaning.ts';
 import type { StoreFigure } from '../../../engine/measure/replication/store-metrics.ts';
-import { ORDERING_METRICS, STORE_METRICS } from '../../../engine/measure/replication/store-metrics.ts';
+import {
+  COMMON_STORE_METRICS,
+  ORDERING_METRICS,
+  STORE_METRICS,
+} from '../../../engine/measure/replication/store-metrics.ts';
 import type { ServiceFormat } from '../../../scenario/service-format.ts';
 import { EVENTS_PER_MESSAGE, prefixed } from '../../../scenario/service-format.ts';
 import { storeKind } from '../kind.ts';
@@ -69,7 +73,7 @@ export const storeFormat: ServiceFormat<ReplicatedStoreSpec, StoreDraft> = {
     const hasConsensus = spec !== undefined && isStore(spec) && !replication.has(spec.consensus);
     const mayOrder = spec === undefined || !isStore(spec) || replication.get(spec.consensus)?.ordersByDependencies;
     const ofScheme = Object.keys(STORE_METRICS).filter((metric) => mayOrder || !(metric in ORDERING_METRICS));
-    const metrics = hasConsensus ? (['lostWrites', 'snapshotLag'] satisfies StoreFigure[]) : ofScheme;
+    const metrics = hasConsensus ? ([...COMMON_STORE_METRICS, 'snapshotLag'] satisfies StoreFigure[]) : ofScheme;
     return [...prefixed(`failover.${name}`, QUANTILE_NAMES), ...prefixed(`stores.${name}`, metrics)];
   },
 };

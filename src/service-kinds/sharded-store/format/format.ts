@@ -5,6 +5,7 @@ import { consensusProtocols } from '../../../algorithms/consensus/registry.ts';
 import { SECOND } from '../../../core/time.ts';
 import type { NodePlan } from '../../../engine/cluster/topology.ts';
 import { namesOf } from '../../../engine/measure/metric-family.ts';
+import { COMMON_STORE_METRICS } from '../../../engine/measure/replication/store-metrics.ts';
 import type { KeyValues } from '../../../scenario/decode/record.ts';
 import { Resolved } from '../../../scenario/decode/record.ts';
 import { printParameters } from '../../../scenario/print/print-algorithm.ts';
@@ -12,7 +13,7 @@ import { printQuantity } from '../../../scenario/print/print-quantity.ts';
 import { printText } from '../../../scenario/print/print-text.ts';
 import { type Mapping, mapping, unlessEmpty } from '../../../scenario/print/yaml-layout.ts';
 import type { PrintContext } from '../../../scenario/service-format.ts';
-import { EVENTS_PER_MESSAGE, type ServiceFormat } from '../../../scenario/service-format.ts';
+import { EVENTS_PER_MESSAGE, prefixed, type ServiceFormat } from '../../../scenario/service-format.ts';
 import { shardedStoreKind } from '../kind.ts';
 import { rangeFamily } from '../measure/range-metrics.ts';
 import type { RangeAdminOperation, ShardedStoreSpec } from '../sharded-spec.ts';
@@ -77,7 +78,7 @@ export const shardedStoreFormat: ServiceFormat<ShardedStoreSpec, ShardedDraft> =
     consensusProtocols.get(consensus),
     scaling && autoscalingAlgorithms.get(scaling.autoscaler.name),
   ],
-  metricNames: ({ name }) => [...namesOf(rangeFamily, name), `stores.${name}.lostWrites`],
+  metricNames: ({ name }) => [...namesOf(rangeFamily, name), ...prefixed(`stores.${name}`, COMMON_STORE_METRICS)],
   cost({ nodes, ranges, replicas, hibernate, options, driver }) {
     const beats = ((hibernate ? 1 : ranges + 1) * 2 * (replicas - 1)) / Number(options.heartbeatInterval ?? HEARTBEAT);
     return {

@@ -15,6 +15,7 @@ import {
   CONTROL_BYTES,
   type GroupOrigin,
   type KeyHandoff,
+  logOf,
   type RangeMessage,
   type ReplicaPlace,
   type ReplicaReport,
@@ -25,6 +26,7 @@ import {
   applyHandoff,
   createRangeState,
   type HandoffCommand,
+  handoffDigest,
   type RangeSnapshot,
   type RangeState,
   restoreRange,
@@ -79,6 +81,7 @@ function middleOfRequests(sample: readonly number[]): number | undefined {
 
 export class RangeReplica extends GroupReplica {
   state: RangeState;
+  private readonly log: number;
   /** Writes by log index, and reads by token. Tokens are negative. */
   private readonly waiting = new Map<number, WaitingRequest>();
   private lastToken = 0;
@@ -90,6 +93,7 @@ export class RangeReplica extends GroupReplica {
   constructor(environment: Environment, world: StoreWorld, place: ReplicaPlace, origin: GroupOrigin) {
     super(environment, world, place, origin, world.spec.hibernate);
     this.state = createRangeState(origin);
+    this.log = logOf(origin);
     this.tellSpan('create');
   }
 
@@ -173,7 +177,7 @@ export class RangeReplica extends GroupReplica {
     }
   }
 
-  protected apply(data: unknown, index: number): void {
+  protected apply(data: unknown, index: number, term: number): void {
     const command = data as KeyValueCommand | HandoffCommand | undefined;
     let write = this.take(index);
     if (write !== undefined && write.request.command !== command) {
@@ -181,9 +185,25 @@ export class RangeReplica extends GroupReplica {
       this.redirect(write, 'unknown');
       write = undefined;
     }
-    if (command === undefined) return;
-    if (!('key' in command)) this.applyStep(command);
-    else if (covers(this.state, this.world.positionOf(command.key))) {
+    if (command === undefined) this.world.applied(this.log, index, term, 0, 0);
+    else if ('key' in command) this.applyWrite(command, term, write);
+    else this.applyStep(command, term);
+  }
+
+  private applyWrite(command: KeyValueCommand, term: number, write: WaitingRequest | undefined): void {
+    const position = write?.position ?? this.world.positionOf(command.key);
+    const isOwned = covers(this.state, position);
+    // Cheaper than `commandDigest`. The value is the id of the operation, unless a script has chosen it.
+    const digest = position ^ Number(command.value) ^ (command.session?.sequence ?? 0);
+    this.world.applied(
+      this.log,
+      this.appliedIndex,
+      term,
+      digest,
+      position,
+      isOwned ? write?.request.operation : undefined,
+    );
+    if (isOwned) {
       const response = applyKeyValue(this.state.store, command);
       if (write === undefined) return;
       if ('value' in response) this.serve(write, response);
@@ -224,10 +244,14 @@ export class RangeReplica extends GroupReplica {
 
   // Handoffs
 
-  private applyStep(command: HandoffCommand): void {
-    if (applyHandoff(this.state, command, this.world.positionOf)) {
+  private applyStep(command: HandoffCommand, term: number): void {
+    const { world, log, appliedIndex } = this;
+    const handoff = applyHandoff(this.state, command, world.positionOf);
+    if (handoff === undefined) world.applied(log, appliedIndex, term, 0, 0);
+    else world.applied(log, appliedIndex, term, handoffDigest(handoff), handoff.start, undefined, command.op);
+    if (handoff !== undefined && command.op !== 'forget') {
       this.requests = 0;
-      this.tellSpan(command.op === 'release' ? 'release' : 'adopt');
+      this.tellSpan(command.op);
     }
     if (command.op === 'adopt' && this.handedBy !== undefined) this.acknowledge(this.handedBy);
     this.unsettle();

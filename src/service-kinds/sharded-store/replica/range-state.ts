@@ -11,6 +11,7 @@ import {
   snapshotKeyValue,
 } from '../../../algorithms/state-machine/key-value.ts';
 import type { Cell } from '../../../algorithms/state-machine/state-machine.ts';
+import { mixIn } from '../../../core/hash.ts';
 import type { KeySpan } from '../key-positions.ts';
 import type { KeyHandoff, RangeRoute, ReleaseOrder } from '../range-messages.ts';
 
@@ -48,12 +49,25 @@ export function snapshotRange(state: RangeState): { readonly data: RangeSnapshot
 
 export const restoreRange = (data: RangeSnapshot): RangeState => ({ ...data, store: restoreKeyValue(data.store) });
 
-/** Returns whether the span has changed. */
-export function applyHandoff(state: RangeState, command: HandoffCommand, positionOf: (key: string) => number): boolean {
-  if (command.op === 'release') return release(state, command.order, positionOf);
-  if (command.op === 'adopt') return adopt(state, command.handoff);
-  if (command.generation === state.generation) state.outbox = undefined;
-  return false;
+/** Returns the handoff that the command has advanced; undefined if it had no effect. */
+export function applyHandoff(
+  state: RangeState,
+  command: HandoffCommand,
+  positionOf: (key: string) => number,
+): KeyHandoff | undefined {
+  if (command.op === 'release') return release(state, command.order, positionOf) ? state.outbox : undefined;
+  if (command.op === 'adopt') return adopt(state, command.handoff) ? command.handoff : undefined;
+  if (command.generation !== state.generation) return undefined;
+  const { outbox } = state;
+  state.outbox = undefined;
+  return outbox;
+}
+
+/** Identifies a handoff with its content: every write advances a session. */
+export function handoffDigest({ start, target, data }: KeyHandoff): number {
+  let writes = 0;
+  for (const { sequence } of data.sessions.records.values()) writes += sequence;
+  return [start, target.id, target.generation, writes].reduce((hash, part) => mixIn(hash, part), 0);
 }
 
 function release(state: RangeState, order: ReleaseOrder, positionOf: (key: string) => number): boolean {

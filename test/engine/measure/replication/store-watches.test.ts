@@ -260,7 +260,7 @@ describe('keys', () => {
     const steady = { present: undefined as string | undefined };
     const store = observe(watchKeys, { steady });
     const read = (at: number, value: number) => store.operation('ok', at, at + 1, { f: 'read', value });
-    for (const value of [1, 2, 3]) store.operation('ok', 2 * value, 2 * value + 1, { value });
+    for (const value of [1, 2, 3]) store.operation('ok', 2 * value, 2 * value + 1, { value, probe: false });
     read(12, 1);
     steady.present = 'idle';
     for (const value of [2, 3, 3, 3]) read(13, value);
@@ -281,9 +281,35 @@ describe('keys', () => {
     });
   });
 
+  it.each([
+    ['forget all but the last batch of 20,000 writes', Infinity, 20_002],
+    ['keep the writes that a lagging replica lacks', 10_000, 40_000 - 1],
+  ])('%s', (_, readEvery, versionsBehind) => {
+    const store = observe(watchKeys);
+    const read = (at: number) => store.operation('ok', at, at, { f: 'read', value: 1 });
+    for (let id = 1; id <= 40_000; id++) {
+      const write = {
+        kind: 'server-write',
+        service: 'store',
+        f: 'write',
+        key: 'k',
+        id,
+        value: id,
+        time: id,
+        invokedAt: id,
+      } as const;
+      for (const type of ['invoke', 'ok'] as const) store.trace.publish({ ...write, type });
+      if (id % readEvery === 0) read(id / 1e6);
+    }
+    read(1);
+    expect(store.finish()).toMatchObject({ staleReads: 1, versionsBehind });
+  });
+
   it('lose the measured writes after the value that is left, and that count replaces the count of the log', () => {
     const script = sparseScript();
-    const finish = watchStores(script.trace, [{ name: 'store', voters: [0, 1], left: () => -5 }], during(0, 100));
+    const finish = watchStores(script.trace, [{ name: 'store', scheme: true, voters: [0, 1], left: () => -5 }], {
+      period: during(0, 100),
+    });
     for (const at of [-5, -3, 4]) script.operation('ok', at, at + 1, { value: at });
     for (const service of ['store', 'other'])
       script.publish(9, 'skipped-writes', { service, keys: [{ key: 'k', value: 9, time: micros(9), count: 6.8 }] });

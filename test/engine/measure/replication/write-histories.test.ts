@@ -5,8 +5,8 @@ import { watchConsensusLosses } from '../../../../src/engine/measure/replication
 import { lostFrom } from '../../../../src/engine/measure/replication/lost-writes-by-key.ts';
 import { noteLostWrites } from '../../../../src/engine/measure/replication/note-lost-writes.ts';
 import { watchSnapshotLoops } from '../../../../src/engine/measure/replication/snapshot-loops.ts';
+import { stalenessOf } from '../../../../src/engine/measure/replication/stale-reads.ts';
 import { storeFamily } from '../../../../src/engine/measure/replication/store-metrics.ts';
-import { stalenessOf } from '../../../../src/engine/measure/replication/watch-keys.ts';
 import { WriteLedger } from '../../../../src/engine/measure/replication/write-ledger.ts';
 import { timesOf } from '../combine/invented-times.ts';
 import { during } from '../partial-inputs.ts';
@@ -57,6 +57,12 @@ it('a read misses only the writes that lie strictly between its source and itsel
   expect(stalenessOf(writes, null, 10)).toEqual({ versions: 8, time: 8 });
 });
 
+it('an empty read is fresh if an earlier, slower deletion explains it', () => {
+  const writes = [write(null, 1, 7, 'delete'), write(null, 2, 3, 'delete'), write('a', 4, 5)];
+  expect(stalenessOf(writes, null, 8).versions).toBe(0);
+  expect(stalenessOf(writes.slice(1), null, 8).versions).toBe(1);
+});
+
 describe('the writes of a key', () => {
   function written(writes: readonly KeyWrite[], outcomes: readonly ('ok' | 'fail' | 'info')[] = []) {
     const keys = createWrittenKeys();
@@ -70,6 +76,21 @@ describe('the writes of a key', () => {
     const keys = written([write('a', 1, 2), write('b', 3, 4), write('c', 5, 6)], ['ok', 'fail', 'info']);
     keys.note({ ...write('never invoked', 7, 8), type: 'fail', service: 'store', key: 'k', time: 8 });
     expect(keys.of('k')).toEqual([write('a', 1, 2), write('c', 5, Infinity)]);
+  });
+
+  it('are forgotten once replaced, and never make a fresh read stale by that', () => {
+    const unknown = [write('lost', 0, 1), write('gone', 0.5, 1, 'delete')];
+    const keys = written(
+      [...unknown, write('a', 1, 2), write('b', 3, 6), write('c', 4, 5), write('d', 7, 9)],
+      ['info', 'info'],
+    );
+    keys.forgetBefore(8);
+    expect(keys.of('k').map(({ value }) => value)).toEqual(['gone', 'b', 'c', 'd']);
+    expect([keys.canJudge('k', 'b', 10), keys.canJudge('k', 'lost', 10), keys.canJudge('k', 'b', 7)]).toEqual([
+      true,
+      false,
+      false,
+    ]);
   });
 
   it('merge the oldest skipped writes beyond four', () => {
@@ -189,7 +210,6 @@ it('the ledger spreads several skips over the keys as the simulated writes are',
   const window = (from: number, to: number) => ({ has, from: micros(from), to: micros(to) });
   expect(ledger.count([window(1, 52), window(2, 15)])).toBe(2 + 0.75 * (40 + 80 + 80));
   expect(ledger.count([window(15, 25)])).toBe(0.75 * (20 + 40));
-  expect([2, 4].map((count) => ledger.startOfLatest(has, count))).toEqual([micros(1), -Infinity]);
 });
 
 it('the shares of a store are weighted by their cases over runs', () => {
