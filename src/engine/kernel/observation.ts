@@ -449,6 +449,15 @@ export interface ServerReadObservation
   readonly kind: 'server-read';
 }
 
+/** Reads of a store by their staleness: one that the observer of stores has judged, or those of fast-forwarded time. */
+export interface StoreReadsObservation<Kind> extends OfService {
+  readonly kind: Kind;
+  readonly reads: number;
+  readonly stale: number;
+  /** The stale reads that were further behind than the delay of replication explains. */
+  readonly farBehind: number;
+}
+
 /** A replica of a range has applied a log entry. */
 export interface RangeEntryObservation extends OfService {
   readonly kind: 'range-entry';
@@ -534,6 +543,8 @@ export interface Observations {
   extrapolation: ExtrapolationObservation;
   'server-write': ServerWriteObservation;
   'server-read': ServerReadObservation;
+  'judged-read': StoreReadsObservation<'judged-read'>;
+  'extrapolated-reads': StoreReadsObservation<'extrapolated-reads'>;
   'range-entry': RangeEntryObservation;
   'data-restored': DataRestoredObservation;
   'skipped-writes': SkippedWritesObservation;

@@ -22,7 +22,7 @@ export function summarizeFastForward(runs: readonly RunResult[]): FastForwardSum
     ...(Object.keys(nearThreshold).length > 0 && { alertsNearThreshold: nearThreshold }),
     ...(all[0].jobs && { jobs: sumJobs(all) }),
     backgroundBound: Math.max(backgroundBound('time', samplings), backgroundBound('requests', samplings)),
-    omitted: extrapolatedSeconds > 0 ? omittedMetrics(runs[0]) : {},
+    omitted: extrapolatedSeconds > 0 ? omittedMetrics(runs) : {},
   };
 }
 
@@ -46,10 +46,14 @@ function sumJobs(runs: readonly RunFastForward[]): Record<string, JobFastForward
   return Object.fromEntries(Object.keys(runs[0].jobs ?? {}).map((service) => [service, sumOf(service)]));
 }
 
-function omittedMetrics(run: RunResult): Record<string, string> {
+function omittedMetrics(runs: readonly RunResult[]): Record<string, string> {
   const reason = 'single keys and sessions are not followed through extrapolated time';
-  const names = measurementsOf(run).flatMap(({ family: { section, metrics } }) =>
-    Object.keys(metrics).flatMap((name) => (metrics[name].perKey ? `${section}.*.${name}` : [])),
-  );
+  const names = runs
+    .flatMap(measurementsOf)
+    .flatMap(({ family: { section, metrics }, measured }) =>
+      Object.keys(metrics).flatMap((name) =>
+        metrics[name].perKey && !(name in (measured as object)) ? `${section}.*.${name}` : [],
+      ),
+    );
   return Object.fromEntries(names.map((name) => [name, reason]));
 }

@@ -1,6 +1,6 @@
 /** Counts the stale reads of any store, from what its clients and the servers that call it have written and read. */
 import { getOrCreate } from '../../../core/get-or-create.ts';
-import { type Micros, toSeconds } from '../../../core/time.ts';
+import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { ServerReadObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { isMeasured } from '../measured-requests.ts';
@@ -16,6 +16,8 @@ export interface Staleness {
 }
 
 const FRESH: Staleness = { versions: 0, time: 0 };
+/** A fast-forward samples no sooner than this after a fault, so the old values that the fault has left are further behind. */
+const FAR_BEHIND: Micros = SECOND;
 
 /**
  * How far a read is behind: a write that began after the one that it found had ended, and that was acknowledged before the read began, is a
@@ -28,8 +30,8 @@ export function stalenessOf(writes: KeyWrites, found: unknown, invokedAt: Micros
   if (at < 0) return missedAfter(lastEndAmong(older, found), writes, invokedAt, older);
   const source = writes[at];
   const staleness = missedAfter(source.endedAt, writes, invokedAt);
-  const hasUniqueValue = staleness.versions > 0 && hasMade(source, source.id);
-  if (staleness.versions === 0 || hasUniqueValue) return staleness;
+  // A write whose value is its id is the only one with that value.
+  if (staleness.versions === 0 || hasMade(source, source.id)) return staleness;
   // Deletions and scripts repeat values, and a write that began earlier may have taken effect later.
   const endedAt = writes.reduce(
     (last, write) => (hasMade(write, found) ? Math.max(last, write.endedAt) : last),
@@ -68,8 +70,8 @@ export interface StaleReads {
 
 /** `services`: the names under which the store is called. */
 export function watchStaleReads(
-  trace: Pick<Trace, 'subscribe'>,
-  { name, period, steady }: WatchedStore,
+  trace: Trace,
+  { name, period, steady, left }: WatchedStore,
   services: ReadonlySet<string>,
   written: WrittenKeys,
 ): StaleReads {
@@ -78,7 +80,8 @@ export function watchStaleReads(
   const states = new Map<string, { reads: number; stale: number; skipped: number }>();
   const inState = (state: string) => getOrCreate(states, state, () => ({ reads: 0, stale: 0, skipped: 0 }));
   let restoredUpTo: Micros | undefined;
-  let isExtrapolated = false;
+  const extrapolated = { reads: 0, stale: 0, farBehind: 0 };
+  const samplers = trace.watchersOf('judged-read');
 
   const judge = (key: string, found: unknown, invokedAt: Micros): Staleness => {
     const staleness = stalenessOf(written.of(key), found, invokedAt, written.older(key));
@@ -88,9 +91,21 @@ export function watchStaleReads(
     const sinceBackup = missedAfter(restoredUpTo, written.of(key), invokedAt, written.older(key));
     return sinceBackup.versions < staleness.versions ? sinceBackup : staleness;
   };
-  const read = ({ service, key, value, invokedAt }: Omit<ServerReadObservation, 'kind'>): void => {
-    if (!services.has(service) || !isMeasured(period, invokedAt)) return;
+  const read = ({ time: now, service, key, value, invokedAt }: Omit<ServerReadObservation, 'kind'>): void => {
+    if (!services.has(service)) return;
     const { versions, time } = judge(key, value, invokedAt);
+    if (samplers.length > 0) {
+      const farBehind = Number(time > FAR_BEHIND);
+      trace.publishUnordered({
+        kind: 'judged-read',
+        time: now,
+        service: name,
+        reads: 1,
+        stale: Number(versions > 0),
+        farBehind,
+      });
+    }
+    if (!isMeasured(period, invokedAt)) return;
     const state = steady?.present === undefined ? undefined : inState(steady.present);
     seen.reads++;
     if (state !== undefined) state.reads++;
@@ -110,12 +125,19 @@ export function watchStaleReads(
     for (const { service, f, count } of credits)
       if (f === 'read' && services.has(service)) inState(state).skipped += count;
   });
-  trace.subscribe('extrapolation', () => {
-    isExtrapolated = true;
+  trace.subscribe('extrapolated-reads', ({ time, service, reads, stale, farBehind }) => {
+    if (service !== name || time <= period.start) return;
+    extrapolated.reads += reads;
+    extrapolated.stale += stale;
+    extrapolated.farBehind += farBehind;
   });
 
   const staleShare = (): StoreFigures => {
-    let { reads, stale } = seen;
+    // A lost or missed write leaves its key stale until the next write, and extrapolated writes reach no key.
+    const keepsOldValues = extrapolated.farBehind > 0 || (left !== undefined && seen.time > FAR_BEHIND);
+    if (extrapolated.reads > 0 && keepsOldValues) return {};
+    let reads = seen.reads + extrapolated.reads;
+    let stale = seen.stale + extrapolated.stale;
     for (const state of states.values()) {
       reads += state.skipped;
       if (state.reads > 0) stale += (state.skipped * state.stale) / state.reads;
@@ -128,8 +150,7 @@ export function watchStaleReads(
       seen.reads === 0
         ? {}
         : {
-            // The simulated reads of a fast-forward lie around disturbances, so their share would be too high.
-            ...(isExtrapolated ? {} : staleShare()),
+            ...staleShare(),
             versionsBehind: Math.round(seen.versions),
             secondsBehind: toSeconds(seen.time),
           },

@@ -82,11 +82,18 @@ export type StoreFigures = Readonly<Partial<Record<StoreFigure, number>>> &
     readonly isCatchingUp?: true;
   };
 
+/** A fast-forward omits the stale share of the worst runs, so the mean of the others would be too low. */
+const withComparableShares = (runs: readonly StoreFigures[]): readonly StoreFigures[] =>
+  runs.some(({ versionsBehind, staleReads }) => versionsBehind !== undefined && staleReads === undefined)
+    ? runs.map(({ staleReads: _, ...others }) => others)
+    : runs;
+
 export const storeFamily: MetricFamily<StoreFigures> = {
   section: 'stores',
   position: 50,
   metrics: STORE_METRICS,
-  summarize: (runs, seconds) => aggregateMetrics<StoreFigures>(STORE_METRICS, runs, seconds, { form: 'intervals' }),
+  summarize: (runs, seconds) =>
+    aggregateMetrics<StoreFigures>(STORE_METRICS, withComparableShares(runs), seconds, { form: 'intervals' }),
   censored: ({ isCatchingUp }) => (isCatchingUp ? ['catchUpSeconds'] : []),
 };
 

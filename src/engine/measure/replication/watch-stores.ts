@@ -71,7 +71,7 @@ export interface WatchedStore extends ObservedStore, WatchedRun {
  * Subscribes to the trace and never influences the run. The returned function is called once, at the end. If two
  * watchers report the same metric, the later one counts.
  */
-export type StoreWatch = (trace: Pick<Trace, 'subscribe'>, store: WatchedStore) => () => StoreFigures;
+export type StoreWatch = (trace: Trace, store: WatchedStore) => () => StoreFigures;
 
 const OF_CONSENSUS: readonly StoreWatch[] = [countLostByRange, watchKeys];
 const OF_SCHEMES: readonly StoreWatch[] = [
@@ -84,7 +84,7 @@ const OF_SCHEMES: readonly StoreWatch[] = [
 
 /** By service. */
 export function watchStores(
-  trace: Pick<Trace, 'subscribe'>,
+  trace: Trace,
   groups: readonly ObservedStore[],
   run: WatchedRun,
 ): () => Readonly<Record<string, StoreFigures>> {

@@ -1,6 +1,6 @@
 /**
  * The extrapolator of a service that has a `SteadyState`, such as a store. Its regime is the steady state that it has converged on,
- * and it extrapolates the requests and the CPU time of each node, and the writes that absent replicas miss.
+ * and it extrapolates the requests and the CPU time of each node, the stale reads, and the writes that absent replicas miss.
  */
 
 import { type Micros, SECOND } from '../../../core/time.ts';
@@ -34,8 +34,8 @@ export interface SteadyService {
 
 export interface SteadyWorld extends World {}
 
-/** The tally: the writes, then for each node its busy core time, its run queue, its busy disk time, and the requests that it served. */
-const WRITES = 0;
+/** The tally: the writes and reads, then for each node its busy core time, its run queue, its busy disk time, and the requests that it served. */
+const [WRITES, READS, STALE, FAR_BEHIND, FIRST_NODE] = [0, 1, 2, 3, 4];
 const [BUSY, QUEUED, DISK, SERVED] = [0, 1, 2, 3];
 
 export function steadyStateExtrapolator(
@@ -44,10 +44,16 @@ export function steadyStateExtrapolator(
   { ownsCpu }: ExtrapolatorContext,
 ): Extrapolator {
   const { name, nodes, steadyState, writes } = service;
-  const at = (index: number): number => 1 + index * (SERVED + 1);
+  const at = (index: number): number => FIRST_NODE + index * (SERVED + 1);
   const served = new Float64Array(at(nodes.length));
   trace.subscribe('served', ({ service: as, node, extrapolated }) => {
     if (extrapolated === undefined && as === name && nodes.includes(node)) served[at(nodes.indexOf(node)) + SERVED]++;
+  });
+  trace.subscribe('judged-read', ({ service: as, reads, stale, farBehind }) => {
+    if (as !== name) return;
+    served[READS] += reads;
+    served[STALE] += stale;
+    served[FAR_BEHIND] += farBehind;
   });
   const read = (): Float64Array => {
     const counts = served.slice();
@@ -108,6 +114,10 @@ function extrapolationOf(
     finish(_from, load) {
       if (writes !== undefined && steadyState.converged?.() !== undefined) {
         steadyState.skipWrites?.({ ...writes.like, count: rates[WRITES] * load });
+      }
+      if (rates[READS] > 0) {
+        const [reads, stale, farBehind] = [READS, STALE, FAR_BEHIND].map((count) => rates[count] * load);
+        trace.publish({ kind: 'extrapolated-reads', time: kernel.now, service: name, reads, stale, farBehind });
       }
       nodes.forEach((node, index) => {
         const extrapolated = rates[at(index) + SERVED] * load;

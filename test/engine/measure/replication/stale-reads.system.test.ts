@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { OperationObservation } from '../../../../src/engine/kernel/observation.ts';
 import { sampled } from '../../../full.ts';
 import { runText } from '../../../simulation/run-text.ts';
+import { extrapolatedShare, fastForwarded } from '../../../simulation/shortcuts/fast-forward/paired-runs.ts';
 
 const replicated = (protocol: string): string => `kind: replicated-store, replication: ${protocol}`;
 const STALE = 'options: {readMode: stale}';
@@ -78,6 +79,18 @@ it('a follower is stale for as long as the news of a commit travels', () => {
   expect(Math.abs(staleReads! - 5 * 0.03)).toBeLessThan(0.015);
   expect(secondsBehind).toBeCloseTo(0.03, 2);
   expect(versionsBehind).toBe(1);
+});
+
+it('skipped and fast-forwarded reads are as stale as simulated ones', () => {
+  const clients = `writer: {target: db, from: zone a, arrivals: {poisson: 3/s}, mix: {write: 100%}, keys: {uniform: 1}},
+    reader: {target: db, from: zone b, arrivals: {poisson: 20/s}, mix: {read: 100%}, keys: {uniform: 1}}`;
+  const text = scenario(LED_FROM_A, clients, { duration: '1h' });
+  const [skipping, fast] = [runText(text), fastForwarded(text)];
+  expect(Math.min(skipping.skippedSeconds / 3600, extrapolatedShare(fast))).toBeGreaterThan(0.5);
+  expect(fast.stores?.db.reads).toBeCloseTo(72_000, -4);
+  // A write counts for 30 ms, unless it overlaps the 60 ms of the write before it.
+  for (const { stores } of [skipping, fast])
+    expect(Math.abs(stores!.db.staleReads! - 3 * 0.03 * Math.exp(-3 * 0.06))).toBeLessThan(0.03);
 });
 
 it.each([

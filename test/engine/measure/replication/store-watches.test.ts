@@ -256,7 +256,7 @@ describe('lost writes of a log', () => {
 });
 
 describe('keys', () => {
-  it.each([false, true])('give the staleness of reads (fast-forwarded: %s)', (isExtrapolated) => {
+  it.each([false, true])('give the staleness of reads (old values in a fast-forward: %s)', (isExtrapolated) => {
     const steady = { present: undefined as string | undefined };
     const store = observe(watchKeys, { steady });
     const read = (at: number, value: number) => store.operation('ok', at, at + 1, { f: 'read', value });
@@ -272,7 +272,7 @@ describe('keys', () => {
         state,
         credits: [credit, { ...credit, f: 'write' }, { ...credit, service: 'other' }],
       });
-    if (isExtrapolated) store.publish(60, 'extrapolation', {});
+    if (isExtrapolated) store.publish(60, 'extrapolated-reads', { reads: 9, stale: 1, farBehind: 1 });
     read(100, 1);
     expect(store.finish()).toEqual({
       versionsBehind: 2,

@@ -247,6 +247,7 @@ it('the shares of a store are weighted by their cases over runs', () => {
   };
   const summary = storeFamily.summarize?.(runs, [1, 1]);
   for (const [name, mean] of Object.entries(means)) expect(summary).toMatchObject({ [name]: { mean: near(mean) } });
+  expect(storeFamily.summarize?.([runs[1], { versionsBehind: 9 }], [1, 1])).not.toHaveProperty('staleReads');
   expect([storeFamily.censored?.({}), storeFamily.censored?.({ isCatchingUp: true })]).toEqual([
     [],
     ['catchUpSeconds'],
