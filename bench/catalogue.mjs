@@ -99,6 +99,10 @@ export const CATALOGUE = {
       file: 'bench/validation/etcd/measure.ts',
       summary: 'simulated failovers against a real etcd',
     },
+    'etcd-catch-up': {
+      file: 'bench/validation/etcd/catch-up.ts',
+      summary: 'a follower that returns over a thin link against a real etcd',
+    },
     'etcd-cpu': {
       file: 'bench/validation/etcd/leader-cpu.ts',
       summary: 'the CPU time of a leader against a real etcd, by cluster size',

@@ -21,15 +21,23 @@ export async function post<T>(port: number, path: string, body: object, timeoutM
 interface Status {
   readonly header: { readonly member_id: string };
   readonly leader?: string;
+  readonly raftTerm: string;
+  readonly raftAppliedIndex: string;
 }
 
-const statusOf = (port: number): Promise<Status> => post(port, '/v3/maintenance/status', {});
+export const statusOf = (port: number): Promise<Status> => post(port, '/v3/maintenance/status', {});
 
 export interface EtcdPorts {
   readonly client: number;
   readonly peer: number;
   readonly advertised: number;
 }
+
+const fileOf = ({ folder }: Sandbox, member: number): string => join(folder, `etcd${member}.yaml`);
+
+/** Starts a member whose file `startEtcd` has written. */
+export const startEtcdMember = (sandbox: Sandbox, member: number): ChildProcess =>
+  sandbox.start(`etcd${member}`, 'etcd', ['--config-file', fileOf(sandbox, member)]);
 
 export async function startEtcd(
   sandbox: Sandbox,
@@ -47,9 +55,11 @@ export async function startEtcd(
       'initial-cluster': members.map((member, j) => `m${j}=${url(member.advertised)}`).join(','),
       'enable-grpc-gateway': true,
     };
-    const file = join(sandbox.folder, `etcd${i}.yaml`);
-    writeFileSync(file, [configuration, ...Object.entries(own).map((entry) => entry.join(': ')), ''].join('\n'));
-    return sandbox.start(`etcd${i}`, 'etcd', ['--config-file', file]);
+    writeFileSync(
+      fileOf(sandbox, i),
+      [configuration, ...Object.entries(own).map((entry) => entry.join(': ')), ''].join('\n'),
+    );
+    return startEtcdMember(sandbox, i);
   });
   for (const { client } of members) await until('etcd', async () => (await statusOf(client)).leader !== undefined);
   return children;

@@ -1,11 +1,29 @@
-/** A TCP proxy on loopback that can delay or hold traffic. Held bytes arrive when the link heals, as TCP would deliver them. */
+/** A TCP proxy on loopback that can delay, hold or throttle traffic. Held bytes arrive when the link heals, as TCP would deliver them. */
 import { connect, createServer, type Socket } from 'node:net';
 import { freePort, HOST, type Sandbox } from '../processes.ts';
+
+/** Takes the size of a chunk, and returns the milliseconds until it and all earlier chunks have passed. */
+export type Bandwidth = (bytes: number) => number;
+type Direction = 'to-server' | 'to-client';
+
+/** A timer that is late by less than this costs no bandwidth. */
+const BURST_MS = 50;
+
+export function sharedBandwidth(bytesPerSecond: number): Bandwidth {
+  let freeAt = 0;
+  return (bytes) => {
+    const now = performance.now();
+    freeAt = Math.max(freeAt, now - BURST_MS) + (1000 * bytes) / bytesPerSecond;
+    return freeAt - now;
+  };
+}
 
 export interface Link {
   readonly port: number;
   /** Delays each direction by `ms`; Infinity cuts and 0 heals. `marker`: only connections whose first bytes contain this text. */
   impair(ms: number, marker?: string): void;
+  /** Reads one direction no faster than the bandwidth, so that the sender is held back. `marker`: as for `impair`. */
+  limit(direction: Direction, bandwidth: Bandwidth, marker?: string): void;
   /** Refuses new connections, as the port of a server that has ended does. */
   refuse(): void;
 }
@@ -36,9 +54,19 @@ function forward(from: Socket, to: Socket, delay: () => number): () => void {
   return flush;
 }
 
+function throttle(from: Socket, bandwidth: () => Bandwidth | undefined): void {
+  from.on('data', ({ length }) => {
+    const ms = bandwidth()?.(length) ?? 0;
+    if (ms <= 0) return;
+    from.pause();
+    setTimeout(() => from.resume(), ms);
+  });
+}
+
 export async function openLink(sandbox: Sandbox, target: number): Promise<Link> {
   const connections = new Map<Socket, { readonly server: Socket; flush(): void }>();
   let impairment = { ms: 0, marker: '' };
+  const limits = new Map<Direction, (head: string) => Bandwidth | undefined>();
   const listener = createServer({ noDelay: true }, (client) => {
     const server = connect({ host: HOST, port: target, noDelay: true });
     let head = '';
@@ -47,6 +75,8 @@ export async function openLink(sandbox: Sandbox, target: number): Promise<Link> 
     });
     const delay = (): number => (head.includes(impairment.marker) ? impairment.ms : 0);
     const directions = [forward(client, server, delay), forward(server, client, delay)];
+    throttle(client, () => limits.get('to-server')?.(head));
+    throttle(server, () => limits.get('to-client')?.(head));
     connections.set(client, { server, flush: () => directions.map((flush) => flush()) });
     server.once('close', () => client.destroyed && connections.delete(client));
   });
@@ -58,6 +88,8 @@ export async function openLink(sandbox: Sandbox, target: number): Promise<Link> 
   });
   return {
     port,
+    limit: (direction, bandwidth, marker = '') =>
+      limits.set(direction, (head) => (head.includes(marker) ? bandwidth : undefined)),
     refuse: () => listener.close(),
     impair(ms, marker = '') {
       impairment = { ms, marker };
