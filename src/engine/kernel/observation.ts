@@ -458,23 +458,6 @@ export interface StoreReadsObservation<Kind> extends OfService {
   readonly farBehind: number;
 }
 
-/** A replica of a range has applied a log entry. */
-export interface RangeEntryObservation extends OfService {
-  readonly kind: 'range-entry';
-  /** Identifies the log. A range keeps it when it moves, and gets a new one from a restore. */
-  readonly log: number;
-  readonly index: number;
-  readonly term: number;
-  /** Identifies the command. The steps of one handoff have the same. */
-  readonly digest: number;
-  /** The position of the written key, or of the first key of the handoff. A handoff has all keys of a range from there on. */
-  readonly keyPosition: number;
-  /** In a split or a merge, the source releases keys, the target adopts them, and the source then forgets them. */
-  readonly step: 'release' | 'adopt' | 'forget' | undefined;
-  /** The id of the operation that this replica answers with the entry. */
-  readonly answers: number | undefined;
-}
-
 /** A store has got lost data back from a backup, which has the writes up to `point`. */
 export interface DataRestoredObservation extends OfService {
   readonly kind: 'data-restored';
@@ -545,7 +528,6 @@ export interface Observations {
   'server-read': ServerReadObservation;
   'judged-read': StoreReadsObservation<'judged-read'>;
   'extrapolated-reads': StoreReadsObservation<'extrapolated-reads'>;
-  'range-entry': RangeEntryObservation;
   'data-restored': DataRestoredObservation;
   'skipped-writes': SkippedWritesObservation;
   attempt: AttemptObservation;

@@ -185,7 +185,7 @@ function observeTimeline(
   stores: readonly ObservedStore[],
   trace: MeasuredRun['trace'],
 ): (places: readonly ProbePlace[], faults: FaultLog['faults']) => Timeline {
-  const store = stores.find(({ writesNeed, rangeLogEnds }) => writesNeed === undefined && rangeLogEnds === undefined);
+  const store = stores.find(({ writesNeed, ranges }) => writesNeed === undefined && ranges === undefined);
   const timeline = watchTimeline(trace, { service: store?.name ?? '', names, nodes: store?.voters ?? [], start, end });
   const watchedChanges = watchChanges(trace, names, end);
   return (places, faults) => {

@@ -18,6 +18,7 @@ import type { ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import type { ObservedState, ServiceStatus } from '../../engine/service-runtime/service-status.ts';
 import { storeRequests } from './failed-requests.ts';
 import { calledAsStore } from './install-client.ts';
+import { isWriteOnly } from './is-write-only.ts';
 import { keySpaceOfStore } from './key-space.ts';
 import { disksOfShards } from './lost-shards.ts';
 import { mostDiskBytes } from './most-disk-bytes.ts';
@@ -101,7 +102,12 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   fastForward: {},
   requests: storeRequests,
   metrics: storeFamily,
-  observe: (stores, { cluster }) => ({ stores: stores.map((store) => observedStore(store, cluster)) }),
+  observe: (stores, { cluster, system }) => ({
+    stores: stores.map((store) => ({
+      ...observedStore(store, cluster),
+      isWriteOnly: isWriteOnly(store.spec.shard?.store ?? store.name, system),
+    })),
+  }),
   failures: storeFailures,
   nodes: replicaNodes,
   auxiliaryMachine: ({ name, consensus, configuration, voters }) =>

@@ -1,5 +1,6 @@
 /** The kind `sharded-store`: a key-value store whose ranges are consensus groups that split, merge and move. */
 
+import type { ObservedStore } from '../../engine/measure/replication/watch-stores.ts';
 import type { CalledService } from '../../engine/service-runtime/client.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../engine/service-runtime/extrapolation/extrapolator.ts';
 import { steadyStateExtrapolator } from '../../engine/service-runtime/extrapolation/steady-state-extrapolator.ts';
@@ -12,6 +13,7 @@ import type { ServiceStatus } from '../../engine/service-runtime/service-status.
 import type { KeySpace } from '../../engine/workload/probe-keys.ts';
 import { storeRequests } from '../replicated-store/failed-requests.ts';
 import { calledAsStore } from '../replicated-store/install-client.ts';
+import { isWriteOnly } from '../replicated-store/is-write-only.ts';
 import { COPIES, largestValue, RECORD_BYTES } from '../replicated-store/most-disk-bytes.ts';
 import { calledValueBytes } from '../replicated-store/store-egress.ts';
 import { keyPositions, POSITIONS } from './key-positions.ts';
@@ -81,15 +83,24 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   observe(stores, context) {
     const results = stores.map((store) => [store.spec.name, observeRanges(store, context)] as const);
     return {
-      stores: stores.map(({ spec, processes }) => ({
-        name: spec.name,
-        voters: spec.nodes,
-        rangeLogEnds: () => processes.logEnds(),
-      })),
+      stores: stores.map(observedStore),
       finish: () => ({ [rangeFamily.section]: Object.fromEntries(results.map(([name, result]) => [name, result()])) }),
     };
   },
 };
+
+const observedStore = ({ spec, world, processes, context }: ShardedStore): ObservedStore => ({
+  name: spec.name,
+  voters: spec.nodes,
+  isWriteOnly: isWriteOnly(spec.name, context.system),
+  ranges: {
+    watch(watcher) {
+      world.logWatcher = watcher;
+    },
+    logEnds: () => processes.logEnds(),
+    now: () => context.kernel.now,
+  },
+});
 
 /** A router learns of a range's new leader only from a request to it. Returns whether all have had time for that since a node last changed. */
 function watchRouters(store: ShardedStore): () => boolean {

@@ -172,21 +172,7 @@ export class ShardedStore {
         if (trace.wants('served'))
           trace.publish({ kind: 'served', time: kernel.now, service: spec.name, node: spec.nodes[node] });
       },
-      applied(log, index, term, digest, keyPosition, answers, step) {
-        const service = spec.name;
-        trace.publishUnordered({
-          kind: 'range-entry',
-          time: kernel.now,
-          service,
-          log,
-          index,
-          term,
-          digest,
-          keyPosition,
-          answers,
-          step,
-        });
-      },
+      logWatcher: undefined,
       spanChanged(node, change) {
         if (trace.wants('range'))
           trace.publish({ kind: 'range', time: kernel.now, service: spec.name, node: spec.nodes[node], ...change });

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../algorithms/environment.ts';
 import type { PolicyRecorder } from '../../algorithms/request-policy.ts';
 import type { Range } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
-import type { RangeEntryObservation } from '../../engine/kernel/observation.ts';
+import type { RangeLogWatcher } from '../../engine/measure/replication/lost-by-range.ts';
 import type { ReplicaSpread } from './failure-domains.ts';
 import type { RangeObservation } from './observations.ts';
 import type { RangeId, ReplicaId } from './range-messages.ts';
@@ -40,16 +40,8 @@ export interface StoreWorld {
   readonly active: Set<RangeId>;
   /** For observers: a replica has answered a client. */
   served(range: RangeId, node: number, isWrite: boolean): void;
-  /** For observers: see `RangeEntryObservation`. */
-  applied(
-    log: number,
-    index: number,
-    term: number,
-    digest: number,
-    keyPosition: number,
-    answers?: number,
-    step?: RangeEntryObservation['step'],
-  ): void;
+  /** Set by the observer of lost writes. */
+  logWatcher: RangeLogWatcher | undefined;
   /** For observers: a replica has applied a change of its span, or has restored a snapshot. */
   spanChanged(node: number, change: Omit<RangeObservation, 'kind' | 'time' | 'service' | 'node'>): void;
 }

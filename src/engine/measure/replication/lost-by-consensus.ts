@@ -24,7 +24,7 @@ export interface ConsensusStore {
 const ACKNOWLEDGED = 0x8000;
 const HASH = 0x7fff;
 
-export const entryHash = (digest: number, term: number): number => 1 + ((mixIn(digest, term) >>> 0) % HASH);
+export const entryHash = (digest: number, term: number): number => 1 + ((mixIn(digest, term) >>> 2) % HASH);
 
 /** How a fork loses writes. */
 export const OVERWRITTEN = 'committed entries overwritten';

@@ -6,11 +6,32 @@
  */
 import { grown } from '../../../core/grown.ts';
 import type { Micros } from '../../../core/time.ts';
-import type { RangeEntryObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { subscribeToWrites } from './client-writes.ts';
 import { entryHash, OVERWRITTEN } from './lost-by-consensus.ts';
 import type { StoreWatch } from './watch-stores.ts';
+
+/** In a split or a merge, the source releases keys, the target adopts them, and the source then forgets them. */
+type HandoffStep = 'release' | 'adopt' | 'forget';
+
+/** Is told what the replicas of ranges do. An observation for each entry would add 4 % to the allocations of a run. */
+export interface RangeLogWatcher {
+  /**
+   * @param log Identifies the log. A range keeps it when it moves, and gets a new one from a restore.
+   * @param digest Identifies the command. The steps of one handoff have the same.
+   * @param keyPosition That of the written key, or of the first key of the handoff, which has all keys of its range from there on.
+   */
+  applied(log: number, index: number, term: number, digest: number, keyPosition: number, step?: HandoffStep): void;
+  /** The replica answers this operation with the entry that it has just applied. */
+  answered(operation: number): void;
+}
+
+export interface ObservedRanges {
+  watch(watcher: RangeLogWatcher): void;
+  /** By log: the last index that any disk has now. */
+  logEnds(): ReadonlyMap<number, number>;
+  now(): Micros;
+}
 
 /** The writes of skipped time share the fate of at most this many simulated writes before them. */
 const SAMPLE_MAX = 1024;
@@ -35,23 +56,41 @@ interface Entry {
   readonly offset: number;
 }
 
-class RangeLogs {
+class RangeLogs implements RangeLogWatcher {
+  /** By write in flight: the entry with which a replica has answered it. */
+  readonly inFlight = new Map<number, Entry | undefined>();
   readonly branches: Branch[] = [];
   /** By log: its latest branch. */
   private readonly tips = new Map<number, Branch>();
   /** By digest. */
   private readonly releases = new Map<number, Entry>();
+  private readonly now: () => Micros;
+  /** Where the latest applied entry is. */
+  private branch: Branch | undefined = undefined;
+  private index = 0;
 
-  /** Returns the branch that has the entry. */
-  record({ time, log, index, term, digest, keyPosition, step }: RangeEntryObservation): Branch {
+  constructor(now: () => Micros) {
+    this.now = now;
+  }
+
+  answered(operation: number): void {
+    const { branch, index, inFlight } = this;
+    if (branch !== undefined && inFlight.has(operation))
+      inFlight.set(operation, { branch, offset: index - branch.first });
+  }
+
+  applied(log: number, index: number, term: number, digest: number, keyPosition: number, step?: HandoffStep): void {
     const hash = entryHash(digest, term);
     let branch = this.branchAt(log, index);
     const known = index - branch.first < branch.length ? branch.hashes[index - branch.first] : 0;
-    if (known === hash) return branch;
-    if (known !== 0) {
+    if (known !== 0 && known !== hash) {
+      const time = this.now();
       for (let cut = this.tips.get(log)!; cut !== branch.parent; cut = cut.parent!) cut.cuts.push({ index, time });
       branch = this.begin(log, index, branch);
     }
+    this.branch = branch;
+    this.index = index;
+    if (known === hash) return;
     const offset = index - branch.first;
     if (offset >= branch.hashes.length) {
       branch.hashes = grown(branch.hashes, 2 * offset);
@@ -63,7 +102,6 @@ class RangeLogs {
     branch.keyPositions[offset] = keyPosition;
     if (step === 'release') this.releases.set(digest, { branch, offset });
     else if (step !== undefined) branch.handoffs.set(offset, step === 'adopt' ? this.releases.get(digest) : undefined);
-    return branch;
   }
 
   /** Takes out the writes that a replica with the log up to `index` has. */
@@ -128,19 +166,12 @@ function spreadSkippedWrites(trace: Pick<Trace, 'subscribe'>, name: string): (en
   };
 }
 
-export const countLostByRange: StoreWatch = (trace, { name, rangeLogEnds, onLoss }) => {
-  if (rangeLogEnds === undefined) return () => ({});
-  const logs = new RangeLogs();
+export const countLostByRange: StoreWatch = (trace, { name, ranges, onLoss }) => {
+  if (ranges === undefined) return () => ({});
+  const logs = new RangeLogs(ranges.now);
   const addToSample = spreadSkippedWrites(trace, name);
-  /** By operation: the entry with which a replica has answered it. */
-  const inFlight = new Map<number, Entry | undefined>();
-
-  trace.subscribe('range-entry', (entry) => {
-    if (entry.service !== name) return;
-    const branch = logs.record(entry);
-    if (entry.answers !== undefined && inFlight.has(entry.answers))
-      inFlight.set(entry.answers, { branch, offset: entry.index - branch.first });
-  });
+  const { inFlight } = logs;
+  ranges.watch(logs);
   subscribeToWrites(trace, ({ service, type, id }) => {
     if (service !== name) return;
     if (type === 'invoke') return void inFlight.set(id, undefined);
@@ -152,7 +183,7 @@ export const countLostByRange: StoreWatch = (trace, { name, rangeLogEnds, onLoss
   });
 
   return () => {
-    for (const [log, index] of rangeLogEnds()) logs.removeKept(log, index);
+    for (const [log, index] of ranges.logEnds()) logs.removeKept(log, index);
     let lostWrites = 0;
     for (const { first, writes, cuts } of logs.branches) {
       for (const { index, time } of [...cuts, { index: first, time: undefined }]) {

@@ -17,7 +17,8 @@ const BATCH = 20_000;
 const BATCHES_MAX = 50;
 
 export const watchKeys: StoreWatch = (trace, store) => {
-  const { name, shards = [], left } = store;
+  const { name, shards = [], left, isWriteOnly } = store;
+  if (isWriteOnly && left === undefined) return () => ({});
   const services = new Set([name, ...shards]);
   const written = createWrittenKeys({ isArchived: left !== undefined });
   const { mostBehind, figures } = watchStaleReads(trace, store, services, written);

@@ -12,7 +12,7 @@ import type { Trace } from '../../kernel/trace.ts';
 import type { SteadyStateLatencies } from '../steady-state-latencies.ts';
 import { watchCatchUpByKey } from './catch-up-by-key.ts';
 import { watchConsensusLosses } from './lost-by-consensus.ts';
-import { countLostByRange } from './lost-by-range.ts';
+import { countLostByRange, type ObservedRanges } from './lost-by-range.ts';
 import { countLostWrites } from './lost-writes.ts';
 import type { WriteLossWatcher } from './note-lost-writes.ts';
 import { watchOrderedCommands } from './ordered-commands.ts';
@@ -30,8 +30,10 @@ export interface ObservedStore {
   readonly scheme?: true;
   /** For a leaderless scheme: see `ReplicationScheme.writesNeed`. */
   readonly writesNeed?: number;
-  /** For a store of ranges: the last index that any disk has now, by `RangeEntryObservation.log`. */
-  readonly rangeLogEnds?: () => ReadonlyMap<number, number>;
+  /** No caller reads, so no write needs to be kept for judging reads. */
+  readonly isWriteOnly?: boolean;
+  /** For a store whose ranges each have a log. */
+  readonly ranges?: ObservedRanges;
   /** Where copies are kept by key: see `ReplicationScheme.left`. */
   readonly left?: (key: string) => unknown;
   /** With `left`: calls the listener when a disk is wiped, with `left` as it was before. */
@@ -96,7 +98,7 @@ export function watchStores(
     return (store.scheme ? OF_SCHEMES : OF_CONSENSUS).map((watch) => ({ name, figures: watch(trace, store) }));
   });
   const loops = groups.length === 0 ? () => [] : watchSnapshotLoops(trace, period.start);
-  const withOneLog = groups.filter(({ scheme, rangeLogEnds }) => !scheme && rangeLogEnds === undefined);
+  const withOneLog = groups.filter(({ scheme, ranges }) => !scheme && ranges === undefined);
   const consensusLosses = watchConsensusLosses(trace, withOneLog, period.start, onLoss);
 
   return () => {

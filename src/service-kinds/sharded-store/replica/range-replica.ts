@@ -185,27 +185,20 @@ export class RangeReplica extends GroupReplica {
       this.redirect(write, 'unknown');
       write = undefined;
     }
-    if (command === undefined) this.world.applied(this.log, index, term, 0, 0);
+    if (command === undefined) this.world.logWatcher?.applied(this.log, index, term, 0, 0);
     else if ('key' in command) this.applyWrite(command, term, write);
     else this.applyStep(command, term);
   }
 
   private applyWrite(command: KeyValueCommand, term: number, write: WaitingRequest | undefined): void {
     const position = write?.position ?? this.world.positionOf(command.key);
-    const isOwned = covers(this.state, position);
     // Cheaper than `commandDigest`. The value is the id of the operation, unless a script has chosen it.
     const digest = position ^ Number(command.value) ^ (command.session?.sequence ?? 0);
-    this.world.applied(
-      this.log,
-      this.appliedIndex,
-      term,
-      digest,
-      position,
-      isOwned ? write?.request.operation : undefined,
-    );
-    if (isOwned) {
+    this.world.logWatcher?.applied(this.log, this.appliedIndex, term, digest, position);
+    if (covers(this.state, position)) {
       const response = applyKeyValue(this.state.store, command);
       if (write === undefined) return;
+      this.world.logWatcher?.answered(write.request.operation);
       if ('value' in response) this.serve(write, response);
       else this.redirect(write, 'unknown');
     } else if (write !== undefined) this.refuseKey(write);
@@ -247,8 +240,8 @@ export class RangeReplica extends GroupReplica {
   private applyStep(command: HandoffCommand, term: number): void {
     const { world, log, appliedIndex } = this;
     const handoff = applyHandoff(this.state, command, world.positionOf);
-    if (handoff === undefined) world.applied(log, appliedIndex, term, 0, 0);
-    else world.applied(log, appliedIndex, term, handoffDigest(handoff), handoff.start, undefined, command.op);
+    if (handoff === undefined) world.logWatcher?.applied(log, appliedIndex, term, 0, 0);
+    else world.logWatcher?.applied(log, appliedIndex, term, handoffDigest(handoff), handoff.start, command.op);
     if (handoff !== undefined && command.op !== 'forget') {
       this.requests = 0;
       this.tellSpan(command.op);
