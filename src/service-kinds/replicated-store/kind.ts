@@ -45,7 +45,7 @@ function observedStore(store: ReplicatedStore, cluster: Cluster): ObservedStore 
   const lastIndex = (): number => disks.lastIndex();
   const { voters, consensus, options } = spec;
   const scheme = replicationSchemes.get(consensus);
-  if (scheme === undefined) return { name, store: spec.shard?.store, voters, lastIndex };
+  if (scheme === undefined) return { name, store: spec.shard?.store, voters, lastIndex: () => disks.lastIndexInUse() };
   const writesNeed = scheme.writesNeed?.(options, voters.length);
   return {
     name,

@@ -69,6 +69,17 @@ export class StoreDisks {
     return Math.max(0, ...replicas.nodes.map((node) => this.lastIndexOn(node, replicas.on(node) === undefined)));
   }
 
+  /** Like `lastIndex`, but blank replicas that have elected one of themselves go on with its log, whatever another disk has. */
+  lastIndexInUse(): number {
+    const { replicas, blank } = this;
+    const ofLeaders = replicas.nodes.flatMap((node) => {
+      const status = replicas.on(node)?.status();
+      if (status?.role !== 'leader' || status.commitIndex === 0) return [];
+      return status.lastIndex < (blank.get(node) ?? 0) ? status.lastIndex : this.lastIndex();
+    });
+    return ofLeaders.length === 0 ? this.lastIndex() : Math.max(...ofLeaders);
+  }
+
   /** See `ReplicationScheme.left`. */
   left(key: string, contents: Iterable<DiskContent> = this.contents.values()): Value {
     return (

@@ -16,7 +16,7 @@ export interface ConsensusStore {
   readonly name: string;
   /** For a shard: the store that its losses are added to. */
   readonly store?: string;
-  /** The last index of the longest log on any disk now. Finds losses that no later write has revealed. */
+  /** The last index of the log that the store can go on with. Finds losses that no later write has revealed. */
   readonly lastIndex?: () => number;
 }
 

@@ -90,6 +90,12 @@ it.each(
   }
 });
 
+it('two blank Raft replicas that elect a leader lose all writes, even if no later write shows a fork', () => {
+  const store = 'kind: replicated-store, instances: 3, consensus: raft';
+  const faults = '{crash: db-3, at: 13s}, {wipe: db-1 and db-2, at: 13s, for: 1s}';
+  expect(readBack(store, faults, 1, false)).toEqual({ counted: 3 * KEYS, missing: 3 * KEYS, unread: 0 });
+});
+
 describe('a sharded store', () => {
   it.each([STORES[2], STORES[4], STORES[7]])('loses the 5 writes a second of 6 s without fsync: %s', (store) => {
     expect(readBack(store, FAULTS[0], 1)).toEqual({ counted: 30, missing: 30, unread: 0 });
