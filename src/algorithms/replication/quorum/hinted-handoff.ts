@@ -5,7 +5,6 @@
 import type { Micros } from '../../../core/time.ts';
 import type { Environment, ProcessId } from '../../environment.ts';
 import {
-  type Attempt,
   batchBytes,
   createBatches,
   endRepair,
@@ -13,6 +12,7 @@ import {
   notePong,
   noteSent,
   PING_INTERVAL,
+  type SendStamp,
   takeAnswered,
 } from './batches.ts';
 import type { Copies, Hint } from './copies.ts';
@@ -35,7 +35,7 @@ export interface HintedHandoff {
   /** The peer has acknowledged a write, perhaps after its timeout. A hint that adds nothing to it is dropped. */
   stored(peer: ProcessId, entry: KeyEntry): void;
   /** The peer has answered a ping. */
-  ponged(peer: ProcessId, ping: Attempt): void;
+  ponged(peer: ProcessId, ping: SendStamp): void;
   /** The messages in flight to the peer are lost. */
   disconnected(peer: ProcessId): void;
   /** Its timer has gone off, or the process starts. */
@@ -49,7 +49,7 @@ export interface HintedHandoff {
   readonly state: unknown;
 }
 
-interface Delivery extends Attempt {
+interface Delivery extends SendStamp {
   readonly hints: readonly Hint[];
   readonly bytes: number;
   readonly hasMore: boolean;

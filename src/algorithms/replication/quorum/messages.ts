@@ -1,7 +1,7 @@
 /** The messages between the replicas of a quorum store, and their sizes on the wire. */
 import type { ProcessId } from '../../environment.ts';
 import type { ClientRequest } from '../client-request.ts';
-import type { Attempt } from './batches.ts';
+import type { SendStamp } from './batches.ts';
 import { bytesOf, type Versions } from './versions.ts';
 
 /** A key and what is held of it. */
@@ -26,8 +26,8 @@ export type QuorumMessage =
   | { readonly kind: 'quorum/found'; readonly token: number; readonly versions: Versions }
   /** A client's request that another replica must coordinate. */
   | { readonly kind: 'quorum/request'; readonly request: ClientRequest }
-  | { readonly kind: 'quorum/ping'; readonly ping: Attempt }
-  | { readonly kind: 'quorum/pong'; readonly ping: Attempt }
+  | { readonly kind: 'quorum/ping'; readonly ping: SendStamp }
+  | { readonly kind: 'quorum/pong'; readonly ping: SendStamp }
   /** What the sender has, summed up by leaves of the shared parts of the ring. */
   | { readonly kind: 'quorum/compare'; readonly trees: readonly Tree[] }
   /** All keys of the leaves that differ, with what the sender has of each. */

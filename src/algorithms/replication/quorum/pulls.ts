@@ -6,7 +6,6 @@ import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { Environment, ProcessId } from '../../environment.ts';
 import {
-  type Attempt,
   batchBytes,
   createBatches,
   endRepair,
@@ -15,6 +14,7 @@ import {
   notePong,
   noteSent,
   PING_INTERVAL,
+  type SendStamp,
   takeAnswered,
 } from './batches.ts';
 import type { CoordinatorParts } from './coordinator.ts';
@@ -31,7 +31,7 @@ export class Pulls {
   readonly state = {
     /** The keys to pull, by the peer that has offered them first. Another peer takes them over once its batch is overdue. */
     wanted: new Map<ProcessId, Set<string>>(),
-    batches: createBatches<Attempt & { readonly known: readonly KeyEntry[] }>(),
+    batches: createBatches<SendStamp & { readonly known: readonly KeyEntry[] }>(),
     /** The peers that have more hints to deliver, and when their last batch arrived. */
     handoffs: new Map<ProcessId, Micros>(),
   };
@@ -136,7 +136,7 @@ export class Pulls {
   }
 
   /** The peer has answered a ping. */
-  ponged(peer: ProcessId, ping: Attempt): void {
+  ponged(peer: ProcessId, ping: SendStamp): void {
     notePong(this.state.batches, peer, ping, this.environment.now());
     if (isLost(this.state.batches, peer, ping, this.environment.now())) this.pull(peer);
   }
