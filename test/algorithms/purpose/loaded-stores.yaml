@@ -14,8 +14,8 @@ stores:
   raft:
     kind: replicated-store
     consensus: raft
-    options: &consensus
-      { snapshotEvery: 200, snapshotKeep: 50, leaderPreference: voter-order, leaderPreferenceDelay: 1s }
+    options:
+      &consensus { snapshotEvery: 200, snapshotKeep: 50, leaderPreference: voter-order, leaderPreferenceDelay: 1s }
   multi-paxos: { kind: replicated-store, consensus: multi-paxos, options: *consensus }
   raft-2: { kind: replicated-store, consensus: raft-2, options: *consensus }
   primary-backup:
