@@ -119,7 +119,7 @@ export const shardedStore: readonly Mutant[] = [
     patches: [
       {
         file: 'service-kinds/sharded-store/replica/range-replica.ts',
-        find: 'covers(this.state, this.world.positionOf(command.key))',
+        find: 'covers(this.state, position)',
         replace: 'true',
       },
     ],
