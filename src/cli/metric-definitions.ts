@@ -36,7 +36,8 @@ const lostRequests = (which: string): Definitions => ({
 
 const OF_EVERY_STORE = {
   lostWrites: 'acknowledged writes that a failover dropped, or that no disk holds any more',
-  staleReads: 'the share of the reads that missed a write which was acknowledged before they began',
+  staleReads:
+    'the share of the reads that missed a write which was acknowledged before they began. A calling service has its own keys, so its reads count only if it also writes',
   versionsBehind: 'the largest number of writes that one stale read missed',
   secondsBehind: 'for how long the value of a stale read had been outdated, at most',
 };

@@ -441,12 +441,16 @@ export interface ServerWriteObservation
     'time' | 'id' | 'type' | 'service' | 'f' | 'key' | 'value' | 'invokedAt' | 'position'
   > {
   readonly kind: 'server-write';
+  /** The server's service. */
+  readonly caller?: string;
 }
 
 /** A successful read that a server has made from a store. */
 export interface ServerReadObservation
   extends Pick<OperationObservation, 'time' | 'service' | 'key' | 'value' | 'invokedAt'> {
   readonly kind: 'server-read';
+  /** The server's service. */
+  readonly caller?: string;
 }
 
 /** Reads of a store by their staleness: one that the observer of stores has judged, or those of fast-forwarded time. */

@@ -111,11 +111,31 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
     const time = kernel.now;
     if (f === 'read') {
       if (type === 'ok')
-        trace.publishUnordered({ kind: 'server-read', time, service: store().name, key, value, invokedAt });
+        trace.publishUnordered({
+          kind: 'server-read',
+          caller: service,
+          time,
+          service: store().name,
+          key,
+          value,
+          invokedAt,
+        });
       return;
     }
     if (!trace.wants('server-write')) return;
-    trace.publish({ kind: 'server-write', time, id, type, service: store().name, f, key, value, invokedAt, position });
+    trace.publish({
+      kind: 'server-write',
+      caller: service,
+      time,
+      id,
+      type,
+      service: store().name,
+      f,
+      key,
+      value,
+      invokedAt,
+      position,
+    });
   };
 
   return {

@@ -3,9 +3,11 @@
  * address and not to an incarnation, so one that arrives after the receiver's restart reaches the new process, as on a
  * real port.
  */
+
 import type { Micros } from '../../../core/time.ts';
 import type { HandlerId, Kernel } from '../../kernel/kernel.ts';
 import type { Correspondent, Receiver } from './endpoint.ts';
+import type { FlowQueue } from './flow.ts';
 import type { Impairments } from './impairments.ts';
 import type { MessageObserver } from './message-observer.ts';
 import { type FlowNumber, type FlowTable, reverseOf } from './tables/flow-table.ts';
@@ -23,6 +25,14 @@ export interface DatagramTransport {
 
 /** Marks the arrival of a tampered datagram. 0 marks an ordinary one, and 1 a duplicate made by the link. */
 const LATE = 2;
+/** Marks one that has waited for a link's bandwidth. Its event carries a `QueuedDatagram`. */
+const QUEUED = 3;
+
+interface QueuedDatagram {
+  readonly payload: unknown;
+  readonly sentAt: Micros;
+  readonly queue: FlowQueue;
+}
 
 export function createDatagramTransport(
   kernel: Kernel,
@@ -35,7 +45,11 @@ export function createDatagramTransport(
   const { flows } = table;
   let late = 0;
   const arrival: HandlerId = kernel.register(
-    (flow, copy, payload) => {
+    (flow, copy, carried) => {
+      const queued = copy === QUEUED ? (carried as QueuedDatagram) : undefined;
+      const payload = queued === undefined ? carried : queued.payload;
+      if (queued !== undefined && queued.sentAt > queued.queue.cutAt)
+        return observer.dropped(table.receiver(flow), payload, 'lost in the crash');
       if (copy === LATE) late--;
       const to = incarnations[table.receiver(flow)];
       if (impairments.active.length > 0 && flows[flow].link.blocked()) {
@@ -50,6 +64,12 @@ export function createDatagramTransport(
     (arriving, count) => table.prefetchArrivals(arriving, count, incarnations),
   );
 
+  const post = (transit: number, flow: FlowNumber, copy: number, payload: unknown): void => {
+    const { queue } = flows[flow];
+    if (queue === undefined || queue.sentAt <= kernel.machineNow) kernel.post(transit, arrival, flow, copy, payload);
+    else kernel.post(transit, arrival, flow, QUEUED, { payload, sentAt: queue.sentAt, queue });
+  };
+
   return {
     send(flow, payload, bytes) {
       const time = table.travel(flow);
@@ -62,9 +82,8 @@ export function createDatagramTransport(
       if (link.drawLoss()) return observer.dropped(table.receiver(flow), payload, 'loss');
       let transit = flows[flow].datagramTransit(kernel.machineNow, bytes);
       if (link.drawReorder()) transit += link.travel();
-      kernel.post(transit, arrival, flow, 0, payload);
-      if (link.drawDuplicate())
-        kernel.post(flows[flow].datagramTransit(kernel.machineNow, bytes), arrival, flow, 1, payload);
+      post(transit, flow, 0, payload);
+      if (link.drawDuplicate()) post(flows[flow].datagramTransit(kernel.machineNow, bytes), flow, 1, payload);
     },
     sendTampered(flow, payload, bytes, by, from) {
       const { link } = flows[flow];

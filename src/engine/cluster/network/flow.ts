@@ -7,13 +7,21 @@ import { type ConnectionPlan, connectionsBetween, type Endpoint } from './endpoi
 import type { Link } from './link.ts';
 import type { NetworkLinks } from './network-links.ts';
 
+/** The messages of one incarnation in the queue of a link. */
+export interface FlowQueue {
+  /** When the last one leaves. */
+  sentAt: Micros;
+  /** The sender has died, and the messages that would leave after this time are lost. */
+  cutAt: Micros;
+}
+
 export class Flow {
   readonly from: Endpoint;
   readonly to: Endpoint;
   private readonly links: NetworkLinks;
   private known: Link | undefined = undefined;
-  /** When its last datagram has left the queue of a link with a bandwidth. */
-  private sentAt: Micros = Number.NEGATIVE_INFINITY;
+  /** Defined once the sender's present incarnation has used a link with a bandwidth. */
+  queue: FlowQueue | undefined = undefined;
 
   constructor(from: Endpoint, to: Endpoint, links: NetworkLinks) {
     this.from = from;
@@ -36,10 +44,15 @@ export class Flow {
     let sending = link.sending(now, bytes);
     if (sending > 0) {
       // The queue may have drained sooner, if the bandwidth has risen.
-      sending = Math.max(sending, Math.min(this.sentAt - now, link.backlog(now)));
-      this.sentAt = now + sending;
+      sending = Math.max(sending, Math.min((this.queue?.sentAt ?? now) - now, link.backlog(now)));
+      this.noteQueued(now + sending);
     }
     return sending + link.travel();
+  }
+
+  noteQueued(sentAt: Micros): void {
+    this.queue ??= { sentAt, cutAt: Number.POSITIVE_INFINITY };
+    this.queue.sentAt = sentAt;
   }
 
   /** As `Link.clearStream`, but makes no link that only takes time. */

@@ -102,6 +102,10 @@ export class Link {
     return this.faults?.backlog(now) ?? 0;
   }
 
+  clearQueue(): void {
+    this.faults?.clearQueue();
+  }
+
   /** One draw of the latency, with what impairments add. */
   travel(): number {
     let time = this.fixedLatency;

@@ -13,7 +13,7 @@
  */
 
 import type { Message, ProcessId } from '../../../algorithms/environment.ts';
-import type { Micros } from '../../../core/time.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { LinkImpairment, MessageTampering } from '../control.ts';
@@ -198,7 +198,22 @@ export class Network {
   /** A process has died; `silently` if its machine lost its power. Its `alive` is false by now. */
   ended(endpoint: Endpoint, silently: boolean): void {
     this.flush(endpoint, silently ? Number.NEGATIVE_INFINITY : SOCKET_BUFFER_BYTES);
-    for (const flow of this.table.of(endpoint.id)) this.ownerOf(flow).ended(flow, silently);
+    for (const flow of this.table.of(endpoint.id)) {
+      this.ownerOf(flow).ended(flow, silently);
+      this.cutQueue(flow, silently);
+    }
+  }
+
+  /** The messages that wait for a link's bandwidth are still at their sender, like those that wait at a port. */
+  private cutQueue(number: FlowNumber, silently: boolean): void {
+    const flow = this.table.flows[number];
+    const { queue, from, to } = flow;
+    const now = this.parts.kernel.machineNow;
+    flow.queue = undefined;
+    if (queue === undefined || queue.sentAt <= now) return;
+    queue.cutAt = silently ? now : now + (SOCKET_BUFFER_BYTES * SECOND) / this.bandwidth(from.plan, to.plan);
+    if (queue.cutAt < queue.sentAt) this.streams.cutOff(number, queue.cutAt);
+    if (silently) flow.link.clearQueue();
   }
 
   /** Transmits the waiting messages of a process at once, up to `bytesMax` on each flow, and drops the rest. */

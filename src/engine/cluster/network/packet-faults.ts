@@ -96,6 +96,10 @@ export class PacketFaults {
     return this.line.add(now, this.bandwidth, bytes, time * this.share(time));
   }
 
+  clearQueue(): void {
+    this.line = undefined;
+  }
+
   /** Time that the queued bytes need at the present bandwidth. Call it when the bandwidth has changed. */
   backlog(now: Micros): number {
     return this.line?.backlog(now, this.bandwidth) ?? 0;

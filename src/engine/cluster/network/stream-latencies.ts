@@ -46,6 +46,7 @@ export class StreamLatencies {
     const sending = link.sending(now, bytes);
     const isBehind = sending > 0 && this.table.ends.inFlight(flow) > 0;
     train.onLineAt = isBehind ? Math.max(train.onLineAt, now + sending) : now + sending;
+    if (sending > 0) this.table.flows[flow].noteQueued(train.onLineAt);
     const isOver = train.sent === train.length || now - train.startedAt > OVERRUN_MAX * train.duration;
     if (isOver || train.version !== this.impairments.version) this.startNext(flow, link, train, now);
     train.sent++;

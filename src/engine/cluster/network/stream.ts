@@ -37,6 +37,8 @@ export class StreamTransport {
   private readonly latencies: StreamLatencies;
   private readonly fastRetry: HandlerId;
   private readonly arrival: HandlerId;
+  /** See `cutOff`. */
+  private readonly cutOffs = new Map<FlowNumber, { readonly generation: number; readonly after: Micros }>();
 
   constructor(parts: TransportParts) {
     const { kernel, table, incarnations, impairments, observer, receiver } = parts;
@@ -129,6 +131,12 @@ export class StreamTransport {
   private arriveInGeneral(flow: FlowNumber, generation: number): void {
     const { kernel, table, flows, ends } = this;
     if (generation !== ends.generation(flow)) return;
+    const cutOff = this.cutOffs.size === 0 ? undefined : this.cutOffs.get(flow);
+    if (cutOff?.generation === generation && ends.orphan(flow) && kernel.machineNow > cutOff.after) {
+      this.cutOffs.delete(flow);
+      this.breaks.dropUndelivered(flow, 'lost in the crash');
+      return;
+    }
     // A running process implies a machine with power.
     let to = this.incarnations[table.receiver(flow)];
     if (
@@ -212,6 +220,12 @@ export class StreamTransport {
       if (overdue) this.breaks.timeOut(flow);
       else if (!this.retransmit(flow)) this.timers.backOff(flow);
     }
+  }
+
+  /** The sender has died. Its messages that would leave the link's queue after `time` are lost. */
+  cutOff(flow: FlowNumber, time: Micros): void {
+    if (!this.ends.orphan(flow)) return;
+    this.cutOffs.set(flow, { generation: this.ends.generation(flow), after: time + this.flows[flow].link.travel() });
   }
 
   /** A caller has opened another connection. It takes the same stream, but must not inherit the back-off of the old one. */

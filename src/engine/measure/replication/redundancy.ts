@@ -37,6 +37,8 @@ export const watchRedundancy: StoreWatch = (trace, store) => {
 
   /** When each running node was last restarted or freed of a fault. */
   const returned = new Map<NodeId, Micros>();
+  /** The nodes that have returned, and have not caught up since. */
+  const awaited = new Set<NodeId>();
   /** By reporting process and peer. */
   const transfers = new Map<string, Transfer>();
 
@@ -58,6 +60,7 @@ export const watchRedundancy: StoreWatch = (trace, store) => {
   trace.subscribe('node', (observation) => {
     const { time, node, change } = observation;
     if (!voters.includes(node) || haltsAnother(observation, name)) return;
+    if (change === 'restart' || change === 'resume') awaited.add(node);
     if (change === 'start' || change === 'restart') down.delete(node);
     else if (change === 'crash' || change === 'stop' || change === 'halt') down.add(node);
     else return;
@@ -70,12 +73,21 @@ export const watchRedundancy: StoreWatch = (trace, store) => {
   trace.subscribe('fault', ({ time, phase, nodes }) => {
     for (const node of nodes) {
       if (phase === 'start') returned.delete(node);
-      else returned.set(node, time);
+      else {
+        returned.set(node, time);
+        awaited.add(node);
+      }
     }
   });
   trace.subscribe('protocol', ({ service, time, process, node, event }) => {
     if (service !== name) return;
     nodeOf.set(process, node);
+    if (store.left !== undefined && (event.type === 'catch-up' || event.type === 'caught-up')) {
+      // A leaderless store also repairs single lost or late messages in this way, although no replica was away.
+      const receiver = store.nodeOf?.(event.peer) ?? node;
+      if (!awaited.has(receiver) && !transfers.has(`${process} ${event.peer}`)) return;
+      if (event.type === 'caught-up') awaited.delete(receiver);
+    }
     if (event.type === 'takeover' || event.type === 'catch-up' || event.type === 'caught-up') {
       if (event.type === 'takeover') behind.clear();
       else if (event.type === 'catch-up' && event.phase === 'needed') behind.add(event.peer);

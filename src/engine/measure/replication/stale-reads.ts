@@ -116,7 +116,10 @@ export function watchStaleReads(
     seen.time = Math.max(seen.time, time);
   };
   trace.subscribe('operation', (operation) => operation.f === 'read' && operation.type === 'ok' && read(operation));
-  trace.subscribe('server-read', read);
+  // Each calling service has its own keys. If it writes none, its reads say nothing about staleness.
+  const writers = new Set<string | undefined>();
+  trace.subscribe('server-write', ({ service, caller }) => services.has(service) && writers.add(caller));
+  trace.subscribe('server-read', (observation) => writers.has(observation.caller) && read(observation));
   trace.subscribe('data-restored', ({ service, point }) => {
     if (service === name) restoredUpTo = point;
   });

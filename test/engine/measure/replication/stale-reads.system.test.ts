@@ -115,3 +115,9 @@ it('a read after a restore misses only the writes that came after the backup', (
   });
   expect(runText(text).stores?.db).toMatchObject({ reads: 2, staleReads: 0.5 });
 });
+
+it('a pool that only reads has no share, since it cannot see the writes of others', () => {
+  const services = 'web: {kind: pool, instances: 3, serviceTime: 1ms, calls: [{target: db}]}';
+  const clients = `${users('write: 100%')}, readers: {target: web, arrivals: {poisson: 20/s}, keys: {uniform: 3}}`;
+  expect(runText(scenario(LED_FROM_A, clients, { services, duration: '2s' })).stores!.db).toEqual({ lostWrites: 0 });
+});
