@@ -109,17 +109,21 @@ const { output } = await build({
 
 writeFileSync(join(OUTPUT, 'engine.json'), `${JSON.stringify({ engine: engineId('.') })}\n`);
 
-/** No page searches for remedies, so a page's kinds of services come without their candidates. */
-const withoutRemedies = {
-  name: 'without-remedies',
+/** Replaces the exports of these modules with undefined. */
+const without = (id) => ({
+  name: 'without',
   load: {
-    filter: { id: /service-kinds[\\/][\w-]+[\\/]remedies\.ts$/ },
+    filter: { id },
     handler: (file) =>
       [...readFileSync(file, 'utf8').matchAll(/^export (?:function|const) (\w+)/gm)]
         .map(([, name]) => `export const ${name} = undefined;`)
         .join('\n'),
   },
-};
+});
+/** No page searches for remedies, so a page's kinds of services come without their candidates. */
+const withoutRemedies = without(/service-kinds[\\/][\w-]+[\\/]remedies\.ts$/);
+/** Nor does a page's own script hunt a kind of service. */
+const withoutHunts = without(/service-kinds[\\/][\w-]+[\\/]hunt[\\/]\w+-space\.ts$/);
 
 /** Browsers load pages from the file system, so these are classic scripts that import nothing. */
 const scripts = await Promise.all(
@@ -127,7 +131,7 @@ const scripts = await Promise.all(
     build({
       input,
       platform: 'browser',
-      plugins: [withoutRemedies],
+      plugins: [withoutRemedies, withoutHunts],
       logLevel: 'warn',
       output: { file: join(OUTPUT, `${name}.js`), minify: true, codeSplitting: false, ...format },
     }),
