@@ -18,7 +18,7 @@ const UNDECLARED: Readonly<Record<string, string>> = {
   group: 'beacon fail-over hand-over heard inquire join leave ping pong position resign shutdown',
   log: 'append appended copied copy',
   pool: 'cancel health-check healthy idle load-probe load-report request response unhealthy',
-  quorum: 'compare differ exchange found ping pong read request write written',
+  quorum: 'compare differ exchange found offer ping pong pull read request write written',
   raft: 'install-bare-snapshot',
   range:
     'adopted copy create destroy get-progress get-table handoff heartbeat intend ping pong progress release settled silent table ' +

@@ -196,10 +196,12 @@ function takeReport(
     case 'transfer':
       reports.transferring = event.phase !== 'aborted';
       return waitsForEach;
-    case 'snapshot':
-      if (event.action !== 'installed') return false;
-      reports.laggards.set(node, 'installing');
-      return true;
+    case 'snapshot': {
+      const sentTo = event.action === 'sent' && event.peer !== undefined ? voters.nodeOf(event.peer) : undefined;
+      const receiver = event.action === 'installed' ? node : sentTo;
+      if (receiver !== undefined) reports.laggards.set(receiver, 'installing');
+      return receiver !== undefined;
+    }
     case 'membership':
       return voters.membership(process, event);
     default:

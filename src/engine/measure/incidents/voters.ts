@@ -32,6 +32,8 @@ export interface Voters {
   node(observation: NodeObservation): boolean;
   /** A process on `node` spoke; answers whether it is news that it is there. */
   heard(process: ProcessId, node: NodeId): boolean;
+  /** Undefined until the process has been heard. */
+  nodeOf(process: ProcessId): NodeId | undefined;
   /** Takes in a membership; answers whether it is now in force. */
   membership(process: ProcessId, event: MembershipEvent): boolean;
   downReason(node: NodeId): DownReason | undefined;
@@ -106,6 +108,7 @@ export function createVoters(options: VotersOptions): Voters {
       }
       return false;
     },
+    nodeOf: (process) => nodeOf.get(process),
     heard(process, node) {
       if (nodeOf.has(process)) return false;
       nodeOf.set(process, node);

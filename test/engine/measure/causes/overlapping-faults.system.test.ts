@@ -53,9 +53,10 @@ it.each(STORES.slice(0, 3))('disks that fill up are not blamed on a stopped foll
   }
 });
 
-it('a majority that needs a replica in a loop of snapshots has the cause replica lag', () => {
+// n3 returns 1 s before n2 stops, and its snapshot of 3 MB takes 3 s.
+it('a majority that needs a replica that still gets its snapshot has the cause replica lag', () => {
   const service = `${STORES[0]}, options: {snapshotEvery: 40, snapshotKeep: 10, leaderPreference: voter-order}`;
-  const faults = '{stop: n3, at: 5s, for: 5s}, {stop: n2, at: 40s}';
+  const faults = '{stop: n3, at: 30s, for: 9s}, {stop: n2, at: 40s}';
   for (const { byCause } of tablesOf(service, faults, WRITES, 'links: {same-zone: {bandwidth: 1MB/s}}'))
     expect([byCause[0].name, shareOf(byCause, 'unknown')]).toEqual(['replica lag', 0]);
 });
