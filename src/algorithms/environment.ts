@@ -66,7 +66,7 @@ export interface Storage<R = unknown> {
    * Replaces the whole content atomically (new file, sync, rename). After a crash, the disk has either the old or the
    * new content.
    */
-  rewrite(records: readonly R[], bytes: number, mode?: RewriteMode): void;
+  rewrite(records: readonly R[], bytes: number, compaction?: Compaction): void;
   /**
    * Calls back `synced(token)` once all earlier operations are durable, or `storageFailed(token, …)`. Callbacks arrive
    * in order.
@@ -75,10 +75,13 @@ export interface Storage<R = unknown> {
 }
 
 /**
- * `background` is for a compaction, whose records mean the same as the present content. Later appends and syncs need not wait for it.
- * After a crash, the later appends follow either the old or the new content. The disk skips it while an earlier one is in progress.
+ * Marks a rewrite whose records mean the same as the present content. It runs in the background, so later appends and syncs need not
+ * wait for it. After a crash, they follow either the old or the new content. The disk skips it while an earlier one is in progress.
  */
-export type RewriteMode = 'foreground' | 'background';
+export interface Compaction {
+  /** The bytes to write. The log entries that it keeps are on the disk already. */
+  readonly snapshotBytes: number;
+}
 
 export type StorageError = 'full' | 'io';
 

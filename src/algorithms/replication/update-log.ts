@@ -9,7 +9,7 @@
 
 import type { CatchUps } from '../consensus/catch-up.ts';
 import type { LogObserver, LogPosition } from '../consensus/consensus.ts';
-import type { Environment, RewriteMode, StorageError } from '../environment.ts';
+import type { Compaction, Environment, StorageError } from '../environment.ts';
 import type { ClientRequest } from './client-request.ts';
 
 export interface Update {
@@ -119,11 +119,11 @@ export function createUpdateLog({ storage }: Pick<Environment, 'storage'>, obser
     storage.sync(state.syncing.token);
   };
 
-  const rewrite = (mode?: RewriteMode): void => {
+  const rewrite = (compaction?: Compaction): void => {
     const { copy, base, updates } = state;
     const records: LogRecord[] = [{ kind: 'beginning' }, { kind: 'copy', copy, base }];
     if (updates.length > 0) records.push({ kind: 'updates', updates: [...updates] });
-    storage.rewrite(records, BEGINNING_BYTES + COPY_BYTES + copy.bytes + sizeOf(updates), mode);
+    storage.rewrite(records, BEGINNING_BYTES + COPY_BYTES + copy.bytes + sizeOf(updates), compaction);
     state.dirty = true;
   };
 
@@ -199,7 +199,7 @@ export function createUpdateLog({ storage }: Pick<Environment, 'storage'>, obser
         state.base = { index, term };
       }
       state.copy = copy;
-      rewrite('background');
+      rewrite({ snapshotBytes: copy.bytes });
     },
     synced(token) {
       if (state.syncing?.token !== token) return false;

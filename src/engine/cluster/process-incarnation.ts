@@ -4,11 +4,11 @@
  */
 
 import type {
+  Compaction,
   Environment,
   Message,
   Process,
   ProcessId,
-  RewriteMode,
   Storage,
   TimerId,
 } from '../../algorithms/environment.ts';
@@ -167,9 +167,9 @@ class IncarnationStorage implements Storage<unknown> {
     if (alive) host.node.disk.append(host.log, record, bytes);
   }
 
-  rewrite(records: readonly unknown[], bytes: number, mode?: RewriteMode): void {
+  rewrite(records: readonly unknown[], bytes: number, compaction?: Compaction): void {
     const { alive, host } = this.life;
-    if (alive) host.node.disk.rewrite(host.log, records, bytes, mode);
+    if (alive) host.node.disk.rewrite(host.log, records, bytes, compaction);
   }
 
   sync(token: number): void {

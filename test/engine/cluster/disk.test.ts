@@ -407,7 +407,7 @@ describe('a background rewrite', () => {
     const { storage } = actor.env;
     w.at(0, () => storage.append('a', 1));
     w.at(10_000, () => {
-      storage.rewrite(['A'], 500_000, 'background');
+      storage.rewrite(['A'], 500_000, { snapshotBytes: 500_000 });
       storage.append('b', 1);
       storage.sync(1);
     });
@@ -430,7 +430,7 @@ describe('a background rewrite', () => {
     ['foreground', '["AB"]'],
   ] as const)('and a second one in the %s leave %s', (mode, content) => {
     const { w, actor, storage } = rewriting();
-    w.at(500_000, () => storage.rewrite(['AB'], 10, mode));
+    w.at(500_000, () => storage.rewrite(['AB'], 10, mode === 'background' ? { snapshotBytes: 10 } : undefined));
     w.at(2e6, () => w.cluster.crash(0));
     expect(recovery(w, actor, 3e6)).toBe(`start clean ${content}`);
   });

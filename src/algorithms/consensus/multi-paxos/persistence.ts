@@ -138,7 +138,7 @@ export function rewrite(
   ];
   let bytes = SNAPSHOT_HEADER_BYTES + snapshot.bytes + RECORD_BYTES;
   for (const record of records) if (record.kind === 'accepted') bytes += RECORD_BYTES + sizeOf(record.values);
-  environment.storage.rewrite(records, bytes, purpose === 'snapshot' ? 'background' : 'foreground');
+  environment.storage.rewrite(records, bytes, purpose === 'snapshot' ? { snapshotBytes: snapshot.bytes } : undefined);
   state.operations++;
   sync(paxos, purpose);
 }

@@ -90,11 +90,15 @@ function writeAnew(
     },
     storage: {
       append: (record, bytes) => storage.append(record, bytes),
-      rewrite(records, bytes, mode) {
+      rewrite(records, bytes, compaction) {
         const [first, ...others] = records as readonly [SnapshotRecord, ...RaftRecord[]];
         const { index, term, membership } = first.snapshot;
         const members: Members = { kind: 'members', position: { index, term }, membership };
-        storage.rewrite([finalized() ? bareRecord(first) : first, members, ...others], bytes + MEMBERS_BYTES, mode);
+        storage.rewrite(
+          [finalized() ? bareRecord(first) : first, members, ...others],
+          bytes + MEMBERS_BYTES,
+          compaction,
+        );
       },
       sync: (token) => storage.sync(token),
     },

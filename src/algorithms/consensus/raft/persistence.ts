@@ -140,7 +140,7 @@ export function rewrite(
     if (entries.length > 0) records.push({ kind: 'entries', entries });
     bytes += sizeOf(entries);
   }
-  environment.storage.rewrite(records, bytes, purpose === 'snapshot' ? 'background' : 'foreground');
+  environment.storage.rewrite(records, bytes, purpose === 'snapshot' ? { snapshotBytes: snapshot.bytes } : undefined);
   state.operations++;
   sync(raft, purpose);
 }

@@ -104,7 +104,8 @@ export function withMixedVersions(own: ConsensusProtocol, lineage: Lineage, firs
           environment.send(to, Object.assign({}, message, { writtenBy: own.name }) as SignedMessage, bytes),
         storage: {
           append: (record, bytes) => storage.append(sign(record), bytes),
-          rewrite: (records, bytes, mode) => storage.rewrite([...records.map(sign), ...strange], bytes, mode),
+          rewrite: (records, bytes, compaction) =>
+            storage.rewrite([...records.map(sign), ...strange], bytes, compaction),
           sync: (token) => storage.sync(token),
         },
       });

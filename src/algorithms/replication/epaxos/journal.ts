@@ -1,5 +1,5 @@
 /** A replica's disk. Nothing leaves the replica before the records that it rests on are durable. One sync is in flight at a time. */
-import type { RewriteMode, Storage } from '../../environment.ts';
+import type { Compaction, Storage } from '../../environment.ts';
 import type { InstanceId } from '../instance-events.ts';
 import type { Vote } from './instances.ts';
 import type { StoreSnapshot } from './snapshot.ts';
@@ -26,8 +26,8 @@ export class VoteJournal {
     this.isDirty = true;
   }
 
-  rewrite(records: readonly DiskRecord[], bytes: number, mode: RewriteMode): void {
-    this.storage.rewrite(records, bytes, mode);
+  rewrite(records: readonly DiskRecord[], bytes: number, compaction?: Compaction): void {
+    this.storage.rewrite(records, bytes, compaction);
     this.syncAll();
   }
 

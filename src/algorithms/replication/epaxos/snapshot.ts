@@ -1,5 +1,3 @@
-/** Snapshots bound the log, start a restarted replica, and bring a replica up to date that lags behind the logs of the others. */
-import type { RewriteMode } from '../../environment.ts';
 import type { Vector } from '../instance-events.ts';
 import { noteSeen } from './commit.ts';
 import { advance, covers, dropUpTo, include, instanceAt, instancesAfter } from './instances.ts';
@@ -27,15 +25,20 @@ export const isSnapshotDue = ({ executedSinceSnapshot, options, store }: EpaxosR
   executedSinceSnapshot >= Math.max(options.snapshotEvery, store.keys.size);
 
 /** Replaces the disk by a snapshot and the instances after it, and drops old instances from memory. */
-export function compact(replica: EpaxosReplica, mode: RewriteMode): void {
+export function compact(replica: EpaxosReplica, mode: 'foreground' | 'background'): void {
   const { instances, options } = replica;
   instances.executed.forEach((executed, row) => {
     dropUpTo(instances, row, executed - options.logKept);
   });
   const votes = instancesAfter(instances, instances.executed).map(recordOf);
-  const bytes = votes.reduce((sum, { value }) => sum + PLAIN_BYTES + commandBytes(value), stateBytes(replica.store));
+  const snapshotBytes = stateBytes(replica.store);
+  const bytes = votes.reduce((sum, { value }) => sum + PLAIN_BYTES + commandBytes(value), snapshotBytes);
   const joined: DiskRecord[] = replica.hasJoined ? [{ type: 'joined' }] : [];
-  replica.journal.rewrite([...joined, snapshotOf(replica), ...votes], bytes, mode);
+  replica.journal.rewrite(
+    [...joined, snapshotOf(replica), ...votes],
+    bytes,
+    mode === 'background' ? { snapshotBytes } : undefined,
+  );
   replica.executedSinceSnapshot = 0;
 }
 

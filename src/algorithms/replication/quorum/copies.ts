@@ -136,7 +136,8 @@ export function createCopies(
       { kind: 'held', entries },
       { kind: 'hints', hints: kept },
     ];
-    storage.rewrite(records, records.length * RECORD_BYTES + entriesBytes(entries) + hintBytes(kept), 'background');
+    const snapshotBytes = records.length * RECORD_BYTES + entriesBytes(entries) + hintBytes(kept);
+    storage.rewrite(records, snapshotBytes, { snapshotBytes });
     state.records = 0;
   };
 

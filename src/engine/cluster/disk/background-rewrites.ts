@@ -1,5 +1,5 @@
 /**
- * The rewrites that a disk writes beside its logs, as Redis rewrites its append-only file. The new file is a transfer, and the old one
+ * The rewrites that a disk writes beside its logs, as Redis rewrites its append-only file. The snapshot is a transfer, and the old file
  * stays in use meanwhile. At the end, the records that were appended since continue the new file.
  */
 import type { Micros } from '../../../core/time.ts';
@@ -63,7 +63,7 @@ export class BackgroundRewrites {
     return bytes;
   }
 
-  start(log: DiskLog, file: LogFile): void {
+  start(log: DiskLog, file: LogFile, bytes: number): void {
     const { transfers, inFlight } = this;
     const old = log.file;
     const replaced = old.records.length;
@@ -76,7 +76,7 @@ export class BackgroundRewrites {
       if (isSynced && !this.disk.faults.lying) settle(log);
     };
     const uses = [{ pipe: transfers.disk(this.node) }, { pipe: this.throttle }];
-    inFlight.set(log, transfers.start({ bytes: file.bytes, uses, finished }));
+    inFlight.set(log, transfers.start({ bytes, uses, finished }));
   }
 
   /** Discards the new file of `log`, unless it is complete by now. */

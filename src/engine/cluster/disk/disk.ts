@@ -11,7 +11,7 @@
  * Reading at recovery takes no time; per-operation I/O errors are not modelled.
  */
 
-import type { Recovered, RewriteMode, StorageError } from '../../../algorithms/environment.ts';
+import type { Compaction, Recovered, StorageError } from '../../../algorithms/environment.ts';
 import { createDraw, type Sampler } from '../../../core/distributions/create-draw.ts';
 import type { Distribution } from '../../../core/distributions/distribution.ts';
 import { sampleTail } from '../../../core/distributions/sample-tail.ts';
@@ -133,13 +133,13 @@ export class Disk {
     else log.refused++;
   }
 
-  rewrite(log: DiskLog, records: readonly unknown[], bytes: number, mode?: RewriteMode): void {
+  rewrite(log: DiskLog, records: readonly unknown[], bytes: number, compaction?: Compaction): void {
     const { model, transfers, node, kernel } = this.parts;
-    if (mode === 'background' && model.bandwidth < Number.POSITIVE_INFINITY && transfers !== undefined) {
+    if (compaction !== undefined && model.bandwidth < Number.POSITIVE_INFINITY && transfers !== undefined) {
       this.background ??= new BackgroundRewrites(this, node, transfers);
       this.background.adjustThrottle(log, kernel.now);
       if (this.background.has(log)) return;
-      if (this.admitsRewrite(log, bytes)) this.background.start(log, fileOf(records, bytes));
+      if (this.admitsRewrite(log, bytes)) this.background.start(log, fileOf(records, bytes), compaction.snapshotBytes);
       return;
     }
     this.background?.cancel(log);

@@ -122,10 +122,10 @@ class Watch implements Environment<Message, unknown> {
         this.written++;
         storage.append(record, bytes);
       },
-      rewrite: (records, bytes, mode) => {
+      rewrite: (records, bytes, compaction) => {
         this.does(REWRITE);
         this.written++;
-        storage.rewrite(records, bytes, mode);
+        storage.rewrite(records, bytes, compaction);
       },
       sync: (token) => {
         this.covered.push(this.written);

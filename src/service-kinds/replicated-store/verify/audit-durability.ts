@@ -65,9 +65,9 @@ class IncarnationAudit {
           if (--this.recordsLeft > 0) disk.append(detached(record));
           host.storage.append(record, bytes);
         },
-        rewrite: (records, bytes, mode) => {
+        rewrite: (records, bytes, compaction) => {
           if (--this.recordsLeft > 0) disk.rewrite(records.map(detached));
-          host.storage.rewrite(records, bytes, mode);
+          host.storage.rewrite(records, bytes, compaction);
         },
         sync: (token) => {
           if (this.recordsLeft > 0) disk.sync(token, undefined, 0);
