@@ -116,8 +116,14 @@ function extrapolationOf(
         steadyState.skipWrites?.({ ...writes.like, count: rates[WRITES] * load });
       }
       if (rates[READS] > 0) {
-        const [reads, stale, farBehind] = [READS, STALE, FAR_BEHIND].map((count) => rates[count] * load);
-        trace.publish({ kind: 'extrapolated-reads', time: kernel.now, service: name, reads, stale, farBehind });
+        trace.publish({
+          kind: 'extrapolated-reads',
+          time: kernel.now,
+          service: name,
+          reads: rates[READS] * load,
+          stale: rates[STALE] * load,
+          farBehind: rates[FAR_BEHIND] * load,
+        });
       }
       nodes.forEach((node, index) => {
         const extrapolated = rates[at(index) + SERVED] * load;
