@@ -8,7 +8,7 @@
 import type { Message, ProcessId } from '../../../src/algorithms/environment.ts';
 import type { ClientRequest } from '../../../src/algorithms/replication/client-request.ts';
 import type { StoreConfiguration } from '../../../src/algorithms/replication/configuration/configuration.ts';
-import type { LogMessage } from '../../../src/algorithms/replication/ship-log.ts';
+import type { LogMessage } from '../../../src/algorithms/replication/log-messages.ts';
 import type { ParameterValues } from '../../../src/core/parameters.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../src/core/time.ts';

@@ -4,7 +4,7 @@
 import type { Environment, Message, ProcessId } from '../environment.ts';
 import type { AppliedState } from './applied-state.ts';
 import { termEnds } from './common-prefix.ts';
-import { HEADER_BYTES, type LogMessage } from './ship-log.ts';
+import { HEADER_BYTES, type LogMessage } from './log-messages.ts';
 import type { Copy, UpdateLog } from './update-log.ts';
 
 const POSITION_BYTES = 16;

@@ -5,103 +5,18 @@
 
 import type { Micros } from '../../core/time.ts';
 import { beginCatchUp, chunkTimeoutAfter, noteCatchUp } from '../consensus/catch-up.ts';
-import type { LogPosition } from '../consensus/consensus.ts';
-import type { Environment, ProcessId } from '../environment.ts';
+import type { ProcessId } from '../environment.ts';
 import type { Padding } from './backlog.ts';
 import { commonPrefix } from './common-prefix.ts';
+import { HEADER_BYTES, type LogMessage } from './log-messages.ts';
+import type { Shipment } from './shipment.ts';
 import { type Copy, type Update, type UpdateLog, updateBytes } from './update-log.ts';
-
-/** `stamp`: the term or the epoch that a message belongs to, and counts in; each scheme says which. */
-export type LogMessage =
-  /** `before`: the update before the first of these. */
-  | {
-      readonly kind: 'log/append';
-      readonly stamp: number;
-      readonly before: LogPosition;
-      readonly updates: readonly Update[];
-      readonly committed: number;
-      /** The index of the sender's last update. */
-      readonly end: number;
-      /** See `Shipment.pass`. */
-      readonly pass: number;
-    }
-  /**
-   * `durable`: up to here the sender and the replicas that it answers for have the log on disk. `wants`: the next
-   * update to send, if the last did not fit.
-   */
-  | {
-      readonly kind: 'log/appended';
-      readonly stamp: number;
-      readonly durable: number;
-      readonly wants?: number;
-      /** Present if this rejects a `log/append`. */
-      readonly rejected?: Rejection;
-    }
-  /** `copy`: with the last chunk. */
-  | {
-      readonly kind: 'log/copy';
-      readonly stamp: number;
-      readonly position: LogPosition;
-      readonly offset: number;
-      readonly copy: Copy | undefined;
-      /** On the sender's monotonic clock; echoed. */
-      readonly sentAt?: Micros;
-    }
-  | {
-      readonly kind: 'log/copied';
-      readonly stamp: number;
-      readonly position: LogPosition;
-      readonly offset: number;
-      readonly sentAt?: Micros;
-    };
-
-export interface Rejection {
-  /** The `pass` of the rejected message. */
-  readonly pass: number;
-  /** The receiver's log, see `termEnds`. */
-  readonly ends: readonly LogPosition[];
-}
-
-export interface Shipment {
-  /** Whether the receiver has reported its log position. Until then it is probed. */
-  known: boolean;
-  /** As it said last, see `log/appended`. */
-  durable: number;
-  /** The next update to send. */
-  next: number;
-  /**
-   * Counts how often the sender has gone back in its log. After one rejection the receiver rejects every message in flight as well.
-   * The sender ignores rejections of earlier passes, so that it sends the missing updates once.
-   */
-  pass: number;
-  /** The first update of this pass. The receiver is assumed to have everything before it. */
-  first: number;
-  /** The full copy on its way, and how much of it has arrived. */
-  copy: Copy | undefined;
-  offset: number;
-  /** See `chunkTimeoutAfter`. Undefined until a chunk has been timed. */
-  chunkTimeout: Micros | undefined;
-  /** Defined if `copy` is only padding (`backlog.ts`): the size of its chunks. */
-  paddingChunk: number | undefined;
-  /** Padding was sent for this catch-up. It includes what the next full copy lacks. */
-  isPadded: boolean;
-  /** When something was sent or answered last. */
-  activeAt: Micros;
-  /** Since when, and how many bytes of data have been sent. */
-  begunAt: Micros;
-  bytes: number;
-  /** See `primary-backup/silent-members.ts`. */
-  isBehind?: boolean;
-  /** For a joining replica: the update that it must reach in this catch-up round, and when the round began. */
-  round: { readonly target: number; readonly since: Micros } | undefined;
-}
 
 export interface ShipOptions {
   readonly copyChunk: number;
   readonly heartbeatInterval: Micros;
 }
 
-export const HEADER_BYTES = 48;
 /** The size limit of the updates in one message. */
 const BATCH_BYTES = 1024 * 1024;
 
@@ -121,23 +36,6 @@ export interface Shipping {
   /** Told when a full copy begins. */
   readonly copying: (to: ProcessId, copy: Copy) => void;
 }
-
-export const newShipment = (next: number, now: Micros): Shipment => ({
-  known: false,
-  durable: 0,
-  next,
-  pass: 0,
-  first: next,
-  copy: undefined,
-  offset: 0,
-  chunkTimeout: undefined,
-  paddingChunk: undefined,
-  isPadded: false,
-  activeAt: now,
-  begunAt: now,
-  bytes: 0,
-  round: undefined,
-});
 
 /** Sends whatever `to` lacks and was not sent yet. `empty`: a message even if that is nothing. */
 export function ship(shipping: Shipping, to: ProcessId, shipment: Shipment, empty = false): void {
@@ -337,18 +235,5 @@ export function resend(shipping: Shipping, to: ProcessId, shipment: Shipment, ti
     // The pass stays the same, or a rejection that takes longer than the resend interval would never count.
     shipment.next = Math.min(Math.max(shipment.durable + 1, shipment.first), shipping.ready() + 1);
     ship(shipping, to, shipment, true);
-  }
-}
-
-/** Reports the members that have just joined the store to observers, with the cost of their catch-up. */
-export function tellCaughtUp(
-  environment: Pick<Environment, 'now' | 'observe'>,
-  shipments: ReadonlyMap<ProcessId, Shipment>,
-  before: readonly ProcessId[],
-  now: readonly ProcessId[],
-): void {
-  for (const [peer, { begunAt, bytes }] of shipments) {
-    if (bytes === 0 || before.includes(peer) || !now.includes(peer)) continue;
-    environment.observe({ type: 'caught-up', peer, bytes, took: environment.now() - begunAt });
   }
 }

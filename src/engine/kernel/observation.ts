@@ -9,13 +9,13 @@ import type { Grounds } from '../../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { ProtocolEvent } from '../../algorithms/protocol-event.ts';
 import type { InstanceStep, OrderedCommand } from '../../algorithms/replication/instance-events.ts';
-import type { SkippedKeyWrite } from '../../algorithms/replication/replication.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from './observations/call-failure.ts';
 import type { CallName } from './observations/call-name.ts';
 import type { ExtrapolationObservation } from './observations/extrapolation.ts';
 import type { FaultEffects } from './observations/fault-effects.ts';
 import type { SecurityObservations } from './observations/security.ts';
+import type { StoreDataObservations } from './observations/store-data.ts';
 
 export type NodeId = number;
 
@@ -434,51 +434,6 @@ export interface SkipObservation {
   readonly unmeasured?: readonly string[];
 }
 
-/** A write that a server makes to a store for one of its requests. Unlike an `operation`, it is in no history and no availability. */
-export interface ServerWriteObservation
-  extends Pick<
-    OperationObservation,
-    'time' | 'id' | 'type' | 'service' | 'f' | 'key' | 'value' | 'invokedAt' | 'position'
-  > {
-  readonly kind: 'server-write';
-  /** The server's service. */
-  readonly caller?: string;
-}
-
-/** A successful read that a server has made from a store. */
-export interface ServerReadObservation
-  extends Pick<OperationObservation, 'time' | 'service' | 'key' | 'value' | 'invokedAt'> {
-  readonly kind: 'server-read';
-  /** The server's service. */
-  readonly caller?: string;
-}
-
-/** Reads of a store by their staleness: one that the observer of stores has judged, or those of fast-forwarded time. */
-export interface StoreReadsObservation<Kind> extends OfService {
-  readonly kind: Kind;
-  readonly reads: number;
-  readonly stale: number;
-  /** The stale reads that were further behind than the delay of replication explains. */
-  readonly farBehind: number;
-}
-
-/** A store has got lost data back from a backup, which has the writes up to `point`. */
-export interface DataRestoredObservation extends OfService {
-  readonly kind: 'data-restored';
-  readonly point: Micros;
-}
-
-/** Writes to a store or shard that were acknowledged in skipped time. */
-export interface SkippedWritesObservation extends OfService {
-  readonly kind: 'skipped-writes';
-  /** They follow the log entry at this index; 0 without a log. */
-  readonly index: number;
-  /** Need not be a whole number. */
-  readonly count: number;
-  /** Where copies are kept by key: the writes that the replicas were given. */
-  readonly keys: readonly SkippedKeyWrite[];
-}
-
 export interface RequestCredit {
   readonly service: string;
   readonly client: string;
@@ -509,7 +464,7 @@ export interface FileObservation extends OfServiceOnNode {
 }
 
 /** By kind. A kind of service adds its own observations by module augmentation. */
-export interface Observations {
+export interface Observations extends StoreDataObservations {
   output: OutputObservation;
   file: FileObservation;
   node: NodeObservation;
@@ -528,12 +483,6 @@ export interface Observations {
   served: ServedObservation;
   skip: SkipObservation;
   extrapolation: ExtrapolationObservation;
-  'server-write': ServerWriteObservation;
-  'server-read': ServerReadObservation;
-  'judged-read': StoreReadsObservation<'judged-read'>;
-  'extrapolated-reads': StoreReadsObservation<'extrapolated-reads'>;
-  'data-restored': DataRestoredObservation;
-  'skipped-writes': SkippedWritesObservation;
   attempt: AttemptObservation;
   routing: RoutingObservation;
   scaling: ScalingDecisionObservation;

@@ -10,12 +10,12 @@ import {
   handleAppended,
   handleCopied,
   keepsUp,
-  newShipment,
   resend,
   type Shipping,
   sendPadding,
   ship,
 } from '../../../src/algorithms/replication/ship-log.ts';
+import { newShipment } from '../../../src/algorithms/replication/shipment.ts';
 import { createUpdateLog } from '../../../src/algorithms/replication/update-log.ts';
 import { RecordingHost } from '../recording-host.ts';
 import { appendOf, at, MACHINE, updatesOf } from './one-replica.ts';

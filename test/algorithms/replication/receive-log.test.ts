@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { Environment, Message } from '../../../src/algorithms/environment.ts';
 import { createAppliedState } from '../../../src/algorithms/replication/applied-state.ts';
 import type { ClientRequest } from '../../../src/algorithms/replication/client-request.ts';
+import type { LogMessage } from '../../../src/algorithms/replication/log-messages.ts';
 import { createLogReceiver } from '../../../src/algorithms/replication/receive-log.ts';
 import type { ReplicationConfig } from '../../../src/algorithms/replication/replication.ts';
-import type { LogMessage } from '../../../src/algorithms/replication/ship-log.ts';
 import { createUpdateLog, type Update } from '../../../src/algorithms/replication/update-log.ts';
 import { keyValue } from '../../../src/algorithms/state-machine/key-value.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * The leader's side of InstallSnapshot (Figure 13; dissertation §5.3): a follower that needs entries which are
+ * compacted gets the snapshot, a chunk at a time, each sent when the one before is acknowledged.
+ */
+
 import { beginCatchUp, chunkTimeoutAfter } from '../catch-up.ts';
 import { HEADER_BYTES, type InstallResponse } from './messages.ts';
 import { becomeSnapshot, type Progress } from './progress.ts';

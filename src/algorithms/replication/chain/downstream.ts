@@ -9,19 +9,9 @@ import type { CommonOptions } from '../common-options.ts';
 import type { StoreConfiguration } from '../configuration/configuration.ts';
 import type { ReplicaGroup } from '../configuration/group.ts';
 import type { LocalStore } from '../local-store.ts';
-import {
-  handleAppended,
-  handleCopied,
-  keepsUp,
-  type LogMessage,
-  newShipment,
-  resend,
-  type Shipment,
-  type Shipping,
-  sendPadding,
-  ship,
-  tellCaughtUp,
-} from '../ship-log.ts';
+import type { LogMessage } from '../log-messages.ts';
+import { handleAppended, handleCopied, keepsUp, resend, type Shipping, sendPadding, ship } from '../ship-log.ts';
+import { newShipment, type Shipment, tellCaughtUp } from '../shipment.ts';
 import { isTail, successorOf } from './chain-order.ts';
 
 /** Every message between chain replicas carries the epoch of its configuration in `stamp`. */

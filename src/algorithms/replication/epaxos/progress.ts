@@ -1,3 +1,9 @@
+/**
+ * Replicas that may differ exchange progress reports at each tick. The reports also tell a lost message from a queued one, which no
+ * timeout can. A report has the number of its sender's tick, and echoes the last number from its receiver. It waits for the same disks
+ * and links as all other messages. So once a peer has *confirmed* a tick by its echo, each earlier request has been answered or is lost.
+ */
+
 import { exceeds, include } from './instances.ts';
 import type { ProgressReport } from './messages.ts';
 import { type EpaxosPeer, type EpaxosReplica, isSilent, peerAt, send } from './replica.ts';

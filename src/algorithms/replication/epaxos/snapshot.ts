@@ -1,3 +1,5 @@
+/** Snapshots bound the log, start a restarted replica, and bring a replica up to date that lags behind the logs of the others. */
+
 import type { Vector } from '../instance-events.ts';
 import { noteSeen } from './commit.ts';
 import { advance, covers, dropUpTo, include, instanceAt, instancesAfter } from './instances.ts';

@@ -3,9 +3,9 @@ import type { LogPosition } from '../../consensus/consensus.ts';
 import type { ProcessId } from '../../environment.ts';
 import type { ReplicaGroup } from '../configuration/group.ts';
 import type { LocalStore } from '../local-store.ts';
+import type { LogMessage } from '../log-messages.ts';
 import { createLogReceiver, type LogReceiver } from '../receive-log.ts';
 import type { ReplicationConfig } from '../replication.ts';
-import type { LogMessage } from '../ship-log.ts';
 
 type PrimaryMessage = Extract<LogMessage, { kind: 'log/append' | 'log/copy' }>;
 

@@ -8,19 +8,10 @@ import type { ProcessId } from '../../environment.ts';
 import type { ClientRequest } from '../client-request.ts';
 import type { ReplicaGroup } from '../configuration/group.ts';
 import type { LocalStore } from '../local-store.ts';
+import type { LogMessage } from '../log-messages.ts';
 import type { Clients, ReplicationConfig } from '../replication.ts';
-import {
-  handleAppended,
-  handleCopied,
-  keepsUp,
-  type LogMessage,
-  newShipment,
-  resend,
-  type Shipment,
-  type Shipping,
-  sendPadding,
-  ship,
-} from '../ship-log.ts';
+import { handleAppended, handleCopied, keepsUp, resend, type Shipping, sendPadding, ship } from '../ship-log.ts';
+import { newShipment, type Shipment } from '../shipment.ts';
 import { committedOf, keptBy } from './acknowledge.ts';
 import { type LagWatch, newLagWatch, noteLogEnd } from './lag-watch.ts';
 import { type PrimaryBackupOptions, readOptions } from './options.ts';

@@ -4,7 +4,8 @@
  */
 import type { ProcessId } from '../../environment.ts';
 import { type GroupView, PATIENT_TIMEOUTS } from '../configuration/group-view.ts';
-import { keepsUp, type Shipment, type Shipping } from '../ship-log.ts';
+import { keepsUp, type Shipping } from '../ship-log.ts';
+import type { Shipment } from '../shipment.ts';
 
 /** Returns whether the peer is such a backup now. The primary then does not send it its growing backlog at every heartbeat. */
 export function noteSilence(group: GroupView, peer: ProcessId, shipment: Shipment): boolean {

@@ -1,5 +1,5 @@
 /** The writes that a store gets: from clients, and from the servers that call it. */
-import type { ServerWriteObservation } from '../../kernel/observation.ts';
+import type { ServerWriteObservation } from '../../kernel/observations/store-data.ts';
 import type { Trace } from '../../kernel/trace.ts';
 
 export type ObservedWrite = Omit<ServerWriteObservation, 'kind'>;

@@ -1,7 +1,7 @@
 /** Counts the stale reads of any store, from what its clients and the servers that call it have written and read. */
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
-import type { ServerReadObservation } from '../../kernel/observation.ts';
+import type { ServerReadObservation } from '../../kernel/observations/store-data.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { isMeasured } from '../measured-requests.ts';
 import { hasMade, type KeyWrites, type OlderWrites, type WrittenKeys } from './key-writes.ts';

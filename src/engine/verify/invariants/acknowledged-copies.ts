@@ -4,7 +4,7 @@
  */
 import { isStoreResponse } from '../../../algorithms/client-library/store-messages.ts';
 import type { ProcessId } from '../../../algorithms/environment.ts';
-import type { LogMessage } from '../../../algorithms/replication/ship-log.ts';
+import type { LogMessage } from '../../../algorithms/replication/log-messages.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
