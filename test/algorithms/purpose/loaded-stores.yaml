@@ -79,6 +79,18 @@ settings:
     expect: &recovered [latency.later.write.p50 < 20ms, latency.later.write.p99 < 200ms]
     setFor: { epaxos: { topology.node.bandwidth: 10MB/s } }
 
+  # The disks take 50 writes a second. The burst leaves 250 behind, so a sync takes seconds. No store needs more than three in sequence.
+  a burst on the disks:
+    set:
+      duration: 25s
+      topology.node.disk.bandwidth: 5MB/s
+      clients.users.arrivals: { schedule: [{ rate: 5/s }, { at: 1ms, rate: 100/s, for: 5s }] }
+      clients.users.valueSize: 100kB
+      clients.users.timeout: 30s
+      clients.users.attemptTimeout: 30s
+    expect: [availability.requests == 100%]
+    setFor: { quorum: { services.store.options.requestTimeout: 30s } }
+
   # n3 has missed 200 MB, which take 50 s at its port, while the others compact every 20 s. It has caught up by 85 s. A scheme then
   # needs up to 10 s to drop n2.
   a returning replica:

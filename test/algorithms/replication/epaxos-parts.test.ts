@@ -242,7 +242,7 @@ it('promises with each vote what its disk has only from then on', () => {
 });
 
 it('a journal releases each action with the sync that covers its records', () => {
-  const journal = new VoteJournal(new RecordingHost().environment.storage);
+  const journal = new VoteJournal(new RecordingHost().environment);
   let done = '';
   for (const name of 'abc') {
     journal.append({ type: 'joined' }, 1);

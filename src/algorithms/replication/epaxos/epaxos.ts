@@ -28,7 +28,7 @@ import type { DiskRecord } from './journal.ts';
 import type { EpaxosMessage, InstanceReply, InstanceRequest } from './messages.ts';
 import { MESSAGE_KINDS } from './messages.ts';
 import { checkOptions, epaxosOptions, quorumsOf, readOptions } from './options.ts';
-import { askForProgress, onProgress, sendProgress } from './progress.ts';
+import { announceBacklog, askForProgress, onProgress, sendProgress } from './progress.ts';
 import { promiseOf } from './promises.ts';
 import { onRecover, onRecoverOk, onValidate, onValidateOk, resumeRecoveries } from './recovery.ts';
 import { createReplica, type EpaxosReplica, hasQuorum, peerAt, send } from './replica.ts';
@@ -63,6 +63,7 @@ export const epaxos: BuiltIn<ReplicationScheme> = {
 function receive(replica: EpaxosReplica, from: number, message: EpaxosMessage): void {
   const peer = peerAt(replica, from);
   peer.unansweredSince = undefined;
+  if (message.kind === 'epaxos/busy') return;
   if (message.kind === 'epaxos/fetch') onFetch(replica, from, message);
   else if (message.kind === 'epaxos/chunk') onChunk(replica, from, message);
   else if (!('id' in message)) onProgress(replica, from, message);
@@ -110,6 +111,7 @@ function proceed(replica: EpaxosReplica): void {
 function tick(replica: EpaxosReplica): void {
   replica.environment.setTimer(TICK, replica.options.heartbeatInterval);
   replica.tick++;
+  announceBacklog(replica);
   fetchIfBehind(replica);
   if (!replica.hasJoined) joinIfInformed(replica);
   if (hasQuorum(replica)) checkTimeouts(replica);

@@ -46,6 +46,11 @@ export interface ProgressReport {
   readonly isDeaf: boolean;
 }
 
+/** A sign of life from a replica whose other messages wait for its disk. */
+interface Busy {
+  readonly kind: 'epaxos/busy';
+}
+
 /** The commits after `committed` and up to `until`, except the indices that are `known` in each row. */
 export interface Gaps {
   readonly committed: Vector;
@@ -75,7 +80,7 @@ export interface Chunk {
 
 export type InstanceRequest = PreAccept | AcceptValue | Commit | Recover | Validate | Waiting;
 export type InstanceReply = PreAcceptOk | AcceptOk | RecoverOk | ValidateOk;
-export type EpaxosMessage = InstanceRequest | InstanceReply | ProgressReport | Fetch | Chunk;
+export type EpaxosMessage = InstanceRequest | InstanceReply | ProgressReport | Busy | Fetch | Chunk;
 
 /** The size of a message or record without its command: ids, ballots and dependencies. */
 export const PLAIN_BYTES = 48;
@@ -104,6 +109,7 @@ export const MESSAGE_KINDS: readonly EpaxosMessage['kind'][] = [
   'epaxos/waiting',
   'epaxos/progress',
   'epaxos/progress-ok',
+  'epaxos/busy',
   'epaxos/fetch',
   'epaxos/chunk',
 ];

@@ -6,7 +6,7 @@
 
 import { exceeds, include } from './instances.ts';
 import type { ProgressReport } from './messages.ts';
-import { type EpaxosPeer, type EpaxosReplica, isSilent, peerAt, send } from './replica.ts';
+import { type EpaxosPeer, type EpaxosReplica, isSilent, peerAt, send, transmit } from './replica.ts';
 
 export function sendProgress(replica: EpaxosReplica, peer: EpaxosPeer, kind: ProgressReport['kind']): void {
   const { instances, tick, notInFlight } = replica;
@@ -30,6 +30,16 @@ export function askForProgress(replica: EpaxosReplica): void {
     if (!mayDiffer && peer.unansweredSince === undefined) continue;
     peer.unansweredSince ??= replica.environment.now();
     sendProgress(replica, peer, 'epaxos/progress');
+  }
+}
+
+/** At each tick. While its reports wait for a backlog of writes, this replica must not seem silent, nor expect replies to them. */
+export function announceBacklog(replica: EpaxosReplica): void {
+  const { heartbeatInterval } = replica.options;
+  if (!replica.journal.hasBacklog(heartbeatInterval)) return;
+  for (const peer of replica.peers) {
+    if (peer.unansweredSince !== undefined) peer.unansweredSince += heartbeatInterval;
+    transmit(replica, peer.row, { kind: 'epaxos/busy' });
   }
 }
 

@@ -78,7 +78,7 @@ export function createReplica(
     size,
     options: readOptions(config.options),
     quorums: quorumsOf(size),
-    journal: new VoteJournal(environment.storage),
+    journal: new VoteJournal(environment),
     rowOf: new Map(config.replicas.map((process, row) => [process, row])),
     instances: createInstances(size),
     store: createKeyStates(size),
@@ -125,7 +125,7 @@ export function save({ journal }: EpaxosReplica, instance: Instance): void {
 }
 
 /** Sends without waiting for the disk. */
-function transmit({ environment, config }: EpaxosReplica, row: number, message: EpaxosMessage): void {
+export function transmit({ environment, config }: EpaxosReplica, row: number, message: EpaxosMessage): void {
   environment.send(config.replicas[row], message, messageBytes(message));
 }
 
