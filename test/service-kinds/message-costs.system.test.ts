@@ -86,6 +86,17 @@ clients:
     expect(load).toMatch(/% bandwidth use/);
   });
 
+  it('keeps the blame although a follower has just been away', () => {
+    const { causes } = run(`duration: 25s
+topology: {nodes: 5, node: {bandwidth: 20MB/s}}
+services: {s: {kind: replicated-store, consensus: raft, options: {leaderPreference: voter-order, leaderPreferenceDelay: 1s}}}
+clients:
+  users: {target: s, arrivals: {schedule: [{rate: 20/s}, {at: 10s, rate: 240/s, for: 3s}]}, mix: {write: 100%}, valueSize: 100kB, timeout: 2s}
+faults: [{crash: n4, at: 2s, for: 10s}]`);
+    expect(causes.lostRequests.rows[0]).toMatchObject({ cause: 'bandwidth saturated' });
+    expect(causes.lostRequests.rows[0].share).toBeGreaterThan(0.5);
+  });
+
   it.each(SYSTEMS)('has its use extrapolated for %s', (_, services, client) => {
     const { service, result } = under(services, client, 40, '20min\nfastForward: always');
     expect(result.fastForward).toBeDefined();

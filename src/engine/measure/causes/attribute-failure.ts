@@ -83,8 +83,7 @@ export class FailureAttribution {
     const refusal =
       reason === 'overload' ? inquiry.blame('overload', inquiry.onService(takesCapacity, true)) : undefined;
     const blame = this.withFirstPartition(inquiry, this.confirm(failure) ?? refusal ?? this.guess(inquiry));
-    const { source, cause } = blame;
-    const isUnexplained = mayHide(cause, 'bandwidth') && (source === undefined || isSaturation(cause));
+    const isUnexplained = this.limitedParts.length > 0 && mayHideBandwidth(inquiry, blame);
     return this.heldUpEarlier(inquiry, blame) ?? (isUnexplained ? this.lackOfBandwidth(failure) : undefined) ?? blame;
   }
 
@@ -276,6 +275,15 @@ export class FailureAttribution {
       inquiry.blame(CAUSES_WITHOUT_FAULT.get(reason) ?? unexplained, undefined)
     );
   }
+}
+
+/** A measured queue at a port goes before a source that has only coincided with the failure. */
+function mayHideBandwidth(inquiry: Inquiry, { cause, source }: Blame): boolean {
+  // The replica that was asked ran throughout the call.
+  if (cause === 'replica down')
+    return inquiry.failure.replica !== undefined && inquiry.onReplica(stopsNodes) === undefined;
+  // An election that a fault has triggered has another cause.
+  return mayHide(cause, 'bandwidth') && (source === undefined || isSaturation(cause) || cause === 'election');
 }
 
 const isUnbroken = ({ effects }: ActingSource): boolean => hasAnyEffect(effects, MAKES_UNREACHABLE);
