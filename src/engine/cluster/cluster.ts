@@ -7,6 +7,7 @@ import type { Environment, Message, Process, ProcessId } from '../../algorithms/
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
+import type { ProcessState } from '../kernel/observations/process-state.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { ChannelPlan } from './channels/channel.ts';
 import type { ClusterControl } from './control.ts';
@@ -117,6 +118,8 @@ export interface Cluster extends ClusterControl, ControlWatch {
   exchangeCores(node: NodeId, speed: number): void;
   /** Whether all of the node's processes are switched off, so that the machine is not in use. */
   isSwitchedOff(node: NodeId): boolean;
+  /** See `process-tracker.ts`. Observers get the changes from `watchProcesses`. */
+  processState(service: string, node: NodeId): ProcessState;
   nodeOf(process: ProcessId): NodeId;
   /** See `ProcessPlan.service`. */
   serviceOf(process: ProcessId): string;

@@ -8,6 +8,7 @@ import { announceClusterStart } from './cluster-start.ts';
 import { hardwareFaults } from './hardware-faults.ts';
 import type { StreamOptions } from './network/retransmission.ts';
 import { cpuSpeed, isUp, switchedOff } from './node-status.ts';
+import { processStateOn } from './process-tracker.ts';
 import type { Topology } from './topology.ts';
 import { NO_REQUEST_QUEUE } from './waiting-requests.ts';
 import { withControlWatch } from './watch-controls.ts';
@@ -64,6 +65,7 @@ function nodeControl(runtime: ClusterRuntime) {
     isUp: (id) => isUp(runtime.node(id)),
     isRunning: (id) => runtime.node(id).state === 'running',
     hasPower: (id) => runtime.node(id).state !== 'crashed',
+    processState: (service, id) => processStateOn(runtime.node(id), service),
     isSwitchedOff: (id) => switchedOff(runtime.node(id)),
     crash: (id, options) => lifecycle.crash(runtime.node(id), options?.torn ?? false),
     kill: (id) => lifecycle.kill(runtime.node(id)),

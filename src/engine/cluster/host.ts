@@ -20,6 +20,8 @@ export class Host implements Endpoint {
   readonly plan: NodePlan;
   /** Not to run: an operator has switched it off. */
   off = false;
+  /** It has stopped itself, and has not been started since. */
+  hasHalted = false;
   /** The process starts as soon as its node runs: it was switched on or added while the node was paused or down. */
   due = false;
   /** The process has been removed from its node, and never starts again. */

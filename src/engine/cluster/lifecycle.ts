@@ -5,6 +5,7 @@
  * incarnation reaches the next. The cases differ in what the machine does. After `crash` it has no power: its unsynced data are
  * lost and its peers are told nothing. After `kill`, `stop` and `halt`, its operating system closes the connections.
  */
+
 import type { HandlerId } from '../kernel/kernel.ts';
 import { KILLED, type NodeObservation } from '../kernel/observation.ts';
 import { parallelLane, serialLane } from './cpu.ts';
@@ -15,9 +16,13 @@ import { UnsentMessage } from './network/outbox.ts';
 import { type ClusterNode, setOpen } from './node.ts';
 import { cpuSpeed, isUp, standsBy, switchedOff } from './node-status.ts';
 import { type IncarnationParts, ProcessIncarnation } from './process-incarnation.ts';
+import { publishProcessStates } from './process-tracker.ts';
 import { requireSynchronous } from './require-synchronous.ts';
 
 const isCrashable = ({ plan }: ClusterNode): boolean => plan.role !== 'client' || plan.canCrash === true;
+
+/** What a process meets when it is switched on, by the state of its machine. */
+const MET_AT_SWITCH_ON = { running: 'start', paused: 'pause', crashed: 'crash', stopped: 'stop' } as const;
 
 export class Lifecycle {
   private readonly parts: IncarnationParts;
@@ -82,9 +87,11 @@ export class Lifecycle {
     if (switchedOff(node)) {
       // The node has been repaired, and can be switched on again.
       node.state = 'down';
+      publishProcessStates(this.parts, node, 'restart');
       return;
     }
     const absent = node.hosts.filter((host) => !host.alive && !host.off);
+    for (const host of absent) host.hasHalted = false;
     if (node.state !== 'running') {
       this.powerUp(node);
       this.publish(node, 'restart');
@@ -171,6 +178,7 @@ export class Lifecycle {
       ...(hosts === undefined ? {} : { processes: hosts.map(({ id }) => id) }),
       ...(detail === undefined ? {} : { detail }),
     });
+    if (change !== 'wipe') publishProcessStates(this.parts, node, change, hosts);
   }
 
   // Processes
@@ -198,6 +206,7 @@ export class Lifecycle {
     node.hosts.splice(node.hosts.indexOf(host), 1);
     if (host.alive) this.terminate(node, [host]);
     host.dispose();
+    if (host.hasHalted) publishProcessStates(this.parts, node, 'restart', [host]);
     if (!isUp(node)) {
       // A node without processes is not switched off, and so must not look as if it had failed.
       if (this.booted && node.state === 'down' && wasSwitchedOff && !switchedOff(node)) this.startNode(node);
@@ -215,6 +224,7 @@ export class Lifecycle {
       host.off = true;
       host.due = false;
     }
+    if (isUp(node)) publishProcessStates(this.parts, node, 'switch-off', hosts);
     if (!isUp(node)) {
       // Before the boot, this keeps the node from ever having power.
       if (switchedOff(node)) node.cpu?.setPower(false);
@@ -230,7 +240,11 @@ export class Lifecycle {
 
   switchOn(node: ClusterNode, hosts: readonly Host[]): void {
     const wasStandingBy = isUp(node) && standsBy(node);
-    for (const host of hosts) host.off = false;
+    for (const host of hosts) {
+      host.off = false;
+      host.hasHalted = false;
+    }
+    if (node.state !== 'down') publishProcessStates(this.parts, node, MET_AT_SWITCH_ON[node.state], hosts);
     if (wasStandingBy) node.cpu?.setPower(true);
     // The processes start when the machine is repaired.
     if (node.state === 'crashed' || node.state === 'stopped') return;
@@ -247,6 +261,7 @@ export class Lifecycle {
   /** Fail-stop of one process. The node goes down with its last process. */
   halt(host: Host, reason: string): void {
     const { node } = host;
+    host.hasHalted = true;
     this.endHosts(node, [host]);
     node.disk.release(host.log);
     this.publish(node, 'halt', [host], `${host.process.name}: ${reason}`);

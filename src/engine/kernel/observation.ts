@@ -14,6 +14,7 @@ import type { CallFailure } from './observations/call-failure.ts';
 import type { CallName } from './observations/call-name.ts';
 import type { ExtrapolationObservation } from './observations/extrapolation.ts';
 import type { FaultEffects } from './observations/fault-effects.ts';
+import type { ProcessObservation } from './observations/process-state.ts';
 import type { SecurityObservations } from './observations/security.ts';
 import type { StoreDataObservations } from './observations/store-data.ts';
 
@@ -468,6 +469,7 @@ export interface Observations extends StoreDataObservations {
   output: OutputObservation;
   file: FileObservation;
   node: NodeObservation;
+  process: ProcessObservation;
   fault: FaultObservation;
   protocol: ProtocolObservation;
   apply: ApplyObservation;

@@ -3,10 +3,12 @@
  * paused, faults, and probe outcomes. At most `LIMIT` items of each, see `coarsen.ts`; a short failure is never what
  * vanishes, at worst failures that are close together become one.
  */
+
 import type { Role } from '../../algorithms/protocol-event.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
+import { hasEnded, type ProcessState, watchProcesses } from '../kernel/observations/process-state.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { placeName } from './availability/by-time.ts';
 import type { ProbePlace, ProbeRun } from './availability/probe-log.ts';
@@ -32,8 +34,7 @@ type Span = Timeline['spans'][number];
 interface OpenSpan {
   role: Role;
   term: number;
-  down: boolean;
-  paused: boolean;
+  process: ProcessState;
   /** Its replica is not to run. */
   off: boolean;
   since: Micros;
@@ -52,8 +53,7 @@ export function watchTimeline(
     const created: OpenSpan = {
       role: 'follower',
       term: 0,
-      down: false,
-      paused: false,
+      process: 'running',
       off: false,
       since: Math.max(start, time),
     };
@@ -66,7 +66,7 @@ export function watchTimeline(
     if (time > state.since && !state.off) {
       spans.push({
         node: names[node] ?? `node ${node}`,
-        state: state.down ? 'down' : state.paused ? 'paused' : state.role,
+        state: hasEnded(state.process) ? 'down' : state.process === 'paused' ? 'paused' : state.role,
         term: state.term,
         startSeconds: toSeconds(state.since),
         endSeconds: toSeconds(Math.min(time, end)),
@@ -75,13 +75,12 @@ export function watchTimeline(
     state.since = Math.max(state.since, time);
   };
 
-  trace.subscribe('node', ({ time, node, change }) => {
+  watchProcesses(trace, service, ({ time, node, state: process }) => {
     const state = states.get(node);
-    if (state === undefined || change === 'wipe') return;
+    if (state === undefined) return;
     endSpan(node, state, time);
-    state.paused = change === 'pause';
-    state.down = change === 'crash' || change === 'stop' || change === 'halt';
-    if (change !== 'pause' && change !== 'resume') state.role = 'follower';
+    state.process = process;
+    if (hasEnded(process)) state.role = 'follower';
   });
   trace.subscribe('protocol', ({ time, service: from, node, event }) => {
     if (from !== service || event.type !== 'role') return;

@@ -2,9 +2,11 @@
  * Observes a batch cluster with a global view: attempts start and end where they run, before the manager learns of it.
  * It never influences the run.
  */
+
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
+import { hasEnded, watchProcesses } from '../../engine/kernel/observations/process-state.ts';
 import type { Trace } from '../../engine/kernel/trace.ts';
 import type { SubmittedJob } from './batch.ts';
 import type { TaskAttempt } from './batch-messages.ts';
@@ -71,8 +73,8 @@ export function createBatchObserver(kernel: Kernel, trace: Trace, service: strin
   }
 
   // A machine without power cannot report the attempts that were lost with it.
-  trace.subscribe('node', ({ node, change }) => {
-    if (change !== 'crash' && change !== 'stop' && change !== 'halt') return;
+  watchProcesses(trace, service, ({ node, state }) => {
+    if (!hasEnded(state)) return;
     for (const entry of [...running.values()]) if (entry.node === node) ended(entry.attempt, 'failed');
   });
 

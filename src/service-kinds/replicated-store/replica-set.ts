@@ -13,6 +13,7 @@ import type { ReplicatedStateMachine } from '../../algorithms/state-machine/stat
 import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import type { Cluster, World } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
+import { watchProcesses } from '../../engine/kernel/observations/process-state.ts';
 import { createConfigurationAgent } from './configuration-agent.ts';
 import { medianRoundTrips } from './expected-latency.ts';
 import { hostReplicas, refuseRequest, replicaCosts, type StoreMembers } from './host-replica.ts';
@@ -68,6 +69,8 @@ export class ReplicaSet {
     this.processes = this.addReplicas();
     trace.subscribe('node', ({ node, change }) => {
       if (change === 'wipe') this.latest.delete(node);
+    });
+    watchProcesses(trace, spec.name, ({ node, change }) => {
       if (change === 'halt') this.halted.add(node);
       else this.halted.delete(node);
     });

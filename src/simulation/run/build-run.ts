@@ -66,7 +66,7 @@ function overviewOptions(
       total: () => shortcut?.saved() ?? 0,
       skippedUse: (node) => shortcut?.skippedUse?.(node),
     }),
-    isSwitchedOff: cluster.isSwitchedOff,
+    processState: cluster.processState,
     hasSkips: shortcut?.steady !== undefined,
     regionOf: (node) => scenario.topology.nodes[node].region,
     timeoutOf: (client) => scenario.clients.find(({ name }) => name === client)?.timeout ?? Infinity,

@@ -1,4 +1,5 @@
 /** Observations of pools and batch clusters written by hand; times in seconds, pool `web` on nodes 0, 1, 2, …. */
+
 import type {
   AttemptObservation,
   InstanceObservation,
@@ -8,7 +9,7 @@ import type {
 } from '../../../src/engine/kernel/observation.ts';
 import { createTrace } from '../../../src/engine/kernel/trace.ts';
 import type { JobObservation, TaskObservation } from '../../../src/service-kinds/batch/observations.ts';
-import { micros } from './script.ts';
+import { changeNode, micros } from './script.ts';
 
 export function createLoadScript(service = 'web') {
   const trace = createTrace();
@@ -36,7 +37,7 @@ export function createLoadScript(service = 'web') {
       trace.publish({ kind: 'instance', time: micros(at), service, node, change, price });
     },
     node(at: number, node: NodeId, change: NodeObservation['change']) {
-      trace.publish({ kind: 'node', time: micros(at), node, change });
+      changeNode(trace, service, micros(at), node, change);
     },
     scaling(at: number, from: number, to: number, reason = 'utilization') {
       trace.publish({ kind: 'scaling', time: micros(at), service, from, to, reason });

@@ -9,9 +9,33 @@ import type {
   NodeObservation,
   OperationObservation,
 } from '../../../src/engine/kernel/observation.ts';
-import { createTrace } from '../../../src/engine/kernel/trace.ts';
+import { createTrace, type Trace } from '../../../src/engine/kernel/trace.ts';
 
 export const micros = (seconds: number): number => Math.round(seconds * SECOND);
+
+export const STATE_AFTER = {
+  start: 'running',
+  restart: 'running',
+  resume: 'running',
+  pause: 'paused',
+  crash: 'down',
+  stop: 'down',
+  halt: 'down',
+} as const;
+
+/** What the cluster publishes for a node that runs only `service`. */
+export function changeNode(
+  trace: Trace,
+  service: string,
+  time: number,
+  node: number,
+  change: NodeObservation['change'],
+) {
+  trace.publish({ kind: 'node', time, node, change });
+  if (change === 'wipe') return;
+  for (const name of new Set([service, service.split('/')[0]]))
+    trace.publish({ kind: 'process', time, service: name, node, change, state: STATE_AFTER[change] });
+}
 
 /** Processes have the numbers of their nodes; the client machine of zone a is node 10, of zone b 11, … */
 export function createScript(service = 'store') {
@@ -47,7 +71,7 @@ export function createScript(service = 'store') {
   return {
     trace,
     node(at: number, node: number, change: NodeObservation['change']) {
-      trace.publish({ kind: 'node', time: micros(at), node, change });
+      changeNode(trace, service, micros(at), node, change);
     },
     fault(at: number, id: number, phase: 'start' | 'end', fault: string, nodes: number[], description = fault) {
       const losesData = faultKinds.get(fault)?.losesData;

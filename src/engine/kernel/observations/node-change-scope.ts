@@ -5,7 +5,3 @@ import type { NodeId, NodeObservation } from '../observation.ts';
 /** Whether the event affects this process, which runs on the node `home`. */
 export const affectsProcess = ({ node, processes }: NodeObservation, process: ProcessId, home: NodeId): boolean =>
   node === home && (processes === undefined || processes.includes(process));
-
-/** Whether the process that halted belongs to another service. The detail begins with its name: `service@node`. */
-export const haltsAnother = ({ change, detail }: NodeObservation, service: string): boolean =>
-  change === 'halt' && detail !== undefined && !detail.startsWith(`${service}@`);

@@ -3,8 +3,10 @@
  * paused, slow or cut off, and has not been so recently. The effects of an unhealthy period may show later, such as
  * accusations by a machine that received nothing, or late news of its failure.
  */
+
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { hasEnded, type ProcessState, watchProcesses } from '../../kernel/observations/process-state.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { DegradationOf } from '../incidents/fault-log.ts';
 
@@ -20,8 +22,7 @@ export interface MachineHealth {
 const LATELY = 30 * SECOND;
 
 interface Machine {
-  isDown: boolean;
-  isPaused: boolean;
+  state: ProcessState;
   /** That make it slow or cut it off. */
   faults: number;
   wellSince: Micros;
@@ -30,22 +31,20 @@ interface Machine {
 /** `changed`: told after each change, with the machine's condition before it. */
 export function watchHealth(
   trace: Trace,
+  service: string,
   nodes: ReadonlySet<NodeId>,
   degradationOf: DegradationOf,
   changed: (node: NodeId, time: Micros, before: MachineCondition) => void,
 ): MachineHealth {
   const machines = new Map<NodeId, Machine>(
-    [...nodes].map((node) => [
-      node,
-      { isDown: false, isPaused: false, faults: 0, wellSince: Number.NEGATIVE_INFINITY },
-    ]),
+    [...nodes].map((node) => [node, { state: 'running', faults: 0, wellSince: Number.NEGATIVE_INFINITY }]),
   );
   /** Occurrences that make machines slow or cut them off. */
   const active = new Map<number, readonly NodeId[]>();
 
-  const conditionOf = ({ isDown, isPaused, faults }: Machine): MachineCondition => {
-    if (isDown) return 'down';
-    return isPaused || faults > 0 ? 'impaired' : 'well';
+  const conditionOf = ({ state, faults }: Machine): MachineCondition => {
+    if (hasEnded(state)) return 'down';
+    return state === 'paused' || faults > 0 ? 'impaired' : 'well';
   };
   function change(node: NodeId, time: Micros, apply: (machine: Machine) => void): void {
     const machine = machines.get(node);
@@ -58,16 +57,11 @@ export function watchHealth(
     changed(node, time, before);
   }
 
-  trace.subscribe('node', ({ time, node, change: what }) => {
-    if (what === 'wipe') return;
+  watchProcesses(trace, service, ({ time, node, state }) =>
     change(node, time, (machine) => {
-      if (what === 'pause' || what === 'resume') machine.isPaused = what === 'pause';
-      else {
-        machine.isDown = what !== 'start' && what !== 'restart';
-        machine.isPaused = false;
-      }
-    });
-  });
+      machine.state = state;
+    }),
+  );
   trace.subscribe('fault', ({ time, id, phase, fault, nodes: affected }) => {
     const cause = degradationOf(fault);
     if (cause !== 'overload' && cause !== 'partition') return;

@@ -48,13 +48,17 @@ const LIMIT = 500;
 export function watchDetection(trace: Trace, options: DetectionOptions): () => Record<string, RunDetection> {
   const logs = new Map<string, DetectionLog>();
   if (options.groups.length === 0) return () => ({});
-  const all = new Set(
-    options.groups.flatMap(({ nodes, watcher }) => (watcher === undefined ? nodes : [...nodes, watcher])),
-  );
-  const health = watchHealth(trace, all, options.degradationOf, (node, time, before) => {
-    for (const log of logs.values()) log.changed(node, time, before);
-  });
-  for (const group of options.groups) logs.set(group.name, createDetectionLog(group, health, options));
+  for (const group of options.groups) {
+    const { name, nodes, watcher = [] } = group;
+    const health = watchHealth(
+      trace,
+      name,
+      new Set(nodes.concat(watcher)),
+      options.degradationOf,
+      (node, time, before) => logs.get(name)?.changed(node, time, before),
+    );
+    logs.set(name, createDetectionLog(group, health, options));
+  }
   trace.subscribe('suspicion', (observation) => logs.get(observation.service)?.judged(observation));
   return () => Object.fromEntries([...logs].map(([name, log]) => [name, log.finish()]));
 }

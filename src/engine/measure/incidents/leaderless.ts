@@ -10,10 +10,12 @@
  *
  * Changes at one instant are taken together, as in `leadership.ts`.
  */
+
 import type { LateWriteQuorums, WriteQuorum } from '../../../algorithms/replication/replication.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { watchProcesses } from '../../kernel/observations/process-state.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { type Condition, deferChanges, degradedBy, type Health, type HealthLog, setCondition } from './health.ts';
 import { LostContacts } from './lost-contacts.ts';
@@ -88,10 +90,12 @@ export function watchLeaderless(trace: Trace, options: LeaderlessOptions): Healt
     changes.changeAt(time);
   };
 
-  trace.subscribe('node', (observation) => {
+  // The machines of clients matter too.
+  trace.subscribe('node', ({ time }) => changeAt(time));
+  watchProcesses(trace, name, (observation) => {
     changeAt(observation.time);
     if (observation.change === 'restart') lost?.forget(observation.node);
-    voters.node(observation);
+    voters.process(observation);
   });
   trace.subscribe('fault', ({ time }) => changeAt(time));
   trace.subscribe('operation', ({ time }) => settle(time));

@@ -1,6 +1,7 @@
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { NodeId, ProtocolObservation } from '../../kernel/observation.ts';
+import { hasEnded, watchProcesses } from '../../kernel/observations/process-state.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Cause } from './causes.ts';
 import { closeEpisode, type Episode, openEpisode } from './episodes.ts';
@@ -219,9 +220,12 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
   const { settle, changeAt } = deferChanges((time) => history.evaluate(time));
   changeAt(options.bootedAt ?? 0);
 
-  trace.subscribe('node', (observation) => {
+  // The machines of clients matter too.
+  trace.subscribe('node', ({ time }) => changeAt(time));
+  watchProcesses(trace, service, (observation) => {
     changeAt(observation.time);
-    if (voters.node(observation)) reports.claims.delete(observation.node);
+    voters.process(observation);
+    if (hasEnded(observation.state)) reports.claims.delete(observation.node);
     if (observation.change === 'restart') reports.diskFull.delete(observation.node);
   });
   trace.subscribe('fault', ({ time }) => changeAt(time));

@@ -6,11 +6,12 @@
  * back or a later one is committed in its place. During joint consensus both majorities are needed. A voter whose node
  * is not known yet, since its process never said anything, is taken to run and to be in contact.
  */
+
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import type { ProtocolEvent } from '../../../algorithms/protocol-event.ts';
 import type { MembersNeeded } from '../../../algorithms/replication/replication.ts';
-import type { NodeId, NodeObservation } from '../../kernel/observation.ts';
-import { haltsAnother } from '../../kernel/observations/node-change-scope.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { ProcessObservation } from '../../kernel/observations/process-state.ts';
 
 export interface VotersOptions {
   readonly service: string;
@@ -28,8 +29,7 @@ export interface VotersOptions {
 export type DownReason = 'crash' | 'stop' | 'halt' | 'pause';
 
 export interface Voters {
-  /** Takes in what happened to a node; answers whether its process lost what it knew. */
-  node(observation: NodeObservation): boolean;
+  process(observation: ProcessObservation): void;
   /** A process on `node` spoke; answers whether it is news that it is there. */
   heard(process: ProcessId, node: NodeId): boolean;
   /** Undefined until the process has been heard. */
@@ -56,9 +56,8 @@ type MembershipEvent = Extract<ProtocolEvent, { type: 'membership' }>;
 const UNKNOWN_NODE: NodeId = -1;
 
 export function createVoters(options: VotersOptions): Voters {
-  const { service, voters: atBoot, votes, membersNeeded, connected } = options;
+  const { voters: atBoot, votes, membersNeeded, connected } = options;
   const down = new Map<NodeId, DownReason>();
-  const paused = new Set<NodeId>();
   const nodeOf = new Map<ProcessId, NodeId>();
   let inForce: (MembershipEvent & { readonly saidBy: ProcessId }) | undefined;
   let lastCommitted = -1;
@@ -69,7 +68,7 @@ export function createVoters(options: VotersOptions): Voters {
   const outgoing = (): readonly NodeId[] => (inForce === undefined ? [] : nodesOf(inForce.membership.outgoing));
   const known = (): NodeId[] => [...incoming(), ...outgoing()].filter((node) => node !== UNKNOWN_NODE);
 
-  const runs = (node: NodeId): boolean => !down.has(node) && !paused.has(node);
+  const runs = (node: NodeId): boolean => !down.has(node);
   const inContact = (a: NodeId, b: NodeId): boolean =>
     a === b || b === UNKNOWN_NODE || (runs(b) && (connected === undefined || (connected(a, b) && connected(b, a))));
   const votesOf = (group: readonly NodeId[]): number =>
@@ -94,19 +93,9 @@ export function createVoters(options: VotersOptions): Voters {
   };
 
   return {
-    node(observation) {
-      if (haltsAnother(observation, service)) return false;
-      const { node, change } = observation;
-      if (change === 'pause') paused.add(node);
-      else if (change === 'resume') paused.delete(node);
-      else if (change === 'start' || change === 'restart') {
-        down.delete(node);
-        paused.delete(node);
-      } else if (change !== 'wipe') {
-        down.set(node, change);
-        return true;
-      }
-      return false;
+    process({ node, state, change }) {
+      if (state === 'running') down.delete(node);
+      else down.set(node, change as DownReason);
     },
     nodeOf: (process) => nodeOf.get(process),
     heard(process, node) {
@@ -123,7 +112,7 @@ export function createVoters(options: VotersOptions): Voters {
       inForce = { ...event, saidBy: process };
       return true;
     },
-    downReason: (node) => (paused.has(node) ? 'pause' : down.get(node)),
+    downReason: (node) => down.get(node),
     inContact,
     hasMajority,
     canLead,

@@ -2,7 +2,8 @@
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Micros } from '../../../core/time.ts';
-import type { InstanceObservation, NodeId, NodeObservation } from '../../kernel/observation.ts';
+import type { InstanceObservation, NodeId } from '../../kernel/observation.ts';
+import { hasEnded, type ProcessObservation, type ProcessState } from '../../kernel/observations/process-state.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Period } from '../measured-requests.ts';
 import type { ObservedServers } from './server-use.ts';
@@ -14,7 +15,7 @@ export interface PhaseSpan extends Period {
 }
 
 interface FollowedServer {
-  machine: 'on' | 'off' | 'down';
+  process: ProcessState;
   /** For a service that publishes `instance`: the state of the server in each of the machine's two slots. */
   instances: InstanceObservation['change'][] | undefined;
   /** The machine failed while the server was in use, so the server counts as down even after it has been evicted. */
@@ -29,23 +30,18 @@ const isInUse = ({ instances }: FollowedServer): boolean =>
   instances === undefined || instances.some((change) => change !== 'stopped' && change !== 'requested');
 
 function phaseOf(server: FollowedServer): ServerPhase | undefined {
-  const { machine, instances, hasFailed, leads } = server;
-  if (machine === 'down') return hasFailed || isInUse(server) ? 'down' : undefined;
-  if (machine === 'off' || !isInUse(server)) return undefined;
+  const { process, instances, hasFailed, leads } = server;
+  if (process === 'down' || process === 'paused') return hasFailed || isInUse(server) ? 'down' : undefined;
+  if (process === 'off' || !isInUse(server)) return undefined;
   if (instances !== undefined && !instances.includes('ready')) return 'starting';
   return leads ? 'leader' : 'ready';
 }
 
-function changeMachine(server: FollowedServer, { change }: NodeObservation, isSwitchedOff: boolean): void {
-  if (change === 'start' || change === 'restart' || change === 'resume') {
-    server.machine = 'on';
-    server.hasFailed = false;
-  } else if (change === 'stop' && isSwitchedOff) server.machine = 'off';
-  else if (server.machine === 'on') {
-    server.machine = 'down';
-    server.hasFailed = change !== 'stop' && isInUse(server);
-  }
-  if (change !== 'pause' && change !== 'resume') server.leads = false;
+function changeProcess(server: FollowedServer, { state, change }: ProcessObservation): void {
+  if (state === 'running' || state === 'off') server.hasFailed = false;
+  else if (server.process === 'running') server.hasFailed = change !== 'stop' && isInUse(server);
+  server.process = state;
+  if (hasEnded(state)) server.leads = false;
 }
 
 /** To be called right after the boot. The returned function ends the log. It gives the spans within the period, by service and then in the order of the service's nodes. */
@@ -53,15 +49,14 @@ export function watchServerStates(
   trace: Trace,
   services: readonly ObservedServers[],
   period: Period,
-  isSwitchedOff: (node: NodeId) => boolean,
+  processState: (service: string, node: NodeId) => ProcessState,
 ): () => PhaseSpan[][][] {
-  const byNode = new Map<NodeId, FollowedServer[]>();
   const byService = new Map<string, Map<NodeId, FollowedServer>>();
   for (const { name, nodes, hasInstances, firstLeader } of services) {
     const own = getOrCreate(byService, name, () => new Map<NodeId, FollowedServer>());
     for (const node of nodes) {
       const server: FollowedServer = {
-        machine: isSwitchedOff(node) ? 'off' : 'on',
+        process: processState(name, node),
         instances: hasInstances ? ['stopped', 'stopped'] : undefined,
         hasFailed: false,
         leads: node === firstLeader,
@@ -71,7 +66,6 @@ export function watchServerStates(
       };
       server.state = phaseOf(server);
       own.set(node, server);
-      getOrCreate(byNode, node, (): FollowedServer[] => []).push(server);
     }
   }
   const enter = (server: FollowedServer, state: ServerPhase | undefined, time: Micros): void => {
@@ -81,12 +75,11 @@ export function watchServerStates(
     server.state = state;
     server.since = Math.max(server.since, time);
   };
-  trace.subscribe('node', (observation) => {
-    if (observation.change === 'wipe') return;
-    for (const server of byNode.get(observation.node) ?? []) {
-      changeMachine(server, observation, isSwitchedOff(observation.node));
-      enter(server, phaseOf(server), observation.time);
-    }
+  trace.subscribe('process', (observation) => {
+    const server = byService.get(observation.service)?.get(observation.node);
+    if (server === undefined) return;
+    changeProcess(server, observation);
+    enter(server, phaseOf(server), observation.time);
   });
   trace.subscribe('instance', ({ time, service, node, change, second }) => {
     const server = byService.get(service)?.get(node);

@@ -4,6 +4,7 @@ import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { INVOKED } from '../../kernel/observations/observation-columns.ts';
+import type { ProcessState } from '../../kernel/observations/process-state.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { watchChangesWithOrigins } from '../changes/draw-changes.ts';
 import type { FaultRecord } from '../incidents/fault-log.ts';
@@ -29,7 +30,7 @@ const PROBES_LEAD = 1.25;
 
 export interface OverviewOptions {
   readonly services: readonly ObservedServers[];
-  isSwitchedOff(node: NodeId): boolean;
+  processState(service: string, node: NodeId): ProcessState;
   /** Whether idle time may be skipped. */
   readonly hasSkips: boolean;
   regionOf(node: NodeId): string;
@@ -172,8 +173,8 @@ export function watchOverview(
     served,
   }: { readonly names: readonly string[]; readonly period: Period; readonly served: RequestsServed },
 ): { look(now: Micros): void; finish(facts: OverviewFacts): WatchedOverview } {
-  const { services, isSwitchedOff, hasSkips, kept } = options;
-  const states = watchServerStates(observeUntil(trace, period.end), services, period, isSwitchedOff);
+  const { services, processState, hasSkips, kept } = options;
+  const states = watchServerStates(observeUntil(trace, period.end), services, period, processState);
   const recorders = services.map(
     (service) => new ServerUseRecorder(service, period, (node) => served(service.name, node), hasSkips),
   );

@@ -40,8 +40,8 @@ interface Breakage {
 }
 
 interface Patient {
-  down: boolean;
-  paused: boolean;
+  /** Its services that are down or paused. */
+  readonly failing: Set<string>;
   /** Numbers of the faults that touch it; of these, those in itself. */
   readonly faults: Set<number>;
   readonly own: Set<number>;
@@ -76,8 +76,7 @@ export function watchRepairs(
   const patients = new Map<NodeId, Patient>();
   const patientOf = (node: NodeId): Patient =>
     getOrCreate(patients, node, () => ({
-      down: false,
-      paused: false,
+      failing: new Set<string>(),
       known: false,
       moved: false,
       treatments: 0,
@@ -86,7 +85,7 @@ export function watchRepairs(
       breakages: [],
     }));
 
-  const runs = ({ down, paused }: Patient): boolean => !down && !paused;
+  const runs = ({ failing }: Patient): boolean => failing.size === 0;
   const phaseOf = (patient: Patient): RepairPhase | undefined => {
     if (runs(patient) && patient.faults.size === 0) return undefined;
     if (patient.treatments > 0 || patient.moved) return 'doing';
@@ -109,15 +108,10 @@ export function watchRepairs(
     if (open.phases.at(-1)?.phase !== phase) open.phases.push({ time, phase });
   }
 
-  trace.subscribe('node', ({ node, time, change, processes }) => {
-    // Servers that start and stop on a running machine do not concern machine repair.
-    if (change === 'wipe' || (processes !== undefined && change !== 'halt' && !patients.get(node)?.down)) return;
+  trace.subscribe('process', ({ node, time, service, state }) => {
     const patient = patientOf(node);
-    if (change === 'pause' || change === 'resume') patient.paused = change === 'pause';
-    else {
-      patient.down = change === 'crash' || change === 'stop' || change === 'halt';
-      patient.paused = false;
-    }
+    if (state === 'down' || state === 'paused') patient.failing.add(service);
+    else patient.failing.delete(service);
     look(patient, time);
   });
   trace.subscribe('fault', ({ id, time, phase, fault, nodes }) => {

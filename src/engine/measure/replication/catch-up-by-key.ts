@@ -2,11 +2,12 @@
  * The catch-up of replicas that keep copies by key: from a replica's return until it has the writes that it lacked then. They may come
  * from hints, anti-entropy, read repair or later writes, so no single transfer shows this time.
  */
+
 import type { MissedWrites } from '../../../algorithms/replication/replication.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { hasAnyEffect, MAKES_UNREACHABLE } from '../../kernel/observations/fault-effects.ts';
-import { haltsAnother } from '../../kernel/observations/node-change-scope.ts';
+import { watchProcesses } from '../../kernel/observations/process-state.ts';
 import { mean } from '../aggregate-runs.ts';
 import type { StoreWatch } from './watch-stores.ts';
 
@@ -44,13 +45,12 @@ export const watchCatchUpByKey: StoreWatch = (trace, { name, voters, period, mis
     }
   };
 
-  trace.subscribe('node', (observation) => {
-    const { time, node, change } = observation;
-    if (time >= period.end || !voters.includes(node) || haltsAnother(observation, name)) return;
-    if (change === 'restart' || change === 'resume') {
+  watchProcesses(trace, name, ({ time, node, state, change }) => {
+    if (time >= period.end || !voters.includes(node)) return;
+    if (state === 'running') {
       down.delete(node);
-      begin(node, time);
-    } else if (change === 'crash' || change === 'stop' || change === 'halt' || change === 'pause') {
+      if (change !== 'start') begin(node, time);
+    } else {
       down.add(node);
       open.delete(node);
     }

@@ -7,7 +7,7 @@
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { haltsAnother } from '../../kernel/observations/node-change-scope.ts';
+import { hasEnded, watchProcesses } from '../../kernel/observations/process-state.ts';
 import { sum } from '../aggregate-runs.ts';
 import type { StoreWatch } from './watch-stores.ts';
 
@@ -57,13 +57,13 @@ export const watchRedundancy: StoreWatch = (trace, store) => {
     isSingle = copiesNow() <= 1;
   };
 
-  trace.subscribe('node', (observation) => {
-    const { time, node, change } = observation;
-    if (!voters.includes(node) || haltsAnother(observation, name)) return;
+  watchProcesses(trace, name, ({ time, node, state, change }) => {
+    if (!voters.includes(node)) return;
     if (change === 'restart' || change === 'resume') awaited.add(node);
-    if (change === 'start' || change === 'restart') down.delete(node);
-    else if (change === 'crash' || change === 'stop' || change === 'halt') down.add(node);
-    else return;
+    // A paused replica keeps its copy and its transfers.
+    if (change === 'pause' || change === 'resume') return;
+    if (hasEnded(state)) down.add(node);
+    else down.delete(node);
     for (const [key, transfer] of transfers) {
       if (transfer.node === node || store.nodeOf?.(transfer.peer) === node) transfers.delete(key);
     }

@@ -3,9 +3,11 @@
  * anti-entropy. A write is exempt if its coordinator went down before its hints were sure to be on disk. Nothing is required
  * while a fault lasts, after a disk was lost, or if hints may have expired.
  */
+
 import type { Micros } from '../../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { type EffectSet, hasAnyEffect } from '../../kernel/observations/fault-effects.ts';
+import { hasEnded, watchProcesses } from '../../kernel/observations/process-state.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { CheckedService } from '../checked-service.ts';
 import type { Invariant, InvariantContext } from '../invariant.ts';
@@ -56,8 +58,8 @@ function watchStore(
     else faults.delete(id);
     if (hasAnyEffect(effects, STALLS)) for (const node of nodes) stalled.add(node);
   });
-  trace.subscribe('node', ({ time, node, change }) => {
-    if (change !== 'crash' && change !== 'stop' && change !== 'halt') return;
+  watchProcesses(trace, name, ({ time, node, state }) => {
+    if (!hasEnded(state)) return;
     for (const [write, answer] of required) {
       if (answer.node === node && (stalled.has(node) || time - answer.time < hintedWithin)) required.delete(write);
     }

@@ -4,12 +4,10 @@
  * A server is ready while it is on the list of servers and its machine is up; a paused one counts as ready. It is paid
  * for from the request for it to its stop, also while its machine is down.
  */
+
 import { HOUR, type Micros, toSeconds } from '../../../core/time.ts';
-import type {
-  InstanceObservation,
-  NodeObservation,
-  ScalingDecisionObservation,
-} from '../../../engine/kernel/observation.ts';
+import type { InstanceObservation, ScalingDecisionObservation } from '../../../engine/kernel/observation.ts';
+import { hasEnded, type ProcessObservation } from '../../../engine/kernel/observations/process-state.ts';
 import { createWindowedSteps, type Windows } from '../../../engine/measure/windows.ts';
 import type { RunPool, ScalingStep } from './pool-result.ts';
 
@@ -19,7 +17,7 @@ export const POOL_DECISIONS = 1000;
 export interface InstanceLog {
   /** Whether the list of servers is another one now. */
   instance(observation: InstanceObservation, server: number): boolean;
-  node(observation: NodeObservation, server: number): void;
+  process(observation: ProcessObservation, server: number): void;
   scaling(observation: ScalingDecisionObservation): void;
   /** To be called once, at the end of the period. */
   finish(): Pick<RunPool, 'cost' | 'serverHours' | 'decisions' | 'decisionCount'> & {
@@ -73,10 +71,9 @@ export function createInstanceLog(windows: Windows, servers: number, initial: nu
       });
       return listed[server] !== before;
     },
-    node({ time, change: what }, server) {
-      if (what === 'pause' || what === 'resume' || what === 'wipe') return;
+    process({ time, state }, server) {
       change(time, server, () => {
-        down[server] = what === 'start' || what === 'restart' ? 0 : 1;
+        down[server] = hasEnded(state) ? 1 : 0;
       });
     },
     scaling({ time, from, to, request, reason }) {

@@ -5,8 +5,10 @@
  *
  * Changes at one instant are taken together.
  */
+
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
+import { watchProcesses } from '../../../engine/kernel/observations/process-state.ts';
 import type { Trace } from '../../../engine/kernel/trace.ts';
 import type { Cause } from '../../../engine/measure/incidents/causes.ts';
 import {
@@ -16,7 +18,6 @@ import {
   type HealthLog,
   setCondition,
 } from '../../../engine/measure/incidents/health.ts';
-import { createVoters } from '../../../engine/measure/incidents/voters.ts';
 
 const ENDS_OF_RELEASES: ReadonlySet<string> = new Set(['done', 'rolled-back', 'superseded']);
 
@@ -54,7 +55,6 @@ const serverOf = (node: NodeId, isSecond: boolean): number => 2 * node + (isSeco
 /** It does not subscribe to operations, so that a run of pools alone publishes no record for each request. */
 export function watchPoolHealth(trace: Trace, service: string, machines: readonly NodeId[]): HealthLog {
   const nodes = new Set(machines);
-  const voters = createVoters({ service, voters: machines });
   /** The servers that have started and not stopped, and those of them that are ready. */
   const started = new Set<number>();
   const ready = new Set<number>();
@@ -89,12 +89,10 @@ export function watchPoolHealth(trace: Trace, service: string, machines: readonl
     if (change === 'ready') ready.add(server);
     else ready.delete(server);
   });
-  trace.subscribe('node', (observation) => {
-    const { time, node } = observation;
+  watchProcesses(trace, service, ({ time, node, state }) => {
     if (!nodes.has(node)) return;
     changeAt(time);
-    voters.node(observation);
-    if (voters.downReason(node) === undefined) stopped.delete(node);
+    if (state === 'running') stopped.delete(node);
     else stopped.add(node);
   });
 

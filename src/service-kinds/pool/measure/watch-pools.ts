@@ -176,11 +176,10 @@ function subscribe(trace: Trace, logs: ReadonlyMap<string, PoolLogs>, period: Pe
     if (log === undefined || server < 0) return;
     if (log.instances.instance(observation, server)) log.keys.changed();
   });
-  trace.subscribe('node', (observation) => {
-    for (const { serverOf, instances } of logs.values()) {
-      const server = serverOf(observation.node);
-      if (server >= 0) instances.node(observation, server);
-    }
+  trace.subscribe('process', (observation) => {
+    const log = logs.get(observation.service);
+    const server = log?.serverOf(observation.node) ?? -1;
+    if (server >= 0) log?.instances.process(observation, server);
   });
 }
 

@@ -4,13 +4,14 @@
  * A worker acts while it believes that it leads and its machine runs. One that is paused does nothing, and goes on unaware.
  * A write is *stale* if it takes effect after one of a later leader, which it overwrites.
  */
+
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { createHistogram } from '../../../core/statistics/histogram.ts';
 import { createTimeWeightedMean } from '../../../core/statistics/time-weighted-mean.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
-import type { NodeId, NodeObservation, ProtocolObservation } from '../../../engine/kernel/observation.ts';
-import { affectsProcess } from '../../../engine/kernel/observations/node-change-scope.ts';
+import type { NodeId, ProtocolObservation } from '../../../engine/kernel/observation.ts';
+import type { ProcessObservation } from '../../../engine/kernel/observations/process-state.ts';
 import type { Trace } from '../../../engine/kernel/trace.ts';
 import { coarsen } from '../../../engine/measure/coarsen.ts';
 import { isMeasured, type Period } from '../../../engine/measure/measured-requests.ts';
@@ -43,9 +44,7 @@ const LIMIT = 500;
 export function watchElections(trace: Trace, options: ElectionOptions): () => Record<string, RunElection> {
   const logs = new Map(options.groups.map((group) => [group.name, createElectionLog(group, options)]));
   if (logs.size > 0) {
-    trace.subscribe('node', (observation) => {
-      for (const log of logs.values()) log.node(observation);
-    });
+    trace.subscribe('process', (observation) => logs.get(observation.service)?.process(observation));
     trace.subscribe('protocol', (observation) => logs.get(observation.service)?.role(observation));
     trace.subscribe('storage-write', (observation) => logs.get(observation.service)?.write(observation));
   }
@@ -53,8 +52,6 @@ export function watchElections(trace: Trace, options: ElectionOptions): () => Re
 }
 
 interface Worker {
-  /** Known once it has led. */
-  process: ProcessId;
   /** Undefined while it does not believe that it leads. */
   token: number | undefined;
   state: 'running' | 'paused' | 'down';
@@ -69,7 +66,7 @@ function createElectionLog(
 ) {
   const { start, end } = period;
   const workers = new Map<NodeId, Worker>(
-    nodes.map((node) => [node, { process: -1, token: undefined, state: 'running', since: start }]),
+    nodes.map((node) => [node, { token: undefined, state: 'running', since: start }]),
   );
   const spans: LeaderSpan[] = [];
   const writes: NonNullable<RunElection['timeline']>['writes'][number][] = [];
@@ -119,24 +116,20 @@ function createElectionLog(
   }
 
   return {
-    node(observation: NodeObservation): void {
-      const { time, node, change: what } = observation;
+    process({ time, node, state }: ProcessObservation): void {
       const worker = workers.get(node);
-      if (worker === undefined || what === 'wipe') return;
-      if (what === 'pause' || what === 'resume') {
-        change(node, time, { state: what === 'pause' ? 'paused' : 'running' });
-      } else if (what === 'start' || what === 'restart') {
-        change(node, time, { state: 'running' });
-      } else if (observation.processes === undefined || affectsProcess(observation, worker.process, node)) {
+      if (worker === undefined) return;
+      if (state === 'running' || state === 'paused') change(node, time, { state });
+      else {
         const led = acts(worker);
         change(node, time, { state: 'down', token: undefined });
         if (led && acting() === 0) crashedAt = time;
       }
     },
-    role({ time, node, process, event }: ProtocolObservation): void {
+    role({ time, node, event }: ProtocolObservation): void {
       if (event.type !== 'role') return;
       const leads = event.role === 'leader';
-      change(node, time, { process, token: leads ? event.term : undefined });
+      change(node, time, { token: leads ? event.term : undefined });
       if (!leads) return;
       if (event.term !== elected && isMeasured(period, time)) counts.elections++;
       elected = event.term;

@@ -2,9 +2,11 @@
  * The order of the leaders of a worker group. Fencing hides a leader that steps down too late and a token that is too small,
  * so both are checked on the workers' own roles. A worker that was paused may act on old answers for one takeover time.
  */
+
 import { MILLISECOND, type Micros, toSeconds } from '../../../core/time.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
 import { CHANGES_TIMERS, hasAnyEffect } from '../../../engine/kernel/observations/fault-effects.ts';
+import { hasEnded, watchProcesses } from '../../../engine/kernel/observations/process-state.ts';
 import type { Trace } from '../../../engine/kernel/trace.ts';
 import type { CheckedElection } from '../../../engine/verify/checked-service.ts';
 import type { Invariant, InvariantContext } from '../../../engine/verify/invariant.ts';
@@ -80,13 +82,13 @@ function watchGroup(
   trace.subscribe('fault', ({ effects, losesData }) => {
     areClocksRight &&= !hasAnyEffect(effects, CHANGES_TIMERS) && losesData !== true;
   });
-  trace.subscribe('node', ({ time, node, change }) => {
+  watchProcesses(trace, name, ({ time, node, state, change }) => {
     if (!nodes.includes(node)) return;
     if (change === 'pause') excusedUntil.set(node, Number.POSITIVE_INFINITY);
     else if (change === 'stop' || excusedUntil.get(node) === Number.POSITIVE_INFINITY) {
       excusedUntil.set(node, time + takeover);
     }
-    if (change === 'crash' || change === 'stop' || change === 'halt') end(time, node);
+    if (hasEnded(state)) end(time, node);
   });
   trace.subscribe('protocol', ({ time, service, node, event }) => {
     if (service !== name || event.type !== 'role') return;

@@ -91,7 +91,13 @@ it('takes the suspicion of a central watcher as full detection', () => {
 it('a machine is healthy 30 s after its last impairment', () => {
   const { trace, node, fault } = sparseScript();
   const changed = vi.fn();
-  const health = watchHealth(trace, new Set([0]), (kind) => (kind === 'isolate' ? 'partition' : undefined), changed);
+  const health = watchHealth(
+    trace,
+    'store',
+    new Set([0]),
+    (kind) => (kind === 'isolate' ? 'partition' : undefined),
+    changed,
+  );
   node(1, 0, 'pause');
   node(2, 0, 'stop');
   node(3, 0, 'start');

@@ -1,8 +1,10 @@
 /** What attributing downtime costs where there is ten times as much of everything: counted, not timed. */
+
 import { expect, it } from 'vitest';
 import { createTrace } from '../../../../src/engine/kernel/trace.ts';
 import { watchFaults } from '../../../../src/engine/measure/incidents/fault-log.ts';
 import { watchLeaderless } from '../../../../src/engine/measure/incidents/leaderless.ts';
+import { changeNode } from '../script.ts';
 
 it('does not ask of every server whether it reaches every other, where any of them is enough', () => {
   const trace = createTrace();
@@ -14,8 +16,8 @@ it('does not ask of every server whether it reaches every other, where any of th
   };
   const options = { service: 'web', voters: servers, needed: 1, connected, machines: new Set([1000]) };
   const log = watchLeaderless(trace, options);
-  trace.publish({ kind: 'node', time: 1, node: 0, change: 'crash' });
-  trace.publish({ kind: 'node', time: 2, node: 0, change: 'restart' });
+  changeNode(trace, 'web', 1, 0, 'crash');
+  changeNode(trace, 'web', 2, 0, 'restart');
   log.settle(Number.POSITIVE_INFINITY);
   expect(log.conditions.map(({ time, cause }) => [time, cause])).toEqual([
     [1, 'replica down'],

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeObservation } from '../../../../src/engine/kernel/observation.ts';
 import { createVoters } from '../../../../src/engine/measure/incidents/voters.ts';
+import { STATE_AFTER } from '../script.ts';
 
 const begin = (connected?: (a: number, b: number) => boolean) => {
   const voters = createVoters({ service: 'store', voters: [0, 1, 2], connected });
-  const change = (node: number, what: NodeObservation['change'], detail?: string) =>
-    voters.node({ kind: 'node', time: 0, node, change: what, detail });
+  const change = (node: number, what: keyof typeof STATE_AFTER) =>
+    voters.process({ kind: 'process', service: 'store', time: 0, node, change: what, state: STATE_AFTER[what] });
   const membership = (process: number, index: number, members: number[], committed: boolean, outgoing: number[] = []) =>
     voters.membership(process, {
       type: 'membership',
@@ -36,14 +36,6 @@ describe('the voters of a service', () => {
     expect(oneWay.voters.hasMajority(0)).toBe(false);
     expect(oneWay.voters.hasQuorum()).toBe(true);
     expect(begin(() => false).voters.hasQuorum()).toBe(false);
-  });
-
-  it('are not taken down by another service that gives up on the same node', () => {
-    const { voters, change } = begin();
-    change(0, 'halt', 'queue@n1: disk full');
-    expect(voters.downReason(0)).toBeUndefined();
-    change(0, 'halt', 'store@n1: disk full');
-    expect(voters.downReason(0)).toBe('halt');
   });
 
   it('need both majorities during joint consensus', () => {

@@ -37,15 +37,14 @@ describe('the states of a server', () => {
       script.trace,
       [serviceOf(2, { hasRoles: true, firstLeader: 0 })],
       PERIOD,
-      (node) => node === 1,
+      (_, node) => (node === 1 ? 'off' : 'running'),
     );
     script.node(-5, 1, 'start');
     for (const [i, change] of (['wipe', 'pause', 'resume', 'crash', 'restart', 'stop'] as const).entries())
       script.node(i + 1, 0, change);
     script.role(7, 1, 'leader', 2);
     script.role(8, 1, 'candidate', 3);
-    script.node(9, 1, 'stop');
-    script.node(10, 1, 'crash');
+    emit(script, 'process', 9, { service: 'web', node: 1, change: 'stop', state: 'off' });
     expect(finish()[0]).toEqual([
       [
         phase('leader', 0, 2),
@@ -63,8 +62,8 @@ describe('the states of a server', () => {
     ['crash', 8],
     ['stop', 7],
   ] as const)('follow both slots, and stay down after a %s until %d s', (change, until) => {
-    const script = createScript();
-    const finish = watchServerStates(script.trace, [serviceOf(1, { hasInstances: true })], PERIOD, () => false);
+    const script = createScript('web');
+    const finish = watchServerStates(script.trace, [serviceOf(1, { hasInstances: true })], PERIOD, () => 'running');
     const instance = (at: number, change: string, second = false) =>
       emit(script, 'instance', at, { service: 'web', node: 0, change, second });
     instance(1, 'requested');

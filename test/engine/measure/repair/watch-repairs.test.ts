@@ -117,8 +117,8 @@ it.each([
 
 it('takes a process that halts as a breakage, but not one that is stopped', () => {
   const { publish, waited } = machines();
-  for (const [change, at] of Object.entries({ stop: 5, halt: 10, restart: 17 }))
-    publish(at, 'node', { node: 0, processes: [3], change });
+  for (const [state, at] of Object.entries({ off: 5, down: 10, running: 17 }))
+    publish(at, 'process', { node: 0, service: 'db', state });
   expect(waited([0])).toEqual([7, 0, 0]);
 });
 

@@ -2,15 +2,19 @@ import { expect, it } from 'vitest';
 import type { NodeObservation } from '../../../../src/engine/kernel/observation.ts';
 import { createTrace } from '../../../../src/engine/kernel/trace.ts';
 import { watchRedundancy } from '../../../../src/engine/measure/replication/redundancy.ts';
+import { changeNode } from '../script.ts';
 
 const MINUTE = 60e6;
 
 /** Seconds of ten minutes in which one copy at most was there. */
-function singleCopySeconds(copies: number, changes: readonly Omit<NodeObservation, 'kind'>[]): number | undefined {
+function singleCopySeconds(
+  copies: number,
+  changes: readonly (Omit<NodeObservation, 'kind'> & { service?: string })[],
+): number | undefined {
   const trace = createTrace();
   const voters = [0, 1, 2];
   const finish = watchRedundancy(trace, { name: 'store', voters, copies, period: { start: 0, end: 10 * MINUTE } });
-  for (const change of changes) trace.publish({ kind: 'node', ...change });
+  for (const { service = 'store', time, node, change } of changes) changeNode(trace, service, time, node, change);
   return finish().singleCopySeconds;
 }
 
@@ -20,8 +24,8 @@ it('has nothing to fall back on where there is but one copy, though nothing ever
 });
 
 it('loses a copy with its machine or its process, and not with another service on the machine', () => {
-  const halts = (detail: string) => ({ time: MINUTE, node: 0, change: 'halt', detail }) as const;
+  const halts = (service: string) => ({ time: MINUTE, node: 0, change: 'halt', service }) as const;
   expect(singleCopySeconds(2, [{ time: MINUTE, node: 0, change: 'crash' }])).toBe(540);
-  expect(singleCopySeconds(2, [halts('store@n1: its disk failed')])).toBe(540);
-  expect(singleCopySeconds(2, [halts('queue@n1: its disk failed')])).toBe(0);
+  expect(singleCopySeconds(2, [halts('store')])).toBe(540);
+  expect(singleCopySeconds(2, [halts('queue')])).toBe(0);
 });

@@ -76,7 +76,7 @@ describe('the catch-up by key', () => {
     store.link(9, 2, 'end', 1);
     store.link(10, 3, 'start', 1, 'throttled');
     store.link(11, 3, 'end', 1, 'throttled');
-    store.publish(12, 'node', { node: 1, change: 'halt', detail: 'queue@n2' });
+    store.publish(12, 'process', { service: 'queue', node: 1, change: 'halt', state: 'down' });
     store.arrive(20);
     expect(store.finish().catchUpSeconds).toBe(11);
   });
