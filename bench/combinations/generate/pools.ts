@@ -29,7 +29,7 @@ export function addPool(draw: Draw, system: System, name: string, constraints: C
     serviceTime: draw.pick(['5ms', { exponential: '5ms' }, { lognormal: { median: '3ms', p99: '30ms' } }]),
     waitTime: draw.maybe(0.15, () => ({ exponential: '3ms' })),
     transport: draw.maybe(0.15, () => 'datagram'),
-    queue: draw.maybe(0.3, () => ({ discipline: draw.pick(queueingDisciplines.keys()) })),
+    queue: draw.maybe(0.3, () => drawHarmlessQueue(draw)),
     startUp: draw.maybe(0.3, () => ({ readiness: draw.seconds(1, 8), length: '10s', slowdown: 1 })),
     hiccup: draw.maybe(0.1, () => ({ chance: '2%', time: '50ms' })),
     weights: draw.maybe(0.15, () => nodes.map((_, i) => 1 + (i % 2))),
@@ -99,6 +99,12 @@ function drawCapacity(draw: Draw, nodes: readonly string[], fewest: number, hasO
       pools: [{ name: 'on-demand', nodes, provisioning: '10s' }],
     },
   };
+}
+
+/** With its defaults, CoDel rightly drops requests that wait behind a few slow calls, even in a healthy system. */
+function drawHarmlessQueue(draw: Draw): Mapping {
+  const { name, byWait } = draw.pick(queueingDisciplines.values());
+  return { discipline: name, ...(byWait && { target: '1s', interval: '2s' }) };
 }
 
 const drawOverload = (draw: Draw): Mapping => ({
