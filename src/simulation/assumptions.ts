@@ -3,6 +3,7 @@
 import { getOrCreate } from '../core/get-or-create.ts';
 import { type FaultSpec, isNamed } from '../engine/faults/fault.ts';
 import { describeFault } from '../engine/faults/prepare-fault.ts';
+import { isPlace } from '../engine/faults/target.ts';
 import { type Attribution, type CauseTables, NO_SOURCE } from '../engine/measure/causes/attribution.ts';
 import { isSaturation } from '../engine/measure/incidents/causes.ts';
 import type { ScenarioAssumptions } from '../engine/measure/result.ts';
@@ -16,8 +17,6 @@ type Influence = 'direct' | 'indirect' | false;
 const FIRST = 3;
 const CAPACITY_KEYS =
   /^(serviceTime|waitTime|concurrency|latency|capacity|node|autoscaler|scaling|arrivals|endpoints)$/;
-/** The kinds of faults whose harm depends on the placement in zones. */
-const ZONE_FAULTS = new Set(['outage', 'partition', 'one-way-partition']);
 const WITHOUT_EFFECT = /^(name|description|duration|runs|seed|objective|expect|compare)(\.|$)|\.price$/;
 
 /** The services that requests or messages reach from `roots`, and those that they rely on. */
@@ -37,22 +36,36 @@ function reachedFrom(roots: readonly string[], { services }: Scenario): Set<stri
 /** A row of a table of causes, with the entries of `faults` that it can come from. */
 interface Loss extends Attribution {
   readonly faults: readonly FaultSpec[];
+  /** Its source is certainly one of them. */
+  readonly isInjected: boolean;
+  /** One of them hits a zone, rack or region, so its harm depends on the placement. */
+  readonly isOfPlace: boolean;
 }
 
 /**
- * The entries of `faults` that are reported as a given source. An unnamed fault is reported by its description, which is known before a
+ * Finds the entries of `faults` that are reported as a row's source. An unnamed fault is reported by its description, which is known before a
  * run only if its target is fixed. Otherwise, all unnamed faults of the kind count.
  */
-function faultsBySource(scenario: Scenario): (row: Attribution) => readonly FaultSpec[] {
+function withFaultsOf(scenario: Scenario): (row: Attribution) => Loss {
+  const ofPlaces = new Set<FaultSpec>();
   const known = new Map<string, FaultSpec[]>();
   for (const { spec, kind, members, parameters } of preparedFaults(scenario)) {
+    if (members.some(({ targets }) => targets.some(isPlace))) ofPlaces.add(spec);
     const sources = isNamed(spec)
       ? [spec.name]
       : members.map(({ targets }) => describeFault({ kind, parameters, targets }));
     for (const source of sources) getOrCreate(known, source, (): FaultSpec[] => []).push(spec);
   }
-  return ({ source, sourceKind }) =>
-    known.get(source) ?? scenario.faults.filter((fault) => fault.kind === sourceKind && !isNamed(fault));
+  return (row) => {
+    const faults =
+      known.get(row.source) ?? scenario.faults.filter((fault) => fault.kind === row.sourceKind && !isNamed(fault));
+    return {
+      ...row,
+      faults,
+      isInjected: known.has(row.source),
+      isOfPlace: faults.some((fault) => ofPlaces.has(fault)),
+    };
+  };
 }
 
 /** `label` is a name or an index. Undefined: any fault. */
@@ -67,8 +80,8 @@ const isOwnOutage = ({ service, sourceKind }: Attribution, { services }: Scenari
   sourceKind === 'outage' && services.some((spec) => spec.name === service && nodesOf(spec).length === 0);
 
 /** A loss of a service without releases is charged to those of the services that reach it, or that it reaches. */
-function isFromReleaseOf(name: string, { service, sourceKind }: Attribution, scenario: Scenario): boolean {
-  if (sourceKind !== 'release' && sourceKind !== 'bad-release') return false;
+function isFromReleaseOf(name: string, { service, sourceKind, isInjected }: Loss, scenario: Scenario): boolean {
+  if (isInjected || (sourceKind !== 'release' && sourceKind !== 'bad-release')) return false;
   const hasReleases = scenario.services.some(
     (spec) => spec.name === service && kindOf(spec).failures?.changes?.(spec).length,
   );
@@ -76,7 +89,7 @@ function isFromReleaseOf(name: string, { service, sourceKind }: Attribution, sce
   return reachedFrom([name], scenario).has(service) || reachedFrom([service], scenario).has(name);
 }
 
-function ofService([name, key = '', ...rest]: readonly string[], row: Attribution, scenario: Scenario): Influence {
+function ofService([name, key = '', ...rest]: readonly string[], row: Loss, scenario: Scenario): Influence {
   const { service, sourceKind } = row;
   if (key === 'releases')
     return isFromReleaseOf(name, row, scenario) && (sourceKind !== 'release' || !rest.includes('bad')) && 'direct';
@@ -86,7 +99,7 @@ function ofService([name, key = '', ...rest]: readonly string[], row: Attributio
   }
   if (service !== name) return false;
   if (CAPACITY_KEYS.test(key)) return isFromLoad(row) && 'direct';
-  if (key === 'zones') return ZONE_FAULTS.has(sourceKind) && 'direct';
+  if (key === 'zones') return row.isOfPlace && 'direct';
   return /^(|instances|availability|outages|errors)$/.test(key) ? 'direct' : 'indirect';
 }
 
@@ -99,7 +112,7 @@ function influenceOf(path: string, row: Loss, scenario: Scenario): Influence {
     return row.sourceKind === section && (name === undefined || row.source === `maintenance ${name}`) && 'direct';
   if (section === 'services' && name !== undefined) return ofService(rest, row, scenario);
   if (section === 'clients' && CAPACITY_KEYS.test(key)) return isFromLoad(row) && 'direct';
-  return !isOwnOutage(row, scenario) && (path !== 'topology.zones' || ZONE_FAULTS.has(row.sourceKind)) && 'indirect';
+  return !isOwnOutage(row, scenario) && (path !== 'topology.zones' || row.isOfPlace) && 'indirect';
 }
 
 /** Undefined if the scenario marks nothing. Without causes, it has no shares. */
@@ -119,8 +132,7 @@ export function assumptionsOf(scenario: Scenario, causes?: CauseTables): Scenari
   const basis = causes?.downtime.total ? 'downtime' : 'lostRequests';
   const rows = causes?.[basis].rows ?? [];
   if (rows.length === 0 || assumed.length === 0) return gaps;
-  const faultsOf = faultsBySource(scenario);
-  const losses = rows.map((row) => ({ ...row, faults: faultsOf(row) }));
+  const losses = rows.map(withFaultsOf(scenario));
   const influences = assumed.map((path) => losses.map((row) => influenceOf(path, row, scenario)));
   const shareWhere = (holds: (row: number) => unknown): number =>
     Math.min(

@@ -1,5 +1,7 @@
 /** The changes of a file system that `fivenines compare` tries. */
+
 import { formatBytes } from '../../core/units/format-quantity.ts';
+import { effectsOfFault } from '../../engine/faults/registry.ts';
 import {
   DATA_LOSS,
   OUTAGES,
@@ -68,7 +70,7 @@ function durabilityCandidates(spec: FileSystemSpec, context: RemedyContext): (Re
       name: `more frequent checksum scans of ${name}`,
       settings: [[`${path}.scrub`, roundTime(scrub / FASTER)]],
       against: [DATA_LOSS],
-      promise: context.scenario.faults.some(({ kind }) => kind === 'bit-rot') ? 0.8 : 0,
+      promise: context.scenario.faults.some((fault) => effectsOfFault(fault)?.disk === 'damaged') ? 0.8 : 0,
     },
   ];
 }

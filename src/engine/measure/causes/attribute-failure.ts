@@ -266,10 +266,7 @@ export class FailureAttribution {
       // Callers that learn of servers late also see the gap between an old and a new server late.
       inquiry.bySource(symptom === 'no-instance' ? inquiry.changeWithin(LOOK_BACK) : undefined) ??
       // The call began while the caller's zone was down with its network.
-      inquiry.bySource(
-        inquiry.onCaller(({ kind }) => kind === 'outage', true),
-        'partition',
-      ) ??
+      inquiry.bySource(inquiry.onCaller(takesItsNetwork, true), 'partition') ??
       // A spare knows no leader. The caller asked it only because another replica had not answered.
       (divertedBy && this.attribute(divertedBy)) ??
       inquiry.blame(CAUSES_WITHOUT_FAULT.get(reason) ?? unexplained, undefined)
@@ -286,14 +283,17 @@ function mayHideBandwidth(inquiry: Inquiry, { cause, source }: Blame): boolean {
   return mayHide(cause, 'bandwidth') && (source === undefined || isSaturation(cause) || cause === 'election');
 }
 
+/** As the outage of a zone with its switches does. */
+const takesItsNetwork = ({ effects }: ActingSource): boolean =>
+  effects?.processes !== undefined && effects.links !== undefined;
+
 const isUnbroken = ({ effects }: ActingSource): boolean => hasAnyEffect(effects, MAKES_UNREACHABLE);
 
 /** A fault that holds the instance down goes before one that restarts it, and an earlier partition from the caller before both. */
 function keepsInstanceAway(inquiry: Inquiry): ActingSource | undefined {
   const stop =
     inquiry.onInstance((source) => stopsNodes(source) && isUnbroken(source)) ?? inquiry.onInstance(stopsNodes);
-  // An outage can take the network itself.
-  if (stop === undefined || !inquiry.failure.isCutOff || stop.kind === 'outage') return stop;
+  if (stop === undefined || !inquiry.failure.isCutOff || takesItsNetwork(stop)) return stop;
   return inquiry.onPath((source) => partitions(source) && source.start < stop.start) ?? stop;
 }
 

@@ -196,7 +196,8 @@ const SOURCES_OF: Partial<Record<Cause, Filter>> = {
   release: ({ kind }) => kind === 'release',
   maintenance: ({ kind }) => kind === 'maintenance',
   partition: hitsNetwork,
-  'replica down': (source) => !degrades(source) || source.kind === 'bad-release' || source.degradation === 'disk full',
+  'replica down': (source) =>
+    !degrades(source) || source.effects?.processes !== undefined || source.degradation === 'disk full',
   'leadership transfer': takesCapacity,
   'membership change': isPlanned,
   'orderly stop': (source) => !degrades(source),

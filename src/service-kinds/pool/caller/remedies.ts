@@ -1,6 +1,9 @@
 /** The changes of a pool's balancing, health checks and ejection that are tried against its losses. */
 
 import { SECOND } from '../../../core/time.ts';
+import { effectsOf } from '../../../engine/faults/declared-effects.ts';
+import type { FaultKind } from '../../../engine/faults/fault-kind.ts';
+import { faultKinds } from '../../../engine/faults/registry.ts';
 import { dependenciesOf } from '../../../engine/service-runtime/registry.ts';
 import { calledBy, callsTo } from '../../../simulation/compare/remedies/calls.ts';
 import {
@@ -29,9 +32,21 @@ export function routingPath(name: string, key: string, { scenario, written }: Re
   return paths.find(written) ?? paths[0];
 }
 
+const slowsCpu = (kind: FaultKind): boolean => effectsOf(kind)?.cpu === 'slowed';
+
+const delaysServer = (kind: FaultKind): boolean =>
+  slowsCpu(kind) || effectsOf(kind)?.processes === 'paused' || kind.addedLatency !== undefined;
+
+/** A reactive fault can inject any kind. */
+function hasLostTo(fits: (kind: FaultKind) => boolean, { scenario, lostTo }: RemedyContext): boolean {
+  const written = scenario.faults.flatMap(({ kind }) => faultKinds.get(kind) ?? []);
+  const kinds = written.some(({ reactive }) => reactive) ? [...faultKinds.values()] : written;
+  return lostTo(...kinds.filter(fits).map(({ name }) => name)) > 0;
+}
+
 function balancerCandidates({ name, routing, startUp }: PoolSpec, context: RemedyContext): CandidateList {
   if (routing.edge !== undefined) return [];
-  const isUneven = context.observed.hotSpot !== undefined || context.lostTo('slow-cpu', 'pause', 'delay') > 0;
+  const isUneven = context.observed.hotSpot !== undefined || hasLostTo(delaysServer, context);
   const staysConnected = callsTo(name, context).some(({ policy }) => policy.persistentConnections !== undefined);
   const balancer = (wanted: string, promise: number, against = SATURATION): RemedyCandidate | false =>
     wanted !== routing.balancer && {
@@ -87,7 +102,7 @@ function detectionCandidates({ name, routing }: PoolSpec, context: RemedyContext
     (outlierEjection === undefined || ('maxShare' in outlierEjection && outlierEjection.maxShare < 0.5)) && {
       name: `ejecting failing ${name} servers`,
       settings: withKeys(context, `${path}.outlierEjection`, { maxShare: '50%' }),
-      against: [...UNREACHABLE, ...ERROR_REPLIES, ...(context.lostTo('slow-cpu') > 0 ? SATURATION : [])],
+      against: [...UNREACHABLE, ...ERROR_REPLIES, ...(hasLostTo(slowsCpu, context) ? SATURATION : [])],
       promise: 0.7,
     },
     discovery > 2 * SECOND && {

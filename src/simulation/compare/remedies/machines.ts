@@ -1,6 +1,7 @@
 /** The settings that give a service more machines, or spread it over zones or racks, however its file places it. */
+
 import type { NodePlan } from '../../../engine/cluster/topology.ts';
-import type { Target } from '../../../engine/faults/target.ts';
+import { isPlace } from '../../../engine/faults/target.ts';
 import { nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
@@ -21,9 +22,6 @@ import { sized, timesText } from './sizes.ts';
 
 /** The fewest zones in which a majority survives the loss of one. */
 const ZONES = 3;
-
-const isPlace = (target: Target): boolean =>
-  target.type === 'union' ? target.parts.some(isPlace) : 'level' in target && target.level !== 'node';
 
 /** The kinds of the faults that hit whole zones, racks or regions. */
 const faultsOfPlaces = ({ scenario }: RemedyContext): string[] =>
