@@ -21,6 +21,10 @@ export const CATALOGUE = {
       file: 'bench/speed/shares.mjs',
       summary: 'CPU time by part of the simulator',
     },
+    'absent-replica': {
+      file: 'bench/speed/absent-replica.mjs',
+      summary: 'the memory of each store while a replica is away for a day',
+    },
     crypto: {
       file: 'bench/crypto/main.mjs',
       summary: 'CPU time of real ciphers and signatures, beside the defaults',
