@@ -14,10 +14,17 @@ const SHARE_OF_WAIT = 0.25;
 export function shortagesOf({ spec, view }: Service, cluster: Cluster) {
   const { ports, topology } = cluster;
   const limited = ports === undefined ? [] : nodesOf(spec).filter((node) => hasBandwidth(topology.nodes[node]));
+  const withSlowDisks = nodesOf(spec).filter((node) => Number.isFinite(topology.nodes[node].machine.disk.bandwidth));
   // A replica sends on one thread, which can be saturated while cores are free.
   const lacksCpu = (node: NodeId): boolean =>
     cluster.isSaturated(node) || cluster.sendBacklog(node, spec.name) >= BACKLOG_MIN;
   const lacksBandwidth = (waited: Micros): boolean =>
     limited.some((node) => (ports?.backlog(node) ?? 0) >= Math.max(BACKLOG_MIN, SHARE_OF_WAIT * waited));
-  return { lacksCores: () => view.replicas().some(lacksCpu), ...(limited.length > 0 && { lacksBandwidth }) };
+  const hadDiskBacklog = (since: Micros): boolean =>
+    withSlowDisks.some((node) => cluster.diskBackloggedUntil(node) > since);
+  return {
+    hadDiskBacklog,
+    lacksCores: () => view.replicas().some(lacksCpu),
+    ...(limited.length > 0 && { lacksBandwidth }),
+  };
 }

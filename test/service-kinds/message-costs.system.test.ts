@@ -104,3 +104,16 @@ faults: [{crash: n4, at: 2s, for: 10s}]`);
     expect(service.bottleneck).toBeUndefined();
   });
 });
+
+it.each([
+  ['quorum', '30s'],
+  ['epaxos', '1s'],
+  ['chain', '1s'],
+])('blames the disks of %s for a burst of twice their bandwidth, with a timeout of %s', (replication, timeout) => {
+  const { causes } = run(`duration: 20s
+topology: {nodes: 3, node: {disk: {bandwidth: 5MB/s}}}
+services: {s: {${STORE}: ${replication}}}
+clients:
+  users: {target: s, arrivals: {schedule: [{rate: 5/s}, {at: 1s, rate: 100/s, for: 5s}]}, mix: {write: 100%}, valueSize: 100kB, timeout: ${timeout}, retry: none}`);
+  expect(causes.lostRequests.rows.map(({ cause }) => cause)).toEqual(['disk stall']);
+});

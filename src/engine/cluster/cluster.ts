@@ -150,6 +150,8 @@ export interface Cluster extends ClusterControl, ControlWatch {
   diskBandwidth(node: NodeId): number;
   /** The faults in force on the node's disk. */
   diskFaults(node: NodeId): DiskFaults;
+  /** See `Disk.backloggedUntil`. */
+  diskBackloggedUntil(node: NodeId): Micros;
   /** See `Disk.busyTime`. */
   diskBusyTime(node: NodeId): number;
   /** Adds extrapolated work to it. */

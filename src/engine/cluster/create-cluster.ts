@@ -80,6 +80,7 @@ function nodeControl(runtime: ClusterRuntime) {
     clockError: (id) => runtime.node(id).clock.wall(runtime.kernel.machineNow) - runtime.kernel.machineNow,
     diskBandwidth: (id) => runtime.node(id).disk.bandwidth(),
     diskFaults: (id) => runtime.node(id).disk.faults,
+    diskBackloggedUntil: (id) => runtime.node(id).usedDisk?.backloggedUntil ?? Number.NEGATIVE_INFINITY,
     diskBusyTime: (id) => runtime.node(id).usedDisk?.busyTime ?? 0,
     addDiskUse(id, busy) {
       if (busy > 0) runtime.node(id).disk.busyTime += busy;

@@ -38,6 +38,9 @@ import {
   truncate,
 } from './log-file.ts';
 
+/** A sync whose bytes take this long has a backlog. An own value: the default heartbeat interval of Raft. */
+const BACKLOG_MIN: Micros = 100_000;
+
 export interface DiskModel {
   readonly write: Distribution;
   readonly fsync: Distribution;
@@ -78,6 +81,8 @@ interface DiskOperation {
 export class Disk {
   /** The microseconds so far of work that adds up with the load: bytes at the bandwidth, and fsyncs without group commit. */
   busyTime = 0;
+  /** The simulated time at which the last sync of a backlog ended or will end. */
+  backloggedUntil = Number.NEGATIVE_INFINITY;
   readonly createdAt: Micros;
   private readonly parts: DiskParts;
   private readonly logs: DiskLog[] = [];
@@ -401,7 +406,12 @@ export class Disk {
     const fsync = this.shared(this.fsyncTime());
     if (!model.groupCommit) this.busyTime += fsync * faults.factor + faults.stall;
     backlog.add(now, fsync, 1, faults);
-    for (const { before } of this.serving) backlog.add(now, before.time, before.operations, faults);
+    let writing = 0;
+    for (const { before } of this.serving) {
+      backlog.add(now, before.time, before.operations, faults);
+      writing += before.time;
+    }
+    if (writing >= BACKLOG_MIN) this.backloggedUntil = kernel.now + backlog.remaining(now);
     this.event = kernel.after(backlog.remaining(now), completion, node);
   }
 

@@ -247,6 +247,9 @@ export class FailureAttribution {
     // The breaker or the ejections follow from the earlier failure.
     if (suspect !== undefined && (symptom === 'breaker-open' || symptom === 'no-instance'))
       return this.attribute(suspect);
+    // Only a store names a replica. A pool on the same machines does not wait for their disks.
+    if (inquiry.failure.replica !== undefined && inquiry.part.hadDiskBacklog?.(since) && !inquiry.onReplica(stopsNodes))
+      return inquiry.blame('disk stall', undefined);
     const isTrusted = inquiry.part.log.isInferred !== true || until - since < SHORT_TIMEOUT;
     const stoppedReplica = inquiry.bySource(inquiry.onReplica(stopsNodes));
     if (symptom === 'no-answer' && timedOut === true && isTrusted && stoppedReplica === undefined)

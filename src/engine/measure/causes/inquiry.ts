@@ -26,6 +26,8 @@ export interface WatchedPart {
   lacksCores(): boolean;
   /** Whether enough messages queue for the bandwidth of one of its machines now to explain such a wait. */
   lacksBandwidth?(waited: Micros): boolean;
+  /** Whether writes have queued for the bandwidth of one of its disks since then. */
+  hadDiskBacklog?(since: Micros): boolean;
   /** Whether the network now separates a node from some (the default) or all of the service's machines. */
   isCutOff(node: NodeId, from?: 'some' | 'every'): boolean;
 }

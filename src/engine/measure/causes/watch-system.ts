@@ -17,7 +17,7 @@ export interface SlotUse {
 /** A service as the observers of causes need to know it. */
 export interface ObservedService
   extends Pick<RunService, 'kind' | 'calls'>,
-    Pick<WatchedPart, 'caches' | 'lacksBandwidth'>,
+    Pick<WatchedPart, 'caches' | 'lacksBandwidth' | 'hadDiskBacklog'>,
     CallTarget {
   /** Every node on which it may run. */
   readonly nodes: readonly NodeId[];
@@ -49,11 +49,20 @@ export function watchSystem(services: readonly ObservedService[], context: Healt
   const parts = new Map<string, WatchedPart>();
   for (const [
     i,
-    { name, nodes, caches, lacksBandwidth, lacksCores = () => false, isCutOff = () => false },
+    { name, nodes, caches, lacksBandwidth, hadDiskBacklog, lacksCores = () => false, isCutOff = () => false },
   ] of services.entries()) {
     const allNodes = new Set(nodes);
     for (const log of logs[i])
-      parts.set(log.name, { service: name, log, allNodes, caches, lacksCores, lacksBandwidth, isCutOff });
+      parts.set(log.name, {
+        service: name,
+        log,
+        allNodes,
+        caches,
+        lacksCores,
+        lacksBandwidth,
+        hadDiskBacklog,
+        isCutOff,
+      });
   }
   const sample = () => services.map(({ slotUse, portUse }) => ({ slots: slotUse?.(), ports: portUse?.() }));
   let first: ReturnType<typeof sample> | undefined;

@@ -91,7 +91,7 @@ export const CAUSES = {
       'a primary, or the head in chain replication, stopped serving because it could not renew its lease with the configuration store, the service that records the members of its group',
     mayHide: ['cpu', 'bandwidth'],
   },
-  'disk stall': { summary: 'a disk was slow, and that delayed the leader or an election' },
+  'disk stall': { summary: 'a disk was slow or had a backlog of writes, and that delayed requests or an election' },
   'network degradation': { summary: 'loss, delay or lack of bandwidth on the network' },
   'bandwidth saturated': {
     summary: "messages queued for the `bandwidth` of one of the service's nodes",
