@@ -5,7 +5,8 @@
 import { execFileSync } from 'node:child_process';
 import { parseScenario, runScenario } from '../../dist/index.js';
 
-const WRITES = 86_400;
+/** By the first sample. */
+const WRITES = 0.75 * 86_400;
 /** A lower bound for an entry, its command and its session stamp. */
 const BYTES_PER_KEPT_WRITE = 200;
 /** Short logs keep the cycle of compactions out of the measurement. Rare heartbeats save time. */
@@ -28,8 +29,8 @@ function liveBytes() {
   return heapUsed + arrayBuffers;
 }
 
-/** From the middle of the day, when all logs have their full length, to its end. */
-function growth(store, faults) {
+/** The median of nine samples late in the day. Single samples differ by 2 MB, since observers work in batches. */
+function lateMemory(store, faults) {
   const text = `name: absent replica
 duration: 1d
 warmup: 2min
@@ -41,26 +42,28 @@ faults: [${faults}]`;
   if (!parsed.ok) throw new Error(parsed.problems[0].message);
   const samples = [];
   const onProgress = (share) => {
-    if (share >= [0.5, 0.99][samples.length]) samples.push(liveBytes());
+    if (share >= 0.75 + 0.03 * samples.length) samples.push(liveBytes());
     return true;
   };
   runScenario(parsed.scenario, 1, { skip: false, onProgress });
-  return (samples[1] - samples[0]) / (WRITES / 2);
+  return samples.sort((a, b) => a - b)[4];
 }
 
 /** Compiled code can keep an earlier run alive for a while. */
-const growthInOwnProcess = (...args) =>
-  Number(execFileSync(process.execPath, ['--expose-gc', import.meta.filename, ...args]));
+const memoryInOwnProcess = (...args) =>
+  Number(execFileSync(process.execPath, ['--expose-gc', '--no-flush-bytecode', import.meta.filename, ...args]));
 
 function compareAll() {
-  console.log('Bytes of memory for each write in the second half of the day');
+  console.log('Live megabytes late in the day');
   for (const [name, store] of Object.entries(STORES)) {
-    const healthy = growthInOwnProcess(store, '');
-    const absent = growthInOwnProcess(store, '{crash: n3, at: 0s}');
-    console.log(`${name.padEnd(16)}${healthy.toFixed(0)} with all replicas, ${absent.toFixed(0)} without one`);
-    if (!(absent - healthy < BYTES_PER_KEPT_WRITE / 10)) process.exitCode = 1;
+    const healthy = memoryInOwnProcess(store, '');
+    const absent = memoryInOwnProcess(store, '{crash: n3, at: 0s}');
+    console.log(
+      `${name.padEnd(16)}${(healthy / 1e6).toFixed(1)} with all replicas, ${(absent / 1e6).toFixed(1)} without one`,
+    );
+    if (!(absent - healthy < (WRITES * BYTES_PER_KEPT_WRITE) / 10)) process.exitCode = 1;
   }
 }
 
-if (process.argv.length === 4) console.log(String(growth(...process.argv.slice(2))));
+if (process.argv.length === 4) console.log(String(lateMemory(...process.argv.slice(2))));
 else compareAll();
