@@ -69,6 +69,10 @@ describe('exploreSystem', () => {
 describe('exploreCluster', () => {
   const bounds = { replicas: 2, timeouts: 0 };
 
+  it('tells the ticks of EPaxos apart', async () => {
+    await exploreCluster(replicationSchemes.get('epaxos')!, { replicas: 2, timeouts: 1, operations: 1, crashes: 1 });
+  });
+
   it.each(['epaxos', 'chain', 'craq', 'primary-backup', 'quorum'])('takes the scheme %s', async (name) => {
     await exploreCluster(replicationSchemes.get(name)!, {
       ...bounds,

@@ -193,6 +193,15 @@ function createEpaxosReplica(
       get hasJoined() {
         return replica.hasJoined;
       },
+      get executedSinceSnapshot() {
+        return replica.executedSinceSnapshot;
+      },
+      get tick() {
+        return replica.tick;
+      },
+      get notInFlight() {
+        return replica.notInFlight;
+      },
       get backoff() {
         return replica.backoff;
       },

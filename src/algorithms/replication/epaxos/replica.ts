@@ -38,6 +38,11 @@ export interface ReplicaState {
   backoff: number;
   /** False after a restart with a blank disk, until the replica knows its own earlier commands. */
   hasJoined: boolean;
+  executedSinceSnapshot: number;
+  /** The number of the last tick. It is unique across restarts. */
+  tick: number;
+  /** See `ProgressReport`. Replaced at each tick. */
+  notInFlight: Vector;
 }
 
 export interface EpaxosReplica extends ReplicaState {
@@ -45,11 +50,6 @@ export interface EpaxosReplica extends ReplicaState {
   readonly ready: Instance[];
   /** The instances whose recovery may be waiting for rivals. */
   readonly waiting: Set<Instance>;
-  executedSinceSnapshot: number;
-  /** The number of the last tick. It is unique across restarts. */
-  tick: number;
-  /** See `ProgressReport`. Replaced at each tick. */
-  notInFlight: Vector;
   readonly environment: Environment<Message, unknown>;
   readonly clients: Clients;
   readonly config: ReplicationConfig;
