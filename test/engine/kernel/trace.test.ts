@@ -7,7 +7,7 @@ import {
   hasOnlyEffects,
   MAKES_UNREACHABLE,
 } from '../../../src/engine/kernel/observations/fault-effects.ts';
-import { affectsProcess, haltsAnother } from '../../../src/engine/kernel/observations/node-change-scope.ts';
+import { affectsProcess } from '../../../src/engine/kernel/observations/node-change-scope.ts';
 import {
   ANSWERED,
   FAILED,
@@ -97,13 +97,9 @@ it.each([
   expect([hasAnyEffect(effects, set), hasOnlyEffects(effects, set)]).toEqual([hasAny, hasOnly]);
 });
 
-it('limits a node event to its processes and its service', () => {
+it('limits a node event to its processes', () => {
   expect([1, 2].map((home) => affectsProcess(CRASH, 7, home))).toEqual([true, false]);
   expect([7, 8].map((process) => affectsProcess({ ...CRASH, processes: [7] }, process, 1))).toEqual([true, false]);
-  expect(
-    ['db@n1', 'db2@n1', 'mydb@n1', undefined].map((detail) => haltsAnother({ ...CRASH, change: 'halt', detail }, 'db')),
-  ).toEqual([false, true, true, false]);
-  expect(haltsAnother({ ...CRASH, detail: 'killed' }, 'db')).toBe(false);
 });
 
 it('distinguishes an endpoint from an operation of a store', () => {
