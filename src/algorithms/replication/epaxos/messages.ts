@@ -46,7 +46,7 @@ export interface ProgressReport {
   readonly isDeaf: boolean;
 }
 
-/** A sign of life from a replica whose other messages wait for its disk. */
+/** A keep-alive message from a replica whose other messages wait for its disk. */
 interface Busy {
   readonly kind: 'epaxos/busy';
 }
