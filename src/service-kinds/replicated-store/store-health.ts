@@ -22,9 +22,10 @@ export function watchStoreHealth(
   if (scheme === undefined) return watchLeadership(trace, { ...common, faults, votes });
   const needs = needsOf(spec, cluster.topology.nodes);
   const needed = scheme.writesNeed?.(options, voters.length);
-  const configurationNodes = spec.configuration === undefined ? undefined : storeOf?.(spec.configuration).spec.voters;
+  const keeper = spec.configuration === undefined ? undefined : storeOf?.(spec.configuration);
+  const configuration = keeper && { service: keeper.name, voters: keeper.spec.voters };
   const sentinels = sentinelNeedsOf(spec);
   if (needed === undefined)
-    return watchLeadership(trace, { ...common, ...needs, faults, configurationNodes, sentinels, waitsForEach: true });
+    return watchLeadership(trace, { ...common, ...needs, faults, configuration, sentinels, waitsForEach: true });
   return watchLeaderless(trace, { ...common, ...needs, needed });
 }

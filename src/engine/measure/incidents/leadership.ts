@@ -10,7 +10,7 @@ import { type Condition, deferChanges, degradedBy, type HealthLog, setCondition 
 import { heldUpBy, type LeadershipState, waitsForLaggard } from './leader-loss.ts';
 import { type Leader, LeaderReports } from './leader-reports.ts';
 import { blameForMissingVoters, sourceOfFullDisks } from './missing-voters.ts';
-import { createVoters, type VotersOptions } from './voters.ts';
+import { createVoters, type DownReason, noteProcess, type VotersOptions } from './voters.ts';
 
 export interface LeadershipLog extends HealthLog {
   readonly episodes: readonly Episode[];
@@ -21,6 +21,8 @@ export interface LeadershipLog extends HealthLog {
 interface HelperQuorum {
   readonly among: readonly NodeId[];
   readonly count: number;
+  /** For the processes of another service: those that do not run. */
+  readonly down?: ReadonlyMap<NodeId, DownReason>;
 }
 
 type Blamed = ReturnType<typeof blameForMissingVoters>;
@@ -31,8 +33,8 @@ export interface LeadershipOptions extends VotersOptions {
   readonly bootedAt?: Micros;
   /** Client machines whose contact with the leader is to be followed. */
   readonly machines?: ReadonlySet<NodeId>;
-  /** The voters of the store that keeps its configuration, if another store does. */
-  readonly configurationNodes?: readonly NodeId[];
+  /** The store that keeps its configuration, if another store does. */
+  readonly configuration?: Pick<VotersOptions, 'service' | 'voters'>;
   /** The Sentinels that a failover needs. */
   readonly sentinels?: HelperQuorum;
   /** A write may have to wait for every member, until one that is missing has been left out. */
@@ -52,6 +54,8 @@ class LeadershipHistory {
   /** The blame for the latest lack of voters in the open episode. It also covers the recovery from that. */
   private shortage: Blamed | undefined = undefined;
   private lastWrite = Number.NEGATIVE_INFINITY;
+  /** The replicas of the configuration store that do not run. */
+  readonly configurationDown = new Map<NodeId, DownReason>();
   private readonly state: LeadershipState;
   private readonly options: LeadershipOptions;
 
@@ -121,22 +125,25 @@ class LeadershipHistory {
 
   /** Once the fault that took the leader has ended, what holds most of the configuration store keeps the service down. */
   private lostConfiguration({ trigger, cause }: Episode, time: Micros): Blamed | undefined {
-    const { configurationNodes: among } = this.options;
+    const among = this.options.configuration?.voters;
     if (among === undefined || (cause !== 'configuration down' && (trigger === undefined || trigger.end > time)))
       return undefined;
-    return this.lostHelpers({ among, count: Math.floor(among.length / 2) + 1 }, [], 'configuration down', time);
+    const needed = { among, count: Math.floor(among.length / 2) + 1, down: this.configurationDown };
+    return this.lostHelpers(needed, [], 'configuration down', time);
   }
 
   /** The blame if none of these nodes is in contact with enough others and with a running voter. It goes to a fault on them, or on `others`. */
   private lostHelpers(needed: HelperQuorum, others: readonly NodeId[], cause: Cause, time: Micros): Blamed | undefined {
     const { voters } = this.state;
     const running = [...voters.nodes()].filter((voter) => voters.downReason(voter) === undefined);
+    const helpers = needed.among.filter((helper) => !needed.down?.has(helper));
     const canAct = (helper: NodeId): boolean =>
       running.some((voter) => voters.inContact(voter, helper)) &&
-      needed.among.filter((other) => voters.inContact(helper, other)).length >= needed.count;
-    if (needed.among.some(canAct)) return undefined;
+      helpers.filter((other) => voters.inContact(helper, other)).length >= needed.count;
+    if (helpers.some(canAct)) return undefined;
     const nodes = (): ReadonlySet<NodeId> => new Set([...running, ...needed.among, ...others]);
-    const state: LeadershipState = { ...this.state, voters: { ...voters, nodes }, tooFew: cause };
+    const downReason = (node: NodeId): DownReason | undefined => needed.down?.get(node) ?? voters.downReason(node);
+    const state: LeadershipState = { ...this.state, voters: { ...voters, nodes, downReason }, tooFew: cause };
     const last = this.conditions.at(-1);
     return blameForMissingVoters(state, time, last?.cause === cause ? last.source : undefined, undefined);
   }
@@ -228,6 +235,12 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     if (hasEnded(observation.state)) reports.claims.delete(observation.node);
     if (observation.change === 'restart') reports.diskFull.delete(observation.node);
   });
+  if (options.configuration !== undefined) {
+    watchProcesses(trace, options.configuration.service, (observation) => {
+      changeAt(observation.time);
+      noteProcess(history.configurationDown, observation);
+    });
+  }
   trace.subscribe('fault', ({ time }) => changeAt(time));
   trace.subscribe('disk', ({ time, node, change }) => {
     settle(time);

@@ -55,6 +55,11 @@ type MembershipEvent = Extract<ProtocolEvent, { type: 'membership' }>;
 
 const UNKNOWN_NODE: NodeId = -1;
 
+export function noteProcess(down: Map<NodeId, DownReason>, { node, state, change }: ProcessObservation): void {
+  if (state === 'running') down.delete(node);
+  else down.set(node, change as DownReason);
+}
+
 export function createVoters(options: VotersOptions): Voters {
   const { voters: atBoot, votes, membersNeeded, connected } = options;
   const down = new Map<NodeId, DownReason>();
@@ -93,10 +98,7 @@ export function createVoters(options: VotersOptions): Voters {
   };
 
   return {
-    process({ node, state, change }) {
-      if (state === 'running') down.delete(node);
-      else down.set(node, change as DownReason);
-    },
+    process: (observation) => noteProcess(down, observation),
     nodeOf: (process) => nodeOf.get(process),
     heard(process, node) {
       if (nodeOf.has(process)) return false;
