@@ -282,7 +282,9 @@ describe('the docs', () => {
     const run = (script: string) => {
       writeFileSync(join(cwd, 'mine.js'), script);
       const { status, stdout, stderr } = spawnSync(process.execPath, ['mine.js'], { cwd, encoding: 'utf8' });
-      expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+      // On a slow machine, a check lasts long enough to print its progress.
+      const errors = stderr.replace(/^.* so far \(.*\n/gm, '');
+      expect({ status, errors }).toEqual({ status: 0, errors: '' });
       return stdout;
     };
     expect(run(blocks('docs/library.md', 'js')[0].replace('numRuns: 50', 'numRuns: 5'))).toBe('');
