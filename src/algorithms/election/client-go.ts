@@ -85,6 +85,7 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
   let observedRecord: LeaderElectionRecord | undefined;
   let observedTime: Micros = 0;
   let leads = false;
+  let token = 0;
   /** A round of renewals is in progress. */
   let renewing = false;
   /** The step that the current attempt waits for. Responses to other calls are stale. */
@@ -132,12 +133,16 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
     observe(written);
     renewing = false;
     environment.cancelTimer(DEADLINE);
-    if (leads) {
+    const previousToken = token;
+    token = observedRecord?.leaderTransitions ?? 0;
+    if (leads && token === previousToken) {
       environment.setTimer(RETRY, retryPeriod);
       return;
     }
+    // Another candidate has held the lease during a pause, so the old token is fenced off.
+    if (leads) stopLeading();
     leads = true;
-    environment.lead(observedRecord?.leaderTransitions ?? 0);
+    environment.lead(token);
     renew();
   }
 
@@ -147,6 +152,12 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
       ? Math.max(0, now + retryPeriod - environment.now())
       : retryPeriod * (1 + jitter * environment.random());
     environment.setTimer(RETRY, Math.round(wait));
+  }
+
+  function stopLeading(): void {
+    leads = false;
+    renewing = false;
+    environment.stop();
   }
 
   function renew(): void {
@@ -175,9 +186,7 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
         else tryAcquireOrRenew();
         return;
       }
-      leads = false;
-      renewing = false;
-      environment.stop();
+      stopLeading();
       tryAcquireOrRenew();
     },
     release() {

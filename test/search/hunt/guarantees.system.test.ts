@@ -130,3 +130,26 @@ describe('drawn plans', () => {
     expect(plansOf(protocol).filter(({ healing }) => healing !== undefined).length).toBeGreaterThan(0.75 * RUNS);
   });
 });
+
+it('a paused leader of client-go that takes a released lease back leads with a new token', () => {
+  const text = `
+name: x
+duration: 3min
+services:
+  store: {kind: replicated-store, instances: 1, consensus: raft, stateMachine: lock-service}
+  workers: {kind: worker-group, instances: 2, store: store, election: {client-go: {releaseOnCancel: true}}}
+faults:
+  - {pause: leader of workers, at: 20s, for: 40s}
+  - {stop: leader of workers, at: 55s}
+`;
+  const parsed = parseScenario({ name: '', text, sha256: '' });
+  if (!parsed.ok) throw new Error(parsed.problems[0].message);
+  const tokens: number[] = [];
+  runScenario(parsed.scenario, 1, {
+    watch: (trace) =>
+      trace.subscribe('protocol', ({ service, event }) => {
+        if (service === 'workers' && event.type === 'role' && event.role === 'leader') tokens.push(event.term);
+      }),
+  });
+  expect(tokens).toEqual([0, 1, 2]);
+});
