@@ -354,7 +354,7 @@ describe('a store that node 0 leads', () => {
   });
 
   it('blames the configuration store once the fault of the leader has ended', () => {
-    const { script, crash, history } = begin({ configurationNodes: [5, 6, 7] });
+    const { script, crash, history } = begin({ configuration: { service: 'store', voters: [5, 6, 7] } });
     for (const node of [0, 5, 6]) crash(node + 1, node);
     script.fault(9, 0, 'end', 'crash', [0]);
     expect(history()).toEqual(['1 leader crash', '9 configuration down (crash 6)']);
