@@ -4,6 +4,9 @@
  * A replica is marked down when an attempt there is lost or refused, when its connection breaks, or when it announces a shutdown.
  * It then gets health checks instead of users' requests until it answers one. Checks go out with operations, so an idle client
  * sends none.
+ *
+ * Requests for a key whose copies are down time out at every replica, so all can be marked down. The client then chooses among those
+ * that have missed the fewest checks.
  */
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Environment, Message, ProcessId } from '../environment.ts';
@@ -14,9 +17,9 @@ import { HEALTH_CHECK, requestBytes } from './store-messages.ts';
 const CHECK_INTERVAL: Micros = SECOND;
 
 export interface ReplicaChoice {
-  /** A random replica that is up, in the client's zone if possible. If all are marked down, the marks are ignored. */
+  /** A random one of the healthiest replicas, in the client's zone if possible. */
   any(): ProcessId;
-  /** The next replica in the list that is up, or simply the next if no other is. */
+  /** The next of the healthiest replicas in the list. That is `replica` itself only if all others have missed more checks. */
   after(replica: ProcessId): ProcessId;
   markDown(replica: ProcessId): void;
   markUp(replica: ProcessId): void;
@@ -26,17 +29,30 @@ export function createReplicaChoice(
   environment: Environment<Message, unknown>,
   { replicas, near = [], standby = [], random }: ClientPlan,
 ): ReplicaChoice {
-  const down = new Set(standby);
-  const isUp = (replica: ProcessId): boolean => !down.has(replica);
-  const best = (): readonly ProcessId[] =>
-    [near.filter(isUp), replicas.filter(isUp), near].find(({ length }) => length > 0) ?? replicas;
+  /** The replicas that are marked down, with the number of checks that each has been sent since. */
+  const down = new Map(standby.map((replica) => [replica, 0]));
+  /** Below 0 for a replica that is up. The answer to the latest check may still be on its way. */
+  const missedChecks = (replica: ProcessId): number => (down.has(replica) ? Math.max(0, down.get(replica)! - 1) : -1);
+  const healthiest = (among: readonly ProcessId[]): readonly ProcessId[] => {
+    const fewest = Math.min(...among.map(missedChecks));
+    return among.filter((replica) => missedChecks(replica) === fewest);
+  };
+  const best = (): readonly ProcessId[] => {
+    const anywhere = healthiest(replicas);
+    const nearby = near.filter((replica) => anywhere.includes(replica));
+    return nearby.length > 0 ? nearby : anywhere;
+  };
   let choices = best();
   let nextCheckAt = Number.NEGATIVE_INFINITY;
 
   function checkHealth(): void {
     if (environment.now() < nextCheckAt) return;
     nextCheckAt = environment.now() + CHECK_INTERVAL;
-    for (const replica of down) environment.send(replica, HEALTH_CHECK, requestBytes(HEALTH_CHECK.command));
+    for (const [replica, checks] of down) {
+      down.set(replica, checks + 1);
+      environment.send(replica, HEALTH_CHECK, requestBytes(HEALTH_CHECK.command));
+    }
+    choices = best();
   }
 
   return {
@@ -47,11 +63,11 @@ export function createReplicaChoice(
     after(replica) {
       const next = replicas.indexOf(replica) + 1;
       const inTurn = [...replicas.slice(next), ...replicas.slice(0, next)];
-      return inTurn.find((other) => other !== replica && isUp(other)) ?? inTurn[0];
+      return healthiest(inTurn)[0];
     },
     markDown(replica) {
       if (down.has(replica) || !replicas.includes(replica)) return;
-      down.add(replica);
+      down.set(replica, 0);
       choices = best();
     },
     markUp(replica) {

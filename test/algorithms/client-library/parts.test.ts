@@ -57,11 +57,19 @@ describe('the choice of a replica', () => {
     const choice = createReplicaChoice(new RecordingHost().environment, { ...PLAN, near: [5, 6], standby: [5] });
     expect([choice.any(), choice.after(4), choice.after(6)]).toEqual([6, 6, 4]);
     choice.markDown(6);
-    expect([choice.any(), choice.after(4)]).toEqual([4, 5]);
+    expect(choice.any()).toBe(4);
     choice.markDown(4);
-    expect(choice.any()).toBe(5);
+    expect([choice.any(), choice.after(4)]).toEqual([5, 5]);
     choice.markUp(6);
     expect(choice.any()).toBe(6);
+  });
+
+  it('passes over the one that misses its checks, if all are marked down', () => {
+    const host = new RecordingHost();
+    const choice = createReplicaChoice(host.environment, { ...PLAN, near: [5], standby: [5] });
+    for (host.now of [0, SECOND]) choice.any();
+    for (const replica of [4, 6]) choice.markDown(replica);
+    expect([choice.any(), choice.after(4)]).toEqual([4, 6]);
   });
 
   it('checks its replicas that are down once a second', () => {
