@@ -437,6 +437,10 @@ export const messages = {
     say('no-effect', `${kind} has no effect here: no service runs on it`, {
       expected: 'a machine that runs a service',
     }),
+  nothingToSlow: (kind: string) =>
+    say('no-effect', `${kind} slows nothing down here: no service on it takes CPU time`, {
+      expected: 'a machine that runs a pool or a store, or the fault delay or pause',
+    }),
   nothingToBreak: (kind: string, needs: NonNullable<FaultKind['needs']> | 'store') => {
     const [reason, expected] = {
       disk: [

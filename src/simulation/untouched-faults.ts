@@ -1,13 +1,16 @@
 /** Finds the faults that touched nothing, because a result that survives them shows nothing. */
+
 import { getOrCreate } from '../core/get-or-create.ts';
 import { nearestName } from '../core/nearest-name.ts';
+import { effectsOf } from '../engine/faults/declared-effects.ts';
 import type { FaultSpec } from '../engine/faults/fault.ts';
 import type { FaultKind } from '../engine/faults/fault-kind.ts';
 import type { FaultReach } from '../engine/faults/fault-reach.ts';
 import { faultKinds } from '../engine/faults/registry.ts';
+import { hasOnlyEffects } from '../engine/kernel/observations/fault-effects.ts';
 import type { UntouchedFault } from '../engine/measure/result.ts';
 import { nodesOf, usedNodesOf } from '../engine/service-runtime/registry.ts';
-import { servicesWith } from '../scenario/compile/fault-effects.ts';
+import { cpuUsers, servicesWith } from '../scenario/compile/fault-effects.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Simulation } from './build-simulation.ts';
 
@@ -20,6 +23,7 @@ const ALREADY_DOWN = 'another fault kept its machines down for as long as it las
 const NOTHING_THERE = {
   service: 'no service runs on its machines',
   disk: 'no service on its machines uses the disk',
+  cpu: 'no service on its machines takes CPU time',
   cache: 'there is no cache on its machines',
   store: 'there is no store on its machines',
 } as const;
@@ -36,7 +40,8 @@ export function untouchedFaults({ scenario, faults }: Simulation): UntouchedFaul
   });
 }
 
-function whyUntouched(spec: FaultSpec, reach: FaultReach, { services, topology }: Scenario): string | undefined {
+function whyUntouched(spec: FaultSpec, reach: FaultReach, scenario: Scenario): string | undefined {
+  const { services, topology } = scenario;
   const kind = faultKinds.get(spec.kind) as FaultKind;
   const neutral = Object.entries(kind.neutral ?? {});
   if (
@@ -56,6 +61,13 @@ function whyUntouched(spec: FaultSpec, reach: FaultReach, { services, topology }
       used.has(node) || (needs === undefined && topology.nodes[node].role !== 'server');
     const mattering = [...reach.machines].filter(matters);
     if (mattering.length === 0) return NOTHING_THERE[needs ?? 'service'];
+    const effects = effectsOf(kind, spec.parameters);
+    if (
+      effects?.cpu !== undefined &&
+      hasOnlyEffects(effects, { cpu: ['slowed'] }) &&
+      !takesCpuTime(mattering, scenario)
+    )
+      return NOTHING_THERE.cpu;
     return mattering.every((node) => reach.wasAlwaysDown(node)) ? ALREADY_DOWN : undefined;
   }
   if (kind.subject !== undefined) return 'there was no active fault to end';
@@ -66,6 +78,11 @@ function whyUntouched(spec: FaultSpec, reach: FaultReach, { services, topology }
   return kind.lasting
     ? 'no message that it applies to crossed its links while it was active'
     : 'no connection crossed its links';
+}
+
+function takesCpuTime(nodes: readonly number[], scenario: Scenario): boolean {
+  const used = new Set(cpuUsers(scenario).flatMap(usedNodesOf));
+  return nodes.some((node) => used.has(node) || scenario.topology.nodes[node].role !== 'server');
 }
 
 function otherKindsHint(wanted: string, { otherKinds }: FaultReach): string {

@@ -211,7 +211,7 @@ describe('a file with everything', () => {
       zones: ['us/a'],
       timeout: 5 * SECOND,
       attemptTimeout: Math.ceil((5 * SECOND) / 3),
-      retry: { attempts: 3, backoff: { min: 100 * MILLISECOND, max: SECOND }, budget: 0.2 },
+      retry: { attempts: 3, backoff: { min: 100 * MILLISECOND, max: SECOND }, budget: 0.2, lateAnswers: true },
       keys: { kind: 'uniform', count: 1 },
       mix: { read: 1 / 7, write: 1 / 7, cas: 3 / 7, append: 1 / 7, delete: 1 / 7 },
       valueBytes: 1000,

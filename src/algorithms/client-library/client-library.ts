@@ -5,6 +5,7 @@
  *
  * Requests and responses are those of `store-messages.ts`, for every consensus protocol and state machine.
  */
+
 import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
@@ -13,6 +14,7 @@ import type { EntryPoints } from '../replication/replication.ts';
 import type { PolicyRecorder } from '../request-policy.ts';
 import type { ConnectionAttempt, RetryCondition, RetrySpec } from '../retry/call-policy.ts';
 import type { Handshake } from '../retry/handshake.ts';
+import type { Retrier } from '../retry/retry-policy.ts';
 import type { Value } from '../state-machine/key-value-command.ts';
 
 export interface ClientLibrary extends AlgorithmEntry {
@@ -63,6 +65,8 @@ export interface ClientPlan {
   readonly timeout: Micros;
   readonly attemptTimeout: Micros;
   readonly retry: RetrySpec;
+  /** Keeps the retry budget, if the library shares it with other code. Absent: it creates its own. */
+  readonly retrier?: Retrier;
   /** For the metrics of `retry.policy`. Absent: they are discarded. */
   readonly recorder?: PolicyRecorder;
   /** What becomes of a new connection to a replica now. Absent: a broken connection never counts as refused. */

@@ -1,5 +1,8 @@
 /** The state of a store's client machine: its sessions, the replicas that it asks, and the values that it last saw. */
-import type { ProcessId } from '../environment.ts';
+
+import type { Environment, ProcessId } from '../environment.ts';
+import { createRetrier } from '../retry/next-attempt.ts';
+import type { Retrier } from '../retry/retry-policy.ts';
 import type { Scalar, SessionStamp, Value } from '../state-machine/key-value-command.ts';
 import type { ClientPlan, OperationName } from './client-library.ts';
 
@@ -111,3 +114,6 @@ export function createLastSeen(): LastSeen {
     },
   };
 }
+
+export const retrierOf = ({ retrier, retry, random, recorder }: ClientPlan, clock: Pick<Environment, 'now'>): Retrier =>
+  retrier ?? createRetrier(retry, { now: () => clock.now(), random, recorder });

@@ -7,7 +7,7 @@
  * - refused (`not-leader` without a new hint, `overload`, `error`, `session-expired`): it certainly had no effect;
  * - lost (no answer within `attemptTimeout`, a broken connection, a deposed leader): its effect is unknown.
  * After a refusal or a loss the client backs off and retries, within the conditions and limits of its retry policy. After
- * `not-leader` or a loss it moves on to the next replica. The last attempt may use all the remaining time.
+ * `not-leader` or a loss it moves on to the next replica. `next-attempt.ts` has the rule for timeouts and late answers.
  *
  * With a `route` in the plan, that chooses the replica of each attempt, and `not-leader` is an error like any other.
  *
@@ -20,7 +20,7 @@ import type { BuiltIn } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, ProcessId } from '../environment.ts';
 import type { RetryCondition } from '../retry/call-policy.ts';
-import { createRetrier, nextAttempt } from '../retry/next-attempt.ts';
+import { awaitsLateAnswer, endOfAttempt, finalFailure, nextAttempt } from '../retry/next-attempt.ts';
 import type { Retrier } from '../retry/retry-policy.ts';
 import type { KeyValueCommand, Value } from '../state-machine/key-value-command.ts';
 import type {
@@ -36,7 +36,15 @@ import type {
   StoreClient,
   StoreOperation,
 } from './client-library.ts';
-import { createLastSeen, createSessionPool, nextStamp, releaseSlot, renewSession, takeSlot } from './client-state.ts';
+import {
+  createLastSeen,
+  createSessionPool,
+  nextStamp,
+  releaseSlot,
+  renewSession,
+  retrierOf,
+  takeSlot,
+} from './client-state.ts';
 import { type AttemptRoute, RequestRouter } from './request-router.ts';
 import {
   HEALTH_CHECK,
@@ -117,11 +125,7 @@ class SessionClient {
     this.environment = environment;
     this.plan = plan;
     this.observer = observer;
-    this.retrier = createRetrier(plan.retry, {
-      now: () => environment.now(),
-      random: plan.random,
-      recorder: plan.recorder,
-    });
+    this.retrier = retrierOf(plan, environment);
     this.sessions = createSessionPool(environment.self);
     this.router = new RequestRouter(environment, plan);
   }
@@ -218,8 +222,8 @@ class SessionClient {
     operation.since = this.environment.now();
     operation.asksLastResponder = replica === this.router.lastResponder;
     this.transmit(operation, replica);
-    const left = operation.deadline - operation.since;
-    this.environment.setTimer(operation.slot, Math.min(this.plan.attemptTimeout, left));
+    const { slot, attempts, since, deadline } = operation;
+    this.environment.setTimer(slot, endOfAttempt(this.plan, attempts, since, deadline) - since);
   }
 
   private transmit(operation: InFlight, target: ProcessId): void {
@@ -241,11 +245,13 @@ class SessionClient {
     }
     const operation = this.inFlight.get(id);
     if (operation === undefined) return;
+    const isAwaited = attempt === operation.attempts && awaitsAnswer(operation);
     if ('value' in answer) {
+      if (!isAwaited && this.plan.retry.lateAnswers === undefined) return;
       this.recordWait(operation);
       this.router.answered(operation, from);
       this.handleResult(operation, answer);
-    } else if (attempt === operation.attempts && from === operation.target && awaitsAnswer(operation)) {
+    } else if (isAwaited && from === operation.target) {
       this.handleRefusal(operation, answer);
     }
   }
@@ -353,12 +359,12 @@ class SessionClient {
     if (typeof next === 'number') {
       operation.phase = 'waiting';
       this.environment.setTimer(operation.slot, next);
-      return;
+    } else if (awaitsLateAnswer(retry, ended)) {
+      operation.phase = 'last';
+      this.environment.setTimer(operation.slot, deadline - ended.now);
+    } else {
+      this.fail(operation, finalFailure(reason, next));
     }
-    const isLimited = operation.choice !== undefined && (retry.limitLast || operation.phase === 'unsent');
-    const outcome = next === 'retry-budget' && !timedOut ? next : reason;
-    if (isLimited || (next === 'excluded' && number < retry.attempts)) this.fail(operation, outcome);
-    else this.giveUp(operation, outcome);
   }
 
   private conditionOf({ isConnected, phase, choice }: InFlight, reason: FailureReason): RetryCondition {
@@ -375,17 +381,6 @@ class SessionClient {
         return choice === undefined ? 'refused' : 'error';
       default:
         return 'error';
-    }
-  }
-
-  /** Makes no further attempt. An attempt that is merely slow may still be answered before the deadline. */
-  private giveUp(operation: InFlight, reason: FailureReason): void {
-    const left = operation.deadline - this.environment.now();
-    if (reason === 'timeout' && left > 0) {
-      operation.phase = 'last';
-      this.environment.setTimer(operation.slot, left);
-    } else {
-      this.fail(operation, reason);
     }
   }
 

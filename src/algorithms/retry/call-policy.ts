@@ -10,7 +10,7 @@ export interface CallPolicy {
    * upstream request.
    */
   readonly timeout: Micros;
-  /** Time given to one attempt before the next is made. */
+  /** The time limit for one attempt. `next-attempt.ts` has the rule. */
   readonly attemptTimeout: Micros;
   /** How long an attempt waits for the handshake of a new connection. Absent: as for a response. For calls to pools, and to stores through a proxy or a name. */
   readonly connectTimeout?: Micros;
@@ -72,10 +72,12 @@ export interface RetrySpec {
   readonly policy?: AlgorithmChoice;
   /** The failures that are retried. Absent: all. */
   readonly on?: readonly RetryCondition[];
-  /** For calls to pools only, like the next. `untried`: the call ends when every available server has failed it. Absent: another than the last, if there is one. */
+  /** For calls to pools only. `untried`: the call ends when every available server has failed it. Absent: another than the last, if there is one. */
   readonly server?: 'same' | 'untried';
   /** `attemptTimeout` also ends the last attempt. Absent: that gets all the time left. */
   readonly limitLast?: true;
+  /** For calls to stores only: an attempt stays open after its `attemptTimeout`, and the first answer counts. Absent: a late answer is ignored. */
+  readonly lateAnswers?: true;
   /** Only a connection that was refused at once is followed by the back-off. Absent: every failure is. */
   readonly backoffAfter?: 'refusal';
   /** No retry starts this long after the start of the call, or later. Absent: only the call's timeout limits them. */

@@ -1,11 +1,17 @@
-/** Decides whether and when a failed attempt is repeated. Every client library asks here, so a retry policy means the same for any target. */
+/**
+ * The rule for attempts. Every caller asks here, and only chooses where an attempt goes, so a policy means the same for any target.
+ *
+ * 1. An attempt times out at `endOfAttempt`. An answer after that is ignored, unless the policy takes `lateAnswers`.
+ * 2. After a failure or a timeout, `nextAttempt` gives the back-off, or says why the call gets no further attempt.
+ * 3. The call then fails at once with `finalFailure`, unless it `awaitsLateAnswer`.
+ */
 import { blame } from '../../core/blame.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import { environmentOf } from '../policy-registry.ts';
 import type { PolicySite } from '../request-policy.ts';
 import { inFull } from './budgets.ts';
-import { fullJitter, type RetryCondition, type RetrySpec } from './call-policy.ts';
+import { type CallPolicy, fullJitter, type RetryCondition, type RetrySpec } from './call-policy.ts';
 import { retryPolicyNamed } from './registry.ts';
 import { retryBudget } from './retry-budget.ts';
 import type { EndedAttempt, Retrier } from './retry-policy.ts';
@@ -24,6 +30,20 @@ export const isRetried = ({ on }: Pick<RetrySpec, 'on'>, condition: RetryConditi
 export function createRetrier({ policy: chosen, budget }: RetrySpec, site: PolicySite): Retrier {
   const policy = chosen === undefined ? retryBudget : retryPolicyNamed(chosen.name);
   return policy.create(environmentOf(policy, site), chosen?.options ?? { ...inFull(budget) });
+}
+
+/**
+ * When the attempt with this number, counted from 1, times out if it starts now. The last one has all the time left, unless the policy
+ * limits it too. A caller that takes late answers loses nothing by a timeout, and learns from it to avoid the server.
+ */
+export function endOfAttempt(
+  { attemptTimeout, retry }: Pick<CallPolicy, 'attemptTimeout' | 'retry'>,
+  number: number,
+  now: Micros,
+  deadline: Micros,
+): Micros {
+  const isLimited = number < retry.attempts || retry.limitLast === true || retry.lateAnswers === true;
+  return isLimited ? Math.min(deadline, now + attemptTimeout) : deadline;
 }
 
 /**
@@ -53,3 +73,13 @@ export function nextAttempt(
     );
   return now + Math.ceil(chosen) >= tooLate ? 'used-up' : Math.ceil(chosen);
 }
+
+/** Whether a call that gets no further attempt waits until its deadline for the attempts that it has made. */
+export const awaitsLateAnswer = (
+  { lateAnswers, limitLast }: RetrySpec,
+  { condition, now, deadline }: EndedAttempt,
+): boolean => lateAnswers === true && limitLast === undefined && condition === 'timeout' && now < deadline;
+
+/** Why a call has failed. A timeout stays a timeout, whatever has prevented its retry. */
+export const finalFailure = <Failure extends string>(failure: Failure, why: NoRetry): Failure | 'retry-budget' =>
+  why === 'retry-budget' && failure !== 'timeout' ? why : failure;

@@ -100,6 +100,8 @@ interface Storing<Spec> {
 
 /** What faults, the control plane and operators can do with it. */
 interface Operated<Spec> {
+  /** Its processes take no CPU time, so the cores and speed of its nodes do not matter to it. */
+  readonly usesNoCpu?: boolean;
   /** Fault targets may name its leader, its followers and its majority. */
   readonly hasLeader?: boolean;
   /** The control plane watches its nodes, and restarts the work of a failed node on another. */
@@ -190,10 +192,12 @@ export interface Callable<Spec extends BaseSpec> {
   makesPlainCalls?(spec: Spec, client: ClientSpec): boolean;
   /** A scripted client is one process, whose machine faults may crash. */
   readonly clientsCrash?: boolean;
-  /** One leader answers all requests. Callers then try the next replica early, and cannot hedge. */
+  /** One leader answers all requests. Callers then try the next replica early, can take `lateAnswers`, and cannot hedge. */
   readonly viaLeader?: boolean;
-  /** Its callers follow `connectTimeout`, and the `server` and `limitLast` of their retry policy. */
+  /** Its callers follow `connectTimeout`, and the `server` of their retry policy. */
   readonly hasConnections?: boolean;
+  /** The keys of a client that mean nothing to it, with the reason as a clause. */
+  readonly ignoredKeys?: Readonly<Partial<Record<'keys' | 'valueSize', string>>>;
   /** Whether `sharedConnection` has no effect on calls to it. Absent: it has one. */
   ignoresSharing?(spec: Spec): boolean;
   /** Whether `persistentConnections` can stay with its servers, without a `dns` name or a `proxy`. Absent: they cannot. */

@@ -1,24 +1,23 @@
 /**
- * The client library of a program: it runs the adapter's `perform` on the client's machine, one attempt at a time per operation.
+ * The client library of a program: it runs the adapter's `perform` on the client's machine, once for each attempt.
  *
- * A black box has no client sessions, so a write is retried only after a definite failure. Otherwise it waits until the operation's
- * timeout and ends with an unknown outcome. A read is also retried after an error or after `attemptTimeout`.
+ * A black box has no client sessions, so a write is retried only after a definite failure. After any other, and after a timeout, its
+ * outcome is unknown. A read is also retried after those.
  */
 import type {
   ClientObserver,
   ClientPlan,
   Demand,
-  FailureReason,
   OperationName,
   OperationOutcome,
   StoreClient,
   StoreOperation,
 } from '../../algorithms/client-library/client-library.ts';
-import { createLastSeen } from '../../algorithms/client-library/client-state.ts';
+import { createLastSeen, retrierOf } from '../../algorithms/client-library/client-state.ts';
 import type { Environment, Message, ProcessId, TimerId } from '../../algorithms/environment.ts';
 import type { RetryCondition } from '../../algorithms/retry/call-policy.ts';
-import { createRetrier, isRetried, nextAttempt } from '../../algorithms/retry/next-attempt.ts';
-import type { Retrier } from '../../algorithms/retry/retry-policy.ts';
+import { endOfAttempt, finalFailure, nextAttempt } from '../../algorithms/retry/next-attempt.ts';
+import type { EndedAttempt, Retrier } from '../../algorithms/retry/retry-policy.ts';
 import type { Value } from '../../algorithms/state-machine/key-value-command.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
@@ -69,11 +68,7 @@ export class ProgramClient implements StoreClient {
     this.node = world.context.cluster.nodeOf(environment.self);
     this.adapter = new AdapterProcess(world, environment, this.node);
     this.isTransactional = isolationModelOf(world.program.adapter) !== undefined;
-    this.retrier = createRetrier(plan.retry, {
-      now: () => environment.now(),
-      random: plan.random,
-      recorder: plan.recorder,
-    });
+    this.retrier = retrierOf(plan, environment);
     this.preferred = plan.first;
   }
 
@@ -160,10 +155,12 @@ export class ProgramClient implements StoreClient {
 
   private attempt(operation: InFlight): void {
     const { environment, plan, world } = this;
-    environment.setTimer(operation.timer, Math.min(plan.attemptTimeout, operation.deadline - environment.now()));
+    const { timer, attempts, deadline, request, target } = operation;
+    const now = environment.now();
+    environment.setTimer(timer, endOfAttempt(plan, attempts, now, deadline) - now);
     world.allowEvents();
-    const node = world.hostnames[operation.target];
-    operation.attempt = this.adapter.perform(operation.request, node, (outcome) => this.attempted(operation, outcome));
+    const node = world.hostnames[target];
+    operation.attempt = this.adapter.perform(request, node, (outcome) => this.attempted(operation, outcome));
   }
 
   private attempted(operation: InFlight, outcome: PerformOutcome): void {
@@ -182,50 +179,43 @@ export class ProgramClient implements StoreClient {
       return;
     }
     this.avoid(operation.target);
-    if (outcome.definite || operation.f === 'read') this.retry(operation, outcome.definite ? 'refused' : 'error');
-    else this.complete(operation, { type: 'info', value: operation.value, reason: 'failed' });
+    this.failed(operation, outcome.definite ? 'refused' : 'error');
   }
 
   private expired(operation: InFlight): void {
-    const left = operation.deadline - this.environment.now();
-    const { attempt, f, value } = operation;
-    if (attempt === undefined) {
+    if (operation.attempt === undefined) {
       this.reattempt(operation);
       return;
     }
     this.avoid(operation.target);
-    const { retry } = this.plan;
-    const keepsWaiting = f !== 'read' || operation.attempts >= retry.attempts || !isRetried(retry, 'timeout');
-    if (left > 0 && keepsWaiting) {
-      this.environment.setTimer(operation.timer, left);
-      return;
-    }
+    this.adapter.abandon(operation.attempt);
     operation.attempt = undefined;
-    this.adapter.abandon(attempt);
-    if (f === 'read') this.retry(operation, 'timeout');
-    else this.complete(operation, { type: 'info', value, reason: 'timeout' });
+    this.failed(operation, 'timeout');
   }
 
   private avoid(target: number): void {
     if (this.preferred === target) this.preferred = (target + 1) % this.world.hostnames.length;
   }
 
-  /** The operation has had no effect so far. */
-  private retry(operation: InFlight, condition: RetryCondition): void {
+  private failed(operation: InFlight, condition: RetryCondition): void {
     const { environment, plan } = this;
-    const { attempts: number, deadline, value } = operation;
+    const { f, attempts: number, startedAt, deadline, value } = operation;
     const timedOut = condition === 'timeout';
-    const ended = { number, condition, timedOut, now: environment.now(), deadline };
-    const pause = nextAttempt(plan.retry, this.retrier, plan.random, ended, operation.startedAt);
-    if (typeof pause !== 'number') {
-      const reason: FailureReason = timedOut ? 'timeout' : 'failed';
-      this.complete(operation, { type: 'fail', value, reason: pause === 'retry-budget' ? pause : reason });
-      return;
+    const ended: EndedAttempt = { number, condition, timedOut, now: environment.now(), deadline };
+    const hadNoEffect = f === 'read' || condition === 'refused';
+    const next = hadNoEffect ? nextAttempt(plan.retry, this.retrier, plan.random, ended, startedAt) : 'excluded';
+    if (typeof next === 'number') this.backOff(operation, next);
+    else {
+      const reason = finalFailure(timedOut ? 'timeout' : 'failed', next);
+      this.complete(operation, { type: hadNoEffect ? 'fail' : 'info', value, reason });
     }
+  }
+
+  private backOff(operation: InFlight, pause: Micros): void {
     operation.attempts++;
     operation.redirects = 0;
     operation.target = (operation.target + 1) % this.world.hostnames.length;
-    environment.setTimer(operation.timer, pause);
+    this.environment.setTimer(operation.timer, pause);
   }
 
   private succeed(operation: InFlight, result: HistoryValue | undefined): void {

@@ -90,11 +90,12 @@ export const compileCallPolicy = (
   if (hedge !== undefined && caller !== 'call' && isCalledViaLeader(target) && !takesPlainCalls) {
     reporter.report(hedge.node.key ?? hedge.node, messages.hedgeOnStore());
   }
+  const takesLateAnswers = draft.retry?.lateAnswers ?? (draft.attemptTimeout === undefined && attemptTimeout < timeout);
   return {
     timeout,
     attemptTimeout,
     ...(connectTimeout === undefined ? {} : { connectTimeout }),
-    retry,
+    retry: takesLateAnswers && isCalledViaLeader(target) ? { ...retry, lateAnswers: true } : retry,
     ...(hedge === undefined ? {} : { hedge: hedge.value }),
     ...limitsOf(draft, reporter),
   };
@@ -133,7 +134,7 @@ const REPLICAS_WITHIN_TIMEOUT = 3;
 /**
  * The default timeout of one attempt. It is all the remaining time, as in Envoy, gRPC and Finagle, because a slow
  * server may need it. A store's client tries the next replica earlier, because the first may no longer be the leader.
- * That loses nothing: the first response counts.
+ * That loses nothing, since it then takes late answers.
  */
 export const standardAttemptTimeout = (timeout: Micros, retry: RetrySpec, target: string | null | undefined): Micros =>
   isCalledViaLeader(target) && isRetried(retry, 'timeout')

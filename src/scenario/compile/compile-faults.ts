@@ -2,6 +2,7 @@
 
 import { nearestName } from '../../core/nearest-name.ts';
 import { checkTargets } from '../../engine/faults/check-targets.ts';
+import { effectsOf } from '../../engine/faults/declared-effects.ts';
 import type { FaultSchedule, FaultSpec } from '../../engine/faults/fault.ts';
 import { parseTarget } from '../../engine/faults/parse-target.ts';
 import { namesNode, type Target, type TargetVocabulary } from '../../engine/faults/target.ts';
@@ -14,7 +15,7 @@ import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { formatOf } from '../service-formats.ts';
 import { spanWithin } from '../yaml/tree.ts';
-import { hasWhat, isTargetEmpty, namesEach, warnOfInjections } from './fault-effects.ts';
+import { hasWhat, isTargetEmpty, mayReach, namesEach, warnOfInjections } from './fault-effects.ts';
 import { type RunPeriod, warnIfOutside } from './run-period.ts';
 
 /** `heal: all` ends every fault. */
@@ -55,9 +56,9 @@ const serviceWithoutNodes = (target: Target, services: readonly ServiceSpec[]): 
 };
 
 const checkFaultTargets = (
-  { kind, key, targets }: FaultDraft,
+  { kind, key, targets, parameters }: FaultDraft,
   names: TargetVocabulary,
-  { services, crashable, reporter }: Pick<FaultContext, 'services' | 'crashable' | 'reporter'>,
+  { services, cpuUsers, crashable, reporter }: FaultContext,
 ) => {
   const parsed: Target[] = [];
   for (const written of targets) {
@@ -85,6 +86,12 @@ const checkFaultTargets = (
     reporter.warn(targets[0] ?? key, messages.nothingToBreak(kind.name, needs));
   } else if (kind.targets === 'nodes' && parsed.every(isEmpty)) {
     reporter.warn(targets[0] ?? key, messages.nobodyThere(kind.name));
+  } else if (
+    effectsOf(kind, definedValues(parameters))?.cpu !== undefined &&
+    cpuUsers.length < services.length &&
+    !parsed.some((target) => mayReach(cpuUsers, target, names, services))
+  ) {
+    reporter.warn(targets[0] ?? key, messages.nothingToSlow(kind.name));
   }
   const problem = checkTargets(kind, parsed);
   if (problem !== undefined) reporter.report(targets[problem.group] ?? key, messages.badTarget(problem.message));
@@ -172,6 +179,8 @@ export interface FaultContext {
   readonly names: TargetVocabulary | undefined;
   /** The services that decoded. */
   readonly services: readonly ServiceSpec[];
+  /** Those of them that take CPU time. */
+  readonly cpuUsers: readonly ServiceSpec[];
   /** The client machines that can crash. */
   readonly crashable: readonly string[];
   /** Names of all faults in the file, also of those that did not decode. */

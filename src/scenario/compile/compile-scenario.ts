@@ -53,6 +53,7 @@ import { compileRepair } from './compile-repair.ts';
 import { compileServices } from './compile-services.ts';
 import { type CompiledTopology, compileTopology, NODES_MAX } from './compile-topology.ts';
 import { compileVerify } from './compile-verify.ts';
+import { cpuUsers } from './fault-effects.ts';
 import { warnOfIneffectiveSettings } from './ineffective-settings.ts';
 import { knownMetrics, type MeasuredClient, type MeasuredService, type MetricUnit } from './known-metrics.ts';
 import { checkMessageKinds } from './message-kinds.ts';
@@ -291,6 +292,7 @@ export const compileScenario = (
     services: services ?? [],
     crashable: crashableMachines(clients ?? [], services ?? []),
     knownNames: namesOfFaults(tree),
+    cpuUsers: cpuUsers({ ...draft, services: services ?? [] }),
     runPeriod,
     repaired,
     reporter,

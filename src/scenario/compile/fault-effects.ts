@@ -24,6 +24,16 @@ export const servicesWith = (
         : kindOf(service).holdsData,
   );
 
+interface SystemWithChannels {
+  readonly services: readonly ServiceSpec[];
+  readonly security?: unknown;
+  readonly compression?: unknown;
+}
+
+/** Encryption and compression take CPU time, whatever the service. */
+export const cpuUsers = ({ services, security, compression }: SystemWithChannels): readonly ServiceSpec[] =>
+  security !== undefined || compression !== undefined ? services : services.filter((each) => !kindOf(each).usesNoCpu);
+
 /** Whether there may be something on the machines that a target names for a fault to matter to. */
 export const hasWhat = (
   needs: FaultKind['needs'] | 'store',
@@ -33,29 +43,38 @@ export const hasWhat = (
 ): boolean => {
   if (needs === 'datagrams')
     return services.some((service) => 'transport' in service && service.transport === 'datagram');
-  const stores = servicesWith(needs, services);
-  const used = new Set(stores.flatMap(nodesOf));
   // A flush empties only the caches of the service that it names. Other faults reach all services on its machines.
+  const wanted = servicesWith(needs, services);
+  return mayReach(wanted, target, names, services, needs === 'cache');
+};
+
+/** Whether one of the `wanted` services may run on the machines that a target names. `byName`: it must not name another service. */
+export const mayReach = (
+  wanted: readonly ServiceSpec[],
+  target: Target,
+  names: TargetVocabulary,
+  services: readonly ServiceSpec[],
+  byName = false,
+): boolean => {
+  const used = new Set(wanted.flatMap(nodesOf));
   const reaches = (service: string): boolean =>
-    (needs === 'cache' ? stores : services).some(
-      (spec) => spec.name === service && nodesOf(spec).some((node) => used.has(node)),
-    );
+    (byName ? wanted : services).some((spec) => spec.name === service && nodesOf(spec).some((node) => used.has(node)));
   switch (target.type) {
     case 'node':
-      return !isTargetEmpty(target, names, stores.flatMap(nodesOf));
+      return !isTargetEmpty(target, names, wanted.flatMap(nodesOf));
     case 'union':
-      return target.parts.some((part) => hasWhat(needs, part, names, services));
+      return target.parts.some((part) => mayReach(wanted, part, names, services, byName));
     case 'replicas':
     case 'server':
     case 'spare':
       return reaches(target.service);
     case 'each':
     case 'random':
-      return target.scope?.type === 'service' && (target.level === 'node' || needs === 'cache')
+      return target.scope?.type === 'service' && (target.level === 'node' || byName)
         ? reaches(target.scope.service)
-        : stores.length > 0;
+        : wanted.length > 0;
     default:
-      return stores.length > 0;
+      return wanted.length > 0;
   }
 };
 

@@ -14,6 +14,7 @@ import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkAlertWindows } from './check-alert-windows.ts';
 import { idleInChannels } from './compile-channels.ts';
 import { idleBreakers } from './idle-breakers.ts';
+import { idleHardware } from './idle-hardware.ts';
 import { idleInAlerts, idleInConfigChanges, idleInMaintenance, idleRepairRules } from './idle-safeguards.ts';
 
 /** Why a setting has no effect, and what would give it one. */
@@ -24,11 +25,16 @@ const REASONS = {
     'only datagrams are duplicated or reordered, and every service here uses streams',
     'transport: datagram at a service',
   ],
+  noStreams: ['every service here uses datagrams, and none has callers', 'transport: stream at a service'],
   noRoundTrips: ['it applies to the times in round-trips, and there are none', 'round-trips: {eu: {us: 68ms}}'],
   nobodyWatched: ['it applies to pools and batch clusters, and there is none', 'a pool or a batch cluster'],
   oneAttempt: ['there is only one attempt', 'attempts: 2 or more'],
   byPolicy: ['`policy` replaces it', 'one of the two'],
   poolsOnly: ['only calls to a pool use it', 'a pool as the target'],
+  storesOnly: [
+    'only calls to a store, a queue or a file system use it',
+    '`hedge`, for a second request beside a slow one',
+  ],
   noSharing: [
     'calls to this target have no connections that it could change',
     'a store, a queue, or a pool with transport: stream as the target',
@@ -54,7 +60,7 @@ const LINKS = ['same-node', 'same-rack', 'same-zone', 'cross-zone', 'cross-regio
 const usesDatagrams = (service: ServiceSpec): boolean => 'transport' in service && service.transport === 'datagram';
 
 /** Links between places that the topology does not have, and settings that only datagrams use. */
-const idleLinks = ({ topology, services }: Scenario): Ineffective[] => {
+const idleLinks = ({ topology, services, clients }: Scenario): Ineffective[] => {
   const links = (key: string) => ['topology', 'links', key] as const;
   const regions = new Set(topology.nodes.map(({ region }) => region));
   const zones = new Map(topology.nodes.map(({ zone, region }) => [zone, region]));
@@ -66,6 +72,8 @@ const idleLinks = ({ topology, services }: Scenario): Ineffective[] => {
       for (const key of ['duplicate', 'reorder']) idle.push({ path: [...links(link), key], why: REASONS.streamsOnly });
     }
   }
+  if (clients.length === 0 && services.every(usesDatagrams))
+    idle.push({ path: ['topology', 'streamTimeout'], why: REASONS.noStreams });
   if (Object.keys(topology.links.regionPairs).length === 0)
     idle.push({ path: links('round-trip-jitter'), why: REASONS.noRoundTrips });
   return idle;
@@ -86,13 +94,11 @@ const idleInPolicy = (
       idle.push({ path: [...path, 'retry', key], why: REASONS.oneAttempt });
   } else if (retry.policy !== undefined) idle.push({ path: [...path, 'retry', 'budget'], why: REASONS.byPolicy });
   if (target !== undefined && kindOf(target).callable?.hasConnections !== true) {
-    for (const keys of [
-      ['retry', 'server'],
-      ['hedge', 'cancel'],
-      ...(hasRoute(policy) ? [] : [['connectTimeout'], ['retry', 'limitLast']]),
-    ])
+    for (const keys of [['retry', 'server'], ['hedge', 'cancel'], ...(hasRoute(policy) ? [] : [['connectTimeout']])])
       idle.push({ path: [...path, ...keys], why: REASONS.poolsOnly });
   }
+  if (target !== undefined && kindOf(target).callable?.viaLeader !== true)
+    idle.push({ path: [...path, 'retry', 'lateAnswers'], why: REASONS.storesOnly });
   if (target !== undefined && kindOf(target).callable?.ignoresSharing?.(target))
     idle.push({ path: [...path, 'sharedConnection'], why: REASONS.noSharing });
   if (hedge === undefined) return idle;
@@ -140,6 +146,13 @@ const idleInCalls = ({ services, clients }: Scenario): readonly Ineffective[] =>
   ];
 };
 
+const ignoredByTargets: IneffectiveRule = ({ services, clients }) =>
+  clients.flatMap(({ name, target }) => {
+    const service = services.find((each) => each.name === target);
+    const ignored = Object.entries((service && kindOf(service).callable?.ignoredKeys) ?? {});
+    return ignored.map(([key, why]): Ineffective => ({ path: ['clients', name, key], why: [why, `no ${key}`] }));
+  });
+
 /** A control plane with nothing to watch over. */
 const idleControlPlane = ({ services, repair }: Scenario): readonly Ineffective[] =>
   repair !== undefined || services.some(isMovable) ? [] : [{ path: ['controlPlane'], why: REASONS.nobodyWatched }];
@@ -149,6 +162,8 @@ const RULES: readonly IneffectiveRule[] = [
   idleRepairRules,
   idleLinks,
   idleInServices,
+  idleHardware,
+  ignoredByTargets,
   idleInCalls,
   idleBreakers,
   idleInAlerts,

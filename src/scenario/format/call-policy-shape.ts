@@ -99,7 +99,11 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
   ),
   limitLast: optional(
     trueOrFalse,
-    "for calls to a pool, or to a store with `dns` or `proxy`: whether the timeout of one attempt (attemptTimeout) also applies to the last attempt. With false, the last attempt may use the rest of the call's overall timeout (default: false)",
+    "whether the timeout of one attempt (attemptTimeout) also applies to the last attempt. With false, the last attempt may use the rest of the call's overall timeout (default: false)",
+  ),
+  lateAnswers: optional(
+    trueOrFalse,
+    'for calls to a store, a queue or a file system: whether an attempt stays open after its timeout, so that the first answer to any attempt counts (default: true without attemptTimeout, and false with it)',
   ),
   backoffAfter: optional(
     choice('kind of failure', ['any', 'refusal']),
@@ -128,7 +132,7 @@ export const attemptTimeoutField = knownAs(
   'perTryTimeout tryTimeout perAttemptTimeout',
   optionalPart(
     asChoice(located(quantity('duration', { above: 0 }))),
-    'the timeout of each attempt (a first try or a retry) except the last, which may use the rest of `timeout`. Without this setting, any attempt may use the rest of `timeout`, except that a client of a store moves on to the next replica after a third of it',
+    'the timeout of each attempt (a first try or a retry) except the last, which may use the rest of `timeout`. A later answer is ignored. Without this setting, any attempt may use the rest of `timeout`. A caller of a store, a queue or a file system then also asks the next replica after a third of it, if it has attempts left',
   ),
 );
 

@@ -18,10 +18,15 @@ export type ServiceKinds = ReadonlyMap<string, ServiceSpec['kind']>;
 const duration = (value: number): string => printQuantity('duration', value);
 const share = (value: number): string => printQuantity('share', value);
 
-const printRetry = ({ backoff: { jitter, ...backoff }, ...retry }: RetrySpec, standard: RetrySpec): Mapping =>
+const printRetry = (
+  { backoff: { jitter, ...backoff }, ...retry }: RetrySpec,
+  standard: RetrySpec,
+  impliesLateAnswers: boolean,
+): Mapping =>
   printRecord(retryShape, {
     ...retry,
     jitter,
+    lateAnswers: unlessSame(retry.lateAnswers === true, impliesLateAnswers),
     attempts: unlessSame(retry.attempts, standard.attempts),
     backoff: unlessSame(backoff, standard.backoff),
     budget: retry.policy ? undefined : unlessSame(retry.budget, standard.budget),
@@ -42,31 +47,31 @@ export const printCallPolicy = (
   }: CallPolicy,
   standard: CallPolicy,
   target: ServiceSpec['kind'] | undefined,
-): [string, Written | undefined][] => [
-  ['timeout', differing(timeout, standard.timeout, duration)],
-  [
-    'attemptTimeout',
-    // Without it, a file that asks for such retries gets a warning.
-    attemptTimeout === timeout && retry.attempts > 1 && retry.attempts !== standard.retry.attempts
-      ? duration(attemptTimeout)
-      : differing(attemptTimeout, standardAttemptTimeout(timeout, retry, target), duration),
-  ],
-  ['connectTimeout', connectTimeout === undefined ? undefined : duration(connectTimeout)],
-  ['retry', unlessEmpty(printRetry(retry, standard.retry))],
-  ['hedge', hedge && printWith(hedgeShape, hedge)],
-  ['circuitBreaker', circuitBreaker && printWith(circuitBreakerShape, circuitBreaker)],
-  ['maxConnections', connections?.max.toString()],
-  ['connectionTimeout', connections && differing(connections.timeout, Infinity, duration)],
-  ['sharedConnection', sharedConnection && printRecord(sharedConnectionShape, { timeout: sharedConnection.timeout })],
-  [
-    'persistentConnections',
-    kept &&
-      printRecord(persistentConnectionsShape, {
-        ...kept,
-        closeOn: kept.closeOn.length === 0 ? undefined : kept.closeOn,
-      }),
-  ],
-];
+): [string, Written | undefined][] => {
+  // Without the key, a file that asks for such retries gets a warning.
+  const retriesOnlyErrors =
+    attemptTimeout === timeout && retry.attempts > 1 && retry.attempts !== standard.retry.attempts;
+  const isWritten = retriesOnlyErrors || attemptTimeout !== standardAttemptTimeout(timeout, retry, target);
+  return [
+    ['timeout', differing(timeout, standard.timeout, duration)],
+    ['attemptTimeout', isWritten ? duration(attemptTimeout) : undefined],
+    ['connectTimeout', connectTimeout === undefined ? undefined : duration(connectTimeout)],
+    ['retry', unlessEmpty(printRetry(retry, standard.retry, !isWritten && attemptTimeout < timeout))],
+    ['hedge', hedge && printWith(hedgeShape, hedge)],
+    ['circuitBreaker', circuitBreaker && printWith(circuitBreakerShape, circuitBreaker)],
+    ['maxConnections', connections?.max.toString()],
+    ['connectionTimeout', connections && differing(connections.timeout, Infinity, duration)],
+    ['sharedConnection', sharedConnection && printRecord(sharedConnectionShape, { timeout: sharedConnection.timeout })],
+    [
+      'persistentConnections',
+      kept &&
+        printRecord(persistentConnectionsShape, {
+          ...kept,
+          closeOn: kept.closeOn.length === 0 ? undefined : kept.closeOn,
+        }),
+    ],
+  ];
+};
 
 export function printEndpointMix(mix: EndpointMix | undefined): Written | undefined {
   if (mix?.length === 1) return printText(mix[0].name);

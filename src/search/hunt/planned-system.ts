@@ -142,6 +142,7 @@ export const scriptedClient = (
     attempts: ATTEMPTS,
     backoff,
     budget: Number.POSITIVE_INFINITY,
+    lateAnswers: true,
   },
   valueBytes: VALUE_BYTES,
   kind: 'scripted',

@@ -27,7 +27,7 @@ interface Attempt {
   /** The timer of the pause between two passes. */
   backoff?: TimerId;
   readonly since: Micros;
-  readonly timer: TimerId;
+  timer: TimerId;
   readonly done: EgressDone;
 }
 
@@ -84,6 +84,20 @@ export function connectCustom(
       turn = server + 1;
       return server;
     };
+    const avoid = ({ server }: Attempt, waited: Micros): void => {
+      avoidUntil[server] = timers.now() + AVOID_TIME;
+      search.lost(server, timers.now() + waited);
+    };
+    /** With `lateAnswers`, the next attempt starts while this one is still open, and has to go elsewhere. */
+    const watch = (id: number, timeout: Micros): TimerId => {
+      const { retry, attemptTimeout } = call;
+      if (!retry.lateAnswers || timeout <= attemptTimeout) return timers.after(timeout, () => giveUp(id, 'timeout'));
+      return timers.after(attemptTimeout, () => {
+        const attempt = attempts.get(id) as Attempt;
+        if (attempt.backoff === undefined) avoid(attempt, attemptTimeout);
+        attempt.timer = timers.after(timeout - attemptTimeout, () => giveUp(id, 'timeout'));
+      });
+    };
     const giveUp = (id: number, reason: string): void => {
       const attempt = attempts.get(id) as Attempt;
       attempts.delete(id);
@@ -92,8 +106,7 @@ export function connectCustom(
         attempt.done(false, { ...noLeader(attempt), timedOut: true }, { reason, isUnknown: false });
         return;
       }
-      avoidUntil[attempt.server] = timers.now() + AVOID_TIME;
-      search.lost(attempt.server, timers.now() + attempt.message.request.timeout);
+      avoid(attempt, attempt.message.request.timeout);
       const failure = reason === 'timeout' ? { timedOut: true, ...silence(attempt) } : silence(attempt);
       attempt.done(false, failure, { reason, isUnknown: true });
     };
@@ -116,7 +129,7 @@ export function connectCustom(
     send = (request, done) => {
       const id = nextId++;
       const server = search.leader ?? choose(request.key >>> 0);
-      const timer = timers.after(request.timeout, () => giveUp(id, 'timeout'));
+      const timer = watch(id, request.timeout);
       const message: CustomCall = { kind: 'service-call', id, request };
       const attempt = { message, server, since: kernel.now, timer, done };
       attempts.set(id, attempt);

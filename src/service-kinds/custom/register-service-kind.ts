@@ -99,6 +99,7 @@ export function customKind(
   const kind: ServiceKind<CustomSpec, CustomServers> = {
     name,
     hasLoad: true,
+    usesNoCpu: true,
     hasLeader,
     holdsData,
     callable: entries && {

@@ -47,7 +47,7 @@ function externalExtrapolator(outages: Outages, errors: number, { disturb }: Ext
 export const externalKind: ServiceKind<ExternalSpec, Outages> = {
   name: 'external',
   settings: externalSettings,
-  callable: { connect, ignoresSharing: () => true },
+  callable: { connect, ignoresSharing: () => true, ignoredKeys: { keys: 'an external service treats all keys alike' } },
   fastForward: {},
   metrics: {
     section: 'external',

@@ -1,8 +1,10 @@
 /**
  * The client library of a file system. An operation goes to the metadata store first, through that store's own library. A read then
  * fetches the file's block from the nearest servers. A write takes the file's lease and sends its data through a pipeline of
- * replicas, or as fragments to all servers at once. A server that fails or is silent is replaced, until the operation times out.
+ * replicas, or as fragments to all servers at once. A server that refuses or whose connection breaks is replaced within the attempt.
+ * The lookup and the transfer each follow the rule of `next-attempt.ts`, and share the attempts and the retry budget.
  */
+
 import type {
   ClientObserver,
   ClientPlan,
@@ -12,10 +14,14 @@ import type {
   StoreClient,
   StoreOperation,
 } from '../../algorithms/client-library/client-library.ts';
+import { retrierOf } from '../../algorithms/client-library/client-state.ts';
 import type { ClientFactory } from '../../algorithms/client-library/registry.ts';
 import type { Environment, Message, ProcessId, Recovered, TimerId } from '../../algorithms/environment.ts';
 import { firstId } from '../../algorithms/incarnation.ts';
 import { overrideEnvironment } from '../../algorithms/override-environment.ts';
+import type { RetryCondition } from '../../algorithms/retry/call-policy.ts';
+import { awaitsLateAnswer, endOfAttempt, finalFailure, nextAttempt } from '../../algorithms/retry/next-attempt.ts';
+import type { Retrier } from '../../algorithms/retry/retry-policy.ts';
 import { MILLISECOND, type Micros } from '../../core/time.ts';
 import { type DataReply, type DataRequest, HEADER_BYTES } from './data-server.ts';
 import type { WriteLeases } from './write-leases.ts';
@@ -34,6 +40,7 @@ export interface FileDirectory {
 }
 
 interface Asked {
+  readonly startedAt: Micros;
   readonly deadline: Micros;
   readonly valueBytes: number;
 }
@@ -43,19 +50,27 @@ interface Transfer extends Asked {
   /** The answer of the metadata store. */
   readonly outcome: OperationOutcome;
   readonly timer: TimerId;
-  /** The id of the present attempt, and the servers that it waits for in the order of the pipeline. */
-  id: number;
-  awaited: ProcessId[];
+  /** `waiting`: for the end of a back-off, or for the lease. `last`: only a late answer can still complete it. */
+  phase: 'waiting' | 'attempting' | 'last';
+  /** The requests whose answers count. Unless it is `waiting`, the last is the current one. */
+  readonly requests: SentRequest[];
   /** For a read: the servers that have sent their fragment. */
-  readonly received: ProcessId[];
-  readonly failed: ProcessId[];
+  readonly received: Set<ProcessId>;
+  /** The servers that have refused, and those that have timed out. The latter are asked again only if no others are left. */
+  failed: ProcessId[];
+  silent: ProcessId[];
   hasLease: boolean;
+}
+
+interface SentRequest {
+  readonly id: number;
+  readonly transfer: Transfer;
+  /** The servers that have not answered, in the order of the pipeline. */
+  awaited: readonly ProcessId[];
 }
 
 /** The size of a file's entry in the namespace. */
 export const ENTRY_BYTES = 100;
-/** The number of silent servers that can be tried within the timeout, whatever the retry policy. */
-const SERVERS_TRIED = 3;
 /** How often a writer asks for a lease that another writer holds. */
 const LEASE_POLL: Micros = 5 * MILLISECOND;
 
@@ -68,10 +83,11 @@ export class FileClient implements StoreClient {
   private readonly asked = new Map<number, Asked>();
   /** By timer. The metadata library has the even timers, and transfers the odd ones. */
   private readonly transfers = new Map<TimerId, Transfer>();
-  private readonly attempts = new Map<number, Transfer>();
+  private readonly requests = new Map<number, SentRequest>();
+  private readonly retrier: Retrier;
   private readonly freeTimers: TimerId[] = [];
   private nextId: number;
-  private starting: Asked = { deadline: 0, valueBytes: 0 };
+  private starting: Asked = { startedAt: 0, deadline: 0, valueBytes: 0 };
 
   constructor(directory: FileDirectory, createLibrary: ClientFactory, ...parts: Parameters<ClientFactory>) {
     const [environment, plan, observer] = parts;
@@ -84,9 +100,16 @@ export class FileClient implements StoreClient {
       setTimer: (id, delay) => environment.setTimer(2 * id, delay),
       cancelTimer: (id) => environment.cancelTimer(2 * id),
     });
+    this.retrier = retrierOf(plan, environment);
+    // A successful lookup is not yet a successful call.
+    const retrier: Retrier = {
+      called: (now) => this.retrier.called?.(now),
+      failed: (ended) => this.retrier.failed?.(ended),
+      retry: (ended, backoff) => this.retrier.retry(ended, backoff),
+    };
     this.metadata = createLibrary(
       evenTimers,
-      { ...plan, valueBytes: ENTRY_BYTES },
+      { ...plan, retrier, valueBytes: ENTRY_BYTES },
       {
         invoked: (operation) => {
           this.asked.set(operation.id, this.starting);
@@ -99,7 +122,8 @@ export class FileClient implements StoreClient {
 
   readonly invoke: Invoke = (f, key, user, demand) => {
     const { timeout = this.plan.timeout, valueBytes = this.plan.valueBytes } = demand ?? {};
-    this.starting = { deadline: this.environment.now() + Math.min(this.plan.timeout, timeout), valueBytes };
+    const startedAt = this.environment.now();
+    this.starting = { startedAt, deadline: startedAt + Math.min(this.plan.timeout, timeout), valueBytes };
     this.metadata.invoke(f, key, user, { ...demand, valueBytes: undefined });
   };
 
@@ -121,29 +145,33 @@ export class FileClient implements StoreClient {
       return;
     }
     const { id, ok } = message as DataReply;
-    const transfer = this.attempts.get(id);
-    if (transfer === undefined || !transfer.awaited.includes(from)) return;
+    const request = this.requests.get(id);
+    if (request === undefined || !request.awaited.includes(from)) return;
     if (!ok) {
-      this.replace(transfer, [from]);
+      this.replace(request, from, 'error');
       return;
     }
-    transfer.received.push(from);
-    transfer.awaited = transfer.awaited.filter((server) => server !== from);
-    if (transfer.awaited.length === 0) this.end(transfer);
+    const { transfer } = request;
+    transfer.received.add(from);
+    request.awaited = request.awaited.filter((server) => server !== from);
+    const isRead = transfer.operation.f === 'read';
+    if (isRead ? transfer.received.size >= this.directory.needed : request.awaited.length === 0) this.end(transfer);
   }
 
   timeout(timer: TimerId): void {
-    const transfer = this.transfers.get(timer);
     if (timer % 2 === 0) this.metadata.timeout(timer / 2);
-    // The servers behind a silent one in a pipeline never got the data.
-    else if (transfer !== undefined)
-      this.replace(transfer, transfer.awaited.slice(0, this.isPipelined ? 1 : undefined));
+    const transfer = this.transfers.get(timer);
+    if (transfer === undefined) return;
+    if (transfer.phase === 'waiting') this.attempt(transfer);
+    else if (transfer.phase === 'attempting') this.expire(transfer);
+    else this.end(transfer, 'timeout');
   }
 
   disconnected(peer: ProcessId): void {
     this.metadata.disconnected?.(peer);
-    for (const transfer of [...this.transfers.values()])
-      if (transfer.awaited.includes(peer)) this.replace(transfer, [peer]);
+    const condition = (this.plan.connect?.(peer) ?? 'accepted') === 'accepted' ? 'reset' : 'refused';
+    for (const request of [...this.requests.values()])
+      if (this.requests.has(request.id) && request.awaited.includes(peer)) this.replace(request, peer, condition);
   }
 
   synced(): void {}
@@ -157,66 +185,142 @@ export class FileClient implements StoreClient {
     const asked = this.asked.get(operation.id) as Asked;
     this.asked.delete(operation.id);
     if (outcome.type !== 'ok' || operation.f === 'delete') {
+      if (outcome.type === 'ok') this.retrier.succeeded?.(operation.attempts);
       this.observer.completed(operation, outcome);
       return;
     }
     const timer = this.freeTimers.pop() ?? 2 * this.transfers.size + 1;
-    const progress = { id: -1, awaited: [], received: [], failed: [], hasLease: false };
-    const transfer: Transfer = { operation, outcome, ...asked, timer, ...progress };
+    const transfer: Transfer = {
+      ...asked,
+      operation,
+      outcome,
+      timer,
+      phase: 'waiting',
+      requests: [],
+      received: new Set(),
+      failed: [],
+      silent: [],
+      hasLease: false,
+    };
     this.transfers.set(timer, transfer);
-    this.attempt(transfer);
-  }
-
-  private replace(transfer: Transfer, servers: readonly ProcessId[]): void {
-    transfer.failed.push(...servers);
-    transfer.operation.attempts += Math.sign(servers.length);
     this.attempt(transfer);
   }
 
   private attempt(transfer: Transfer): void {
     const { directory, environment, plan } = this;
-    const { f, key } = transfer.operation;
-    const left = transfer.deadline - environment.now();
-    if (left <= 0) {
+    const { operation, deadline, timer } = transfer;
+    const now = environment.now();
+    if (now >= deadline) {
       this.end(transfer, 'timeout');
       return;
     }
-    transfer.hasLease ||= f !== 'read' && directory.leases.acquire(key, this);
-    if (f !== 'read' && !transfer.hasLease) {
-      environment.setTimer(transfer.timer, Math.min(left, LEASE_POLL));
+    const needsLease = operation.f !== 'read';
+    transfer.hasLease ||= needsLease && directory.leases.acquire(operation.key, this);
+    if (needsLease && !transfer.hasLease) {
+      environment.setTimer(timer, Math.min(deadline - now, LEASE_POLL));
       return;
     }
-    const block = directory.blockOf(key);
-    const servers = f === 'read' ? this.sourcesOf(transfer, block) : directory.allocate(transfer.failed);
-    if (servers.length + (f === 'read' ? transfer.received.length : 0) < directory.needed) {
-      this.end(transfer, 'disconnected');
-      return;
-    }
-    this.attempts.delete(transfer.id);
-    transfer.id = this.nextId++;
-    transfer.awaited = [...servers];
-    this.attempts.set(transfer.id, transfer);
-    const bytes = Math.ceil(transfer.valueBytes / directory.needed);
-    const downstream = this.isPipelined ? servers.slice(1) : [];
-    const kind = f === 'read' ? 'files/read' : 'files/write';
-    const request: DataRequest = { kind, id: transfer.id, client: environment.self, block, bytes, downstream };
-    for (const server of servers.slice(0, servers.length - downstream.length)) {
-      environment.send(server, request, HEADER_BYTES + (f === 'read' ? 0 : bytes));
-    }
-    const silence = Math.min(plan.attemptTimeout, Math.ceil(plan.timeout / SERVERS_TRIED));
-    environment.setTimer(transfer.timer, Math.min(left, silence + directory.transferTime(bytes)));
+    // A second transfer beside one that is merely large would only slow it down.
+    const allowance = plan.retry.lateAnswers ? directory.transferTime(this.fragmentBytes(transfer)) : 0;
+    transfer.phase = 'attempting';
+    environment.setTimer(timer, endOfAttempt(plan, operation.attempts, now + allowance, deadline) - now);
+    this.send(transfer, 'error');
   }
 
-  private sourcesOf({ received, failed }: Transfer, block: number): readonly ProcessId[] {
-    const untried = this.directory.locate(block).filter((each) => !received.includes(each) && !failed.includes(each));
-    return untried.slice(0, this.directory.needed - received.length);
+  /** If too few servers are left, the attempt fails with `condition`. */
+  private send(transfer: Transfer, condition: RetryCondition): void {
+    const { directory, environment } = this;
+    const { operation, failed, silent } = transfer;
+    let servers = this.serversFor(transfer, [...failed, ...silent]);
+    if (servers === undefined && silent.length > 0) {
+      transfer.silent = [];
+      servers = this.serversFor(transfer, failed);
+    }
+    if (servers === undefined) {
+      transfer.failed = [];
+      this.retry(transfer, condition);
+      return;
+    }
+    const sent: SentRequest = { id: this.nextId++, transfer, awaited: servers };
+    transfer.requests.push(sent);
+    this.requests.set(sent.id, sent);
+    const isRead = operation.f === 'read';
+    const request: DataRequest = {
+      kind: isRead ? 'files/read' : 'files/write',
+      id: sent.id,
+      client: environment.self,
+      block: directory.blockOf(operation.key),
+      bytes: this.fragmentBytes(transfer),
+      downstream: this.isPipelined ? servers.slice(1) : [],
+    };
+    for (const server of servers.slice(0, servers.length - request.downstream.length))
+      environment.send(server, request, HEADER_BYTES + (isRead ? 0 : request.bytes));
+  }
+
+  private fragmentBytes({ valueBytes }: Transfer): number {
+    return Math.ceil(valueBytes / this.directory.needed);
+  }
+
+  /** Undefined if there are too few. */
+  private serversFor(
+    { operation, received }: Transfer,
+    excluded: readonly ProcessId[],
+  ): readonly ProcessId[] | undefined {
+    const { directory } = this;
+    if (operation.f !== 'read') {
+      const servers = directory.allocate(excluded);
+      return servers.length < directory.needed ? undefined : servers;
+    }
+    const missing = directory.needed - received.size;
+    const holders = directory.locate(directory.blockOf(operation.key));
+    const sources = holders.filter((server) => !received.has(server) && !excluded.includes(server));
+    return sources.length < missing ? undefined : sources.slice(0, missing);
+  }
+
+  private replace(request: SentRequest, server: ProcessId, condition: RetryCondition): void {
+    const { transfer } = request;
+    if (transfer.phase === 'waiting' || request !== transfer.requests.at(-1)) return;
+    transfer.failed.push(server);
+    this.abandonCurrent(transfer);
+    this.send(transfer, condition);
+  }
+
+  private expire(transfer: Transfer): void {
+    const { awaited } = transfer.requests.at(-1)!;
+    // The servers behind a silent one in a pipeline never got the data.
+    transfer.silent.push(...awaited.slice(0, this.isPipelined ? 1 : undefined));
+    if (this.plan.retry.lateAnswers === undefined) this.abandonCurrent(transfer);
+    this.retry(transfer, 'timeout');
+  }
+
+  private abandonCurrent({ requests }: Transfer): void {
+    this.requests.delete(requests.pop()!.id);
+  }
+
+  private retry(transfer: Transfer, condition: RetryCondition): void {
+    const { environment, plan } = this;
+    const { operation, startedAt, deadline, timer } = transfer;
+    const timedOut = condition === 'timeout';
+    const ended = { number: operation.attempts, condition, timedOut, now: environment.now(), deadline };
+    const next = nextAttempt(plan.retry, this.retrier, plan.random, ended, startedAt);
+    if (typeof next === 'number') {
+      operation.attempts++;
+      transfer.phase = 'waiting';
+      environment.setTimer(timer, next);
+    } else if (awaitsLateAnswer(plan.retry, ended)) {
+      transfer.phase = 'last';
+      environment.setTimer(timer, deadline - ended.now);
+    } else {
+      this.end(transfer, finalFailure(timedOut ? 'timeout' : 'disconnected', next));
+    }
   }
 
   /** A write that fails here has changed the namespace, so its outcome is unknown. */
-  private end({ operation, outcome, timer, id, hasLease }: Transfer, reason?: FailureReason): void {
+  private end({ operation, outcome, timer, requests, hasLease }: Transfer, reason?: FailureReason): void {
     this.environment.cancelTimer(timer);
     this.transfers.delete(timer);
-    this.attempts.delete(id);
+    for (const { id } of requests) this.requests.delete(id);
+    if (reason === undefined) this.retrier.succeeded?.(operation.attempts);
     this.freeTimers.push(timer);
     if (hasLease) this.directory.leases.release(operation.key, this);
     const type = operation.f === 'read' ? 'fail' : 'info';

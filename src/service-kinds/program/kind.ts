@@ -20,6 +20,7 @@ export const programKind: ServiceKind<ProgramSpec, CalledService> = {
   isVerified: true,
   callable: {
     keyed: true,
+    ignoredKeys: { valueSize: 'the adapter of a program builds its requests' },
     ignoresSharing: () => true,
     connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
       createStoreEgress({ ...caller, cluster, kernel, trace, seed, store: () => groupOf(programKind, service(name)) }),

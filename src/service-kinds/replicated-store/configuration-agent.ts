@@ -44,6 +44,7 @@ const CALLS = {
     attempts: 100,
     backoff: { min: 10 * MILLISECOND, max: 200 * MILLISECOND },
     budget: Number.POSITIVE_INFINITY,
+    lateAnswers: true,
   },
   valueBytes: CONFIGURATION_BYTES,
 } as const satisfies Partial<ClientPlan>;

@@ -42,6 +42,7 @@ const CALL_TIMEOUTS = {
     attempts: 1000,
     backoff: { min: 10 * MILLISECOND, max: 100 * MILLISECOND },
     budget: Number.POSITIVE_INFINITY,
+    lateAnswers: true,
   },
 } as const;
 /** A lock's record. */

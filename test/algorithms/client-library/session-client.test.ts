@@ -154,8 +154,17 @@ describe('a client operation', () => {
     `);
   });
 
-  it('takes the answer of an earlier attempt', () => {
+  it('ignores the answer of an attempt that has timed out', () => {
     const world = createClientWorld(({ attempt }) => (attempt === 1 ? { answer: OK, after: 250 } : undefined));
+    world.client.invoke('write', 'k', 0);
+    world.run();
+    expect(world.transcript()).toContain('1000 info write k timeout');
+  });
+
+  it('takes the answer of an earlier attempt with lateAnswers', () => {
+    const world = createClientWorld(({ attempt }) => (attempt === 1 ? { answer: OK, after: 250 } : undefined), {
+      retry: { attempts: 5, backoff: { min: 0, max: 0 }, budget: Infinity, lateAnswers: true },
+    });
     world.client.invoke('write', 'k', 0);
     world.run();
     expect(world.transcript()).toMatchInlineSnapshot(`

@@ -263,6 +263,7 @@ const fault: fc.Arbitrary<{ readonly [key: string]: Json }> = fc.constantFrom(..
 const retry = some({
   attempts: fc.integer({ min: 1, max: 100_000 }),
   backoff: range(0, 1e9),
+  lateAnswers: fc.boolean(),
   budget: fc.oneof(share, fc.constant('unlimited'), some({ share, minimum: rate, ttl: micros(1_000_000) })),
 });
 const mix = fc.integer({ min: 0, max: 100 }).map((n) => ({ read: `${n}%`, append: `${100 - n}%` }));

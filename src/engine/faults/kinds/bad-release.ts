@@ -17,7 +17,7 @@ export const badRelease: FaultKind = {
   knownAs: 'deploy deployment bad-deploy release',
   summary: 'the nodes restart one by one and come back slow or in a crash loop; the end of the fault is the rollback',
   example: '{bad-release: nodes of store, effect: crash-loop, share: 40%, at: 1d, for: 20min}',
-  effects: { processes: 'restarted', cpu: 'slowed' },
+  effects: ({ effect }) => ({ processes: 'restarted', ...(effect !== 'crash-loop' && { cpu: 'slowed' }) }),
   targets: 'nodes',
   groups: { min: 1, max: 1 },
   lasting: true,

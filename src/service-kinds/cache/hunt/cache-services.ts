@@ -53,5 +53,5 @@ export const asCacheClient = (client: ClientSpec): ClientSpec => ({
   target: cacheProtocol.name,
   timeout: CALL_TIMEOUT,
   attemptTimeout: CALL_TIMEOUT / 2,
-  retry: { ...client.retry, attempts: 2 },
+  retry: { attempts: 2, backoff: client.retry.backoff, budget: client.retry.budget },
 });

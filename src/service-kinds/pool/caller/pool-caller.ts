@@ -18,7 +18,7 @@ import { createHedger } from '../../../algorithms/hedging/create-hedger.ts';
 import type { Hedger } from '../../../algorithms/hedging/hedge-policy.ts';
 import { firstId } from '../../../algorithms/incarnation.ts';
 import type { CallPolicy, RetryCondition } from '../../../algorithms/retry/call-policy.ts';
-import { createRetrier, nextAttempt } from '../../../algorithms/retry/next-attempt.ts';
+import { createRetrier, endOfAttempt, finalFailure, nextAttempt } from '../../../algorithms/retry/next-attempt.ts';
 import { OpenConnections } from '../../../algorithms/retry/open-connections.ts';
 import type { Retrier } from '../../../algorithms/retry/retry-policy.ts';
 import type { Micros } from '../../../core/time.ts';
@@ -194,7 +194,7 @@ export class PoolCaller implements Process {
     fields.phase[flight] = ATTEMPTING;
     const tries = ++fields.tries[flight];
     if (tries > 1) this.observer.event('retry');
-    fields.expiresAt[flight] = this.requests.endOfAttempt(flight, now);
+    fields.expiresAt[flight] = endOfAttempt(this.policy, tries, now, fields.deadline[flight]);
     if (hedging !== undefined && this.mayHedge(flight)) fields.hedgeAt[flight] = now + hedging.delay();
     this.requests.transmit(flight, flight, server, now);
     this.arm(flight, now);
@@ -284,7 +284,7 @@ export class PoolCaller implements Process {
     const ended = { number: tries[flight], condition, timedOut, now, deadline: deadline[flight] };
     const next = nextAttempt(this.policy.retry, this.retrier, this.random.backoff, ended, startedAt[flight]);
     if (typeof next === 'number') this.backOff(flight, next);
-    else this.finish(flight, next === 'retry-budget' && !timedOut ? next : failure);
+    else this.finish(flight, finalFailure(failure, next));
   }
 
   private backOff(flight: CallHandle, delay: Micros): void {

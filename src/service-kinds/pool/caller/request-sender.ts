@@ -6,6 +6,7 @@
 import type { Environment, Message } from '../../../algorithms/environment.ts';
 import type { CallPolicy, RetryCondition } from '../../../algorithms/retry/call-policy.ts';
 import type { Handshake } from '../../../algorithms/retry/handshake.ts';
+import { endOfAttempt } from '../../../algorithms/retry/next-attempt.ts';
 import type { OpenConnections } from '../../../algorithms/retry/open-connections.ts';
 import type { Micros } from '../../../core/time.ts';
 import { ENVELOPE_BYTES, type PoolMessage, type PoolRequest } from '../pool-messages.ts';
@@ -79,10 +80,11 @@ export class RequestSender {
 
   /** The attempt's handshake has succeeded. With a `connectTimeout`, its `attemptTimeout` starts now. */
   connected(flight: CallHandle, now: Micros): void {
-    const { server, expiresAt } = this.flights.fields;
+    const { server, expiresAt, tries, deadline } = this.flights.fields;
     this.handshakes.delete(flight);
     this.connections.opened(server[flight], this.persistent?.connectionOf(flight));
-    if (this.policy.connectTimeout !== undefined) expiresAt[flight] = this.endOfAttempt(flight, now);
+    if (this.policy.connectTimeout !== undefined)
+      expiresAt[flight] = endOfAttempt(this.policy, tries[flight], now, deadline[flight]);
     this.send(flight, flight, now);
   }
 
@@ -148,14 +150,6 @@ export class RequestSender {
 
   isInFlight(attempt: Attempt): boolean {
     return this.flights.fields.server[attempt] >= 0;
-  }
-
-  /** The last attempt has all the time left, unless the policy limits it too. */
-  endOfAttempt(flight: CallHandle, now: Micros): Micros {
-    const { tries, deadline } = this.flights.fields;
-    const { retry, attemptTimeout } = this.policy;
-    const isUnlimited = tries[flight] >= retry.attempts && retry.limitLast === undefined;
-    return isUnlimited ? deadline[flight] : Math.min(deadline[flight], now + attemptTimeout);
   }
 
   /** The name that `retry.on` has for a failure. */

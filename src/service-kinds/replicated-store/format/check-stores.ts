@@ -60,7 +60,7 @@ export const checkOperations = (
   }
 };
 
-/** Disks and checks of stores have no effect without a store. Liveness is also checked of groups of members. */
+/** Checks of stores have no effect without a store. Liveness is also checked of groups of members. */
 export function idleWithoutStores({ services }: Scenario): readonly Ineffective[] {
   if (services.some(isStore)) return [];
   // With logs, the coherence of caches is checked too.
@@ -72,24 +72,14 @@ export function idleWithoutStores({ services }: Scenario): readonly Ineffective[
     ] as const;
     return [...logs, 'steadyLeader'].map((check) => ({ path: ['verify', check], why }));
   }
-  const hasDisks = services.some((service) => kindOf(service).holdsData);
-  const unusedDisk: Ineffective = {
-    path: ['topology', 'node', 'disk'],
-    why: ['no service holds data', 'a replicated store, a plug-in kind with holdsData: true, or no disk'],
-  };
   const hasInnerStore = services.some((service) => kindOf(service).innerStore !== undefined);
   const checks = [
     ...(hasInnerStore || services.some((service) => kindOf(service).protocol) ? [] : logs),
     ...(hasInnerStore ? [] : ['linearizability', 'steadyLeader']),
     ...(services.some((service) => kindOf(service).detectsFailures) ? [] : ['liveness']),
   ];
-  return [
-    ...(hasDisks ? [] : [unusedDisk]),
-    ...checks.map(
-      (check): Ineffective => ({
-        path: ['verify', check],
-        why: ['it applies to replicated stores, and there is none', 'a replicated store'],
-      }),
-    ),
-  ];
+  return checks.map((check) => ({
+    path: ['verify', check],
+    why: ['it applies to replicated stores, and there is none', 'a replicated store'],
+  }));
 }

@@ -148,7 +148,8 @@ export class CallPolicies {
       failure?.service === target.name && refusals.includes(failure.symptom);
     const onlyIf = handles.includes('retry') ? isRefused : undefined;
     const mayRetry = refusals.some((symptom) => isRetried(call.retry, CONDITION_OF_SYMPTOM[symptom]!));
-    if (call.retry.attempts > 1 && (onlyIf === undefined || mayRetry)) {
+    const hasRetries = call.retry.attempts > 1;
+    if (onlyIf === undefined ? hasRetries || call.retry.limitLast : hasRetries && mayRetry) {
       const random = randomStream(seed, `retry/${name}${onlyIf ? '/policy' : ''}`);
       layers.push((send, host) => retrying(send, host, call, random, recorder, onlyIf));
     }

@@ -2,7 +2,7 @@
 
 import type { PolicyRecorder } from '../../../../algorithms/request-policy.ts';
 import type { CallPolicy, RetryCondition } from '../../../../algorithms/retry/call-policy.ts';
-import { createRetrier, nextAttempt } from '../../../../algorithms/retry/next-attempt.ts';
+import { createRetrier, endOfAttempt, nextAttempt } from '../../../../algorithms/retry/next-attempt.ts';
 import type { RandomStream } from '../../../../core/random/random-stream.ts';
 import type { CallFailure, Symptom } from '../../../kernel/observations/call-failure.ts';
 import type { InspectCall, PolicyHost, SendCall } from './policy-layer.ts';
@@ -34,11 +34,12 @@ function conditionOf(failure: CallFailure | undefined, target: string, timedOut:
 export function retrying(
   send: SendCall,
   { timers, simulatedClock }: PolicyHost,
-  { retry, attemptTimeout, target }: CallPolicy & { readonly target: string },
+  policy: CallPolicy & { readonly target: string },
   random: RandomStream,
   recorder: PolicyRecorder,
   onlyIf?: (failure: CallFailure | undefined) => boolean,
 ): SendCall {
+  const { retry, target } = policy;
   const retrier = createRetrier(retry, { now: () => timers.now(), random, recorder });
   const mayRepeat = onlyIf ?? ((failure) => failure?.symptom !== 'breaker-open');
   return (request, done) => {
@@ -46,31 +47,38 @@ export function retrying(
     const deadline = startedAt + request.timeout;
     const since = simulatedClock.now;
     let inspect: InspectCall;
+    let isDone = false;
+    /** Returns whether a further attempt follows. */
+    const retries = (number: number, condition: RetryCondition, timedOut: boolean): boolean => {
+      const ended = { number, condition, timedOut, now: timers.now(), deadline };
+      const pause = nextAttempt(retry, retrier, random, ended, startedAt);
+      if (typeof pause === 'number') timers.after(pause, () => attempt(number + 1));
+      return typeof pause === 'number';
+    };
     const attempt = (number: number): void => {
-      const left = Math.max(1, deadline - timers.now());
-      const isLast = number >= retry.attempts;
-      const timeout = isLast || onlyIf ? left : Math.min(attemptTimeout, left);
-      const expiresAt = timers.now() + timeout;
-      let isOver = false;
-      const inFlight = send({ ...request, timeout }, (ok, failure, end) => {
-        isOver = true;
+      if (isDone) return;
+      const now = timers.now();
+      const expiresAt = onlyIf ? deadline : endOfAttempt(policy, number, now, deadline);
+      const closesAt = retry.lateAnswers && (number < retry.attempts || !retry.limitLast) ? deadline : expiresAt;
+      let state: 'awaited' | 'replaced' | 'ended' = 'awaited';
+      const overdue =
+        expiresAt < closesAt
+          ? timers.after(expiresAt - now, () => {
+              if (!isDone && state === 'awaited' && retries(number, 'timeout', true)) state = 'replaced';
+            })
+          : undefined;
+      const inFlight = send({ ...request, timeout: Math.max(1, closesAt - now) }, (ok, failure, end) => {
+        if (overdue !== undefined && timers.now() < expiresAt) timers.cancel(overdue);
+        if (isDone || (state === 'replaced' && !ok)) return;
+        state = 'ended';
         inspect = () => failure;
+        const timedOut = timers.now() >= closesAt;
         if (ok) retrier.succeeded?.(number);
-        else if (mayRepeat(failure)) {
-          const now = timers.now();
-          const timedOut = now >= expiresAt;
-          const condition = conditionOf(failure, target, timedOut);
-          const ended = { number, condition, timedOut, now, deadline };
-          if (isLast) retrier.failed?.(ended);
-          const pause = isLast ? undefined : nextAttempt(retry, retrier, random, ended, startedAt);
-          if (typeof pause === 'number') {
-            timers.after(pause, () => attempt(number + 1));
-            return;
-          }
-        }
+        else if (mayRepeat(failure) && retries(number, conditionOf(failure, target, timedOut), timedOut)) return;
+        isDone = true;
         done(ok, failure && { ...failure, since }, end);
       });
-      if (!isOver) inspect = inFlight;
+      if (state === 'awaited') inspect = inFlight;
     };
     retrier.called?.(timers.now());
     attempt(1);
