@@ -120,3 +120,14 @@ function drawStoreCalls(draw: Draw, { hasLeader }: Service): Mapping {
     ]),
   };
 }
+
+/** Limits the attempts of the clients of stores. Only a harsh limit is shorter than a healthy answer. */
+export function addAttemptLimits(draw: Draw, system: System, { harsh }: Constraints): void {
+  for (const client of Object.values(system.file.clients as Record<string, Mapping>)) {
+    const target = system.services.find(({ name }) => name === client.target);
+    const hasDefaults = client.kind !== 'probe' && client.timeout === undefined && client.retry === undefined;
+    if (target === undefined || target.kind === 'pool' || !hasDefaults || !draw.chance(0.3)) continue;
+    client.attemptTimeout = draw.pick(harsh ? ['2ms', '2s'] : ['2s']);
+    client.retry = { lateAnswers: draw.chance(0.3), limitLast: draw.chance(0.3) };
+  }
+}

@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { addBandwidths } from './bandwidths.ts';
 import { addCallGraphs } from './call-graphs.ts';
 import { addBadRelease, addChanges } from './changes.ts';
-import { addClientCrash, addClients } from './clients.ts';
+import { addAttemptLimits, addClientCrash, addClients } from './clients.ts';
 import { addConnections, addSharedConnections } from './connections.ts';
 import { createDraw, type Draw, type Mapping } from './draw.ts';
 import { addExternal } from './edges.ts';
@@ -24,6 +24,7 @@ import { drawSaturatedStore } from './saturation.ts';
 import { addCompression, addSecurity } from './security.ts';
 import { drawServices } from './services.ts';
 import { addSeveralSources, addStrain, leaveOutObservers } from './several-sources.ts';
+import { addSharedMachines } from './shared-machines.ts';
 import { type Constraints, type System, servicesOf } from './system.ts';
 import { drawSystemWithout, SETTLED_SECONDS } from './tolerance/take-away.ts';
 
@@ -212,6 +213,8 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   if (name === 'several sources' || name === 'settings') leaveOutObservers(draw, system);
   if (name !== 'fast-forward') addReadinessCalls(draw, system);
   addSharedConnections(draw, system, constraints.harsh === true && !constraints.skippable && name !== 'fast-forward');
+  addAttemptLimits(draw, system, constraints);
+  if ((name === 'faults' || name === 'anything') && draw.chance(0.3)) addSharedMachines(draw, system);
   return { conditions: name, seed, system };
 }
 
