@@ -14,6 +14,7 @@ const ALONE = [
   'search/hunt/{run-plan,general-space}',
   'host/{plugins,campaigns/threads}/**/*',
   'programs/{hunt,known-crashes,published-ports,service,sparse-runs,transactions}',
+  'bench/oracles',
   'engine/measure/meter',
   'service-kinds/{known-load,membership/hunt}',
   // Its endless loop of promises takes four times as long after other tests, at full breadth.

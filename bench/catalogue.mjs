@@ -83,6 +83,11 @@ export const CATALOGUE = {
       file: 'bench/combinations/main.ts',
       summary: 'properties of generated whole scenarios',
     },
+    oracles: {
+      file: 'bench/oracles/main.ts',
+      summary:
+        'that call policies, faults and common keys mean the same for every kind, and that reports follow from traces',
+    },
     healing: {
       file: 'bench/healing/main.ts',
       summary: 'that a healed fault leaves no trace in generated systems',
