@@ -41,12 +41,8 @@ export class Flow {
   /** As `Link.transit`, but a small datagram does not pass a large one of the same flow in the link's queue. */
   datagramTransit(now: Micros, bytes: number): number {
     const { link } = this;
-    let sending = link.sending(now, bytes);
-    if (sending > 0) {
-      // The queue may have drained sooner, if the bandwidth has risen.
-      sending = Math.max(sending, Math.min((this.queue?.sentAt ?? now) - now, link.backlog(now)));
-      this.noteQueued(now + sending);
-    }
+    const sending = link.sendingAfter(this.queue?.sentAt ?? now, now, bytes);
+    if (sending > 0) this.noteQueued(now + sending);
     return sending + link.travel();
   }
 

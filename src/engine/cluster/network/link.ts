@@ -3,8 +3,10 @@
  * lost, duplicated or reordered. Latencies have a random stream of their own, created at the first draw, so that they depend neither
  * on other links nor on those faults. The loopback, from a machine to itself, is never impaired.
  */
+
 import type { Distribution } from '../../../core/distributions/distribution.ts';
 import type { Micros } from '../../../core/time.ts';
+import { SECOND } from '../../../core/time.ts';
 import type { LinkPlan, LinkSpec, NodePlan } from '../topology.ts';
 import type { ClusterTransfers } from '../transfers/cluster-transfers.ts';
 import type { Impairments } from './impairments.ts';
@@ -82,6 +84,15 @@ export class Link {
   sending(now: Micros, bytes: number): number {
     this.refresh();
     return this.faults?.sending(now, bytes) ?? 0;
+  }
+
+  /** As `sending`, for a message that must follow one which is on the line at `previousAt`. */
+  sendingAfter(previousAt: Micros, now: Micros, bytes: number): number {
+    const sending = this.sending(now, bytes);
+    if (sending === 0 || previousAt <= now) return sending;
+    const inTurn = previousAt - now + (bytes * SECOND) / this.faults!.bandwidth;
+    // The queue may have drained sooner, if the bandwidth has risen.
+    return Math.max(sending, Math.min(inTurn, this.backlog(now)));
   }
 
   /** How far the p99 of the latency lies above its median, with what impairments add. */

@@ -43,9 +43,9 @@ export class StreamLatencies {
   /** The machine time of the arrival event for a message that is handed to `link` now. */
   arrival(flow: FlowNumber, link: Link, now: Micros, bytes: number): Micros {
     const train = this.trains.get(flow) ?? this.add(flow);
-    const sending = link.sending(now, bytes);
-    const isBehind = sending > 0 && this.table.ends.inFlight(flow) > 0;
-    train.onLineAt = isBehind ? Math.max(train.onLineAt, now + sending) : now + sending;
+    const isBehind = train.onLineAt > now && this.table.ends.inFlight(flow) > 0;
+    const sending = isBehind ? link.sendingAfter(train.onLineAt, now, bytes) : link.sending(now, bytes);
+    train.onLineAt = isBehind && sending > 0 ? Math.max(train.onLineAt, now + sending) : now + sending;
     if (sending > 0) this.table.flows[flow].noteQueued(train.onLineAt);
     const isOver = train.sent === train.length || now - train.startedAt > OVERRUN_MAX * train.duration;
     if (isOver || train.version !== this.impairments.version) this.startNext(flow, link, train, now);

@@ -135,7 +135,7 @@ describe.each([
     expect(next).toBeCloseTo(2000 + 1 + 1100 + 2, 0);
   });
 
-  it('waits for all of it on the same connection', () => {
-    expect(arrivals(SHARED).small).toBeGreaterThanOrEqual(2002);
+  it('waits for all of it on the same connection, and then takes its own time', () => {
+    expect(arrivals(SHARED).small).toBeGreaterThanOrEqual(2000 + 1 + 2);
   });
 });
