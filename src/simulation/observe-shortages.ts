@@ -3,7 +3,7 @@ import { MILLISECOND, type Micros } from '../core/time.ts';
 import type { Cluster } from '../engine/cluster/cluster.ts';
 import { hasBandwidth } from '../engine/cluster/topology.ts';
 import type { NodeId } from '../engine/kernel/observation.ts';
-import { nodesOf } from '../engine/service-runtime/registry.ts';
+import { kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
 import type { Service } from '../engine/service-runtime/service.ts';
 
 /** A shorter queue of messages is an ordinary burst. An own value: 500 messages at the default cost, or 1.25 MB at 1 Gbit/s. */
@@ -23,6 +23,7 @@ export function shortagesOf({ spec, view }: Service, cluster: Cluster) {
   const hadDiskBacklog = (since: Micros): boolean =>
     withSlowDisks.some((node) => cluster.diskBackloggedUntil(node) > since);
   return {
+    isDiskless: !kindOf(spec).holdsData,
     hadDiskBacklog,
     lacksCores: () => view.replicas().some(lacksCpu),
     ...(limited.length > 0 && { lacksBandwidth }),

@@ -1,6 +1,7 @@
 /** The facts of one cause: how and when it did harm, and what happens without it. */
 
 import { getOrCreate } from '../../core/get-or-create.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { toSeconds } from '../../core/time.ts';
 import { sum } from '../../engine/measure/aggregate-runs.ts';
 import type {
@@ -48,6 +49,13 @@ function byMechanism<Loss extends AttributedLoss>(losses: readonly Loss[]): Map<
   return groups;
 }
 
+/** The largest way of losing of the service that loses most. */
+function largestOf<Loss extends AttributedLoss>(losses: readonly Loss[]): Loss[] {
+  const largest = (groups: ReadonlyMap<string, Loss[]>): Loss[] =>
+    [...groups.values()].sort((a, b) => amountOf(b) - amountOf(a))[0] ?? [];
+  return largest(byMechanism(largest(groupBy(losses, ({ service }) => service))));
+}
+
 /**
  * Divides a part by how it was lost. The design loses in the ways that remain without any source, and sources lose in the ways that
  * disappear without them. Where no experiment shows that, only the design has errors at a set rate, and what it loses beyond them is
@@ -73,7 +81,11 @@ export function splitByMechanism(part: PlacedPart, evidence: CauseEvidence): Pla
       return (hasSetRate ? 1 : ofOthers) * amountOf(group);
     }
     const remaining = Math.min(amountOf(group), amountOf(left.get(key) ?? []));
-    return basis === 'design' ? remaining : amountOf(group) - remaining;
+    if (basis === 'design') return remaining;
+    // A service that is down in any case only loses in another way.
+    const ofService = (all: readonly AttributedLoss[]): number =>
+      amountOf(all.filter(({ service }) => service === group[0].service));
+    return Math.min(amountOf(group) - remaining, ofService(losses) - ofService([...left.values()].flat()));
   };
   const groups = [...byMechanism(losses)].map(([key, group]) => ({ group, weight: weightOf(key, group) }));
   const weighted = groups.some(({ weight }) => weight > 0)
@@ -163,9 +175,10 @@ function ownMechanism(
   const others = evidence.sources.flatMap((_, source) => (sets[0]?.includes(source) ? [] : source));
   const alone = period && sets.length === 1 && others.length > 0 ? evidence.known(period.run.seed, others) : undefined;
   if (period === undefined || alone === undefined) return undefined;
-  const largestOf = (losses: readonly TimedLoss[]): TimedLoss[] =>
-    [...byMechanism(losses).values()].sort((a, b) => amountOf(b) - amountOf(a))[0] ?? [];
-  const largest = largestOf(lossesIn(period, alone));
+  const lost = lossesIn(period, alone);
+  // By itself, a fault of a shared machine also harms a service that another fault had taken down here.
+  const ofService = largestOf(lost.filter(({ service }) => service === own?.service));
+  const largest = 2 * amountOf(ofService) >= amount ? ofService : largestOf(lost);
   if (2 * amountOf(largest) >= amount) return largest[0];
   return own && byMechanism(alone.losses).has(mechanismKey(own)) ? undefined : largestOf(alone.losses)[0];
 }
@@ -179,7 +192,7 @@ export function describeCause(parts: readonly PlacedPart[], total: number, evide
     const way = (part.basis === 'experiment' && ownMechanism(part, evidence)) || part.losses[0];
     return way === undefined ? [] : { ...way, amount: part.amount };
   });
-  const [example] = [...byMechanism(ways).values()].sort((a, b) => amountOf(b) - amountOf(a))[0] ?? [];
+  const [example] = largestOf(ways);
   const begin = toSeconds(Math.max(0, ...(sets[0] ?? []).map((source) => evidence.sources[source].start)));
   const during = [...new Set(parts.flatMap((part) => part.during ?? []))];
   const tipsByItself =

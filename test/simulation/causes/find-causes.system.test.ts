@@ -253,3 +253,16 @@ it('names the queue as the bottleneck if requests time out in it', () => {
   const { result } = causesOf(web('{poisson: 25/s}', '', ', queue: {timeout: 1ms}'));
   expect(result.summary.system?.services.web.bottleneck).toBe('queue');
 });
+
+it('a pause of a shared machine harms the service that was still running', () => {
+  const { findings } = causesOf(`duration: 60s
+topology: {nodes: 1}
+services:
+  db: {kind: replicated-store, consensus: raft}
+  web: {kind: pool, serviceTime: 1ms, healthChecks: none}
+clients:
+  writers: {kind: probe, target: db, every: 200ms, timeout: 200ms}
+  visitors: {kind: probe, target: web, every: 200ms, timeout: 200ms}
+faults: [{name: full, disk-full: n1, at: 10s, for: 30s}, {name: hang, pause: n1, at: 20s, for: 10s}]`);
+  expect(findings.causes.find(({ name }) => name === 'hang')?.effect).toMatch(/^web/);
+});

@@ -3,7 +3,7 @@
 import { firstIndex } from '../../../core/first-index.ts';
 import { MINUTE, type Micros, SECOND } from '../../../core/time.ts';
 import type { FaultObservation, NodeId } from '../../kernel/observation.ts';
-import type { FaultEffects } from '../../kernel/observations/fault-effects.ts';
+import { EFFECT_VALUES, type FaultEffects, hasOnlyEffects } from '../../kernel/observations/fault-effects.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { watchSeries } from '../changes/series-log.ts';
 import type { Cause } from '../incidents/causes.ts';
@@ -82,10 +82,15 @@ export function actsWithin({ start, end }: ActingSource, { since, until, afterma
   return start <= until && end + after >= since;
 }
 
+const affectsOnlyDisks = ({ effects }: ActingSource): boolean =>
+  effects?.disk !== undefined && hasOnlyEffects(effects, { disk: EFFECT_VALUES.disk });
+
+/** `diskless`: the services that keep nothing on the disks of their nodes. */
 export function watchFaultSources(
   trace: Trace,
   degradationOf: DegradationOf,
   isMild?: (fault: FaultObservation) => boolean,
+  diskless: ReadonlySet<string | undefined> = new Set(),
 ): FindSource {
   const active = new Map<string, ActingSource>();
   /** In the order of their ends. */
@@ -153,6 +158,7 @@ export function watchFaultSources(
     const consider = (source: ActingSource): void => {
       if ((source.kind === REPAIR) !== (query.repairs === true)) return;
       if (!actsWithin(source, query) || query.accepts?.(source) === false || !touches(source, query)) return;
+      if (query.nodes !== undefined && diskless.has(query.service) && affectsOnlyDisks(source)) return;
       const lead = best === undefined ? 1 : rankOf(source) - rankOf(best);
       if (lead > 0 || (lead === 0 && source.start >= (best as ActingSource).start)) best = source;
     };

@@ -19,6 +19,8 @@ export interface ObservedService
   extends Pick<RunService, 'kind' | 'calls'>,
     Pick<WatchedPart, 'caches' | 'lacksBandwidth' | 'hadDiskBacklog'>,
     CallTarget {
+  /** It keeps nothing on the disks of its nodes. */
+  readonly isDiskless?: boolean;
   /** Every node on which it may run. */
   readonly nodes: readonly NodeId[];
   /** The services that it needs besides those of its `calls`: for authorization, or for its configuration. */

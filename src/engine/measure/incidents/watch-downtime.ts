@@ -45,7 +45,8 @@ export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['t
   const period = { start, end };
   const probes = watchProbes(trace, clients, period);
   const faults = watchFaults(within, degradationOf, options.isMild);
-  const findSource = watchFaultSources(trace, degradationOf, options.isMild);
+  const diskless = new Set(options.system.filter(({ isDiskless }) => isDiskless).map(({ name }) => name));
+  const findSource = watchFaultSources(trace, degradationOf, options.isMild, diskless);
   const refusals = clients.some(({ probe }) => probe !== undefined) ? watchRefusals(within) : undefined;
   const system = watchSystem(options.system, { trace: within, faults, machines: probes.machines }, period);
   const traceLosses: TraceLosses = (losses) =>

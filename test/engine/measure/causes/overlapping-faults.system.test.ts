@@ -265,3 +265,17 @@ faults: [{pause: etcd-1, at: 1s}, {pause: db-3, at: 5s}, {name: last, crash: etc
     expect(shareOf(bySource, 'last')).toBeGreaterThan(0.8);
   });
 });
+
+it.each(['disk-full', 'lost-fsync'])('%s gets no blame for the restart of a pool, which uses no disk', (fault) => {
+  const { causes } = resultOfText(`name: shared
+duration: 40s
+topology: {nodes: 3}
+services:
+  db: {kind: replicated-store, consensus: raft}
+  web: {kind: pool, serviceTime: 1ms, startUp: {readiness: 8s}}
+clients:
+  writer: {kind: probe, target: db, every: 1s}
+  users: {target: web, timeout: 1s, arrivals: {constant: 5/s}}
+faults: [{${fault}: all nodes, at: 5s}, {name: restart, kill: all nodes, at: 10s, for: 5s}]`).summary;
+  expect(shareOf(causes!.lostRequests.bySource, 'restart')).toBe(1);
+});
