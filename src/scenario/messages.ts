@@ -297,8 +297,8 @@ export const messages = {
     say('conflict', `${service} is a ${kind}: there is nothing to read or write`, {
       expected: 'arrivals or concurrency, or a replicated store as target',
     }),
-  ignoredByTarget: (key: string, service: string, kind: string) =>
-    say('no-effect', `${key} does not apply to ${service}, which is a ${kind}: all requests to it are the same`),
+  ignoredByTarget: (key: string, service: string) =>
+    say('no-effect', `${key} does not apply to ${service}: its requests do not depend on it`),
   clientKindUnclear: () =>
     say('missing-key', 'this client has no workload', {
       expected: 'arrivals (open), concurrency (closed), every (probe) or operations (scripted)',

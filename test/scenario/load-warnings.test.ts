@@ -131,8 +131,8 @@ describe('an autoscaler', () => {
 describe('what a pool does not look at', () => {
   it('is the mix and the size of values', () => {
     expect(warnings(web(), 'users: {target: web, concurrency: 1, mix: {read: 100%}, valueSize: 2kB}')).toEqual([
-      '5: mix does not apply to web, which is a pool: all requests to it are the same',
-      '5: valueSize does not apply to web, which is a pool: all requests to it are the same',
+      '5: mix does not apply to web: its requests do not depend on it',
+      '5: valueSize does not apply to web: its requests do not depend on it',
     ]);
   });
 });

@@ -113,7 +113,7 @@ const checkTarget = (
   if (kind === 'scripted' && !takesWrites)
     reporter.report(keyOf('operations'), commonMessages.nothingToScript(service.name, service.kind));
   for (const key of takesWrites ? ['valueSize'] : ['mix', 'valueSize']) {
-    if (has(node, key)) reporter.warn(keyOf(key), commonMessages.ignoredByTarget(key, service.name, service.kind));
+    if (has(node, key)) reporter.warn(keyOf(key), commonMessages.ignoredByTarget(key, service.name));
   }
 };
 

@@ -90,7 +90,7 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
         ),
       ),
       'the kinds of failure that are retried. refused: no connection could be made, or a replica of a store is not its leader; reset: the connection broke, or the leader was deposed during a write; timeout: no reply came in time; error: any ' +
-        'error reply; overload: only the reply of a server that sheds load or limits the rate (default: all)',
+        'error reply; overload: only the reply of a server that sheds load or limits the rate. A call for which a balancer or a proxy has no server fails at once, as in Envoy and nginx (default: all)',
     ),
   ),
   server: optional(
