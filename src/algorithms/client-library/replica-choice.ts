@@ -11,7 +11,7 @@
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Environment, Message, ProcessId } from '../environment.ts';
 import type { ClientPlan } from './client-library.ts';
-import { HEALTH_CHECK, requestBytes } from './store-messages.ts';
+import { HEALTH_CHECK, requestBytes, type StoreRequest } from './store-messages.ts';
 
 /** The least time between two rounds of health checks. */
 const CHECK_INTERVAL: Micros = SECOND;
@@ -50,7 +50,10 @@ export function createReplicaChoice(
     nextCheckAt = environment.now() + CHECK_INTERVAL;
     for (const [replica, checks] of down) {
       down.set(replica, checks + 1);
-      environment.send(replica, HEALTH_CHECK, requestBytes(HEALTH_CHECK.command));
+      // A check fails at a healthy replica too if the copies of its key are down, so a repeated check reads another key.
+      const command = { ...HEALTH_CHECK.command, key: `${HEALTH_CHECK.command.key}${checks || ''}` };
+      const check: StoreRequest = { ...HEALTH_CHECK, command };
+      environment.send(replica, check, requestBytes(HEALTH_CHECK.command));
     }
     choices = best();
   }
