@@ -46,6 +46,12 @@ export function endOfAttempt(
   return isLimited ? Math.min(deadline, now + attemptTimeout) : deadline;
 }
 
+/** A call succeeds if its first attempt is answered within this time. Shortcuts must not assume more. */
+export function safeLatency(policy: Pick<CallPolicy, 'timeout' | 'attemptTimeout' | 'retry'>): Micros {
+  const { timeout, retry } = policy;
+  return retry.lateAnswers && !retry.limitLast ? timeout : endOfAttempt(policy, 1, 0, timeout);
+}
+
 /**
  * The back-off before the next attempt, or why there is no further attempt. `startedAt`: the start of the call, on the clock of `ended`.
  * Throws a RangeError if the retry policy returns no time.

@@ -194,7 +194,7 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
     inherited(
       mixShape,
       DEFAULTS.mix,
-      'the shares of reads, writes and other operations among the requests. Without this setting, a probe only writes, and a client of a cache only reads',
+      'the shares of reads, writes and other operations among the requests. A probe cannot set it, and only writes. Without it, a client of a cache only reads',
     ),
     { example: '{read: 90%, write: 10%}' },
   ),

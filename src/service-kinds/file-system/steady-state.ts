@@ -2,6 +2,7 @@
  * When a file system is idle: its metadata store is, and every request that clients make would succeed. Repairs do not prevent that,
  * because the block layer keeps its own time. They make a steady state of their own, in which requests are slower.
  */
+import { safeLatency } from '../../algorithms/retry/next-attempt.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import type { InstallContext } from '../../engine/service-runtime/service-kind.ts';
@@ -33,7 +34,7 @@ function demandOn(spec: FileSystemSpec, all: readonly ClientSpec[]) {
   // Reads may all go to one server, while writes are spread by the placement.
   const share = (client: ClientSpec): number => 1 - writeShare(client) * (1 - spec.width / spec.nodes.length);
   const busy = clients.reduce((sum, client) => sum + (rateOf(client) * share(client) * timeOf(client)) / SECOND, 0);
-  const timeout = Math.min(...clients.map((client) => client.timeout));
+  const timeout = Math.min(...clients.map(safeLatency));
   const delay = QUEUE_MAX * Math.max(0, ...clients.map(timeOf));
   return {
     isCalled: clients.length > 0,

@@ -189,8 +189,11 @@ class RangeRouter {
     if (message.kind === 'range/wrong-range') {
       if (isDue) this.reroute(attempt, message.forward);
     } else if ('value' in message.answer) {
+      const { target } = attempt;
       attempt.target = undefined;
       this.deliver(message);
+      // The library may have ignored a late answer, and still wait for the current attempt.
+      if (message.attempt !== attempt.request.attempt) attempt.target = target;
     } else if (isDue) this.refused(attempt, message.answer);
   }
 

@@ -1,5 +1,6 @@
 /** The work that clients and servers cause on machines while the cluster is idle. */
 
+import { safeLatency } from '../../../algorithms/retry/next-attempt.ts';
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { constantSpec, type DistributionSpec } from '../../../core/distributions/distribution.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
@@ -35,8 +36,10 @@ export interface MachineDemand {
 
 /** The calls of the scenario's clients, one entry for each machine. */
 export function clientCalls({ scenario, clients }: Simulation): BackgroundCalls[] {
-  return scenario.clients.flatMap(({ name, target, timeout, zones }, index) =>
-    zones.flatMap((zone) => {
+  return scenario.clients.flatMap((client, index) =>
+    client.zones.flatMap((zone) => {
+      const { name, target } = client;
+      const timeout = safeLatency(client);
       const loads = clients[index].loads.filter((load) => load.zone === zone);
       if (loads.length === 0) return [];
       const machine = scenario.topology.nodes.find((node) => node.role === 'client' && node.name === `${name}@${zone}`);

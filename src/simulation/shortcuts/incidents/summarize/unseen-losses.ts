@@ -109,6 +109,7 @@ function unseenOfClient(estimation: Estimation, client: ClientSpec, within: numb
   const outcomes = steadyOutcomes(estimation);
   const alike = estimation.scenario.clients.filter(({ target }) => target === client.target);
   const operations = [...new Set(outcomes.flatMap(({ latency }) => Object.keys(latency)))];
+  const longestWait = client.retry.limitLast ? client.attemptTimeout : client.timeout;
   const tails = alike.flatMap((other) =>
     operations
       .filter((name) => name.startsWith(`${other.name}.`))
@@ -119,7 +120,7 @@ function unseenOfClient(estimation: Estimation, client: ClientSpec, within: numb
         return {
           other,
           simulated,
-          share: tailBeyond(latencies, simulated, toSeconds(Math.min(client.timeout, within))),
+          share: tailBeyond(latencies, simulated, toSeconds(Math.min(longestWait, within))),
         };
       }),
   );
