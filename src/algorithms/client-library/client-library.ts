@@ -124,6 +124,8 @@ export interface StoreOperation {
   waited: Micros;
   /** The replica that was asked last, unless it has answered with a result. Only the attribution of failures uses it. */
   asked?: ProcessId;
+  /** Its last attempt has timed out, but answers have lately taken as long. The next one should go to the same replica. */
+  isUsuallySlow?: boolean;
 }
 
 export interface OperationOutcome {

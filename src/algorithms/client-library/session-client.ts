@@ -45,6 +45,7 @@ import {
   retrierOf,
   takeSlot,
 } from './client-state.ts';
+import { LateAnswers } from './late-answers.ts';
 import { type AttemptRoute, RequestRouter } from './request-router.ts';
 import {
   HEALTH_CHECK,
@@ -78,6 +79,8 @@ interface InFlight extends StoreOperation, AttemptRoute {
   lost: boolean;
   /** The replica that was asked last has accepted the connection, as far as the plan tells. */
   isConnected: boolean;
+  /** The replica at which the first attempt has timed out. */
+  firstTarget?: ProcessId;
 }
 
 const SERIAL_UNIT = 1_000_000;
@@ -119,6 +122,8 @@ class SessionClient {
   private readonly router: RequestRouter;
   /** The last value seen of each key, which a `cas` expects by default. */
   private readonly lastSeen = createLastSeen();
+  /** Defined once an answer has been late. */
+  private late: LateAnswers | undefined = undefined;
   private serial = 0;
 
   constructor(environment: Environment<Message, unknown>, plan: ClientPlan, observer: ClientObserver) {
@@ -249,11 +254,19 @@ class SessionClient {
     if ('value' in answer) {
       if (!isAwaited && this.plan.retry.lateAnswers === undefined) return;
       this.recordWait(operation);
+      if (attempt === 1 && operation.firstTarget !== undefined) this.noteLateAnswer(operation, operation.firstTarget);
+      else this.late?.answeredInTime();
       this.router.answered(operation, from);
       this.handleResult(operation, answer);
     } else if (isAwaited && from === operation.target) {
       this.handleRefusal(operation, answer);
     }
+  }
+
+  private noteLateAnswer({ startedAt, belief }: InFlight, replica: ProcessId): void {
+    this.late ??= new LateAnswers();
+    this.late.answeredLate(startedAt, this.environment.now());
+    belief.replica = replica;
   }
 
   private handleResult(operation: InFlight, { status, value, position }: StoreResult): void {
@@ -328,8 +341,13 @@ class SessionClient {
   private handleLoss(operation: InFlight, reason: FailureReason): void {
     operation.lost = true;
     this.observer.attemptLost?.(operation, reason, this.environment.now() - operation.since);
-    if (reason === 'timeout') operation.timeouts++;
-    this.router.rotate(operation);
+    const timedOut = reason === 'timeout';
+    if (timedOut) operation.timeouts++;
+    if (timedOut && operation.attempts === 1) operation.firstTarget = operation.target;
+    // Any replica serves a free choice, so another one costs no redirect.
+    const mayStay = timedOut && !operation.belief.isFreeChoice;
+    operation.isUsuallySlow = mayStay && this.late?.isUsual(this.environment.now() - operation.startedAt);
+    if (!operation.isUsuallySlow) this.router.rotate(operation);
     this.retry(operation, reason);
   }
 
@@ -385,6 +403,7 @@ class SessionClient {
   }
 
   private fail(operation: InFlight, reason: FailureReason): void {
+    if (reason === 'timeout') this.late?.unanswered(operation.startedAt);
     const type = operation.lost && operation.f !== 'read' ? 'info' : 'fail';
     this.complete(operation, { type, value: operation.value, reason });
   }

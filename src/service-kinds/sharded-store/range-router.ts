@@ -115,7 +115,7 @@ class RangeRouter {
   begin(request: StoreRequest): void {
     if (request.operation === HEALTH_CHECK.operation) return;
     const previous = this.attempts.get(request.operation);
-    if (previous?.target !== undefined) this.avoid(previous);
+    if (previous?.target !== undefined && !this.operations.get(request.operation)?.isUsuallySlow) this.avoid(previous);
     const position = previous?.position ?? this.world.positionOf(request.command.key);
     const attempt = {
       request,
@@ -189,7 +189,11 @@ class RangeRouter {
     if (message.kind === 'range/wrong-range') {
       if (isDue) this.reroute(attempt, message.forward);
     } else if ('value' in message.answer) {
-      const { target } = attempt;
+      const { target, route } = attempt;
+      const responder = isDue ? undefined : this.world.addresses.replicaOf(from);
+      // A timeout has led away from a leader that was only slow.
+      if (responder !== undefined && route.replicas.some(({ id }) => id === responder))
+        this.leaders.set(route.id, responder);
       attempt.target = undefined;
       this.deliver(message);
       // The library may have ignored a late answer, and still wait for the current attempt.

@@ -43,3 +43,15 @@ clients:
   const expected = attempted * roundTrips * (1 + 6) * Math.exp(-6);
   expect(Math.abs(attempted - ok - expected)).toBeLessThan(4 * Math.sqrt(expected));
 });
+
+it.each(['replicated-store, consensus: raft', 'replicated-store, replication: chain', 'sharded-store, ranges: 3'])(
+  'the default retries do not lead away from a %s that answers in time',
+  (kind) => {
+    const { mean } = availabilityOf(`duration: 30s
+warmup: 30s
+topology: {zones: [a, b], links: {cross-zone: {latency: 150ms}}}
+services: {db: {kind: ${kind}, instances: 3, zones: [a]}}
+clients: {users: {target: db, from: zone b, arrivals: {poisson: 3/s}, mix: {read: 100%}, timeout: 500ms}}`);
+    expect(mean).toBe(1);
+  },
+);
