@@ -47,6 +47,17 @@ it.each([
   expect(check.run().outcome).toBe('warned');
 });
 
+it('the fsync of data servers without metadata gets a warning', () => {
+  const { warnings } = simulateFile(
+    edited(SUBJECTS.find(({ name }) => name === 'file-system')!.file, {
+      'services.other': { kind: 'pool', instances: 3, serviceTime: '1ms' },
+      'services.tested.metadata.nodes': 'nodes of other',
+      'services.tested.node.disk.fsync': '50ms',
+    }),
+  ) as SimulatedFile;
+  expect(warnings.join()).toContain('fsync has no effect');
+});
+
 const STORES = SUBJECTS.filter(({ file }) => JSON.stringify(file).includes('"write":"50%"'));
 
 it.each(STORES)('$name answers the retry of a write that still waits for the disk', ({ file }) => {

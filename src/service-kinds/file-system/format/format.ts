@@ -1,9 +1,11 @@
 /** Services of kind `file-system` in scenario files. */
 
 import { toSeconds } from '../../../core/time.ts';
+import { kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { ClientSpec } from '../../../engine/workload/client.ts';
 import { rateCurveOf } from '../../../engine/workload/rate-curve.ts';
 import type { ClientContext } from '../../../scenario/compile/compile-clients.ts';
+import type { IneffectiveRule } from '../../../scenario/compile/ineffective-settings.ts';
 import { Resolved } from '../../../scenario/decode/record.ts';
 import { nodeList } from '../../../scenario/print/node-list.ts';
 import { differing } from '../../../scenario/print/yaml-layout.ts';
@@ -54,10 +56,29 @@ function checkWrittenData(
     reporter.warn(node.key ?? node, fileMessages.writesDoNotFit(client.name, spec.name, written, free));
 }
 
+/** Data servers use only the bandwidth and the capacity of a disk. Its latencies matter to logs, such as that of the metadata. */
+const idleDiskLatencies: IneffectiveRule = ({ services }) => {
+  const withLogs = new Set(
+    services.flatMap((each) =>
+      each.kind === 'file-system' ? each.metadata.voters : kindOf(each).holdsData ? nodesOf(each) : [],
+    ),
+  );
+  const why = [
+    'data servers keep no log, and the metadata is on other nodes',
+    'a bandwidth of the disk, or the fault slow-disk',
+  ] as const;
+  return services
+    .filter((each) => each.kind === 'file-system' && !each.nodes.some((node) => withLogs.has(node)))
+    .flatMap(({ name }) =>
+      ['write', 'fsync', 'groupCommit'].map((key) => ({ path: ['services', name, 'node', 'disk', key], why })),
+    );
+};
+
 export const fileSystemFormat: ServiceFormat<FileSystemSpec, FileSystemDraft> = {
   kind: fileSystemKind,
   knownAs: { 'file-system': 'hdfs gfs ceph storage object-store s3' },
   placeholder: '<files>',
+  idleSettings: idleDiskLatencies,
   distinctiveKeys: ['blocks', 'blockSize'],
   shape: fileSystemShape,
   nodeCount: (draft) => draft.instances?.value ?? widthOf(draft) + SPARE_SERVERS,
