@@ -120,7 +120,7 @@ describe('pools', () => {
         required: true,
         timeout: 200 * MILLISECOND,
         attemptTimeout: 100 * MILLISECOND,
-        retry: { attempts: 2, backoff: { min: 100_000, max: SECOND }, budget: 0.2 },
+        retry: { attempts: 2, backoff: { min: 100_000, max: SECOND }, budget: 0.2, lateAnswers: true },
       },
     ]);
   });

@@ -42,6 +42,8 @@ const standard = {
   users: decodeDefault(quantity('integer'), DEFAULTS.users.text),
 } as const;
 
+export const standardValueBytes = (): number => standard.valueSize().value;
+
 /** The kind of client that each of these keys implies. */
 const KIND_KEYS: Readonly<Record<string, Kind>> = {
   every: 'probe',
@@ -187,7 +189,7 @@ const compileClient = (client: Named<ClientDraft>, context: ClientContext): Clie
     ...(endpoints && { endpoints }),
     zones,
     ...compileCallPolicy(draft, kind === 'probe' ? 'probe' : 'client', service?.kind ?? null, key, reporter),
-    valueBytes: draft.valueSize ?? standard.valueSize().value,
+    valueBytes: draft.valueSize ?? standardValueBytes(),
   };
   if (kind === 'probe') {
     const every = draft.every?.value ?? standard.every().value;

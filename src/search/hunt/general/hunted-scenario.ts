@@ -6,8 +6,9 @@ import type { Micros } from '../../../core/time.ts';
 import { MILLISECOND, SECOND } from '../../../core/time.ts';
 import { faultKinds } from '../../../engine/faults/registry.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
-import { nodesOf } from '../../../engine/service-runtime/registry.ts';
+import { kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
+import { standardValueBytes } from '../../../scenario/compile/compile-clients.ts';
 import { parseScenario } from '../../../scenario/parse-scenario.ts';
 import { printScenario } from '../../../scenario/print/print-scenario.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
@@ -90,7 +91,8 @@ function problemOf(spec: BaseSpec): string | undefined {
   return undefined;
 }
 
-function withoutEvents(scenario: Scenario, { name: target }: BaseSpec, { script }: ServiceHunt): Scenario {
+function withoutEvents(scenario: Scenario, spec: BaseSpec, { script }: ServiceHunt): Scenario {
+  const target = spec.name;
   const { name, duration, topology, services, clients, jobs, controlPlane, compression, security } = scenario;
   const { liveness: _, steadyLeader: __, ...verify } = scenario.verify;
   const retry = {
@@ -104,6 +106,8 @@ function withoutEvents(scenario: Scenario, { name: target }: BaseSpec, { script 
     SECOND,
     SECOND,
   );
+  // A finding that set an ignored key would replay with a warning.
+  const valueBytes = kindOf(spec).callable?.ignoredKeys?.valueSize ? standardValueBytes() : caller.valueBytes;
   return {
     name,
     description: '',
@@ -123,7 +127,7 @@ function withoutEvents(scenario: Scenario, { name: target }: BaseSpec, { script 
     ...(script === undefined
       ? { clients, verify: { ...verify, logs: true }, fastForward: 'never', skipIdle: false }
       : {
-          clients: [{ ...caller, target, retry, zones: [topology.nodes[0].zone] }],
+          clients: [{ ...caller, valueBytes, target, retry, zones: [topology.nodes[0].zone] }],
           verify: { ...verify, linearizability: true },
         }),
   };
