@@ -71,6 +71,11 @@ export function splitByMechanism(part: PlacedPart, evidence: CauseEvidence): Pla
       ? removals.map((removed) => evidence.known(period.run.seed, removed)).find(Boolean)
       : undefined;
   const left = period && other && byMechanism(lossesIn(period, other));
+  // A loss that each of several sets would cause remains without any one of them.
+  const withoutOneSet = sets.flatMap((set) => {
+    const run = period && sets.length > 1 ? evidence.known(period.run.seed, set) : undefined;
+    return period && run ? [lossesIn(period, run)] : [];
+  });
   const atSetRate = amountOf(losses.filter((loss) => obviousBasis(loss) === 'design'));
   const beyond = (period ? (part.amount * amountOf(losses)) / period.loss : part.amount) - atSetRate;
   const ofOthers = beyond > ROUNDING * atSetRate ? Math.min(1, beyond / (amountOf(losses) - atSetRate)) : 0;
@@ -85,7 +90,8 @@ export function splitByMechanism(part: PlacedPart, evidence: CauseEvidence): Pla
     // A service that is down in any case only loses in another way.
     const ofService = (all: readonly AttributedLoss[]): number =>
       amountOf(all.filter(({ service }) => service === group[0].service));
-    return Math.min(amountOf(group) - remaining, ofService(losses) - ofService([...left.values()].flat()));
+    const common = Math.min(ofService(losses), ...withoutOneSet.map(ofService));
+    return Math.min(amountOf(group) - remaining, common - ofService([...left.values()].flat()));
   };
   const groups = [...byMechanism(losses)].map(([key, group]) => ({ group, weight: weightOf(key, group) }));
   const weighted = groups.some(({ weight }) => weight > 0)

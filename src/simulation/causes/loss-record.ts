@@ -103,14 +103,13 @@ export function spreadOverSlots(
   }
 }
 
-/** An incident that hits a part of the zones lasts longer than its downtime, and so does each of its segments. */
 const downtimeOf = ({ incidents }: ExaminedRun): TimedLoss[] =>
-  incidents.flatMap(({ segments, startSeconds, endSeconds, downSeconds }) =>
+  incidents.flatMap(({ segments, endSeconds }) =>
     segments.map(({ seconds, ...segment }) => ({
       service: '',
       ...NO_SOURCE,
       ...segment,
-      endSeconds: Math.min(endSeconds, segment.startSeconds + (seconds * (endSeconds - startSeconds)) / downSeconds),
+      endSeconds: segment.endSeconds ?? endSeconds,
       amount: seconds,
     })),
   );

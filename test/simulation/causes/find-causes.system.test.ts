@@ -266,3 +266,19 @@ clients:
 faults: [{name: full, disk-full: n1, at: 10s, for: 30s}, {name: hang, pause: n1, at: 20s, for: 10s}]`);
   expect(findings.causes.find(({ name }) => name === 'hang')?.effect).toMatch(/^web/);
 });
+
+it('overlapping faults of a shared machine have their own services and times', () => {
+  const { result } = causesOf(`duration: 100s
+topology: {nodes: 1}
+services:
+  db: {kind: replicated-store, consensus: raft}
+  web: {kind: pool, serviceTime: 1ms, healthChecks: none}
+clients:
+  writers: {kind: probe, target: db, every: 200ms, timeout: 200ms}
+  visitors: {kind: probe, target: web, every: 200ms, timeout: 200ms}
+faults: [{disk-full: n1, at: 20s, for: 30s}, {crash: n1, at: 40s, for: 20s}]`);
+  const { causes } = result.causes!;
+  const [crash] = causes;
+  expect(crash.when!.endSeconds).toBeGreaterThanOrEqual(60);
+  expect(causes.find(({ form }) => form === 'either')?.service).toBe('db');
+});

@@ -7,6 +7,9 @@ import type { RepairPhases } from '../repair/repair-result.ts';
 export interface Segment extends Partial<Attribution> {
   readonly cause: string;
   readonly startSeconds: number;
+  /** Absent in results before 0.8.0. */
+  readonly endSeconds?: number;
+  /** Its downtime, which is less than its length if only some probes failed. */
   readonly seconds: number;
 }
 

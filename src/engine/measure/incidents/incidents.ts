@@ -128,23 +128,25 @@ function segmentsOf(outages: readonly Outage[], places: number): Segment[] {
       group.push({ ...piece, reach: piece.end === stretch.end ? reach : piece.end, weight });
     }
   }
-  const segments: { first: BlamedPiece; reach: Micros; weighted: number }[] = [];
+  const segments: { first: BlamedPiece; end: Micros; reach: Micros; weighted: number }[] = [];
   for (const group of groups.values()) {
     let current: (typeof segments)[number] | undefined;
     for (const piece of group.sort((a, b) => a.start - b.start)) {
       const { start, end, reach, weight } = piece;
       if (current === undefined || start > current.reach) {
-        current = { first: piece, reach, weighted: 0 };
+        current = { first: piece, end, reach, weighted: 0 };
         segments.push(current);
       }
       current.reach = Math.max(current.reach, reach);
+      current.end = Math.max(current.end, end);
       current.weighted += (end - start) * weight;
     }
   }
   segments.sort((a, b) => a.first.start - b.first.start || compareCauses(a.first.cause, b.first.cause));
-  return segments.map(({ first, weighted }) => ({
+  return segments.map(({ first, end, weighted }) => ({
     ...attributionOf(first),
     startSeconds: toSeconds(first.start),
+    endSeconds: toSeconds(end),
     seconds: toSeconds(weighted) / places,
   }));
 }

@@ -83,8 +83,8 @@ describe('incidents', () => {
         cause: 'leader crash',
         // Down by the crash to 11.5 in both zones; then the split vote, up to 12.3, and finding the new leader.
         segments: [
-          { ...BY_CRASH, cause: 'leader crash', startSeconds: 10, seconds: 1.5 },
-          { ...BY_CRASH, cause: 'split vote', startSeconds: 11.5, seconds: 1 },
+          { ...BY_CRASH, cause: 'leader crash', startSeconds: 10, endSeconds: 11.5, seconds: 1.5 },
+          { ...BY_CRASH, cause: 'split vote', startSeconds: 11.5, endSeconds: 13, seconds: 1 },
         ],
         trigger: 'crash of n1',
         detectionSeconds: 1.2,
