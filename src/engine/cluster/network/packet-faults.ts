@@ -24,7 +24,7 @@ export class PacketFaults {
   loss: number;
   private duplicate: number;
   private reorder: number;
-  private bandwidth: number;
+  bandwidth: number;
   /** The latencies that impairments add. */
   extras: Distribution[] = [];
   /** The next datagram touches these. */
