@@ -61,11 +61,14 @@ export class ReplicaMover {
     for (const node of [...voters, ...learners]) this.everMembers.add(node);
     const committed = this.lastCommitIndex;
     this.lastCommitIndex = status?.commitIndex;
+    const isJoint = (node: NodeId): boolean => (store.status(node)?.membership.outgoing?.length ?? 0) > 0;
+    // Voters that have not heard of the end of a joint consensus still need the old ones for an election.
+    const changing = leader !== undefined && (isJoint(leader) || 2 * voters.filter(isJoint).length >= voters.length);
     return {
       voters,
       learners,
       leader,
-      changing: (status?.membership.outgoing?.length ?? 0) > 0,
+      changing,
       isStrict: store.spec.strictReconfiguration,
       isStarted: store.isStarted,
       isRunning,
@@ -91,10 +94,10 @@ export class ReplicaMover {
 
   /** Stops the replicas that have left and whose grace period is over. */
   stopRemoved(
-    { leader, voters, learners }: StoreNow,
+    { leader, voters, learners, changing }: StoreNow,
     { order, nodes }: ReconfigurationOperation,
   ): { readonly stoppedAny: boolean; readonly allStopped: boolean } {
-    if (leader === undefined) return { stoppedAny: false, allStopped: false };
+    if (leader === undefined || changing) return { stoppedAny: false, allStopped: false };
     const { kernel, store, control, dismissed, stopAt } = this;
     const fullGrace = control.dismiss === undefined ? GRACE_PERIOD : SCHEME_GRACE_PERIOD;
     const grace = order === 'learner-first' ? fullGrace : 0;
