@@ -19,7 +19,7 @@ services:
     options: {leaderPreference: voter-order, leaderPreferenceDelay: 1s, maxBytesPerMessage: 64kB}
 
 clients:
-  users: {target: store, from: zone a, arrivals: {poisson: 100/s}, mix: {write: 100%}, valueSize: 3kB, timeout: 10s, attemptTimeout: 1s, retry: {attempts: 30, budget: none}}
+  users: {target: store, from: zone a, arrivals: {poisson: 100/s}, mix: {write: 100%}, valueSize: 3kB, timeout: 10s, attemptTimeout: 1s, retry: {attempts: 30, budget: none, lateAnswers: true}}
 
 faults: []
 
