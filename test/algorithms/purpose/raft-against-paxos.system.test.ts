@@ -47,3 +47,20 @@ it.each(drawSettings(breadth({ ci: 16, full: 200 }), 1))('setting %#', (setting)
   const gaps = ['availability.requests', 'violations', ...LATENCIES].flatMap((each) => unexplainedGap(setting, each));
   expect(gaps, JSON.stringify(setting)).toEqual([]);
 });
+
+it('Multi-Paxos repairs losses no later than Raft, at 150 datagrams for each round trip', () => {
+  const setting: ConsensusSetting = {
+    ...drawSettings(1, 1)[0],
+    replicas: 3,
+    hopMs: 50,
+    fsyncMs: 0.5,
+    rate: 1500,
+    reads: 0,
+    portLoad: 0,
+    diskLoad: 0,
+    transport: 'datagram',
+    fault: 'loss',
+  };
+  const options = { ...setting.options, batchDelay: '0s', maxInflight: 512 };
+  expect(WRITES.flatMap((metric) => unexplainedGap({ ...setting, options }, metric))).toEqual([]);
+});

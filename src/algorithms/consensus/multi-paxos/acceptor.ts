@@ -6,11 +6,14 @@ import type { ProcessId } from '../../environment.ts';
 import { type Ballot, proposerOf } from '../ballot.ts';
 import { elapsedSince, restartElectionTimeout } from '../timers.ts';
 import { noteCommit } from './learner.ts';
-import { type Accept, HEADER_BYTES, type PrePrepare, type Prepare, type Promised } from './messages.ts';
+import { type Accept, type Accepted, HEADER_BYTES, type PrePrepare, type Prepare, type Promised } from './messages.ts';
 import { durableExtent, saveAccepted, sendWhenDurable } from './persistence.ts';
 import { becomeFollower } from './roles.ts';
 import { ballotAt, endOfRun, lastSlot, type SlotValue, sizeOf, storeValue, valueAt } from './slots.ts';
-import type { Paxos } from './state.ts';
+import type { Paxos, PaxosState } from './state.ts';
+
+/** Bounds the work for each acknowledgement of a replica that is far behind. */
+const REPEATED_SLOTS_MAX = 256;
 
 /** Records a message from the leader of the current ballot. */
 export function hearLeader(paxos: Paxos): void {
@@ -89,13 +92,16 @@ export function acknowledge(paxos: Paxos, to: ProcessId, values: readonly SlotVa
   const { state } = paxos;
   const first = values[0].slot;
   const last = values[values.length - 1].slot;
-  const term = state.ballot;
-  sendWhenDurable(
-    paxos,
-    to,
-    { kind: 'multi-paxos/accepted', term, first, last, ...durableExtent(state) },
-    HEADER_BYTES,
-  );
+  const message: Accepted = { kind: 'multi-paxos/accepted', term: state.ballot, first, last, ...durableExtent(state) };
+  const repeatsFrom = first > state.received + 1 ? startOfRun(state, first) : first;
+  sendWhenDurable(paxos, to, repeatsFrom < first ? { ...message, repeatsFrom } : message, HEADER_BYTES);
+}
+
+/** The first of the slots directly before `slot` that are accepted in the current ballot, as in a SACK block of TCP. */
+function startOfRun({ slots, ballot }: PaxosState, slot: number): number {
+  let start = slot;
+  while (slot - start < REPEATED_SLOTS_MAX && ballotAt(slots, start - 1) === ballot) start--;
+  return start;
 }
 
 /** Accepts `values` in the current ballot. What is known to be chosen, or accepted in it already, stays as it is. */

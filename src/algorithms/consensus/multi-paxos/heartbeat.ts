@@ -2,12 +2,13 @@
 import type { ProcessId } from '../../environment.ts';
 import { delayOf, TIMER } from '../timers.ts';
 import { hearLeader } from './acceptor.ts';
+import { resendGaps } from './gaps.ts';
 import { noteCommit } from './learner.ts';
 import { configurationInForce, isChanging, lastConfiguration } from './membership.ts';
 import { HEADER_BYTES, type Heartbeat, type HeartbeatResponse } from './messages.ts';
 import { hearPeer, type Peer } from './peer.ts';
 import { durableExtent } from './persistence.ts';
-import { countAccepted, propose, resendGaps, sendAccepts } from './phase2.ts';
+import { countAccepted, propose, sendAccepts } from './phase2.ts';
 import { isPhase2Quorum, phase2Value } from './quorum.ts';
 import { joinReads } from './reads.ts';
 import { becomeFollower } from './roles.ts';

@@ -64,6 +64,8 @@ export interface Accepted {
   readonly term: Ballot;
   readonly first: number;
   readonly last: number;
+  /** After a gap, `durable` cannot make up for lost acknowledgements. The slots from here to `first` are then acknowledged again. */
+  readonly repeatsFrom?: number;
   /** Up to here every slot is known to be chosen; `durable`: or accepted in `term`. Both on disk. */
   readonly commit: number;
   readonly durable: number;

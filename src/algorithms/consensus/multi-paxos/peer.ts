@@ -12,6 +12,8 @@ export interface Peer {
   acknowledged: number;
   /** When gaps were last resent. Only the response to a later message shows that they are still there. */
   resentAt: Micros;
+  /** The last search for gaps that have opened since then: when it was made, and the slot before which it ended. */
+  searched: { readonly at: Micros; readonly end: number } | undefined;
   /** Its last learn request that was answered, and when. */
   taught: { readonly commit: number; readonly offset: number; readonly at: Micros } | undefined;
   /** The connection broke: nothing is sent until it answers again. */
@@ -34,6 +36,7 @@ export const createPeer = (id: ProcessId, next: number): Peer => ({
   inflight: [],
   acknowledged: next - 1,
   resentAt: Number.NEGATIVE_INFINITY,
+  searched: undefined,
   taught: undefined,
   silent: false,
   commit: 0,

@@ -13,6 +13,7 @@ import type { Command, LogPosition } from '../consensus.ts';
 import { TIMER } from '../timers.ts';
 import { votesOf, votesOfAll } from '../votes.ts';
 import { acceptAll, acknowledge } from './acceptor.ts';
+import { repairGaps } from './gaps.ts';
 import { armCheckQuorum, armHeartbeat, broadcastHeartbeat } from './heartbeat.ts';
 import { commitTo } from './learner.ts';
 import { allMembers, configurationAt, isChanging, lastConfiguration } from './membership.ts';
@@ -183,45 +184,16 @@ export function sendAccepts(paxos: Paxos, leadership: Leadership, peer: Peer): v
 
 /** Phase 2 (b), of a peer. */
 export function handleAccepted(paxos: Paxos, leadership: Leadership, peer: Peer, message: Accepted): void {
-  const { first, last, commit, durable } = message;
+  const { first, last, repeatsFrom = first, commit, durable } = message;
   hearPeer(peer, commit, durable);
   let sentAt = peer.resentAt;
   while (peer.inflight.length > 0 && peer.inflight[0].last <= last) sentAt = peer.inflight.shift()!.sentAt;
-  countAccepted(paxos, leadership, peer.id, first, last);
+  countAccepted(paxos, leadership, peer.id, repeatsFrom, last);
   // Earlier acknowledgements may have been lost.
   if (first > peer.acknowledged + 1) countAccepted(paxos, leadership, peer.id, 1, durable);
   peer.acknowledged = last;
-  if (first > durable + 1 && sentAt > peer.resentAt) resendGaps(paxos, leadership, peer, durable + 1, first);
+  if (first > durable + 1) repairGaps(paxos, leadership, peer, message, sentAt);
   sendAccepts(paxos, leadership, peer);
-}
-
-/** Repeats the open slots from `from` to before `end` that `peer` has not accepted. It asks for the chosen ones itself. */
-export function resendGaps(
-  { state, options, environment }: Paxos,
-  { commanders }: Leadership,
-  peer: Peer,
-  from: number,
-  end: number,
-): void {
-  const { ballot: term, commitIndex: commit, slots } = state;
-  const isMissing = (slot: number): boolean => {
-    const commander = commanders.get(slot);
-    return (
-      slot < end &&
-      commander?.chosen === false &&
-      !commander.acceptors.includes(peer.id) &&
-      configurationAt(state, slot).membership.voters.includes(peer.id)
-    );
-  };
-  for (let slot = Math.max(commit + 1, from); slot < end; slot++) {
-    if (!isMissing(slot)) continue;
-    let last = slot;
-    while (isMissing(last + 1)) last++;
-    const values = valuesFrom(slots, slot, last, options.maxEntriesPerMessage, options.maxBytesPerMessage);
-    environment.send(peer.id, { kind: 'multi-paxos/accept', term, values, commit }, HEADER_BYTES + sizeOf(values));
-    peer.resentAt = environment.now();
-    slot += values.length - 1;
-  }
 }
 
 /**

@@ -9,7 +9,8 @@ export const promiseOf: PromiseOf<PaxosMessage, PaxosState> = (sent, sender) => 
   if (kind === 'multi-paxos/prepare' || kind === 'multi-paxos/promise')
     return { what: `ballot ${term}`, about: { terms: [term] }, isKept: ({ ballot }) => ballot >= term };
   if (kind !== 'multi-paxos/accepted' && kind !== 'multi-paxos/heartbeat-response') return undefined;
-  const { first, last } = kind === 'multi-paxos/accepted' ? sent : { first: sent.durable, last: sent.durable };
+  const first = kind === 'multi-paxos/accepted' ? (sent.repeatsFrom ?? sent.first) : sent.durable;
+  const last = kind === 'multi-paxos/accepted' ? sent.last : sent.durable;
   const { commitIndex } = sender;
   const origins = Array.from({ length: last - first + 1 }, (_, i) => valueAt(sender.slots, first + i)?.origin);
   return {

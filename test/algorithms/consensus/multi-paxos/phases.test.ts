@@ -74,6 +74,18 @@ describe('§2.5 stable storage', () => {
     ]);
   });
 
+  it('after a gap, an acknowledgement repeats the earlier ones, which may be lost', () => {
+    const replica = createReplica();
+    for (const slot of [1, 3, 4, 5, 7]) replica.receive(1, accept(ballot(1), [value(slot, ballot(1))]));
+    expect(replica.sent('accepted').map(({ first, repeatsFrom = first, last }) => [repeatsFrom, last])).toEqual([
+      [1, 1],
+      [3, 3],
+      [3, 4],
+      [3, 5],
+      [7, 7],
+    ]);
+  });
+
   it('a restart keeps the promise, what was accepted and what was known to be chosen', () => {
     const before = createReplica();
     before.receive(1, accept(ballot(1), [value(1, ballot(1)), value(2, ballot(1))]));
