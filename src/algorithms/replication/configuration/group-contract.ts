@@ -20,7 +20,7 @@ export type GroupMessage =
   | { readonly kind: 'group/position'; readonly epoch: number; readonly position: LogPosition }
   /** `life` is the sender's incarnation. */
   | { readonly kind: 'group/join'; readonly epoch: number; readonly position: LogPosition; readonly life: number }
-  /** From a Sentinel to the leader, which answers with its configuration. */
+  /** From a Sentinel or a deposed leader to the leader, which answers with its configuration. */
   | { readonly kind: 'group/ping' }
   | { readonly kind: 'group/pong'; readonly configuration: StoreConfiguration }
   /** From a Sentinel: the followers are to replace the leader of that term. */

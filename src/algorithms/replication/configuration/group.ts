@@ -158,6 +158,9 @@ export class ReplicaGroup extends GroupView {
         if (this.isFirst() && !this.state.lostDisk)
           this.send(from, { kind: 'group/pong', configuration: this.state.configuration });
         return true;
+      case 'group/pong':
+        if (this.state.informed) this.adopt(message.configuration, false, from);
+        return true;
       case 'group/fail-over':
         if (message.term === this.term()) this.handleFailOver();
         return true;

@@ -17,7 +17,12 @@ export function defers(group: GroupView, configuration: StoreConfiguration, from
   const willLead = configuration.members[0] === self;
   const isPromoted = willLead && !group.isFirst() && group.epoch() > 0;
   const isDeposed = !willLead && group.leads() && configuration.by !== self;
-  if (isDeposed && group.needsNoLease() && from === group.addresses.configurationService) return true;
+  if (isDeposed && group.needsNoLease() && from === group.addresses.configurationService) {
+    // It steps down once it reaches a replica that knows better. Its beacons may not go to its successor.
+    const [successor] = configuration.members;
+    if (!group.others().includes(successor)) group.send(successor, { kind: 'group/ping' });
+    return true;
+  }
   const until = state.deferred?.until ?? environment.now() + delayOf(group, configuration, isPromoted, isDeposed);
   state.deferred = (isPromoted || isDeposed) && environment.now() < until ? { configuration, until } : undefined;
   return state.deferred !== undefined;
