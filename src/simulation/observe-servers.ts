@@ -81,7 +81,8 @@ export function observedServers({ scenario, services, cluster }: Simulation, sav
           available,
           slotsTaken,
           slotsAvailable: slots * onTime,
-          diskBusy: cluster.diskBusyTime(node) + (skipped?.diskBusy ?? 0) + cluster.transfers.carriedByDisk(node),
+          diskBusy:
+            cluster.diskElapsedBusyTime(node) + (skipped?.diskBusy ?? 0) + cluster.transfers.carriedByDisk(node),
           onTime,
           sending: isLimited ? portUse(cluster, node, 'out') : undefined,
           receiving: isLimited ? portUse(cluster, node, 'in') : undefined,

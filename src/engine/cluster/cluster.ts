@@ -154,6 +154,8 @@ export interface Cluster extends ClusterControl, ControlWatch {
   diskBackloggedUntil(node: NodeId): Micros;
   /** See `Disk.busyTime`. */
   diskBusyTime(node: NodeId): number;
+  /** See `Disk.elapsedBusyTime`. */
+  diskElapsedBusyTime(node: NodeId): number;
   /** Adds extrapolated work to it. */
   addDiskUse(node: NodeId, busy: number): void;
   /** Sets the bytes on the node's disk that `owner` holds outside the logs of its processes. Writes need room beside them. */

@@ -82,6 +82,7 @@ function nodeControl(runtime: ClusterRuntime) {
     diskFaults: (id) => runtime.node(id).disk.faults,
     diskBackloggedUntil: (id) => runtime.node(id).usedDisk?.backloggedUntil ?? Number.NEGATIVE_INFINITY,
     diskBusyTime: (id) => runtime.node(id).usedDisk?.busyTime ?? 0,
+    diskElapsedBusyTime: (id) => runtime.node(id).usedDisk?.elapsedBusyTime() ?? 0,
     addDiskUse(id, busy) {
       if (busy > 0) runtime.node(id).disk.busyTime += busy;
     },

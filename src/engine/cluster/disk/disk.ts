@@ -101,6 +101,10 @@ export class Disk {
   private unsynced = noWork();
   private readonly drawWrite: Sampler;
   private readonly drawFsync: Sampler;
+  /** The bytes of the backlog alone, as time at the bandwidth. */
+  private readonly unwritten = new DiskBacklog();
+  /** The part of `busyTime` that will never pass, because a crash has dropped the writes or a fault has ended. */
+  private savedTime = 0;
   private background: BackgroundRewrites | undefined;
   private rots: RandomStream | undefined;
   private slows: RandomStream | undefined;
@@ -302,6 +306,11 @@ export class Disk {
     return bytes;
   }
 
+  /** The part of `busyTime` that has passed. `busyTime` counts a write as soon as it is queued. */
+  elapsedBusyTime(): number {
+    return this.busyTime - this.savedTime - this.unwritten.remaining(this.parts.kernel.machineNow);
+  }
+
   /** The time that the work in progress still takes. */
   timeToIdle(): number {
     return this.backlog.remaining(this.parts.kernel.machineNow);
@@ -324,6 +333,7 @@ export class Disk {
     this.faults = foldDiskFaults(this.active);
     if (this.faults.factor === factor && this.faults.stall === stall) return;
     this.backlog.reprice(kernel.machineNow, this.faults);
+    this.changeUnwritten((unwritten) => unwritten.reprice(kernel.machineNow, this.faults));
     if (this.event !== 0) kernel.rearm(this.event, this.backlog.remaining(kernel.machineNow));
   }
 
@@ -332,6 +342,7 @@ export class Disk {
     const transfer = (bytes / model.bandwidth) * 1e6;
     const time = this.shared(this.drawWrite() + transfer);
     this.busyTime += transfer * this.faults.factor;
+    if (transfer > 0) this.unwritten.add(kernel.machineNow, transfer, 0, this.faults);
     if (this.serving.length === 0) this.backlog.add(kernel.machineNow, time, 1, this.faults);
     else {
       this.unsynced.time += time;
@@ -423,7 +434,15 @@ export class Disk {
     this.serving = [];
     this.waiting = [];
     this.backlog.clear();
+    this.changeUnwritten((unwritten) => unwritten.clear());
     this.unsynced = noWork();
+  }
+
+  /** Changes the time that the queued bytes need, and keeps `elapsedBusyTime` as it is. */
+  private changeUnwritten(change: (unwritten: DiskBacklog) => void): void {
+    const before = this.elapsedBusyTime();
+    change(this.unwritten);
+    this.savedTime += this.elapsedBusyTime() - before;
   }
 
   private publish(change: DiskObservation['change'], records: number, lost?: readonly unknown[]): void {
