@@ -73,16 +73,13 @@ export class FailureAttribution {
 
   /** To be called when the call has failed, in the order of time. */
   attribute(failure: CallFailure): Blame {
-    const { reason } = failure;
     const inquiry = this.inquire(failure);
     // The shards of a store go by their own names, but its limits and its breaker go by that of the store.
     if (inquiry === undefined) {
       const unknown = { service: failure.service, cause: 'unknown', source: undefined } as const;
       return this.confirm(failure) ?? (failure.suspect === undefined ? unknown : this.attribute(failure.suspect));
     }
-    const refusal =
-      reason === 'overload' ? inquiry.blame('overload', inquiry.onService(takesCapacity, true)) : undefined;
-    const blame = this.withFirstPartition(inquiry, this.confirm(failure) ?? refusal ?? this.guess(inquiry));
+    const blame = this.withFirstPartition(inquiry, this.confirm(failure) ?? refused(inquiry) ?? this.guess(inquiry));
     const isUnexplained = this.limitedParts.length > 0 && mayHideBandwidth(inquiry, blame);
     return this.heldUpEarlier(inquiry, blame) ?? (isUnexplained ? this.lackOfBandwidth(failure) : undefined) ?? blame;
   }
@@ -275,6 +272,15 @@ export class FailureAttribution {
       inquiry.blame(CAUSES_WITHOUT_FAULT.get(reason) ?? unexplained, undefined)
     );
   }
+}
+
+/** A store has refused the call. If the retry budget has ended it, the reason no longer tells how. */
+function refused(inquiry: Inquiry): Blame | undefined {
+  const { reason, since } = inquiry.failure;
+  if (reason !== 'overload' && reason !== 'retry-budget') return undefined;
+  const isHandover = inquiry.part.log.wasHandingOver?.(since) === true;
+  if (!isHandover && reason !== 'overload') return undefined;
+  return inquiry.blame(isHandover ? 'leadership transfer' : 'overload', inquiry.onService(takesCapacity, true));
 }
 
 /** A measured queue at a port goes before a source that has only coincided with the failure. */

@@ -50,6 +50,8 @@ export interface HealthLog {
   readonly isInferred?: boolean;
   /** Callers keep using a dead instance until its failure is detected, so `replica down` waits for repair. */
   readonly awaitsDetection?: boolean;
+  /** Whether a leader has been handing over since then. It refuses writes meanwhile, with the same answer as when it is overloaded. */
+  wasHandingOver?(since: Micros): boolean;
   /** Brings `conditions` up to date with everything that happened before `now`. */
   settle(now: Micros): void;
 }

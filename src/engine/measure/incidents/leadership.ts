@@ -226,6 +226,8 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
   const history = new LeadershipHistory(state, options);
   const { settle, changeAt } = deferChanges((time) => history.evaluate(time));
   changeAt(options.bootedAt ?? 0);
+  /** The time of the last report during a leadership transfer. One such report ends the transfer. */
+  let handingOverAt = Number.NEGATIVE_INFINITY;
 
   // The machines of clients matter too.
   trace.subscribe('node', ({ time }) => changeAt(time));
@@ -251,6 +253,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     if (observation.service !== service) return;
     settle(time);
     const isNew = voters.heard(process, node);
+    if (reports.transferring) handingOverAt = time;
     if (takeReport(state, history.episode, observation, waitsForEach) || isNew) changeAt(time);
   });
   trace.subscribe('apply', ({ service: of, node, time, effect }) => {
@@ -283,6 +286,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     cuts,
     settle,
     isInferred: true,
+    wasHandingOver: (since) => reports.transferring || handingOverAt >= since,
     get nodes() {
       return voters.nodes();
     },

@@ -50,3 +50,22 @@ clients: {users: {target: db, arrivals: {constant: 20/s}, keys: {uniform: 5000}}
   expect(run.fastForward?.extrapolatedSeconds).toBeGreaterThan(80_000);
   expect(run.load.db.reduce((sum, { requests }) => sum + requests, 0) / (20 * 86_400)).toBeCloseTo(1, 1);
 });
+
+it.each([
+  ['raft', 'none', 'overload'],
+  ['multi-paxos', 'none', 'overload'],
+  ['raft', '{attempts: 3, backoff: 1ms..2ms, budget: 1%}', 'retry-budget'],
+])('blames the refusals of a %s leader on its handover, with retry: %s', (consensus, retry, error) => {
+  const { run } = runText(`duration: 4s
+warmup: 6s
+topology: {zones: [a, b, c], links: {cross-zone: {latency: 50ms}}}
+services:
+  db:
+    kind: replicated-store
+    consensus: ${consensus}
+    instances: 3
+    operations: [{at: 1s, transfer-leadership: db-2}, {at: 3s, transfer-leadership: db-3}]
+clients: {users: {target: db, arrivals: {poisson: 200/s}, mix: {write: 100%}, retry: ${retry}}}`);
+  expect(run.errors[error]).toBeGreaterThan(0);
+  expect([...new Set(run.lostRequests!.map(({ cause }) => cause))]).toEqual(['leadership transfer']);
+});
