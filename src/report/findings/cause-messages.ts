@@ -89,11 +89,13 @@ function alternatives(sets: readonly (readonly string[])[]): string {
 function shortageOf(service: string, mechanism: string, balance: ServiceBalance | undefined): string {
   const { server, hot = 1, isThroughout, peakWaiting, use = 0, othersUse = 1 } = balance?.uneven ?? {};
   const hasRoom = othersUse < SATURATED;
+  // A rate of requests is no share of a capacity.
+  const isSaturating = (value: number): boolean => balance?.resource !== 'requests' && value >= SATURATED;
   // The balance of a service does not show the use of its bandwidth.
   const isInBalance = isSaturation(mechanism) && traitsOfCause(mechanism).bottleneck !== 'bandwidth';
-  if (isInBalance && hasRoom && isThroughout && (peakWaiting !== undefined || use >= SATURATED))
+  if (isInBalance && hasRoom && isThroughout && (peakWaiting !== undefined || isSaturating(use)))
     return `uneven load overloads ${server}${hot > 1 ? ` and ${hot - 1} more` : ''}`;
-  const isFull = balance !== undefined && (balance.overloaded !== undefined || balance.meanUse >= SATURATED);
+  const isFull = balance !== undefined && (balance.overloaded !== undefined || isSaturating(balance.meanUse));
   if ((mechanism === 'overload' || mechanism === 'slow response') && isFull && !hasRoom)
     return `${service} has too little capacity`;
   return `${service} ${SHORTAGES[mechanism]}`;

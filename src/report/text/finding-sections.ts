@@ -11,6 +11,7 @@ import { valueWithNote } from '../findings/key-number.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
 import { loadClause } from '../findings/load-messages.ts';
 import { formatCount, formatSeconds } from '../format.ts';
+import { lostShareOf } from '../lost-share.ts';
 import { fittedTable, type Paint, plain, type Section, wrap } from './typeset.ts';
 
 const STRIP_WIDTH = 60;
@@ -41,7 +42,7 @@ function courseOf({ harms, availability }: RunFindings, overview: Overview): Cou
   const ofProbes = availability?.measure === 'time' ? overview.probes : undefined;
   return {
     title: 'failed',
-    bins: (ofProbes ?? overview.requests).map(({ lost, ended, ...span }) => ({ ...span, amount: lost, of: ended })),
+    bins: (ofProbes ?? overview.requests).map(lostShareOf),
   };
 }
 

@@ -23,6 +23,8 @@ export interface DisturbanceSpan extends SecondsSpan {
 export interface RequestBin extends SecondsSpan {
   readonly ended: number;
   readonly lost: number;
+  /** In the last bin of a run: the part of both that ended only after the run. Absent if none of those was lost, and before 0.8.0. */
+  readonly late?: Pick<RequestBin, 'ended' | 'lost'>;
 }
 
 /** Lost requests with one attribution that followed each other closely. */

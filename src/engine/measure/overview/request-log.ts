@@ -28,6 +28,8 @@ interface Entry {
 
 export class RequestLog {
   lost = 0;
+  /** The requests that ended after the period. */
+  private readonly late = { ended: 0, lost: 0 };
   private readonly entries: Entry[] = [];
   private readonly period: Period;
   private readonly windows: ReturnType<typeof windowsOf>;
@@ -74,6 +76,10 @@ export class RequestLog {
   addAt(at: Micros, ended: number, lost: number): void {
     const { period, tick, windows } = this;
     const time = Math.min(at, period.end - 1);
+    if (at >= period.end) {
+      this.late.ended += ended;
+      this.late.lost += lost;
+    }
     const last = this.entries[this.entries.length - 1];
     if (last !== undefined && time < last.end && last.start >= this.cutAt && last.end - last.start <= tick) {
       last.ended += ended;
@@ -148,6 +154,7 @@ export class RequestLog {
       endSeconds: toSeconds(end),
       ended: Number(ended.toPrecision(10)),
       lost: Number(lost.toPrecision(10)),
+      ...(end === this.period.end && this.late.lost > 0 && { late: { ...this.late } }),
     }));
   }
 }

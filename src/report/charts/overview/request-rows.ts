@@ -4,6 +4,7 @@ import { formatShare } from '../../../core/units/format-quantity.ts';
 import type { HarmRow, RequestBin, SecondsSpan, TimeView } from '../../../engine/measure/result.ts';
 import { useText } from '../../findings/load-messages.ts';
 import { formatCount } from '../../format.ts';
+import { lostShareOf, type ShareBin } from '../../lost-share.ts';
 import { HEIGHT, lengthOf, type OverviewLayout, roundUp, runsWithin, short } from './overview-layout.ts';
 
 /** Rates and shares are compared in so many equal parts of the view, which even out the noise of single bins. */
@@ -64,23 +65,24 @@ function addShares(
   layout: OverviewLayout,
   mark: 'lost' | 'harm',
   row: string,
-  bins: HarmRow['bins'],
+  bins: readonly ShareBin[],
   height: number,
 ): void {
-  const shareOf = ({ amount, of }: HarmRow['bins'][number]): number => Math.min(1, amount / (of || amount));
+  const shareOf = ({ amount, of }: ShareBin): number => Math.min(1, amount / (of || amount));
   const yOf = layout.addStrip(row, height, roundUp(Math.max(...bins.map(shareOf))), (share) =>
     formatShare(share)
       .replace(/(\.\d*?)0+ /, '$1 ')
       .replace('. ', ' '),
   );
   for (const bin of bins) {
-    const { amount, of = amount } = bin;
-    const text = `${formatShare(shareOf(bin))} (${countText(amount)} of ${formatCount(Math.round(of))})`;
+    const { amount, of = amount, late = 0 } = bin;
+    const afterEnd = late > 0 ? `, and ${countText(late)} more after the end` : '';
+    const text = `${formatShare(shareOf(bin))} (${countText(amount)} of ${formatCount(Math.round(of))})${afterEnd}`;
     // However small the share, the bar stays visible.
     layout.add(mark, Math.min(yOf(shareOf(bin)), yOf(0) - 2), yOf(0), {
       ...layout.times(bin),
       row,
-      value: amount,
+      value: amount + late,
       text,
     });
   }
@@ -135,10 +137,10 @@ export function addLosses(layout: OverviewLayout, isByTime: boolean): void {
     { mark: 'lost', title: countsProbes ? 'Failed probes' : 'Failed requests', bins: requests } as const,
   ];
   for (const [i, { mark, title, bins }] of rows.entries()) {
-    const lossy = bins.flatMap(({ lost, ended, ...span }, j) => {
+    const lossy = bins.flatMap((bin, j) => {
       // One bin without any request would look like a recovery in the middle of an outage.
-      const last = bins[j + 1]?.ended === 0 && bins[j + 2]?.lost > 0 ? bins[j + 1] : span;
-      return lost > 0 ? { ...span, endSeconds: last.endSeconds, amount: lost, of: ended } : [];
+      const last = bins[j + 1]?.ended === 0 && bins[j + 2]?.lost > 0 ? bins[j + 1] : bin;
+      return bin.lost > 0 ? { ...lostShareOf(bin), endSeconds: last.endSeconds } : [];
     });
     if (lossy.length === 0) layout.addLine(title, 'none');
     else addShares(layout, mark, title, lossy, i === 0 ? HEIGHT.strip : HEIGHT.series + 6);
