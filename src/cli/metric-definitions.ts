@@ -208,7 +208,8 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
   'stores.<sharded>': OF_EVERY_STORE,
   'stores.<store>': {
     ...OF_EVERY_STORE,
-    singleCopySeconds: 'the time in which at most one up-to-date replica of some key was running',
+    singleCopySeconds:
+      'the time in which at most one up-to-date replica of some key was running. A replica that lags or is cut off counts as up to date until its store has noticed that',
     snapshotLag:
       'the log entries that a replica lacked at the end, if it had installed three or more snapshots in a row without following the log',
     catchUpBytes: 'the mean amount of data that a replica had missed when it returned',

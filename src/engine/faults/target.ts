@@ -63,11 +63,11 @@ export const dependsOnRoles = (target: Target): boolean =>
 export const isRandom = (target: Target): boolean =>
   target.type === 'union' ? target.parts.some(isRandom) : target.type === 'random';
 
-/** The names that expressions may use. */
 /** Whether it is or contains a whole zone, rack or region. */
 export const isPlace = (target: Target): boolean =>
   target.type === 'union' ? target.parts.some(isPlace) : 'level' in target && target.level !== 'node';
 
+/** The names that expressions may use. */
 export interface TargetVocabulary {
   readonly nodes: readonly string[];
   /** Machines of clients. */
