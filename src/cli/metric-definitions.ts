@@ -42,7 +42,7 @@ const OF_EVERY_STORE = {
   secondsBehind: 'for how long the value of a stale read had been outdated, at most',
 };
 const FAILOVER =
-  'the time from the loss of a leader, or from its last answered write if that is later, until a newly elected one works, except in a planned transfer';
+  'the time from the loss of a leader, or from its last answered write if that is later, until a newly elected one is in contact with a quorum, except in a planned transfer. Writes wait longer if a replica of that quorum must catch up first';
 
 /** By the start of the listed name, and then by its rest. Each definition can be read without the others. */
 const BY_PREFIX: Readonly<Record<string, Definitions>> = {

@@ -15,7 +15,7 @@ export const groupOptions = {
   },
   failureTimeout: {
     type: 'duration',
-    doc: 'the timeout of failure detection. A leader (the primary, or the head of a chain) that has been silent for this long is replaced. So that two leaders never serve at once, a leader that hears from no replica stops serving after 90 % of this time. A leader removes a silent backup from the group after half of this time',
+    doc: 'the timeout of failure detection. A leader (the primary, or the head of a chain) that has been silent for this long is replaced. So that two leaders never serve at once, a leader that hears from no replica stops serving after 90 % of this time. A leader removes a backup that has answered no heartbeat from the last half of this time, also if the heartbeats only queue for a full link',
     default: 10 * SECOND,
     source: 'MongoDB 8: electionTimeoutMillis',
     min: 1,
