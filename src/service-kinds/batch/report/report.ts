@@ -115,11 +115,11 @@ export const batchReport: KindReport = {
       const basis = downtimeBasis(result);
       const notes = batches.map((batch): ReportBlock => {
         const text = medium.isPage ? '' : remarks(batch, medium, basis);
-        const hasBacklog = Object.values(batch.response).some(({ censored }) => censored?.includes('p90'));
+        const isCensored = Object.values(batch.response).some(({ censored }) => censored?.includes('p90'));
         return (
           text !== '' && {
-            text: hasBacklog ? `The jobs piled up: ${text}.` : text,
-            tone: hasBacklog ? 'warning' : undefined,
+            text: isCensored ? `The response times of jobs are lower bounds: ${text}.` : text,
+            tone: isCensored ? 'warning' : undefined,
             subject: batches.length > 1 ? batch.name : undefined,
           }
         );
