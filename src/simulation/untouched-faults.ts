@@ -10,7 +10,7 @@ import { faultKinds } from '../engine/faults/registry.ts';
 import { hasOnlyEffects } from '../engine/kernel/observations/fault-effects.ts';
 import type { UntouchedFault } from '../engine/measure/result.ts';
 import { nodesOf, usedNodesOf } from '../engine/service-runtime/registry.ts';
-import { cpuUsers, servicesWith } from '../scenario/compile/fault-effects.ts';
+import { cpuNodes, servicesWith } from '../scenario/compile/fault-effects.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Simulation } from './build-simulation.ts';
 
@@ -81,7 +81,7 @@ function whyUntouched(spec: FaultSpec, reach: FaultReach, scenario: Scenario): s
 }
 
 function takesCpuTime(nodes: readonly number[], scenario: Scenario): boolean {
-  const used = new Set(cpuUsers(scenario).flatMap(usedNodesOf));
+  const used = new Set(cpuNodes(scenario));
   return nodes.some((node) => used.has(node) || scenario.topology.nodes[node].role !== 'server');
 }
 

@@ -128,3 +128,18 @@ describe('a misspelt kind of message', () => {
     expect(sent.filter((kind) => !knownMessageKinds().includes(kind))).toEqual([]);
   });
 });
+
+it.each([
+  ['zone a', ['no service on its machines takes CPU time']],
+  ['zone b', []],
+])('a slow CPU in %s, where the data servers of a file system are in zone a', (target, reasons) => {
+  const text = `name: test
+duration: 5s
+topology: {zones: {a: {nodes: 3}, b: {nodes: 3}}}
+services: {files: {kind: file-system, blocks: 10, nodes: zone a, metadata: {nodes: zone b}}}
+clients: {users: {target: files, arrivals: {constant: 5/s}}}
+faults: [{slow-cpu: ${target}, factor: 1000, at: 1s}]`;
+  const parsed = parseScenario({ name: 'test.yaml', sha256: '', text });
+  if (!parsed.ok) throw new Error(parsed.problems[0].message);
+  expect((runScenario(parsed.scenario, 1).untouchedFaults ?? []).map(({ reason }) => reason)).toEqual(reasons);
+});

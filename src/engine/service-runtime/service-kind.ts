@@ -100,8 +100,8 @@ interface Storing<Spec> {
 
 /** What faults, the control plane and operators can do with it. */
 interface Operated<Spec> {
-  /** Its processes take no CPU time, so the cores and speed of its nodes do not matter to it. */
-  readonly usesNoCpu?: boolean;
+  /** The nodes on which its processes take CPU time. The cores and speed of the others do not matter to it. Absent: all. */
+  cpuNodes?(spec: Spec): readonly NodeId[];
   /** Fault targets may name its leader, its followers and its majority. */
   readonly hasLeader?: boolean;
   /** The control plane watches its nodes, and restarts the work of a failed node on another. */

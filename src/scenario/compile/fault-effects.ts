@@ -4,7 +4,7 @@ import type { FaultKind } from '../../engine/faults/fault-kind.ts';
 import type { Target, TargetVocabulary } from '../../engine/faults/target.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import { CONTROL_PLANE } from '../../engine/service-runtime/control-plane/install-control-plane.ts';
-import { kindOf, nodesOf } from '../../engine/service-runtime/registry.ts';
+import { kindOf, nodesOf, usedNodesOf } from '../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../engine/service-runtime/service.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
 import { messages } from '../messages.ts';
@@ -30,9 +30,16 @@ interface SystemWithChannels {
   readonly compression?: unknown;
 }
 
-/** Encryption and compression take CPU time, whatever the service. */
-export const cpuUsers = ({ services, security, compression }: SystemWithChannels): readonly ServiceSpec[] =>
-  security !== undefined || compression !== undefined ? services : services.filter((each) => !kindOf(each).usesNoCpu);
+/** Undefined: all of its nodes. Encryption and compression take CPU time, whatever the service. */
+const declaredCpuNodes = (service: ServiceSpec, { security, compression }: SystemWithChannels) =>
+  security === undefined && compression === undefined ? kindOf(service).cpuNodes?.(service) : undefined;
+
+export const cpuUsers = (system: SystemWithChannels): readonly ServiceSpec[] =>
+  system.services.filter((service) => declaredCpuNodes(service, system)?.length !== 0);
+
+/** The nodes on which a service takes CPU time. */
+export const cpuNodes = (system: SystemWithChannels): readonly NodeId[] =>
+  system.services.flatMap((service) => declaredCpuNodes(service, system) ?? usedNodesOf(service));
 
 /** Whether there may be something on the machines that a target names for a fault to matter to. */
 export const hasWhat = (

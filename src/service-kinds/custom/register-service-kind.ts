@@ -99,7 +99,7 @@ export function customKind(
   const kind: ServiceKind<CustomSpec, CustomServers> = {
     name,
     hasLoad: true,
-    usesNoCpu: true,
+    cpuNodes: () => [],
     hasLeader,
     holdsData,
     callable: entries && {

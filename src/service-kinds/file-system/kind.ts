@@ -67,6 +67,7 @@ export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
   metrics: fileFamily,
   slotsAre: 'disk',
   nodes: allNodes,
+  cpuNodes: ({ metadata }) => metadata.voters,
   innerStore: ({ metadata }) => metadata,
   durability: fileDurability,
   install(spec, context) {

@@ -52,7 +52,7 @@ function workerSteadyState(cluster: Cluster, group: WorkerGroup): SteadyState {
 
 export const workerGroupKind: ServiceKind<WorkerGroupSpec, WorkerGroup> = {
   name: 'worker-group',
-  usesNoCpu: true,
+  cpuNodes: () => [],
   settings: workerGroupSettings,
   hasLeader: true,
   idle: { isPeriodic: () => false },

@@ -32,7 +32,7 @@ export function definedStoreKind(store: DefinedStore, plain: Kind): Kind {
   return {
     ...plain,
     callable,
-    usesNoCpu: false,
+    cpuNodes: undefined,
     settings: [...plain.settings, ...declareSettings<DefinedStoreSpec, keyof CustomSpec>({ asStore: NO_MEMORY })],
     install: (spec: DefinedStoreSpec, context) => installDefinedStore(store, spec, context),
     format: { ...format, kind: { ...format.kind, callable } },
