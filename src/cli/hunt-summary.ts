@@ -38,8 +38,10 @@ export async function huntSummary(result: HuntResult, plugins: readonly string[]
   return `${lines.join('\n')}\n`;
 }
 
-function triedLines(tried: TriedCounts | undefined, { protocol, messageKinds }: HuntSpace): string[] {
+function triedLines(tried: TriedCounts | undefined, { protocol, messageKinds, rangePlacements }: HuntSpace): string[] {
   if (tried === undefined) return [];
+  // The leaders of a sharded store's ranges are not counted.
+  const countsLeaders = consensusProtocols.has(protocol) && rangePlacements === undefined;
   const { operations, succeeded, faults, messages, leaderChanges } = tried;
   const declared = (consensusProtocols.get(protocol) ?? replicationSchemes.get(protocol))?.messages ?? [];
   const calls = Object.entries(operations).map(
@@ -48,7 +50,7 @@ function triedLines(tried: TriedCounts | undefined, { protocol, messageKinds }: 
   return labelledRows([
     ['Succeeded', calls.join(', ')],
     ['Faults', listCounts(faults)],
-    ['Leader changes', leaderChanges > 0 || consensusProtocols.has(protocol) ? formatCount(leaderChanges) : ''],
+    ['Leader changes', leaderChanges > 0 || countsLeaders ? formatCount(leaderChanges) : ''],
     ['Not delivered', [...new Set([...declared, ...messageKinds])].filter((kind) => !messages[kind]).join(', ')],
   ]);
 }

@@ -52,3 +52,10 @@ it('is inconclusive if no operation succeeded', () => {
   expect(stdout).toContain('Inconclusive: no operation succeeded');
   expect(status).toBe(3);
 });
+
+it('prints no count of leader changes for a sharded store, whose ranges it does not follow', () => {
+  const file = join(PROJECT, 'scenarios/hunt/sharded-store.yaml');
+  const { stdout } = fivenines(['hunt', file, '--jobs', '1', '--runs', '3'], { cwd: temporaryFolder() });
+  expect(stdout).toContain('No violations found');
+  expect(stdout).not.toContain('Leader changes');
+});
