@@ -50,14 +50,21 @@ export const howOften = (perYear: number, result: Result): string => {
 };
 
 /** The service that failed first, and how. A later phase names its service if that is another. */
-function effectOf({ failure, phases, during }: CauseFinding): Pick<ListedCause, 'service' | 'effect'> {
+function effectOf({
+  failure,
+  phases,
+  otherServices = [],
+  during,
+}: CauseFinding): Pick<ListedCause, 'service' | 'effect'> {
   const steps = phases ?? (failure ? [failure] : []);
   const how = steps.map(({ service, mechanism }, i) =>
     mechanismText(i === 0 || service === steps[i - 1].service ? '' : service, mechanism),
   );
+  const effect = [how.join(', then '), during && `during ${listOf(during, 'and')}`].filter(Boolean).join(', ');
+  const unnamed = otherServices.filter((other) => steps.every(({ service }) => service !== other));
   return {
     service: steps[0]?.service,
-    effect: [how.join(', then '), during && `during ${listOf(during, 'and')}`].filter(Boolean).join(', '),
+    effect: steps.length > 0 && unnamed.length > 0 ? `${effect}; also affects ${listOf(unnamed, 'and')}` : effect,
   };
 }
 

@@ -49,6 +49,16 @@ function byMechanism<Loss extends AttributedLoss>(losses: readonly Loss[]): Map<
   return groups;
 }
 
+/** A service is named if it has this part of a cause's loss. */
+const NAMED_SERVICE_SHARE = 0.05;
+
+function notableServices(losses: readonly AttributedLoss[]): string[] {
+  return [...groupBy(losses, ({ service }) => service)]
+    .filter(([service, own]) => service !== '' && amountOf(own) >= NAMED_SERVICE_SHARE * amountOf(losses))
+    .sort(([, a], [, b]) => amountOf(b) - amountOf(a))
+    .map(([service]) => service);
+}
+
 /** The largest way of losing of the service that loses most. */
 function largestOf<Loss extends AttributedLoss>(losses: readonly Loss[]): Loss[] {
   const largest = (groups: ReadonlyMap<string, Loss[]>): Loss[] =>
@@ -199,6 +209,7 @@ export function describeCause(parts: readonly PlacedPart[], total: number, evide
     return way === undefined ? [] : { ...way, amount: part.amount };
   });
   const [example] = largestOf(ways);
+  const otherServices = notableServices(ways).filter((service) => service !== example?.service);
   const begin = toSeconds(Math.max(0, ...(sets[0] ?? []).map((source) => evidence.sources[source].start)));
   const during = [...new Set(parts.flatMap((part) => part.during ?? []))];
   const tipsByItself =
@@ -220,6 +231,7 @@ export function describeCause(parts: readonly PlacedPart[], total: number, evide
     share: Math.min(1, amountOf(parts) / total),
     service: example?.service ?? '',
     mechanism: example?.cause ?? 'unknown',
+    ...(otherServices.length > 0 && { otherServices }),
     // Errors at a set rate have no worst time.
     ...(period && !(example && obviousBasis(example) === 'design') && whenOf(parts, period.run, begin)),
     ...(period && phasesOf(parts, period.run)),

@@ -94,6 +94,8 @@ export interface MeasuredCause {
   /** How most of that was lost: the service that failed, and one of `CAUSES` or the way of another harm. Empty if that is not known. */
   readonly service: string;
   readonly mechanism: string;
+  /** The further services that have a notable part of its loss, the largest first. Absent without any, and before 0.8.0. */
+  readonly otherServices?: readonly string[];
   /** When it lost most, and in how many separate periods of that run it lost anything. */
   readonly when?: SecondsSpan & { readonly periods: number; readonly seed: number };
   /** In the order of time, if it lost in several ways one after another. */
