@@ -48,11 +48,11 @@ it.each(drawSettings(breadth({ ci: 16, full: 200 }), 1))('setting %#', (setting)
   expect(gaps, JSON.stringify(setting)).toEqual([]);
 });
 
-it('Multi-Paxos repairs losses no later than Raft, at 150 datagrams for each round trip', () => {
+it('Multi-Paxos repairs losses no later than Raft, at 120 datagrams for each round trip', () => {
   const setting: ConsensusSetting = {
     ...drawSettings(1, 1)[0],
     replicas: 3,
-    hopMs: 50,
+    hopMs: 40,
     fsyncMs: 0.5,
     rate: 1500,
     reads: 0,
@@ -61,6 +61,6 @@ it('Multi-Paxos repairs losses no later than Raft, at 150 datagrams for each rou
     transport: 'datagram',
     fault: 'loss',
   };
-  const options = { ...setting.options, batchDelay: '0s', maxInflight: 512 };
+  const options = { ...setting.options, batchDelay: '0s', maxInflight: 512 } as const;
   expect(WRITES.flatMap((metric) => unexplainedGap({ ...setting, options }, metric))).toEqual([]);
 });
