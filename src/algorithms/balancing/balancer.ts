@@ -58,6 +58,8 @@ export interface BalancerEnvironment {
   readonly zone: string;
   /** Salts the hashes of names and keys. It depends on the seed, and is the same for all instances. Absent: 0. */
   readonly hashSalt?: number;
+  /** The number of instances that balance over the same backends, including this one. Absent: 1. */
+  readonly instances?: number;
   now(): Micros;
   /** Uniform in [0, 1), from this instance's own random stream. */
   random(): number;

@@ -9,6 +9,7 @@ import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { createInFlight, previousPositions, weightsOf } from './parts/backend-records.ts';
 import { randomAvailable } from './parts/choose-available.ts';
+import { watchLockstep } from './parts/lockstep.ts';
 
 const options = {
   choices: {
@@ -44,6 +45,7 @@ export const envoyLeastRequest: BuiltIn<BalancingAlgorithm> = {
   options,
   create(environment, { choices, bias }) {
     const flight = createInFlight();
+    const mustMove = watchLockstep(environment);
     let backends: readonly Backend[] = [];
     let weights = weightsOf([]);
     let even = true;
@@ -77,15 +79,14 @@ export const envoyLeastRequest: BuiltIn<BalancingAlgorithm> = {
     return {
       update(list) {
         const from = previousPositions(backends, list);
-        const first = deadlines.length === 0;
+        const moves = mustMove(list.length) || even;
         flight.update(from);
         weights = weightsOf(list);
         even = weights.every((weight) => weight === weights[0]);
         backends = list;
         deadlines = Float64Array.from(from, (old, backend) => (old < 0 ? clock + turn(backend) : deadlines[old]));
-        // Keeps instances that start together from running in lockstep.
-        if (first && !even)
-          for (let skipped = Math.floor(environment.random() * list.length); skipped > 0; skipped--) pickByDeadline();
+        // Keeps instances that begin to take turns together from running in lockstep.
+        if (moves && !even) deadlines = deadlines.map((_, backend) => clock + environment.random() * turn(backend));
       },
       pick: () => (even ? pickByDraws() : pickByDeadline()),
       sent: flight.sent,

@@ -2,11 +2,13 @@
  * Picks the backend with the fewest in-flight requests from this instance, relative to its weight. Ties are broken by
  * smooth weighted round robin, as in nginx (ngx_http_upstream_least_conn_module.c), so weights still count at low load.
  * Requests from other instances are unknown: with many instances of few requests each, this is close to round robin.
+ * Unlike in nginx, each of several instances therefore starts at a random place in the round.
  */
 import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, createInFlight, previousPositions, weightsOf } from './parts/backend-records.ts';
-import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
+import { watchLockstep } from './parts/lockstep.ts';
+import { type SmoothWeights, skipRandomTurns, smoothPick } from './parts/smooth-pick.ts';
 
 export const leastConnections: BuiltIn<BalancingAlgorithm> = {
   name: 'least-connections',
@@ -19,6 +21,7 @@ export const leastConnections: BuiltIn<BalancingAlgorithm> = {
   options: {},
   create(environment) {
     const flight = createInFlight();
+    const mustMove = watchLockstep(environment);
     let backends: readonly Backend[] = [];
     let turns: SmoothWeights = { weight: weightsOf([]), effective: weightsOf([]), current: weightsOf([]) };
     let best = -1;
@@ -33,6 +36,7 @@ export const leastConnections: BuiltIn<BalancingAlgorithm> = {
         const from = previousPositions(backends, list);
         const weight = weightsOf(list);
         turns = { weight, effective: weight, current: carried(turns.current, from) };
+        if (mustMove(list.length)) skipRandomTurns(turns, environment.random());
         flight.update(from);
         backends = list;
       },

@@ -1,7 +1,7 @@
 /**
  * One after the other, in the order of the list. Where an instance begins is random unless asked otherwise: many
  * instances that begin at the same backend would march in step. Backends that may not be used are passed over; after a
- * change of the list the round goes on at the backend that was next.
+ * change of the list the round goes on at the backend that was next, unless the list has grown much (`parts/lockstep.ts`).
  *
  * With unequal weights a round is as long as their sum, and each backend's turns are spread over it
  * (`parts/smooth-pick.ts`), as in nginx and Envoy.
@@ -9,7 +9,8 @@
 import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, previousPositions, weightsOf } from './parts/backend-records.ts';
-import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
+import { watchLockstep } from './parts/lockstep.ts';
+import { type SmoothWeights, skipRandomTurns, smoothPick } from './parts/smooth-pick.ts';
 
 /** One function for all instances, so that it stays in the CPU caches. */
 const ignore = (): void => {};
@@ -31,6 +32,7 @@ export const roundRobin: BuiltIn<BalancingAlgorithm> = {
     },
   },
   create(environment, { start }) {
+    const mustMove = watchLockstep(environment);
     let backends: readonly Backend[] = [];
     let next = 0;
     /** With unequal weights only. */
@@ -46,22 +48,19 @@ export const roundRobin: BuiltIn<BalancingAlgorithm> = {
     return {
       update(list) {
         const from = previousPositions(backends, list);
-        const first = backends.length === 0;
-        next = first
-          ? start === 'random'
-            ? Math.floor(environment.random() * list.length)
-            : 0
-          : nextOf(list, from, next, backends.length);
+        const moves = start === 'random' && (mustMove(list.length) || backends.length === 0);
+        next = moves ? Math.floor(environment.random() * list.length) : nextOf(list, from, next, backends.length);
         backends = list;
         const weight = weightsOf(list);
         if (weight.every((each) => each === weight[0])) {
           turns = undefined;
           return;
         }
+        // Weights can become unequal in mid-run, as in a slow start, and then do so for all instances at once.
+        const skips = moves || (start === 'random' && turns === undefined);
         const current = turns === undefined ? new Float64Array(list.length) : carried(turns.current, from);
         turns = { weight, effective: weight, current };
-        // As in Envoy, an instance starts at an offset into the round.
-        if (first) for (let skipped = next; skipped > 0; skipped--) smoothPick(turns, () => true);
+        if (skips) skipRandomTurns(turns, environment.random());
       },
       pick() {
         if (turns !== undefined) return pickByWeight(turns);

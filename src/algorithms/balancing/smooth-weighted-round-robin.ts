@@ -1,7 +1,7 @@
 /**
  * nginx's round robin: over every Σ weights requests each backend gets its weight, evenly spread (a a b a c a a for
  * weights 5, 1, 1, not a a a a a b c). A failure costs a backend `weight / maxFails` of its effective weight, which
- * grows back by 1 with every pick.
+ * grows back by 1 with every pick. Unlike in nginx, each of several instances starts at a random place in the round.
  *
  * nginx also leaves a backend out for `fail_timeout` once it has failed `max_fails` times; here that is up to the outlier
  * ejection of the host, which `available` tells of.
@@ -9,7 +9,8 @@
 import type { BuiltIn } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, previousPositions, weightsOf } from './parts/backend-records.ts';
-import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
+import { watchLockstep } from './parts/lockstep.ts';
+import { type SmoothWeights, skipRandomTurns, smoothPick } from './parts/smooth-pick.ts';
 
 export const smoothWeightedRoundRobin: BuiltIn<BalancingAlgorithm> = {
   name: 'smooth-weighted-round-robin',
@@ -32,6 +33,7 @@ export const smoothWeightedRoundRobin: BuiltIn<BalancingAlgorithm> = {
   create(environment, { maxFails }) {
     const available = (backend: number): boolean => environment.available(backend);
     const lost = (maxFails as number) > 0 ? 1 / (maxFails as number) : 0;
+    const mustMove = watchLockstep(environment);
     let backends: readonly Backend[] = [];
     let weights: SmoothWeights = { weight: weightsOf([]), effective: weightsOf([]), current: weightsOf([]) };
     return {
@@ -46,6 +48,7 @@ export const smoothWeightedRoundRobin: BuiltIn<BalancingAlgorithm> = {
           effective: weight.map((full, backend) => (before[backend] === full ? effective[backend] : full)),
           current: carried(weights.current, from),
         };
+        if (mustMove(list.length)) skipRandomTurns(weights, environment.random());
         backends = list;
       },
       pick: () => smoothPick(weights, available),

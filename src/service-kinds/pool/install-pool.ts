@@ -253,6 +253,7 @@ function callerView(
       calls.unanswered++;
       lifecycle.autoscaler?.unanswered?.(1);
     },
+    balancerCount: balancerZones.length,
     balancerShare: sharesOf(balancerZones),
     callRecords: callRecordsOf(kernel),
     checkRecord: spec.routing.healthChecks?.skipsReady === 'if reliable' ? new CheckRecord() : undefined,

@@ -84,6 +84,8 @@ export interface PoolView {
   answered(madeAt: Micros): void;
   /** A call has ended without an answer. */
   unanswered?(): void;
+  /** The number of this pool's balancers, over all its callers. */
+  readonly balancerCount: number;
   /** The share of this pool's balancers that are in a zone, in 0..1. */
   balancerShare(zone: string): number;
   /**

@@ -24,7 +24,7 @@ export interface FakeProxy {
 export function fakeProxy(
   algorithm: BalancingAlgorithm | string,
   options: ParameterValues = {},
-  { seed = 1, zone = 'a' }: { seed?: number; zone?: string } = {},
+  { seed = 1, zone = 'a', instances = 1 }: { seed?: number; zone?: string; instances?: number } = {},
 ): FakeProxy {
   const found = typeof algorithm === 'string' ? balancingAlgorithms.get(algorithm) : algorithm;
   if (found === undefined) throw new Error(`no algorithm ${algorithm}`);
@@ -38,6 +38,7 @@ export function fakeProxy(
   };
   const environment: BalancerEnvironment = {
     zone,
+    instances,
     now: () => proxy.now,
     random: () => {
       proxy.draws++;

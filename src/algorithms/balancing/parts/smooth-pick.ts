@@ -31,3 +31,21 @@ export function smoothPick(
   if (best >= 0) current[best] -= total;
   return best;
 }
+
+/** Far more turns than a round has, so that every place in the round is about equally likely. */
+const TURNS_MAX = 16_777_216;
+
+/**
+ * Moves to a random place in the round; `u` is uniform in [0, 1). A round can be too long to step through, so the skipped turns are
+ * apportioned by largest remainder. That is exact for equal weights. With others, n further picks settle it into the round, in O(n²).
+ */
+export function skipRandomTurns({ weight, current }: SmoothWeights, u: number): void {
+  const turns = Math.floor(u * TURNS_MAX);
+  const total = weight.reduce((sum, each) => sum + each, 0);
+  current.set(weight.map((each) => (turns * each) % total));
+  const leftOver = Math.round(current.reduce((sum, each) => sum + each, 0) / total);
+  const largestFirst = [...weight.keys()].sort((a, b) => current[b] - current[a]);
+  for (const backend of largestFirst.slice(0, leftOver)) current[backend] -= total;
+  if (weight.every((each) => each === weight[0])) return;
+  for (let picks = 0; picks < weight.length; picks++) smoothPick({ weight, effective: weight, current }, () => true);
+}

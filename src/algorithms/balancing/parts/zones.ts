@@ -42,6 +42,7 @@ export function createZoneView(
     balancer: create({
       zone: environment.zone,
       hashSalt: environment.hashSalt,
+      instances: environment.instances,
       record: (metric, value) => environment.record?.(metric, value),
       now: () => environment.now(),
       random: () => environment.random(),

@@ -267,6 +267,7 @@ export class BalancerInstance {
       zone,
       hashSalt,
       record: recordOfBalancer,
+      instances: this.pool.balancerCount,
       instanceShare: this.pool.balancerShare,
       distance,
       healthy: (backend) => mayGetRequests(availability, list.servers[backend]),

@@ -67,6 +67,16 @@ neutral:
     set: { duration: 8min, topology.nodes: 2, clients.users.arrivals.poisson: 32/s }
     control: *random
     expect: [latency.users.call.mean < 1.5 * control, availability.requests == 100%]
+  # Each caller has half a request in flight, so it knows nearly nothing. A random choice makes M/M/1 at half load: 1 s.
+  - title: spreads many callers that each send few requests
+    set:
+      duration: 1min
+      warmup: 5s
+      topology.nodes: 50
+      services.web.serviceTime: { exponential: 500ms }
+      services.web.balancers.instances: 50
+      clients.users.arrivals.poisson: 50/s
+    expect: [latency.users.call.mean < 1.3s, availability.requests == 100%]
 
 healed:
   - &recovery

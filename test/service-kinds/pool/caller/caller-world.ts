@@ -214,6 +214,7 @@ export function createCallerWorld(script: Script, options: WorldOptions = {}) {
     load: (server) => loads[server],
     called: () => now,
     answered() {},
+    balancerCount: 1,
     balancerShare: () => 0.5,
     addCaller() {},
     askForLoadInReplies() {},
