@@ -5,7 +5,8 @@
  * every instance picks the same least loaded backend, but not the same one out of a random two.
  *
  * With unequal weights, candidates are drawn by weight and loads are compared for their weight (nginx, `random two
- * least_conn`). Candidates are distinct.
+ * least_conn`). Candidates are distinct. Of equally loaded ones the first wins, so idle backends get their weights' shares. In nginx
+ * the second wins, which favours the backends with low weights.
  */
 import type { BuiltIn, Parameters } from '../../core/parameters.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
@@ -53,7 +54,7 @@ export const powerOfDChoices: BuiltIn<BalancingAlgorithm> = {
         table = aliasTable(weights);
         backends = list;
       },
-      pick: () => leastOfSample(environment, backends.length, sample, draw, load),
+      pick: () => leastOfSample(environment, backends.length, sample, draw, load, table.even ? undefined : weights),
       sent: flight.sent,
       ended: flight.ended,
     };

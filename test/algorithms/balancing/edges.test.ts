@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Backend } from '../../../src/algorithms/balancing/balancer.ts';
 import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
-import type { ParameterValues } from '../../../src/core/parameters.ts';
-import { backendsOf, fakeProxy } from '../../../src/testing/conformance/fake-proxy.ts';
+import { defaultValues, type ParameterValues } from '../../../src/core/parameters.ts';
+import { backendsOf, type FakeProxy, fakeProxy } from '../../../src/testing/conformance/fake-proxy.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -55,5 +55,41 @@ describe('many instances', () => {
 
   it('of round-robin march in step with start: first', () => {
     expect(crowding('round-robin', { start: 'first' }, [backendsOf(2), backendsOf(20)])).toBe(20);
+  });
+});
+
+describe('tiny pools', () => {
+  const PICKS = 4000;
+  const weighing = [...balancingAlgorithms.values()]
+    .filter(({ options, ignoresWeights }) => !ignoresWeights?.(defaultValues(options)))
+    // It divides latencies by weights, so at no load the heaviest backend gets everything.
+    .filter(({ name }) => name !== 'least-response-time')
+    .map(({ name, options }): [string, ParameterValues] => [
+      name,
+      'virtualNodes' in options ? { virtualNodes: 2000 } : {},
+    ]);
+
+  function proxyOf(name: string, options: ParameterValues, weights: readonly number[]): FakeProxy {
+    const proxy = fakeProxy(name, options);
+    proxy.balancer.update(backendsOf(weights.length, weights).map((backend) => ({ ...backend, zone: 'a' })));
+    return proxy;
+  }
+
+  it.each([...weighing, ['power-of-d-choices', { d: 5 }] as const])('%s %j follows weights', (name, options) => {
+    for (const weights of [[3], [9, 1], [8, 1, 1]]) {
+      const proxy = proxyOf(name, options, weights);
+      const counts = weights.map(() => 0);
+      for (let key = 0; key < PICKS; key++) counts[proxy.pick({ key })]++;
+      // The standard error of a share is at most 0.007, and a ring adds as much.
+      weights.forEach((weight, backend) => {
+        expect(Math.abs(counts[backend] / PICKS - weight / sum(weights))).toBeLessThan(0.03);
+      });
+    }
+  });
+
+  it('power-of-two draws by weight only among the least loaded', () => {
+    const proxy = proxyOf('power-of-two', {}, [1e6, 1]);
+    proxy.balancer.sent(0);
+    expect(new Set(Array.from({ length: 50 }, () => proxy.pick()))).toEqual(new Set([1]));
   });
 });

@@ -42,12 +42,26 @@ export function weightedAvailable(environment: BalancerEnvironment, weights: Flo
     const backend = aliasDraw(table, environment.random());
     if (environment.available(backend)) return backend;
   }
+  return weightedAmong(environment, weights, noLoad, 0);
+}
+
+const noLoad = (): number => 0;
+
+/** Chooses by weight among the available backends whose load is at most `limit`; −1 if there is none. O(n). */
+function weightedAmong(
+  environment: BalancerEnvironment,
+  weights: Float64Array,
+  load: (backend: number) => number,
+  limit: number,
+): number {
   let total = 0;
-  for (let backend = 0; backend < count; backend++) if (environment.available(backend)) total += weights[backend];
+  for (let backend = 0; backend < weights.length; backend++) {
+    if (environment.available(backend) && load(backend) <= limit) total += weights[backend];
+  }
   let left = environment.random() * total;
   let last = -1;
-  for (let backend = 0; backend < count; backend++) {
-    if (!environment.available(backend)) continue;
+  for (let backend = 0; backend < weights.length; backend++) {
+    if (!environment.available(backend) || load(backend) > limit) continue;
     last = backend;
     left -= weights[backend];
     if (left < 0) return backend;
@@ -56,13 +70,14 @@ export function weightedAvailable(environment: BalancerEnvironment, weights: Flo
 }
 
 /**
- * The backend with the least load of all; among equals each with the same chance. The position of an available backend; −1
- * if there is none. Draws a number only if there are equals.
+ * The backend with the least load of all; among equals each with the same chance, or by `weights`. The position of an available
+ * backend; −1 if there is none. Draws a number only if there are equals.
  */
 export function leastLoaded(
   environment: BalancerEnvironment,
   count: number,
   load: (backend: number) => number,
+  weights?: Float64Array,
 ): number {
   let best = -1;
   let least = 0;
@@ -77,6 +92,7 @@ export function leastLoaded(
     } else if (found === least) equals++;
   }
   if (equals < 2) return best;
+  if (weights !== undefined) return weightedAmong(environment, weights, load, least);
   let skip = Math.floor(environment.random() * equals);
   for (; ; best++) if (environment.available(best) && load(best) === least && skip-- === 0) return best;
 }
@@ -92,7 +108,7 @@ export const sampleOf = (d: number): Int32Array => new Int32Array(d);
  * hold up the request.
  *
  * The position of an available one of `count` backends, −1 if there is none. `draw`: a random one of them. Among equals
- * the first that was drawn.
+ * the first that was drawn. `weights`: those by which `draw` chooses, if they are unequal.
  */
 export function leastOfSample(
   environment: BalancerEnvironment,
@@ -100,8 +116,9 @@ export function leastOfSample(
   sample: Int32Array,
   draw: () => number,
   load: (backend: number) => number,
+  weights?: Float64Array,
 ): number {
-  if (sample.length >= count) return leastLoaded(environment, count, load);
+  if (sample.length >= count) return leastLoaded(environment, count, load, weights);
   let best = draw();
   if (best < 0) return best;
   sample[0] = best;

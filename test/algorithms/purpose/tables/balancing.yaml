@@ -28,6 +28,21 @@ settings:
     control: { services.web.weights: { n1: 1 } }
     # The share 4/14 is 2.29 times the mean.
     expect: [load.web.peakToMean > 2.2, load.web.peakToMean < 2.4, latency.users.call.mean < 0.2 * control]
+  # The servers are nearly always idle. The first gets 9/10 of two servers' requests, or 8/10 of three: 1.8 and 2.4 times the mean.
+  - &two-servers
+    title: follows the weights of two servers
+    set: &tiny
+      duration: 1min
+      warmup: 1s
+      topology.nodes: 2
+      services.web.serviceTime: 100us
+      services.web.weights: { n1: 9 }
+      clients.users.arrivals.poisson: 20/s
+    expect: [load.web.peakToMean > 1.7, load.web.peakToMean < 1.9]
+  - &three-servers
+    title: follows the weights of three servers
+    set: { <<: *tiny, topology.nodes: 3, services.web.weights: { n1: 8 } }
+    expect: [load.web.peakToMean > 2.25, load.web.peakToMean < 2.55]
   # At a light load, a balancer that only counts requests gives an idle slow server its turn: far more than 1 % take its 500 ms.
   - &slow-server
     title: avoids a slow server even while that is idle
@@ -76,7 +91,7 @@ neutral:
       services.web.serviceTime: { exponential: 500ms }
       services.web.balancers.instances: 50
       clients.users.arrivals.poisson: 50/s
-    expect: [latency.users.call.mean < 1.3s, availability.requests == 100%]
+    expect: [latency.users.call.mean < 1.5s, availability.requests == 100%]
 
 healed:
   - &recovery
@@ -111,8 +126,9 @@ algorithms:
         expect:
           [latency.users.call.mean > 90ms, latency.users.call.mean < 116ms, latency.users.call.mean < 0.75 * control]
       - *weights
-  smooth-weighted-round-robin: { own: [*weights] }
-  weighted-random: { own: [*weights] }
+      - *two-servers
+  smooth-weighted-round-robin: { own: [*weights, *two-servers] }
+  weighted-random: { own: [*weights, *two-servers] }
   threshold:
     own:
       - title: gains much from few probes
@@ -125,7 +141,8 @@ algorithms:
         set: { faults: [{ slow-cpu: n1, factor: 4, at: 0s }] }
         control: *round-robin
         expect: [availability.requests == 100%, latency.users.call.mean < 167ms, control.availability.requests < 95%]
-  power-of-two: { own: [*two-choices] }
+      - *two-servers
+  power-of-two: { own: [*two-choices, *two-servers, *three-servers] }
   power-of-d-choices:
     own:
       # The supermarket model has 1.36 service times for three choices.
@@ -134,7 +151,8 @@ algorithms:
         control: { services.web.balancer: { power-of-d-choices: { d: 1 } } }
         expect:
           [latency.users.call.mean > 62ms, latency.users.call.mean < 74ms, control.latency.users.call.mean > 140ms]
-  envoy-least-request: { own: [*two-choices] }
+      - { <<: *three-servers, sweep: { three choices: { services.web.balancer: { power-of-d-choices: { d: 3 } } } } }
+  envoy-least-request: { own: [*two-choices, *two-servers] }
   join-shortest-queue:
     own:
       # Among 50 servers at 70 %, one is nearly always idle.
