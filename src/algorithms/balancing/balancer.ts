@@ -128,7 +128,7 @@ export interface BalancingAlgorithm extends AlgorithmEntry, MeteredAlgorithm {
   readonly keepsSessions?: boolean;
   /** It chooses a site by its distance, so its pool is an edge: results then have the metrics `regions.<region>.*`. */
   readonly choosesSite?: boolean;
-  /** Whether the algorithm ignores weights with these options. Absent: it uses them. */
+  /** Whether the algorithm ignores weights with these options, at least within a zone. Absent: it uses them. */
   ignoresWeights?(options: ParameterValues): boolean;
   /** `options`: validated, defaults filled in. */
   create(environment: BalancerEnvironment, options: ParameterValues): Balancer;

@@ -9,6 +9,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { type BuiltIn, defaultValues } from '../../core/parameters.ts';
 import type { BalancedRequest, BalancerEnvironment, BalancingAlgorithm } from './balancer.ts';
 import { recordingWhile } from './parts/recording-while.ts';
+import { wrappedIgnoresWeights } from './parts/wrapped-weights.ts';
 import { createZoneView, type ZoneView } from './parts/zones.ts';
 
 /** Envoy computes the health of a priority level in whole per cent. */
@@ -76,6 +77,7 @@ export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn
       source: 'Istio 1.30: Service.SupportsUnhealthyEndpoints',
     },
   },
+  ignoresWeights: wrappedIgnoresWeights(inner),
   create(environment, { over, by, overprovisioning, ignoreUnready }) {
     const algorithm = inner.get(over as string) as BalancingAlgorithm;
     const create = (seen: BalancerEnvironment) => algorithm.create(seen, defaultValues(algorithm.options));

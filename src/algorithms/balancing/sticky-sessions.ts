@@ -11,6 +11,7 @@ import { MINUTE } from '../../core/time.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { previousPositions } from './parts/backend-records.ts';
 import { createSessionTable } from './parts/session-table.ts';
+import { wrappedIgnoresWeights } from './parts/wrapped-weights.ts';
 
 /** `inner`: the algorithms that may choose for new sessions, by name. It includes `round-robin`, and may grow later. */
 export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn<BalancingAlgorithm> => ({
@@ -52,10 +53,7 @@ export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): 
       swarm: [100_000, 10],
     },
   },
-  ignoresWeights({ over }) {
-    const algorithm = inner.get(over as string);
-    return algorithm?.ignoresWeights?.(defaultValues(algorithm.options)) ?? false;
-  },
+  ignoresWeights: wrappedIgnoresWeights(inner),
   create(environment, { over, expiry, sessions }) {
     const algorithm = inner.get(over as string) as BalancingAlgorithm;
     const chooser = algorithm.create(environment, defaultValues(algorithm.options));

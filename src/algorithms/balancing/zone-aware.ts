@@ -12,6 +12,7 @@ import { type BuiltIn, defaultValues } from '../../core/parameters.ts';
 import type { Balancer, BalancerEnvironment, BalancingAlgorithm } from './balancer.ts';
 import { weightsOf } from './parts/backend-records.ts';
 import { recordingWhile } from './parts/recording-while.ts';
+import { wrappedIgnoresWeights } from './parts/wrapped-weights.ts';
 import { chooseZone, createZoneView, type ZoneView } from './parts/zones.ts';
 
 /** `inner`: the algorithms that may choose within a zone, by name. It includes `round-robin`, and may grow later. */
@@ -45,6 +46,7 @@ export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): Built
       swarm: [6, 1],
     },
   },
+  ignoresWeights: wrappedIgnoresWeights(inner),
   create(environment, { over, minBackends }) {
     const algorithm = inner.get(over as string) as BalancingAlgorithm;
     /** Two instances hear of each request. Only those that make the picks record metrics. */

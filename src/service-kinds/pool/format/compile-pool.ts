@@ -41,15 +41,19 @@ const compileRouting = (draft: PoolDraft, { vocabulary }: ServiceContext): Routi
     ...(outlierEjection === undefined ? {} : { outlierEjection: outlierEjection.value }),
     ...(circuitBreaker === undefined ? {} : { circuitBreaker }),
     ...(panicThreshold === 0 ? {} : { panicThreshold }),
-    ...(slowStart === undefined ? {} : { slowStart }),
+    ...(slowStart === undefined ? {} : { slowStart: slowStart.value }),
     ...(draft.edge === undefined ? {} : { edge: draft.edge }),
   };
 };
 
-const warnOfWeights = ({ weights, balancer }: PoolDraft, { vocabulary, reporter }: ServiceContext) => {
-  if (weights === undefined || 'all' in weights.value) return;
-  if (vocabulary.balancing.get(balancer.name)?.ignoresWeights?.(balancer.options)) {
-    reporter.warn(weights.node.key ?? weights.node, poolMessages.weightsUncounted(balancer.name));
+const warnOfWeights = ({ weights, slowStart, balancer }: PoolDraft, { vocabulary, reporter }: ServiceContext) => {
+  if (!vocabulary.balancing.get(balancer.name)?.ignoresWeights?.(balancer.options)) return;
+  const chooser = vocabulary.balancing.get(balancer.options.over as string)?.name ?? balancer.name;
+  if (weights !== undefined && !('all' in weights.value)) {
+    reporter.warn(weights.node.key ?? weights.node, poolMessages.weightsUncounted(chooser));
+  }
+  if (slowStart !== undefined) {
+    reporter.warn(slowStart.node.key ?? slowStart.node, poolMessages.slowStartUncounted(chooser));
   }
 };
 

@@ -20,6 +20,10 @@ export const poolMessages = {
     say('questionable', `${balancer} ignores weights`, {
       expected: 'a balancer that uses them, such as round-robin or least-connections',
     }),
+  slowStartUncounted: (balancer: string) =>
+    say('questionable', `${balancer} ignores weights, and therefore slowStart`, {
+      expected: 'a balancer that uses them, such as round-robin or least-connections',
+    }),
   setTwice: (key: string, backends: string, owner: string) =>
     say('conflict', `"${key}" for the servers of ${backends} is already set by ${owner}`, {
       expected: 'one of the two',

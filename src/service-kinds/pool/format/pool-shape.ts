@@ -252,7 +252,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     ),
   ),
   slowStart: optionalPart(
-    slowStartShape,
+    located(slowStartShape),
     'ramps up the weight of a new server, for balancers that use weights; off by default',
   ),
   circuitBreaker: knownAs(
