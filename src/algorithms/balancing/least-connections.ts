@@ -18,23 +18,32 @@ export const leastConnections: BuiltIn<BalancingAlgorithm> = {
   caveat: 'A server that fails fast has few requests in flight, and so attracts the traffic.',
   complexity: 'pick O(n), update O(n)',
   memory: 0,
-  options: {},
-  create(environment) {
+  options: {
+    ties: {
+      type: { oneOf: ['weighted', 'equal'] },
+      doc: 'how equally loaded backends take turns: weighted, in proportion to their weights, as in nginx; equal, regardless of them, as in HAProxy, so that weights have no effect on idle backends',
+      default: 'weighted',
+      source: 'nginx 1.28: least_conn',
+      swarm: ['weighted', 'equal'],
+    },
+  },
+  create(environment, { ties }) {
     const flight = createInFlight();
     const mustMove = watchLockstep(environment);
     let backends: readonly Backend[] = [];
+    let weights = weightsOf([]);
     let turns: SmoothWeights = { weight: weightsOf([]), effective: weightsOf([]), current: weightsOf([]) };
     let best = -1;
 
     /** Cross-multiplied, as in nginx. */
-    const less = (a: number, b: number): boolean =>
-      flight.counts[a] * turns.weight[b] < flight.counts[b] * turns.weight[a];
+    const less = (a: number, b: number): boolean => flight.counts[a] * weights[b] < flight.counts[b] * weights[a];
     const equalsBest = (backend: number): boolean => environment.available(backend) && !less(best, backend);
 
     return {
       update(list) {
         const from = previousPositions(backends, list);
-        const weight = weightsOf(list);
+        weights = weightsOf(list);
+        const weight = ties === 'equal' ? weights.map(() => 1) : weights;
         turns = { weight, effective: weight, current: carried(turns.current, from) };
         if (mustMove(list.length)) skipRandomTurns(turns, environment.random());
         flight.update(from);

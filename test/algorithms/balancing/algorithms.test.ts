@@ -145,6 +145,13 @@ describe('least-connections', () => {
     expect(proxy.draws).toBe(0);
   });
 
+  it('with ties: equal, counts weights only between backends that have requests', () => {
+    const proxy = proxyOf('least-connections', 2, { ties: 'equal' }, [9, 1]);
+    expect(tally(proxy, 2, 10)).toEqual([5, 5]);
+    for (const backend of [0, 0, 1]) proxy.balancer.sent(backend);
+    expect(tally(proxy, 2, 10)).toEqual([10, 0]);
+  });
+
   it('counts nothing below 0', () => {
     const proxy = proxyOf('least-connections', 2);
     for (let i = 0; i < 5; i++) proxy.balancer.ended(0, 1000, true);

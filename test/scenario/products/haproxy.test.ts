@@ -61,6 +61,7 @@ describe('haproxy', () => {
   ])('reads a file %s', (_, text) => {
     expect(read(text)).toMatchObject({
       balancer: 'least-connections',
+      'balancer.least-connections.ties': 'equal',
       maxConnections: '4000',
       connectTimeout: '500ms',
       attemptTimeout: '60s',
@@ -90,6 +91,13 @@ describe('haproxy', () => {
     ['from base', '', 'connectTimeout', '500ms'],
   ])('with %j as %j has %s: %s', (before, after, key, value) => {
     expect(read(CONFIG.replace(before, after))[key]).toBe(value);
+  });
+
+  it('accepts leastconn in front of an edge, whose balancer takes no options', () => {
+    const overrides = [['services.web.edge', '10s']] as const;
+    expect(keysOf('product: haproxy, settings: {balance: leastconn}', { overrides }).balancer).toBe(
+      'least-connections',
+    );
   });
 
   it('takes a check with its arguments from a mapping, and drops them', () => {

@@ -62,6 +62,12 @@ function balancerKeys(settings: ProductSettings): ExpandedKey[] {
   return [{ key: 'balancer', value, from: ['balance'] }];
 }
 
+/** An idle server sorts first whatever its weight: `fwlc_queue_srv` in src/lb_fwlc.c. The balancer of an `edge` takes no options. */
+const tieKeys = (settings: ProductSettings, scenario: WrittenService): ExpandedKey[] =>
+  settings.get('balance') === 'leastconn' && scenario.written('edge', scenario.written('target') ?? '') === undefined
+    ? [{ key: 'balancer.least-connections.ties', value: 'equal', from: ['balance'] }]
+    : [];
+
 /** A switch whose value may be the path of its check. */
 const isCheckOn = (settings: ProductSettings, name: string): boolean =>
   Object.hasOwn(REPLICA_PATHS, settings.get(name) ?? '') || isOn(settings, name);
@@ -225,7 +231,11 @@ export const haproxy: Product = {
   expand: (settings, scenario) => [
     ...(isBeforeStore(scenario)
       ? storeKeys(settings, scenario)
-      : routingKeys([...balancerKeys(settings), ...checkKeys(settings)], settings, scenario)),
+      : routingKeys(
+          [...balancerKeys(settings), ...tieKeys(settings, scenario), ...checkKeys(settings)],
+          settings,
+          scenario,
+        )),
     ...retryKeys(retries(settings, scenario), scenario).filter(
       ({ key }) => key !== 'retry.server' || !isBeforeStore(scenario),
     ),
