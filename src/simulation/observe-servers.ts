@@ -5,12 +5,13 @@ import { portUse } from '../engine/cluster/cluster.ts';
 import { hasBandwidth } from '../engine/cluster/topology.ts';
 import type { RequestQueueStatistics } from '../engine/cluster/waiting-requests.ts';
 import type { NodeId } from '../engine/kernel/observation.ts';
-import type { ObservedServers } from '../engine/measure/overview/server-use.ts';
+import type { ObservedServers, ServerCounters } from '../engine/measure/overview/observed-servers.ts';
 import type { Overview, RunResult } from '../engine/measure/result.ts';
 import { kindOf, nodesOf } from '../engine/service-runtime/registry.ts';
 import type { Service } from '../engine/service-runtime/service.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Simulation } from './build-simulation.ts';
+import { observedConnections } from './observe-connections.ts';
 import type { SkippedUse } from './shortcuts/skipping/machine-use.ts';
 
 /** What the shortcuts of a run have saved. It extrapolates the counters only of kinds that have `hasLoad`. */
@@ -39,10 +40,25 @@ function requestsPartOfQueue(servers: number) {
   };
 }
 
+const noCounters = (): { -readonly [Name in keyof ServerCounters]: ServerCounters[Name] } => ({
+  busy: 0,
+  available: 0,
+  slotsTaken: 0,
+  slotsAvailable: 0,
+  diskBusy: 0,
+  onTime: 0,
+  waited: 0,
+  queued: 0,
+  requests: undefined,
+  arrived: 0,
+  leads: 0,
+});
+
 /** In the order of the scenario. */
-export function observedServers({ scenario, services, cluster }: Simulation, saved: SavedTime): ObservedServers[] {
+export function observedServers(simulation: Simulation, saved: SavedTime): ObservedServers[] {
+  const { scenario, services, cluster } = simulation;
   return scenario.services.map((spec) => {
-    const { hasLoad = false, hasLeader = false, hasInstances = false, slotsAre } = kindOf(spec);
+    const { hasLoad = false, hasLeader = false, hasInstances = false, holdsData, slotsAre } = kindOf(spec);
     const { serverLoad, view } = services.get(spec.name) as Service;
     const nodes = [...new Set(nodesOf(spec))];
     const isLimited = nodes.some((node) => hasBandwidth(scenario.topology.nodes[node]));
@@ -54,6 +70,7 @@ export function observedServers({ scenario, services, cluster }: Simulation, sav
       return slotsTaken - ofTransfers <= NEGLIGIBLE_USE * onTime;
     };
     const hasTransfers = (): boolean => nodes.some((node) => serverLoad?.(node).ofTransfers !== undefined);
+    const counters = noCounters();
     return {
       name: spec.name,
       nodes,
@@ -64,6 +81,8 @@ export function observedServers({ scenario, services, cluster }: Simulation, sav
       hasLeaders: hasRoles || (nodes.length > 0 && serverLoad?.(nodes[0]).leads !== undefined),
       slotsAre,
       hasBandwidth: isLimited,
+      holdsData,
+      connections: observedConnections(simulation, spec.name, nodes),
       isMeasured: () =>
         hasLoad ||
         (serverLoad !== undefined && (saved.total() === 0 || (hasTransfers() && nodes.every(hasOnlyTransfers)))),
@@ -76,22 +95,27 @@ export function observedServers({ scenario, services, cluster }: Simulation, sav
         const onTime = available / scenario.topology.nodes[node].machine.cores + (hasLoad ? 0 : saved.total());
         const runQueue = machine.queueIntegral + (skipped?.queueIntegral ?? 0);
         const ownQueue = cluster.requestQueue(node, spec.name);
-        return {
-          busy: machine.busy + (skipped?.busy ?? 0),
-          available,
-          slotsTaken,
-          slotsAvailable: slots * onTime,
-          diskBusy:
-            cluster.diskElapsedBusyTime(node) + (skipped?.diskBusy ?? 0) + cluster.transfers.carriedByDisk(node),
-          onTime,
-          sending: isLimited ? portUse(cluster, node, 'out') : undefined,
-          receiving: isLimited ? portUse(cluster, node, 'in') : undefined,
-          waited: waited + waitedForCores(server, ownQueue, runQueue),
-          queued: waited + runQueue,
-          requests,
-          arrived: ownQueue.arrived,
-          leads,
-        };
+        counters.busy = machine.busy + (skipped?.busy ?? 0);
+        counters.available = available;
+        counters.slotsTaken = slotsTaken;
+        counters.slotsAvailable = slots * onTime;
+        counters.diskBusy =
+          cluster.diskElapsedBusyTime(node) + (skipped?.diskBusy ?? 0) + cluster.transfers.carriedByDisk(node);
+        counters.onTime = onTime;
+        counters.waited = waited + waitedForCores(server, ownQueue, runQueue);
+        counters.queued = waited + runQueue;
+        counters.requests = requests;
+        counters.arrived = ownQueue.arrived;
+        counters.leads = leads;
+        if (holdsData) {
+          counters.diskOccupied = cluster.diskOccupiedTime(node) + (skipped?.diskOccupied ?? 0);
+          counters.thread = cluster.threadTime(node) + (skipped?.thread ?? 0);
+        }
+        if (isLimited) {
+          counters.sending = portUse(cluster, node, 'out');
+          counters.receiving = portUse(cluster, node, 'in');
+        }
+        return counters;
       },
     };
   });

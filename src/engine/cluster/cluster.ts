@@ -156,8 +156,10 @@ export interface Cluster extends ClusterControl, ControlWatch {
   diskBusyTime(node: NodeId): number;
   /** See `Disk.elapsedBusyTime`. */
   diskElapsedBusyTime(node: NodeId): number;
-  /** Adds extrapolated work to it. */
-  addDiskUse(node: NodeId, busy: number): void;
+  /** See `Disk.occupiedTime`. */
+  diskOccupiedTime(node: NodeId): number;
+  /** Adds extrapolated work to both. */
+  addDiskUse(node: NodeId, busy: number, occupied: number): void;
   /** Sets the bytes on the node's disk that `owner` holds outside the logs of its processes. Writes need room beside them. */
   reserveDisk(node: NodeId, owner: string, bytes: number): void;
   /** The bytes of the node's disk that logs and reservations leave: negative if it is overfull, Infinity for no limit. */
@@ -186,6 +188,10 @@ export interface Cluster extends ClusterControl, ControlWatch {
   busyTime(node: NodeId): number;
   /** Adds extrapolated work to the statistics of a node. */
   addUse(node: NodeId, busy: number, queueIntegral: number): void;
+  /** See `Cpu.threadTime`. */
+  threadTime(node: NodeId): number;
+  /** Adds extrapolated work to it. */
+  addThreadTime(node: NodeId, time: number): void;
   /** The present speed of its cores, with all slowdowns. */
   speedOf(node: NodeId): number;
   /** The machine time until the node's monotonic clock shows `local`, at its present rate. Negative if that has passed. */

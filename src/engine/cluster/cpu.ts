@@ -73,6 +73,8 @@ export class CpuBank {
   /** By lane: whether a serial one has a core, and the jobs that wait. */
   readonly running: boolean[] = [];
   readonly queues: (JobQueue | undefined)[] = [];
+  /** By serial lane: the time for which it has had a core, less the machine time at which its running job began. */
+  readonly threadTimes: number[] = [];
   private sequence = 0;
 
   /** `completion` is a handler registered by the owner that calls `finish`. */
@@ -165,14 +167,19 @@ export class CpuBank {
     values[core + SINCE] = kernel.machineNow;
     values[core + EVENT] = speed > 0 ? kernel.after(work / speed, this.completion, cpu, index) : 0;
     this.payloads[core / RECORD] = payload;
-    if (isSerial(lane)) this.running[lane] = true;
+    if (!isSerial(lane)) return;
+    this.running[lane] = true;
+    this.threadTimes[lane] -= kernel.machineNow;
   }
 
   release(at: number, index: number): void {
     const { values } = this.numbers;
     const core = coreOf(at, index);
     const lane = values[core + LANE];
-    if (isSerial(lane)) this.running[lane] = false;
+    if (isSerial(lane)) {
+      this.running[lane] = false;
+      this.threadTimes[lane] += this.kernel.machineNow;
+    }
     values[core + LANE] = NONE;
     values[core + A] = values[at + LAST_IDLE];
     values[at + LAST_IDLE] = index;
@@ -220,6 +227,7 @@ export class Cpu {
   private requests: Map<string, WaitingRequests> | undefined = undefined;
   /** The part of the run queue's integral that was extrapolated. */
   private addedQueue = 0;
+  private busiestThread = 0;
 
   constructor(bank: CpuBank, id: number, cores: number, speed: number) {
     this.bank = bank;
@@ -242,11 +250,12 @@ export class Cpu {
 
   /** Its jobs may come here from now on, on both of its lanes. */
   addOwner(owner: number): void {
-    const { running, queues } = this.bank;
+    const { running, queues, threadTimes } = this.bank;
     this.lanes.push(serialLane(owner), parallelLane(owner));
     while (running.length <= parallelLane(owner)) {
       running.push(false);
       queues.push(undefined);
+      threadTimes.push(0);
     }
   }
 
@@ -355,6 +364,24 @@ export class Cpu {
     const { bank, at } = this;
     bank.account(at);
     return bank.numbers.values[at + BUSY];
+  }
+
+  /** The busy time of the busiest serial lane, summed over the periods between the calls. The busiest lane may change. */
+  threadTime(): number {
+    const { running, threadTimes, kernel } = this.bank;
+    let most = 0;
+    for (let i = 0; i < this.lanes.length; i += 2) {
+      const lane = this.lanes[i];
+      const runningUntil = running[lane] ? kernel.machineNow : 0;
+      most = Math.max(most, threadTimes[lane] + runningUntil);
+      threadTimes[lane] = -runningUntil;
+    }
+    this.busiestThread += most;
+    return this.busiestThread;
+  }
+
+  addThreadTime(time: number): void {
+    this.busiestThread += time;
   }
 
   addUse(busy: number, queueIntegral: number): void {

@@ -83,8 +83,12 @@ function nodeControl(runtime: ClusterRuntime) {
     diskBackloggedUntil: (id) => runtime.node(id).usedDisk?.backloggedUntil ?? Number.NEGATIVE_INFINITY,
     diskBusyTime: (id) => runtime.node(id).usedDisk?.busyTime ?? 0,
     diskElapsedBusyTime: (id) => runtime.node(id).usedDisk?.elapsedBusyTime() ?? 0,
-    addDiskUse(id, busy) {
-      if (busy > 0) runtime.node(id).disk.busyTime += busy;
+    diskOccupiedTime: (id) => runtime.node(id).usedDisk?.occupiedTime() ?? 0,
+    addDiskUse(id, busy, occupied) {
+      if (busy === 0 && occupied === 0) return;
+      const { disk } = runtime.node(id);
+      disk.busyTime += busy;
+      disk.occupiedOffset += occupied;
     },
     reserveDisk: (id, owner, bytes) => runtime.node(id).disk.reserve(owner, bytes),
     diskRoom: (id) => runtime.node(id).disk.room(),
@@ -116,6 +120,8 @@ function cpuAccess(runtime: ClusterRuntime) {
     requestQueue: (id, service) => runtime.node(id).cpu?.requestQueue(service) ?? NO_REQUEST_QUEUE,
     busyTime: (id) => runtime.node(id).cpu?.busyTime() ?? 0,
     addUse: (id, busy, queueIntegral) => runtime.node(id).cpu?.addUse(busy, queueIntegral),
+    threadTime: (id) => runtime.node(id).cpu?.threadTime() ?? 0,
+    addThreadTime: (id, time) => runtime.node(id).cpu?.addThreadTime(time),
     speedOf: (id) => runtime.node(id).cpu?.speed ?? 1,
     expediteMessages(id) {
       for (const host of runtime.node(id).hosts) runtime.network.expedite(host);

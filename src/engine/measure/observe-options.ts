@@ -11,9 +11,10 @@ import type { ObservedService } from './causes/watch-system.ts';
 import type { DisturbedPeriod } from './final-state.ts';
 import type { HarmLog } from './harm-log.ts';
 import type { DegradationOf } from './incidents/fault-log.ts';
-import type { observeUntil } from './measured-requests.ts';
+import type { observeUntil, Period } from './measured-requests.ts';
 import type { ObjectiveSpec } from './objective/objective.ts';
 import type { ObservedClient } from './observed-client.ts';
+import type { HottestPart } from './overview/peak-load/peak-load-result.ts';
 import type { OverviewOptions } from './overview/watch-overview.ts';
 import type { ObservedRepairs } from './repair/watch-repairs.ts';
 import type { ObservedStore } from './replication/watch-stores.ts';
@@ -84,4 +85,6 @@ export interface ServiceObserver {
   finish?(): Readonly<Record<string, unknown>>;
   /** After `finish`: the load of a node, if the service counts it itself. Undefined for another service. */
   load?(service: string, node: NodeId): { readonly requests: number; readonly queueMean?: number } | undefined;
+  /** After `finish`: the key range with the most requests in a period. Undefined for another service. */
+  hottestRange?(service: string, period: Period): HottestPart | undefined;
 }

@@ -78,7 +78,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
     options.overview && watchOverview(trace, options.overview, { names: options.nodes, period, served: servedBy });
   return {
     get nextLook() {
-      return services.nextLook();
+      return overview?.nextLook ? Math.min(services.nextLook(), overview.nextLook()) : services.nextLook();
     },
     look(now) {
       services.look(now);
@@ -147,6 +147,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         latencyOverTime: overTime,
         load,
         ...(watched?.loadBalance && { loadBalance: watched.loadBalance }),
+        ...watched?.peakLoad(services.hottestRange),
         violations: facts.violations,
         ...(facts.histories === undefined ? {} : { histories: facts.histories }),
         ...(facts.unchecked?.length ? { unchecked: facts.unchecked } : {}),

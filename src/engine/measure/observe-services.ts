@@ -3,7 +3,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { RequestsServed } from './load.ts';
-import type { MeasuredRun, ObserveRunOptions } from './observe-options.ts';
+import type { MeasuredRun, ObserveRunOptions, ServiceObserver } from './observe-options.ts';
 import { noteLostWrites } from './replication/note-lost-writes.ts';
 import { type ObservedStore, watchStores } from './replication/watch-stores.ts';
 import type { NodeLoad, RunResult } from './result.ts';
@@ -25,6 +25,8 @@ export interface ServiceObservers {
   look(now: Micros): void;
   /** Undefined for a service that does not count its own requests. */
   served(service: string, node: NodeId): number | undefined;
+  /** See `ServiceObserver`. */
+  hottestRange: Required<ServiceObserver>['hottestRange'];
   /** `served`: the requests of services that do not count their own. */
   finish(
     uses: NodeUses,
@@ -66,6 +68,7 @@ export function observeServices(
   return {
     stores,
     served: (service, node) => countedOn(service, node)?.requests,
+    hottestRange: (service, span) => observers.flatMap((observer) => observer.hottestRange?.(service, span) ?? [])[0],
     nextLook: () => observers.reduce((first, { nextLook = Infinity }) => Math.min(first, nextLook), Infinity),
     look(now) {
       for (const observer of observers) observer.look?.(now);

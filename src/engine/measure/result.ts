@@ -30,6 +30,7 @@ import type { MetricFamily } from './metric-family.ts';
 import type { ObjectiveSummary, RunObjective } from './objective/objective.ts';
 import type { BalanceSummary, ServiceBalance } from './overview/balance-result.ts';
 import type { LostOverTime, Overview } from './overview/overview-result.ts';
+import type { PeakLoad, RunPeakLoad } from './overview/peak-load/peak-load-result.ts';
 import type { CycleMoments } from './rare-events/cycle-moments.ts';
 import type { RareEventsSummary } from './rare-events/rare-events-summary.ts';
 import type { RepairSummary, RunRepairs } from './repair/repair-result.ts';
@@ -45,6 +46,7 @@ export type * from './estimate-result.ts';
 export type * from './incidents/incident-result.ts';
 export type * from './overview/balance-result.ts';
 export type * from './overview/overview-result.ts';
+export type * from './overview/peak-load/peak-load-result.ts';
 export type * from './repair/repair-result.ts';
 export type * from './statistics-result.ts';
 export type * from './timeline-result.ts';
@@ -168,6 +170,8 @@ export interface RunResult extends RunRecord {
   readonly load: Readonly<Record<string, readonly NodeLoad[]>>;
   /** By service that did any work. Absent in runs of earlier releases. */
   readonly loadBalance?: Readonly<Record<string, ServiceBalance>>;
+  /** By service that did any work. Absent in samples of an estimate, and before version 0.8.0. */
+  readonly peakLoad?: Readonly<Record<string, RunPeakLoad>>;
   readonly violations: readonly Violation[];
   /** Requests that had no answer, keyed as `latency`, from which they are missing; those without any are left out. */
   readonly unanswered?: Readonly<Record<string, number>>;
@@ -255,6 +259,8 @@ export interface Summary {
   readonly load: Readonly<Record<string, LoadSummary>>;
   /** By service that did any work. In an estimate, that of a day without incidents. Absent in results of earlier releases. */
   readonly loadBalance?: Readonly<Record<string, BalanceSummary>>;
+  /** What reports show of the load, for the same services. Absent before version 0.8.0. */
+  readonly peakLoad?: Readonly<Record<string, PeakLoad>>;
   /** Why requests had no answer: adds up to those that failed and those of unknown outcome. In all, and by service. */
   readonly errors: Readonly<Record<string, number>>;
   readonly errorsByService?: Readonly<Record<string, Readonly<Record<string, number>>>>;

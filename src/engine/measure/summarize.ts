@@ -34,6 +34,7 @@ import { type RunLatencies, withLatencyTotals } from './latency-totals.ts';
 import { metricFamilies } from './metric-families.ts';
 import { sectionOf } from './metric-family.ts';
 import { summarizeObjective } from './objective/objective.ts';
+import { summarizePeakLoad } from './overview/peak-load/summarize-peak-load.ts';
 import { summarizeBalance } from './overview/summarize-balance.ts';
 import { addMoments } from './rare-events/cycle-moments.ts';
 import { estimateRareEvents } from './rare-events/estimate-rare-events.ts';
@@ -64,6 +65,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     latency: latencyByClient(withLatencyTotals(runs)),
     load: loadByService(runs),
     ...(runs.some((run) => run.loadBalance !== undefined) && { loadBalance: summarizeBalance(runs) }),
+    ...(runs.some((run) => run.peakLoad !== undefined) && { peakLoad: summarizePeakLoad(runs) }),
     errors: sumByName(runs.map((run) => run.errors)),
     errorsByService: Object.fromEntries(
       [...groupByName(runs.map((run) => run.errorsByService))].map(([service, of]) => [service, sumByName(of)]),

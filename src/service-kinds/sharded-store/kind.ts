@@ -81,10 +81,13 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
     };
   },
   observe(stores, context) {
-    const results = stores.map((store) => [store.spec.name, observeRanges(store, context)] as const);
+    const observers = new Map(stores.map((store) => [store.spec.name, observeRanges(store, context)]));
     return {
       stores: stores.map(observedStore),
-      finish: () => ({ [rangeFamily.section]: Object.fromEntries(results.map(([name, result]) => [name, result()])) }),
+      finish: () => ({
+        [rangeFamily.section]: Object.fromEntries([...observers].map(([name, { finish }]) => [name, finish()])),
+      }),
+      hottestRange: (service, period) => observers.get(service)?.hottestRange(period),
     };
   },
 };

@@ -4,6 +4,7 @@ import type { RunObserver } from '../../engine/measure/observe-run.ts';
 import type { OverviewOptions } from '../../engine/measure/overview/watch-overview.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from '../build-simulation.ts';
+import { plannedDisturbances } from '../causes/loss-sources.ts';
 import { checkScenario, type ScenarioCheck } from '../check-scenario.ts';
 import { type EventLimit, limitEvents } from '../event-limit.ts';
 import { watchDisturbances } from '../observe-disturbances.ts';
@@ -68,6 +69,10 @@ function overviewOptions(
     }),
     processState: cluster.processState,
     hasSkips: shortcut?.steady !== undefined,
+    // A sample that is drawn must repeat the one that was counted, which had no looks at these times.
+    plannedTimes: (sample === undefined || sample.isPicture ? plannedDisturbances(scenario) : []).flatMap(
+      ({ start, end }) => [start, end],
+    ),
     regionOf: (node) => scenario.topology.nodes[node].region,
     timeoutOf: (client) => scenario.clients.find(({ name }) => name === client)?.timeout ?? Infinity,
     kept: isKept ? watchDisturbances(simulation, sample !== undefined) : undefined,

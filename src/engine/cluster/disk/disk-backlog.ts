@@ -20,6 +20,8 @@ export class DiskBacklog {
   private readonly work = noWork();
   private since: Micros = 0;
   private until: Micros = 0;
+  /** The time of all work that was done or remains. */
+  private accepted = 0;
 
   /** Time until the disk is idle. */
   remaining(now: Micros): number {
@@ -30,16 +32,32 @@ export class DiskBacklog {
     this.advance(now);
     this.work.time += time;
     this.work.operations += operations;
-    this.until += time * factor + operations * stall;
+    const length = time * factor + operations * stall;
+    this.until += length;
+    this.accepted += length;
   }
 
   reprice(now: Micros, { factor, stall }: DiskFaults): void {
     this.advance(now);
+    this.accepted -= this.remaining(now);
     this.until = now + this.work.time * factor + this.work.operations * stall;
+    this.accepted += this.remaining(now);
   }
 
+  /** The time up to `now` in which there was work. */
+  workedUntil(now: Micros): number {
+    return this.accepted - this.remaining(now);
+  }
+
+  /** The work is done. */
   clear(): void {
     this.until = 0;
+  }
+
+  /** The remaining work is lost. */
+  drop(now: Micros): void {
+    this.accepted -= this.remaining(now);
+    this.clear();
   }
 
   /** Drops the share of the work that was done by `now`. */

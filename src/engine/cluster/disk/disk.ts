@@ -41,6 +41,9 @@ import {
 /** A sync whose bytes take this long has a backlog. An own value: the default heartbeat interval of Raft. */
 const BACKLOG_MIN: Micros = 100_000;
 
+/** A disk whose mean fsync takes this long is slow. etcd's FAQ asks for less at the 99th percentile. */
+const SLOW_FSYNC: Micros = 10_000;
+
 export interface DiskModel {
   readonly write: Distribution;
   readonly fsync: Distribution;
@@ -81,6 +84,8 @@ interface DiskOperation {
 export class Disk {
   /** The microseconds so far of work that adds up with the load: bytes at the bandwidth, and fsyncs without group commit. */
   busyTime = 0;
+  /** What `occupiedTime` has beside the time of the queue: extrapolated time, less that of the fsyncs which it leaves out. */
+  occupiedOffset = 0;
   /** The simulated time at which the last sync of a backlog ended or will end. */
   backloggedUntil = Number.NEGATIVE_INFINITY;
   readonly createdAt: Micros;
@@ -311,6 +316,14 @@ export class Disk {
     return this.busyTime - this.savedTime - this.unwritten.remaining(this.parts.kernel.machineNow);
   }
 
+  /**
+   * The time so far in which its queue had work. Fsyncs under group commit count only on a slow disk: they grow no further with the
+   * load, so a fast disk can sync without a pause and limit nothing.
+   */
+  occupiedTime(): number {
+    return this.backlog.workedUntil(this.parts.kernel.machineNow) + this.occupiedOffset;
+  }
+
   /** The time that the work in progress still takes. */
   timeToIdle(): number {
     return this.backlog.remaining(this.parts.kernel.machineNow);
@@ -416,6 +429,7 @@ export class Disk {
     this.serving = this.waiting.splice(0, count);
     const fsync = this.shared(this.fsyncTime());
     if (!model.groupCommit) this.busyTime += fsync * faults.factor + faults.stall;
+    else if (faults.factor === 1 && faults.stall === 0 && model.fsync.mean < SLOW_FSYNC) this.occupiedOffset -= fsync;
     backlog.add(now, fsync, 1, faults);
     let writing = 0;
     for (const { before } of this.serving) {
@@ -433,8 +447,8 @@ export class Disk {
     this.event = 0;
     this.serving = [];
     this.waiting = [];
-    this.backlog.clear();
-    this.changeUnwritten((unwritten) => unwritten.clear());
+    this.backlog.drop(kernel.machineNow);
+    this.changeUnwritten((unwritten) => unwritten.drop(kernel.machineNow));
     this.unsynced = noWork();
   }
 

@@ -2,8 +2,9 @@
 
 import type { ServerShare, UnevenPeriod } from './balance-result.ts';
 import { type CandidatePeriod, SIGNIFICANT, UNEVEN_RATIO } from './find-uneven-period.ts';
+import type { ObservedServers } from './observed-servers.ts';
 import { largest, mean, type Peers, type WindowRange } from './server-peers.ts';
-import type { ObservedServers, ServiceUse } from './server-use.ts';
+import type { ServiceUse } from './server-use.ts';
 
 const THROUGHOUT = 0.85;
 const SERVERS_SHOWN = 8;

@@ -6,9 +6,10 @@ import type { NodeId } from '../../kernel/observation.ts';
 import { coarsen } from '../coarsen.ts';
 import type { Period } from '../measured-requests.ts';
 import type { DegradedServer } from './degraded-servers.ts';
+import type { ObservedServers } from './observed-servers.ts';
 import type { ServerRow, ServerStateSpan, ServiceRows, ShownState } from './overview-result.ts';
 import type { PhaseSpan } from './server-states.ts';
-import type { ObservedServers, ServiceUse } from './server-use.ts';
+import type { ServiceUse } from './server-use.ts';
 
 /** A service with more servers has a row for each zone, with more zones one for each region, and with more regions one for all. */
 const SERVERS_MAX = 12;

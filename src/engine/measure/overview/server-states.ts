@@ -6,7 +6,7 @@ import type { InstanceObservation, NodeId } from '../../kernel/observation.ts';
 import { hasEnded, type ProcessObservation, type ProcessState } from '../../kernel/observations/process-state.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Period } from '../measured-requests.ts';
-import type { ObservedServers } from './server-use.ts';
+import type { ObservedServers } from './observed-servers.ts';
 
 export type ServerPhase = 'ready' | 'leader' | 'starting' | 'down';
 
@@ -15,6 +15,8 @@ export interface PhaseSpan extends Period {
 }
 
 interface FollowedServer {
+  /** An index of the services. */
+  readonly service: number;
   process: ProcessState;
   /** For a service that publishes `instance`: the state of the server in each of the machine's two slots. */
   instances: InstanceObservation['change'][] | undefined;
@@ -44,18 +46,25 @@ function changeProcess(server: FollowedServer, { state, change }: ProcessObserva
   if (hasEnded(state)) server.leads = false;
 }
 
-/** To be called right after the boot. The returned function ends the log. It gives the spans within the period, by service and then in the order of the service's nodes. */
+export const isServing = (state: ServerPhase | undefined): boolean => state === 'ready' || state === 'leader';
+
+/**
+ * To be called right after the boot. `onChange` gets the index of a service whose ready servers or leader change. The returned function
+ * ends the log. It gives the spans within the period, by service and then in the order of the service's nodes.
+ */
 export function watchServerStates(
   trace: Trace,
   services: readonly ObservedServers[],
   period: Period,
   processState: (service: string, node: NodeId) => ProcessState,
+  onChange?: (service: number, time: Micros) => void,
 ): () => PhaseSpan[][][] {
   const byService = new Map<string, Map<NodeId, FollowedServer>>();
-  for (const { name, nodes, hasInstances, firstLeader } of services) {
+  for (const [service, { name, nodes, hasInstances, firstLeader }] of services.entries()) {
     const own = getOrCreate(byService, name, () => new Map<NodeId, FollowedServer>());
     for (const node of nodes) {
       const server: FollowedServer = {
+        service,
         process: processState(name, node),
         instances: hasInstances ? ['stopped', 'stopped'] : undefined,
         hasFailed: false,
@@ -70,6 +79,7 @@ export function watchServerStates(
   }
   const enter = (server: FollowedServer, state: ServerPhase | undefined, time: Micros): void => {
     if (state === server.state) return;
+    if (isServing(state) || isServing(server.state)) onChange?.(server.service, time);
     if (server.state !== undefined && time > server.since)
       server.spans.push({ state: server.state, start: server.since, end: time });
     server.state = state;

@@ -1,16 +1,14 @@
-/** Watches the servers of all services for their balance, and keeps the overview of the run if that is wanted. */
+/** Watches the servers of all services for their load, and keeps the overview of the run if that is wanted. */
 
-import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { INVOKED } from '../../kernel/observations/observation-columns.ts';
 import type { ProcessState } from '../../kernel/observations/process-state.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { watchChangesWithOrigins } from '../changes/draw-changes.ts';
 import type { FaultRecord } from '../incidents/fault-log.ts';
 import type { Latency } from '../latency.ts';
 import type { RequestsServed } from '../load.ts';
-import { isMeasured, observeUntil, type Period, UNANSWERED } from '../measured-requests.ts';
+import { observeUntil, type Period, UNANSWERED } from '../measured-requests.ts';
 import type { RunResult } from '../result.ts';
 import type { ServiceBalance } from './balance-result.ts';
 import { watchDegradations } from './degraded-servers.ts';
@@ -18,11 +16,16 @@ import { type DisturbanceContext, disturbanceSpans, type ServiceDisturbance } fr
 import { judgeBalance } from './judge-balance.ts';
 import { watchLatencyCourse } from './latency-course.ts';
 import { burstsBySlot, burstsOf, incidentView, LOSS_SLOTS } from './loss-bursts.ts';
+import type { ObservedServers } from './observed-servers.ts';
 import type { LossBurst, Overview, TimeView } from './overview-result.ts';
+import { measurePeakLoad } from './peak-load/measure-peak-load.ts';
+import type { HottestPart, RunPeakLoad } from './peak-load/peak-load-result.ts';
 import { RequestLog } from './request-log.ts';
 import { type ServiceLog, serviceRows } from './server-rows.ts';
 import { watchServerStates } from './server-states.ts';
-import { type ObservedServers, ServerUseRecorder, type ServiceUse } from './server-use.ts';
+import { type ServiceUse, useByWindow } from './server-use.ts';
+import { watchShardRequests } from './shard-requests.ts';
+import { UseLog } from './use-log.ts';
 
 const DISTURBANCES_MAX = 1000;
 /** The costliest incident is that of the downtime if the probes lose this many times the share that the other clients lose. */
@@ -33,10 +36,12 @@ export interface OverviewOptions {
   processState(service: string, node: NodeId): ProcessState;
   /** Whether idle time may be skipped. */
   readonly hasSkips: boolean;
+  /** The times at which the scenario plans that something other than a fault begins or ends, such as a step of the traffic. */
+  readonly plannedTimes?: readonly Micros[];
   regionOf(node: NodeId): string;
   /** Infinity for a client without one. */
   timeoutOf(client: string): Micros;
-  /** Present if the overview is to be kept. The balance is judged in any case. */
+  /** Present if the overview is to be kept. The load is measured in any case. */
   readonly kept?: DisturbanceContext;
   /** The incident that the overview enlarges is looked for from this time on. Default: the start. */
   readonly incidentsFrom?: Micros;
@@ -56,24 +61,10 @@ export interface OverviewFacts
 }
 
 export interface WatchedOverview extends Pick<RunResult, 'loadBalance' | 'overview' | 'lostOverTime'> {
+  /** `hottestRange`: of a service that counts the requests of its ranges itself. */
+  peakLoad(hottestRange: (service: string, period: Period) => HottestPart | undefined): Pick<RunResult, 'peakLoad'>;
   /** The share of the period in which a server could take requests, or was down in a service that cannot replace it. */
   inServiceShare(service: string, node: NodeId): number;
-}
-
-/** The clients' requests to each shard, by service. */
-function watchShardRequests(trace: Trace, period: Period): (service: string) => Map<string, number> {
-  const counts = new Map<string, { requests: number }>();
-  const bySubject = trace.operations.bySubject(({ service, probe }) =>
-    probe ? { requests: 0 } : getOrCreate(counts, service, () => ({ requests: 0 })),
-  );
-  trace.operations.take(({ count, subjects, changes, madeAt }) => {
-    for (let i = 0; i < count; i++)
-      if (changes[i] === INVOKED && isMeasured(period, madeAt[i])) bySubject.get(subjects[i]).requests++;
-  });
-  return (service) =>
-    new Map(
-      [...counts].flatMap(([shard, { requests }]) => (shard.startsWith(`${service}/`) ? [[shard, requests]] : [])),
-    );
 }
 
 const downtimeAsLosses = ({ incidents }: OverviewFacts): LossBurst[] =>
@@ -172,33 +163,42 @@ export function watchOverview(
     period,
     served,
   }: { readonly names: readonly string[]; readonly period: Period; readonly served: RequestsServed },
-): { look(now: Micros): void; finish(facts: OverviewFacts): WatchedOverview } {
+): { nextLook?(): Micros; look(now: Micros): void; finish(facts: OverviewFacts): WatchedOverview } {
   const { services, processState, hasSkips, kept } = options;
-  const states = watchServerStates(observeUntil(trace, period.end), services, period, processState);
-  const recorders = services.map(
-    (service) => new ServerUseRecorder(service, period, (node) => served(service.name, node), hasSkips),
+  const useLogs = services.map(
+    (service) => new UseLog(service, period, (node) => served(service.name, node), hasSkips, options.plannedTimes),
   );
+  const within = observeUntil(trace, period.end);
+  const states = watchServerStates(within, services, period, processState, (service, time) =>
+    useLogs[service].cut(time, 'servers'),
+  );
+  within.subscribe('fault', ({ time }) => {
+    for (const log of useLogs) log.cut(time, 'fault');
+  });
   const hasShards = services.some(({ hasLeaders, hasRoles }) => hasLeaders && !hasRoles);
   const shardRequests = hasShards ? watchShardRequests(trace, period) : undefined;
   const assemble = kept && recordOverview(trace, names, period, options, kept);
+  const planned = useLogs.filter((log) => log.nextLook < period.end);
   return {
+    nextLook: planned.length > 0 ? () => Math.min(...planned.map((log) => log.nextLook)) : undefined,
     look(now) {
-      for (const recorder of recorders) recorder.look(now);
+      for (const log of useLogs) log.look(now);
     },
     finish(facts) {
       trace.operations.flush();
       const spans = states();
-      const uses = recorders.map((recorder, i) => recorder.finish(spans[i]));
+      const uses = useLogs.map((log, i) => useByWindow(log, spans[i]));
       const { sampledRequests = 0, regimes = 1, extrapolatedSeconds = 0 } = facts.fastForward ?? {};
-      const isSampled = extrapolatedSeconds > 0 && sampledRequests > 0;
+      const sample =
+        extrapolatedSeconds > 0 && sampledRequests > 0 ? sampledRequests / Math.max(1, regimes) : undefined;
       const balance: Record<string, ServiceBalance> = {};
       const logs = services.map((service, i): ServiceLog => {
         const own = service.nodes.map((node) => names[node] ?? `node ${node}`);
         const judged = judgeBalance(uses[i], {
           service,
           names: own,
-          sampledRequests: isSampled ? sampledRequests / Math.max(1, regimes) : undefined,
-          shardRequests: shardRequests?.(service.name),
+          sampledRequests: sample,
+          shardRequests: shardRequests?.within(service.name, period),
         });
         if (judged !== undefined) balance[service.name] = judged;
         const outages = own.length === 0 ? facts.outagesOf(service.name) : [];
@@ -208,6 +208,18 @@ export function watchOverview(
       return {
         ...(Object.keys(balance).length > 0 && { loadBalance: balance }),
         ...assemble?.(facts, logs, uses),
+        peakLoad(hottestRange) {
+          const peaks = logs.flatMap(({ service, names: own }, i): [string, RunPeakLoad][] => {
+            const measured = measurePeakLoad(useLogs[i], spans[i], {
+              names: own,
+              sampledRequests: sample,
+              isDrawn: kept !== undefined,
+              hottestPart: (peak) => hottestRange(service.name, peak) ?? shardRequests?.hottest(service.name, peak),
+            });
+            return measured.length > 0 ? [[service.name, measured]] : [];
+          });
+          return { peakLoad: Object.fromEntries(peaks) };
+        },
         inServiceShare: (service, node) => shares.get(service)?.get(node) ?? 1,
       };
     },

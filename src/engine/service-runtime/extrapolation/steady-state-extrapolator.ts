@@ -34,9 +34,9 @@ export interface SteadyService {
 
 export interface SteadyWorld extends World {}
 
-/** The tally: the writes and reads, then for each node its busy core time, its run queue, its busy disk time, and the requests that it served. */
+/** The tally: the writes and reads, then for each node its busy core time, its run queue, the times of its disk and its thread, and the requests that it served. */
 const [WRITES, READS, STALE, FAR_BEHIND, FIRST_NODE] = [0, 1, 2, 3, 4];
-const [BUSY, QUEUED, DISK, SERVED] = [0, 1, 2, 3];
+const [BUSY, QUEUED, DISK, DISK_OCCUPIED, THREAD, SERVED] = [0, 1, 2, 3, 4, 5];
 
 export function steadyStateExtrapolator(
   service: SteadyService,
@@ -63,6 +63,8 @@ export function steadyStateExtrapolator(
       counts[at(index) + BUSY] = busy;
       counts[at(index) + QUEUED] = queueIntegral;
       counts[at(index) + DISK] = cluster.diskBusyTime(node);
+      counts[at(index) + DISK_OCCUPIED] = cluster.diskOccupiedTime(node);
+      counts[at(index) + THREAD] = cluster.threadTime(node);
     });
     return counts;
   };
@@ -98,11 +100,14 @@ function extrapolationOf(
 ): Extrapolation {
   // The estimate includes keep-alives. While timers run, those use CPU time by themselves, which must not be added again.
   const expectedBusy = nodes.map((node) => cluster.busyTime(node));
+  const expectedThread = nodes.map((node) => cluster.threadTime(node));
   return {
     advance(load) {
       nodes.forEach((node, index) => {
         if (!ownsCpu(node)) return;
-        cluster.addDiskUse(node, rates[at(index) + DISK] * load);
+        cluster.addDiskUse(node, rates[at(index) + DISK] * load, rates[at(index) + DISK_OCCUPIED] * load);
+        expectedThread[index] += rates[at(index) + THREAD] * load;
+        cluster.addThreadTime(node, Math.max(0, expectedThread[index] - cluster.threadTime(node)));
         expectedBusy[index] += rates[at(index) + BUSY] * load;
         cluster.addUse(
           node,

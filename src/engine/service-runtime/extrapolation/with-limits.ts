@@ -19,12 +19,10 @@ export interface LimitedService {
   readonly breakers: readonly CircuitBreakerSpec[];
 }
 
-/** The number of counts that precede those of the service in a tally; `endWindow` lists them. */
+/** The number of counts that precede those of the connections and of the service in a tally; `endWindow` lists them. */
 const OWN = 7;
 /** Beyond this utilization of a limit, the service has no room for extra requests. */
 export const QUIET_UTILIZATION = 0.25;
-
-const ofService = ({ counts, histograms }: Tally): Tally => ({ counts: counts.subarray(OWN), histograms });
 
 export function withLimits(
   inner: Extrapolator,
@@ -40,7 +38,11 @@ export function withLimits(
     if (service === name && event === 'breaker-refused') events.refused++;
   });
   const totals = (): number[] => [events.opened, watch.excludedSeconds(), watch.outages, events.refused];
-  let window = { start: kernel.now, calls: 0, totals: [0] };
+  const connections = [...use.connections.values()];
+  const held = (): number[] => connections.map((each) => each.total());
+  const ofServiceFrom = OWN + connections.length;
+  const ofService = ({ counts, histograms }: Tally): Tally => ({ counts: counts.subarray(ofServiceFrom), histograms });
+  let window = { start: kernel.now, calls: 0, totals: [0], held: held() };
 
   function ofLimits(
     { counts: [calls, mean, peak] }: Tally,
@@ -65,17 +67,16 @@ export function withLimits(
     beginWindow() {
       inner.beginWindow();
       use.reset();
-      window = { start: kernel.now, calls: use.calls, totals: totals() };
+      window = { start: kernel.now, calls: use.calls, totals: totals(), held: held() };
     },
     endWindow() {
       const { counts, histograms } = inner.endWindow();
       const seconds = toSeconds(kernel.now - window.start);
       const { mean, peak } = use.concurrency(kernel.now - window.start);
       const exclusions = totals().map((total, i) => total - window.totals[i]);
-      return {
-        counts: Float64Array.from([use.calls - window.calls, mean * seconds, peak * seconds, ...exclusions, ...counts]),
-        histograms,
-      };
+      const own = [use.calls - window.calls, mean * seconds, peak * seconds, ...exclusions];
+      const ofConnections = held().map((total, i) => total - window.held[i]);
+      return { counts: Float64Array.from([...own, ...ofConnections, ...counts]), histograms };
     },
     pressure(tally, seconds) {
       const [, , , begun, excludedSeconds, outages, refused] = tally.counts;
@@ -95,6 +96,17 @@ export function withLimits(
         ofLimits(tally, seconds).peak < QUIET_UTILIZATION
           ? headroom(ofService(tally), seconds)
           : { perSecond: 0, inProgress: 0 }),
-    extrapolate: (estimate) => inner.extrapolate({ ...estimate, rates: estimate.rates.subarray(OWN) }),
+    extrapolate(estimate) {
+      const segment = inner.extrapolate({ ...estimate, rates: estimate.rates.subarray(ofServiceFrom) });
+      return {
+        isRead: segment.isRead,
+        carryOver: (length) => segment.carryOver?.(length),
+        finish: (from, load) => segment.finish(from, load),
+        advance(load) {
+          segment.advance?.(load);
+          for (const [i, each] of connections.entries()) each.extrapolate(estimate.rates[OWN + i] * load);
+        },
+      };
+    },
   };
 }

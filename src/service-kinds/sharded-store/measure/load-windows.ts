@@ -1,5 +1,8 @@
 /** Counts the requests that nodes and ranges answer, in consecutive windows of the measured period. */
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import type { Period } from '../../../engine/measure/measured-requests.ts';
+import { hottestOf } from '../../../engine/measure/overview/shard-requests.ts';
+import type { HottestPart } from '../../../engine/measure/result.ts';
 import type { SeriesPoints } from './range-metrics.ts';
 
 const WINDOWS = 60;
@@ -93,6 +96,17 @@ export function loadMetrics(windows: readonly LoadWindow[]): { loadImbalance?: n
       sum(windows.map(({ byNode, nodes }) => most(byNode.values()) * Math.max(nodes.length, byNode.size))) / requests,
     hottestRange: sum(windows.map(({ byRange }) => most(byRange.values()))) / requests,
   };
+}
+
+/** A window counts by the share of it that lies in the period. */
+export function hottestRangeIn(windows: readonly LoadWindow[], { start, end }: Period): HottestPart | undefined {
+  const requests = new Map<string, number>();
+  for (const { from, to, byRange } of windows) {
+    const share = (Math.min(to, end) - Math.max(from, start)) / (to - from);
+    if (share <= 0) continue;
+    for (const [range, count] of byRange) requests.set(`${range}`, (requests.get(`${range}`) ?? 0) + share * count);
+  }
+  return hottestOf('range', requests);
 }
 
 /** A line for each node, or for the highest, mean and lowest value if there are too many nodes. */

@@ -1,12 +1,22 @@
 /** Feeds the measurements of `service-kinds/sharded-store/measure/` from a running sharded store. */
 import { type Micros, toSeconds } from '../../../core/time.ts';
+import type { Period } from '../../../engine/measure/measured-requests.ts';
+import type { HottestPart } from '../../../engine/measure/result.ts';
 import type { ObserveContext } from '../../../engine/service-runtime/service-kind.ts';
 import { type CatalogEvent, rangeOf, routingTable } from '../driver/catalog.ts';
 import { POSITIONS } from '../key-positions.ts';
 import { DRIVER_GROUP } from '../range-messages.ts';
 import type { RangeReplica } from '../replica/range-replica.ts';
 import type { ShardedStore } from '../sharded-store.ts';
-import { type LoadWindow, LoadWindows, loadMetrics, nodeSeries, perSecond, rangeSeries } from './load-windows.ts';
+import {
+  hottestRangeIn,
+  type LoadWindow,
+  LoadWindows,
+  loadMetrics,
+  nodeSeries,
+  perSecond,
+  rangeSeries,
+} from './load-windows.ts';
 import type { RangesRun } from './range-metrics.ts';
 import { RebalancingLog } from './rebalancing-log.ts';
 
@@ -14,11 +24,14 @@ const MEBIBYTE = 1024 * 1024;
 /** The driver needs up to two reports to see that a part of a split is still too busy, and a round to split it again. */
 const INTERVALS_BETWEEN_SPLITS = 3;
 
-/** Only the measured period counts. The returned function gives the result. */
-export function observeRanges(
-  store: ShardedStore,
-  { trace, period, names, timeline }: ObserveContext,
-): () => RangesRun {
+export interface RangesObserver {
+  finish(): RangesRun;
+  /** After `finish`. */
+  hottestRange(period: Period): HottestPart | undefined;
+}
+
+/** Only the measured period counts. */
+export function observeRanges(store: ShardedStore, { trace, period, names, timeline }: ObserveContext): RangesObserver {
   const { kernel } = store.context;
   const log = new RebalancingLog();
   const counts = { splits: 0, merges: 0, leaderTransfers: 0, refusedOperations: 0 };
@@ -103,7 +116,7 @@ export function observeRanges(
     },
   };
 
-  return () => {
+  const finish = (): RangesRun => {
     windows.advance(period.end);
     if (log.isConverged() && hasLargeRange(store)) log.activity(period.end);
     const sampled = Math.max(driver.heartbeat, kernel.now - sampledFrom);
@@ -140,6 +153,7 @@ export function observeRanges(
         }
       : { values };
   };
+  return { finish, hottestRange: (span) => hottestRangeIn(windows.closed, span) };
 }
 
 /** The driver learns of a range's size only with the next report, and meanwhile finds nothing to do. */

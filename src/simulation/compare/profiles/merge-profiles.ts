@@ -3,6 +3,8 @@
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { latencyName } from '../../../engine/measure/combine/run-parts.ts';
 import { poolTimes, type TimesByRun } from '../../../engine/measure/combine/run-times.ts';
+import { sameRank } from '../../../engine/measure/overview/peak-load/measure-peak-load.ts';
+import { summarizePeakLoad } from '../../../engine/measure/overview/peak-load/summarize-peak-load.ts';
 import { quantileWithTimeouts } from '../../../engine/measure/timed-out-latency.ts';
 import {
   type Curve,
@@ -25,7 +27,12 @@ function spreadOf(values: readonly number[]): SeedRange | null {
 /** It is as long as the shortest curve, so that a tail does not continue with only some of the seeds. */
 function mergeCurves(curves: readonly Curve<number>[]): Curve<SeedRange> {
   const shortest = curves.reduce((a, b) => (b.values.length < a.values.length ? b : a));
-  const values = shortest.values.map((_, i) => spreadOf(curves.flatMap((curve) => curve.values[i] ?? [])));
+  // Runs can have different numbers of servers.
+  const placeIn = ({ servers, values: own }: Curve<number>, i: number): number =>
+    servers === undefined ? i : sameRank(i, shortest.values.length, own.length);
+  const values = shortest.values.map((_, i) =>
+    spreadOf(curves.flatMap((curve) => curve.values[placeIn(curve, i)] ?? [])),
+  );
   const ends = shortest.ends?.map((name, i) => (curves.every((curve) => curve.ends?.[i] === name) ? name : ''));
   return { ...shortest, values, ...(ends && { ends }) };
 }
@@ -54,6 +61,20 @@ function widthOfCounts({ curves, seconds }: RunProfile): number {
   return [1, 2].find((size) => size * perWindow >= REQUESTS_MIN) ?? 4;
 }
 
+/** The bars of the report of a run. */
+const peakCurves = (runs: readonly RunProfile[]): Curve<SeedRange>[] =>
+  Object.entries(summarizePeakLoad(runs.map(({ peakLoad }, seed) => ({ seed, peakLoad })))).map(([service, load]) => {
+    const { resource, to, of, use, low, high, servers, names, isAlwaysBusiest } = load;
+    return {
+      name: 'peak',
+      of: service,
+      values: use.map((mean, i): SeedRange => [mean, low[i], high[i]]),
+      servers,
+      ends: [isAlwaysBusiest && use[0] > (use[1] ?? 0) ? names[0] : '', ''],
+      shows: { resource, ...(to !== undefined && { to }), ...(of !== undefined && { of }) },
+    };
+  });
+
 /** Null without a run. */
 export function mergeProfiles(
   runs: readonly RunProfile[],
@@ -76,7 +97,8 @@ export function mergeProfiles(
     seconds: runs[0].seconds,
     curves: [...alike.values()]
       .map(mergeCurves)
-      .map((curve) => (curve.name === 'latency' ? withPooledTimes(curve, timesOf?.(latencyName(curve.of))) : curve)),
+      .map((curve) => (curve.name === 'latency' ? withPooledTimes(curve, timesOf?.(latencyName(curve.of))) : curve))
+      .concat(peakCurves(runs)),
     faults,
     hasOtherFaults: runs.some((run) => run.hasOtherFaults || run.faults.length > faults.length),
   };

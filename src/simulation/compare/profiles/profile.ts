@@ -1,15 +1,18 @@
 /** A *profile* holds the curves that show how a metric came about: by server, by percentile and over time. */
 
+import type { PeakResource, RunResult } from '../../../engine/measure/result.ts';
+
 /** The shares at which `latency` has its values. */
 export const PERCENTILES = [
   0.1, 0.25, 0.5, 0.65, 0.8, 0.9, 0.93, 0.95, 0.97, 0.98, 0.99, 0.993, 0.995, 0.997, 0.998, 0.999, 0.9995, 0.9999,
 ];
 
-/** `load`, `utilization` and `queues` list servers in descending order. The others but `latency` cover equal windows of the run. */
+/** `load`, `utilization` and `queues` list servers in descending order, and `peak` does so for the fullest period. The others but `latency` cover equal windows of the run. */
 export type CurveName =
   | 'load'
   | 'utilization'
   | 'queues'
+  | 'peak'
   | 'latency'
   | 'offered'
   | 'goodput'
@@ -29,6 +32,8 @@ export interface Curve<Value> {
   readonly servers?: number;
   /** The names of the first and the last server. Empty where that differs between seeds, or is a tie. */
   readonly ends?: readonly string[];
+  /** For `peak`. */
+  readonly shows?: PeakResource;
 }
 
 export interface MarkedFault {
@@ -45,7 +50,10 @@ export interface Profile<Value> {
   readonly hasOtherFaults: boolean;
 }
 
-export type RunProfile = Profile<number>;
+export interface RunProfile extends Profile<number> {
+  /** The curves `peak` of a variant are made from this. Absent before version 0.8.0. */
+  readonly peakLoad?: RunResult['peakLoad'];
+}
 
 /** Over the seeds. */
 export type SeedRange = readonly [mean: number, least: number, most: number];

@@ -4,6 +4,7 @@ import { type Micros, toSeconds } from '../../../core/time.ts';
 import { ANSWERED, FAILED, INVOKED } from '../../../engine/kernel/observations/observation-columns.ts';
 import type { Trace } from '../../../engine/kernel/trace.ts';
 import { isMeasured } from '../../../engine/measure/measured-requests.ts';
+import { keptRanks } from '../../../engine/measure/overview/peak-load/measure-peak-load.ts';
 import type { NodeLoad, RunResult, WindowLatency } from '../../../engine/measure/result.ts';
 import { quantileWithTimeouts } from '../../../engine/measure/timed-out-latency.ts';
 import { windowLength, windowsOf } from '../../../engine/measure/windows.ts';
@@ -12,7 +13,6 @@ import type { Scenario } from '../../../scenario/scenario.ts';
 import { type Curve, type CurveName, inWiderWindows, PERCENTILES, type RunProfile, shortened } from './profile.ts';
 
 const WINDOWS = 100;
-const SERVERS_MAX = 50;
 const FAULTS_MAX = 20;
 /** The most services, clients or operations for each name of a curve. */
 const SUBJECTS_MAX = 8;
@@ -36,6 +36,7 @@ export function watchProfile(trace: Trace, scenario: Scenario): (run: RunResult)
       curves: kept.map((curve) => ({ ...curve, values: curve.values.map((value) => value && shortened(value)) })),
       faults: faults.size > FAULTS_MAX ? [] : [...faults.values()],
       hasOtherFaults: faults.size > FAULTS_MAX,
+      peakLoad: Object.fromEntries(Object.entries(run.peakLoad ?? {}).slice(0, SUBJECTS_MAX)),
     };
   };
 }
@@ -79,17 +80,15 @@ function watchRates(trace: Trace, { clients, duration }: Scenario): () => RunCur
 
 /** Sorted within each run: hashing overloads another server with each seed, which a mean by name would hide. */
 const byServer = ({ load, virtualSeconds }: RunResult): RunCurve[] =>
-  Object.entries(load).flatMap(([of, all]) => {
-    const count = Math.min(SERVERS_MAX, all.length);
+  Object.entries(load).flatMap(([of, machines]) => {
+    const all = machines.filter(({ onShare = 1, inServiceShare = onShare }) => inServiceShare > 0);
     const curve = (name: CurveName, read: (node: NodeLoad) => number): RunCurve => {
       const nodes = all.toSorted((a, b) => read(b) - read(a));
-      const values = Array.from({ length: count }, (_, i) =>
-        read(nodes[Math.round((i * (nodes.length - 1)) / (count - 1))]),
-      );
+      const values = keptRanks(nodes).map(read);
       const ends = [nodes, nodes.toReversed()].map(([end, next]) => (read(end) === read(next) ? '' : end.id));
       return { name, of, values, servers: nodes.length, ends };
     };
-    if (count < 2) return [];
+    if (all.length < 2) return [];
     return [
       curve('load', ({ requests }) => requests / virtualSeconds),
       curve('utilization', ({ busyShare }) => busyShare),

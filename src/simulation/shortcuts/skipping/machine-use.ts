@@ -10,8 +10,10 @@ import type { Kernel } from '../../../engine/kernel/kernel.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
 
 export interface SkippedUse extends NodeStatistics {
-  /** See `Cluster.diskBusyTime`. */
+  /** See `diskBusyTime`, `diskOccupiedTime` and `threadTime` of `Cluster`. */
   readonly diskBusy: number;
+  readonly diskOccupied: number;
+  readonly thread: number;
 }
 
 export interface MachineUse {
@@ -28,7 +30,7 @@ export interface MachineUse {
   skipped(node: NodeId): SkippedUse;
 }
 
-const COUNTERS = ['busy', 'available', 'queueIntegral', 'observed', 'diskBusy'] as const;
+const COUNTERS = ['busy', 'available', 'queueIntegral', 'observed', 'diskBusy', 'diskOccupied', 'thread'] as const;
 
 /** Sums over some time: `COUNTERS` of every node, side by side. */
 interface Use {
@@ -55,11 +57,16 @@ export function createMachineUse(
   const present = (): Use => {
     const use: Use = { time: kernel.now, counters: skipped.counters.slice() };
     for (const [node, position] of positions) {
-      const statistics = cluster.statistics(node);
-      COUNTERS.forEach((counter, i) => {
-        use.counters[position * COUNTERS.length + i] +=
-          counter === 'diskBusy' ? cluster.diskBusyTime(node) : statistics[counter];
-      });
+      const { busy, available, queueIntegral, observed } = cluster.statistics(node);
+      const { counters } = use;
+      let at = position * COUNTERS.length;
+      counters[at++] += busy;
+      counters[at++] += available;
+      counters[at++] += queueIntegral;
+      counters[at++] += observed;
+      counters[at++] += cluster.diskBusyTime(node);
+      counters[at++] += cluster.diskOccupiedTime(node);
+      counters[at] += cluster.threadTime(node);
     }
     return use;
   };
@@ -114,8 +121,16 @@ export function createMachineUse(
     },
     skipped(node) {
       const at = (positions.get(node) as number) * COUNTERS.length;
-      const [busy, available, queueIntegral, observed, diskBusy] = skipped.counters.subarray(at, at + COUNTERS.length);
-      return { busy, available, queueIntegral, observed, diskBusy };
+      const { counters } = skipped;
+      return {
+        busy: counters[at],
+        available: counters[at + 1],
+        queueIntegral: counters[at + 2],
+        observed: counters[at + 3],
+        diskBusy: counters[at + 4],
+        diskOccupied: counters[at + 5],
+        thread: counters[at + 6],
+      };
     },
   };
 }

@@ -3,15 +3,13 @@
 import { describe, expect, it } from 'vitest';
 import { watchDegradations } from '../../../../src/engine/measure/overview/degraded-servers.ts';
 import { judgeBalance } from '../../../../src/engine/measure/overview/judge-balance.ts';
+import type { ObservedServers } from '../../../../src/engine/measure/overview/observed-servers.ts';
 import { largestSum, Peers } from '../../../../src/engine/measure/overview/server-peers.ts';
 import { serviceRows } from '../../../../src/engine/measure/overview/server-rows.ts';
 import { type PhaseSpan, watchServerStates } from '../../../../src/engine/measure/overview/server-states.ts';
-import {
-  type ObservedServers,
-  ServerUseRecorder,
-  type ServiceUse,
-} from '../../../../src/engine/measure/overview/server-use.ts';
+import { type ServiceUse, useByWindow } from '../../../../src/engine/measure/overview/server-use.ts';
 import { summarizeBalance } from '../../../../src/engine/measure/overview/summarize-balance.ts';
+import { UseLog } from '../../../../src/engine/measure/overview/use-log.ts';
 import { windowsOf } from '../../../../src/engine/measure/windows.ts';
 import { during, emit, near, secondsSpan, stub } from '../partial-inputs.ts';
 import { createScript, micros } from '../script.ts';
@@ -130,9 +128,9 @@ describe('the recorded use', () => {
       ...Object.fromEntries(Object.entries(all).map(([name, rate]) => [name, rate * micros(now + 7)])),
       leads: 3,
     });
-    const recorder = new ServerUseRecorder(serviceOf(1, { counters, ...more }), PERIOD, () => 30 * now, false);
-    for (now of [0, 1, 2, 100, 150]) recorder.look(micros(now));
-    return recorder.finish([[phase('starting', 0, 0.25), phase('ready', 0.25, 0.5), phase('leader', 0.5)]]);
+    const log = new UseLog(serviceOf(1, { counters, ...more }), PERIOD, () => 30 * now, false);
+    for (now of [0, 1, 2, 100, 150]) log.look(micros(now));
+    return useByWindow(log, [[phase('starting', 0, 0.25), phase('ready', 0.25, 0.5), phase('leader', 0.5)]]);
   }
 
   it.each([

@@ -20,7 +20,7 @@ import type { InstallContext } from '../../service-kind.ts';
 import { type BreakerState, breaking, createBreakerState } from './breaking.ts';
 import { ConnectionPool, type ServiceConnections } from './connection-pool.ts';
 import { hedging } from './hedging.ts';
-import { LimitUse } from './limit-use.ts';
+import { ConnectionUse, LimitUse } from './limit-use.ts';
 import { type InspectCall, type PolicyHost, refuse, type SendCall } from './policy-layer.ts';
 import { CONDITION_OF_SYMPTOM, retrying } from './retrying.ts';
 import { TimerProcess } from './timer-process.ts';
@@ -117,12 +117,17 @@ export class CallPolicies {
       refusals.push('no-connection', 'connection-limit');
       const all = getOrCreate(this.connections, target.name, () => ({ max: maxConnections ?? Infinity, open: 0 }));
       const use = useOf();
+      const poolKey = `${serverOf(caller)} ${keyOf(connections)}`;
+      const heldUnder = (key: string, max = Infinity, owner?: ConnectionUse['caller']): ConnectionUse[] =>
+        max < Infinity ? [getOrCreate(use.connections, key, () => new ConnectionUse(kernel, max, owner))] : [];
+      const held = [
+        ...heldUnder('all', maxConnections),
+        ...heldUnder(poolKey, connections?.max, { service: caller.service, node, pool: keyOf(connections) }),
+      ];
       layers.push((send, host) => use.occupying(send, host, 'all', maxConnections, 'connections'));
-      layers.push((send, host) =>
-        use.occupying(send, host, `${serverOf(caller)} ${keyOf(connections)}`, connections?.max, 'connections', node),
-      );
+      layers.push((send, host) => use.occupying(send, host, poolKey, connections?.max, 'connections', node));
       layers.push((send, host) => {
-        const pool = getOrCreate(shared().pools, keyOf(connections), () => new ConnectionPool(connections, all));
+        const pool = getOrCreate(shared().pools, keyOf(connections), () => new ConnectionPool(connections, all, held));
         return (request, done) => pool.call(send, host, request, done);
       });
     }

@@ -6,6 +6,7 @@
 import type { ConnectionPoolSpec } from '../../../../algorithms/retry/call-policy.ts';
 import type { CallFailure } from '../../../kernel/observations/call-failure.ts';
 import type { EgressCall, EgressDone } from '../../egress.ts';
+import type { ConnectionUse } from './limit-use.ts';
 import { type InspectCall, type PolicyHost, refuse, type SendCall } from './policy-layer.ts';
 
 /** The connections of all callers to one service. */
@@ -18,13 +19,15 @@ export interface ServiceConnections {
 export class ConnectionPool {
   private readonly spec: ConnectionPoolSpec | undefined;
   private readonly service: ServiceConnections;
+  private held: readonly ConnectionUse[];
   private open = 0;
   /** The calls that hold a connection, and the functions that start those which wait for one. Oldest first. */
   private readonly holders = new Set<{ inspect?: InspectCall }>();
   private readonly waiting = new Set<() => void>();
 
   /** Without `spec`, each call opens a connection and closes it at its end. */
-  constructor(spec: ConnectionPoolSpec | undefined, service: ServiceConnections) {
+  constructor(spec: ConnectionPoolSpec | undefined, service: ServiceConnections, held: readonly ConnectionUse[]) {
+    this.held = held;
     this.spec = spec;
     this.service = service;
   }
@@ -33,6 +36,8 @@ export class ConnectionPool {
   close(): void {
     this.service.open -= this.open;
     this.open = 0;
+    for (const each of this.held) each.change(-this.holders.size);
+    this.held = [];
   }
 
   call(send: SendCall, host: PolicyHost, request: EgressCall, done: EgressDone): InspectCall {
@@ -48,8 +53,10 @@ export class ConnectionPool {
   private hold(send: SendCall, request: EgressCall, done: EgressDone): InspectCall {
     const holder: { inspect?: InspectCall } = {};
     this.holders.add(holder);
+    for (const each of this.held) each.change(1);
     const release = (): void => {
       this.holders.delete(holder);
+      for (const each of this.held) each.change(-1);
       if (this.spec === undefined) {
         this.service.open--;
         this.open--;

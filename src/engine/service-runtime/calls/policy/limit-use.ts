@@ -1,4 +1,4 @@
-/** Measures how near the calls to one service come to its limits and to those of its callers. The fast-forward and reduced samples read this. */
+/** Measures how near the calls to one service come to its limits and to those of its callers. The fast-forward, reduced samples and the report of load read this. */
 
 import { getOrCreate } from '../../../../core/get-or-create.ts';
 import type { Micros } from '../../../../core/time.ts';
@@ -18,10 +18,42 @@ export interface CallLimit {
   held: Micros;
 }
 
+/** The connections that calls hold under one limit: that of a caller's connection pool, or that of the service. */
+export class ConnectionUse {
+  readonly max: number;
+  /** Undefined: all callers share the limit. */
+  readonly caller: { readonly service: string; readonly node: NodeId; readonly pool: string } | undefined;
+  private readonly clock: { readonly machineNow: Micros };
+  private count = 0;
+  /** The integral of `count`, less the machine times at which the held connections were taken. */
+  private integral = 0;
+
+  constructor(clock: ConnectionUse['clock'], max: number, caller?: ConnectionUse['caller']) {
+    this.clock = clock;
+    this.max = max;
+    this.caller = caller;
+  }
+
+  change(by: number): void {
+    this.count += by;
+    this.integral -= by * this.clock.machineNow;
+  }
+
+  /** In connection-microseconds. */
+  total(): number {
+    return this.integral + this.count * this.clock.machineNow;
+  }
+
+  extrapolate(time: number): void {
+    this.integral += time;
+  }
+}
+
 export class LimitUse {
   /** The calls that have met the service's rate limit so far. */
   calls = 0;
   readonly limits = new Map<string, CallLimit>();
+  readonly connections = new Map<string, ConnectionUse>();
   /** `CallLimit.held` at the last `reset`. */
   private readonly heldBefore = new Map<CallLimit, Micros>();
   private hasAnswered = false;

@@ -4,6 +4,7 @@
  */
 
 import { DAY, type Micros } from '../../../../core/time.ts';
+import { summarizePeakLoad } from '../../../../engine/measure/overview/peak-load/summarize-peak-load.ts';
 import { summarizeBalance } from '../../../../engine/measure/overview/summarize-balance.ts';
 import type { IncidentEstimate, Result, RunResult } from '../../../../engine/measure/result.ts';
 import { whyNoFastForward } from '../../../../scenario/memory/shortcuts.ts';
@@ -38,13 +39,13 @@ function atEachWindow(duration: Micros): RunInspector {
 export type PictureTask =
   | { readonly day: Scenario; readonly bootsIdle: boolean }
   | { readonly incident: SampleTask; readonly until: Micros };
-export type PictureOutcome = Pick<RunResult, 'seed' | 'overview' | 'loadBalance'>;
+export type PictureOutcome = Pick<RunResult, 'seed' | 'overview' | 'loadBalance' | 'peakLoad'>;
 
 export function simulatePicture(task: PictureTask): PictureOutcome {
   if ('incident' in task)
     return { seed: task.incident.scenario.seed, overview: overviewOfSample(task.incident, task.until) };
   const { day } = task;
-  const { seed, overview, loadBalance } = runScenario(day, day.seed, {
+  const { seed, overview, loadBalance, peakLoad } = runScenario(day, day.seed, {
     skip: whyNoFastForward(day) === undefined,
     fastForward: day.fastForward ?? 'always',
     sample: { requests: REQUESTS, bootsIdle: task.bootsIdle, isPicture: true },
@@ -52,7 +53,7 @@ export function simulatePicture(task: PictureTask): PictureOutcome {
     timeline: true,
     overview: true,
   }) as RunResult;
-  return { seed, overview, loadBalance };
+  return { seed, overview, loadBalance, peakLoad };
 }
 
 /** A scenario that cannot be fast-forwarded gets the length of a steady sample instead of a day. */
@@ -69,7 +70,7 @@ function quietDayOf({ data: { scenario, schedule } }: Estimation): Scenario {
 export interface PicturePlan {
   /** The quiet day comes first. */
   readonly tasks: readonly PictureTask[];
-  /** Adds the outcomes of the tasks to the result. The balance of an estimate's services is that of its quiet day. */
+  /** Adds the outcomes of the tasks to the result. The load of an estimate's services is that of its quiet day. */
   addTo(result: Result, outcomes: readonly PictureOutcome[]): Result;
 }
 
@@ -101,7 +102,12 @@ export function planPictures(estimation: Estimation, withIncidents: boolean): Pi
         );
         classes[rank] = { ...classes[rank], typical: { ...view, services } };
       }
-      const summary = { ...result.summary, loadBalance: summarizeBalance([day]), estimate: { ...estimate, classes } };
+      const summary = {
+        ...result.summary,
+        loadBalance: summarizeBalance([day]),
+        peakLoad: summarizePeakLoad([day]),
+        estimate: { ...estimate, classes },
+      };
       return { ...result, summary, overview: day.overview };
     },
   };

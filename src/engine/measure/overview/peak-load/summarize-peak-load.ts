@@ -1,0 +1,88 @@
+/** The load of each service over all runs. Another server is the busiest with each seed, so runs are combined by rank and never by name. */
+
+import { groupBy } from '../../../../core/group-by.ts';
+import { groupByName, mean } from '../../aggregate-runs.ts';
+import { fullestFirst } from './fullness.ts';
+import { sameRank } from './measure-peak-load.ts';
+import type { PeakLoad, RankedValues, ResourcePeak, RunPeakLoad } from './peak-load-result.ts';
+import { rounded } from './spread-over-time.ts';
+
+/** Below this use of every resource the bars would be flat, so they show the shares of the requests. */
+const IDLE = 0.05;
+/** Slots or a thread that exceed the CPU by less than this factor only count its work again, as one slot on one core does. */
+const SAME_WORK = 1.05;
+
+type SeededPeak = ResourcePeak & { readonly seed: number };
+
+/** A run that lacks the resource has not used it. `runs`: the number of all runs with any load. */
+function combine(peaks: readonly SeededPeak[], runs: number): Omit<PeakLoad, 'fullest'> {
+  const { leader, ...drawn } = peaks.find(({ spread }) => spread !== undefined) ?? peaks[0];
+  const unused = drawn.resource === 'requests' ? [] : new Array<number>(runs - peaks.length).fill(0);
+  const byRank = (field: keyof RankedValues, combined: (values: number[]) => number): number[] =>
+    drawn.use.map((_, rank) => {
+      const values = peaks.map((peak) => peak[field][sameRank(rank, drawn.use.length, peak.use.length)]);
+      return combined(field === 'use' ? values.concat(unused) : values);
+    });
+  const roundedMean = (values: number[]): number => rounded(mean(values));
+  return {
+    ...drawn,
+    ...(leader !== undefined && peaks.every((peak) => peak.leader === leader) && { leader }),
+    busiestOfSeed: drawn.use[0],
+    isAlwaysBusiest: peaks.every(({ names }) => names[0] === drawn.names[0]),
+    mean: roundedMean(peaks.map((peak) => peak.mean).concat(unused)),
+    use: byRank('use', roundedMean),
+    low: byRank('use', (values) => values.reduce((a, b) => Math.min(a, b))),
+    high: byRank('use', (values) => values.reduce((a, b) => Math.max(a, b))),
+    cpu: byRank('cpu', roundedMean),
+    requests: byRank('requests', mean),
+    waiting: byRank('waiting', roundedMean),
+  };
+}
+
+function summarizeService(runs: readonly (readonly SeededPeak[])[]): PeakLoad {
+  // A server may have several connection pools to one target, which differ only in their order.
+  const keyed = runs.flatMap((peaks) =>
+    peaks.map((peak, i) => {
+      const nameOf = ({ resource, to, of }: SeededPeak): string => `${resource} ${to} ${of}`;
+      return {
+        peak,
+        key: `${nameOf(peak)} ${peaks.slice(0, i).filter((each) => nameOf(each) === nameOf(peak)).length}`,
+      };
+    }),
+  );
+  const all = [...groupBy(keyed, ({ key }) => key).values()].map((same) =>
+    combine(
+      same.map(({ peak }) => peak),
+      runs.length,
+    ),
+  );
+  const usedOf = ({ resource, to, of, use: [use] }: ResourcePeak): PeakLoad['fullest'] => ({
+    resource,
+    ...(to !== undefined && { to }),
+    ...(of !== undefined && { of }),
+    use,
+  });
+  const shares = all.find(({ resource }) => resource === 'requests');
+  const cpu = all.find(({ resource }) => resource === 'CPU')?.use[0] ?? 0;
+  const repeatsCpu = ({ resource, use }: ResourcePeak): boolean =>
+    (resource === 'slots' || resource === 'thread') && use[0] <= SAME_WORK * cpu;
+  const [fullest] = fullestFirst(
+    all.filter((each) => each !== shares && !repeatsCpu(each)),
+    usedOf,
+  );
+  if (fullest === undefined) return { ...all[0], fullest: { resource: 'CPU', use: 0 } };
+  const shown = fullest.use[0] < IDLE && shares !== undefined && shares.servers > 1 ? shares : fullest;
+  return { ...shown, fullest: usedOf(fullest) };
+}
+
+/** Empty for runs that were stored without it. */
+export function summarizePeakLoad(
+  runs: readonly { readonly seed: number; readonly peakLoad?: Readonly<Record<string, RunPeakLoad>> }[],
+): Record<string, PeakLoad> {
+  const seeded = runs.map(({ seed, peakLoad = {} }) =>
+    Object.fromEntries(
+      Object.entries(peakLoad).map(([service, peaks]) => [service, peaks.map((peak) => ({ ...peak, seed }))]),
+    ),
+  );
+  return Object.fromEntries([...groupByName(seeded)].map(([service, own]) => [service, summarizeService(own)]));
+}
